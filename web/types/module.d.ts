@@ -415,12 +415,28 @@ export class Whole {
     free(): void;
     [Symbol.dispose](): void;
     /**
+     * Paints the composed picture with `scale` pixels per CSS pixel. It paints the scene, because
+     * a page's content security policy may forbid loading the SVG as an image.
+     *
+     * # Errors
+     * Fails if the browser has no `OffscreenCanvas`.
+     */
+    bitmap(dark: boolean, scale: number): ImageBitmap;
+    /**
      * Renders a link as a QR code in SVG.
      *
      * # Errors
      * Fails if the link is too long for a QR code.
      */
     code(link: string): string;
+    /**
+     * Sets up the picture for print, in the link's view and at the link's time. `from` is the start
+     * of its time axis in seconds. Returns a note if the view cannot start there.
+     *
+     * # Errors
+     * Fails if `from` is given and is not before the link's time, or the view has no time axis.
+     */
+    compose(legend: boolean, link: boolean, from?: number | null): string | undefined;
     /**
      * Exports the client history as `edn`, `json` or `csv`.
      *
@@ -436,10 +452,9 @@ export class Whole {
      */
     constructor(link: string);
     /**
-     * Renders the picture at the link's playhead time as a standalone SVG file. `view` is the
-     * index of a view, or negative for all views.
+     * Renders the composed picture as a standalone SVG file.
      */
-    svg(width: number, height: number, view: number, dark: boolean): string;
+    svg(dark: boolean): string;
     /**
      * Exports the trace as `text`, `json` or `shiviz`.
      *

@@ -3,8 +3,7 @@
 use crate::{ExitStatus, open, text};
 use anyhow::{Result, anyhow, bail};
 use figure::Entry;
-use figure::Frame;
-use figure::image;
+use figure::image::{self, PrintOptions};
 use machine::Time;
 use site::{files, raster};
 use std::io::Write;
@@ -21,6 +20,10 @@ pub struct Args {
     /// the time in the link, or else the moment that makes the run's point
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::duration, allow_hyphen_values = true)]
     at: Option<Time>,
+    /// The time at which the time axis starts. The default is the view's usual
+    /// span, multiplied by the zoom in the link
+    #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::duration, allow_hyphen_values = true)]
+    from: Option<Time>,
     /// The output file, whose name must end in .svg or .png; - writes SVG to
     /// standard output
     #[arg(short = 'o', verbatim_doc_comment, long = "output", value_name = "FILE", default_value = "-", value_parser = file)]
@@ -29,9 +32,10 @@ pub struct Args {
     /// reader's system setting and a PNG is light
     #[arg(long, verbatim_doc_comment, hide_possible_values = true, default_value = "auto", value_parser = text::one_of(&THEMES))]
     theme: Coloring,
-    /// Image size in CSS pixels, from 160x120 to 8192x8192
-    #[arg(long, value_name = "WxH", default_value = "915x472", value_parser = size)]
-    size: (f32, f32),
+    /// Image size in CSS pixels, from 160x120 to 8192x8192 [default: 640x440,
+    /// or 915x472 for all views]
+    #[arg(long, verbatim_doc_comment, value_name = "WxH", value_parser = size)]
+    size: Option<(f32, f32)>,
     /// PNG pixels per CSS pixel, from 0.1 to 10. A PNG is limited to 16384 pixels
     /// per side and 67 million pixels in total [default: 1]
     #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = scale)]
@@ -40,6 +44,12 @@ pub struct Args {
     /// view in the link, or else the main picture
     #[arg(long, verbatim_doc_comment, value_name = "ID")]
     view: Option<String>,
+    /// Add a legend of the symbols in the picture, which makes the image taller
+    #[arg(long)]
+    legend: bool,
+    /// Do not print the link below the picture
+    #[arg(long)]
+    no_link: bool,
 }
 
 const NOTES: &str = "\
@@ -49,6 +59,7 @@ includes the address of the site.
 Examples:
   bivalent render 'cap?seed=7' --at 2.2s -o cap.svg
   bivalent render cap -o cap.png --scale 2
+  bivalent render cap --view lanes --from 1s --at 1.5s --legend --no-link -o lanes.svg
   bivalent render cap --view cluster --size 640x360 --theme dark -o - > cluster.svg";
 
 const THEMES: [(&str, Coloring); 3] =
@@ -85,10 +96,25 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     open::complete(figure.as_mut());
     let at = args.at.or(moment).unwrap_or_else(|| lessons::opening_time(figure.as_ref()));
     figure.seek(at);
-    let (width, height) = args.size;
-    let address = image::replay_url(figure.as_ref(), link);
-    let frame = Frame { width, height, view, zoom: 1.0 };
-    let svg = image::render_svg_with_url(figure.as_mut(), frame, args.coloring(), &address);
+    let mut options = PrintOptions::for_view(view, link);
+    options.size = args.size.unwrap_or(options.size);
+    (options.theme, options.legend) = (args.coloring(), args.legend);
+    if let Some(from) = args.from {
+        let span = image::span_from(figure.as_mut(), &options, from)
+            .map_err(|reason| anyhow!("--from {from} s: {reason}"))?;
+        options.zoom = span.zoom;
+        if let Some(note) = span.note {
+            text::say(&format!("note: {note}\n"));
+        }
+    }
+    let address = options.replay_url(figure.as_ref(), link);
+    options.link = (!args.no_link).then(|| address.clone());
+    if let Some(scale) = png_scale {
+        // The view and the legend can make the image larger than the size checked so far.
+        let scene = image::print_scene(figure.as_mut(), &options);
+        check_pixels((scene.width, scene.height), scale)?;
+    }
+    let svg = image::render_print(figure.as_mut(), &options);
     let picture = match png_scale {
         Some(scale) => raster::png(&svg, scale, &address)?,
         None => svg.into_bytes(),
@@ -113,14 +139,7 @@ impl Args {
             };
         }
         let scale = self.scale.unwrap_or(1.0);
-        let side = self.size.0.max(self.size.1) * scale;
-        if side > SIDE_MAX {
-            bail!("--scale {scale}: a side would have {side} pixels; the limit is {SIDE_MAX}");
-        }
-        let area = self.size.0 * self.size.1 * scale * scale;
-        if area > AREA_MAX {
-            bail!("--scale {scale}: the image would exceed the limit of {AREA_MAX} pixels");
-        }
+        check_pixels(self.size.unwrap_or(image::BOOK_SIZE), scale)?;
         Ok(Some(scale))
     }
 
@@ -131,6 +150,18 @@ impl Args {
             theme => theme,
         }
     }
+}
+
+/// Checks that a PNG of this size in CSS pixels is within the limits.
+fn check_pixels((width, height): (f32, f32), scale: f32) -> Result<()> {
+    let side = width.max(height) * scale;
+    if side > SIDE_MAX {
+        bail!("--scale {scale}: a side would have {side} pixels; the limit is {SIDE_MAX}");
+    }
+    if width * height * scale * scale > AREA_MAX {
+        bail!("--scale {scale}: the image would exceed the limit of {AREA_MAX} pixels");
+    }
+    Ok(())
 }
 
 fn file(name: &str) -> Result<String> {
@@ -161,7 +192,7 @@ fn scale(typed: &str) -> Result<f32> {
     read.ok_or_else(|| anyhow!("expected a number from {least} to {most}"))
 }
 
-/// Returns the value of [`Frame::view`] for the id of a view.
+/// Returns the value of [`PrintOptions::view`] for the id of a view.
 fn view(entry: &Entry, id: &str) -> Result<Option<usize>> {
     let suggestion = || text::suggestion(id, entry.view_ids());
     entry

@@ -2,12 +2,18 @@
 //!
 //! Live figures do not use this module. They compute one slice per frame and paint on a canvas.
 
+mod footer;
+mod print;
+mod span;
+
 use crate::Figure;
 use crate::Frame;
 use params::Warning;
-use scene::metrics::{ellipsize, text_width};
-use scene::{Address, Hit, Point, Scene, TextStyle};
+use scene::Scene;
 use svg::Coloring;
+
+pub use print::{BOOK_SIZE, PrintOptions, print_scene, render_print};
+pub use span::{Span, span_from};
 
 /// The number of events to compute in one call.
 pub const SLICE: u32 = 65_536;
@@ -30,30 +36,6 @@ pub fn render_svg(figure: &mut dyn Figure, frame: Frame, theme: Coloring) -> Str
     written(figure, &scene, theme, "")
 }
 
-/// Renders a standalone SVG file of the frame's size, with the replay URL `address` in small print
-/// under the picture.
-pub fn render_svg_with_url(
-    figure: &mut dyn Figure,
-    frame: Frame,
-    theme: Coloring,
-    address: &str,
-) -> String {
-    let lines = lines(address, frame.width - 2.0 * MARGIN);
-    let foot = LINE * lines.len() as f32;
-    let mut scene = Scene::default();
-    figure.draw(Frame { height: frame.height - foot, ..frame }, &mut scene);
-    scene.height = frame.height;
-    let foot = scene.bounds().split_top(frame.height - foot).1;
-    for (line, text) in (0_u8..).zip(lines) {
-        let middle = foot.y + LINE * (f32::from(line) + 0.5);
-        scene.text_middle(Point::new(MARGIN, middle), text, SMALL.muted());
-    }
-    if svg::is_url(address) {
-        scene.add_hit(Hit::new(Address(address), "Open this run", foot));
-    }
-    written(figure, &scene, theme, address)
-}
-
 /// Returns the URL that replays the run at the playhead, on the same site as the URL `opened`.
 /// Returns a bare link if `opened` is not a URL.
 #[must_use]
@@ -69,32 +51,6 @@ pub fn replay_url(figure: &dyn Figure, opened: &str) -> String {
         }
         _ => link,
     }
-}
-
-/// How an address stands under its picture: its letters, the height of a line, and its distance from the sides.
-const SMALL: TextStyle = TextStyle::new(10.0);
-const LINE: f32 = 14.0;
-const MARGIN: f32 = 8.0;
-/// More lines of it are not printed: the file itself has all of it.
-const LINES: usize = 3;
-
-/// An address in lines, broken wherever it must be.
-fn lines(address: &str, width: f32) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for letter in address.chars() {
-        let last = lines.len() - 1;
-        lines[last].push(letter);
-        if text_width(&lines[last], SMALL.font) <= width {
-            continue;
-        }
-        if lines.len() == LINES {
-            lines[last] = ellipsize(&lines[last], SMALL.font, width);
-            break;
-        }
-        lines[last].pop();
-        lines.push(letter.into());
-    }
-    lines
 }
 
 fn written(figure: &dyn Figure, scene: &Scene, theme: Coloring, address: &str) -> String {

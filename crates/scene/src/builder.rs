@@ -8,13 +8,14 @@ use crate::target::{LegendTarget, Target};
 
 impl Scene {
     /// Empties the scene and sets its size. It keeps the buffers, so that a frame allocates little,
-    /// and it keeps [`Scene::pointed`].
+    /// and it keeps [`Scene::pointed`] and [`Scene::print`].
     pub fn clear(&mut self, width: f32, height: f32) {
         self.width = width;
         self.height = height;
         self.items.clear();
         self.segments.clear();
         self.hits.clear();
+        self.time_axis = None;
     }
 
     /// Returns the rectangle of the whole scene.

@@ -268,4 +268,8 @@ pub struct Scene {
     pub hits: Vec<Hit>,
     /// The chart series that the reader points at, if any.
     pub pointed: Option<SeriesId>,
+    /// True if the scene is for print. Views then omit their controls and instructions.
+    pub print: bool,
+    /// The start and end of the time axis drawn last, in microseconds, if the scene has one.
+    pub time_axis: Option<(u64, u64)>,
 }

@@ -71,13 +71,13 @@ fn a_run_is_taken_away_as_links_and_as_lines_of_code() {
             format!("{base}cap/?v=1&mode=cp&seed=11&fp={fp}"),
             format!(
                 "<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
-                 <bivalent-figure src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;fp={fp}\"></bivalent-figure>"
+                 <bivalent-figure src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\"></bivalent-figure>"
             ),
             format!(
-                "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;fp={fp}\" sandbox=\"allow-scripts\" \
-                 width=\"700\" height=\"800\" title=\"CAP: what a partition forces\"></iframe>"
+                "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\" sandbox=\"allow-scripts\" \
+                 width=\"700\" height=\"560\" title=\"CAP: what a partition forces\"></iframe>"
             ),
-            format!("```bivalent\ncap?v=1&mode=cp&seed=11&fp={fp}\n```"),
+            format!("```bivalent\ncap?v=1&mode=cp&seed=11&t=1.5&fp={fp}\n```"),
         ]
     );
     drop(reader.clipboard());
@@ -106,7 +106,25 @@ fn a_run_without_clients_is_kept_as_pictures_and_trace() {
     let (_, files) =
         said.as_str().and_then(|said| said.split_once("Save as a file")).expect("files");
     let words: String = files.chars().filter(|letter| !letter.is_whitespace()).collect();
-    assert!(words.starts_with("PictureatthecurrenttimeSVGPNGTraceeveryeventJSONlines"), "{files}");
+    assert!(words.starts_with("Pictureforprint,atthecurrenttimeSVGPNGAddalegend"), "{files}");
+    assert!(words.contains("TraceeveryeventJSONlines") && !words.contains("History"), "{files}");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_picture_has_the_chosen_span_legend_and_link() {
+    let reader = Reader::at_a_desk("cap/?t=1.5&view=lanes");
+    reader.opens_the_dialog();
+    let choose = "const [legend, link, , from] = document.querySelectorAll('.print input'); \
+                  legend.checked = true; link.checked = false; from.value = arguments[0]";
+    reader.run(choose, &[json!("2")]);
+    reader.press_named("SVG");
+    reader.sees("dialog", "the span must start before the time of the picture");
+    reader.run(choose, &[json!("1")]);
+    reader.press_named("SVG");
+    let svg = reader.has_file("cap.svg");
+    assert!(svg.contains(">1.1 s<") && svg.contains(">lost message<"), "{svg}");
+    assert!(!svg.contains("?v=1"), "{svg}");
 }
 
 #[test]
@@ -143,7 +161,6 @@ fn a_run_is_kept_as_pictures_history_and_trace() {
     let escaped = address.replace('&', "&amp;");
     assert!(svg.contains(&format!("<a href=\"{escaped}\">")), "{svg}");
     assert!(svg.contains(&format!(">{escaped}</text>")), "{svg}");
-    let width = reader.run("return document.querySelector('.area').clientWidth", &[]);
     reader.press_named("PNG");
     assert!(
         reader.has_file("cap.png").contains(&address),
@@ -153,7 +170,7 @@ fn a_run_is_kept_as_pictures_history_and_trace() {
         "const { width } = await createImageBitmap(files['cap.png']); return width",
         &[],
     );
-    assert_eq!(png.as_u64(), width.as_u64().map(|width| width * 2));
+    assert_eq!(png.as_u64(), Some(3 * 640));
 
     // The history is judged here as the run was.
     for (label, name) in [

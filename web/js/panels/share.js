@@ -3,7 +3,7 @@
 import { Job } from "../workers/job.js";
 import { openDialog } from "../figure/menu.js";
 import { linkSection } from "./share-links.js";
-import { button, dark, h, packed, permalink, save, SIDE_BY_SIDE, text, trusted } from "../figure/shell.js";
+import { button, h, packed, permalink, save, text, trusted } from "../figure/shell.js";
 
 /** Opens it for the run at hand; in a frame of no origin, which may keep none, without files. */
 export async function share(figure) {
@@ -40,7 +40,13 @@ export async function share(figure) {
       next = () => figure.later("present");
       dialog.close();
     });
-  const sections = [links, room, files && files.el, own, more].filter(Boolean);
+  const story =
+    figure.page &&
+    storySection(() => {
+      next = () => figure.later("editor");
+      dialog.close();
+    });
+  const sections = [links, story, room, files && files.el, own, more].filter(Boolean);
   const dialog = openDialog(host, "Share this run", ...sections);
   dialog.classList.add("share");
   dialog.addEventListener("close", () => {
@@ -82,16 +88,24 @@ class Files {
     this.status = h("p", { role: "status" });
     this.stop = button("Cancel", () => this.cancel());
     this.stop.hidden = true;
-    const form = (of, label, suffix, type, ...ask) =>
-      button(label, () => this.written(`${of} as ${label}`, `${this.id}-${suffix}`, type, ...ask));
+    this.legend = h("input", { type: "checkbox" });
+    this.link = h("input", { type: "checkbox", checked: true });
+    this.dark = h("input", { type: "checkbox" });
+    this.from = h("input", { type: "number", min: "0", step: "any", placeholder: "auto" });
+    /** @type {(of: string, label: string, suffix: string, type: string, method: "history" | "trace", format: string) => HTMLElement} */
+    const form = (of, label, suffix, type, method, format) =>
+      button(label, () =>
+        this.write(`${of} as ${label}`, `${this.id}-${suffix}`, async (job) => [new Blob([await job.ask(method, format)], { type })]),
+      );
     this.el = section(
       "Save as a file",
       row(
         "Picture",
-        "at the current time",
-        button("SVG", () => this.svg()),
-        button("PNG", () => this.png()),
+        "for print, at the current time",
+        button("SVG", () => this.picture("svg")),
+        button("PNG", () => this.picture("png")),
       ),
+      this.pictureOptions(),
       figure.entry.history
         ? row(
             "History",
@@ -111,54 +125,45 @@ class Files {
     );
   }
 
-  /** The size of an exported picture: the figure's own, unless the screen is narrow. */
-  get size() {
-    const { width, height } = this.figure.stage;
-    return width < SIDE_BY_SIDE ? [915, 472] : [width, height];
+  /** The options of a picture, which match those of `bivalent render`. */
+  pictureOptions() {
+    const choice = (box, label) => h("label.pinned", {}, box, label);
+    const from = h("label.pinned", {}, "Start the time axis at", this.from, "s");
+    return h(
+      "div.print",
+      { role: "group", "aria-label": "Picture options" },
+      choice(this.legend, "Add a legend"),
+      choice(this.link, "Print the link"),
+      choice(this.dark, "Use dark colours"),
+      this.figure.entry.clock ? null : from,
+    );
   }
 
-  svg() {
-    const theme = dark(this.figure.themed);
-    this.written("Picture as SVG", `${this.id}.svg`, "image/svg+xml", "svg", ...this.size, this.figure.stage.view, theme);
-  }
-
-  /** Painted by the figure itself, twice as fine as its pixels, with its address below. */
-  async png() {
-    const { figure, address } = this;
-    const [width, height] = this.size;
-    const canvas = h("canvas", { width: width * 2, height: height * 2 });
-    const context = canvas.getContext("2d");
-    const color = (name) => getComputedStyle(figure.root).getPropertyValue(name);
-    context.font = "10px system-ui,sans-serif";
-    const lines = broken(context, address, width - 16);
-    const foot = height - 14 * lines.length;
-    figure.call("frame", width, foot, 2, figure.stage.view);
-    context.save();
-    figure.call("paint", context, dark(figure.themed));
-    context.restore();
-    figure.stage.frame();
-    context.scale(2, 2);
-    context.fillStyle = color("--muted");
-    lines.forEach((line, at) => context.fillText(line, 8, foot + 14 * at + 10));
-    // A page has a ground, a file has not.
-    context.globalCompositeOperation = "destination-over";
-    context.fillStyle = color("--surface");
-    context.fillRect(0, 0, width, height);
-    const blob = await new Promise((resolve) => {
-      canvas.toBlob(resolve, "image/png");
+  /** @param {"svg" | "png"} format */
+  async picture(format) {
+    if (!this.from.reportValidity()) return;
+    const from = this.from.value === "" ? undefined : this.from.valueAsNumber;
+    await this.write(`Picture as ${format.toUpperCase()}`, `${this.id}.${format}`, async (job) => {
+      const note = await job.ask("compose", this.legend.checked, this.link.checked, from);
+      if (format === "svg") return [new Blob([await job.ask("svg", this.dark.checked)], { type: "image/svg+xml" }), note];
+      return [described(await png(await job.ask("bitmap", this.dark.checked, PNG_SCALE)), this.address), note];
     });
-    if (blob) this.save(`${this.id}.png`, described(blob, address));
-    else text(this.status, "This browser could not create the image.");
   }
 
-  /** Has the worker write a file. */
-  async written(what, name, type, method, ...args) {
+  /**
+   * Computes the run, and saves a file that is made from it.
+   * @param {string} what the file's description in an error message
+   * @param {string} name
+   * @param {(job: Job<"Whole">) => Promise<[Blob, string?]>} make returns the file and an optional note
+   */
+  async write(what, name, make) {
     if (this.busy) return;
     this.busy = true;
     this.stop.hidden = false;
     try {
-      const content = await this.compute(method, ...args);
-      this.save(name, new Blob([content], { type }));
+      const [blob, note] = await make(await this.compute());
+      save(name, blob);
+      text(this.status, `Saved ${name}: ${size(blob.size)}.${note ? ` ${note}` : ""}`);
     } catch (error) {
       this.cancel();
       text(this.status, `${what}: ${error.message}.`);
@@ -167,19 +172,14 @@ class Files {
     this.stop.hidden = true;
   }
 
-  async compute(method, ...args) {
+  async compute() {
     const job = (this.job ??= new Job(this.figure.base, "Whole", this.address));
     text(this.status, "Computing the run…");
     for (let part = 0; part < 1;) {
       part = await job.ask("work");
       text(this.status, part < 1 ? `Computing the run: ${Math.floor(part * 100)} %` : "Writing the file…");
     }
-    return job.ask(method, ...args);
-  }
-
-  save(name, blob) {
-    save(name, blob);
-    text(this.status, `Saved ${name}: ${size(blob.size)}.`);
+    return job;
   }
 
   cancel() {
@@ -188,15 +188,14 @@ class Files {
   }
 }
 
-/** An address in lines, broken wherever it must be; of a very long one the first three. */
-function broken(context, address, width) {
-  const lines = [""];
-  for (const letter of address) {
-    const longer = lines.at(-1) + letter;
-    if (context.measureText(longer).width <= width) lines[lines.length - 1] = longer;
-    else lines.push(letter);
-  }
-  return lines.length > 3 ? [...lines.slice(0, 2), `${lines[2].slice(0, -2)}…`] : lines;
+/** PNG pixels per CSS pixel. A picture that is 12 cm wide then has about 400 dpi. */
+const PNG_SCALE = 3;
+
+/** @param {ImageBitmap} bitmap */
+function png(bitmap) {
+  const canvas = new OffscreenCanvas(bitmap.width, bitmap.height);
+  canvas.getContext("2d")?.drawImage(bitmap, 0, 0);
+  return canvas.convertToBlob();
 }
 
 /** A PNG with a description in the file, right after its header of 33 bytes. */
@@ -239,6 +238,14 @@ function forRoom(figure, go) {
     place,
   );
 }
+
+/** @param {() => void} open opens the story editor */
+const storySection = (open) =>
+  section(
+    "Your own story",
+    h("p", {}, "Lead your readers through a run with your own steps, captions, names and questions."),
+    button("Make a story", open),
+  );
 
 /** The way to histories from elsewhere. */
 const judgeSection = (go) =>

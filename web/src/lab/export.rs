@@ -2,14 +2,15 @@
 
 use crate::js::given;
 use figure::Figure;
-use figure::Frame;
-use figure::image;
-use js_sys::Array;
+use figure::image::{self, PrintOptions, Span};
+use js_sys::{Array, Function, Reflect};
 use lab::{history, trace};
 use machine::Time;
+use scene::Token;
+use scene::tokens::{self, Theme};
 use svg::Coloring;
 use wasm_bindgen::prelude::*;
-use web_sys::Blob;
+use web_sys::{Blob, CanvasRenderingContext2d};
 
 /// A file is handed to the browser in parts of about so many bytes: no text can hold a long trace.
 const PART: usize = 4 << 20;
@@ -22,6 +23,8 @@ pub struct Whole {
     opened: String,
     /// The playhead time in the link.
     now: Time,
+    /// The options that [`Whole::compose`] has set.
+    picture: PrintOptions,
 }
 
 #[wasm_bindgen]
@@ -34,7 +37,7 @@ impl Whole {
     pub fn new(link: &str) -> Result<Whole, JsError> {
         let (figure, _) = lab::open::link(link)?;
         let now = figure.now();
-        Ok(Self { figure, opened: link.to_owned(), now })
+        Ok(Self { figure, opened: link.to_owned(), now, picture: PrintOptions::default() })
     }
 
     /// Computes one more slice and returns the progress, from 0 to 1. Only a finished run gives 1.
@@ -48,13 +51,59 @@ impl Whole {
         1.0
     }
 
-    /// Renders the picture at the link's playhead time as a standalone SVG file. `view` is the
-    /// index of a view, or negative for all views.
-    pub fn svg(&mut self, width: f32, height: f32, view: i32, dark: bool) -> String {
-        let theme = if dark { Coloring::Dark } else { Coloring::Light };
-        let address = image::replay_url(self.figure.as_ref(), &self.opened);
-        let frame = Frame { width, height, view: usize::try_from(view).ok(), zoom: 1.0 };
-        image::render_svg_with_url(self.figure.as_mut(), frame, theme, &address)
+    /// Sets up the picture for print, in the link's view and at the link's time. `from` is the start
+    /// of its time axis in seconds. Returns a note if the view cannot start there.
+    ///
+    /// # Errors
+    /// Fails if `from` is given and is not before the link's time, or the view has no time axis.
+    pub fn compose(
+        &mut self,
+        legend: bool,
+        link: bool,
+        from: Option<f64>,
+    ) -> Result<Option<String>, JsError> {
+        let figure = self.figure.as_mut();
+        image::run_to_end(figure);
+        let (opened, _) = params::Link::parse(&self.opened);
+        figure.seek(opened.moment.map_or(self.now, Time::us));
+        let view = figure.entry().view_index(opened.view.as_deref()).unwrap_or(Some(0));
+        self.picture = PrintOptions { legend, ..PrintOptions::for_view(view, &self.opened) };
+        let mut note = None;
+        if let Some(seconds) = from {
+            let from = Time::us((seconds * 1e6).round() as u64);
+            let span = image::span_from(figure, &self.picture, from);
+            Span { zoom: self.picture.zoom, note } = span.map_err(|why| JsError::new(&why))?;
+        }
+        self.picture.link = link.then(|| self.picture.replay_url(figure, &self.opened));
+        Ok(note)
+    }
+
+    /// Renders the composed picture as a standalone SVG file.
+    pub fn svg(&mut self, dark: bool) -> String {
+        self.picture.theme = if dark { Coloring::Dark } else { Coloring::Light };
+        image::render_print(self.figure.as_mut(), &self.picture)
+    }
+
+    /// Paints the composed picture with `scale` pixels per CSS pixel. It paints the scene, because
+    /// a page's content security policy may forbid loading the SVG as an image.
+    ///
+    /// # Errors
+    /// Fails if the browser has no `OffscreenCanvas`.
+    #[wasm_bindgen(unchecked_return_type = "ImageBitmap")]
+    pub fn bitmap(&mut self, dark: bool, scale: f64) -> Result<JsValue, JsValue> {
+        let scene = image::print_scene(self.figure.as_mut(), &self.picture);
+        let (width, height) = (f64::from(scene.width), f64::from(scene.height));
+        let size = Array::of2(&(width * scale).into(), &(height * scale).into());
+        let canvas = Reflect::construct(&method(&js_sys::global(), "OffscreenCanvas")?, &size)?;
+        let context: CanvasRenderingContext2d =
+            method(&canvas, "getContext")?.call1(&canvas, &"2d".into())?.unchecked_into();
+        let theme = if dark { Theme::Dark } else { Theme::Light };
+        crate::paint(&context, &scene, theme, scale);
+        context.set_global_alpha(1.0);
+        context.set_global_composite_operation("destination-over")?;
+        context.set_fill_style_str(&tokens::color(Token::Surface, theme).hex());
+        context.fill_rect(0.0, 0.0, width, height);
+        method(&canvas, "transferToImageBitmap")?.call0(&canvas)
     }
 
     /// Returns the causal past for a target and a time, such as `o:3@1.5`.
@@ -91,6 +140,12 @@ impl Whole {
         let form = named(&trace::FORMS, form)?;
         file(|line| trace::write(self.figure.as_ref(), form, line))
     }
+}
+
+/// Looks up a function that is a property of `object`.
+fn method(object: &JsValue, name: &str) -> Result<Function, JsValue> {
+    let found = Reflect::get(object, &name.into())?.dyn_into();
+    found.map_err(|_| JsError::new(&format!("this browser has no {name}")).into())
 }
 
 /// The lines that are handed out, as one file.

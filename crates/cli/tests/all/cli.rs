@@ -356,7 +356,7 @@ fn a_moment_is_drawn_in_either_theme() {
     let name = file.to_str().expect("text");
     assert_eq!(call(&["render", "cap", "-o", name], b"").status, 0);
     let auto = fs::read_to_string(file).expect("a picture");
-    assert!(auto.contains("@media (prefers-color-scheme:dark)") && auto.contains("width=\"915\""));
+    assert!(auto.contains("@media (prefers-color-scheme:dark)") && auto.contains("width=\"640\""));
 }
 
 #[test]

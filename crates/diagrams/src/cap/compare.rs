@@ -43,7 +43,7 @@ impl OtherRun {
 pub fn draw(
     cache: &mut Option<OtherRun>,
     stage: &mut DrawContext<'_, Cap>,
-    area: Rect,
+    (area, zoom): (Rect, f32),
     scene: &mut Scene,
 ) {
     let (inputs, now) = (stage.run.inputs(), stage.run.now());
@@ -60,14 +60,14 @@ pub fn draw(
     };
     for (mode, half) in [Mode::Cp, Mode::Ap].into_iter().zip(halves) {
         if mode == stage.params.mode {
-            draw_store(stage.watch, stage.run, mode, half, scene);
+            draw_store(stage.watch, stage.run, mode, (half, zoom), scene);
         } else if other.run.now() < now {
             let text = ["This run is too long to compare."];
             first_fit(scene, half, half.center(), &text, TextStyle::new(14.0).muted().middle());
         } else {
             // Interventions apply to the chosen store, so the other one only has tooltips.
             let first = scene.hits.len();
-            draw_store(&mut other.monitor, &other.run, mode, half, scene);
+            draw_store(&mut other.monitor, &other.run, mode, (half, zoom), scene);
             for (index, hit) in scene.hits[first..].iter_mut().enumerate() {
                 (hit.target, hit.focusable) = (ClusterTarget::Compared(index).into(), false);
             }
@@ -80,7 +80,7 @@ fn draw_store(
     monitor: &mut ClusterMonitor,
     run: &Run<Store>,
     mode: Mode,
-    area: Rect,
+    (area, zoom): (Rect, f32),
     scene: &mut Scene,
 ) {
     let (name, tint) = match mode {
@@ -94,7 +94,7 @@ fn draw_store(
     let style = TextStyle::new(if tall { 16.0 } else { 14.0 }).bold();
     first_fit(scene, head, at, &[&format!("{name}: {result}"), name], style);
     if tall {
-        monitor.draw_overview(run, body, tint, scene);
+        monitor.draw_overview(run, (body, zoom), tint, scene);
     } else {
         monitor.draw_large_cluster(run, body, tint, scene);
     }

@@ -37,9 +37,9 @@ impl ClusterDiagram for Cap {
         into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));
         let area = into.bounds().inset(if frame.width < 560.0 { 8.0 } else { 20.0 }, 8.0);
         if view == "compare" {
-            compare::draw(&mut self.other, &mut stage, area, into);
+            compare::draw(&mut self.other, &mut stage, (area, frame.zoom), into);
         } else {
-            stage.watch.draw_overview(stage.run, area, Token::Gray, into);
+            stage.watch.draw_overview(stage.run, (area, frame.zoom), Token::Gray, into);
         }
     }
 

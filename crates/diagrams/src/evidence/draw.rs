@@ -205,7 +205,8 @@ impl Picture<'_> {
     fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
         let run: &Run<Store> = self.stage.run;
         let window = (self.stage.params.lease * WINDOW).as_us() as f32 * zoom;
-        let window = Time::us(window as u64).min(self.stage.params.length).max(Time::ms(1));
+        let longest = lanes::longest_span(self.stage.params.length, self.now);
+        let window = Time::us(window as u64).min(longest).max(Time::ms(1));
         match view {
             0 => {
                 let (top, bottom) = area.split_top((area.h * 0.125).round());

@@ -29,7 +29,7 @@ pub const MESSAGE: MessageStyle = MessageStyle {
 
 /// The style of a message that the adversary delays.
 pub const LATE: MessageStyle =
-    MessageStyle { sign: "late", line: Style::stroke(Token::Orange, 1.5), ..MESSAGE };
+    MessageStyle { sign: "late", line: Style::stroke(Token::Orange, 2.25), ..MESSAGE };
 
 /// The style of a heartbeat.
 pub const HEARTBEAT: MessageStyle = MessageStyle {
@@ -112,7 +112,8 @@ impl Picture<'_> {
     fn draw_run(&self, area: Rect, scene: &mut Scene) {
         let (params, witness) = (self.params, Witness::of(self.params));
         let adversary = witness.is_adversarys();
-        let title = if adversary { "An adversary delays the orange messages" } else { "Messages" };
+        let title =
+            if adversary { "Thick lines: messages that an adversary delays" } else { "Messages" };
         let look = |msg: &Msg, takes: Time| match msg {
             msg if Protocol::is_heartbeat(msg) => HEARTBEAT,
             _ if adversary && takes > params.latency => LATE,

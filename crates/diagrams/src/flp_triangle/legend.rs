@@ -23,7 +23,7 @@ const OWN: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "knob",
-        name: words("your choice, which you can drag"),
+        name: words("the chosen combination of properties"),
         draw: |scene| glyph::knob(scene, MIDDLE, (7.0, true)),
     },
     LegendSymbol {

@@ -4,6 +4,7 @@ use super::claim::Witness;
 use super::params::{Params, Victim};
 use super::protocol::{Msg, Protocol};
 use crate::kit::agreement::{ConsensusRun, RecordWriter};
+use crate::kit::lanes::longest_span;
 use figure::run::{Run as _, SimRun};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Bit;
@@ -40,7 +41,8 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
 
 /// How much time the lanes show: their own window, closer or farther, at most the whole run.
 pub fn shown(params: &Params, (run, zoom): (&Run, f32)) -> Time {
-    let whole = run.known_end().unwrap_or(params.length).as_us() as f32;
+    let length = run.known_end().unwrap_or(params.length);
+    let whole = longest_span(length, run.playhead().now()).as_us() as f32;
     let wanted = (params.latency * 7).as_us() as f32 * zoom;
     Time::us(wanted.min(whole).max(1_000.0) as u64)
 }

@@ -106,7 +106,7 @@ impl Chart<'_> {
         let name = match shows_all {
             true => "Linearizable frontier",
             false if canvas.plot.rect.w > 480.0 => {
-                "Frontier\nyellow dots: best linearizable designs"
+                "Frontier\nlarge dots: best linearizable designs"
             }
             false => "Frontier",
         };
@@ -246,7 +246,7 @@ impl Canvas<'_> {
         let origin = self.plot.point(0.0, 0.0);
         let mut text = text.to_owned();
         if self.axes.iter().all(|axis| axis.is_time()) {
-            let rule = format!("read + write ≥ {} ms", least(self.chart.params).floor());
+            let rule = format!("read + write ≥ {} ms", least(self.chart.params) as u64);
             if self.label_triangle(&rule, edge) {
                 return;
             }

@@ -50,11 +50,14 @@ impl Canvas<'_> {
         for (index, (_, text, does)) in TOOLS.iter().enumerate() {
             let x = area.center().x + step * (index as f32 - 2.0);
             let place = Rect::around(Point::new(x, area.bottom() - 20.0), step / 2.0 - 1.5, 12.0);
+            places.push(place);
+            if scene.print {
+                continue;
+            }
             scene.rect(place, 12.0, TOOL);
             scene.text_middle(place.center(), *text, TextStyle::new(11.0).middle());
             let hit = Hit::new(ChainTarget::Tool(index as u8), format!("{does} a service"), place);
             scene.add_hit(hit.symbol("tool"));
-            places.push(place);
         }
         self.lay_out(
             Rect::new(area.x + 2.0, area.y + 30.0, area.w - 10.0, area.h - 66.0),

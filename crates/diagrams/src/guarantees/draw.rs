@@ -53,7 +53,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "below",
-        name: words("weaker than any one service: opens a counterexample"),
+        name: words("weaker than any one service, as a counterexample shows"),
         draw: |s| badge(s, MIDDLE),
     },
 ];

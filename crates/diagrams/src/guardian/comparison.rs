@@ -61,7 +61,8 @@ pub fn draw(
     let (now, mut row) = (stage.watch.snapshot().at, None);
     for (on, area) in [false, true].into_iter().zip(panels) {
         let panel = Panel { params, on, area, narrow };
-        let (token, width) = if on == params.on { (Token::Ink, 2.5) } else { (Token::Gray, 1.0) };
+        let is_selected = on == params.on && !scene.print;
+        let (token, width) = if is_selected { (Token::Ink, 2.5) } else { (Token::Gray, 1.0) };
         scene.rect(area, 10.0, Style::stroke(token, width));
         if on == params.on {
             row = Some(panel.draw(stage.watch, stage.run, scene));
@@ -107,9 +108,10 @@ fn draw_chain(scene: &mut Scene, params: &Params, boxes: &[Rect; 5]) {
         let lines = wrap(chain.labels[index], style.font, rect.w - margin);
         let step = if lines.len() == 1 && rect.h > 50.0 { 20.0 } else { 15.5 };
         let mut at = rect.center().offset(0.0, -step * lines.len() as f32 / 2.0);
-        let shift = if index == MECHANISM { -16.0 } else { 0.0 };
+        let has_switch = index == MECHANISM && !scene.print;
+        let shift = if has_switch { -16.0 } else { 0.0 };
         first_fit(scene, rect, at.offset(shift, 0.0), &[name], style.bold());
-        if index == MECHANISM {
+        if has_switch {
             draw_switch(scene, at.offset(37.0, 0.0), 6.0, params.on);
         }
         for line in lines {

@@ -125,7 +125,9 @@ impl Picture<'_> {
 
     fn axis(&self, area: Rect, scene: &mut Scene) {
         let rect = Rect::new(area.x + GUTTER, area.y, area.w - GUTTER - 16.0, area.h);
-        for tick in self.window(rect).ticks(90.0) {
+        let lanes = self.window(rect);
+        scene.time_axis = Some((lanes.from_us, lanes.to_us));
+        for tick in lanes.ticks(90.0) {
             let at = Point::new(tick.x, area.y);
             scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
             if tick.x > rect.x + 12.0 && tick.x < rect.right() - 16.0 {

@@ -184,6 +184,7 @@ impl SpaceTime {
 /// Draws a time axis under `lanes`. With `step`, the axis counts steps, which are that many pixels
 /// apart, and has no unit.
 pub fn draw_axis(scene: &mut Scene, lanes: &Lanes, area: Rect, step: Option<f32>) {
+    scene.time_axis = Some((lanes.from_us, lanes.to_us));
     for tick in lanes.ticks(step.unwrap_or(90.0)) {
         let number = tick.label.strip_suffix(" s").filter(|_| step.is_some());
         let at = Point::new(tick.x, lanes.rect.bottom());
@@ -205,6 +206,18 @@ pub fn playhead(scene: &mut Scene, lanes: &Lanes, now: Time) {
             Hit::pointer_only(RunTarget::Playhead, "current time", Rect::around(top, 3.0, 3.0));
         scene.add_hit(hit.along(top, bottom).symbol("playhead"));
     }
+}
+
+/// Returns the longest useful argument for [`span`] in a run of this length. Near the end of the
+/// run it exceeds the length, so that the window still includes the start.
+pub fn longest_span(length: Time, now: Time) -> Time {
+    length.max(now + now / 9)
+}
+
+/// Reports that the scene's time axis is complete only from `since`, because the run has discarded
+/// the messages before that time.
+pub fn limit_axis(scene: &mut Scene, since: Time) {
+    scene.time_axis = scene.time_axis.map(|(from, to)| (from.max(since.as_us()), to));
 }
 
 /// Returns the time window of length `span` that is visible at `now`. A tenth of the window lies

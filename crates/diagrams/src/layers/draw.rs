@@ -158,6 +158,17 @@ fn button(scene: &mut Scene, cell: Rect, target: LayersTarget<'_>, label: &str) 
     scene.add_hit(Hit::new(target, label, cell));
 }
 
+/// Draws a button for each layer, with the one for `layer` selected.
+fn draw_tabs(scene: &mut Scene, area: Rect, layer: usize) {
+    for (at, title) in TITLES.into_iter().enumerate() {
+        let cell = Rect::new(area.x + area.w / 3.0 * at as f32, area.y, area.w / 3.0, 32.0);
+        if at == layer {
+            scene.rect(cell.inset(1.0, 2.0), 5.0, CHIP.alpha(70));
+        }
+        button(scene, cell, LayersTarget::Layer(at), title);
+    }
+}
+
 /// Returns the cells for the nodes of a layer, row by row.
 fn cells(
     area: Rect,
@@ -190,19 +201,18 @@ impl MapView<'_> {
     pub fn draw(&self, all: Rect, tab: Option<usize>, scene: &mut Scene) {
         let (all, least) = (all.inset(10.0, 4.0), HEAD + ROW * ROWS as f32);
         let selected = self.params.told.place().is_some();
-        if all.w >= 680.0 && all.h >= least + if selected { 62.0 } else { 0.0 } {
+        let least_width = if scene.print { 620.0 } else { 680.0 };
+        if all.w >= least_width && all.h >= least + if selected { 62.0 } else { 0.0 } {
             let (map, foot) = all.split_top((all.h - 104.0).max(least));
             self.draw_layers(scene, map);
             return self.draw_card(scene, foot.split_top(4.0).1, false);
         }
         let (head, body) = all.split_top(34.0);
         let layer = tab.unwrap_or(self.way.at(self.now).layer as usize);
-        for (at, title) in TITLES.into_iter().enumerate() {
-            let cell = Rect::new(head.x + head.w / 3.0 * at as f32, head.y, head.w / 3.0, 32.0);
-            if at == layer {
-                scene.rect(cell.inset(1.0, 2.0), 5.0, CHIP.alpha(70));
-            }
-            button(scene, cell, LayersTarget::Layer(at), title);
+        if scene.print {
+            scene.text_middle(head.center(), TITLES[layer], TextStyle::new(13.0).bold().middle());
+        } else {
+            draw_tabs(scene, head, layer);
         }
         if selected && tab.is_none() {
             return self.draw_card(scene, body, true);

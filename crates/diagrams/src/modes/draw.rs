@@ -14,12 +14,14 @@ use super::periods::{self, BreakerPeriod, FLOOR, ModePeriod, NAMES, ResponseCoun
 use super::target::ModesTarget;
 use crate::kit::cluster::{DrawContext, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
+use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
 use figure::{Frame, LegendSymbol, SAMPLE, Server, words};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Lanes;
 use scene::metrics::ellipsize;
+use scene::tokens::text_on;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The legend symbols that this diagram adds to those of a cluster.
@@ -164,7 +166,8 @@ impl<'a> Picture<'a> {
 
     fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
         let window = (self.stage.params.length.as_us() as f32 * 0.6 * zoom) as u64;
-        let window = Time::us(window).min(self.stage.params.length).max(Time::ms(1));
+        let longest = lanes::longest_span(self.stage.params.length, self.now);
+        let window = Time::us(window).min(longest).max(Time::ms(1));
         match view {
             0 => state_machine::draw(self, area, zoom, scene),
             1 => self.draw_lanes(area, window, scene),
@@ -243,6 +246,11 @@ impl<'a> Picture<'a> {
         };
         let wrong = span.is_wrong();
         bar(scene, place, span.shown(), wrong);
+        // In grey, the colours of the modes are hard to tell apart.
+        if scene.print && !wrong && place.h >= 14.0 {
+            let style = TextStyle::new(11.0).middle().token(text_on(TOKENS[span.shown()]));
+            first_fit(scene, place, place.center(), &[TITLES[span.shown()]], style);
+        }
         let sign = if wrong { "wrong" } else { NAMES[span.shown()] };
         let truth = if majority { "could" } else { "could not" };
         let words = format!(

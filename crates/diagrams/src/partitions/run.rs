@@ -3,6 +3,7 @@
 use super::cluster::Cluster;
 use super::params::Params;
 use super::record::{RecordWriter, shown};
+use crate::kit::lanes::longest_span;
 use figure::run::SimRun;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{System, Workload};
@@ -55,7 +56,8 @@ pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster
 /// much as by itself.
 pub fn window(params: &Params, now: Time, zoom: f32) -> (Time, Time) {
     let span = (params.beat * 60).max(params.timeout * 12).max(Time::s(1));
-    let span = Time::us((span.as_us() as f32 * zoom) as u64).max(params.beat).min(params.length);
+    let longest = longest_span(params.length, now);
+    let span = Time::us((span.as_us() as f32 * zoom) as u64).max(params.beat).min(longest);
     let to = (now + span / 10).max(span);
     (to - span, to)
 }

@@ -11,8 +11,10 @@ use scene::{Font, Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// Draws the chosen reason into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let (body, tabs) = area.split_top(area.h - 30.0);
-    draw_tabs(picture, scene, tabs);
+    let (body, tabs) = area.split_top(area.h - if scene.print { 6.0 } else { 30.0 });
+    if !scene.print {
+        draw_tabs(picture, scene, tabs);
+    }
     match picture.lens {
         ExplanationTab::Waits => draw_waits(picture, scene, body),
         ExplanationTab::Diamond => draw_commuting(picture, scene, body),

@@ -36,7 +36,9 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
     let label = "All reachable configurations, starting at the top. The red line is this run.";
     scene.add_hit(Hit::pointer_only(BivalenceTarget::Graph, label, view.seen()));
     scene.clip(view.seen(), |scene| draw_graph(picture, scene, view, &place));
-    draw_zoom(picture, scene, area);
+    if !scene.print {
+        draw_zoom(picture, scene, area);
+    }
     let mut at = Point::new(area.x + 16.0, body.bottom() + LINE);
     for text in legend {
         scene.text_middle(at, text, LEGEND);

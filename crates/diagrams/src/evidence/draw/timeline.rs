@@ -113,6 +113,7 @@ impl Timeline<'_> {
             &["Time"],
             text.end(),
         );
+        scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
         for tick in self.lanes.ticks(64.0) {
             let at = Point::new(tick.x, y);
             scene.line(at, at.offset(0.0, 4.0), style);

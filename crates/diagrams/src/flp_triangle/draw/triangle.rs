@@ -89,7 +89,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     drawing.draw_assumptions(scene);
     let dropped = CORNERS.iter().rposition(|corner| !corner.holds(picture.params));
     let (here, handle) = spots[dropped.map_or(0, |corner| corner + 1)];
-    for (spot, at) in spots.iter().filter(|(spot, _)| *spot != here) {
+    let is_live = !scene.print;
+    for (spot, at) in spots.iter().filter(|(spot, _)| is_live && *spot != here) {
         let hit =
             Hit::new(TriangleTarget::Spot(spot.0), spot.label(), Rect::around(*at, 14.0, 14.0));
         scene.add_hit(hit.symbol("spot"));
@@ -122,7 +123,9 @@ impl Drawing<'_> {
         let chosen = !CORNERS[corner].holds(self.params);
         scene.line(a, b, if chosen { Style::stroke(Token::Ink, 5.0) } else { EDGE });
         let (spot, at) = (KnobPosition::without(corner), a.lerp(b, 0.5));
-        glyph::spot(scene, at);
+        if !scene.print {
+            glyph::spot(scene, at);
+        }
         let rect = Rect::around(at, 3.0, 3.0);
         let hit = Hit::pointer_only(TriangleTarget::Spot(spot.0), spot.label(), rect);
         scene.add_hit(hit.along(a, b).symbol("edge"));

@@ -60,8 +60,11 @@ impl Plot<'_> {
         let small = TextStyle::new(11.0).muted();
         scene.text(at, TRANSPORTS[self.index], TextStyle::new(13.0).bold());
         if area.w > 560.0 {
-            let zoom =
-                if self.shown.len() > HITS { "; zoom in to point at each packet" } else { "" };
+            let zoom = if self.shown.len() > HITS && !scene.print {
+                "; zoom in to point at each packet"
+            } else {
+                ""
+            };
             scene.text(at.offset(46.0, 0.0), format!("{about}{zoom}"), small);
         }
         let mut x = area.right() - 190.0;

@@ -344,6 +344,7 @@ impl Panel<'_> {
         let (y, line) = (rect.bottom() + 2.0, Style::stroke(Token::Muted, 1.0));
         let style = TextStyle::new(13.0).middle().muted();
         scene.line(Point::new(rect.x, y), Point::new(rect.right() + self.packet_width, y), line);
+        scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
         for tick in self.lanes.ticks(70.0) {
             let at = Point::new(tick.x, y);
             scene.line(at, at.offset(0.0, 4.0), line);

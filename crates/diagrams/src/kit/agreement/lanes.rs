@@ -64,6 +64,7 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
             scene.heading(area, &title);
             view.plot.draw_axis(scene, area);
         }
+        lanes::limit_axis(scene, view.plot.now.saturating_sub(self.story.run.trail().span()));
         view.draw_bands(scene);
         view.draw_gst(scene);
         lanes::playhead(scene, &view.plot.lanes, view.plot.now);
@@ -126,6 +127,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     fn draw_step_axis(&self, scene: &mut Scene) {
         let (lanes, style) = (&self.plot.lanes, self.of.text().middle().muted());
         let step = lanes.rect.w * 0.99e6 / (lanes.to_us - lanes.from_us).max(1) as f32;
+        scene.time_axis = Some((lanes.from_us, lanes.to_us));
         for tick in lanes.ticks(step.max(36.0)) {
             let at = Point::new(tick.x, lanes.rect.bottom());
             scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));

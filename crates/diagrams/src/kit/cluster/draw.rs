@@ -40,6 +40,10 @@ pub struct ViewInput<'a> {
     pub picked: NodeSet,
     /// The length of the time window in the space-time and history views.
     pub window: Time,
+    /// True if the reader has chosen the length of the window.
+    pub zoomed: bool,
+    /// The time before which the run has discarded its messages.
+    pub messages_since: Time,
 }
 
 impl ViewInput<'_> {

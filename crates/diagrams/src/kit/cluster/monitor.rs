@@ -9,6 +9,7 @@ use super::report::ClusterReport;
 use super::snapshot::{EndedMessage, Snapshot};
 use super::store::{Msg, ObservableStore};
 use super::{menu, text};
+use crate::kit::lanes::longest_span;
 use figure::diagram::{TimeJump as Event, message_jumps};
 use figure::run::Run as _;
 use figure::{Action, Frame, LogLine, MenuItem, RunTarget, TextAlternative, View};
@@ -63,9 +64,10 @@ fn message<S: ObservableStore>(run: &Run<S>, id: u32) -> Option<MessageView<'_, 
 
 /// How much time the views show: their own share of what the trail remembers, closer or farther, at
 /// most the whole run.
-fn zoomed<S: ObservableStore>(run: &Run<S>, zoom: f32) -> Time {
+fn zoomed<S: ObservableStore>(run: &Run<S>, zoom: f32, now: Time) -> Time {
     let own = run.trail().span().as_us() / config::TRAIL_WINDOWS;
-    let end = run.known_end().unwrap_or_else(|| run.computed_until()).as_us().max(1_000);
+    let end = run.known_end().unwrap_or_else(|| run.computed_until());
+    let end = longest_span(end, now).as_us().max(1_000);
     let wanted = (own as f32 * zoom).min(end as f32) as u64;
     Time::us(wanted.max(1_000))
 }
@@ -372,7 +374,9 @@ impl ClusterMonitor {
             zones: &self.judgement.sides_at(record, &run.setup().places, self.snapshot.at),
             names: names(run),
             picked: self.picked,
-            window: zoomed(run, zoom),
+            window: zoomed(run, zoom, self.snapshot.at),
+            zoomed: (zoom - 1.0).abs() > f32::EPSILON,
+            messages_since: self.snapshot.at.saturating_sub(run.trail().span()),
         })
     }
 

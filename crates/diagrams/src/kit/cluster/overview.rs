@@ -28,10 +28,10 @@ impl ClusterMonitor {
     pub fn draw_history_strip<S: ObservableStore>(
         &self,
         run: &Run<S>,
-        area: Rect,
+        (area, zoom): (Rect, f32),
         scene: &mut Scene,
     ) {
-        self.picture(run, 1.0, |it| strip::draw(it, area, scene));
+        self.picture(run, zoom, |it| strip::draw(it, area, scene));
     }
 
     /// Splits `area` into an upper part and a lower part that is as high as the history strip.
@@ -44,13 +44,13 @@ impl ClusterMonitor {
     pub fn draw_overview<S: ObservableStore>(
         &mut self,
         run: &Run<S>,
-        area: Rect,
+        (area, zoom): (Rect, f32),
         tint: Token,
         scene: &mut Scene,
     ) {
         let (top, bottom) = self.split_for_strip(area);
         self.draw_large_cluster(run, top, tint, scene);
-        self.draw_history_strip(run, bottom, scene);
+        self.draw_history_strip(run, (bottom, zoom), scene);
     }
 }
 

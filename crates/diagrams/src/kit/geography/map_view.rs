@@ -200,7 +200,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         let at = |region: usize| chart.point(places[region]);
         let (shape, size, style) = REGION;
         for (region, it) in sites.matrix.regions().iter().enumerate() {
-            if !sites.servers.contains(&region) {
+            if !scene.print && !sites.servers.contains(&region) {
                 scene.mark(at(region), shape, size, style);
                 let label = format!("{}: no replica", it.name);
                 let hit =

@@ -55,6 +55,9 @@ impl MapView<'_> {
         for line in wrap(&format!("{} ({})", place.words, place.source), plain.font, area.w) {
             flow.text(scene, line, (area.w, 17.0), plain);
         }
+        if scene.print {
+            return;
+        }
         flow.last.h += 4.0;
         let mut offer = |target, label: &str| {
             if let Some(cell) = flow.next(chip_width(label) + 8.0, if alone { 30.0 } else { ROW }) {

@@ -100,6 +100,7 @@ fn draw_axis(scene: &mut Scene, lanes: &Lanes) {
     let (y, text) = (rect.bottom() + 1.0, TextStyle::new(13.0).muted());
     scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), style);
     first_fit(scene, scene.bounds(), Point::new(rect.x - 28.0, y + 14.0), &["Time"], text.end());
+    scene.time_axis = Some((lanes.from_us, lanes.to_us));
     for tick in lanes.ticks(64.0) {
         let at = Point::new(tick.x, y);
         scene.line(at, at.offset(0.0, 4.0), style);

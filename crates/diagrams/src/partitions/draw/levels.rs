@@ -33,6 +33,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let ((by, of), now) = (picture.params.pair(), picture.now());
     scene.heading(area, &format!("{by}'s suspicion that {of} has crashed"));
     let (from, to) = run::window(picture.params, now, zoom);
+    scene.time_axis = Some((from.as_us(), to.as_us()));
     let rect =
         Rect::new(area.x + INDENT, area.y + 38.0, area.w - INDENT - 8.0, area.h - 52.0 - 7.0 * ROW);
     let x = Axis::window("time, s", (from.as_s_f64(), to.as_s_f64()), 6);

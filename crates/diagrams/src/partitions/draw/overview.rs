@@ -283,6 +283,7 @@ impl Timeline<'_> {
         let (y, line) = (rect.bottom() + 1.0, Style::stroke(Token::Muted, 1.0));
         let style = TextStyle::new(13.0).middle().muted();
         scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), line);
+        scene.time_axis = Some((self.scale.from_us, self.scale.to_us));
         for tick in self.scale.ticks(64.0) {
             scene.line(Point::new(tick.x, y), Point::new(tick.x, y + 4.0), line);
             let half = text_width(&tick.label, style.font) / 2.0 + 2.0;

@@ -20,6 +20,7 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     }
     cut_shade(picture, scene, rect, |at: Time| plot.lines.lanes.x(at.as_us()));
     plot.lines.draw_axis(scene, area);
+    lanes::limit_axis(scene, picture.messages_since);
     plot.draw_names(scene);
     scene.clip(Rect { x: rect.x - 3.0, w: rect.w + 6.0, ..rect }, |scene| {
         plot.draw_messages(scene);

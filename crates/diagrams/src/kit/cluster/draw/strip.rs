@@ -61,8 +61,11 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
 }
 
 /// Returns a period that holds about `room` operations. It ends at the playhead, unless that would
-/// push the violation out of view.
+/// push the violation out of view. A span that the reader has chosen takes precedence.
 fn window(picture: &ViewInput<'_>, room: usize) -> (Time, Time) {
+    if picture.zoomed {
+        return picture.span();
+    }
     let (all, now) = (picture.judgement.operations(), picture.snapshot.at);
     let begun = all.partition_point(|op| op.invoked <= now);
     let (mut first, mut to) = (begun.saturating_sub(room), now);
@@ -106,6 +109,7 @@ impl Strip<'_> {
         }
         let y = rect.bottom() + 13.0;
         first_fit(scene, self.area, Point::new(self.area.x, y), &["Time"], SMALL.muted());
+        scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
         for tick in self.lanes.ticks(48.0_f32.max(rect.w / 11.0)) {
             let at = Point::new(tick.x, rect.bottom());
             scene.line(at, at.offset(0.0, 4.0), HAIR);

@@ -1,0 +1,122 @@
+//! Pictures for print: plain colours, no controls, a chosen span of time, a legend and a link.
+
+use crate::call::bivalent;
+use figure::Figure;
+use figure::image::{self, PrintOptions};
+use machine::Time;
+use scene::{Item, Scene};
+
+/// Opens the first example of each diagram at its opening moment.
+fn first_examples() -> impl Iterator<Item = Box<dyn Figure>> {
+    diagrams::ENTRIES.iter().map(|entry| {
+        let example = lessons::of(entry.id).first_example();
+        let mut figure = entry.open(&params::Link::parse(&example.link).0);
+        image::run_to_end(figure.as_mut());
+        figure.seek(example.at);
+        figure
+    })
+}
+
+fn texts(scene: &Scene) -> impl Iterator<Item = &str> {
+    scene.items.iter().filter_map(|item| match item {
+        Item::Text { text, .. } => Some(text.as_str()),
+        _ => None,
+    })
+}
+
+/// Returns the controls and the instructions in a scene.
+fn controls(scene: &Scene) -> Vec<String> {
+    let buttons = scene.hits.iter().filter(|hit| {
+        let kinds = ["switch", "layer:", "choice:", "lens:", "zoom:"];
+        kinds.iter().any(|kind| hit.target.as_str().starts_with(kind))
+            || ["tool", "spot", "region"].contains(&hit.sign)
+    });
+    let orders = texts(scene).filter(|text| {
+        let text = text.to_lowercase();
+        ["click", "drag", "zoom", "point at"].iter().any(|word| text.contains(word))
+    });
+    buttons.map(|hit| hit.target.as_str()).chain(orders).map(str::to_owned).collect()
+}
+
+#[test]
+fn every_view_prints_without_controls_and_at_a_chosen_span() {
+    let mut problems = Vec::new();
+    for mut figure in first_examples() {
+        let (figure, mut found) = (figure.as_mut(), Vec::new());
+        let (entry, from) = (figure.entry(), figure.now() - figure.now() / 5);
+        for view in (0..entry.views.len()).map(Some).chain([None]) {
+            let options = PrintOptions { legend: true, ..PrintOptions::for_view(view, "") };
+            let scene = image::print_scene(figure, &options);
+            found.extend(scene.validate().err().map(|error| format!("{view:?}: {error:?}")));
+            found.extend(controls(&scene).iter().map(|control| format!("{view:?}: {control}")));
+            if view == Some(0) {
+                let plain = image::print_scene(figure, &PrintOptions::default());
+                found.extend(plain.illegible_texts(13.0));
+            }
+            let span = image::span_from(figure, &options, from);
+            assert_eq!(span.is_ok(), scene.time_axis.is_some(), "{} {view:?}", entry.id);
+            let Ok(span) = span else { continue };
+            // A run keeps only its recent messages, which limits the message timeline.
+            if span.note.is_some() && view.is_some_and(|view| entry.views[view].id == "lanes") {
+                continue;
+            }
+            let zoomed = image::print_scene(figure, &PrintOptions { zoom: span.zoom, ..options });
+            let start = Time::us(zoomed.time_axis.expect("an axis").0);
+            if start > from || from - start > figure.now() / 400 {
+                found.push(format!("{view:?} starts at {start}, not at {from}"));
+            }
+        }
+        problems.extend(found.iter().map(|problem| format!("{}: {problem}", entry.id)));
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn the_default_svg_is_light_for_a_renderer_without_custom_properties() {
+    let auto = bivalent("render cap").out;
+    assert!(!auto.contains("var("));
+    let pixels = |svg: &str| site::raster::png(svg, 0.5, "").expect("an image");
+    assert!(pixels(&auto) == pixels(&bivalent("render cap --theme light").out));
+    let dark = bivalent("render cap --theme dark").out.replace("bv-dark", "bv-auto");
+    let (_, query) = auto.split_once("@media (prefers-color-scheme:dark){").expect("a query");
+    let (query, _) = query.split_once("}}</style>").expect("the query comes last");
+    assert!(query.split('}').all(|rule| dark.contains(rule)), "{query}");
+}
+
+#[test]
+fn the_span_reaches_the_start_of_the_run_and_is_kept_in_the_link() {
+    let drawn = bivalent("render cap?len=3s --at 3s --from 0 --view history");
+    assert_eq!(drawn.err, "");
+    let (_, keys) = drawn.out.split_once("&amp;view=history&amp;zoom=").expect("a zoom");
+    let zoom = keys.split('<').next().expect("a number");
+    let replayed = bivalent(&format!("render cap?len=3s&t=3&view=history&zoom={zoom}")).out;
+    let usual = bivalent("render cap?len=3s&t=3&view=history").out;
+    let has_early_tick = |svg: &str| svg.contains(">1 s<") || svg.contains(">1.0 s<");
+    assert!(has_early_tick(&drawn.out) && has_early_tick(&replayed) && !has_early_tick(&usual));
+}
+
+#[test]
+fn a_span_that_cannot_be_drawn_is_reported() {
+    let none = bivalent("render quorums --from 0");
+    assert_eq!(none.status, 3);
+    assert!(none.err.contains("no time axis; the views with one are: "), "{}", none.err);
+    let late = bivalent("render cap --at 1s --from 2s");
+    assert!(late.status == 3 && late.err.contains("must start before"), "{}", late.err);
+    // The run keeps only its recent messages.
+    let long = bivalent("render cap?len=20s --at 19s --from 0 --view lanes");
+    assert!(long.status == 0 && long.err.contains("cannot start at 0 s"), "{}", long.err);
+}
+
+#[test]
+fn the_legend_and_the_link_are_optional() {
+    let cap = diagrams::ENTRIES.iter().find(|entry| entry.id == "cap").expect("cap");
+    let explained = |svg: &str| {
+        cap.legend.iter().filter(|symbol| svg.contains(&format!(">{}</text>", symbol.name))).count()
+    };
+    let (plain, other) =
+        (bivalent("render cap").out, bivalent("render cap --legend --no-link").out);
+    assert!(plain.contains("cap?v=1") && !other.contains("cap?v=1"));
+    // The main picture does not colour the sides, as the sample of that symbol does.
+    assert!(!other.contains("blue if CP"));
+    assert!(explained(&plain) < explained(&other) && explained(&other) < cap.legend.len() / 2);
+}

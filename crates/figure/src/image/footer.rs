@@ -1,0 +1,149 @@
+//! The legend and the link below a picture for print.
+
+use crate::{LegendSymbol, SAMPLE};
+use scene::metrics::{ellipsize, text_width, wrap};
+use scene::{
+    Address, Hit, Item, Path, Point, Rect, Scene, Segment, Shape, Style, TextStyle, Token,
+};
+
+/// The distance of the legend and the link from the sides.
+const MARGIN: f32 = 8.0;
+/// The height of a line of text.
+const LINE: f32 = 14.0;
+const LEGEND_TEXT: TextStyle = TextStyle::new(12.0);
+/// The minimum width of a column of the legend.
+const COLUMN: f32 = 250.0;
+const LINK_TEXT: TextStyle = TextStyle::new(10.0);
+/// The maximum number of lines of a link. The file's description holds the whole link.
+const LINK_LINES: usize = 3;
+
+/// Extends the scene downwards with a legend of those `symbols` that it contains.
+pub(super) fn append_legend(scene: &mut Scene, symbols: &[LegendSymbol]) {
+    let drawn: Vec<&LegendSymbol> = symbols.iter().filter(|it| is_drawn(it, scene)).collect();
+    if drawn.is_empty() {
+        return;
+    }
+    let (width, mut y) = (scene.width - 2.0 * MARGIN, scene.height + 4.0);
+    let rule = Style::stroke(Token::Line, 1.0);
+    scene.line(Point::new(MARGIN, y), Point::new(MARGIN + width, y), rule);
+    y += 6.0;
+    let columns = (width / COLUMN).floor().max(1.0);
+    let (column_width, indent) = (width / columns, SAMPLE.0 + 6.0);
+    for row in drawn.chunks(columns as usize) {
+        let mut lines = 1;
+        for (column, symbol) in row.iter().enumerate() {
+            let corner = Point::new(MARGIN + column as f32 * column_width, y);
+            append_sample(scene, symbol, corner);
+            let name = wrap(symbol.name, LEGEND_TEXT.font, column_width - indent - MARGIN);
+            lines = lines.max(name.len());
+            for (line, text) in name.into_iter().enumerate() {
+                let at = corner.offset(indent, SAMPLE.1 / 2.0 + line as f32 * LINE);
+                scene.text_middle(at, text, LEGEND_TEXT);
+            }
+        }
+        y += lines as f32 * LINE + 7.0;
+    }
+    scene.height = y + 2.0;
+}
+
+fn sample(symbol: &LegendSymbol) -> Scene {
+    let mut sample = Scene::default();
+    sample.clear(SAMPLE.0, SAMPLE.1);
+    (symbol.draw)(&mut sample);
+    sample
+}
+
+/// Returns true if the scene has an object with this symbol, and has the shapes and colours of the
+/// symbol's sample. Another view may draw the same object differently from the sample.
+fn is_drawn(symbol: &LegendSymbol, scene: &Scene) -> bool {
+    let is_present = |part| scene.items.iter().filter_map(appearance).any(|it| it == part);
+    scene.hits.iter().any(|hit| hit.sign == symbol.id)
+        && sample(symbol).items.iter().filter_map(appearance).all(is_present)
+}
+
+/// Returns the shape of an item, which is `None` for a line or a path, and its main colour.
+fn appearance(item: &Item) -> Option<(Option<Shape>, Token)> {
+    let (shape, style) = match item {
+        Item::Rect { style, .. } => (Some(Shape::Square), style),
+        Item::Circle { style, .. } => (Some(Shape::Circle), style),
+        Item::Mark { shape, style, .. } => (Some(*shape), style),
+        Item::Line { style, .. } | Item::Path { style, .. } => (None, style),
+        _ => return None,
+    };
+    let color = style.fill.into_iter().chain(style.stroke).find(|token| *token != Token::Surface);
+    Some((shape, color?))
+}
+
+/// Draws the sample of a symbol with its top left corner at `corner`.
+fn append_sample(scene: &mut Scene, symbol: &LegendSymbol, corner: Point) {
+    let sample = sample(symbol);
+    let moved = |point: Point| point.offset(corner.x, corner.y);
+    let first = scene.segments.len() as u32;
+    scene.segments.extend(sample.segments.into_iter().map(|segment| match segment {
+        Segment::Move(to) => Segment::Move(moved(to)),
+        Segment::Line(to) => Segment::Line(moved(to)),
+        Segment::Cubic(a, b, to) => Segment::Cubic(moved(a), moved(b), moved(to)),
+        Segment::Close => Segment::Close,
+    }));
+    for mut item in sample.items {
+        match &mut item {
+            Item::Rect { rect, .. } | Item::Clip(rect) => {
+                *rect = Rect::new(rect.x + corner.x, rect.y + corner.y, rect.w, rect.h);
+            }
+            Item::Circle { center: at, .. } | Item::Text { at, .. } | Item::Mark { at, .. } => {
+                *at = moved(*at);
+            }
+            Item::Line { from, to, .. } => (*from, *to) = (moved(*from), moved(*to)),
+            Item::Path { path, .. } => {
+                *path = Path { start: path.start + first, end: path.end + first };
+            }
+            Item::EndClip | Item::Series(_) | Item::EndSeries => {}
+        }
+        scene.items.push(item);
+    }
+}
+
+/// A link in small print, broken into lines.
+pub(super) struct PrintedLink<'a> {
+    address: &'a str,
+    lines: Vec<String>,
+}
+
+impl<'a> PrintedLink<'a> {
+    /// Breaks `address` at any letter, to fit a picture that is `width` pixels wide.
+    pub(super) fn new(address: &'a str, width: f32) -> Self {
+        let width = width - 2.0 * MARGIN;
+        let mut lines = vec![String::new()];
+        for letter in address.chars() {
+            let last = lines.len() - 1;
+            lines[last].push(letter);
+            if text_width(&lines[last], LINK_TEXT.font) <= width {
+                continue;
+            }
+            if lines.len() == LINK_LINES {
+                lines[last] = ellipsize(&lines[last], LINK_TEXT.font, width);
+                break;
+            }
+            lines[last].pop();
+            lines.push(letter.into());
+        }
+        Self { address, lines }
+    }
+
+    pub(super) fn height(&self) -> f32 {
+        LINE * self.lines.len() as f32
+    }
+
+    /// Extends the scene downwards with the link.
+    pub(super) fn append_to(self, scene: &mut Scene) {
+        let area = Rect::new(0.0, scene.height, scene.width, self.height());
+        scene.height = area.bottom();
+        for (line, text) in (0_u8..).zip(self.lines) {
+            let middle = area.y + LINE * (f32::from(line) + 0.5);
+            scene.text_middle(Point::new(MARGIN, middle), text, LINK_TEXT.muted());
+        }
+        if svg::is_url(self.address) {
+            scene.add_hit(Hit::new(Address(self.address), "Open this run", area));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! Pictures for print: one view without its controls, with an optional legend and link.
+
+use super::{footer, replay_url, written};
+use crate::{Figure, Frame};
+use scene::Scene;
+use svg::Coloring;
+
+/// The default size in CSS pixels. At a width of 12 cm, a main picture's labels are about 7 pt.
+pub const BOOK_SIZE: (f32, f32) = (640.0, 440.0);
+
+/// The default size of a picture with all views side by side.
+const WIDE_SIZE: (f32, f32) = (915.0, 472.0);
+
+/// The options of a picture for print.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PrintOptions {
+    /// An index into [`Entry::views`](crate::Entry::views), or `None` for all views together.
+    pub view: Option<usize>,
+    /// The width and height in CSS pixels. They include the link. A legend adds to the height.
+    pub size: (f32, f32),
+    /// The source of the colours.
+    pub theme: Coloring,
+    /// The span of the time axis, as a multiple of its default span. See [`span_from`](super::span_from).
+    pub zoom: f32,
+    /// True to explain the symbols of the picture below it.
+    pub legend: bool,
+    /// The link to print below the picture, if any.
+    pub link: Option<String>,
+}
+
+impl Default for PrintOptions {
+    fn default() -> Self {
+        let (view, theme) = (Some(0), Coloring::Light);
+        Self { view, size: BOOK_SIZE, theme, zoom: 1.0, legend: false, link: None }
+    }
+}
+
+impl PrintOptions {
+    /// Returns the default options for a view, with the `zoom` that the link `opened` asks for.
+    #[must_use]
+    pub fn for_view(view: Option<usize>, opened: &str) -> Self {
+        let size = if view.is_some() { BOOK_SIZE } else { WIDE_SIZE };
+        Self { view, size, zoom: zoom_in_link(opened), ..Self::default() }
+    }
+
+    /// Returns the [`replay_url`] of the run, with the view and the zoom of this picture.
+    #[must_use]
+    pub fn replay_url(&self, figure: &dyn Figure, opened: &str) -> String {
+        let mut url = replay_url(figure, opened);
+        let ids: Vec<&str> = figure.entry().view_ids().collect();
+        let view = ids.get(self.view.unwrap_or(ids.len() - 1)).filter(|_| self.view != Some(0));
+        let zoom = match format!("{:.4}", self.zoom).trim_end_matches('0').trim_end_matches('.') {
+            "1" => None,
+            "inf" => Some("zoom=all".to_owned()),
+            zoom => Some(format!("zoom={zoom}")),
+        };
+        for pair in view.map(|id| format!("view={id}")).into_iter().chain(zoom) {
+            url.push(if url.contains('?') { '&' } else { '?' });
+            url.push_str(&pair);
+        }
+        url
+    }
+}
+
+/// Reads a link's key `zoom` as a page does: `all`, or a factor from 1/64 to 64.
+fn zoom_in_link(link: &str) -> f32 {
+    let mut pairs = link.trim().split('#').next().unwrap_or_default().split(['?', '&', ';']);
+    match pairs.find_map(|pair| pair.strip_prefix("zoom=")) {
+        Some("all") => f32::INFINITY,
+        text => text
+            .and_then(|text| text.parse::<f32>().ok())
+            .filter(|zoom| zoom.is_normal())
+            .map_or(1.0, |zoom| zoom.clamp(1.0 / 64.0, 64.0)),
+    }
+}
+
+/// Renders the run at the playhead, with its highlights, as a standalone SVG file for print.
+pub fn render_print(figure: &mut dyn Figure, options: &PrintOptions) -> String {
+    let scene = print_scene(figure, options);
+    written(figure, &scene, options.theme, options.link.as_deref().unwrap_or_default())
+}
+
+/// Draws the scene that [`render_print`] writes.
+pub fn print_scene(figure: &mut dyn Figure, options: &PrintOptions) -> Scene {
+    let (width, height) = options.size;
+    let link = options.link.as_deref().map(|address| footer::PrintedLink::new(address, width));
+    let height = height - link.as_ref().map_or(0.0, footer::PrintedLink::height);
+    let mut scene = Scene { print: true, ..Scene::default() };
+    figure.draw(Frame { width, height, view: options.view, zoom: options.zoom }, &mut scene);
+    if options.legend {
+        footer::append_legend(&mut scene, figure.entry().legend);
+    }
+    if let Some(link) = link {
+        link.append_to(&mut scene);
+    }
+    scene
+}
