@@ -10,7 +10,8 @@ use suite::site;
 pub fn in_column(screen: Screen, body: &str) -> Browser {
     let browser = Browser::start(screen, Theme::Light);
     let page = format!("<style>main {{ max-width: 700px }}</style>{body}");
-    browser.open(&chapter_with("style-src 'unsafe-inline'", &page));
+    let policy = format!("style-src 'unsafe-inline'; worker-src blob: {}", site::url());
+    browser.open(&chapter_with(&policy, &page));
     sees_live(&browser, 1);
     browser
 }
@@ -74,7 +75,8 @@ fn every_documented_attribute_is_observed_and_reflected() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_live_figure_follows_its_properties() {
-    let browser = reads("<bivalent-figure src='cap?t=0.2' controls></bivalent-figure>");
+    let browser =
+        in_column(Screen::DESKTOP, "<bivalent-figure src='cap?t=0.2' controls></bivalent-figure>");
     holds(&browser, "figure.figure?.notes && shown('.acts button').length");
     let outline = "[...inside('.side').querySelectorAll('.row,.chips,.headline,.tools>*')]\
                    .map(el => [el.className, el.parentNode.className, el.hidden])";
@@ -213,8 +215,7 @@ fn a_frame_takes_the_elements_options_and_fits_its_height() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_widget_and_its_model_follow_each_other() {
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    browser.open(&format!("{}docs/", site::url()));
+    let browser = reads("");
     let render = "const { render } = (await imported(arguments[0], 'widget.js')).default; \
                   const values = new Map([['src', arguments[0] + 'cap/?n=3']]), listeners = {}; \
                   window.model = { listeners, get: key => values.get(key), on: (type, call) => listeners[type] = call, \
