@@ -28,7 +28,8 @@ pub struct Args {
 
 const NOTES: &str = "\
 The site's build runs this command as its last step. You can run it again, for example to set
---base. It replaces the files that it wrote before.
+--base. It replaces the files that it wrote before. In a release, --base also sets the address of
+this version's copy, DIR/v/VERSION/.
 
 Files for each diagram:
   DIR/ID/index.html   The diagram's page
@@ -39,7 +40,9 @@ Files for each diagram:
   DIR/ID/card.png     The link preview image, 1200 by 630 pixels
   DIR/ID/texts.json   The explanatory texts that the page loads
   DIR/ID/guide.json   The part of those texts that an embedded figure loads
-  DIR/ID/oembed.json  The oEmbed response
+  DIR/ID/oembed.json  The oEmbed response that embeds the diagram without settings
+  DIR/ID/oembed-link.json
+                      The oEmbed response that the page advertises, which embeds no run
 
 Files for the whole site:
   DIR/index.html      The gallery

@@ -31,7 +31,8 @@ pub struct Options<'a> {
 }
 
 /// Writes the pages, images and data files into `dir`, which holds the compiled scripts and
-/// modules. Files from an earlier build are replaced.
+/// modules. Files from an earlier build are replaced. A base URL is also written into this
+/// version's copy in `v/`, if there is one.
 ///
 /// # Errors
 /// Fails if `dir` does not hold the site's scripts, or if a file cannot be read or written.
@@ -52,8 +53,16 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
     builder.write_example_images()?;
     builder.write_tour_images()?;
     builder.write_other_pages()?;
-    // This step is last because it lists all the other files.
-    offline::write_lists(dir)
+    // This step comes after the others because it lists their files.
+    offline::write_lists(dir)?;
+    let pinned = format!("{}/{}", catalogue::RELEASES_FOLDER, env!("CARGO_PKG_VERSION"));
+    match options.base {
+        Some(base) if dir.join(&pinned).is_dir() => {
+            let base = format!("{base}/{pinned}");
+            build(&dir.join(pinned), Options { base: Some(&base), ..options })
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Updates only the catalogue and the service worker's file lists.
@@ -127,6 +136,7 @@ impl Builder<'_> {
         let texts = Texts::of(entry, precomputed.index);
         self.write(&file("texts.json"), serde_json::to_string(&texts)?)?;
         self.write(&file("guide.json"), serde_json::to_string(&texts.for_embedding())?)?;
+        self.write(&file("oembed-link.json"), metadata::oembed_link(&self.site, entry))?;
         self.write(&file("oembed.json"), metadata::oembed(&self.site, entry)?)
     }
 

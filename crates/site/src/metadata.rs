@@ -6,44 +6,50 @@ use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::Entry;
 use minijinja::{Value, context};
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 const PROVIDER: &str = "Bivalent";
 
 /// The width and height of an embedded figure, in CSS pixels.
-const FRAME_SIZE: (u16, u16) = (915, 720);
+const FRAME_SIZE: (u16, u16) = (700, 560);
 
-/// Returns a diagram's oEmbed 1.0 response. An iframe needs an absolute URL, so a site without a
-/// base URL gets a response of the type `link`.
+/// Returns the oEmbed 1.0 response that a diagram's page advertises. A static host returns it for
+/// every run of the diagram, so it has the type `link` and embeds no run.
+pub fn oembed_link(site: &Site<'_>, entry: &Entry) -> String {
+    link_response(site, entry).to_string()
+}
+
+/// Returns the oEmbed 1.0 response for a diagram's address without settings. An iframe needs an
+/// absolute URL, so a site without a base URL gets a response of the type `link`.
 pub fn oembed(site: &Site<'_>, entry: &Entry) -> Result<String> {
-    let (title, version) = (entry.title, "1.0");
-    let Some(base) = site.base else {
-        let link = json!({
-            "version": version,
-            "type": "link",
-            "title": title,
-            "provider_name": PROVIDER,
-        });
-        return Ok(link.to_string());
-    };
-    let (width, height) = FRAME_SIZE;
-    let page = format!("{base}/{}/", entry.id);
-    let variables = context! { page => &page, width, height, title };
-    let frame = site.templates.render("oembed_frame.html", variables)?;
-    let rich = json!({
-        "version": version,
-        "type": "rich",
-        "title": title,
+    let mut response = link_response(site, entry);
+    if let Some(base) = site.base {
+        let (width, height) = FRAME_SIZE;
+        let page = format!("{base}/{}/", entry.id);
+        let variables = context! { page, width, height, title => entry.title };
+        let frame = site.templates.render("oembed_frame.html", variables)?;
+        response["type"] = "rich".into();
+        response["html"] = frame.trim_end().into();
+        response["width"] = width.into();
+        response["height"] = height.into();
+    }
+    Ok(response.to_string())
+}
+
+fn link_response(site: &Site<'_>, entry: &Entry) -> Json {
+    let mut response = json!({
+        "version": "1.0",
+        "type": "link",
+        "title": entry.title,
         "provider_name": PROVIDER,
-        "provider_url": format!("{base}/"),
-        "thumbnail_url": format!("{page}card.png"),
-        "thumbnail_width": social_card::SIZE.0,
-        "thumbnail_height": social_card::SIZE.1,
-        "html": frame.trim_end(),
-        "width": width,
-        "height": height,
     });
-    Ok(rich.to_string())
+    if let Some(base) = site.base {
+        response["provider_url"] = format!("{base}/").into();
+        response["thumbnail_url"] = format!("{base}/{}/card.png", entry.id).into();
+        response["thumbnail_width"] = social_card::SIZE.0.into();
+        response["thumbnail_height"] = social_card::SIZE.1.into();
+    }
+    response
 }
 
 /// Returns the sitemap of the site at `base`.

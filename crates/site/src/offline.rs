@@ -16,11 +16,12 @@ const WORKER: &str = "sw.js";
 /// Files and folders that are not cached: the worker itself, files that only other programs and
 /// sites request, rarely read pages such as the manual, and the copies of releases, which have
 /// their own workers.
-const NOT_CACHED: [&str; 12] = [
+const NOT_CACHED: [&str; 13] = [
     WORKER,
     "card.png",
     "default.svg",
     "oembed.json",
+    "oembed-link.json",
     "sitemap.xml",
     "404.html",
     "licences.txt",

@@ -1,11 +1,13 @@
 //! Social cards: the preview images that chat apps and social networks show for a link.
+//!
+//! A static host returns the same card for every run of a page. A card therefore shows no result:
+//! its picture is a sketch of the diagram, without words, status symbols or status colours.
 
 use crate::raster;
 use anyhow::Result;
-use figure::Figure;
-use figure::{Frame, Headline, Tone};
+use figure::{Entry, Figure, Frame};
 use scene::metrics::wrap;
-use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use svg::{Coloring, Options};
 
 /// The width and height in pixels that Open Graph consumers recommend.
@@ -21,14 +23,14 @@ const FIGURE: (f32, f32) = (512.0, 1.5);
 /// The distance between baselines, as a multiple of the font size.
 const LINE_HEIGHT: f32 = 1.3;
 
-/// Returns a diagram's card as PNG: its title, purpose and verdict next to the figure.
+/// Returns a diagram's card as PNG: its title and purpose next to a sketch of the figure.
 pub fn for_diagram(figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let mut panel = text_panel();
-    draw_summary(figure, &mut panel);
+    draw_summary(figure.entry(), &mut panel);
     compose(&panel, figure)
 }
 
-/// Returns the site's card as PNG: its headline next to the figure.
+/// Returns the site's card as PNG: its headline next to a sketch of the figure.
 pub fn for_site(figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let mut panel = text_panel();
     let bottom = paragraph(&mut panel, 108.0, ABOUT.0, TextStyle::new(54.0).bold());
@@ -61,6 +63,7 @@ fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let frame =
         Frame { width: (width - left) / zoom, height: height / zoom, view: Some(0), zoom: 1.0 };
     figure.draw(frame, &mut picture);
+    picture.items.retain_mut(sketch);
     let options = Options { theme: Coloring::Light, ..Options::default() };
     let picture = svg::to_svg(&picture, &options);
     let panel = svg::to_svg(panel, &Options { standalone: true, ..options });
@@ -70,23 +73,38 @@ fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
     raster::png(&card, 1.0, figure.entry().title)
 }
 
-/// Draws the diagram's title, purpose and verdict.
-fn draw_summary(figure: &dyn Figure, panel: &mut Scene) {
-    let entry = figure.entry();
+/// Gives an item the sketch's colours. Returns false if the item can state a result.
+fn sketch(item: &mut Item) -> bool {
+    match item {
+        Item::Text { .. } | Item::Mark { shape: Shape::Check | Shape::Cross, .. } => return false,
+        Item::Rect { style, .. }
+        | Item::Circle { style, .. }
+        | Item::Line { style, .. }
+        | Item::Path { style, .. }
+        | Item::Mark { style, .. } => {
+            style.fill = style.fill.map(neutral);
+            style.stroke = style.stroke.map(neutral);
+        }
+        Item::Clip(_) | Item::EndClip | Item::Series(_) | Item::EndSeries => {}
+    }
+    true
+}
+
+/// Keeps the backgrounds and the greys, and replaces every other colour with the ink's.
+fn neutral(token: Token) -> Token {
+    match token {
+        Token::Ground | Token::Surface | Token::Line | Token::Muted | Token::Gray => token,
+        _ => Token::Ink,
+    }
+}
+
+/// Draws the diagram's title and purpose.
+fn draw_summary(entry: &Entry, panel: &mut Scene) {
     let title = TextStyle::new(54.0).bold();
     let bottom = paragraph(panel, 108.0, entry.title, title);
     let purpose = TextStyle::new(27.0).token(Token::Muted);
-    let max_lines = if bottom > 250.0 { 4 } else { 5 };
-    let summary = sentences(entry.purpose, max_lines, purpose);
-    let bottom = paragraph(panel, bottom + 12.0, summary, purpose);
-    let Headline { tone, title, .. } = figure.report().headline;
-    let (symbol, token) = match tone {
-        Tone::Holds => ("✓ ", Token::Blue),
-        Tone::Violated => ("✕ ", Token::Red),
-        Tone::Waiting | Tone::Measured => ("", Token::Ink),
-    };
-    let style = TextStyle::new(30.0).bold().token(token);
-    paragraph(panel, bottom + 30.0, &format!("{symbol}{title}"), style);
+    let max_lines = if bottom > 250.0 { 6 } else { 7 };
+    paragraph(panel, bottom + 12.0, sentences(entry.purpose, max_lines, purpose), purpose);
 }
 
 /// Returns the leading sentences that fit into `max_lines`, and always at least one.

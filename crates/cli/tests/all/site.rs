@@ -156,8 +156,12 @@ fn has_metadata(dir: &Path, base: Option<&str>) {
         assert_eq!(canonical, base.map(|_| &*here));
         assert_eq!(content(&page, "property=\"og:title\""), entry.title);
         assert_eq!(content(&page, "property=\"og:image\""), here.clone() + "card.png");
-        assert_eq!(content(&page, "json+oembed\""), here.clone() + "oembed.json");
-        assert_eq!(page.contains("og:url"), base.is_some());
+        assert_eq!(content(&page, "json+oembed\""), here.clone() + "oembed-link.json");
+        assert!(!page.contains("og:url"), "it would replace the address of a shared run");
+        let alt = format!("The title “{}” next to a sketch of the diagram.", entry.title);
+        assert_eq!(content(&page, "property=\"og:image:alt\""), alt);
+        let advertised: Value = serde_json::from_str(&read("oembed-link.json")).expect("JSON");
+        assert_eq!((&advertised["type"], &advertised["html"]), (&"link".into(), &Value::Null));
         assert!(page.contains(concat!("content=\"Bivalent ", env!("CARGO_PKG_VERSION"), "+")));
 
         let data = page.split("<script type=\"application/ld+json\">").nth(1).expect("data");
@@ -170,6 +174,7 @@ fn has_metadata(dir: &Path, base: Option<&str>) {
         let frame = oembed["html"].as_str().unwrap_or_default();
         assert_eq!(frame.contains(&format!("<iframe src=\"{here}?embed\"")), base.is_some());
         assert_eq!(oembed["type"], if base.is_some() { "rich" } else { "link" });
+        assert_eq!(frame.contains("width=\"700\" height=\"560\""), base.is_some());
     }
 }
 
@@ -206,6 +211,13 @@ fn has_cards_with_text_beside_a_picture(dir: &Path) {
         };
         assert!(inked(0..512) > 1000, "{}: the title's letters", entry.id);
         assert!(inked(512..1200) > 1000, "{}: the picture", entry.id);
+        // A card stands for every run. Only the site's name, at the bottom left, has a colour.
+        let all = (0..1200).flat_map(|x| (0..630).map(move |y| (x, y)));
+        let pixels =
+            all.filter(|&(x, y)| x >= 512 || y < 550).filter_map(|(x, y)| card.pixel(x, y));
+        let colours = pixels
+            .filter(|it| it.red().abs_diff(it.green()).max(it.red().abs_diff(it.blue())) > 32);
+        assert_eq!(colours.count(), 0, "{}: the colour of a verdict", entry.id);
     }
 }
 
