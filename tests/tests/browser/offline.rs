@@ -110,6 +110,23 @@ fn after_one_visit_every_page_opens_without_a_network() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
+fn every_form_of_an_address_opens_without_a_network() {
+    let host = Host::new("addresses");
+    let browser = visited(&host);
+    assert_eq!(browser.run_async(MODULES_KEPT, &[]), true);
+    fs::remove_dir_all(&host.root).expect("the end of the host");
+    for address in ["index.html", "cap/index.html", "cap/index.html?mode=cp", "cap?mode=cp#present"]
+    {
+        browser.open(&format!("{}{address}", host.url));
+        browser.wait_for(address, LIVE);
+        let opened = browser.address();
+        assert_eq!(opened.contains("mode=cp"), address.contains("mode=cp"), "{opened}");
+    }
+    assert!(browser.address().ends_with("#present"), "{}", browser.address());
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_newer_version_comes_whole_or_not_at_all() {
     let host = Host::new("update");
     let browser = visited(&host);

@@ -11,11 +11,14 @@ addEventListener("install", (event) => event.waitUntil(keep()));
 addEventListener("activate", (event) => event.waitUntil(takeOver()));
 addEventListener("fetch", (event) => {
   const { request } = event;
-  const { origin, pathname } = new URL(request.url);
+  const { origin, pathname, search } = new URL(request.url);
   const url = origin + pathname;
   if (request.method !== "GET" || !url.startsWith(SCOPE)) return;
-  const file = url.slice(SCOPE.length);
-  if (Object.hasOwn(FILES, file)) event.respondWith(answer(request, url));
+  // The list names a page by its folder.
+  const file = url.slice(SCOPE.length).replace(/(^|\/)index\.html$/, "$1");
+  if (Object.hasOwn(FILES, file)) event.respondWith(answer(request, SCOPE + file));
+  // A page's relative addresses need the final slash, so it is added by a redirect, as hosts do.
+  else if (Object.hasOwn(FILES, `${file}/`)) event.respondWith(Response.redirect(`${url}/${search}`));
   else if (Object.hasOwn(MODULES, file)) event.respondWith(module(file).catch(outdated));
 });
 
