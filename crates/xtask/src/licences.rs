@@ -1,4 +1,4 @@
-//! Collects the licences of the packages that are compiled into the site's WebAssembly modules.
+//! Collects the licences of the packages that are compiled into the site or the commands.
 
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
@@ -7,8 +7,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use xtask::tools;
 
-/// The name of the output file in the site's folder.
-const FILE: &str = "licences.txt";
+/// The name of the file that lists the licences.
+pub const FILE: &str = "licences.txt";
 
 /// The package from which the modules are built.
 const MODULES: &str = "bivalent_web";
@@ -60,12 +60,20 @@ struct DependencyKind {
 /// # Errors
 /// Fails if `cargo metadata` fails, or if a file cannot be read or written.
 pub fn write(out: &Path) -> Result<()> {
+    fs::write(out.join(FILE), of(&[MODULES], "wasm32-unknown-unknown")?).context(FILE)
+}
+
+/// Returns the licences of all packages that are linked into `programs` for the Rust target.
+///
+/// # Errors
+/// Fails if `cargo metadata` fails, or if a file cannot be read.
+pub fn of(programs: &[&str], target: &str) -> Result<String> {
     let mut cargo = tools::command("cargo");
     cargo.args(["metadata", "--format-version", "1", "--filter-platform"]);
-    let output = cargo.arg("wasm32-unknown-unknown").output().context("cannot start cargo")?;
+    let output = cargo.arg(target).output().context("cannot start cargo")?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let told: Metadata = serde_json::from_slice(&output.stdout)?;
-    let linked = linked(&told);
+    let linked = linked(&told, programs);
     let mut texts: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for package in told.packages.iter().filter(|package| linked.contains(&*package.id)) {
         let Package { name, version, license, .. } = package;
@@ -73,14 +81,18 @@ pub fn write(out: &Path) -> Result<()> {
         texts.entry(text(package)?).or_default().push(words);
     }
     let parts = texts.iter().map(|(text, names)| format!("{}\n\n{text}\n", names.join("\n")));
-    let whole = parts.collect::<Vec<_>>().join(&format!("\n{}\n\n", "-".repeat(72)));
-    fs::write(out.join(FILE), whole).context(FILE)
+    Ok(parts.collect::<Vec<_>>().join(&separator()))
 }
 
-/// The ids of the packages of others that are linked into the modules.
-fn linked(told: &Metadata) -> BTreeSet<&str> {
-    let modules = told.packages.iter().filter(|package| package.name == MODULES);
-    let mut next: Vec<&str> = modules.map(|package| &*package.id).collect();
+/// Returns the line that separates two licences.
+pub fn separator() -> String {
+    format!("\n{}\n\n", "-".repeat(72))
+}
+
+/// Returns the ids of the third-party packages that are linked into `programs`.
+fn linked<'a>(told: &'a Metadata, programs: &[&str]) -> BTreeSet<&'a str> {
+    let roots = told.packages.iter().filter(|package| programs.contains(&&*package.name));
+    let mut next: Vec<&str> = roots.map(|package| &*package.id).collect();
     let mut found = BTreeSet::new();
     while let Some(id) = next.pop() {
         if !found.insert(id) {

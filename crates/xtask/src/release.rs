@@ -1,20 +1,22 @@
-//! Packs a release: archives of the site and the source code, an npm package, and their checksums.
+//! Packs a release: archives of the site, the commands and the source code, an npm package, and
+//! their checksums.
+
+mod commands;
+mod npm;
 
 use anyhow::{Context, Result, ensure};
-use serde_json::json;
+use commands::{Commands, Profile};
 use sha2::{Digest, Sha256};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::slice;
 use xtask::stamp::{BuildStamp, digest};
 use xtask::tools::{command, run};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// The npm package's name.
-const PACKAGE: &str = "bivalent-figure";
-
-/// The README of the site's archive and of the npm package.
+/// The README of every archive except that of the source code.
 const README: &str = "crates/xtask/release-readme.md";
 
 /// The files and folders of the source archive. They are listed here so that packing needs no Git
@@ -22,6 +24,8 @@ const README: &str = "crates/xtask/release-readme.md";
 const SOURCES: &[&str] = &[
     ".cargo",
     ".ci",
+    ".gitattributes",
+    ".github",
     ".gitignore",
     "ARCHITECTURE.md",
     "CHANGELOG.md",
@@ -53,18 +57,31 @@ fn name() -> String {
     format!("bivalent-{VERSION}")
 }
 
-/// Packs the release and, if a hosted folder is given, adds the release to it.
-pub(crate) fn dist(hosted: Option<&Path>) -> Result<()> {
-    pack()?;
+/// Packs the release for publication. `others` holds the commands of other platforms, in one folder
+/// per Rust target. If a hosted folder is given, the release is added to it.
+pub(crate) fn dist(hosted: Option<&Path>, others: Option<&Path>) -> Result<()> {
+    let others = others.map_or(Ok(Vec::new()), Commands::find_all)?;
+    pack(Profile::Release, &others)?;
     hosted.map_or(Ok(()), |hosted| add_to(hosted, &out().join(name())))
 }
 
-/// Packs the built site and the source code into target/dist, unless neither has changed.
-pub(crate) fn pack() -> Result<()> {
+/// Packs the release for the tests, with the development build of the commands.
+pub(crate) fn pack_for_tests() -> Result<()> {
+    pack(Profile::Development, &[])
+}
+
+/// Packs the release into target/dist, unless none of its inputs has changed.
+fn pack(profile: Profile, others: &[Commands]) -> Result<()> {
     let root = xtask::root();
-    let sources = SOURCES.iter().chain(&["dist"]).map(|path| root.join(path)).collect();
+    let sources = SOURCES.iter().chain(&["dist"]).map(|path| root.join(path));
+    let sources = sources.chain(others.iter().map(|it| it.folder.clone())).collect();
     let file = root.join("target/dist.stamp");
-    BuildStamp { file, sources, output: &out(), ways: &[VERSION] }.build(|| pack_into(&out()))
+    let ways: &[&str] = match profile {
+        Profile::Development => &["development", "release"],
+        Profile::Release => &["release"],
+    };
+    BuildStamp { file, sources, output: &out(), ways }
+        .build(|| pack_into(&out(), &Commands::build(profile)?, others))
 }
 
 /// Copies a site into a hosted folder. The top level is replaced, and earlier releases in `v/` stay.
@@ -80,35 +97,55 @@ fn add_to(hosted: &Path, site: &Path) -> Result<()> {
     run(command("cp").arg("-R").arg(site.join(".")).arg(std::path::absolute(hosted)?))
 }
 
-/// The site is in the archive twice: at the top, and under `v/VERSION/`, where it never changes.
-fn pack_into(out: &Path) -> Result<()> {
+/// Writes all archives and their checksums. `own` are the commands that run on this machine.
+fn pack_into(out: &Path, own: &Commands, others: &[Commands]) -> Result<()> {
+    ensure!(
+        others.iter().all(|other| other.target != own.target),
+        "the commands for {} are built here: remove their folder from --commands",
+        own.target
+    );
     if out.exists() {
         fs::remove_dir_all(out).with_context(|| out.display().to_string())?;
     }
     fs::create_dir_all(out)?;
-    let copy = |from: &Path, to: &Path| run(command("cp").arg("-R").args([from, to]));
-    let (site, archive) = (out.join(name()), format!("{}.tar.gz", name()));
+    let site = out.join(name());
     copy(&xtask::site::dist(), &site)?;
-    run(command("cp").args(["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT"]).arg(&site))?;
-    run(command("cp").arg(README).arg(site.join("README.md")))?;
-    fs::write(site.join("VERSION"), format!("{VERSION}\n"))?;
-    let (npm, pinned) = (out.join(PACKAGE), out.join(VERSION));
-    copy(&site, &npm)?;
-    package(&npm)?;
-    fs::remove_dir_all(&npm)?;
+    add_documents(&site)?;
+    let package = npm::pack(&site, out)?;
+    let mut files = vec![pack_site(out, own)?, pack_source(out)?, package];
+    for commands in [own].into_iter().chain(others) {
+        files.push(commands.pack(out)?);
+    }
+    let sum =
+        |file: String| Ok(format!("{:x}  {file}\n", Sha256::digest(fs::read(out.join(&file))?)));
+    let sums = files.into_iter().map(sum).collect::<Result<String>>()?;
+    print!("in {}:\n{sums}", out.display());
+    Ok(fs::write(out.join("SHA256SUMS"), sums)?)
+}
+
+fn copy(from: &Path, to: &Path) -> Result<()> {
+    run(command("cp").arg("-R").args([from, to]))
+}
+
+/// Adds the README, the changelog, the project's licences and the version to a folder.
+fn add_documents(folder: &Path) -> Result<()> {
+    run(command("cp").args(["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT"]).arg(folder))?;
+    run(command("cp").arg(README).arg(folder.join("README.md")))?;
+    Ok(fs::write(folder.join("VERSION"), format!("{VERSION}\n"))?)
+}
+
+/// Packs the site's folder in `out`, and returns the archive's file name. The site is in the
+/// archive twice: at the top, and under `v/VERSION/`, where it never changes.
+fn pack_site(out: &Path, commands: &Commands) -> Result<String> {
+    let (site, pinned) = (out.join(name()), out.join(VERSION));
     copy(&site, &pinned)?;
     fs::create_dir(site.join("v"))?;
     fs::rename(&pinned, site.join("v").join(VERSION))?;
     // Share offers the copy in `v/` once the top-level catalogue names it.
-    let lists = ["run", "--quiet", "--bin", "bivalent", "--", "site", "--lists-only"];
-    run(command("cargo").args(lists).arg(&site))?;
+    run(Command::new(commands.folder.join("bivalent")).args(["site", "--lists-only"]).arg(&site))?;
+    let archive = format!("{}.tar.gz", name());
     run(command("tar").current_dir(out).args(["-czf", &archive, &name()]))?;
-    let sum =
-        |file: String| Ok(format!("{:x}  {file}\n", Sha256::digest(fs::read(out.join(&file))?)));
-    let files = [archive, pack_source(out)?, format!("{PACKAGE}-{VERSION}.tgz")];
-    let sums = files.into_iter().map(sum).collect::<Result<String>>()?;
-    print!("in {}:\n{sums}", out.display());
-    Ok(fs::write(out.join("SHA256SUMS"), sums)?)
+    Ok(archive)
 }
 
 /// Packs the source code into the folder `out`, and returns the archive's file name.
@@ -127,28 +164,11 @@ fn pack_source(out: &Path) -> Result<String> {
     Ok(archive)
 }
 
-/// Packs a copy of the site as an npm package, into the folder above the copy. The package holds
-/// the whole site, because the element loads the site's modules and links to its pages.
-fn package(site: &Path) -> Result<()> {
-    let manifest = json!({
-        "name": PACKAGE,
-        "version": VERSION,
-        "description": "<bivalent-figure>: live figures of what distributed systems cannot do",
-        "license": env!("CARGO_PKG_LICENSE"),
-        "type": "module",
-        "main": "bivalent.js",
-        "types": "element.d.ts",
-    });
-    fs::write(site.join("package.json"), format!("{manifest:#}\n"))?;
-    run(command("cp").args(["web/types/element.d.ts", "web/types/wire.d.ts"]).arg(site))?;
-    run(command("npm").current_dir(site).args(["pack", "--silent", "--pack-destination", ".."]))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn stdout(command: &mut std::process::Command) -> String {
+    fn stdout(command: &mut Command) -> String {
         let output = command.output().map(|output| output.stdout).unwrap_or_default();
         String::from_utf8_lossy(&output).into_owned()
     }
@@ -164,6 +184,7 @@ mod tests {
         let folder = format!("bivalent-{VERSION}-source/");
         let packed: Vec<_> = listing.lines().filter_map(|it| it.strip_prefix(&folder)).collect();
         assert!(packed.contains(&"Cargo.lock") && packed.contains(&"crates/cli/Cargo.toml"));
+        assert!(packed.contains(&".github/workflows/release.yml"));
         // Outside a Git checkout, this list is empty.
         let tracked = stdout(command("git").arg("ls-files"));
         for file in tracked.lines().filter(|file| xtask::root().join(file).exists()) {

@@ -22,9 +22,10 @@ pub(crate) fn check() -> Result<()> {
     tools::run(command("prettier").args(["--ignore-path", "web/.prettierignore"]).args([
         "--check",
         "web/js",
+        "web/npm",
         "web/types",
     ]))?;
-    tools::run(command("eslint").args(["--config", "web/eslint.config.mjs", "web/js"]))?;
+    tools::run(command("eslint").args(["--config", "web/eslint.config.mjs", "web/js", "web/npm"]))?;
     // A service worker has another global scope.
     for project in ["web/tsconfig.json", "web/tsconfig.sw.json"] {
         tools::run(command("tsc").args(["--project", project]))?;
