@@ -32,7 +32,7 @@ fn the_guide_leads_through_the_steps_in_the_slot() {
         holds(&browser, &format!("seconds(figure) === 0.7 && !{LIST_IS_SHOWN}"));
         of_figure(&browser, "inside('.caption .go').click()");
         sees_caption(&browser, "Second.");
-        holds(&browser, "seconds(figure) === 1.1 && figure.link() === 'cap?v=1'");
+        holds(&browser, "seconds(figure) === 1.1 && figure.link() === 'cap'");
         holds(&browser, "Boolean(figure.figure.stage.view) === Boolean(figure.view)");
         assert_eq!(browser.accessibility_violations(), Vec::<String>::new());
         assert_eq!(browser.console_errors(), Vec::<String>::new());
