@@ -37,9 +37,9 @@ macro_rules! pages {
 }
 
 /// The file name and the text of each page.
-const PAGES: [(&str, &str); 17] = pages!(
+const PAGES: [(&str, &str); 18] = pages!(
     "getting-started" "diagrams" "links" "command-line" "histories" "sweeps" "model-checking"
-    "embedding" "books" "lessons" "deploying" "output-formats" "limits" "performance"
+    "embedding" "books" "stories" "lessons" "deploying" "output-formats" "limits" "performance"
     "compatibility" "contributing" "glossary"
 );
 

@@ -20,6 +20,7 @@ mod explore;
 mod judge;
 mod quorum;
 mod render;
+mod story;
 
 mod docs;
 mod site;
@@ -74,6 +75,7 @@ enum Command {
     Quorum(quorum::Args),
     Capsule(capsule::Args),
     Render(render::Args),
+    Story(story::Args),
     Site(site::Args),
     Docs(docs::Args),
     Completions(completions::Args),
@@ -93,6 +95,7 @@ impl Command {
             Self::Quorum(args) => quorum::run(args, out),
             Self::Capsule(args) => capsule::run(args, out),
             Self::Render(args) => render::run(args, out),
+            Self::Story(args) => story::run(args, out),
             Self::Site(args) => site::run(args, out),
             Self::Docs(args) => docs::run(args, out),
             Self::Completions(args) => completions::run(args, out),

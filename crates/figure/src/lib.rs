@@ -15,6 +15,7 @@ mod highlight;
 mod link_inputs;
 pub mod live;
 pub mod metric;
+pub mod names;
 pub mod report;
 pub mod run;
 pub mod target;

@@ -10,6 +10,7 @@ use crate::entry::Entry;
 use crate::export::{HistoryEvent, TraceEvent};
 use crate::highlight::highlight;
 use crate::link_inputs::{describe_time, removal_warning, valid_inputs};
+use crate::names::Names;
 use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
 use crate::run::{InputOf, Notation, Run};
 use crate::work_items::WorkItems;
@@ -56,6 +57,8 @@ pub struct LiveFigure<D: Diagram> {
     complete: bool,
     /// The fingerprint in the link, until the reader changes the run.
     shared: Option<ShortHash>,
+    /// The author's names, which replace the ids in every text for the reader.
+    names: Names,
 }
 
 impl<D: Diagram> LiveFigure<D> {
@@ -66,6 +69,7 @@ impl<D: Diagram> LiveFigure<D> {
         issues.extend(D::normalize(&mut params));
         issues.extend(D::ENTRY.view_index(link.view.as_deref()).err());
         let inputs = valid_inputs::<D>(&params, &link.ev, &mut issues);
+        let names = Names::parse(&link.names, &mut issues);
         let mut live = Self {
             run: D::build_run(RunPlan { params: &params, inputs, events }),
             events,
@@ -81,6 +85,7 @@ impl<D: Diagram> LiveFigure<D> {
             bounded: false,
             complete: false,
             shared: link.fingerprint,
+            names,
         };
         live.look();
         live.want(link.moment.map_or(Time::ZERO, Time::us));
@@ -262,6 +267,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             diagram: D::ENTRY.id.to_owned(),
             pairs: self.params.to_pairs(),
             ev: D::notation(&self.params).write_all(self.run.inputs()),
+            names: self.names.to_link_value(),
             moment: with_moment.then(|| self.now().as_us()),
             ..Link::default()
         }
@@ -372,7 +378,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
         let one = |input: &InputOf<D::Run>| InterventionRecord {
             at: notation.time_of(input),
             code: notation.write(input),
-            label: D::intervention_label(&self.params, input),
+            label: self.names.applied(D::intervention_label(&self.params, input)),
         };
         self.run.inputs().iter().map(one).collect()
     }
@@ -386,7 +392,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn describe(&self, target: &Target) -> Option<String> {
-        self.diagram.describe(self.at(), target)
+        self.diagram.describe(self.at(), target).map(|text| self.names.applied(text))
     }
 
     fn set_highlights(&mut self, targets: Vec<Target>) {
@@ -400,6 +406,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             |(to, words): TimeJump| MenuItem::in_menu(Action::Seek(to.as_us().to_string()), words);
         let mut choices: Vec<_> = moments.filter(|(to, _)| *to <= computed).map(go).collect();
         choices.extend(self.diagram.menu(self.at(), target));
+        choices.iter_mut().for_each(|choice| self.names.apply(&mut choice.label));
         choices
     }
 
@@ -410,19 +417,20 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn draw(&mut self, frame: Frame, into: &mut Scene) {
         into.clear(frame.width, frame.height);
         self.diagram.draw(at(&self.params, &self.run), frame, into);
+        self.names.apply_to_scene(into);
         highlight(into, &self.lit, &|target| self.diagram.related_targets(self.at(), target));
     }
 
     fn report(&self) -> Report {
         let (verdicts, readout) =
             (self.diagram.verdicts(self.at()), self.diagram.metrics(self.at()));
-        Report {
+        self.names.in_report(Report {
             headline: self.diagram.headline(self.at(), &verdicts, &readout),
             verdicts,
             readout,
             tasks: self.diagram.tasks(self.at()),
             marks: self.marks(),
-        }
+        })
     }
 
     fn take_log_lines(&mut self) -> Vec<LogLine> {
@@ -451,11 +459,12 @@ impl<D: Diagram> Figure for LiveFigure<D> {
         }
         machine::sort_by_key(&mut lines, |line| line.at);
         lines.dedup();
+        lines.iter_mut().for_each(|line| self.names.apply(&mut line.words));
         lines
     }
 
     fn text_alternative(&self) -> TextAlternative {
-        self.diagram.text_alternative(self.at())
+        self.names.in_table(self.diagram.text_alternative(self.at()))
     }
 
     #[cfg(feature = "files")]

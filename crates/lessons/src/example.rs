@@ -3,13 +3,15 @@
 use crate::Expectations;
 use machine::Time;
 use serde::{Deserialize, Deserializer, Serialize, de};
+use std::collections::BTreeMap;
 
 /// A run that a diagram offers to the reader. It opens at the moment that makes its point, and its
 /// steps then replay how that moment came about.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Example {
-    /// Stable id. It names the example's static image.
+    /// Stable id. It names the example's static image. A story may leave it out.
+    #[serde(default)]
     pub id: String,
     /// The text of the example's button.
     pub title: String,
@@ -20,11 +22,15 @@ pub struct Example {
     pub at: Time,
     /// The id of the opening view. The default is the main picture.
     view: Option<String>,
-    /// The caption at the opening moment.
+    /// The caption at the opening moment. A story without one opens at its first step.
+    #[serde(default)]
     pub caption: String,
     /// The results that the caption relies on.
     #[serde(default)]
     expect: Expectations,
+    /// A story's own names for nodes, clients and keys, by id.
+    #[serde(default)]
+    pub names: BTreeMap<String, String>,
     /// The guided steps.
     #[serde(default)]
     steps: Vec<Step>,

@@ -5,6 +5,7 @@
 
 mod example;
 mod expectations;
+pub mod story;
 mod texts;
 pub mod tours;
 
@@ -127,7 +128,7 @@ pub fn of(id: &str) -> &'static Lesson {
 /// this run, or else [`Figure::representative_time`].
 #[must_use]
 pub fn opening_time(figure: &dyn Figure) -> Time {
-    let (entry, link) = (figure.entry(), figure.link(false));
+    let (entry, link) = (figure.entry(), Link { names: String::new(), ..figure.link(false) });
     let has_run = |it: &&Example| entry.open(&Link::parse(&it.link).0).link(false) == link;
     let example = of(entry.id).examples.iter().find(has_run);
     example.map_or_else(|| figure.representative_time(), |example| example.at)

@@ -27,12 +27,15 @@ pub struct Link {
     pub play: Option<bool>,
     /// The id of the view to show alone.
     pub view: Option<String>,
+    /// The author's own names for nodes, clients and keys, as in `A:Oslo,c1:Alice`.
+    pub names: String,
     /// The fingerprint of the run when the link was shared. An edited link has none.
     pub fingerprint: Option<ShortHash>,
 }
 
 /// The link's own keys, which no parameter has as its id.
-pub(crate) const RESERVED: [&str; 7] = ["v", "ev", "t", "play", "view", "fp", compression::KEY];
+pub(crate) const RESERVED: [&str; 8] =
+    ["v", "ev", "t", "play", "view", "names", "fp", compression::KEY];
 
 /// Keys that say nothing of the run: a page's own question and zoom, and what mails and searches add to
 /// links they pass on, besides those that begin with [`CAMPAIGN`].
@@ -123,6 +126,10 @@ impl Link {
             out.push_str("&ev=");
             encode(&self.ev, IN_VALUE, &mut out);
         }
+        if !self.names.is_empty() {
+            out.push_str("&names=");
+            encode(&self.names, IN_VALUE, &mut out);
+        }
         if let Some(moment) = self.moment {
             out.push_str("&t=");
             out.push_str(&decimal(moment, 6));
@@ -157,6 +164,10 @@ impl Link {
             }
             "ev" => {
                 self.ev = value;
+                None
+            }
+            "names" => {
+                self.names = value;
                 None
             }
             "t" => self.take_moment(&value),

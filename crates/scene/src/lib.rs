@@ -14,6 +14,7 @@ pub mod layout;
 mod legibility;
 pub mod metrics;
 pub mod number;
+mod rewording;
 mod shape;
 pub mod target;
 pub mod tokens;

@@ -22,6 +22,20 @@ const FONTS: [&[u8]; 3] = [
 /// # Errors
 /// Fails if `svg` is invalid or the image is too large to allocate.
 pub fn png(svg: &str, scale: f32, description: &str) -> Result<Vec<u8>> {
+    encode(vec![rasterize(svg, scale)?], None, description)
+}
+
+/// Renders pictures of equal size as an animated PNG (APNG) that repeats. Each picture is shown for
+/// `frame_ms` milliseconds, and the last one for two seconds.
+///
+/// # Errors
+/// Fails if there is no picture, or if a picture is invalid.
+pub fn animation(svgs: &[String], frame_ms: u16, description: &str) -> Result<Vec<u8>> {
+    let frames: Vec<Pixmap> = svgs.iter().map(|svg| rasterize(svg, 1.0)).collect::<Result<_>>()?;
+    encode(frames, Some(frame_ms), description)
+}
+
+fn rasterize(svg: &str, scale: f32) -> Result<Pixmap> {
     let mut fonts = Database::new();
     FONTS.iter().for_each(|font| fonts.load_font_data(font.to_vec()));
     fonts.set_sans_serif_family(FAMILY);
@@ -33,10 +47,26 @@ pub fn png(svg: &str, scale: f32, description: &str) -> Result<Vec<u8>> {
     let mut pixmap = Pixmap::new(width, height)
         .with_context(|| format!("cannot allocate an image of {width} by {height} pixels"))?;
     resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixmap.as_mut());
+    Ok(pixmap)
+}
+
+/// Encodes one picture, or an animation if `frame_ms` is given.
+fn encode(frames: Vec<Pixmap>, frame_ms: Option<u16>, description: &str) -> Result<Vec<u8>> {
+    let (first, count) = (frames.first().context("an animation needs a picture")?, frames.len());
     let mut file = Vec::new();
-    let mut encoder = png::Encoder::new(&mut file, width, height);
+    let mut encoder = png::Encoder::new(&mut file, first.width(), first.height());
     encoder.set_color(png::ColorType::Rgba);
     encoder.add_itxt_chunk("Description".to_owned(), description.to_owned())?;
-    encoder.write_header()?.write_image_data(&pixmap.take_demultiplied())?;
+    if frame_ms.is_some() {
+        encoder.set_animated(count as u32, 0)?;
+    }
+    let mut writer = encoder.write_header()?;
+    for (number, frame) in (1..).zip(frames) {
+        if let Some(delay) = frame_ms {
+            writer.set_frame_delay(if number == count { 2_000 } else { delay }, 1_000)?;
+        }
+        writer.write_image_data(&frame.take_demultiplied())?;
+    }
+    writer.finish()?;
     Ok(file)
 }

@@ -22,7 +22,7 @@ const CORE: [(&str, &str); 15] = [
     ("models", "check explore machine params protocols"),
     ("figure", "check machine params scene sim svg"),
     ("diagrams", "chapter check explore figure geo machine models params protocols scene sim"),
-    ("lessons", "figure machine params"),
+    ("lessons", "figure machine params scene"),
     ("lab", "check diagrams explore figure machine models params scene svg"),
 ];
 

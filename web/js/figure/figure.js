@@ -43,6 +43,8 @@ export class Figure {
   fresh = false;
   /** True while the playhead rests at the moment that makes the run's point. Playback then starts from the beginning. */
   previewing = false;
+  /** True once an author's step is shown, which the diagram's own examples must not replace. */
+  isScripted = false;
   /** @type {number | null} the time that the opened link names */
   linkedAt = null;
   /** @type {Guide} */

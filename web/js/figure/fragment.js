@@ -1,10 +1,12 @@
-// The fragment of a figure's address. It names the open panel and then holds long settings, compressed:
-// `#lanes`, `#z=eJwr…` or `#sweep?seeds=40&z=eJwr…`. crates/params/src/link/compression.rs reads the settings.
+// The fragment of a figure's address. It names the open panel, and then holds a story and long settings,
+// both compressed: `#lanes`, `#story=eJyr…`, `#z=eJwr…` or `#sweep?seeds=40&z=eJwr…`.
+// crates/params/src/link/compression.rs reads the settings.
 
 /** A longer `key=value` pair moves from the query to the fragment, because servers limit the length of a query. */
 const PAIR_MAX = 300;
 
 const DATA = /(?:^#|&)z=([^&]*)$/;
+export const STORY = /(?:^#|&)(story=[^&]*)/;
 
 /**
  * The compressed settings in a fragment, or "".
@@ -13,15 +15,15 @@ const DATA = /(?:^#|&)z=([^&]*)$/;
 const dataIn = (hash) => DATA.exec(hash)?.[1] ?? "";
 
 /** The part of the page's fragment that names a panel, without the `#`. */
-export const currentPanel = () => location.hash.replace(DATA, "").slice(1);
+export const currentPanel = () => location.hash.replace(DATA, "").replace(STORY, "").slice(1);
 
 /**
- * A fragment with its `#`, or "" if it would be empty.
+ * A fragment with its `#`, or "" if it would be empty. It keeps the story in the page's address.
  * @param {string} panel
  * @param {string} [data] the compressed settings; by default those in the page's address
  */
 export function fragment(panel, data = dataIn(location.hash)) {
-  const parts = [panel, data && `z=${data}`].filter(Boolean);
+  const parts = [panel, STORY.exec(location.hash)?.[1], data && `z=${data}`].filter(Boolean);
   return parts.length ? `#${parts.join("&")}` : "";
 }
 
@@ -51,7 +53,7 @@ export async function packed(link) {
   const long = pairs.filter((pair) => pair.length > PAIR_MAX);
   if (!long.length) return link;
   const short = pairs.filter((pair) => pair.length <= PAIR_MAX);
-  return [first, ...short, "z"].join("&") + fragment("", await compressed(long.join("&"), "deflate"));
+  return `${[first, ...short, "z"].join("&")}#z=${await compressed(long.join("&"), "deflate")}`;
 }
 
 /**

@@ -11,15 +11,21 @@ const OPENING = 0;
 /** @import { Example, Step, Task } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
+/**
+ * An example, or an author's story. A story has no opening moment and ends without a task. Its
+ * `byline` says who wrote it, and may be empty.
+ * @typedef {Example & { isStory?: boolean, byline?: string }} Guided
+ */
+
 export class Guide {
-  /** @type {Example | null} the example that is open, or that was open before the reader changed the run */
+  /** @type {Guided | null} the example that is open, or that was open before the reader changed the run */
   example = null;
   /** The index of the current step in `example.steps`. */
   index = OPENING;
   /** True while the figure shows the run of the current step. */
   active = false;
-  /** @type {string | null} the reader's prediction; empty if the reader skipped the question */
-  prediction = null;
+  /** @type {string[]} the reader's predictions, by the index of their step; empty for a skipped question */
+  predictions = [];
   /** @type {Task | null} the task that is proposed after the last step */
   task = null;
   /** The number of the task's hints that the reader has asked for. */
@@ -34,6 +40,7 @@ export class Guide {
     this.figure = figure;
     this.words = h("p.serif", { role: "status" }, figure.caption);
     this.outcome = h("p.outcome", { role: "status", hidden: true });
+    this.byline = h("p.byline", { hidden: true });
     this.asked = h("b", { hidden: true });
     this.answers = h("div.answers", { role: "group", hidden: true });
     this.count = h("small");
@@ -44,7 +51,7 @@ export class Guide {
     this.el = h(
       "div.caption",
       { role: "group", "aria-label": "Guide" },
-      h("div.words", {}, this.outcome, this.words, this.asked),
+      h("div.words", {}, this.byline, this.outcome, this.words, this.asked),
       h("div.steps", {}, this.count, this.answers, this.back, this.all, this.forward),
     );
   }
@@ -78,7 +85,8 @@ export class Guide {
     this.example = exact ?? examples.find(({ steps }) => steps[OPENING].link === plain) ?? null;
     this.index = exact?.steps.findIndex(isShown) ?? OPENING;
     this.active = Boolean(exact);
-    this.prediction = this.task = null;
+    this.predictions = [];
+    this.task = null;
     if (exact && this.index === OPENING && !touched) this.figure.previewing = true;
     if (this.example && !exact && fresh) this.goTo(OPENING, true);
     else this.render();
@@ -133,7 +141,7 @@ export class Guide {
 
   /** @param {number} index the step that the figure has reached */
   enter(index) {
-    if (index < this.index) this.prediction = null;
+    if (index < this.index) this.predictions.length = index;
     this.index = index;
     this.active = true;
     this.task = null;
@@ -146,7 +154,7 @@ export class Guide {
     if (this.task) return this.giveHint();
     if (!step) return this.index > OPENING ? this.goTo(this.index) : this.start();
     const following = this.example?.steps[this.index + 1];
-    if (!following) return this.finish();
+    if (!following) return this.example?.isStory ? this.start() : this.finish();
     if (figure.still || figure.playing || !this.following) return this.goTo(this.index + 1);
     figure.stage.lookAt(following.view);
     figure.light("guide", []);
@@ -220,10 +228,10 @@ export class Guide {
 
   /** @param {string} answer the reader's prediction; empty to see the answer without predicting */
   predict(answer) {
-    this.prediction = answer;
+    this.predictions[this.index] = answer;
     this.render();
     this.forward.focus({ preventScroll: true });
-    this.next();
+    if (this.example?.steps[this.index + 1]) this.next();
   }
 
   /** Updates the caption, the buttons and the highlights. */
@@ -235,26 +243,39 @@ export class Guide {
       else if (this.step) this.renderStep(this.step);
       else this.renderIdle();
       show(this.all, Boolean(this.task));
+      text(this.byline, this.example?.byline ?? "");
+      show(this.byline, Boolean(this.example?.byline));
       if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)"))
         this.el.querySelector(".steps button:not([hidden],[hidden] *)")?.focus({ preventScroll: true });
       this.onWords?.(this.el);
     });
-    this.figure.light("guide", this.step?.highlight.map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`)) ?? []);
+    this.highlight(this.step?.highlight ?? []);
     this.figure.notes?.showOpen(this.active ? this.example : null);
+  }
+
+  /** @param {string[]} items the items to highlight, as in a step */
+  highlight(items) {
+    this.figure.light(
+      "guide",
+      items.map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`)),
+    );
   }
 
   /** @param {Step} step */
   renderStep({ caption, question }) {
-    const last = (this.example?.steps.length ?? 1) - 1;
-    const asking = question && this.prediction == null ? question : null;
-    const label = this.index === last ? "Try it yourself" : this.index === OPENING ? "Start the guide" : "Next";
+    const { index, predictions } = this;
+    const { steps = [], isStory = false } = this.example ?? {};
+    const last = steps.length - 1;
+    const asking = question && predictions[index] == null ? question : null;
+    const ending = isStory ? "Start again" : "Try it yourself";
+    const label = index === last ? ending : index === OPENING ? "Start the guide" : "Next";
     this.fill({
       words: caption,
       asked: asking?.text,
       count: this.index === OPENING ? "" : `${this.index} of ${last}`,
       label: asking ? "" : label,
     });
-    show(this.back, this.index > OPENING && !asking);
+    show(this.back, index > OPENING + Number(isStory) && !asking);
     if (asking) {
       const choices = asking.answers.map((answer) => button(answer, () => this.predict(answer)));
       const skip = button("Show the answer", () => this.predict(""));
@@ -262,10 +283,13 @@ export class Guide {
       this.answers.setAttribute("aria-label", asking.text);
       show(this.answers, true);
     }
-    const correct = this.example?.steps[this.index - 1]?.question?.correct;
-    if (!correct || !this.prediction) return;
-    const right = this.prediction === correct;
-    this.showOutcome(right, right ? "Your prediction was right." : `The answer is: ${correct}.`);
+    // The step after a question reveals its answer. The last step reveals its own.
+    const revealed = index === last && question && !asking ? index : index - 1;
+    const [correct, prediction] = [steps[revealed]?.question?.correct, predictions[revealed]];
+    if (!correct || prediction == null) return;
+    if (prediction)
+      this.showOutcome(prediction === correct, prediction === correct ? "Your prediction was right." : `The answer is: ${correct}.`);
+    else if (isStory) this.showOutcome(true, `The answer is: ${correct}.`);
   }
 
   /** @param {Task} task */
@@ -276,8 +300,8 @@ export class Guide {
 
   renderIdle() {
     const { examples, entry, caption } = this.figure;
-    if (!examples.length) this.fill({ words: caption || entry.hint });
-    else if (this.index > OPENING) this.fill({ words: `The guide is paused. ${entry.hint}`, label: "Resume the guide" });
+    if (this.index > OPENING) this.fill({ words: `The guide is paused. ${entry.hint}`, label: "Resume the guide" });
+    else if (!examples.length) this.fill({ words: caption || entry.hint });
     else this.fill({ words: entry.hint, label: "Start the guide" });
   }
 

@@ -25,7 +25,7 @@ export async function loadTexts(figure) {
   const notes = (figure.notes = new Notes(figure, texts));
   figure.root.append(notes.el);
   // The reader may have left the link's moment while the texts were loading.
-  figure.guide.recognize(figure.arriving || figure.moment === figure.linkedAt ? figure.linkedAt : null);
+  if (!figure.isScripted) figure.guide.recognize(figure.arriving || figure.moment === figure.linkedAt ? figure.linkedAt : null);
   notes.showDeeds(figure.call("interventions") ?? []);
   figure.anew();
   return texts;

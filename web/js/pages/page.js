@@ -1,6 +1,6 @@
 // A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
 
-import { button, currentPanel, Figure, h, later, module, same, stored, themeButton, trusted, withData } from "../figure/shell.js";
+import { button, currentPanel, Figure, h, later, module, same, stored, STORY, themeButton, trusted, withData } from "../figure/shell.js";
 
 const { page, base, live: id } = document.body.dataset;
 const root = new URL(base ?? "", location.href);
@@ -35,6 +35,7 @@ function start(figure) {
   figure.touched = Boolean(chosen) && !same(figure.entry, new URLSearchParams(location.search), new URLSearchParams());
   live.addEventListener("task", () => leadOn(figure));
   controls(figure);
+  if (page) followStoryLinks(figure);
   figure.texts?.then(() => below(figure)).catch(() => {});
   // The figure comes first, but who reads it waits for the legend.
   setTimeout(async () => {
@@ -46,9 +47,20 @@ function start(figure) {
   keep().catch(() => {});
 }
 
+/**
+ * Shows the story in the page's address, now and whenever the reader follows a link to another.
+ * @param {Figure} figure
+ */
+function followStoryLinks(figure) {
+  const open = () => STORY.test(location.hash) && figure.later("story", location.hash);
+  addEventListener("hashchange", open);
+  open();
+}
+
 /** Offers the panels that stand below a figure, and leads on from there. */
 function below(figure) {
   leadOn(figure);
+  if (page) offers(figure, "Make a story", "editor");
   if (page && figure.entry?.specs.some(({ kind }) => kind === "seed")) {
     offers(figure, "Sweep over many runs", "sweep");
     offers(figure, "Find a minimal counterexample", "shrink");

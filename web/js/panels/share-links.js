@@ -45,7 +45,7 @@ export async function linkSection(figure, closed) {
   await update();
   computed.then(update);
   const warning = figure.call("fits_in_link") ? null : h("p.failed", { role: "alert" }, TOO_LARGE);
-  const about = h("p.about", {}, "The first link opens at this moment and in this view.");
+  const about = h("p.about", {}, "The first link and the embed codes open at this moment and in this view.");
   return h("section", {}, h("h3", {}, "Copy"), warning, about, ...fields.map(({ el }) => el), await versions, pending, status);
 }
 
@@ -71,14 +71,14 @@ async function computeRun(figure, closed) {
  * @returns {Promise<string[]>}
  */
 async function snippets(figure, base) {
-  const run = permalink(figure, false);
-  const [here, start] = [permalink(figure, true), run].map((link) => figure.address(link, base));
-  const frame = await packed(start.includes("?") ? start.replace("?", "?embed&") : `${start}?embed`);
+  const run = permalink(figure, true);
+  const [here, start] = [run, permalink(figure, false)].map((link) => figure.address(link, base));
+  const frame = await packed(here.replace("?", "?embed&"));
   return [
     await packed(here),
     await packed(start),
     `<script type="module" src="${new URL("bivalent.js", base)}"></script>\n<bivalent-figure src="${escaped(run)}"></bivalent-figure>`,
-    `<iframe src="${escaped(frame)}" sandbox="allow-scripts" width="700" height="800" title="${escaped(figure.entry.title)}"></iframe>`,
+    `<iframe src="${escaped(frame)}" sandbox="allow-scripts" width="700" height="560" title="${escaped(figure.entry.title)}"></iframe>`,
     `\`\`\`bivalent\n${run}\n\`\`\``,
   ];
 }
@@ -104,7 +104,7 @@ async function versionChoice(base, onChange) {
 }
 
 /** A read-only text with a Copy button. If the browser refuses to copy, the text is selected instead. */
-class CopyField {
+export class CopyField {
   /**
    * @param {string} label
    * @param {HTMLElement} status announces the result to a screen reader

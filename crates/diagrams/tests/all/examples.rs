@@ -1,68 +1,22 @@
 //! The examples and tasks in the lesson files agree with the runs, and follow the rules for guides.
 
-use crate::reader::{assert_none, finish, open, selected};
-use figure::{Figure, Frame};
+use crate::reader::{assert_none, open, selected};
 use lessons::{Example, Step};
-use machine::Time;
-use scene::{Scene, Target};
 use std::collections::BTreeSet;
 
 /// The longest caption that fits its box, in characters.
 const CAPTION_MAX: usize = 170;
-
-/// Returns true if the item that a step highlights is in the page, or in the step's view.
-fn exists(figure: &mut dyn Figure, view: Option<usize>, item: &str) -> bool {
-    match item.split_once(':') {
-        None if item == "result" => true,
-        Some(("control", id)) => figure.entry().controls.contains(&id),
-        _ => {
-            let mut scene = Scene::default();
-            figure.draw(Frame { width: 902.0, height: 460.0, view, zoom: 1.0 }, &mut scene);
-            scene.hits.iter().any(|hit| hit.matches(&Target::parse(item)))
-        }
-    }
-}
-
-/// Checks a step against its run. The event log starts at `since`.
-fn run_problems(figure: &mut dyn Figure, step: &Step, since: Time) -> Vec<String> {
-    figure.seek(since);
-    figure.take_log_lines();
-    figure.seek(step.at);
-    let log = figure.take_log_lines();
-    let mut problems = step.expect.failures(&figure.report(), &log);
-    problems.extend(figure.warnings().iter().map(|warning| warning.message.clone()));
-    if step.at > figure.end() {
-        problems.push(format!("the run ends at {} s", figure.end()));
-    }
-    match figure.entry().view_index(step.view.as_deref()) {
-        Ok(view) => {
-            let missing = step.highlight.iter().filter(|item| !exists(figure, view, item));
-            problems.extend(missing.map(|item| format!("cannot highlight {item}")));
-        }
-        Err(warning) => problems.push(warning.message),
-    }
-    problems
-}
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_step_agrees_with_its_run() {
     let mut problems = Vec::new();
     for entry in selected() {
-        for example in &lessons::of(entry.id).examples {
-            for steps in example.opening_and_steps().chunk_by(|a, b| a.link == b.link) {
-                let mut figure = open(&steps[0].link);
-                assert_eq!(figure.entry().id, entry.id, "example {}", example.id);
-                finish(figure.as_mut());
-                let mut previous = Time::ZERO;
-                for step in steps {
-                    let since = if previous < step.at { previous } else { Time::ZERO };
-                    let name = format!("{}, example {}, {} s", entry.id, example.id, step.at);
-                    let found = run_problems(figure.as_mut(), step, since);
-                    problems.extend(found.into_iter().map(|it| format!("{name}: {it}")));
-                    previous = step.at;
-                }
-            }
+        let file = format!("../../content/lessons/{}.toml", entry.id);
+        let text = std::fs::read_to_string(&file).expect(&file);
+        for story in lessons::story::parse(&text).expect(&file) {
+            let found = story.play(&[entry], |_| {}).unwrap_or_else(|problem| vec![problem]);
+            problems.extend(found.iter().map(|problem| format!("{file}:{problem}")));
         }
     }
     assert_none(&problems);
@@ -81,6 +35,9 @@ fn form_problems(example: &Example) -> Vec<String> {
         if sentence_count(&caption) > 2 || caption.chars().count() > CAPTION_MAX {
             problems.push(format!("this caption is too long: {caption}"));
         }
+    }
+    if example.id.is_empty() || example.caption.is_empty() || !example.names.is_empty() {
+        problems.push("an example has an id and a caption, and no names".to_owned());
     }
     if example.opening().expect.is_empty() {
         problems.push("the opening has no expectation".to_owned());

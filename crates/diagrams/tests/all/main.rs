@@ -16,6 +16,7 @@ mod guardian;
 mod latency;
 mod layers;
 mod layers_map;
+mod names;
 mod pacelc;
 mod permalinks;
 mod quorums;

@@ -39,6 +39,7 @@ const TOPICS: &[Topic] = topics![
     "model-checking": "Explore every schedule of a small model.",
     "embedding": "Put a live figure in a web page.",
     "books": "Put figures in books, documentation sites and notebooks.",
+    "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
     "lessons": "The format of the files that hold examples, guided steps and tasks.",
     "deploying": "Build the site and publish it on a static host.",
     "output-formats": "The fields of the output that is meant for programs.",

@@ -1,0 +1,171 @@
+//! `bivalent story`: checks a story file, and turns it into pictures or HTML.
+
+mod render;
+
+use crate::{ExitStatus, text};
+use anyhow::{Result, anyhow, bail};
+use diagrams::ENTRIES;
+use lessons::story::{self, ReachedStep, Story};
+use std::io::Write;
+use std::path::Path;
+
+/// Check a story, or turn it into pictures or HTML
+#[derive(clap::Args)]
+#[command(after_help = NOTES)]
+pub struct Args {
+    #[command(subcommand)]
+    action: Action,
+}
+
+#[derive(clap::Subcommand)]
+enum Action {
+    /// Run a story, print its steps and check its expectations
+    Check(StoryFile),
+    /// Write a numbered picture of each step, and an animation
+    Render(render::Args),
+    /// Print the HTML that shows a story in a page
+    Embed(EmbedArgs),
+}
+
+const NOTES: &str = "\
+A story is a TOML file with captioned steps. \"Make a story\" in a diagram's Share dialog writes
+one. An invalid file gives status 3, with the file and the line. An expectation that is not met
+gives status 1. Run `bivalent story ACTION --help` for the options of an action.
+
+Examples:
+  bivalent story check raft.toml
+  bivalent story render raft.toml -o pictures
+  bivalent story embed raft.toml --base /bivalent/ --images pictures";
+
+#[derive(clap::Args)]
+struct StoryFile {
+    /// The story file, or - for standard input
+    file: String,
+    /// The id of the story to use, if the file has several
+    #[arg(long, value_name = "ID")]
+    example: Option<String>,
+}
+
+#[derive(clap::Args)]
+struct EmbedArgs {
+    #[command(flatten)]
+    source: StoryFile,
+    /// The address of your copy of the site
+    #[arg(long, value_name = "URL", default_value = "/bivalent/")]
+    base: String,
+    /// The address of the folder with the SVG pictures from `story render`.
+    /// They appear in print, and for readers without JavaScript
+    #[arg(long, value_name = "URL", verbatim_doc_comment)]
+    images: Option<String>,
+}
+
+/// Runs the action.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
+    match &args.action {
+        Action::Check(source) => check(source, out),
+        Action::Render(args) => render::run(args, out),
+        Action::Embed(args) => embed(args, out),
+    }
+}
+
+fn check(source: &StoryFile, out: &mut dyn Write) -> Result<ExitStatus> {
+    let mut status = ExitStatus::Holds;
+    for story in source.stories()? {
+        let mut report = format!("{}\n", one_line(&story.title));
+        let result = source.play(&story, |step| report += &summary(&step));
+        write!(out, "{report}")?;
+        out.flush()?;
+        if result? == ExitStatus::Violated {
+            status = ExitStatus::Violated;
+        }
+    }
+    if status == ExitStatus::Holds {
+        writeln!(out, "All steps are valid, and all expectations are met.")?;
+    }
+    Ok(status)
+}
+
+/// The largest number of event log lines that are printed for a step.
+const LOG_LINES_MAX: usize = 8;
+
+/// Describes a step: its caption, the latest events before it, and the run's result at its moment.
+fn summary(ReachedStep { number, step, figure, log, .. }: &ReachedStep<'_>) -> String {
+    let mut text = format!("{number}. At {} s: {}\n", step.at, one_line(&step.caption));
+    let notable: Vec<_> = log.iter().filter(|line| !line.minor).collect();
+    let skipped = notable.len().saturating_sub(LOG_LINES_MAX);
+    if skipped > 0 {
+        text += &format!("     ({})\n", text::pluralize(skipped as u64, "earlier event"));
+    }
+    for line in &notable[skipped..] {
+        text += &format!("     {} s: {}\n", line.at, line.words);
+    }
+    let result = figure.report().headline;
+    text + &format!("     Result: {}. {}\n", result.title, result.sentence)
+}
+
+fn one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn embed(args: &EmbedArgs, out: &mut dyn Write) -> Result<ExitStatus> {
+    let story = args.source.only_story()?;
+    let status = args.source.play(&story, |_| {})?;
+    let image = |number| {
+        let folder = args.images.as_deref()?.trim_end_matches('/');
+        Some(format!("{folder}/{}-{number}.svg", args.source.stem(&story)))
+    };
+    let base = args.base.trim_end_matches('/').replace('"', "%22");
+    let script = format!("<script type=\"module\" src=\"{base}/bivalent.js\"></script>");
+    // Markdown leaves the contents of a div alone.
+    writeln!(out, "<div>\n{script}\n{}\n</div>", story.element_html(image))?;
+    Ok(status)
+}
+
+impl StoryFile {
+    fn name(&self) -> &str {
+        if self.file == "-" { "standard input" } else { &self.file }
+    }
+
+    /// Returns the file's stories, or the one that `--example` selects.
+    fn stories(&self) -> Result<Vec<Story>> {
+        let name = self.name();
+        let text = text::read_input(&self.file, name)?;
+        let mut stories = story::parse(&text).map_err(|problem| anyhow!("{name}:{problem}"))?;
+        if let Some(id) = &self.example {
+            if stories.iter().all(|story| story.id != *id) {
+                let suggestion = text::suggestion(id, stories.iter().map(|story| &*story.id));
+                bail!("{name} has no story with the id {id:?}{suggestion}");
+            }
+            stories.retain(|story| story.id == *id);
+        }
+        Ok(stories)
+    }
+
+    fn only_story(&self) -> Result<Story> {
+        let mut stories = self.stories()?;
+        if stories.len() > 1 {
+            let (name, count) = (self.name(), stories.len());
+            bail!("{name} has {count} stories; give each an id, and select one with --example ID");
+        }
+        Ok(stories.remove(0))
+    }
+
+    /// Returns the first part of the names of a story's pictures.
+    fn stem(&self, story: &Story) -> String {
+        let stem = Path::new(&self.file).file_stem().filter(|_| self.file != "-");
+        let stem = stem.map_or("story".into(), |stem| stem.to_string_lossy());
+        let is_safe = |c: char| c.is_alphanumeric() || c == '-';
+        match self.example {
+            Some(_) => format!("{stem}-{}", story.id.replace(|c| !is_safe(c), "_")),
+            None => stem.into_owned(),
+        }
+    }
+
+    /// Plays a story, and reports each expectation that is not met on standard error.
+    fn play(&self, story: &Story, visit: impl FnMut(ReachedStep<'_>)) -> Result<ExitStatus> {
+        let name = self.name();
+        let unmet = story.play(ENTRIES, visit).map_err(|problem| anyhow!("{name}:{problem}"))?;
+        unmet.iter().for_each(|problem| text::say(&format!("{name}:{problem}\n")));
+        Ok(if unmet.is_empty() { ExitStatus::Holds } else { ExitStatus::Violated })
+    }
+}

@@ -1,0 +1,96 @@
+//! `bivalent story`, on the story in the manual.
+
+use crate::call::folder;
+use crate::manual::read;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+fn manual_story() -> String {
+    let page = read("docs/stories.md");
+    let (_, rest) = page.split_once("<<'EOF'\n").expect("a story");
+    rest.split_once("\nEOF").expect("its end").0.to_owned() + "\n"
+}
+
+/// Runs an action on a file in `dir`. Returns the exit status, standard output and standard error.
+fn story(dir: &Path, file: impl AsRef<[u8]>, args: &[&str]) -> (i32, String, String) {
+    fs::write(dir.join("raft.toml"), file).expect("a file");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+    let output = command.current_dir(dir).arg("story").args(args).arg("raft.toml").output();
+    let output = output.expect("the command starts");
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    (output.status.code().expect("a status"), text(&output.stdout), text(&output.stderr))
+}
+
+#[test]
+fn check_prints_the_steps_with_the_authors_names_in_any_encoding() {
+    let (dir, text) = (folder("story-check"), manual_story());
+    let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+    let utf_16 = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for file in [text.into_bytes(), windows.into_bytes(), utf_16] {
+        let (status, out, errors) = story(&dir, file, &["check"]);
+        assert_eq!((status, &*errors), (0, ""));
+        assert!(
+            out.contains("3. At 2.9 s: The others") && out.contains("Paris leads term 1"),
+            "{out}"
+        );
+    }
+}
+
+#[test]
+fn a_problem_has_its_status_file_and_line() {
+    let dir = folder("story-problems");
+    for (old, new, status, message) in [
+        ("\"holds\"", "\"violated\"", 1, "raft.toml:19: verdict linearizable: expected violated"),
+        ("Paris leads term", "Rome leads term", 1, "raft.toml:6: log: expected"),
+        ("highlight =", "hilight =", 3, "raft.toml:9: unknown field `hilight`"),
+        ("\"0.9s\"", "0.9", 3, "raft.toml:13: expected a time with its unit"),
+        ("\"2.9s\"", "\"9s\"", 3, "raft.toml:19: at: 9 s is after the end"),
+        ("n:B", "n:Paris", 3, "raft.toml:6: highlight: \"n:Paris\" is not in this picture"),
+        ("correct = \"No", "correct = \"Never", 3, "raft.toml:12: question.correct"),
+        ("at = \"0.9s\"", "link = \"hol\"", 3, "raft.toml:12: this step opens \"hol\""),
+        ("at = \"0.9s\"", "view = \"map\"", 3, "raft.toml:12: view: cap has only"),
+        ("n=3", "n=many", 3, "raft.toml:6: link: "),
+        ("cap?", "cup?", 3, "raft.toml:6: unknown diagram"),
+        ("A = ", "Oslo = ", 3, "raft.toml:1: names: "),
+        ("\"Rome\"", "\"Rome, Italy\"", 3, "raft.toml:1: names: "),
+        ("title = \"", "title = ", 3, "raft.toml:2: "),
+    ] {
+        let (found, _, errors) = story(&dir, manual_story().replacen(old, new, 1), &["check"]);
+        assert!(found == status && errors.contains(message), "{new}: {found}: {errors}");
+    }
+    assert!(story(&dir, "", &["check"]).2.contains("raft.toml:1: the file has no story"));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn render_writes_a_picture_of_each_step_and_an_animation() {
+    let dir = folder("story-render");
+    let (status, out, errors) = story(&dir, manual_story(), &["render", "-o", "out"]);
+    assert_eq!((status, &*errors), (0, ""));
+    assert_eq!(out, "out/raft-1.svg\nout/raft-2.svg\nout/raft-3.svg\nout/raft-animation.png\n");
+    let picture = |number| fs::read_to_string(dir.join(format!("out/raft-{number}.svg")));
+    let [first, second] = [1, 2].map(|number| picture(number).expect("a picture"));
+    assert!(first.contains(">Paris<") && first.contains(">No partition"), "{first}");
+    assert!(second.contains(">partition<"), "{second}");
+    let animation = fs::read(dir.join("out/raft-animation.png")).expect("an animation");
+    assert_eq!(animation.windows(4).filter(|name| name == b"fcTL").count(), 50);
+
+    let (status, _, errors) = story(&dir, manual_story(), &["render", "-o", "late", "--to", "9"]);
+    assert!(status == 3 && errors.contains("too late") && !dir.join("late").exists(), "{errors}");
+}
+
+#[test]
+fn embed_writes_captions_as_text() {
+    let file = manual_story().replace("Paris leads. ", "<b>Paris</b> & ");
+    let (status, out, _) = story(&folder("story-embed"), file, &["embed", "--images", "img/"]);
+    assert_eq!(status, 0);
+    for part in [
+        " names=\"A:Oslo,B:Paris,C:Rome,c1:Alice,c2:Bob,x:balance\">",
+        "<li data-t=\"0.7s\" data-highlight=\"n:B\">&lt;b&gt;Paris&lt;/b&gt; &amp; Alice's",
+        "<img src=\"img/raft-2.svg\" alt=",
+        "<ul><li>Yes</li><li data-correct>No</li></ul>",
+    ] {
+        assert!(out.contains(part), "{part}: {out}");
+    }
+}

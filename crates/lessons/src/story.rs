@@ -1,0 +1,163 @@
+//! Stories: an author's own guided steps, in the format of the lesson files.
+
+mod html;
+mod playback;
+
+pub use playback::ReachedStep;
+
+use crate::{Example, Lesson, Step};
+use figure::names::Names;
+use params::Link;
+use serde::Deserialize;
+use serde::de::{DeserializeOwned, IgnoredAny};
+use std::fmt;
+use toml::Spanned;
+
+/// A sequence of captioned moments in runs of one diagram.
+#[derive(Clone, Debug)]
+pub struct Story {
+    /// The id that selects the story in a file with several. It may be empty.
+    pub id: String,
+    /// The title.
+    pub title: String,
+    /// The author's names, as the value of the link key `names`.
+    pub names: String,
+    /// The steps, each with its link. There is at least one. An opening moment with a caption is
+    /// the first step.
+    pub steps: Vec<Step>,
+    /// The line of the file on which each step starts.
+    lines: Vec<usize>,
+}
+
+/// A problem on a line of a story file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// The line number, starting at 1.
+    pub line: usize,
+    /// The description of the problem.
+    pub message: String,
+}
+
+/// Writes `LINE: MESSAGE`, to follow a file name and a colon.
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.line, self.message)
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoryFile {
+    examples: Vec<Example>,
+}
+
+/// The positions of a file's examples and steps.
+#[derive(Deserialize)]
+struct Outline {
+    /// Only a diagram's lesson file has this key.
+    group: Option<IgnoredAny>,
+    #[serde(default)]
+    examples: Vec<Spanned<ExampleOutline>>,
+}
+
+#[derive(Deserialize)]
+struct ExampleOutline {
+    #[serde(default)]
+    steps: Vec<Spanned<IgnoredAny>>,
+}
+
+/// Reads the stories in a story file or a lesson file. There is at least one.
+///
+/// # Errors
+/// Returns the first problem that can be found without computing a run.
+pub fn parse(text: &str) -> Result<Vec<Story>, Problem> {
+    let text = text.trim_start_matches('\u{feff}');
+    let outline: Outline = deserialize(text)?;
+    if outline.examples.is_empty() {
+        let message = "the file has no story; a story starts with the line [[examples]]";
+        return Err(Problem { line: 1, message: message.to_owned() });
+    }
+    let examples = match outline.group {
+        Some(_) => deserialize::<Lesson>(text)?.examples,
+        None => deserialize::<StoryFile>(text)?.examples,
+    };
+    let read = |(example, outline): (&Example, &Spanned<ExampleOutline>)| {
+        let steps = outline.get_ref().steps.iter().map(Spanned::span);
+        let spans = [outline.span()].into_iter().chain(steps);
+        Story::of(example, spans.map(|span| line_at(text, span.start)).collect())
+    };
+    examples.iter().zip(&outline.examples).map(read).collect()
+}
+
+fn deserialize<T: DeserializeOwned>(text: &str) -> Result<T, Problem> {
+    toml::from_str(text).map_err(|error| Problem {
+        line: line_at(text, error.span().map_or(0, |span| span.start)),
+        message: error.message().to_owned(),
+    })
+}
+
+fn line_at(text: &str, offset: usize) -> usize {
+    1 + text.bytes().take(offset).filter(|&byte| byte == b'\n').count()
+}
+
+impl Story {
+    /// Converts an example. `lines` has the line of the example, and then those of its steps.
+    fn of(example: &Example, mut lines: Vec<usize>) -> Result<Self, Problem> {
+        let line = lines[0];
+        let names = link_value(example).map_err(|message| Problem { line, message })?;
+        let mut steps = example.opening_and_steps();
+        if example.caption.is_empty() && steps.len() > 1 {
+            if !steps[0].expect.is_empty() {
+                let message = "an opening moment with expectations needs a caption".to_owned();
+                return Err(Problem { line, message });
+            }
+            steps.remove(0);
+            lines.remove(0);
+        }
+        let diagram = Link::parse(&example.link).0.diagram;
+        for (step, &line) in steps.iter().zip(&lines) {
+            check_form(step, &diagram).map_err(|message| Problem { line, message })?;
+        }
+        Ok(Self { id: example.id.clone(), title: example.title.clone(), names, steps, lines })
+    }
+
+    /// Returns the link of a step, with the story's names.
+    #[must_use]
+    pub fn named_link(&self, step: &Step) -> Link {
+        let mut link = Link::parse(&step.link).0;
+        if !self.names.is_empty() {
+            link.names.clone_from(&self.names);
+        }
+        link
+    }
+}
+
+/// Returns an example's names as the value of the link key `names`.
+fn link_value(example: &Example) -> Result<String, String> {
+    if let Some(name) = example.names.values().find(|name| name.contains(',')) {
+        return Err(format!("names: {name:?} contains a comma, which a name cannot have"));
+    }
+    let items: Vec<_> = example.names.iter().map(|(id, name)| format!("{id}:{name}")).collect();
+    let mut warnings = Vec::new();
+    let names = Names::parse(&items.join(","), &mut warnings);
+    warnings.pop().map_or(Ok(names.to_link_value()), |warning| Err(warning.message))
+}
+
+fn check_form(step: &Step, diagram: &str) -> Result<(), String> {
+    let other = Link::parse(&step.link).0.diagram;
+    if other != diagram {
+        return Err(format!("this step opens {other:?}, but the story is about {diagram:?}"));
+    }
+    if step.caption.trim().is_empty() {
+        return Err("a caption is missing".to_owned());
+    }
+    match &step.question {
+        Some(question) if question.answers.len() < 2 => {
+            Err("a question needs at least two answers".to_owned())
+        }
+        Some(question) if !question.answers.contains(&question.correct) => {
+            Err(format!("question.correct: {:?} is not one of the answers", question.correct))
+        }
+        _ => Ok(()),
+    }
+}

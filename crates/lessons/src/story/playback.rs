@@ -1,0 +1,109 @@
+//! Computes a story's runs, and compares its steps with them.
+
+use super::{Problem, Story};
+use crate::Step;
+use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
+use machine::Time;
+use params::Link;
+use scene::{Scene, Target};
+
+/// The number of events to compute in one call.
+const SLICE: u32 = 65_536;
+
+/// The size of the picture in which a step's highlights must appear, as on a desktop.
+const SIZE: (f32, f32) = (902.0, 460.0);
+
+/// A step, and its figure at the step's moment.
+pub struct ReachedStep<'a> {
+    /// The step's number, starting at 1.
+    pub number: usize,
+    /// The step.
+    pub step: &'a Step,
+    /// The figure, with the story's names and the step's highlights.
+    pub figure: &'a mut dyn Figure,
+    /// The step's view, as the value of [`Frame::view`].
+    pub view: Option<usize>,
+    /// The event log since the previous step, or else since the start of the run.
+    pub log: Vec<LogLine>,
+}
+
+impl Story {
+    /// Computes the story with the diagrams in `entries`, and calls `visit` at each step. Returns
+    /// the expectations that are not met.
+    ///
+    /// # Errors
+    /// Fails at the first step whose link, moment, view or highlight is invalid.
+    pub fn play(
+        &self,
+        entries: &[&Entry],
+        mut visit: impl FnMut(ReachedStep<'_>),
+    ) -> Result<Vec<Problem>, Problem> {
+        let (mut unmet, mut number) = (Vec::new(), 0);
+        for steps in self.steps.chunk_by(|a, b| a.link == b.link) {
+            let line = self.lines[number];
+            let mut figure =
+                self.compute(entries, &steps[0]).map_err(|message| Problem { line, message })?;
+            let (figure, mut previous) = (figure.as_mut(), Time::ZERO);
+            for step in steps {
+                let line = self.lines[number];
+                let problem = |message| Problem { line, message };
+                figure.seek(if previous < step.at { previous } else { Time::ZERO });
+                figure.take_log_lines();
+                let view = show(figure, step).map_err(problem)?;
+                let log = figure.take_log_lines();
+                unmet.extend(step.expect.failures(&figure.report(), &log).into_iter().map(problem));
+                (previous, number) = (step.at, number + 1);
+                visit(ReachedStep { number, step, figure, view, log });
+            }
+        }
+        Ok(unmet)
+    }
+
+    /// Computes the whole run of a step, with the story's names.
+    ///
+    /// # Errors
+    /// Returns a message if the link names no diagram in `entries`, or causes a warning.
+    pub fn compute(&self, entries: &[&Entry], step: &Step) -> Result<Box<dyn Figure>, String> {
+        let link = self.named_link(step);
+        let Some(entry) = entries.iter().find(|entry| entry.id == link.diagram) else {
+            let ids = entries.iter().map(|entry| entry.id).collect::<Vec<_>>().join(", ");
+            return Err(format!("unknown diagram {:?}; the diagrams are {ids}", link.diagram));
+        };
+        let mut figure = entry.open(&link);
+        while figure.work(SLICE) || figure.work_auxiliary(SLICE) {}
+        match Link::parse(&step.link).1.iter().chain(figure.warnings()).next() {
+            Some(warning) => Err(format!("link: {}", warning.message)),
+            None => Ok(figure),
+        }
+    }
+}
+
+/// Moves a figure to a step's moment and highlights the step's objects. Returns the step's view.
+fn show(figure: &mut dyn Figure, step: &Step) -> Result<Option<usize>, String> {
+    if step.at > figure.end() {
+        return Err(format!("at: {} s is after the end of the run at {} s", step.at, figure.end()));
+    }
+    let entry = figure.entry();
+    let view = entry.view_index(step.view.as_deref()).map_err(|_| {
+        let ids = entry.view_ids().collect::<Vec<_>>().join(", ");
+        format!("view: {} has only the views {ids}", entry.id)
+    })?;
+    figure.seek(step.at);
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: SIZE.0, height: SIZE.1, view, zoom: 1.0 }, &mut scene);
+    let mut targets = Vec::new();
+    for item in step.highlight.iter().filter(|item| *item != "result") {
+        let target = Target::parse(item);
+        if scene.hits.iter().any(|hit| hit.matches(&target)) {
+            targets.push(FocusTarget::Focus(target).into());
+        } else if !item.strip_prefix("control:").is_some_and(|id| entry.controls.contains(&id)) {
+            let mut drawn: Vec<_> = scene.hits.iter().map(|hit| hit.target.as_str()).collect();
+            drawn.sort_unstable();
+            drawn.dedup();
+            let drawn = drawn.join(" ");
+            return Err(format!("highlight: {item:?} is not in this picture, which has: {drawn}"));
+        }
+    }
+    figure.set_highlights(targets);
+    Ok(view)
+}

@@ -1,0 +1,268 @@
+// "Make a story": a bar under the picture that adds the current moment as a step, and a panel under the
+// figure that edits the steps and exports the story.
+
+import { draftOf, emptyDraft, loadDraft, namesIn, problemIn, saveDraft, withNames, without } from "./draft.js";
+import { field, stepCard } from "./step-card.js";
+import { namedStory, storyAddress, storyFile, storyHtml } from "./story-export.js";
+import { showStep, showStory } from "./story.js";
+import { CopyField } from "../panels/share-links.js";
+import { button, h, mark, save, show, text } from "../figure/shell.js";
+
+/** @import { Texts } from "../../types/page.d.ts" */
+/** @import { Figure } from "../figure/figure.js" */
+/** @import { Draft, DraftStep } from "./draft.js" */
+
+/** The largest number of characters in a name, as in crates/figure/src/names.rs. */
+const NAME_MAX = 16;
+
+const INSTRUCTIONS =
+  "Play the run or drag the time slider. Click a node or a client in the picture to crash it, partition it or send a request. " +
+  "Then type a caption under the picture, and add the moment as a step.";
+
+/**
+ * Opens the editor, unless it is open.
+ * @param {Figure} figure
+ */
+export async function editor(figure) {
+  const [texts] = await Promise.all([figure.texts, loadStyles()]);
+  if (texts && !figure.root.querySelector(".editor")) new Editor(figure, texts).open();
+  figure.root.scrollIntoView({ block: "start" });
+}
+
+/** @returns {Promise<unknown> | null} */
+function loadStyles() {
+  const href = new URL("editor.css", import.meta.url).href;
+  if (document.querySelector(`link[href="${href}"]`)) return null;
+  return new Promise((done) => {
+    document.head.append(h("link", { rel: "stylesheet", href, onload: done, onerror: done }));
+  });
+}
+
+class Editor {
+  /** @type {Draft[]} the drafts before each deletion or replacement, the latest last */
+  history = [];
+
+  /**
+   * @param {Figure} figure
+   * @param {Texts} texts
+   */
+  constructor(figure, { legend }) {
+    this.figure = figure;
+    this.legend = legend;
+    this.draft = loadDraft(figure.entry.id);
+    this.status = h("p", { role: "status" });
+    this.caption = h("textarea", { rows: 2, "aria-label": "Caption of the new step", placeholder: "Caption for this moment" });
+    this.added = h("small", { role: "status" });
+    this.bar = h(
+      "div.caption.capture",
+      {},
+      this.caption,
+      h(
+        "div.steps",
+        {},
+        this.added,
+        button("Add this moment as a step", () => this.add(), null, "button.go"),
+      ),
+    );
+    this.resume = button("Back to editing", () => this.setPreview(false));
+    this.undo = button("Undo the last deletion", () => this.restore());
+    this.about = h("div.about-story");
+    this.cards = h("ol.cards");
+    this.fields = [new CopyField("Story link", this.status), new CopyField("Embed code", this.status)];
+    const download = () => save(`${figure.entry.id}-story.toml`, new Blob([storyFile(this.draft)], { type: "application/toml" }));
+    const exports = h(
+      "div.buttons",
+      {},
+      button("Preview the story", () => this.setPreview(true)),
+      button("Download the story file", download),
+    );
+    this.results = h("div", {}, exports, ...this.fields.map(({ el }) => el));
+    const parts = [h("p", {}, INSTRUCTIONS), this.makeTools(), this.about, this.cards, this.status, this.results];
+    this.el = h("section.editor", { "aria-label": "Make a story" }, h("h2", {}, "Make a story"), ...parts);
+  }
+
+  /** Makes the buttons that act on the whole draft. */
+  makeTools() {
+    const { figure } = this;
+    const shown = figure.guide.example;
+    const adopt = () => shown && this.replace(draftOf({ title: shown.title, steps: shown.steps.slice(1) }));
+    return h(
+      "div.buttons",
+      {},
+      button("Remove all interventions from the run", () => figure.act({ kind: "set", code: "ev=" })),
+      shown && shown.steps.length > 1 ? button(`Start from a copy of “${shown.title}”`, adopt) : null,
+      button("Delete the draft", () => this.replace(emptyDraft())),
+      this.undo,
+      button("Close the editor", () => this.close()),
+    );
+  }
+
+  open() {
+    const { figure, draft } = this;
+    if (!draft.steps.length) draft.names = { ...namesIn(figure.plain), ...draft.names };
+    figure.guide.el.after(this.bar);
+    figure.guide.count.before(this.resume);
+    figure.root.querySelector(".plate")?.after(this.el);
+    mark("editor", true);
+    this.setPreview(false);
+    this.rebuild();
+  }
+
+  close() {
+    for (const el of [this.bar, this.resume, this.el]) el.remove();
+    show(this.figure.guide.el, true);
+    mark("editor", false);
+  }
+
+  /** @param {boolean} on true to show the story as a reader sees it */
+  setPreview(on) {
+    const { figure } = this;
+    show(this.bar, !on);
+    show(figure.guide.el, on);
+    if (on) {
+      showStory(figure, namedStory(this.draft));
+      figure.root.scrollIntoView({ block: "start" });
+    } else {
+      this.showNames();
+    }
+    (on ? this.resume : this.caption).focus({ preventScroll: true });
+  }
+
+  /** Shows the current moment with the draft's names. */
+  showNames() {
+    const { figure } = this;
+    showStep(figure, { link: withNames(figure.plain, this.draft), at: figure.moment, highlight: [], caption: "" });
+  }
+
+  /**
+   * Returns the run, the moment and the view that the figure shows, and the objects in its picture.
+   * @returns {Omit<DraftStep, "caption" | "highlight">}
+   */
+  capture() {
+    const { figure, legend } = this;
+    const { stage } = figure;
+    figure.pause();
+    figure.loop.catchUp();
+    const hits = [...(stage.hits.kept ?? [])].map(([target, el]) => [target, el.getAttribute("aria-label")]);
+    const symbols = [...figure.call("signs")].map((index) => [`sign:${legend[index][0]}`, `All of this kind: ${legend[index][1]}`]);
+    const { headline, verdicts } = figure.report;
+    const verdict = verdicts.find(({ id, waiting }) => id === headline.verdict && !waiting && !figure.working);
+    return {
+      link: without(figure.plain, "names"),
+      at: Math.round(figure.moment),
+      view: stage.view ? stage.tabs.idOf(stage.view) : undefined,
+      objects: [...hits.filter(([target]) => !/\s/.test(target)), ...symbols, ["result", "The result"]],
+      verdict: verdict && [verdict.id, verdict.standing],
+    };
+  }
+
+  add() {
+    const count = this.draft.steps.push({ ...this.capture(), highlight: [], caption: this.caption.value });
+    this.caption.value = "";
+    text(this.added, `Step ${count} is added below.`);
+    this.rebuild();
+  }
+
+  /** @param {Draft} draft the draft that takes the place of the current one, which Undo can restore */
+  replace(draft) {
+    this.history.push(this.draft);
+    this.draft = draft;
+    this.showNames();
+    this.rebuild();
+    this.undo.focus();
+  }
+
+  restore() {
+    this.draft = this.history.pop() ?? this.draft;
+    this.showNames();
+    this.rebuild();
+    this.cards.querySelector("textarea")?.focus();
+  }
+
+  /**
+   * Builds all forms again after the steps have changed.
+   * @param {number} [index] the step that gets the focus
+   * @param {string} [key] the `data-key` of the element in that step
+   */
+  rebuild(index = -1, key = "") {
+    this.about.replaceChildren(...this.makeAbout());
+    this.cards.replaceChildren(...this.draft.steps.map((step, at) => this.makeCard(step, at)));
+    const card = this.cards.children[index];
+    (card?.querySelector(`[data-key=${key}]`) ?? card?.querySelector("button"))?.focus();
+    show(this.undo, this.history.length > 0);
+    this.changed();
+  }
+
+  /** Makes the fields for the title and the names. */
+  makeAbout() {
+    const { draft, figure } = this;
+    const targets = [...(figure.stage.hits.kept?.keys() ?? []), ...draft.steps.flatMap(({ objects }) => objects.map(([target]) => target))];
+    const processes = targets.flatMap((target) => /^n:([A-Z]\d?|[cp]\d+)$/.exec(target)?.[1] ?? []);
+    const ids = new Set([...processes.sort(), ...(figure.entry.history ? ["x", "y"] : []), ...Object.keys(draft.names)]);
+    /** @param {string} id */
+    const nameField = (id) => {
+      const kind = /^c/.test(id) ? "Client" : /^[A-Zp]/.test(id) ? "Node" : "Key";
+      /** @param {string} name */
+      const setName = (name) => {
+        draft.names[id] = name;
+        this.changed();
+      };
+      return field(`${kind} ${id}`, draft.names[id] ?? "", setName, { maxLength: NAME_MAX, onchange: () => this.showNames() });
+    };
+    /** @param {string} title */
+    const setTitle = (title) => {
+      draft.title = title;
+      this.changed();
+    };
+    const names = h("fieldset.own-names", {}, h("legend", {}, "Your own names (optional)"), ...[...ids].map(nameField));
+    return [field("Title", draft.title, setTitle), ...(ids.size ? [names] : [])];
+  }
+
+  /**
+   * @param {DraftStep} step
+   * @param {number} index
+   */
+  makeCard(step, index) {
+    const { draft, figure } = this;
+    const { steps } = draft;
+    const showIt = () => {
+      figure.stage.lookAt(step.view);
+      showStep(figure, { ...step, link: withNames(step.link, draft), question: undefined });
+    };
+    return stepCard(step, index, steps.length, {
+      time: figure.says(step.at),
+      show: showIt,
+      recapture: () => {
+        Object.assign(step, this.capture());
+        step.highlight = step.highlight.filter((item) => step.objects.some(([target]) => target === item));
+        this.rebuild(index, "recapture");
+      },
+      move: (by) => {
+        steps.splice(index + by, 0, ...steps.splice(index, 1));
+        this.rebuild(index + by, by < 0 ? "up" : "down");
+      },
+      remove: () => this.replace(structuredClone({ ...draft, steps: steps.filter((other) => other !== step) })),
+      changed: () => this.changed(),
+      rebuild: (key) => this.rebuild(index, key),
+    });
+  }
+
+  /** Saves the draft, and updates the link and the embed code. */
+  async changed() {
+    const { draft, figure } = this;
+    const saved = saveDraft(figure.entry.id, draft) ? "The draft is saved in this browser." : "This browser did not save the draft.";
+    const problem = problemIn(draft);
+    text(this.status, `${problem} ${saved}`.trim());
+    show(this.results, !problem);
+    if (problem) return;
+    const [link, code] = this.fields;
+    code.show(storyHtml(draft, figure.base));
+    const address = (this.address = storyAddress(draft, new URL(`${figure.entry.id}/`, figure.base)));
+    const result = await address.catch((error) => error);
+    // The author may have typed on while the story was compressed.
+    if (address !== this.address) return;
+    show(link.el, typeof result === "string");
+    if (typeof result === "string") link.show(result);
+    else text(this.status, `This story has no link, because ${result.message}. Use the embed code or the file. ${saved}`);
+  }
+}

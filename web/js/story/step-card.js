@@ -1,0 +1,132 @@
+// The form for one step in the story editor: its caption, highlights and question.
+
+import { button, h } from "../figure/shell.js";
+
+/** @import { DraftQuestion, DraftStep } from "./draft.js" */
+
+/**
+ * The editor's side of a card. `changed` follows a change of a field, and `rebuild` follows a change that
+ * needs other fields; it then gives the focus to the element with that `data-key`.
+ * @typedef {{ time: string, show(): void, recapture(): void, move(by: number): void, remove(): void,
+ *   changed(): void, rebuild(key: string): void }} CardActions
+ */
+
+/** The largest number of answers to a question. */
+const ANSWERS_MAX = 6;
+
+/**
+ * Makes a labelled text field.
+ * @param {string} label
+ * @param {string} value
+ * @param {(value: string) => void} onInput
+ * @param {Record<string, any>} [props] further properties of the field; `rows` makes it a text area
+ * @returns {HTMLElement}
+ */
+export function field(label, value, onInput, props = {}) {
+  const input = props.rows ? h("textarea", props) : h("input", { type: "text", autocomplete: "off", ...props });
+  input.value = value;
+  input.addEventListener("input", () => onInput(input.value));
+  return h("label.field", {}, h("span", {}, label), input);
+}
+
+/**
+ * Makes a button that keeps the focus when the editor is rebuilt.
+ * @param {string} label
+ * @param {string} key
+ * @param {() => void} onclick
+ */
+function keyedButton(label, key, onclick) {
+  const el = button(label, onclick);
+  el.dataset.key = key;
+  return el;
+}
+
+/**
+ * @param {DraftStep} step
+ * @param {number} index
+ * @param {number} count the number of steps
+ * @param {CardActions} actions
+ * @returns {HTMLElement}
+ */
+export function stepCard(step, index, count, actions) {
+  const buttons = [
+    keyedButton("Show this step", "show", actions.show),
+    keyedButton("Use the current moment", "recapture", actions.recapture),
+    index > 0 ? keyedButton("Move up", "up", () => actions.move(-1)) : null,
+    index < count - 1 ? keyedButton("Move down", "down", () => actions.move(1)) : null,
+    step.question ? null : keyedButton("Add a question", "add-question", () => setQuestion({ text: "", answers: ["", ""], correct: 0 })),
+    keyedButton("Delete the step", "delete", actions.remove),
+  ];
+  /** @param {DraftQuestion | undefined} question */
+  const setQuestion = (question) => {
+    step.question = question;
+    actions.rebuild(question ? "question" : "add-question");
+  };
+  /** @param {string} caption */
+  const setCaption = (caption) => {
+    step.caption = caption;
+    actions.changed();
+  };
+  const form = h(
+    "fieldset",
+    {},
+    h("legend", {}, `Step ${index + 1}, at ${actions.time}`),
+    field("Caption", step.caption, setCaption, { rows: 2 }),
+    highlightChoice(step, actions),
+    step.question && questionForm(step.question, index, actions, () => setQuestion(undefined)),
+    h("div.buttons", {}, ...buttons),
+  );
+  return h("li", {}, form);
+}
+
+/**
+ * @param {DraftStep} step
+ * @param {CardActions} actions
+ */
+function highlightChoice(step, actions) {
+  const boxes = step.objects.map(([target, label]) => {
+    const box = h("input", { type: "checkbox", checked: step.highlight.includes(target) });
+    box.addEventListener("change", () => {
+      step.highlight = [...step.highlight.filter((other) => other !== target), ...(box.checked ? [target] : [])];
+      actions.changed();
+      actions.show();
+    });
+    return h("label", {}, box, label);
+  });
+  return h("details", { open: step.highlight.length > 0 }, h("summary", {}, "Highlight"), h("div.choices", {}, ...boxes));
+}
+
+/**
+ * @param {DraftQuestion} question
+ * @param {number} index the index of the step
+ * @param {CardActions} actions
+ * @param {() => void} remove
+ */
+function questionForm(question, index, actions, remove) {
+  /** @param {Partial<DraftQuestion>} change */
+  const update = (change) => {
+    Object.assign(question, change);
+    actions.changed();
+  };
+  const answers = question.answers.map((answer, at) => {
+    const radio = h("input", { type: "radio", name: `correct-${index}`, checked: at === question.correct });
+    radio.setAttribute("aria-label", `Answer ${at + 1} is correct`);
+    radio.addEventListener("change", () => update({ correct: at }));
+    /** @param {string} text */
+    const setAnswer = (text) => update({ answers: question.answers.map((old, other) => (other === at ? text : old)) });
+    return h(
+      "div.answer",
+      {},
+      field(`Answer ${at + 1}`, answer, setAnswer, { "data-key": `answer-${at}` }),
+      h("label", {}, radio, "correct"),
+    );
+  });
+  const addAnswer = () => actions.rebuild(`answer-${question.answers.push("") - 1}`);
+  return h(
+    "div.question-form",
+    {},
+    field("Question, which the next step answers", question.text, (text) => update({ text }), { "data-key": "question" }),
+    ...answers,
+    h("div.buttons", {}, answers.length < ANSWERS_MAX ? button("Add an answer", addAnswer) : null, button("Delete the question", remove)),
+  );
+}

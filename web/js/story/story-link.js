@@ -1,0 +1,97 @@
+// The form of a story in a link: JSON, compressed with zlib and written in base64url. Shared links
+// store this form, so it must stay readable.
+
+import { compressed } from "../figure/shell.js";
+
+/** @import { Question, Step } from "../../types/page.d.ts" */
+/** @import { Story } from "./story.js" */
+
+const VERSION = 1;
+
+/** The limits of a story in a link. The size is that of its JSON. docs/limits.md repeats them. */
+const BYTES_MAX = 32 * 1024;
+const STEPS_MAX = 50;
+
+const TOO_LARGE = `a story in a link may have at most ${STEPS_MAX} steps and ${BYTES_MAX / 1024} KiB`;
+const DAMAGED = "its data is incomplete or damaged; ask for the link again";
+
+/**
+ * Returns the value of the fragment key `story`.
+ * @param {Story} story
+ * @returns {Promise<string>}
+ * @throws {Error} if the story is too large
+ */
+export async function encodeStory({ title, steps }) {
+  const json = JSON.stringify({ v: VERSION, title, steps });
+  if (steps.length > STEPS_MAX || new Blob([json]).size > BYTES_MAX) throw new Error(TOO_LARGE);
+  return compressed(json, "deflate");
+}
+
+/**
+ * Reads the value of the fragment key `story`, which anybody may have written.
+ * @param {string} data
+ * @returns {Promise<Story>}
+ * @throws {Error} if the story is too large or invalid
+ */
+export async function decodeStory(data) {
+  let json;
+  try {
+    json = await inflated(data);
+  } catch (error) {
+    throw new Error(DAMAGED, { cause: error });
+  }
+  if (json == null) throw new Error(TOO_LARGE);
+  const { v, title, steps } = parsed(json) ?? {};
+  if (v > VERSION) throw new Error("it was made with a newer version of Bivalent");
+  if (v !== VERSION || !isText(title) || !Array.isArray(steps) || !steps.every(isStep)) throw new Error(DAMAGED);
+  if (steps.length > STEPS_MAX) throw new Error(TOO_LARGE);
+  return { title, steps };
+}
+
+/**
+ * Decompresses a text, and stops as soon as it exceeds the limit.
+ * @param {string} data
+ * @returns {Promise<string | null>} null if the text is too large
+ */
+async function inflated(data) {
+  if (data.length > 2 * BYTES_MAX) return null;
+  const bytes = Uint8Array.from(atob(data.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate")).getReader();
+  const chunks = [];
+  let size = 0;
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    chunks.push(chunk.value);
+    size += chunk.value.length;
+    if (size > BYTES_MAX) return reader.cancel().then(() => null);
+  }
+  return new Blob(chunks).text();
+}
+
+/**
+ * @param {string} json
+ * @returns {any} null if the text is not JSON
+ */
+export function parsed(json) {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return null;
+  }
+}
+
+/** @param {unknown} value */
+const isText = (value) => typeof value === "string";
+
+/** @param {unknown} value */
+const isTextList = (value) => Array.isArray(value) && value.every(isText);
+
+/** @param {Question} question a value that may be anything but null */
+const isQuestion = ({ text, answers, correct }) => isText(text) && isTextList(answers) && answers.includes(correct);
+
+/** @param {Step | null} step a value that may be anything */
+function isStep(step) {
+  if (!step) return false;
+  const { link, at, view, highlight, caption, question } = step;
+  const hasParts = isText(link) && Number.isSafeInteger(at) && at >= 0 && isText(caption) && isTextList(highlight);
+  return hasParts && (view == null || isText(view)) && (question == null || isQuestion(question));
+}

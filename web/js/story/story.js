@@ -1,0 +1,100 @@
+// Shows an author's story in a live figure.
+
+import { decodeStory } from "./story-link.js";
+import { STORY, withData } from "../figure/shell.js";
+
+/** @import { Issue, Step } from "../../types/page.d.ts" */
+/** @import { Figure } from "../figure/figure.js" */
+
+/** @typedef {{ title: string, steps: Step[] }} Story */
+
+/** @type {WeakMap<Figure, string | null>} the names in each figure's link when it was first scripted */
+const linkedNames = new WeakMap();
+
+/**
+ * Makes the figure's guide lead through a story, and shows the first step.
+ * @param {Figure} figure
+ * @param {Story} story
+ * @param {{ untrusted?: boolean }} [options] `untrusted` marks the story as written by a link's author
+ * @throws {Error} if the story has no step, or a step opens another diagram
+ */
+export function showStory(figure, { title, steps }, { untrusted = false } = {}) {
+  if (!steps.length) throw new Error("the story has no step");
+  /** @type {Issue[]} */
+  const issues = [];
+  const resolved = steps.map((step, index) => resolve(figure, step, (message) => issues.push({ key: `Step ${index + 1}:`, message })));
+  const byline = untrusted ? `Written by the author of this link, not by Bivalent${title && `: “${title}”`}` : "";
+  const { guide } = figure;
+  figure.isScripted = true;
+  // The guide's first entry is an opening moment, which a story skips.
+  guide.example = { id: "", title, steps: [resolved[0], ...resolved], isStory: true, byline };
+  guide.predictions = [];
+  guide.start();
+  if (issues.length) figure.notice.show("Some steps of this story are invalid:", issues);
+}
+
+/**
+ * Shows a step's run, moment, view and highlights, without the guide.
+ * @param {Figure} figure
+ * @param {Step} step
+ * @throws {Error} if the step opens another diagram
+ */
+export function showStep(figure, step) {
+  /** @type {Issue[]} */
+  const issues = [];
+  const { link, at, view, highlight } = resolve(figure, step, (message) => issues.push({ key: "Step:", message }));
+  figure.isScripted = true;
+  figure.guide.suspend();
+  figure.guide.showMoment(link, at);
+  // A step without a view stays in the view that the page has chosen.
+  if (view) figure.stage.lookAt(view);
+  figure.guide.highlight(highlight);
+  if (issues.length) figure.notice.show("This step is invalid:", issues);
+}
+
+/**
+ * Shows the story in a fragment, if it has one. A story that cannot be read gets a notice instead.
+ * @param {Figure} figure
+ * @param {string} hash
+ * @returns {Promise<boolean>} true if a story is shown
+ */
+export async function openLinkedStory(figure, hash) {
+  const data = STORY.exec(hash)?.[1].slice("story=".length);
+  if (data == null) return false;
+  try {
+    const linked = await decodeStory(data);
+    if (figure.player) showStory(figure, linked, { untrusted: true });
+    return true;
+  } catch (error) {
+    figure.notice.show("", [], `The story in this link was not opened: ${error.message}.`);
+    return false;
+  }
+}
+
+/** The name under which `Figure.later` finds it. */
+export { openLinkedStory as story };
+
+/**
+ * Returns a step whose link has the figure's names and the form of `Figure.plain`.
+ * @param {Figure} figure
+ * @param {Step} step
+ * @param {(message: string) => void} warn receives each problem that does not prevent the step
+ * @returns {Step}
+ */
+function resolve(figure, step, warn) {
+  const [address, hash = ""] = step.link.split(/(?=#)/);
+  const [path, ...queries] = withData(address, hash).split("?");
+  const { id, views } = figure.entry;
+  const diagram = path.split("/").findLast((part) => part && part !== "index.html") ?? id;
+  if (diagram !== id) throw new Error(`a step opens the diagram "${diagram.slice(0, 40)}", but the figure shows "${id}"`);
+  if (!linkedNames.has(figure)) linkedNames.set(figure, new URLSearchParams(figure.plain.split("?")[1]).get("names"));
+  const query = queries.join("?");
+  const names = new URLSearchParams(query).has("names") ? null : linkedNames.get(figure);
+  const player = new figure.Player(`${id}?${query}${names ? `&names=${encodeURIComponent(names)}` : ""}`);
+  const link = player.link(false);
+  for (const { message } of player.issues()) warn(message);
+  player.free();
+  const ids = [...views.map((view) => view.id), "all"];
+  if (step.view && !ids.includes(step.view)) warn(`The view is unknown. The views are: ${ids.join(", ")}.`);
+  return { ...step, link };
+}
