@@ -168,6 +168,7 @@ class Files {
       this.cancel();
       text(this.status, `${what}: ${error.message}.`);
     }
+    this.status.scrollIntoView({ block: "nearest" });
     this.busy = false;
     this.stop.hidden = true;
   }
