@@ -114,6 +114,7 @@ fn a_run_without_clients_is_kept_as_pictures_and_trace() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_picture_has_the_chosen_span_legend_and_link() {
     let reader = Reader::at_a_desk("cap/?t=1.5&view=lanes");
+    reader.run(KEEPS_FILES, &[]);
     reader.opens_the_dialog();
     let choose = "const [legend, link, , from] = document.querySelectorAll('.print input'); \
                   legend.checked = true; link.checked = false; from.value = arguments[0]";
