@@ -102,6 +102,12 @@ impl Block {
         self.value("names").map_or_else(|| Link::parse(&self.link).0.names, str::to_owned)
     }
 
+    /// Returns the id of the view that the option or else the link selects.
+    pub fn view(&self) -> Option<String> {
+        let chosen = self.option("view").and_then(|option| option.ids().next());
+        chosen.map(str::to_owned).or_else(|| Link::parse(&self.link).0.view)
+    }
+
     /// Returns the options that become attributes of the element.
     pub fn attributes(&self) -> impl Iterator<Item = &BlockOption> {
         let is_off = |it: &BlockOption| SWITCHES.contains(&it.key) && it.value == "false";

@@ -64,8 +64,8 @@ impl Pictures {
         for option in &block.options {
             run.check(option).map_err(|it| BlockError::new(option.line, it))?;
         }
-        let view = block.option("view").and_then(|option| option.ids().next());
-        let opening = |run: &mut Run| run.opening(view, &style);
+        let view = block.view();
+        let opening = |run: &mut Run| run.opening(view.as_deref(), &style);
         let mut runs = vec![opening(&mut run).map_err(|it| BlockError::new(block.line, it))?];
         if let Some(against) = block.option("against") {
             let other = run.other(&against.value).and_then(|mut other| opening(&mut other));

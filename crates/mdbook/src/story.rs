@@ -27,6 +27,10 @@ pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, B
         None => from_steps(block)?,
     };
     story.names = block.names();
+    // As in the element, a step without a view has the figure's view.
+    for step in story.steps.iter_mut().filter(|step| step.view.is_none()) {
+        step.view = block.view();
+    }
     Ok(Some(story))
 }
 

@@ -118,6 +118,8 @@ fn print_has_a_numbered_picture_for_each_step_and_the_question() {
     let plain = images(&expanded(&body.replace("n:B result", ""), PAPER));
     assert_ne!(drawn[0], plain[0], "the highlight is not drawn");
     assert_eq!(drawn[1], plain[1], "the highlight outlasts its step");
+    let lanes = expanded(&format!("{RUN}\nview = lanes\n{STEPS}"), PAPER);
+    assert_eq!(lanes.matches("&view=lanes").count(), 3, "the steps lack the figure's view");
     for part in [
         "![A ring](",
         "[*Step 1. Paris leads \\& waits.*](",
