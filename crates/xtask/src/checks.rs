@@ -35,7 +35,7 @@ pub(crate) enum Step {
     Html,
     /// The spelling of the site and the docs
     Spelling,
-    /// Pack the release
+    /// Pack the release, with the development build of the commands
     Release,
     /// All browser tests, in Chromium
     Chromium,
@@ -43,6 +43,8 @@ pub(crate) enum Step {
     Firefox,
     /// The engine-specific browser tests in WebKit, if it is installed
     Webkit,
+    /// The recipes for books, in real hosts; runs only when it is named
+    Hosts,
 }
 
 /// Selects the native tests: everything but the browser tests and the doc tests.
@@ -61,7 +63,7 @@ impl Step {
             Self::Lints => vec![Requirement::WasmTarget],
             Self::Site | Self::Types => vec![Requirement::Site],
             Self::Spelling => vec![Requirement::Spelling],
-            Self::Chromium => browser(Engine::Chromium),
+            Self::Chromium | Self::Hosts => browser(Engine::Chromium),
             Self::Firefox if all_browsers => browser(Engine::Firefox),
             Self::Webkit if all_browsers => browser(Engine::WebKit),
             _ => Vec::new(),
@@ -72,7 +74,7 @@ impl Step {
     fn run(self, all_browsers: bool) -> Result<()> {
         let site_then = |check: &dyn Fn() -> Result<()>| built().and_then(|()| check());
         let browse = |engine, all_tests| {
-            site_then(&release::pack).and_then(|()| browser::in_engine(engine, all_tests))
+            site_then(&release::pack_for_tests).and_then(|()| browser::in_engine(engine, all_tests))
         };
         match self {
             Self::Format => tools::run(&mut cargo("fmt --all --check")),
@@ -88,18 +90,19 @@ impl Step {
             Self::Types => site_then(&scripts::declared),
             Self::Html => site_then(&html),
             Self::Spelling => site_then(&spelling),
-            Self::Release => site_then(&release::pack),
+            Self::Release => site_then(&release::pack_for_tests),
             Self::Chromium => browse(Engine::Chromium, true),
             Self::Firefox => browse(Engine::Firefox, all_browsers),
             Self::Webkit => browse(Engine::WebKit, all_browsers),
+            Self::Hosts => site_then(&release::pack_for_tests).and_then(|()| hosts()),
         }
     }
 }
 
-/// Runs the steps in `only`, or all steps if it is empty.
+/// Runs the steps in `only`, or all steps except `hosts` if it is empty.
 pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
     let mut steps = Step::value_variants().to_vec();
-    steps.retain(|step| only.is_empty() || only.contains(step));
+    steps.retain(|step| only.is_empty() && *step != Step::Hosts || only.contains(step));
     tools::install(&steps.iter().flat_map(|step| step.needs(all_browsers)).collect::<Vec<_>>())?;
     let mut times = Times::default();
     steps.iter().try_for_each(|step| times.run(&step.name(), || step.run(all_browsers)))?;
@@ -163,6 +166,13 @@ fn docs() -> Result<()> {
     tools::run(&mut cargo("test --doc"))?;
     // With the features of the lints, so that their checked dependencies are reused.
     tools::run(cargo("doc --workspace --all-features --no-deps").env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+fn hosts() -> Result<()> {
+    xtask::hosts::install()?;
+    tools::run(&mut cargo("build --bin bivalent --bin mdbook-bivalent"))?;
+    let mut tests = cargo("test --test hosts -- --include-ignored --test-threads=2");
+    tools::run(tests.env(xtask::engine::VARIABLE, Engine::Chromium.name()))
 }
 
 fn html() -> Result<()> {

@@ -8,6 +8,7 @@ use std::env;
 use std::path::PathBuf;
 
 pub mod engine;
+pub mod hosts;
 pub mod server;
 pub mod site;
 pub mod stamp;

@@ -39,6 +39,9 @@ enum Task {
         /// Install Firefox and WebKit, and run all browser tests in them too
         #[arg(long)]
         all_browsers: bool,
+        /// Test the recipes for books in real hosts, such as Sphinx; short for --only hosts
+        #[arg(long)]
+        hosts: bool,
     },
     /// Run browser tests against a draft of the site
     Browser {
@@ -58,11 +61,14 @@ enum Task {
     Shots { pages: Vec<String> },
     /// Build the production site into dist/
     Build,
-    /// Pack a release into target/dist/: the site, the source code, the npm package and checksums
+    /// Pack a release into target/dist/: the site, the commands, the source code and the npm package
     Dist {
         /// Also add the release to this hosting folder, keeping the releases that it already holds
         #[arg(long, value_name = "DIR")]
         into: Option<PathBuf>,
+        /// Also pack the commands of other platforms, which DIR holds in one folder per Rust target
+        #[arg(long, value_name = "DIR")]
+        commands: Option<PathBuf>,
     },
     // These two are for the hooks of Trunk.toml.
     #[command(hide = true)]
@@ -77,13 +83,18 @@ fn main() -> ExitCode {
     let result = match Task::parse() {
         Task::Serve { diagram } => serve::forever(diagram.as_deref()),
         Task::Check => checks::check(),
-        Task::Test { only, all_browsers } => checks::test(&only, all_browsers),
+        Task::Test { mut only, all_browsers, hosts } => {
+            only.extend(hosts.then_some(checks::Step::Hosts));
+            checks::test(&only, all_browsers)
+        }
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
         Task::Types => built().and_then(|()| scripts::declared()),
         Task::Size => built().and_then(|()| size::check()),
         Task::Shots { pages } => shots(&pages),
-        Task::Dist { into } => built().and_then(|()| release::dist(into.as_deref())),
+        Task::Dist { into, commands } => {
+            built().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))
+        }
         Task::Build => built(),
         Task::Flatten { out } => site::flatten(&out),
         Task::Modules { out } => site::modules(&out),

@@ -232,21 +232,26 @@ fn unpack(tool: &Tool) -> Result<()> {
 }
 
 fn npm_packages() -> Result<()> {
-    let dir = cache().join("npm");
+    npm_install("npm", "wasm-opt, esbuild, axe-core and the linters from npm", NPM, NPM_LOCK)
+        .context("Node.js 20.19 or later with npm is needed for wasm-opt, esbuild and axe-core")
+}
+
+/// Installs the packages of a lock file into a folder of the cache, unless they are already there.
+pub(crate) fn npm_install(folder: &str, what: &str, manifest: &str, lock: &str) -> Result<()> {
+    let dir = cache().join(folder);
     // Written last, so that what was broken off is installed again.
     let done = dir.join("installed");
-    if fs::read_to_string(&done).is_ok_and(|installed| installed == NPM_LOCK) {
+    if fs::read_to_string(&done).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
     fs::create_dir_all(&dir).with_context(|| format!("cannot make {}", dir.display()))?;
-    announce("wasm-opt, esbuild, axe-core and the linters from npm", || {
-        fs::write(dir.join("package.json"), NPM)?;
-        fs::write(dir.join("package-lock.json"), NPM_LOCK)?;
+    announce(what, || {
+        fs::write(dir.join("package.json"), manifest)?;
+        fs::write(dir.join("package-lock.json"), lock)?;
         let quietly = ["--no-audit", "--no-fund", "--ignore-scripts", "--prefix"];
         run(command("npm").arg("ci").args(quietly).arg(&dir))?;
-        fs::write(&done, NPM_LOCK).context("cannot record the npm installation")
+        fs::write(&done, lock).context("cannot record the npm installation")
     })
-    .context("Node.js 20.19 or later with npm is needed for wasm-opt, esbuild and axe-core")
 }
 
 fn browser(engine: Engine) -> Result<()> {
@@ -287,7 +292,7 @@ fn system(packages: &[&str], programs: &[&str]) -> Result<()> {
     })
 }
 
-fn announce(what: &str, install: impl FnOnce() -> Result<()>) -> Result<()> {
+pub(crate) fn announce(what: &str, install: impl FnOnce() -> Result<()>) -> Result<()> {
     println!("installing {what} (once; building a tool takes minutes) ...");
     let start = Instant::now();
     install().with_context(|| format!("could not install {what}"))?;

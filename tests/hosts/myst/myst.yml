@@ -1,0 +1,3 @@
+version: 1
+site:
+  template: ./theme

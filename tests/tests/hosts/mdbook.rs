@@ -1,0 +1,63 @@
+//! mdBook, with its own theme.
+
+use crate::project::{Project, assert_in_order, commands, snippet, snippets};
+use crate::reader::Reader;
+use mdbook_driver::MDBook;
+use mdbook_driver::config::Config;
+use suite::browser::key;
+
+/// Builds the manual's three blocks as three chapters, two of them in a folder.
+fn build(name: &str, base: Option<&str>) -> Project {
+    let project = Project::new("mdbook", name);
+    project.append("book.toml", &snippet("mdBook", "toml"));
+    let chapters = ["src/plain.md", "src/part/file.md", "src/part/steps.md"];
+    project.run("mkdir -p src/part && mv raft.toml src/part");
+    for (file, block) in chapters.into_iter().zip(snippets("mdBook", "markdown")) {
+        project.append(file, &format!("# Chapter\n\n{block}"));
+    }
+    let mut config = Config::from_disk(project.dir.join("book.toml")).expect("book.toml");
+    let command = format!("'{}'", commands().join("mdbook-bivalent").display());
+    config.set("preprocessor.bivalent.command", command).expect("a setting");
+    if let Some(base) = base {
+        project.copy(&xtask::site::dist(), &format!("src/{base}"));
+        config.set("preprocessor.bivalent.base", base).expect("a setting");
+    }
+    MDBook::load_with_config(&project.dir, config).and_then(|it| it.build()).expect("a book");
+    project
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_story_is_live_and_printed() {
+    let project = build("mdbook", None);
+    let served = project.serve("book/html");
+    let reader = Reader::open(&format!("{}part/steps.html", served.url));
+    reader.follows_the_story();
+    reader.uses_the_keys("location.pathname");
+    reader.switches_to_dark(&["#mdbook-theme-toggle", "#mdbook-theme-navy"]);
+    reader.prints_the_story();
+    reader.leaves_with(key::RIGHT, "location.pathname");
+
+    for chapter in ["file", "steps"] {
+        let paper = project.read(&format!("book/markdown/part/{chapter}.md"));
+        let (label, image) = ("id=\"fig-raft\"", "](data:image/svg+xml");
+        let steps =
+            [image, "Step 1. Paris leads.", image, "Step 2.", "Will the write", image, "Step 3."];
+        assert_in_order(&paper, &[&[label, "A leader loses"][..], &steps, &["1. No"]].concat());
+    }
+    let plain = ["id=\"fig-stale\"", "![Replicas on the two sides", "Both sides answer"];
+    assert_in_order(&project.read("book/markdown/plain.md"), &plain);
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_relative_base_works_at_every_depth() {
+    let project = build("mdbook-relative", Some("bivalent"));
+    // The print page would open a dialog.
+    project.replace("book/html/print.html", "window.print", "Object");
+    let served = project.serve("book");
+    for page in ["part/file.html", "index.html"] {
+        Reader::open(&format!("{}html/{page}", served.url));
+    }
+    Reader::open(&format!("{}html/print.html", served.url)).prints_the_story();
+}

@@ -1,0 +1,79 @@
+//! MyST: its LaTeX export, and the widget in its syntax tree.
+
+use crate::project::{Project, assert_in_order, snippet};
+use crate::reader::Reader;
+use suite::site;
+
+/// Without `--strict`, MyST reports an error and still exits with status 0.
+const EXPORT: &str = "myst build --tex --strict";
+
+fn project(name: &str, page: &str) -> Project {
+    let project = Project::new("myst", name);
+    std::fs::copy(xtask::site::dist().join("myst.mjs"), project.dir.join("myst.mjs"))
+        .expect("myst.mjs");
+    project.append("myst.yml", &snippet("MyST", "yaml"));
+    project.append("index.md", page);
+    project
+}
+
+/// Returns the manual's directive, and the same figure from a story file.
+fn stories() -> [String; 2] {
+    let options = ":story: raft.toml\n:label: fig-raft";
+    [snippet("MyST", "markdown"), format!(":::{{bivalent}} {}cap/\n{options}\n:::\n", site::url())]
+}
+
+/// Exports the page, and checks that it has `pictures` different pictures.
+fn latex(project: &Project, pictures: usize) -> String {
+    let output = project.run(EXPORT);
+    assert!(!output.contains("Unhandled"), "{output}");
+    let latex = project.read("out/book.tex");
+    assert_eq!(latex.matches("\\includegraphics").count(), pictures, "{latex}");
+    assert_eq!(project.run("ls out/files/*.png").lines().count(), pictures);
+    latex
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_story_is_live_and_exported() {
+    for page in stories() {
+        let project = project("myst", &page);
+        let figure = ["\\begin{figure}", ".png}", "A leader loses a write", "\\label{fig-raft}"];
+        let steps = [
+            "Step 1. Paris leads.",
+            "Will the write commit?",
+            "Step 3. Rome",
+            "Answer to step 2: No",
+        ];
+        assert_in_order(&latex(&project, 3), &[figure, steps].concat());
+        project.run("myst build --site --strict");
+        let served = project.serve(".");
+        Reader::open(&format!("{}widget.html", served.url)).follows_the_story();
+    }
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_figure_without_steps_has_a_picture_and_alt_text() {
+    let options = ":view: cluster\n:steps: .step\n:alt: Five servers\n:autoplay:";
+    let page =
+        format!(":::{{bivalent}} {}cap/?len=2s\n{options}\nA *short* run.\n:::\n", site::url());
+    let project = project("myst-plain", &page);
+    assert_in_order(&latex(&project, 1), &["{A \\textit{short} run.", "Open this run"]);
+    project.run("myst build --site --strict");
+    let tree = project.read("_build/site/content/index.json");
+    assert_in_order(&tree, &["\"steps\":\".step\"", "\"alt\":\"Five servers\""]);
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_wrong_step_is_an_error_that_names_the_page_and_the_step() {
+    for (old, new, message) in [
+        ("1.7s", "9s", "step 3: at: 9 s is after the end"),
+        (" data-correct", "", "step 2: a question needs"),
+    ] {
+        let project = project("myst-wrong", &snippet("MyST", "markdown").replace(old, new));
+        let (succeeded, output) = project.try_run("myst build --site --strict");
+        assert_in_order(&output, &["index.md:9", message]);
+        assert!(!succeeded, "{output}");
+    }
+}

@@ -1,0 +1,40 @@
+//! A React application that Vite builds, with the npm package from the packed release.
+
+use crate::project::{Project, snippet};
+use crate::reader::Reader;
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_story_is_live_and_a_figure_follows_its_props() {
+    let (project, section) = (Project::new("vite", "vite"), "Vite with React");
+    let package = format!("target/dist/bivalent-figure-{}.tgz", env!("CARGO_PKG_VERSION"));
+    project.run(&format!(
+        "mkdir node_modules && cd node_modules && ln -s '{}'/* . && \
+         tar -xzf '{}' && mv package bivalent-figure",
+        xtask::hosts::node_modules().display(),
+        xtask::root().join(package).display(),
+    ));
+    project.append("vite.config.js", &snippet(section, "js"));
+    project.append("figures.jsx", &snippet(section, "jsx"));
+    project.run(&snippet(section, "sh"));
+    project.run("vite build");
+    let served = project.serve("dist");
+    let reader = Reader::open(&served.url);
+    reader.follows_the_story();
+    reader.uses_the_keys("location.href");
+    reader.switches_to_dark(&["#theme"]);
+
+    let run = "document.getElementById('fig-run')";
+    let shows = |part: &str| {
+        reader.waits(part, &format!("({run}.scrollIntoView(), {run}.figure?.player && {run}.link(true).includes('{part}'))"));
+    };
+    let picture = format!("{run}.shadowRoot.querySelector('canvas').toDataURL()");
+    shows("mode=cp");
+    reader.browser.click("#view");
+    reader.waits("the second view", &format!("{run}.figure.stage.view === 1"));
+    reader.value(&format!("void (window.before = {picture})"));
+    reader.browser.click("#run");
+    shows("n=3");
+    reader.waits("another picture", &format!("{picture} !== before"));
+    reader.prints_the_story();
+}
