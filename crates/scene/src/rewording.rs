@@ -49,12 +49,12 @@ impl Scene {
                     text_box(at, text, font, anchor).inset(-MARGIN, -MARGIN)
                 }
                 Item::Circle { center, radius, .. } => {
-                    // Half of the circle's chord at the height of the text's middle.
-                    let rise = center.y - place.center().y;
+                    // Half of the circle's chord at the text's farther edge.
+                    let rise = (center.y - place.center().y).abs() + place.h / 2.0;
                     let half = libm::sqrtf((radius * radius - rise * rise).max(0.0));
                     Rect::around(center, half, radius)
                 }
-                Item::Rect { rect, style, .. } if style.stroke.is_some() => rect,
+                Item::Rect { rect, .. } => rect,
                 Item::Clip(rect) if rect.covers(place) => rect,
                 _ => continue,
             };

@@ -1,6 +1,7 @@
 //! "Make a story", and stories in links.
 
 use crate::reader::Reader;
+use crate::share::KEEPS_FILES;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use flate2::{Compression, write::ZlibEncoder};
@@ -49,13 +50,14 @@ fn link_to(story: &Value) -> String {
 fn a_teacher_makes_a_story_by_clicking() {
     let teacher = Reader::at_a_desk(RUN);
     teacher.press_named("Share");
-    teacher.press_named("Make a story");
+    teacher.sees("dialog", "Your own story");
+    teacher.click("dialog section:nth-of-type(2) button");
     teacher.sees(".editor", "The story has no step yet.");
     teacher.fills(".editor", "Title", "A \"lost\" <write>");
     teacher.fills(".editor", "Node B", "Paris");
     teacher.adds_step("Paris leads.");
     teacher.goes_to(0.8);
-    teacher.does_to("n:B", "Partition Paris from the others");
+    teacher.does_to("Replica Paris", "Partition Paris from the others");
     teacher.goes_to(1.5);
     teacher.adds_step("A new leader.");
     teacher.goes_to(0.9);
@@ -76,7 +78,8 @@ fn a_teacher_makes_a_story_by_clicking() {
     teacher.reload();
     teacher.sees(".cards", "Step 3, at 1.500 s");
     teacher.click(".cards > :first-child [data-key=delete]");
-    teacher.press_named("Undo the last deletion");
+    teacher.press_named("Restore the previous draft");
+    teacher.run(KEEPS_FILES, &[]);
     teacher.press_named("Download the story file");
     let stories = lessons::story::parse(&teacher.has_file("cap-story.toml")).expect("a story");
     let story = &stories[0];

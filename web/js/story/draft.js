@@ -100,7 +100,7 @@ export function draftOf({ title, steps }) {
   const convert = ({ question, ...step }) => ({
     ...step,
     link: without(step.link, "names"),
-    objects: step.highlight.map((target) => [target, target]),
+    objects: [],
     question: question && { ...question, correct: question.answers.indexOf(question.correct) },
   });
   return { title, names: namesIn(steps[0].link), steps: steps.map(convert) };

@@ -65,7 +65,7 @@ class Editor {
       ),
     );
     this.resume = button("Back to editing", () => this.setPreview(false));
-    this.undo = button("Undo the last deletion", () => this.restore());
+    this.undo = button("Restore the previous draft", () => this.restore());
     this.about = h("div.about-story");
     this.cards = h("ol.cards");
     this.fields = [new CopyField("Story link", this.status), new CopyField("Embed code", this.status)];
@@ -232,6 +232,18 @@ class Editor {
     return stepCard(step, index, steps.length, {
       time: figure.says(step.at),
       show: showIt,
+      reveal: () => {
+        showIt();
+        figure.root.scrollIntoView({ block: "start" });
+      },
+      listObjects: () => {
+        showIt();
+        const { objects } = this.capture();
+        const unlisted = step.highlight.filter((item) => objects.every(([target]) => target !== item));
+        step.objects = [...objects, ...unlisted.map((item) => [item, item])];
+        this.rebuild(index, "highlight");
+        this.cards.children[index].querySelector("details").open = true;
+      },
       recapture: () => {
         Object.assign(step, this.capture());
         step.highlight = step.highlight.filter((item) => step.objects.some(([target]) => target === item));

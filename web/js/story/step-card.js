@@ -5,9 +5,10 @@ import { button, h } from "../figure/shell.js";
 /** @import { DraftQuestion, DraftStep } from "./draft.js" */
 
 /**
- * The editor's side of a card. `changed` follows a change of a field, and `rebuild` follows a change that
+ * The editor's side of a card. `show` shows the step in the figure, and `reveal` also scrolls to it.
+ * `listObjects` finds the objects of a step that was copied and not captured. `changed` follows a change of a field, and `rebuild` follows a change that
  * needs other fields; it then gives the focus to the element with that `data-key`.
- * @typedef {{ time: string, show(): void, recapture(): void, move(by: number): void, remove(): void,
+ * @typedef {{ time: string, show(): void, reveal(): void, listObjects(): void, recapture(): void, move(by: number): void, remove(): void,
  *   changed(): void, rebuild(key: string): void }} CardActions
  */
 
@@ -50,7 +51,7 @@ function keyedButton(label, key, onclick) {
  */
 export function stepCard(step, index, count, actions) {
   const buttons = [
-    keyedButton("Show this step", "show", actions.show),
+    keyedButton("Show this step", "show", actions.reveal),
     keyedButton("Use the current moment", "recapture", actions.recapture),
     index > 0 ? keyedButton("Move up", "up", () => actions.move(-1)) : null,
     index < count - 1 ? keyedButton("Move down", "down", () => actions.move(1)) : null,
@@ -93,7 +94,8 @@ function highlightChoice(step, actions) {
     });
     return h("label", {}, box, label);
   });
-  return h("details", { open: step.highlight.length > 0 }, h("summary", {}, "Highlight"), h("div.choices", {}, ...boxes));
+  const summary = h("summary", { "data-key": "highlight", onclick: step.objects.length ? null : actions.listObjects }, "Highlight");
+  return h("details", { open: step.highlight.length > 0 && boxes.length > 0 }, summary, h("div.choices", {}, ...boxes));
 }
 
 /**
