@@ -2,7 +2,7 @@
 
 use crate::block::Block;
 use crate::error::BlockError;
-use crate::output::OutputTarget;
+use crate::output::{OutputTarget, Site};
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
 use crate::{markup, story};
@@ -55,7 +55,7 @@ impl Writer<'_> {
         }
         let pictures = Pictures::of(&block, story.as_ref(), self.book.html)?;
         if !self.book.html {
-            let base = self.book.site.map(|site| site.url());
+            let base = self.book.site.map(Site::url);
             return Ok(markup::print(&block, &pictures, base.as_deref(), &mut self.parts));
         }
         let Some(site) = self.book.site else {
@@ -160,7 +160,6 @@ mod option_tests;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::output::Site;
     use diagrams::ENTRIES;
 
     pub(super) const HTML: OutputTarget<'static> = OutputTarget {
