@@ -110,7 +110,7 @@ impl Names {
     fn renamed(&self, text: &str, length: usize) -> String {
         let (mut out, mut rest) = (String::new(), text);
         while let Some(first) = rest.chars().next() {
-            let end = rest.find(|c: char| !c.is_alphanumeric()).unwrap_or(rest.len());
+            let end = rest.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(rest.len());
             let (word, after) = rest.split_at(end.max(first.len_utf8()));
             let client = word.eq_ignore_ascii_case("client").then(|| self.client(after)).flatten();
             let name = self.of(word).filter(|_| !is_ordinary_word(&out, word, after));
@@ -148,7 +148,7 @@ fn is_ordinary_word(before: &str, word: &str, after: &str) -> bool {
     let starts_sentence = before.is_empty() || before.ends_with(". ") || before.ends_with(": ");
     let continues_with = |words: &str| {
         let rest = after.strip_prefix(' ').and_then(|after| after.strip_prefix(words));
-        rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
+        rest.is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_alphanumeric()))
     };
     match word {
         "A" if after.is_empty() => before.ends_with(". "),

@@ -373,7 +373,7 @@ class BivalentFigure extends HTMLElement {
     classList.toggle("illustrated", illustrated);
     dataset.transport = this.getAttribute("transport") ?? "full";
     this.#pair?.fold(isSmall(this));
-    if (illustrated || this.hasAttribute("steps")) applyHostStyles(this);
+    if (hasStory(this) || this.hasAttribute("steps")) applyHostStyles(this);
   }
 
   #applyTheme() {

@@ -28,7 +28,7 @@ const BASE_STYLE = [
   ":host([hidden]),[hidden]{display:none!important}",
   ".root{--zero:calc(0*var(--bivalent-height));--full:calc(var(--zero) + 100%);--high:610px;--foot:72px;--guide:0px;",
   "margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
-  ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column}",
+  ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column;text-align:start}",
   ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:light}",
   ".root.guided{--guide:130px}",
   "@container (min-width:620px){.root{--high:460px;--foot:36px}.root.guided{--guide:80px}}",
@@ -62,7 +62,8 @@ const HOST_STYLE = [
   ":where([data-bivalent-step][aria-current]){border-image:linear-gradient(90deg,",
   "var(--bivalent-accent,currentcolor) 3px,color-mix(in srgb,currentcolor 8%,transparent) 0) fill 0//4px 0 4px 8px}}",
   "@media (forced-colors:active){:where([data-bivalent-step][aria-current]){outline:1px dashed}}",
-  "@media print{:where(bivalent-figure>[slot=steps] img){display:block;max-width:100%;height:auto}",
+  "@media print{:where(bivalent-figure>[slot=steps] img){display:block;max-width:min(100%,12cm);height:auto}",
+  ':where(bivalent-figure>[slot=steps] [data-correct])::after{content:" (correct)"}',
   ":where(bivalent-figure>[slot=steps]>li){break-inside:avoid}}",
 ].join("");
 
