@@ -20,8 +20,7 @@ pub fn sort_by_key<T, K: Ord>(list: &mut [T], key: impl Fn(&T) -> K) {
 
 fn sorted_indices(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut indices: Vec<usize> = (0..len).collect();
-    // The unstable sort is smaller. Comparing the indices of equal elements makes it stable.
-    indices.sort_unstable_by(|a, b| compare(*a, *b).then(a.cmp(b)));
+    indices.sort_by(|a, b| compare(*a, *b));
     indices
 }
 

@@ -14,8 +14,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 /// wasm-opt's flags for the modules that pages wait for. Functions with similar names end up next to
-/// each other, where they compress well.
-const SMALL: &[&str] = &["-Oz", "--reorder-functions-by-name", "--strip-producers"];
+/// each other, where they compress well. The lowest kilobyte of memory is the far end of the stack,
+/// which only an overflow reaches, so constant offsets may be folded into loads and stores.
+const SMALL: &[&str] =
+    &["--low-memory-unused", "-Oz", "--reorder-functions-by-name", "--strip-producers"];
 
 /// What the site is built from.
 pub const SOURCES: [&str; 10] = [
