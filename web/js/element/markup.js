@@ -51,7 +51,7 @@ const BASE_STYLE = [
   // The static images of two runs share the space of one.
   ":host([against]) .coming slot[name=poster]{display:flex}:host([against]) .coming ::slotted(img){min-width:0}",
   "@container (max-width:479.98px){:host([against]) .coming slot[name=poster]{display:block}:host([against]) .coming ::slotted(img){max-height:50%}}}",
-  "@media print{:host{height:auto}.root{--zero:initial}.root,.body{display:block}",
+  "@media print{:host{height:auto}.root{--zero:initial}.root,.body{display:block}figcaption{break-before:avoid}",
   ".start,.blank,.illustrated :is(.stand,.running,.foot){display:none!important}}",
 ].join("");
 

@@ -45,6 +45,8 @@ export class Figure {
   previewing = false;
   /** True once an author's step is shown, which the diagram's own examples must not replace. */
   isScripted = false;
+  /** The fragment that opens the shown story on the diagram's page, or "". */
+  storyFragment = "";
   /** @type {number | null} the time that the opened link names */
   linkedAt = null;
   /** @type {Guide} */

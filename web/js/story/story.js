@@ -1,6 +1,6 @@
 // Shows an author's story in a live figure.
 
-import { decodeStory } from "./story-link.js";
+import { decodeStory, encodeStory } from "./story-link.js";
 import { STORY, withData } from "../figure/shell.js";
 
 /** @import { Issue, Step } from "../../types/page.d.ts" */
@@ -30,6 +30,11 @@ export function showStory(figure, { title, steps }, { untrusted = false } = {}) 
   guide.example = { id: "", title, steps: [resolved[0], ...resolved], isStory: true, byline };
   guide.predictions = [];
   guide.start();
+  // A story that is too large for a link leaves the page with the run alone.
+  encodeStory({ title, steps: resolved }).then(
+    (data) => (figure.storyFragment = `#story=${data}`),
+    () => (figure.storyFragment = ""),
+  );
   if (issues.length) figure.notice.show("Some steps of this story are invalid:", issues);
 }
 

@@ -40,7 +40,6 @@ impl ClusterDiagram for Frontier {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = AnyStore;
-    const NAMES_REPLICAS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
         let (set, sites) = (&params.set, params.told.sites());

@@ -121,7 +121,6 @@ impl ClusterDiagram for Guarantees {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Services;
-    const NAMES_REPLICAS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Services> {
         let (server, set) = (Graph::of(params).services, &params.set);

@@ -108,7 +108,6 @@ impl ClusterDiagram for Latency {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Store;
-    const NAMES_REPLICAS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
         let (set, sites) = (&params.set, params.told.sites());

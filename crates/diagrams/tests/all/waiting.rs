@@ -177,9 +177,9 @@ fn two_leaders_are_named_and_get_no_tick() {
     );
     for id in ["election-safety", "log-safety"] {
         let why = waits(figure.as_ref(), id);
-        assert!(why.starts_with("B still leads term 1, and D leads term 2."), "{why}");
+        assert!(why.starts_with("C still leads term 1, and A leads term 2."), "{why}");
     }
-    // After the heal, B learns of the later term and becomes a follower.
+    // After the heal, C learns of the later term and becomes a follower.
     let healed = run(&(link + ",h@2"));
     assert_eq!(verdict(healed.as_ref(), "election-safety").label, "one leader per term");
     ticks(healed.as_ref(), "election-safety");

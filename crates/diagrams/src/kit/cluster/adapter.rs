@@ -30,8 +30,6 @@ pub trait ClusterDiagram: Default + 'static {
     type Params: Parameters;
     /// The store that the diagram runs.
     type Store: ObservableStore;
-    /// True if the main picture shows the replicas' names, so that a button can refer to them.
-    const NAMES_REPLICAS: bool = true;
 
     /// Returns the configuration of the run.
     fn config(params: &Self::Params) -> ClusterConfig<'_, Self::Store>;
@@ -324,7 +322,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut choices = self.own.menu(at.params, target);
-        choices.extend(self.watch.menu(at.run, target, C::NAMES_REPLICAS));
+        choices.extend(self.watch.menu(at.run, target));
         choices
     }
 

@@ -11,13 +11,11 @@ use scene::Target;
 use sim::{Intervention, MsgId, NodeNames};
 
 /// Returns the actions for a process (`n:A`), a link (`l:AB`), a message (`m:4711`) or the whole
-/// network (the empty target). Other targets have no actions. The button that partitions the
-/// network names its replicas only if `names_replicas` is true.
+/// network (the empty target). Other targets have no actions.
 pub fn choices<S: ObservableStore>(
     run: &Run<S>,
     picked: NodeSet,
     target: &Target,
-    names_replicas: bool,
 ) -> Vec<MenuItem> {
     let menu = Menu { run, names: config::names(run), picked };
     match target.decode() {
@@ -26,7 +24,7 @@ pub fn choices<S: ObservableStore>(
         }
         Some(RunTarget::Link(pair)) => menu.all(&menu::of_link(run.playhead(), menu.names, pair)),
         Some(RunTarget::Message(id)) => menu.of_message(MsgId(id)),
-        None if target.is_empty() => menu.of_network(names_replicas),
+        None if target.is_empty() => menu.of_network(),
         _ => Vec::new(),
     }
 }
@@ -100,16 +98,12 @@ impl<S: ObservableStore> Menu<'_, S> {
 
     /// Returns at most two actions: partition the selected group or a minority, heal the partition,
     /// and clear the selection.
-    fn of_network(&self, names_replicas: bool) -> Vec<MenuItem> {
+    fn of_network(&self) -> Vec<MenuItem> {
         let servers = self.servers();
         let minority = (servers / 2 + 1..servers).map(NodeId).collect();
         let mut choices: Vec<MenuItem> = self.of_picked().into_iter().collect();
         if choices.is_empty() && !self.is_partitioned() {
-            let mut partition = self.does(&Intervention::Part(vec![minority]));
-            if !names_replicas {
-                "Partition a minority of the replicas".clone_into(&mut partition.label);
-            }
-            choices.push(partition);
+            choices.push(self.does(&Intervention::Part(vec![minority])));
         }
         if self.run.playhead().blocked_links().any() {
             choices.push(self.does(&Intervention::Heal));

@@ -287,13 +287,8 @@ impl ClusterMonitor {
     }
 
     /// Returns the actions for a target.
-    pub fn menu<S: ObservableStore>(
-        &self,
-        run: &Run<S>,
-        target: &Target,
-        names_replicas: bool,
-    ) -> Vec<MenuItem> {
-        menu::choices(run, self.picked, target, names_replicas)
+    pub fn menu<S: ObservableStore>(&self, run: &Run<S>, target: &Target) -> Vec<MenuItem> {
+        menu::choices(run, self.picked, target)
     }
 
     /// Returns the replicas inside a loop, using the most recently drawn cluster view.

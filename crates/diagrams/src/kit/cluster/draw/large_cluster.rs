@@ -45,6 +45,7 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene)
     view.draw_messages(scene);
     snapshot.all_servers().iter().for_each(|id| view.draw_replica(scene, id));
     snapshot.all_servers().iter().for_each(|id| view.draw_role(scene, id));
+    snapshot.all_servers().iter().for_each(|id| view.draw_uncommitted(scene, id));
     Layout { places: view.layout.places, radius: view.layout.radius }
 }
 
@@ -219,7 +220,26 @@ impl LargeCluster<'_> {
             }
             _ => return,
         };
-        let at = self.place(id).offset(0.0, -self.layout.radius - 2.0);
+        self.draw_tag(scene, self.place(id).offset(0.0, -self.layout.radius - 2.0), word, token);
+    }
+
+    /// Tags a replica with the log entries that it cannot commit, because its side of a partition
+    /// has no majority.
+    fn draw_uncommitted(&self, scene: &mut Scene, id: NodeId) {
+        let snapshot = self.picture.snapshot;
+        let node = &snapshot.nodes[id.index()];
+        let mut sides = self.layout.zones.iter().map(|(_, side)| side);
+        if let Some((entries, committed)) = node.log
+            && entries > committed
+            && node.up != ProcessStatus::Crashed
+            && sides.any(|side| side.contains(id) && 2 * side.len() <= snapshot.servers)
+        {
+            let at = self.place(id).offset(0.0, self.layout.radius + 4.0);
+            self.draw_tag(scene, at, &format!("{} uncommitted", entries - committed), Token::Red);
+        }
+    }
+
+    fn draw_tag(&self, scene: &mut Scene, at: Point, word: &str, token: Token) {
         let rect = Rect::around(at, metrics::text_width(word, SMALL.font) / 2.0 + 6.0, 8.5);
         if self.layout.radius >= 17.0
             && self.area.covers(rect)
