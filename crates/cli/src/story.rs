@@ -86,7 +86,7 @@ fn check(source: &StoryFile, out: &mut dyn Write) -> Result<ExitStatus> {
 }
 
 /// The largest number of event log lines that are printed for a step.
-const LOG_LINES_MAX: usize = 8;
+const LOG_LINES_MAX: usize = 25;
 
 /// Describes a step: its caption, the latest events before it, and the run's result at its moment.
 fn summary(ReachedStep { number, step, figure, log, .. }: &ReachedStep<'_>) -> String {

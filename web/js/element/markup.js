@@ -31,7 +31,7 @@ const BASE_STYLE = [
   ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column;text-align:start}",
   ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:light}",
   ".root.guided{--guide:130px}",
-  "@container (min-width:620px){.root{--high:460px;--foot:36px}.root.guided{--guide:80px}}",
+  "@container (min-width:620px){.root{--high:460px;--foot:36px}.root.guided{--guide:160px}}",
   "@container (min-width:860px){.root{--high:600px}}",
   ".root.small{--high:440px;--foot:0px}@container (max-width:479.98px){.root.small{--high:484px}}",
   "@container (min-width:584px){:host([against]) .root.small{--high:560px}}",
@@ -63,7 +63,8 @@ const HOST_STYLE = [
   "var(--bivalent-accent,currentcolor) 3px,color-mix(in srgb,currentcolor 8%,transparent) 0) fill 0//4px 0 4px 8px}}",
   "@media (forced-colors:active){:where([data-bivalent-step][aria-current]){outline:1px dashed}}",
   "@media print{:where(bivalent-figure>[slot=steps] img){display:block;max-width:min(100%,12cm);height:auto}",
-  ':where(bivalent-figure>[slot=steps] [data-correct])::after{content:" (correct)"}',
+  // The step after a question reveals its answer, but the last step has none after it.
+  ':where(bivalent-figure>[slot=steps]>:last-child [data-correct])::after{content:" (correct)"}',
   ":where(bivalent-figure>[slot=steps]>li){break-inside:avoid}}",
 ].join("");
 

@@ -44,8 +44,8 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene)
     }
     view.draw_messages(scene);
     snapshot.all_servers().iter().for_each(|id| view.draw_replica(scene, id));
-    snapshot.all_servers().iter().for_each(|id| view.draw_role(scene, id));
     snapshot.all_servers().iter().for_each(|id| view.draw_uncommitted(scene, id));
+    snapshot.all_servers().iter().for_each(|id| view.draw_role(scene, id));
     Layout { places: view.layout.places, radius: view.layout.radius }
 }
 
@@ -235,19 +235,24 @@ impl LargeCluster<'_> {
             && sides.any(|side| side.contains(id) && 2 * side.len() <= snapshot.servers)
         {
             let at = self.place(id).offset(0.0, self.layout.radius + 4.0);
-            self.draw_tag(scene, at, &format!("{} uncommitted", entries - committed), Token::Red);
+            let text = format!("{} uncommitted", entries - committed);
+            // The tag belongs to the replica, so that a highlight includes it.
+            if let Some(rect) = self.draw_tag(scene, at, &text, Token::Red) {
+                let hit = Hit::pointer_only(target(self.picture.names, id), text, rect);
+                scene.add_hit(hit.symbol(state_sign(node)));
+            }
         }
     }
 
-    fn draw_tag(&self, scene: &mut Scene, at: Point, word: &str, token: Token) {
+    /// Draws a tag if there is room for it, and returns its rectangle.
+    fn draw_tag(&self, scene: &mut Scene, at: Point, word: &str, token: Token) -> Option<Rect> {
         let rect = Rect::around(at, metrics::text_width(word, SMALL.font) / 2.0 + 6.0, 8.5);
-        if self.layout.radius >= 17.0
-            && self.area.covers(rect)
-            && is_free(scene, rect.inset(0.0, 2.0))
-        {
+        let fits = self.area.covers(rect) && is_free(scene, rect.inset(0.0, 2.0));
+        (self.layout.radius >= 17.0 && fits).then(|| {
             let style = Style::stroke(token, 1.0).filled(Token::Surface);
             labelled_box(scene, rect, style, &[(&[word], SMALL.token(token))]);
-        }
+            rect
+        })
     }
 
     /// Draws a client with its latest operation, which is red if it was stale or has failed.
