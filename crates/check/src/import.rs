@@ -19,7 +19,7 @@
 //!   objects in its value.
 //! - `value` is the value written or, in the `ok` event, the value read. `null` means that nothing
 //!   has been written yet. If an initial value is given, `null` means that the result is unknown.
-//!   Numbers are compared by value, and `:a`, `a` and `"a"` are equal.
+//!   Numbers are compared by value, and `:a`, `a` and `"a"` are equal. `"1"` differs from `1`.
 //! - `time` is in microseconds and is used only for display. The check uses the order of the lines.
 //!   If `time` is omitted, the events are numbered.
 //!

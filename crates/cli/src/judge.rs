@@ -165,6 +165,9 @@ fn format_result(found: &CheckedHistory<'_>, spent: &str) -> String {
     out.push_str(&format!("  {count}, {}\n", pluralize(*steps, "step")));
     match found.limit() {
         Some("memory") => out.push_str("  The search reached its memory limit.\n"),
+        Some("empty") if *operations > 0 => {
+            out.push_str("  No operation succeeded, so there was nothing to check.\n");
+        }
         Some("empty") => {
             out.push_str("  The history has no operations, so there was nothing to check.\n");
         }

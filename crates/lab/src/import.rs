@@ -34,9 +34,28 @@ pub enum ImportError {
     /// The initial value is invalid for the model.
     #[error("{0}")]
     Init(String),
+    /// The isolation level cannot be checked in this history.
+    #[error("{0}")]
+    Isolation(&'static str),
     /// The history is malformed or does not match the model.
     #[error("{0}")]
     At(#[from] ParseError),
+}
+
+const NO_REAL_TIME: &str = "the history has no invocations, so strict serializability cannot be \
+                            checked; choose a weaker isolation level, such as serializable";
+
+const NO_LEVELS: &str = "isolation levels apply only to the models list-append and rw-register";
+
+/// The largest number of characters in an error message, which may quote any part of the input.
+const MESSAGE_MAX: usize = 300;
+
+/// Cuts an error's message to [`MESSAGE_MAX`] characters.
+fn shortened(mut error: ParseError) -> ParseError {
+    if let Some((end, _)) = error.message.char_indices().nth(MESSAGE_MAX) {
+        error.message.replace_range(end.., "…");
+    }
+    error
 }
 
 /// An imported history and the state of its check.
@@ -48,6 +67,8 @@ pub struct ImportedHistory {
     init: Option<String>,
     judging: Box<dyn HistoryChecker>,
     events: Vec<RawEvent>,
+    /// False if the file has only completions, so that the real-time order is unknown.
+    has_invocations: bool,
     /// For each invocation event, the index of its completion event.
     ends: Vec<Option<usize>>,
 }
@@ -64,21 +85,46 @@ impl ImportedHistory {
         question: &CheckOptions<'_>,
     ) -> Result<Self, ImportError> {
         check_initial_value(question)?;
-        let events = import::parse(text, format)?;
-        let ends = ends(&events);
+        let mut events = import::parse(text, format).map_err(shortened)?;
+        let (isolation, is_strict) =
+            (question.isolation, question.isolation == Isolation::StrictSerializable);
+        let is_invocation = |event: &RawEvent| event.kind == EventType::Invoke;
+        let are_transactions = events.first().is_some_and(|event| event.f() == "txn");
+        let has_invocations = !are_transactions || events.iter().any(is_invocation);
+        if !has_invocations {
+            if is_strict {
+                return Err(ImportError::Isolation(NO_REAL_TIME));
+            }
+            let invocation = |end: &RawEvent| end.with_kind(EventType::Invoke);
+            events = events.into_iter().flat_map(|end| [invocation(&end), end]).collect();
+        }
         let model = match question.model {
-            ModelName::Auto => ModelName::detect(&events),
+            ModelName::Auto => match ModelName::detect(&events) {
+                // Its error names the repeated write that prevents a check of isolation.
+                ModelName::MultiRegister if !is_strict => ModelName::RwRegister,
+                detected => detected,
+            },
             model => model,
         };
-        let (isolation, judging) = (question.isolation, import::start_check(&events, question)?);
+        let has_levels = matches!(model, ModelName::ListAppend | ModelName::RwRegister);
+        if !is_strict && !has_levels && !events.is_empty() {
+            return Err(ImportError::Isolation(NO_LEVELS));
+        }
+        let judging = import::start_check(&events, &CheckOptions { model, ..*question });
+        let (judging, ends) = (judging.map_err(shortened)?, ends(&events));
         let init = question.init.map(str::to_owned);
-        Ok(Self { model, isolation, init, judging, events, ends })
+        Ok(Self { model, isolation, init, judging, events, has_invocations, ends })
     }
 
-    /// Returns true if the history has no operations, so that there is nothing to check.
+    /// Returns true if the history has no operations.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.events.is_empty()
+    }
+
+    /// Returns true if an operation has succeeded. Otherwise there is nothing to check.
+    fn has_results(&self) -> bool {
+        self.events.iter().any(|event| event.kind == EventType::Ok)
     }
 
     /// Returns the number of search steps taken so far.
@@ -96,8 +142,16 @@ impl ImportedHistory {
     #[must_use]
     pub fn result(&self) -> CheckedHistory<'_> {
         let (mut judged, order) = (self.judging.report(), self.judging.linearization());
-        if self.is_empty() {
-            // A test that crashed before its first operation must not pass.
+        if !self.has_invocations {
+            // Each invocation was put just before its completion, which is no real order.
+            judged.models.retain(|(level, _)| *level != Isolation::StrictSerializable);
+            judged.anomalies.retain(|anomaly| !anomaly.name.ends_with("-realtime"));
+            judged
+                .notes
+                .push("the history has no invocations, so no real-time order was assumed".into());
+        }
+        if !self.has_results() {
+            // A test that never reached its database must not pass.
             judged.standing = Status::Unknown(Limit::Slice);
             judged.models.iter_mut().for_each(|(_, standing)| *standing = judged.standing);
         }
@@ -158,11 +212,11 @@ impl CheckedHistory<'_> {
     }
 
     /// Returns the reason for an unknown verdict: `memory`, `time`, or `empty` for a history
-    /// without operations.
+    /// in which no operation succeeded.
     #[must_use]
     pub fn limit(&self) -> Option<&'static str> {
         match self.judged.standing {
-            Status::Unknown(_) if self.outside.is_empty() => Some("empty"),
+            Status::Unknown(_) if !self.outside.has_results() => Some("empty"),
             Status::Unknown(Limit::Memory) => Some("memory"),
             Status::Unknown(Limit::Slice | Limit::Steps) => Some("time"),
             Status::Holds | Status::Violated => None,

@@ -244,7 +244,12 @@ class Judge {
 
   /** @param {import("../../types/page.d.ts").Told} told */
   show({ standing, label, limit, operations, steps, heading, witness, why, parts, keys, cycle }) {
-    const limits = { memory: "The search reached its memory limit.", time: `The search timed out after ${BUDGET / 1000} s.` };
+    const advice = "The command bivalent judge can search for longer.";
+    const limits = {
+      memory: `The search reached its memory limit. ${advice}`,
+      time: `The search timed out after ${BUDGET / 1000} s. ${advice}`,
+      empty: "No operation succeeded, so there was nothing to check.",
+    };
     const checked = { holds: "There is an order of all operations that explains every response.", violated: `${heading}.` };
     const sign = h("i", { "aria-hidden": "true" }, SIGNS[standing]);
     const summary = h("p.found", {}, sign, h("b", {}, label), h("span.hide", {}, ` (${WORDS[standing]})`));
@@ -252,7 +257,7 @@ class Judge {
       "div.chip",
       {},
       summary,
-      h("p", {}, checked[standing] ?? `${limits[limit]} The command bivalent judge can search for longer.`),
+      h("p", {}, checked[standing] ?? limits[limit]),
     );
     chip.dataset.standing = standing;
     if (why.length) chip.append(h("p", {}, why.join(" ")));

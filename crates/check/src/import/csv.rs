@@ -11,17 +11,25 @@ const COLUMNS: [&str; 6] = ["process", "type", "f", "key", "value", "time_us"];
 
 /// Returns true if the text begins with the header of a CSV history.
 pub(super) fn is_head(text: &str) -> bool {
-    let head = text.lines().find(|line| !line.trim().is_empty()).unwrap_or_default();
-    // Some programs put every cell in quotes.
-    let names: Vec<_> = head.split(',').map(|name| name.trim().trim_matches('"')).collect();
-    COLUMNS[..3].iter().all(|column| names.contains(column))
+    separator(text).is_some()
+}
+
+/// Returns the separator with which the first line names the required columns, in any letter case.
+fn separator(text: &str) -> Option<u8> {
+    let head = text.lines().find(|line| !line.trim().is_empty())?.to_ascii_lowercase();
+    b",;\t".iter().copied().find(|&separator| {
+        // Some programs put every cell in quotes.
+        let names = head.split(char::from(separator)).map(|name| name.trim().trim_matches('"'));
+        COLUMNS[..3].iter().all(|column| names.clone().any(|name| name == *column))
+    })
 }
 
 pub(super) fn parse(text: &str) -> Result<Vec<RawEvent>, ParseError> {
     let error = |line, message| ParseError { line, column: 1, message };
     let rows = rows(text).map_err(|(line, message)| error(line, message))?;
     let Some(((line, head), rows)) = rows.split_first() else { return Ok(Vec::new()) };
-    let head: Vec<&str> = head.iter().map(str::trim).collect();
+    let head: Vec<String> = head.iter().map(|name| name.trim().to_ascii_lowercase()).collect();
+    let head: Vec<&str> = head.iter().map(String::as_str).collect();
     if let Some(missing) = COLUMNS[..3].iter().find(|column| !head.contains(column)) {
         let known = COLUMNS.join(",");
         return Err(error(
@@ -49,8 +57,11 @@ pub(super) fn parse(text: &str) -> Result<Vec<RawEvent>, ParseError> {
 fn rows(text: &str) -> Result<Vec<(usize, StringRecord)>, (usize, String)> {
     // The last line's end is what shows that its quotes were left open.
     let text = [text.strip_suffix('\n').unwrap_or(text), "\n"].concat();
-    let reader =
-        ReaderBuilder::new().has_headers(false).flexible(true).from_reader(text.as_bytes());
+    let reader = ReaderBuilder::new()
+        .delimiter(separator(&text).unwrap_or(b','))
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
     let mut rows = Vec::new();
     for row in reader.into_records() {
         let row = row.map_err(|error| (1, error.to_string()))?;
@@ -99,9 +110,8 @@ fn time(cell: &str) -> Result<Option<u64>, String> {
     if cell.is_empty() {
         return Ok(None);
     }
-    cell.parse()
-        .map(Some)
-        .map_err(|_| format!("\"time_us\" is not a whole number of microseconds: {cell}"))
+    let time = event::whole_time(cell).filter(|_| !cell.starts_with('-'));
+    time.map(Some).ok_or_else(|| format!("\"time_us\" is not a number of microseconds: {cell}"))
 }
 
 /// What a cell says: nothing, one EDN value, or else its text.

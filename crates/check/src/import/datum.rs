@@ -17,8 +17,10 @@ pub enum Datum {
     Keyword(String),
     /// A number, a boolean, a character or a symbol, as written.
     Symbol(String),
-    /// A vector, list or set.
+    /// A vector or a list.
     Seq(Vec<Datum>),
+    /// A set, whose order means nothing.
+    Set(Vec<Datum>),
     /// A map.
     Map(Vec<(Datum, Datum)>),
 }
@@ -30,15 +32,17 @@ impl Datum {
     pub fn as_str(&self) -> Option<&str> {
         match self {
             Self::Text(word) | Self::Keyword(word) | Self::Symbol(word) => Some(word),
-            Self::Nil | Self::Seq(_) | Self::Map(_) => None,
+            Self::Nil | Self::Seq(_) | Self::Set(_) | Self::Map(_) => None,
         }
     }
 
     /// Returns a canonical form for comparing values. `:a`, `a` and `"a"` have the same form, and
-    /// so do all notations of one number.
+    /// so do all notations of one number. A string differs from the number or boolean that it
+    /// spells.
     pub(super) fn meaning(&self) -> String {
         match self {
             Self::Symbol(word) => number(word).unwrap_or_else(|| word.clone()),
+            Self::Text(word) | Self::Keyword(word) if needs_quotes(word) => format!("{word:?}"),
             other => other.as_str().map_or_else(|| other.to_string(), String::from),
         }
     }
@@ -49,6 +53,14 @@ impl Datum {
         let Self::Map(pairs) = self else { return None };
         pairs.iter().find(|(name, _)| name.as_str() == Some(key)).map(|(_, value)| value)
     }
+}
+
+/// Returns true if a string without its quotes would look like a number, a boolean or another
+/// string, or would break a line of output.
+fn needs_quotes(word: &str) -> bool {
+    word.trim_start_matches(['+', '-']).starts_with(|c: char| c.is_ascii_digit() || c == '"')
+        || matches!(word, "true" | "false")
+        || word.contains(char::is_control)
 }
 
 /// A number in its shortest form: `3` for `+3`, `3N`, `3.0`, `3e0` and `3M`.
@@ -102,7 +114,7 @@ fn is_character(name: &str) -> bool {
         || name.strip_prefix('u').is_some_and(code)
 }
 
-/// Formats the value as EDN.
+/// Formats the value as EDN. A set is written as a vector, as in the released JSON output.
 impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -110,7 +122,7 @@ impl fmt::Display for Datum {
             Self::Text(text) => write!(f, "{text:?}"),
             Self::Keyword(word) => write!(f, ":{word}"),
             Self::Symbol(word) => write!(f, "{word}"),
-            Self::Seq(items) => {
+            Self::Seq(items) | Self::Set(items) => {
                 let items: Vec<String> = items.iter().map(ToString::to_string).collect();
                 write!(f, "[{}]", items.join(" "))
             }
@@ -201,8 +213,8 @@ impl<'a> Reader<'a> {
         match self.peek() {
             None => Err(self.error("expected a value, found the end of the input")),
             Some('{') => self.map(),
-            Some('[') => self.seq(']'),
-            Some('(') => self.seq(')'),
+            Some('[') => self.seq(']').map(Datum::Seq),
+            Some('(') => self.seq(')').map(Datum::Seq),
             Some('"') => self.text(),
             Some('#') if !self.json => self.tagged(),
             Some(':') if !self.json => {
@@ -259,7 +271,7 @@ impl<'a> Reader<'a> {
     fn tagged(&mut self) -> Result<Datum, ParseError> {
         self.next();
         match self.peek() {
-            Some('{') => self.seq('}'),
+            Some('{') => self.seq('}').map(Datum::Set),
             _ => {
                 self.word()?;
                 self.read()
@@ -268,7 +280,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Up to `close`; the opening bracket is next.
-    fn seq(&mut self, close: char) -> Result<Datum, ParseError> {
+    fn seq(&mut self, close: char) -> Result<Vec<Datum>, ParseError> {
         self.next();
         let mut items = Vec::new();
         loop {
@@ -276,7 +288,7 @@ impl<'a> Reader<'a> {
             match self.peek() {
                 Some(char) if char == close => {
                     self.next();
-                    return Ok(Datum::Seq(items));
+                    return Ok(items);
                 }
                 None => {
                     return Err(

@@ -84,6 +84,12 @@ impl RawEvent {
         Self { process, kind, time_us, line, what: what.into() }
     }
 
+    /// Returns a copy of the event with another type.
+    #[must_use]
+    pub fn with_kind(&self, kind: EventType) -> Self {
+        Self { kind, ..self.clone() }
+    }
+
     /// Returns the operation's name.
     #[must_use]
     pub fn f(&self) -> &str {
@@ -182,10 +188,8 @@ fn of_map(map: &Datum, json: bool, line: usize) -> Result<Option<RawEvent>, Stri
     }
     let time_us = match map.get("time").unwrap_or(&Datum::Nil) {
         Datum::Nil => None,
-        Datum::Symbol(digits) => {
-            let time: i64 =
-                digits.parse().map_err(|_| format!("the time {digits} is not a whole number"))?;
-            Some(time.max(0) as u64 / if json { 1 } else { 1_000 })
+        Datum::Symbol(digits) if let Some(time) = whole_time(digits) => {
+            Some(time / if json { 1 } else { 1_000 })
         }
         other => return Err(format!("\"time\" is not a number: {other}")),
     };
@@ -207,6 +211,12 @@ fn of_map(map: &Datum, json: bool, line: usize) -> Result<Option<RawEvent>, Stri
     of_fields(fields, line)
 }
 
+/// Parses a time, and rounds a fraction, as Python and pandas write it. A negative time becomes 0.
+pub(super) fn whole_time(digits: &str) -> Option<u64> {
+    let rounded = || digits.parse::<f64>().ok().filter(|time| time.abs() < i64::MAX as f64);
+    digits.parse().ok().or_else(|| rounded().map(|time| (time + 0.5) as u64))
+}
+
 /// The fields of an event before validation.
 pub(super) struct EventFields {
     pub(super) process: Option<Datum>,
@@ -221,21 +231,32 @@ pub(super) struct EventFields {
 /// client process.
 pub(super) fn of_fields(fields: EventFields, line: usize) -> Result<Option<RawEvent>, String> {
     let given = |field: Option<Datum>, name| field.ok_or_else(|| format!("{name:?} is missing"));
-    let Some(process) = process_of(&given(fields.process, "process")?)? else { return Ok(None) };
+    let process = given(fields.process, "process")?;
+    // Like the nemesis, Jepsen's other helpers have keywords as names and log only `info` events.
+    let is_info = fields.kind.as_ref().and_then(Datum::as_str) == Some("info");
+    if is_info && matches!(process, Datum::Keyword(_)) {
+        return Ok(None);
+    }
+    let Some(process) = process_of(&process)? else { return Ok(None) };
     let kind = given(fields.kind, "type")?;
     let known = || format!("\"type\" is not one of invoke, ok, fail, info: {kind}");
     let kind = kind.as_str().and_then(EventType::of).ok_or_else(known)?;
-    let f = given(fields.f, "f")?;
+    // Elle's histories leave out the name of a transaction.
+    let is_transaction = match &fields.value {
+        Datum::Seq(steps) => steps.iter().all(|step| matches!(step, Datum::Seq(_))),
+        other => *other == Datum::Nil && matches!(kind, EventType::Fail | EventType::Info),
+    };
+    let f = given(fields.f.or_else(|| is_transaction.then(|| Datum::Text("txn".into()))), "f")?;
     let f = f.as_str().ok_or_else(|| format!("\"f\" is not an operation name: {f}"))?.to_owned();
     let key = fields.key.filter(|key| *key != Datum::Nil);
     let said = RawOp { f, key, value: fields.value };
     Ok(Some(RawEvent::new((process, kind), &said, fields.time_us, line)))
 }
 
-/// A process is a number; the nemesis is none, nor is what else is named by a keyword.
+/// Returns a process's number, or `None` for Jepsen's nemesis. Skipping any other process would
+/// hide its operations from the check, so that is an error.
 fn process_of(datum: &Datum) -> Result<Option<u32>, String> {
     let number = match datum {
-        Datum::Keyword(_) => return Ok(None),
         other if other.as_str() == Some("nemesis") => return Ok(None),
         Datum::Symbol(digits) => digits.parse().ok(),
         _ => None,
@@ -274,7 +295,9 @@ fn of_line(text: &str, line: usize) -> Result<Option<RawEvent>, ParseError> {
     let word = text[..at].split_whitespace().last().unwrap_or_default();
     let Ok(process) = word.parse() else {
         let digits = word.trim_start_matches('-');
-        if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let is_client = word.starts_with(':') && word != ":nemesis" && kind != EventType::Info;
+        if !is_number && !is_client {
             return Ok(None);
         }
         let message = format!("the process is not a number below 2^32: {word}");

@@ -22,7 +22,7 @@ impl Interner {
     pub(super) fn value(&mut self, value: &Datum) -> Result<u32, String> {
         match value {
             Datum::Nil => Ok(0),
-            Datum::Seq(_) | Datum::Map(_) => {
+            Datum::Seq(_) | Datum::Set(_) | Datum::Map(_) => {
                 Err(format!("expected a number, a string, a keyword or nil, found {value}"))
             }
             Datum::Text(_) | Datum::Keyword(_) | Datum::Symbol(_) => {
@@ -53,9 +53,12 @@ impl Interner {
     }
 }
 
-/// Returns the name of a key, which is the same for a keyword, a symbol and a string.
+/// Returns the name of a key, which is the same for a keyword, a symbol and a string. A name
+/// with a line break or another control character is quoted and escaped.
 pub(super) fn spell(key: &Datum) -> String {
-    key.as_str().map_or_else(|| key.to_string(), String::from)
+    key.as_str()
+        .filter(|name| !name.contains(char::is_control))
+        .map_or_else(|| key.to_string(), String::from)
 }
 
 /// Splits an operation into its key and its value.

@@ -37,7 +37,7 @@ impl TxnInterner {
     fn value(&mut self, value: &Datum) -> Result<u32, String> {
         match value {
             Datum::Nil => Ok(0),
-            Datum::Seq(_) | Datum::Map(_) => {
+            Datum::Seq(_) | Datum::Set(_) | Datum::Map(_) => {
                 Err(format!("expected a number, a string, a keyword or nil, found {value}"))
             }
             Datum::Symbol(digits) if let Some(number) = number(digits) => Ok(number + 1),
@@ -70,6 +70,11 @@ impl TxnInterner {
                 ),
                 Datum::Nil => Step::List(key, Vec::new()),
                 _ if !has_returned => Step::List(key, Vec::new()),
+                Datum::Set(_) => {
+                    let message =
+                        "this read returns a set, but list-append needs the order of a list";
+                    return Err(message.to_owned());
+                }
                 _ => return Err(expected()),
             },
             (Some("r" | "read"), false) => {
@@ -131,7 +136,7 @@ fn said(step: &Datum, has_returned: bool) -> String {
                 items[items.len() - SHOWN_MAX..].iter().map(ToString::to_string).collect();
             format!("[\u{2026} {}]", last.join(" "))
         }
-        part => part.as_str().map_or_else(|| part.to_string(), String::from),
+        part => spell(part),
     });
     words.collect::<Vec<_>>().join(" ")
 }
@@ -188,7 +193,8 @@ pub(super) fn model_of(events: &[RawEvent]) -> ModelName {
         for step in &steps {
             let Datum::Seq(parts) = step else { continue };
             match (parts.first().and_then(Datum::as_str), &parts[..]) {
-                (Some("append"), _) | (Some("r" | "read"), [_, _, Datum::Seq(_)]) => {
+                (Some("append"), _)
+                | (Some("r" | "read"), [_, _, Datum::Seq(_) | Datum::Set(_)]) => {
                     return ModelName::ListAppend;
                 }
                 (Some("w" | "write"), [_, key, value, ..])

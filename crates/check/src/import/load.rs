@@ -1,7 +1,7 @@
 //! Converts parsed events into the history of a model, and checks that history.
 
 use super::datum::Reader;
-use super::interner::{Interner, keyed};
+use super::interner::{Interner, keyed, spell};
 use super::ops::{self, answers, held, text};
 use super::{Datum, EventType, ParseError, RawEvent, RawOp, isolation};
 use crate::history::model::{KeyValue, Model, MultiRegister, Mutex, Queue, Set};
@@ -375,7 +375,11 @@ pub(super) fn tell<I: Clone>(
             let id = history.invoke(time, event.process, key, what);
             open.insert(event.process, id);
             keys.entry(key).or_insert_with(|| {
-                keyed(&said.invoke).0.and_then(Datum::as_str).unwrap_or_default().to_owned()
+                keyed(&said.invoke)
+                    .0
+                    .filter(|key| key.as_str().is_some())
+                    .map(spell)
+                    .unwrap_or_default()
             });
             let end_line = pair.end.map(|end| end.line);
             let (process, line) = (event.process, event.line);
@@ -430,7 +434,8 @@ impl<M: Model> LinearizabilityCheck<M> {
         let found = witness.iter().find_map(|&id| {
             let read = self.judge.op(id);
             let explains = |of: &crate::Op<M::Op>| {
-                let left = self.model.step(&start, &of.what).filter(|_| of.key == read.key);
+                let could_be_seen = of.key == read.key && of.call < read.ret;
+                let left = self.model.step(&start, &of.what).filter(|_| could_be_seen);
                 left.is_some_and(|left| self.model.step(&left, &read.what).is_some())
             };
             let is_read = read.ret != NEVER && self.model.is_read(&read.what);

@@ -160,7 +160,7 @@ pub(super) fn set_op(pair: &RawOpPair, names: &mut Interner) -> ConvertedOp<SetO
         }
         ("read", None) => Ok((names.key(key), SetOp::Read(Vec::new()), words(f, key, "?"))),
         ("read", Some(found)) => {
-            let Datum::Seq(items) = found else {
+            let (Datum::Seq(items) | Datum::Set(items)) = found else {
                 return Err(format!("expected the elements that the read returned, found {found}"));
             };
             let mut elements =

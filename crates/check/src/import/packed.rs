@@ -14,6 +14,8 @@ mod tag {
     pub(super) const NUMBER: u8 = 6;
     /// A sequence of such integers, each stored as the difference from the previous one.
     pub(super) const NUMBERS: u8 = 7;
+    /// A set, which is followed by its elements as a sequence.
+    pub(super) const SET: u8 = 8;
 }
 
 /// Appends the encoding of a value to `into`.
@@ -33,9 +35,11 @@ pub(super) fn pack(datum: &Datum, into: &mut Vec<u8>) {
             });
             pack_word(word, into);
         }
-        Datum::Seq(items) => {
+        Datum::Seq(items) | Datum::Set(items) => {
+            into.extend(matches!(datum, Datum::Set(_)).then_some(tag::SET));
             let numbers = numbers(items);
-            tagged(if numbers.is_some() { tag::NUMBERS } else { tag::SEQ }, items.len() as u32);
+            into.push(if numbers.is_some() { tag::NUMBERS } else { tag::SEQ });
+            pack_number(items.len() as u32, into);
             let Some(numbers) = numbers else {
                 return items.iter().for_each(|item| pack(item, into));
             };
@@ -75,6 +79,10 @@ pub(super) fn unpack(from: &mut &[u8]) -> Datum {
             };
             Datum::Seq((0..count).map(next).collect())
         }
+        tag::SET => match unpack(from) {
+            Datum::Seq(items) => Datum::Set(items),
+            other => other,
+        },
         tag::MAP => {
             Datum::Map((0..unpack_number(from)).map(|_| (unpack(from), unpack(from))).collect())
         }
@@ -137,7 +145,7 @@ mod tests {
 
     #[test]
     fn a_value_comes_back_as_it_was_packed() {
-        let text = "[nil \"a\\\"\u{e9}\" :k sym 0 7 +7 -7 4294967295 4294967296 1.5 [] [7 300 300 4294967295 0 9] {:a [1 2], \"b\" {}}]";
+        let text = "[nil \"a\\\"\u{e9}\" :k sym 0 7 +7 -7 4294967295 4294967296 1.5 #{2 1} #{a} [] [7 300 300 4294967295 0 9] {:a [1 2], \"b\" {}}]";
         let value = Reader::new(text, false, 1).read().expect("EDN");
         let mut bytes = Vec::new();
         pack(&value, &mut bytes);

@@ -119,8 +119,10 @@ fn the_nemesis_is_left_out_and_other_processes_are_numbers() {
         Ok::<_, String>(found.operations)
     };
     assert_eq!(of("3"), Ok(1));
-    assert_eq!([of(":nemesis"), of("\"nemesis\""), of(":setup")], [Ok(0), Ok(0), Ok(0)]);
-    for (process, shown) in [("p1", "p1"), ("\"1\"", "\"1\""), ("nil", "nil"), ("-1", "-1")] {
+    assert_eq!([of(":nemesis"), of("\"nemesis\"")], [Ok(0), Ok(0)]);
+    for (process, shown) in
+        [("p1", "p1"), (":setup", ":setup"), ("\"1\"", "\"1\""), ("nil", "nil"), ("-1", "-1")]
+    {
         let error = of(process).unwrap_err();
         let expected = "line 1, column 1: \"process\" is not a number below 2^32: ";
         assert_eq!(error, expected.to_string() + shown);

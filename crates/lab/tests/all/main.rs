@@ -2,5 +2,6 @@
 
 mod compare;
 mod readouts;
+mod real_histories;
 mod shrink;
 mod written;
