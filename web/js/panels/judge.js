@@ -253,12 +253,7 @@ class Judge {
     const checked = { holds: "There is an order of all operations that explains every response.", violated: `${heading}.` };
     const sign = h("i", { "aria-hidden": "true" }, SIGNS[standing]);
     const summary = h("p.found", {}, sign, h("b", {}, label), h("span.hide", {}, ` (${WORDS[standing]})`));
-    const chip = h(
-      "div.chip",
-      {},
-      summary,
-      h("p", {}, checked[standing] ?? limits[limit]),
-    );
+    const chip = h("div.chip", {}, summary, h("p", {}, checked[standing] ?? limits[limit]));
     chip.dataset.standing = standing;
     if (why.length) chip.append(h("p", {}, why.join(" ")));
     if (keys.length) chip.append(this.list(parts, keys));

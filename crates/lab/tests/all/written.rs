@@ -202,7 +202,7 @@ fn what_is_wrong_is_said_with_its_line() {
     );
     assert_eq!(
         said(&format!("{head}1,0,invoke,write,x,1\nsoon,0,ok,write,x,1\n")),
-        "line 3, column 1: \"time_us\" is not a whole number of microseconds: soon"
+        "line 3, column 1: \"time_us\" is not a number of microseconds: soon"
     );
     assert_eq!(
         said(&format!("{head}1,0,began,write,x,1\n")),
