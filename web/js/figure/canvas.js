@@ -6,7 +6,7 @@ import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./d
 import { ALL_VIEWS, Tabs } from "./tabs.js";
 
 /** The smallest width at which all views fit side by side, in CSS pixels. */
-export const SIDE_BY_SIDE = 620;
+const SIDE_BY_SIDE = 620;
 
 /** What a finger hits for sure, in CSS pixels. (WCAG 2.2, 2.5.8) */
 const FINGER = 24;

@@ -2,7 +2,6 @@
 // loaded beside it or later takes from here what it shares with the figure, so that there is one of each.
 
 export { permalink, same } from "./address.js";
-export { SIDE_BY_SIDE } from "./canvas.js";
 export * from "./dom.js";
 export { Figure } from "./figure.js";
 export * from "./fragment.js";
