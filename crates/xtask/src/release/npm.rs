@@ -46,9 +46,27 @@ fn manifest() -> String {
         "exports": {
             ".": "./npm/index.js",
             "./vite": "./npm/vite.js",
+            // A pattern adds no extension, so each name that is imported without one is listed.
+            "./bivalent": "./bivalent.js",
+            "./element": "./element.js",
+            "./wire": "./wire.js",
             "./*": "./*",
         },
         "bin": { PACKAGE: "npm/cli.js" },
     });
     format!("{manifest:#}\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::Value;
+
+    #[test]
+    fn the_script_and_its_types_can_be_imported_without_an_extension() {
+        let manifest: Value = serde_json::from_str(&manifest()).expect("JSON");
+        for name in ["bivalent", "element", "wire"] {
+            assert_eq!(manifest["exports"][format!("./{name}")], format!("./{name}.js"));
+        }
+    }
 }
