@@ -1,7 +1,7 @@
 // What the page's own module can do in this browser: figures of {name, value, unit}. `base` is the
-// site's address, `id` a diagram's.
-async function measure(base, id) {
-  const { default: init, Player } = await import(`${base}${id}.js`);
+// site's address, `id` a diagram's, and `modules` the address of the modules' folder.
+async function measure(base, id, modules) {
+  const { default: init, Player } = await import(`${modules}${id}.js`);
   await init();
   const long = new Player(`${id}?len=3600s&rate=100`);
   // A leader's heartbeats to 50 others every 20 ms, and their answers, each 0.8 s under way: 4,000.
@@ -71,7 +71,7 @@ async function measure(base, id) {
   // A page of 4 MB over 100 ms at 2 % loss, over both transports, from its link to the end of both
   // runs; and a frame in which 2,000 packets are under way over them.
   async function transported() {
-    const { default: init, Player } = await import(`${base}hol.js`);
+    const { default: init, Player } = await import(`${modules}hol.js`);
     await init();
     const page = "hol?mode=window&loss=2%&rtt=100ms&n=3334&pt=1ms&queue=500";
     const opened = timed(40, (seed) => new Player(`${page}&seed=${seed}`).free());
@@ -85,14 +85,14 @@ async function measure(base, id) {
   // Frames of a hundred processes, which in PBFT have 4,000 to 10,000 messages in flight for most of the
   // time; and all units of attacks on a chain, by 30 % of all power and six blocks deep, in one worker.
   async function workbench() {
-    const { default: init, Player } = await import(`${base}layers.js`);
+    const { default: init, Player } = await import(`${modules}layers.js`);
     await init();
     const frames = (name) =>
       painted(new Player(`layers?show=${name.toLowerCase()}&n=100&f=0&spread=50%`), `frame of ${name} among 100`, 0);
     const figures = ["PBFT", "HotStuff"].flatMap(frames);
-    const { Job } = await import(`${base}job.js`);
+    const { Job } = await import(`${modules}../job.js`);
     const link = "layers?show=chain&n=10&f=3&deep=6";
-    const job = new Job(base, ["Player", "layers"], link);
+    const job = new Job(["Player", "layers"], link);
     const units = new Player(link).share(new Float32Array(), 100);
     await job.ask("run_units", units.slice(0, 1));
     const start = performance.now();
@@ -104,7 +104,7 @@ async function measure(base, id) {
 
   // A figure's frames, and how long the runs take that it measures beside the one that it shows.
   async function compared(id) {
-    const { default: init, Player } = await import(`${base}${id}.js`);
+    const { default: init, Player } = await import(`${modules}${id}.js`);
     await init();
     const player = new Player(id);
     const frames = painted(player, `frame of ${id}`, 0);
@@ -117,7 +117,7 @@ async function measure(base, id) {
   }
 
   async function playerOf(id, query) {
-    const { default: init, Player } = await import(`${base}${id}.js`);
+    const { default: init, Player } = await import(`${modules}${id}.js`);
     await init();
     return new Player(`${id}?${query}`);
   }

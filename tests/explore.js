@@ -13,7 +13,7 @@ async function exploring(imported, base) {
     }
     return { far, seconds: (performance.now() - start) / 1000 };
   };
-  const job = new Job(base, "Exploring");
+  const job = new Job("Exploring");
   const coloured = [];
   for (let turn = 0; turn < 21; turn++) {
     const start = performance.now();

@@ -1,5 +1,5 @@
 // Prints the hash of each link's run, computed in WebAssembly under Node by a module of the
-// site: node wasm_hash.mjs DIST MODULE LINK...
+// site: node wasm_hash.mjs FOLDER MODULE LINK...
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -22,7 +22,8 @@ fn main() {
     // A page that is not there, so that nothing but the measurement runs in it.
     browser.open(&format!("{}empty", site::url()));
     let script = concat!(include_str!("../bench.js"), "return measure(...arguments);");
-    let figures = browser.run_async(script, &[json!(site::url()), json!(diagram)]);
+    let modules = site::url().to_owned() + &site::modules_path();
+    let figures = browser.run_async(script, &[json!(site::url()), json!(diagram), json!(modules)]);
     for figure in figures.as_array().expect("figures") {
         println!("{figure}");
     }

@@ -39,7 +39,9 @@ const WATCH: &str = "
 /// What all figures hold, in bytes: the module's memory, and the canvases' pixels.
 const HELD: &str = "
     const { source } = document.querySelector('bivalent-figure');
-    const { default: init } = await import(new URL(`../${source.split('?')[0]}.js`, location));
+    const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
+    const script = loaded.find((name) => name.endsWith(`/modules/${source.split('?')[0]}.js`));
+    const { default: init } = await import(script);
     const memory = Object.values(await init()).find((one) => one instanceof WebAssembly.Memory);
     const canvases = [...document.querySelectorAll('bivalent-figure')]
         .map((figure) => figure.shadowRoot.querySelector('canvas'));

@@ -13,6 +13,7 @@ use xtask::tools;
 pub const VISIT: &str = "
     const frame = () => new Promise(requestAnimationFrame);
     for (const figure of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
+        if (!figure.checkVisibility()) continue;
         do figure.scrollIntoView(), await frame();
         while (!figure.figure?.player || figure.figure.working);
     }";

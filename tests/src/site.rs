@@ -1,17 +1,30 @@
 //! The built site, served for a test.
 
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use xtask::server::Server;
 
-/// An extra script that the test server adds to the site. It passes one of the site's modules to a
-/// test. It is needed because some engines run a driver's scripts outside the page's context.
-const HANDS_OVER: (&str, Option<&str>) = (
-    "/hands_over.js",
-    Some(
+/// Returns an extra script that the test server adds to the site. It passes one of the site's
+/// scripts to a test, which names it by its file name alone. It is needed because some engines run
+/// a driver's scripts outside the page's context.
+fn hands_over(site: &Path) -> String {
+    let assets = assets_path(site);
+    let mut paths = BTreeMap::new();
+    for folder in [String::new(), assets.clone(), assets + "modules/"] {
+        for entry in fs::read_dir(site.join(&folder)).into_iter().flatten().flatten() {
+            let name = entry.file_name().display().to_string();
+            paths.insert(name.clone(), format!("./{folder}{name}"));
+        }
+    }
+    format!(
         "const [name] = new URL(import.meta.url).search.slice(1).split('&'); \
-         globalThis.handOver(await import(`./${decodeURIComponent(name)}`));",
-    ),
-);
+         globalThis.handOver(await import({}[decodeURIComponent(name)]));",
+        json!(paths)
+    )
+}
 
 /// A service worker that caches nothing. The real one would download the whole site in every test.
 /// The offline tests serve it from servers of their own.
@@ -37,11 +50,38 @@ pub(crate) const IMPORTED: &str = "\
 /// Panics if the site has not been built.
 pub fn url() -> &'static str {
     static URL: OnceLock<String> = OnceLock::new();
-    URL.get_or_init(|| {
-        let dist = xtask::site::dist();
-        assert!(dist.join("index.html").is_file(), "no site in dist/: run `cargo xtask build`");
-        Server::start_with(&dist, 0, &[HANDS_OVER, IDLE_WORKER]).expect("a free port").url()
-    })
+    URL.get_or_init(|| serve(&xtask::site::dist()).url())
+}
+
+/// Starts a server of its own for a built site, so that a test can see which files it loads.
+///
+/// # Panics
+/// Panics if the site has not been built.
+#[must_use]
+pub fn serve(site: &Path) -> Server {
+    let script = ("/hands_over.js", Some(&*hands_over(site).leak()));
+    Server::start_with(site, 0, vec![script, IDLE_WORKER].leak()).expect("a free port")
+}
+
+/// Returns the path of a built site's assets within the site, with a final slash.
+///
+/// # Panics
+/// Panics if the site has not been built.
+#[must_use]
+pub fn assets_path(site: &Path) -> String {
+    xtask::site::assets_path(site).expect("a built site: run `cargo xtask build`")
+}
+
+/// Returns the path of the built site's WebAssembly modules within the site, with a final slash.
+#[must_use]
+pub fn modules_path() -> String {
+    assets_path(&xtask::site::dist()) + "modules/"
+}
+
+/// Returns the folder of the built site's WebAssembly modules.
+#[must_use]
+pub fn modules() -> PathBuf {
+    xtask::site::dist().join(modules_path())
 }
 
 /// Returns the gallery and each diagram's page, as folders relative to [`url()`].

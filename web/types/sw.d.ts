@@ -1,9 +1,16 @@
-// What `bivalent site` puts before the service worker: its version, and the digest of every file,
-// those of modules apart.
+// The constants that `bivalent site` writes before the service worker. Each list maps a file's path
+// within the site to its SHA-256 digest.
 
+/** A digest of the lists. */
 declare const VERSION: string;
+/** The id of the build. */
+declare const BUILD: string;
+/** The files that the worker stores when it is installed: the pages, scripts, styles and texts. */
 declare const FILES: Record<string, string>;
-declare const MODULES: Record<string, string>;
+/** The files that it stores afterwards: the modules of the pages, and the static images. */
+declare const EXTRAS: Record<string, string>;
+/** The files that it stores on first use. */
+declare const ON_DEMAND: Record<string, string>;
 
 // Its global scope, of which the library has only the class.
 declare const registration: ServiceWorkerRegistration;

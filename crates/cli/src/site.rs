@@ -57,6 +57,7 @@ Files for the whole site:
   DIR/glossary.json   The glossary
   DIR/search.json     The gallery's search index
   DIR/tokens.css      The colours of the light and dark themes
+  DIR/assets/BUILD/   The copies of the data files that the site's own scripts load
 
 If the service worker DIR/sw.js exists, the command updates its list of files to cache. After one
 visit, all pages except the manual then work offline.

@@ -1,5 +1,6 @@
 //! `catalogue.json`: the diagrams, the static images of their examples, and the module sizes.
 
+use crate::assets::Assets;
 use crate::{files, images, modules};
 use anyhow::Result;
 use diagrams::ENTRIES;
@@ -23,10 +24,10 @@ pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Example)> {
 
 /// Writes the catalogue of the site in `dir`. A page that embeds several diagrams uses the module
 /// sizes to decide whether the combined module is the smaller download.
-pub fn write(dir: &Path) -> Result<()> {
+pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
     // A draft has only one module, and that module is slow to compress.
-    let names = if modules::is_draft(dir) { Vec::new() } else { modules::names(dir)? };
-    let sizes = names.iter().map(|name| Ok((name.clone(), modules::gzipped_size(dir, name)?)));
+    let names = if modules::is_draft(assets) { Vec::new() } else { modules::names(assets) };
+    let sizes = names.iter().map(|name| Ok((name.clone(), modules::gzipped_size(assets, name)?)));
     let normalized = |entry: &Entry, link| entry.open(&Link::parse(link).0).link(false).to_string();
     let defaults = ENTRIES.iter().map(|it| (normalized(it, it.id), images::default_path(it)));
     let examples = examples()
@@ -41,5 +42,6 @@ pub fn write(dir: &Path) -> Result<()> {
         version,
         pinned: dir.join(&release).is_dir().then_some(release),
     };
-    files::write(&dir.join("catalogue.json"), serde_json::to_string(&catalogue)?)
+    let json = serde_json::to_string(&catalogue)?;
+    [dir, &assets.dir].iter().try_for_each(|dir| files::write(&dir.join("catalogue.json"), &json))
 }

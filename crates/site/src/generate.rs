@@ -1,10 +1,11 @@
 //! The steps of a site build, in order.
 
+use crate::assets::Assets;
 use crate::files::write;
 use crate::pages::{self, Site, manual};
 use crate::precomputed::Precomputed;
-use crate::{catalogue, images, metadata, modules, offline, search, social_card};
-use anyhow::{Context, Result, ensure};
+use crate::{catalogue, images, metadata, offline, search, social_card};
+use anyhow::{Context, Result};
 use chapter::glossary;
 use diagrams::ENTRIES;
 use figure::{Entry, Figure, image};
@@ -16,9 +17,12 @@ use scene::tokens;
 use std::fs;
 use std::path::Path;
 
-/// A script that every page loads. A folder without it is not a site, so its `index.html` must not
-/// be overwritten.
-const REQUIRED_SCRIPT: &str = "unready.js";
+/// The scripts that `bivalent.js` of releases up to 0.2.0 imports from the top level, besides the
+/// script of each diagram.
+const RETIRED_SCRIPTS: [&str; 4] = ["all", "narration", "pair", "shell"];
+
+/// The script that answers under those names. It makes a cached `bivalent.js` update itself.
+const RETIRED_SOURCE: &str = "retired.js";
 
 /// The settings of a site build.
 #[derive(Clone, Copy)]
@@ -40,18 +44,13 @@ pub struct Options<'a> {
 /// Fails if `dir` does not hold the site's scripts, if a claim of the chapter is false, or if a
 /// file cannot be read or written.
 pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
-    ensure!(
-        dir.join(REQUIRED_SCRIPT).is_file(),
-        "{} is not a built site: it has no {REQUIRED_SCRIPT}. Use an unpacked release, or the \
-         folder dist that `cargo xtask build` writes.",
-        dir.display()
-    );
-    write(&dir.join("tokens.css"), tokens::css())?;
-    catalogue::write(dir)?;
-    write(&dir.join("glossary.json"), serde_json::to_string(glossary::TERMS)?)?;
-    write(&dir.join("search.json"), serde_json::to_string(&search::index())?)?;
-    let site = Site::new(options.base, offline::version(dir)?, modules::is_draft(dir))?;
-    let builder = Builder { dir, options, site };
+    let builder = Builder { dir, options, site: Site::new(options.base, Assets::find(dir)?)? };
+    let assets = &builder.site.assets;
+    builder.write_public_asset("tokens.css", &tokens::css())?;
+    builder.write_public_asset("glossary.json", &serde_json::to_string(glossary::TERMS)?)?;
+    builder.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
+    builder.write_retired_scripts()?;
+    catalogue::write(dir, assets)?;
     in_parallel(ENTRIES, |entry| builder.write_diagram(entry))?;
     builder.write_example_images()?;
     builder.write_tour_images()?;
@@ -61,7 +60,7 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
         builder.write(&path, text)?;
     }
     // This step comes after the others because it lists their files.
-    offline::write_lists(dir)?;
+    offline::write_lists(dir, assets)?;
     let pinned = format!("{}/{}", catalogue::RELEASES_FOLDER, env!("CARGO_PKG_VERSION"));
     match options.base {
         Some(base) if dir.join(&pinned).is_dir() => {
@@ -77,8 +76,9 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
 /// # Errors
 /// Fails if a file cannot be read or written.
 pub fn update_lists(dir: &Path) -> Result<()> {
-    catalogue::write(dir)?;
-    offline::write_lists(dir)
+    let assets = Assets::find(dir)?;
+    catalogue::write(dir, &assets)?;
+    offline::write_lists(dir, &assets)
 }
 
 struct Builder<'a> {
@@ -94,6 +94,18 @@ impl Builder<'_> {
         let folder = file.with_file_name("");
         fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
         write(&file, bytes)
+    }
+
+    /// Writes a file that the site's scripts load from the assets, and that also has a public address.
+    fn write_public_asset(&self, path: &str, text: &str) -> Result<()> {
+        self.write(&self.site.assets.path(path), text)?;
+        self.write(path, text)
+    }
+
+    fn write_retired_scripts(&self) -> Result<()> {
+        let mut names = ENTRIES.iter().map(|entry| entry.id).chain(RETIRED_SCRIPTS);
+        let script = format!("import \"./{RETIRED_SOURCE}\";\n");
+        names.try_for_each(|name| self.write(&format!("{name}.js"), &script))
     }
 
     fn wants_all_images(&self, entry: &Entry) -> bool {
@@ -138,11 +150,14 @@ impl Builder<'_> {
             precomputed = Precomputed::of(entry);
         }
         for (name, bytes) in &precomputed.files {
-            self.write(&file(name), bytes)?;
+            self.write(&self.site.assets.path(&file(name)), bytes)?;
         }
         let texts = Texts::of(entry, precomputed.index);
-        self.write(&file("texts.json"), serde_json::to_string(&texts)?)?;
-        self.write(&file("guide.json"), serde_json::to_string(&texts.for_embedding())?)?;
+        self.write_public_asset(&file("texts.json"), &serde_json::to_string(&texts)?)?;
+        self.write_public_asset(
+            &file("guide.json"),
+            &serde_json::to_string(&texts.for_embedding())?,
+        )?;
         self.write(&file("oembed-link.json"), metadata::oembed_link(&self.site, entry))?;
         self.write(&file("oembed.json"), metadata::oembed(&self.site, entry)?)
     }

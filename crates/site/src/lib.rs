@@ -1,9 +1,10 @@
 //! The static site generator.
 //!
-//! Trunk compiles the scripts, style sheets and WebAssembly modules into a folder. [`build`] then
-//! adds the pages, images and data files. All HTML comes from the templates in `templates/`, and
-//! every page extends `base.html`.
+//! Trunk and esbuild compile the scripts, style sheets and WebAssembly modules into a folder.
+//! [`build`] then adds the pages, images and data files. All HTML comes from the templates in
+//! `templates/`, and every page extends `base.html`.
 
+mod assets;
 mod catalogue;
 pub mod files;
 mod generate;

@@ -1,42 +1,46 @@
 //! The WebAssembly modules of a built site and their download sizes.
 
+use crate::assets::Assets;
 use anyhow::{Context, Result};
 use flate2::{Compression, write::GzEncoder};
 use std::fs;
 use std::io::Write;
-use std::path::Path;
 
 /// The suffix of a compiled module's file name.
 const WASM: &str = "_bg.wasm";
 
-/// The module in which all diagrams of a draft site run.
-pub const DRAFT_MODULE: &str = "lab";
+/// The folder of the modules among the assets.
+pub const FOLDER: &str = "modules/";
 
-/// Returns true if the site in `dir` is a draft, in which no diagram has its own module.
-pub fn is_draft(dir: &Path) -> bool {
+/// The module that workers load. In a draft, all diagrams run in it.
+pub const LAB: &str = "lab";
+
+/// Returns true if the site is a draft, in which no diagram has its own module.
+pub fn is_draft(assets: &Assets) -> bool {
+    let dir = assets.dir.join(FOLDER);
     let has = |module: &str| dir.join(format!("{module}{WASM}")).is_file();
-    has(DRAFT_MODULE) && !diagrams::ENTRIES.iter().any(|entry| has(entry.id))
+    has(LAB) && !diagrams::ENTRIES.iter().any(|entry| has(entry.id))
 }
 
-/// Returns the sorted names of the modules in `dir`.
-pub fn names(dir: &Path) -> Result<Vec<String>> {
-    let files = fs::read_dir(dir).with_context(|| dir.display().to_string())?;
+/// Returns the sorted names of the modules.
+pub fn names(assets: &Assets) -> Vec<String> {
+    let files = fs::read_dir(assets.dir.join(FOLDER)).into_iter().flatten();
     let names = files.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     let mut modules: Vec<String> =
         names.filter_map(|name| Some(name.strip_suffix(WASM)?.to_owned())).collect();
     modules.sort();
-    Ok(modules)
+    modules
 }
 
 /// Returns the two files of a module: its JavaScript loader and its WebAssembly code.
-pub fn files(module: &str) -> [String; 2] {
+fn files(module: &str) -> [String; 2] {
     [format!("{module}.js"), format!("{module}{WASM}")]
 }
 
 /// Returns the total size in bytes of a module's files after `gzip -9`.
-pub fn gzipped_size(dir: &Path, module: &str) -> Result<usize> {
+pub fn gzipped_size(assets: &Assets, module: &str) -> Result<usize> {
     files(module).iter().try_fold(0, |sum, file| {
-        let path = dir.join(file);
+        let path = assets.dir.join(FOLDER).join(file);
         let bytes = fs::read(&path).with_context(|| path.display().to_string())?;
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
         encoder.write_all(&bytes)?;

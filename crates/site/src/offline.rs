@@ -1,5 +1,6 @@
-//! The service worker's lists of files to cache for offline use, each with its digest.
+//! The service worker's lists of files to store for offline use, each with its digest.
 
+use crate::assets::{self, Assets};
 use crate::pages::manual;
 use crate::{catalogue, images, modules};
 use anyhow::{Context, Result};
@@ -13,83 +14,115 @@ use std::path::Path;
 /// The file name of the service worker.
 const WORKER: &str = "sw.js";
 
-/// Files and folders that are not cached: the worker itself, files that only other programs and
-/// sites request, rarely read pages such as the manual, and the copies of releases, which have
-/// their own workers.
-const NOT_CACHED: [&str; 13] = [
-    WORKER,
-    "card.png",
-    "default.svg",
-    "oembed.json",
-    "oembed-link.json",
-    "sitemap.xml",
-    "404.html",
-    "licences.txt",
-    "docs.css",
-    "docs.js",
-    manual::FOLDER,
-    images::FOLDER,
-    catalogue::RELEASES_FOLDER,
-];
+/// The start of the generated first line of the service worker.
+const HEAD: &str = "const VERSION=";
 
-/// The digest of each cached file, by its path within the site.
+/// The digest of each file, by its path within the site.
 type Files = BTreeMap<String, String>;
+
+/// The time at which the worker stores a file. `web/types/sw.d.ts` describes the three lists.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stored {
+    AtInstallation,
+    Afterwards,
+    OnDemand,
+}
 
 /// Writes the lists into the first line of the service worker in `dir`. Does nothing if the site
 /// has no service worker.
-pub fn write_lists(dir: &Path) -> Result<()> {
+pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
     let path = dir.join(WORKER);
     let Ok(script) = fs::read_to_string(&path) else { return Ok(()) };
-    let mut files = Files::new();
-    collect(dir, "", &mut files)?;
-    let names = modules::names(dir)?;
-    let of_module = |file: &String| names.iter().any(|name| modules::files(name).contains(file));
-    let (modules, files): (Files, Files) = files.into_iter().partition(|(file, _)| of_module(file));
-    let (files, modules) = (serde_json::to_string(&files)?, serde_json::to_string(&modules)?);
-    let lists = format!("FILES={files},MODULES={modules}");
-    let version = &digest(lists.as_bytes())[..12];
-    let head = format!("{HEAD}\"{version}\",{lists};\n");
+    let mut lists: [Files; 3] = Default::default();
+    for file in files_below(dir, "")? {
+        if let Some(stored) = when_stored(&file, &assets.path("")) {
+            let bytes = fs::read(dir.join(&file)).with_context(|| file.clone())?;
+            // Browsers request a page by its folder.
+            let address = file.strip_suffix("index.html").unwrap_or(&file).to_owned();
+            lists[stored as usize].insert(address, digest(&bytes));
+        }
+    }
+    let [files, extras, on_demand] = lists.map(|list| serde_json::json!(list));
+    let build = &assets.build;
+    let lists = format!("BUILD=\"{build}\",FILES={files},EXTRAS={extras},ON_DEMAND={on_demand}");
+    let head = format!("{HEAD}\"{}\",{lists};\n", &digest(lists.as_bytes())[..12]);
     let worker = script.strip_prefix(HEAD).and_then(|rest| Some(rest.split_once('\n')?.1));
     let script = [&head, worker.unwrap_or(&script)].concat();
     fs::write(&path, script).with_context(|| path.display().to_string())
 }
 
-/// The start of the generated first line of the service worker.
-const HEAD: &str = "const VERSION=";
-
-/// Returns a short digest of the site's top-level files. Each page names it as its build version.
-pub fn version(dir: &Path) -> Result<String> {
-    let mut files = Files::new();
-    collect(dir, "", &mut files)?;
-    // Pages contain this digest, and the images are derived from the other files.
-    files.retain(|file, _| !file.is_empty() && !file.contains('/'));
-    let all: String = files.iter().map(|(file, digest)| format!("{file} {digest}\n")).collect();
-    let bytes = Sha256::digest(all.as_bytes());
-    Ok(bytes.iter().take(4).map(|byte| format!("{byte:02x}")).collect())
+/// Returns the time at which a file is stored, or `None` if the site's own pages do not load it.
+/// `current` is the path of this build's assets.
+///
+/// One missing file fails the installation, so this function names the files to store. A book's
+/// builder may leave out others, such as the archive's README.
+fn when_stored(file: &str, current: &str) -> Option<Stored> {
+    if let Some(asset) = file.strip_prefix(current) {
+        return match asset.strip_prefix(modules::FOLDER) {
+            Some(name) if name.starts_with(modules::LAB) => Some(Stored::OnDemand),
+            Some(_) => Some(Stored::Afterwards),
+            None => (asset != assets::IMPORTS_FILE).then_some(Stored::AtInstallation),
+        };
+    }
+    let parts: Vec<&str> = file.split('/').collect();
+    let is_diagram = |folder: &str| diagrams::ENTRIES.iter().any(|entry| entry.id == folder);
+    match parts[..] {
+        [assets::FOLDER | manual::FOLDER, ..] => None,
+        ["boot.js" | "icon.svg"] | ["histories", _] | [.., "index.html" | "poster.svg"] => {
+            Some(Stored::AtInstallation)
+        }
+        [folder, .., images::FOLDER, _] if !is_diagram(folder) => Some(Stored::Afterwards),
+        [_, images::FOLDER, _] | [_, "cover.svg" | "default.svg"] => Some(Stored::OnDemand),
+        _ => None,
+    }
 }
 
-fn collect(dir: &Path, prefix: &str, files: &mut Files) -> Result<()> {
+/// Returns the paths of the files below `dir`, without the copies of releases, which have their own
+/// workers, and without hidden files, which a host may not serve.
+fn files_below(dir: &Path, prefix: &str) -> Result<Vec<String>> {
+    let mut files = Vec::new();
     for entry in fs::read_dir(dir).with_context(|| dir.display().to_string())? {
-        let path = entry?.path();
-        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        // A host may not serve its own configuration files, such as `_headers` or `CNAME`.
-        let is_for_host = name.starts_with(['.', '_']) || !(path.is_dir() || name.contains('.'));
-        if is_for_host || NOT_CACHED.contains(&name.as_str()) {
+        let entry = entry?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let path = format!("{prefix}{name}");
+        if name.starts_with(['.', '_']) || path == catalogue::RELEASES_FOLDER {
             continue;
         }
-        if path.is_dir() {
-            collect(&path, &format!("{prefix}{name}/"), files)?;
-            continue;
+        if entry.path().is_dir() {
+            files.extend(files_below(&entry.path(), &format!("{path}/"))?);
+        } else {
+            files.push(path);
         }
-        let bytes = fs::read(&path).with_context(|| path.display().to_string())?;
-        // Browsers request a page by its folder.
-        let file = if name == "index.html" { prefix.to_owned() } else { format!("{prefix}{name}") };
-        files.insert(file, digest(&bytes));
     }
-    Ok(())
+    Ok(files)
 }
 
 /// Returns the SHA-256 digest in Base64, as subresource integrity requires.
 fn digest(bytes: &[u8]) -> String {
     STANDARD.encode(Sha256::digest(bytes))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_files_that_pages_load_are_stored() {
+        let cases = [
+            ("incidents/kafka-2013/index.html", Some(Stored::AtInstallation)),
+            ("assets/new/page.js", Some(Stored::AtInstallation)),
+            ("assets/new/modules/all_bg.wasm", Some(Stored::Afterwards)),
+            ("read/stills/1.svg", Some(Stored::Afterwards)),
+            ("assets/new/modules/lab_bg.wasm", Some(Stored::OnDemand)),
+            ("cap/stills/inversion.svg", Some(Stored::OnDemand)),
+            ("assets/old/page.js", None),
+            ("cap_bg.wasm", None),
+            ("README.md", None),
+            ("docs/links/index.html", None),
+            ("build.json", None),
+        ];
+        for (file, expected) in cases {
+            assert_eq!(when_stored(file, "assets/new/"), expected, "{file}");
+        }
+    }
 }

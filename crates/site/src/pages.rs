@@ -12,6 +12,8 @@ pub mod reference;
 pub mod tours;
 mod variables;
 
+use crate::assets::Assets;
+use crate::modules;
 use crate::templates::Templates;
 use anyhow::Result;
 use minijinja::{Value, context};
@@ -22,8 +24,8 @@ pub struct Site<'a> {
     pub templates: Templates,
     /// The site's public URL without a final slash, if it is known.
     pub base: Option<&'a str>,
-    /// A digest that distinguishes this build from others.
-    version: String,
+    /// The folder of this build's scripts, styles and modules.
+    pub assets: Assets,
     /// True if all diagrams run in the draft's single module.
     is_draft: bool,
 }
@@ -49,8 +51,9 @@ impl Page<'_> {
 
 impl<'a> Site<'a> {
     /// Compiles the templates for one build.
-    pub fn new(base: Option<&'a str>, version: String, is_draft: bool) -> Result<Self> {
-        Ok(Self { templates: Templates::new()?, base, version, is_draft })
+    pub fn new(base: Option<&'a str>, assets: Assets) -> Result<Self> {
+        let is_draft = modules::is_draft(&assets);
+        Ok(Self { templates: Templates::new(assets.imports()?)?, base, assets, is_draft })
     }
 
     /// Renders a page that refers to the site's other files by relative addresses.
@@ -66,7 +69,9 @@ impl<'a> Site<'a> {
             root,
             public_root => self.base.map_or_else(|| root.to_owned(), |base| format!("{base}/")),
             absolute => self.base.is_some(),
-            version => &self.version,
+            assets => format!("{root}{}", self.assets.path("")),
+            build => &self.assets.build,
+            build_query => self.assets.query(),
             path => page.path,
             title => page.title,
             description => page.description,

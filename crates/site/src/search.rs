@@ -115,6 +115,7 @@ fn reference() -> Vec<Item> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::assets::Assets;
     use crate::pages::{self, Site};
     use flate2::{Compression, write::GzEncoder};
 
@@ -128,7 +129,8 @@ mod tests {
 
     #[test]
     fn every_indexed_or_linked_anchor_exists_once() {
-        let site = Site::new(None, String::new(), false).expect("valid templates");
+        let site = Site::new(None, Assets { build: String::new(), dir: "".into() })
+            .expect("valid templates");
         let (_, chapter) = read::files(&site, Some("")).expect("a page").remove(0);
         let pages = [
             ("read/#", chapter),

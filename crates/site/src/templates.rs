@@ -5,6 +5,7 @@ use crate::social_card;
 use anyhow::{Context, Result};
 use minijinja::syntax::SyntaxConfig;
 use minijinja::{Environment, Error, HtmlEscape, Output, State, UndefinedBehavior, Value, context};
+use std::collections::BTreeMap;
 
 /// The content security policy of every page. The development server sends the same file as a
 /// header.
@@ -34,6 +35,7 @@ const SOURCES: &[(&str, &str)] = embed![
     "read.html",
     "reference.html",
     "reference_macros.html",
+    "script.html",
     "sitemap.xml",
     "step_macros.html",
     "text_page.html",
@@ -44,8 +46,8 @@ const SOURCES: &[(&str, &str)] = embed![
 pub struct Templates(Environment<'static>);
 
 impl Templates {
-    /// Compiles the templates.
-    pub fn new() -> Result<Self> {
+    /// Compiles the templates. `imports` has the scripts that each entry point imports.
+    pub fn new(imports: BTreeMap<String, Vec<String>>) -> Result<Self> {
         let mut engine = Environment::new();
         let mut syntax = SyntaxConfig::builder();
         syntax.trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true);
@@ -53,6 +55,7 @@ impl Templates {
         engine.set_undefined_behavior(UndefinedBehavior::Strict);
         engine.set_formatter(write_value);
         engine.add_global("policy", POLICY);
+        engine.add_global("imports", imports);
         engine.add_global("release", env!("CARGO_PKG_VERSION"));
         let size = |(width, height): (u16, u16)| context! { width, height };
         engine.add_global("poster_size", size(POSTER_SIZE));
@@ -103,13 +106,21 @@ mod tests {
     #[test]
     fn values_are_escaped() {
         let variables = context! { page => "a/", width => 1, height => 2, title => "<\"&#x2f;'>" };
-        let frame = Templates::new().unwrap().render("oembed_frame.html", variables).unwrap();
+        let frame = Templates::new(BTreeMap::new())
+            .unwrap()
+            .render("oembed_frame.html", variables)
+            .unwrap();
         assert!(frame.contains("src=\"a/?embed\""), "{frame}");
         assert!(frame.contains("title=\"&lt;&quot;&amp;#x2f;'&gt;\""), "{frame}");
     }
 
     #[test]
     fn an_undefined_variable_is_an_error() {
-        assert!(Templates::new().unwrap().render("oembed_frame.html", context! {}).is_err());
+        assert!(
+            Templates::new(BTreeMap::new())
+                .unwrap()
+                .render("oembed_frame.html", context! {})
+                .is_err()
+        );
     }
 }

@@ -143,8 +143,8 @@ fn previews() -> Result<Value> {
     let build = ["build", "--quiet", "--release", "--package", "bivalent", "--target-dir"];
     tools::run(command("cargo").args(build).arg(&target))?;
     let dir = target.join("bench-site");
-    fs::create_dir_all(&dir)?;
-    fs::copy(xtask::site::dist().join("unready.js"), dir.join("unready.js"))?;
+    fs::create_dir_all(dir.join("assets/bench"))?;
+    fs::write(dir.join("build.json"), json!({ "build": "bench" }).to_string())?;
     let program = target.join("release/bivalent").display().to_string();
     let start = Instant::now();
     tools::run(command(&program).arg("site").arg(&dir))?;

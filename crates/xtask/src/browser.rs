@@ -28,6 +28,7 @@ pub(crate) fn in_engine(engine: Engine, all_tests: bool) -> Result<()> {
         );
         return Ok(());
     }
+    site::build(BuildMode::TestedDraft)?;
     let filters = if all_tests { &[] } else { ENGINES_DIFFER };
     tools::run(tests(engine).args(filters))
 }
@@ -41,6 +42,10 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     ensure!(found, "no test in tests/tests/browser has {filter:?} in its name");
     tools::install(&[Requirement::Browser(engine)])?;
     site::build(BuildMode::Draft(diagram))?;
+    // An up-to-date production build is left in place of the draft.
+    if site::tested_draft() != site::dist() {
+        site::build(BuildMode::TestedDraft)?;
+    }
     tools::run(tests(engine).arg(filter))
 }
 

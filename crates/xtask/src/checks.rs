@@ -8,6 +8,7 @@ use std::fmt::Write;
 use std::process::Command;
 use std::time::Instant;
 use xtask::engine::Engine;
+use xtask::site;
 use xtask::tools::{self, Requirement, command};
 
 /// The steps, in the order in which they run.
@@ -104,6 +105,7 @@ pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
     let mut steps = Step::value_variants().to_vec();
     steps.retain(|step| only.is_empty() && *step != Step::Hosts || only.contains(step));
     tools::install(&steps.iter().flat_map(|step| step.needs(all_browsers)).collect::<Vec<_>>())?;
+    let _modules = steps.contains(&Step::Site).then(site::compile_in_background).transpose()?;
     let mut times = Times::default();
     steps.iter().try_for_each(|step| times.run(&step.name(), || step.run(all_browsers)))?;
     times.finish();

@@ -1,7 +1,8 @@
 //! `cargo xtask`: installs missing tools, then builds, serves, tests or benchmarks the project.
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use clap::Parser;
+use std::env;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use xtask::engine::Engine;
@@ -76,13 +77,9 @@ enum Task {
         #[arg(long, value_name = "DIR")]
         commands: Option<PathBuf>,
     },
-    // These two are for the hooks of Trunk.toml.
+    // The hook of Trunk.toml.
     #[command(hide = true)]
-    Modules { out: PathBuf },
-    #[command(hide = true)]
-    Optimise { out: PathBuf },
-    #[command(hide = true)]
-    Flatten { out: PathBuf },
+    CompleteSite,
 }
 
 fn main() -> ExitCode {
@@ -103,9 +100,7 @@ fn main() -> ExitCode {
         }
         Task::Book { base } => book(&base),
         Task::Build => built(),
-        Task::Flatten { out } => site::flatten(&out),
-        Task::Modules { out } => site::modules(&out),
-        Task::Optimise { out } => site::optimise(&out).and_then(|()| licences::write(&out)),
+        Task::CompleteSite => complete_site(),
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,
@@ -128,6 +123,12 @@ fn diagram(id: &str) -> Result<String, &'static str> {
 
 fn built() -> Result<()> {
     site::build(BuildMode::Whole)
+}
+
+fn complete_site() -> Result<()> {
+    let staging = env::var_os("TRUNK_STAGING_DIR").context("only Trunk runs this command")?;
+    licences::write(staging.as_ref())?;
+    site::complete(staging.as_ref())
 }
 
 fn book(base: &str) -> Result<()> {

@@ -4,12 +4,8 @@ use anyhow::Result;
 use notify::{Event, RecursiveMode, Watcher};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
-use xtask::server::{Instead, Server};
+use xtask::server::Server;
 use xtask::site::{self, BuildMode};
-
-/// Disables the service worker, so that the browser caches nothing and a reload shows the latest
-/// build.
-const NO_WORKER: Instead = &[("/sw.js", None)];
 
 /// The debounce interval. Changes that are closer together trigger a single rebuild.
 const QUIET: Duration = Duration::from_millis(300);
@@ -18,11 +14,11 @@ const QUIET: Duration = Duration::from_millis(300);
 /// static images.
 pub(crate) fn forever(only: Option<&str>) -> Result<()> {
     site::build(BuildMode::Draft(only))?;
-    let server = Server::start_with(&site::dist(), 8080, NO_WORKER)?;
+    let server = Server::start(&site::dist(), 8080)?;
     println!("\nBivalent is at {} (press Ctrl-C to stop)", server.url());
     let (tell, told) = channel();
     let mut watcher = notify::recommended_watcher(tell)?;
-    for source in site::SOURCES.iter().map(|name| xtask::root().join(name)) {
+    for source in site::sources() {
         watcher.watch(&source, RecursiveMode::Recursive)?;
     }
     while is_changed(&told) {

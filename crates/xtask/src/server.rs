@@ -31,6 +31,12 @@ const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'
 /// Paths that get a fixed response, or no file, regardless of the folder's contents.
 pub type Instead = &'static [(&'static str, Option<&'static str>)];
 
+/// The name and the value of a response header.
+type Header = (&'static str, &'static str);
+
+/// Makes a browser ask for a file on every use.
+const NO_CACHE: Header = ("cache-control", "no-cache");
+
 /// The files that were requested.
 type Served = Arc<Mutex<BTreeSet<PathBuf>>>;
 
@@ -56,10 +62,24 @@ impl Server {
     /// # Errors
     /// No port is free.
     pub fn start_with(root: &Path, port: u16, instead: Instead) -> Result<Self> {
+        Self::spawn(root, port, instead, NO_CACHE)
+    }
+
+    /// Like `start`, but imitates a host that sends no `Cache-Control` and has old files. A browser
+    /// then reuses each file for a tenth of its age without asking (RFC 9111, section 4.2.2).
+    ///
+    /// # Errors
+    /// No port is free.
+    pub fn start_without_cache_control(root: &Path) -> Result<Self> {
+        Self::spawn(root, 0, &[], ("last-modified", "Wed, 01 Jan 2020 00:00:00 GMT"))
+    }
+
+    fn spawn(root: &Path, port: u16, instead: Instead, caching: Header) -> Result<Self> {
         let listener = listen(port)?;
         let address = listener.local_addr()?;
         let served = Served::default();
-        let site = Site { root: root.to_path_buf(), instead, address, served: served.clone() };
+        let site =
+            Site { root: root.to_path_buf(), instead, caching, address, served: served.clone() };
         listener.set_nonblocking(true)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
         let listener = runtime.block_on(async { tokio::net::TcpListener::from_std(listener) })?;
@@ -102,6 +122,8 @@ struct Site {
     served: Served,
     root: PathBuf,
     instead: Instead,
+    /// The header that determines how long a browser reuses a file.
+    caching: Header,
     address: SocketAddr,
 }
 
@@ -123,7 +145,7 @@ impl Site {
             .header(header::CONTENT_SECURITY_POLICY, POLICY.replace("'self'", &own))
             .header(header::X_CONTENT_TYPE_OPTIONS, "nosniff")
             .header(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*")
-            .header(header::CACHE_CONTROL, "no-cache");
+            .header(self.caching.0, self.caching.1);
         let plain = "text/plain";
         let (head, kind, body) =
             match self.reply(request.method().as_str(), &request.uri().to_string()) {
@@ -212,7 +234,13 @@ mod tests {
         let site = Folder::new("instead");
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
         let instead: Instead = &[("/cap/", None), ("/new.js", Some("text"))];
-        let served = Site { root: site.0.clone(), instead, address, served: Served::default() };
+        let served = Site {
+            root: site.0.clone(),
+            instead,
+            caching: NO_CACHE,
+            address,
+            served: Served::default(),
+        };
         assert_eq!(served.reply("GET", "/cap/?n=5"), Reply::Missing);
         assert_eq!(served.reply("GET", "/new.js"), Reply::Text("/new.js", "text"));
         assert_eq!(served.reply("POST", "/"), Reply::Refused);

@@ -1,50 +1,26 @@
-//! Builds the site. Trunk bundles `web` and builds the module `lab`. Its hooks call [`modules`] to
-//! build the other programs, call [`optimise`], and write a page for each diagram.
+//! Builds the site. Trunk compiles the module `lab`, and then calls [`complete`], which adds the other
+//! modules, the scripts and the pages.
+
+mod bundle;
+mod modules;
+
+pub use modules::{STANDALONE, WEB_PROFILE};
 
 use crate::stamp::BuildStamp;
 use crate::tools::{self, Requirement, in_parallel};
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use serde_json::Value;
-use std::cmp::Reverse;
-use std::collections::hash_map::DefaultHasher;
-use std::env;
-use std::fs;
-use std::hash::{Hash, Hasher};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Child, Stdio};
+use std::{env, fs};
 
-/// wasm-opt's flags for the modules that pages wait for. Functions with similar names end up next to
-/// each other, where they compress well. The lowest kilobyte of memory is the far end of the stack,
-/// which only an overflow reaches, so constant offsets may be folded into loads and stores.
-const SMALL: &[&str] =
-    &["--low-memory-unused", "-Oz", "--reorder-functions-by-name", "--strip-producers"];
-
-/// What the site is built from.
-pub const SOURCES: [&str; 10] = [
-    ".cargo",
-    "Cargo.lock",
-    "Cargo.toml",
-    "Trunk.toml",
-    "content",
-    "crates",
-    "docs",
-    "rust-toolchain.toml",
-    "static",
-    "web",
-];
-
-/// The name of the module that web workers load.
-const LAB: &str = "lab";
-
-/// The programs that hold no diagram: the history checker, and the reader of users' tables. They
-/// have their own classes, so a draft compiles them too.
-pub const STANDALONE: [&str; 2] = ["check", "reader"];
-
-/// The profile of the modules that pages wait for.
-pub const WEB_PROFILE: &str = "web";
-
-/// The suffix of a compiled module's file name.
-pub const WASM: &str = "_bg.wasm";
+/// Returns the files and folders from which the site is built.
+#[must_use]
+pub fn sources() -> Vec<PathBuf> {
+    let files = ["Cargo.lock", "Cargo.toml", "Trunk.toml", "rust-toolchain.toml"];
+    let folders = [".cargo", "content", "crates", "docs", "static", "web"];
+    files.iter().chain(&folders).map(|source| crate::root().join(source)).collect()
+}
 
 /// Returns the folder into which the site is built.
 #[must_use]
@@ -52,106 +28,143 @@ pub fn dist() -> PathBuf {
     crate::root().join("dist")
 }
 
-/// The build mode of the site.
+/// Returns the folder of the draft that the tests open. It is [`dist`], unless that folder holds the
+/// production build.
+#[must_use]
+pub fn tested_draft() -> PathBuf {
+    let module = |assets| dist().join(assets).join(modules::FOLDER).join("all_bg.wasm");
+    let is_production = assets_path(&dist()).is_ok_and(|assets| module(assets).is_file());
+    if is_production { crate::root().join("target/draft-site") } else { dist() }
+}
+
+/// Returns the path of a built site's assets within the site, with a final slash.
+///
+/// # Errors
+/// Fails if `site` is not a built site.
+pub fn assets_path(site: &Path) -> Result<String> {
+    let file = site.join("build.json");
+    let bytes = fs::read(&file).with_context(|| file.display().to_string())?;
+    let build = serde_json::from_slice::<Value>(&bytes)?["build"].take();
+    Ok(format!("assets/{}/", build.as_str().context("build.json names no build")?))
+}
+
+/// The build mode of the site. The modes differ only in the optimisation of the modules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BuildMode<'a> {
-    /// The production build, optimised for size.
+    /// The production build, in which each diagram has a small module of its own.
     Whole,
     /// A fast build, in which one lightly optimised module runs all diagrams. If a diagram is
     /// named, only that diagram gets complete static images.
     Draft(Option<&'a str>),
+    /// A draft in [`tested_draft`]. It reuses the production build's `lab`, which saves minutes.
+    TestedDraft,
 }
 
-/// The environment variable that requests a draft from the hooks. Its value is a diagram id or
-/// empty.
+/// The environment variable that requests a draft from Trunk's hook. Its value is the Cargo profile.
 const DRAFT: &str = "BIVALENT_DRAFT";
 
-/// The profile that a draft is compiled with.
-const DRAFT_PROFILE: &str = "draft";
+/// The environment variable that names the only diagram that gets complete static images.
+const ONLY: &str = "BIVALENT_ONLY";
 
-/// Builds the site into [`dist`] unless it is up to date. All settings except those of wasm-opt are
-/// in Trunk.toml.
+/// The profile of `lab` in the production build. Trunk.toml names it too.
+const LAB_PROFILE: &str = "release";
+
+/// The cargo arguments that select the module `lab`, as in web/index.html.
+const LAB_PROGRAM: &[&str] = &["--bin", "lab", "--features", "lab"];
+
+/// Starts to compile the modules of the production build at the lowest priority. The compilers use
+/// the time in which other work leaves a core idle, and a later [`build`] finds their results.
+///
+/// # Errors
+/// Fails if cargo cannot be started.
+pub fn compile_in_background() -> Result<[Background; 2]> {
+    let start = |profile, programs| {
+        let mut nice = tools::command("nice");
+        modules::with_flags(&mut nice).args(["-n", "19", "cargo"]);
+        // `build` repeats the command, and reports any error.
+        nice.args(modules::cargo_arguments(profile, programs)).stderr(Stdio::null());
+        nice.spawn().map(Background).context("cannot start cargo")
+    };
+    Ok([start(LAB_PROFILE, LAB_PROGRAM)?, start(WEB_PROFILE, &["--bins"])?])
+}
+
+/// A process that is stopped when it is dropped.
+pub struct Background(Child);
+
+impl Drop for Background {
+    fn drop(&mut self) {
+        // The process may have ended already.
+        _ = self.0.kill();
+        _ = self.0.wait();
+    }
+}
+
+/// Builds the site unless it is up to date.
 ///
 /// # Errors
 /// Fails if a build step fails.
-pub fn build(way: BuildMode<'_>) -> Result<()> {
-    let root = crate::root();
-    let sources = SOURCES.iter().map(|source| root.join(source)).collect();
-    let ways: &[&str] = match way {
-        BuildMode::Whole => &["whole"],
-        BuildMode::Draft(None) => &["draft", "whole"],
-        BuildMode::Draft(Some(id)) => &[&format!("draft:{id}"), "draft", "whole"],
+pub fn build(mode: BuildMode<'_>) -> Result<()> {
+    let (output, stamp, ways): (_, _, &[&str]) = match mode {
+        BuildMode::Whole => (dist(), "site", &["whole"]),
+        BuildMode::Draft(None) => (dist(), "site", &["draft", "whole"]),
+        BuildMode::Draft(Some(id)) => (dist(), "site", &[&format!("draft:{id}"), "draft", "whole"]),
+        BuildMode::TestedDraft => (tested_draft(), "draft-site", &["draft"]),
     };
-    let stamp = BuildStamp { file: root.join("target/site.stamp"), sources, output: &dist(), ways };
-    // The command that writes the pages is needed last, so it is compiled beside everything else.
-    let command = || tools::run(tools::command("cargo").args(["build", "-q", "--bin", "bivalent"]));
-    let modules = || tools::install(&[Requirement::Site]).and_then(|()| bundle(way));
-    let both: [&(dyn Fn() -> Result<()> + Sync); 2] = [&modules, &command];
-    stamp.build(|| in_parallel(&both, |job| job()))
+    let file = crate::root().join(format!("target/{stamp}.stamp"));
+    let stamp = BuildStamp { file, sources: sources(), output: &output, ways };
+    stamp.build(|| compile(mode).and_then(|()| trunk(mode, &output)))
 }
 
-fn bundle(way: BuildMode<'_>) -> Result<()> {
-    let mut trunk = tools::command("trunk");
-    anywhere(&mut trunk).arg("build");
-    if let BuildMode::Draft(only) = way {
-        trunk.args(["--cargo-profile", DRAFT_PROFILE]).env(DRAFT, only.unwrap_or_default());
+/// Returns the Cargo profile of a draft's modules.
+fn draft_profile(mode: BuildMode<'_>) -> Option<&'static str> {
+    match mode {
+        BuildMode::Whole => None,
+        BuildMode::Draft(_) => Some("draft"),
+        BuildMode::TestedDraft => Some(LAB_PROFILE),
     }
-    // With a lone CI=1 or NO_COLOR=1 Trunk stops: it takes only true and false for an answer.
+}
+
+/// Compiles everything that Trunk and its hook need. Each compilation has phases that use only one
+/// core, so they run side by side.
+fn compile(mode: BuildMode<'_>) -> Result<()> {
+    tools::install(&[Requirement::WasmTarget])?;
+    let draft = draft_profile(mode);
+    let jobs: [&(dyn Fn() -> Result<()> + Sync); 4] = [
+        &|| tools::run(tools::command("cargo").args(["build", "-q", "--bin", "bivalent"])),
+        &|| modules::compile(draft.unwrap_or(LAB_PROFILE), LAB_PROGRAM).map(drop),
+        &|| draft.map_or_else(|| modules::compile(WEB_PROFILE, &["--bins"]).map(drop), |_| Ok(())),
+        &|| tools::install(&[Requirement::Site]),
+    ];
+    in_parallel(&jobs, |job| job())
+}
+
+fn trunk(mode: BuildMode<'_>, output: &Path) -> Result<()> {
+    let mut trunk = tools::command("trunk");
+    modules::with_flags(&mut trunk).args(["build", "--dist"]).arg(output);
+    if let Some(profile) = draft_profile(mode) {
+        trunk.args(["--cargo-profile", profile]).env(DRAFT, profile);
+    }
+    if let BuildMode::Draft(Some(id)) = mode {
+        trunk.env(ONLY, id);
+    }
+    // Trunk refuses NO_COLOR=1, because it accepts only true and false.
     tools::run(trunk.env_remove("NO_COLOR"))
 }
 
-fn is_draft() -> bool {
-    env::var_os(DRAFT).is_some()
-}
-
-/// The maximum memory of a module, in bytes. Allocation fails well before the address space ends at
-/// 4 GiB.
-const MEMORY_MAX: u64 = 2 << 30;
-
-/// Has the compiler leave out where this machine keeps crates, so that a module has the same bytes
-/// everywhere.
-fn anywhere(command: &mut Command) -> &mut Command {
-    let home = || PathBuf::from(env::var_os("HOME").unwrap_or_default()).join(".cargo");
-    let crates = env::var_os("CARGO_HOME").map_or_else(home, PathBuf::from).join("registry/src");
-    let folders = fs::read_dir(crates).into_iter().flatten().flatten();
-    let flags = folders.map(|folder| format!("--remap-path-prefix={}=", folder.path().display()));
-    let flags = flags.chain([format!("-Clink-arg=--max-memory={MEMORY_MAX}")]);
-    let flags = flags.collect::<Vec<_>>().join(" ");
-    command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
-}
-
-/// Compiles every program of `web` that needs no feature into `out`. A single cargo call links them
-/// in parallel. In a draft, the diagrams and `all` get scripts that forward to `lab` instead.
+/// Completes the site in Trunk's staging folder, which holds the module `lab`.
 ///
 /// # Errors
 /// Fails if a build step fails.
-pub fn modules(out: &Path) -> Result<()> {
-    if !is_draft() {
-        return bind(&compiled(WEB_PROFILE, &["--bins"])?, out);
+pub fn complete(site: &Path) -> Result<()> {
+    let out = site.join(modules::FOLDER);
+    match env::var(DRAFT) {
+        Ok(profile) => modules::write_draft(&profile, &out)?,
+        Err(_) => modules::write_optimised(&["--bins"], &out)?,
     }
-    forward_to_lab(out)?;
-    let programs = STANDALONE.map(|name| ["--bin", name]).concat();
-    // With the feature of `lab`, the programs share its compiled dependencies.
-    bind(&compiled(DRAFT_PROFILE, &[&programs[..], &["--features", LAB]].concat())?, out)
-}
-
-/// The loader of the draft's single module. It initialises the module once, even if several figures
-/// on a page request it.
-const DRAFT_SCRIPT: &str = "import start from './lab.js'; export * from './lab.js'; \
-                            let started; export default () => (started ??= start());";
-
-/// Writes a script for each program of `web`, with the exports that its own module would have.
-fn forward_to_lab(out: &Path) -> Result<()> {
-    fs::write(out.join("draft.js"), DRAFT_SCRIPT)?;
-    for program in fs::read_dir(crate::root().join("web/src/bin"))? {
-        let script = PathBuf::from(program?.file_name()).with_extension("js");
-        let mut own_modules = [LAB, "bench"].iter().chain(&STANDALONE);
-        if !own_modules.any(|name| script.file_stem() == Some(name.as_ref())) {
-            let text = "export * from './draft.js'; export { default } from './draft.js';";
-            fs::write(out.join(script), text)?;
-        }
-    }
-    Ok(())
+    bundle::assemble(site)?;
+    let mut pages = tools::command("cargo");
+    pages.args(["run", "--quiet", "--bin", "bivalent", "--", "site"]).arg(site);
+    tools::run(pages.args(env::var(ONLY).ok().map(|id| format!("--only={id}"))))
 }
 
 /// Builds the browser benchmarks as `bench/bench.js` in [`dist`]. They are compiled and optimised
@@ -160,103 +173,5 @@ fn forward_to_lab(out: &Path) -> Result<()> {
 /// # Errors
 /// Fails if a build step fails.
 pub fn build_bench() -> Result<()> {
-    let out = dist().join("bench");
-    bind(&compiled(WEB_PROFILE, &["--bin", "bench", "--features", "bench"])?, &out)?;
-    optimise(&out)
-}
-
-/// Optimises the modules in `out` for size, in place, unless the site is a draft. No page waits for
-/// `lab`, so it stays as it is. Results are cached in target/wasm-opt.
-///
-/// # Errors
-/// If wasm-opt fails, or a file cannot be read or written.
-pub fn optimise(out: &Path) -> Result<()> {
-    if is_draft() {
-        return Ok(());
-    }
-    let cache = crate::root().join("target/wasm-opt");
-    fs::create_dir_all(&cache).with_context(|| cache.display().to_string())?;
-    let files = fs::read_dir(out).with_context(|| out.display().to_string())?;
-    let files = files.flatten().map(|entry| entry.path());
-    let modules = files.filter_map(|file| Some((module_of(&file)?.to_owned(), file)));
-    let mut modules = modules.filter(|(name, _)| name != LAB).collect::<Vec<_>>();
-    // The largest first, or one core ends alone with it.
-    modules.sort_by_key(|(_, file)| Reverse(file.metadata().map_or(0, |it| it.len())));
-    in_parallel(&modules, |(name, file)| optimised(name, file, &cache))
-}
-
-/// Rewrites the imports of the scripts in `out` for the site, which keeps all scripts in one folder.
-/// The sources in `web/js/` import each other across folders.
-///
-/// # Errors
-/// A file cannot be read or written.
-pub fn flatten(out: &Path) -> Result<()> {
-    let folders = fs::read_dir(crate::root().join("web/js"))?.flatten();
-    let prefixes = folders.map(|folder| format!("\"../{}/", folder.file_name().display()));
-    let prefixes = prefixes.collect::<Vec<_>>();
-    let files = fs::read_dir(out)?.flatten().map(|entry| entry.path());
-    for script in files.filter(|file| file.extension().is_some_and(|ending| ending == "js")) {
-        let text = fs::read_to_string(&script).with_context(|| script.display().to_string())?;
-        let flat = prefixes.iter().fold(text, |text, prefix| text.replace(prefix, "\"./"));
-        fs::write(&script, flat).with_context(|| script.display().to_string())?;
-    }
-    Ok(())
-}
-
-/// The module that a file is the compiled part of.
-fn module_of(file: &Path) -> Option<&str> {
-    file.file_name()?.to_str()?.strip_suffix(WASM)
-}
-
-fn optimised(name: &str, file: &Path, cache: &Path) -> Result<()> {
-    let mut hasher = DefaultHasher::new();
-    (SMALL, fs::read(file)?).hash(&mut hasher);
-    let kept = cache.join(format!("{name}@{:016x}", hasher.finish()));
-    if !kept.is_file() {
-        let made = cache.join(format!("{name}.new"));
-        tools::run(tools::command("wasm-opt").args(SMALL).arg(file).arg("-o").arg(&made))?;
-        for entry in fs::read_dir(cache)?.flatten() {
-            if entry.file_name().to_string_lossy().starts_with(&format!("{name}@")) {
-                fs::remove_file(entry.path())?;
-            }
-        }
-        fs::rename(&made, &kept)?;
-    }
-    fs::copy(&kept, file).with_context(|| file.display().to_string())?;
-    Ok(())
-}
-
-/// Compiles the programs of `web` that the cargo arguments `which` select.
-fn compiled(profile: &str, which: &[&str]) -> Result<Vec<PathBuf>> {
-    let mut cargo = tools::command("cargo");
-    anywhere(&mut cargo)
-        .args(["build", "--package", "bivalent_web", "--profile", profile])
-        .args(which);
-    cargo.args(["--target", "wasm32-unknown-unknown"]);
-    cargo.args(["--message-format", "json-render-diagnostics"]).stderr(Stdio::inherit());
-    let output = cargo.output().context("cannot start cargo")?;
-    ensure!(output.status.success(), "the modules do not compile: {}", output.status);
-    let told = String::from_utf8(output.stdout)?;
-    let told = told.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
-    Ok(told.filter_map(|told| Some(told["executable"].as_str()?.into())).collect())
-}
-
-/// Writes for each compiled program a module that scripts can load.
-fn bind(programs: &[PathBuf], out: &Path) -> Result<()> {
-    in_parallel(programs, |program| {
-        let mut bindgen = tools::command("wasm-bindgen");
-        bindgen.args(["--target", "web", "--no-typescript", "--out-dir"]).arg(out);
-        tools::run(bindgen.arg(program))
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_module_is_named_by_its_compiled_part() {
-        assert_eq!(module_of(Path::new("dist/a-b_bg.wasm")), Some("a-b"));
-        assert_eq!(module_of(Path::new("dist/a-b.js")), None);
-    }
+    modules::write_optimised(&["--bin", "bench", "--features", "bench"], &dist().join("bench"))
 }

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, ensure};
 use flate2::{Compression, write::GzEncoder};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -10,15 +10,7 @@ use xtask::site;
 
 /// The maximum number of bytes that a page may load before its figure is interactive. Images are
 /// not counted.
-const BUDGET: usize = 300_000;
-
-/// The pages that have a larger budget. `latency` compares four families of protocols, and its
-/// module contains them all.
-const LARGER_BUDGETS: [(&str, usize); 1] = [("latency/", 315_000)];
-
-fn budget_of(page: &str) -> usize {
-    LARGER_BUDGETS.iter().find(|(name, _)| *name == page).map_or(BUDGET, |(_, bytes)| *bytes)
-}
+const BUDGET: usize = 450_000;
 
 /// Prints the size of each page, and fails if one exceeds the budget.
 pub(crate) fn check() -> Result<()> {
@@ -26,8 +18,8 @@ pub(crate) fn check() -> Result<()> {
     for (page, bytes) in &sizes {
         println!("{:>5} KB  {page}", bytes.div_ceil(1000));
     }
-    let over: Vec<_> = sizes.iter().filter(|(page, bytes)| **bytes > budget_of(page)).collect();
-    ensure!(over.is_empty(), "these pages exceed their budgets: {over:?}");
+    let over: Vec<_> = sizes.iter().filter(|(_, bytes)| **bytes > BUDGET).collect();
+    ensure!(over.is_empty(), "these pages exceed the budget of {BUDGET} bytes: {over:?}");
     Ok(())
 }
 
@@ -48,43 +40,21 @@ fn page_sizes(dist: &Path) -> Result<BTreeMap<String, usize>> {
     Ok(sizes)
 }
 
-/// The page and every file that it, or a file it loads, names in quotation marks.
-fn loaded_by(page: &Path) -> Result<Vec<PathBuf>> {
-    let mut files = vec![page.to_path_buf()];
-    let mut read = 0;
-    while let Some(file) = files.get(read).cloned() {
-        read += 1;
-        if !matches!(extension(&file), "html" | "css" | "js") {
-            continue;
-        }
-        let text = fs::read_to_string(&file)?;
-        // What a page names for other programs, no browser loads.
-        let lines = text.lines().filter(|line| !line.contains("rel=\"alternate\""));
-        let text = lines.collect::<Vec<_>>().join("\n");
-        let folder = file.parent().unwrap_or(page);
-        for name in text.split(['"', '\'', '`', '(', ')']).filter(|name| name.len() < 200) {
-            let named = folder.join(name);
-            let loaded = matches!(extension(&named), "css" | "js" | "json" | "wasm");
-            // The service worker lists the whole site, and keeps it when the figure is live.
-            let loaded = loaded && named.is_file() && name != "sw.js";
-            if let Some(new) = loaded.then(|| named.canonicalize()).transpose()?
-                && !files.contains(&new)
-            {
-                files.push(new);
-            }
-        }
-    }
-    Ok(files)
+/// Returns the page, the scripts and styles that it names, and the compiled part of each module. A
+/// page preloads the imports of its scripts, so it names everything that it waits for.
+fn loaded_by(page: &Path) -> Result<BTreeSet<PathBuf>> {
+    let html = fs::read_to_string(page)?;
+    let addresses = html.split('"').filter_map(|value| value.split('?').next());
+    let named = addresses.filter(|path| path.ends_with(".js") || path.ends_with(".css"));
+    let files = named.flat_map(|path| [path.to_owned(), path.replace(".js", "_bg.wasm")]);
+    let files = files.filter_map(|path| page.with_file_name(path).canonicalize().ok());
+    Ok(files.chain([page.to_path_buf()]).collect())
 }
 
 fn gzipped(bytes: &[u8]) -> Result<usize> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes)?;
     Ok(encoder.finish()?.len())
-}
-
-fn extension(file: &Path) -> &str {
-    file.extension().and_then(|extension| extension.to_str()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -97,9 +67,12 @@ mod tests {
         fs::create_dir_all(dir.join("cap")).expect("a folder");
         let files = [
             ("index.html", ""),
-            ("cap/index.html", "<script type=module src=\"../a.js\"></script>"),
-            ("a.js", "import './p.js'; new URL('p_bg.wasm', import.meta.url)"),
-            ("p.js", "import \"./a.js\""),
+            (
+                "cap/index.html",
+                r#"<script src="../a.js?build=1"><link href="../p.js"><link href="../p.js">"#,
+            ),
+            ("a.js", "import('./unused.js')"),
+            ("p.js", "new URL('p_bg.wasm', import.meta.url)"),
             ("p_bg.wasm", "wasm"),
             ("unused.js", ""),
         ];

@@ -46,6 +46,9 @@ const CARGO: [Tool; 3] = [
 /// The version of the wasm-bindgen library in Cargo.lock. The command must have the same version.
 const BINDGEN: &str = "0.2.126";
 
+/// The revision that crates/xtask/bindgen prints after its version.
+const BINDGEN_REVISION: &str = "revision-2";
+
 /// The profile settings for building tools quickly. An optimised Trunk takes ten minutes to compile
 /// on two cores and saves only half a second per build.
 const QUICKLY: [(&str, &str); 5] = [
@@ -56,16 +59,16 @@ const QUICKLY: [(&str, &str); 5] = [
     ("CARGO_PROFILE_RELEASE_PANIC", "abort"),
 ];
 
-/// The npm packages. binaryen provides wasm-opt, esbuild minifies scripts and styles, and axe-core
-/// checks accessibility. The others check scripts and HTML. The lock file has a checksum for each
-/// package and each of its dependencies.
+/// The npm packages. esbuild bundles scripts and styles, and axe-core checks accessibility. The
+/// others check scripts and HTML. The lock file has a checksum for each package and each of its
+/// dependencies.
 const NPM: &str = include_str!("../npm/package.json");
 const NPM_LOCK: &str = include_str!("../npm/package-lock.json");
 
 /// A group of tools that a task requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Requirement {
-    /// The tools that build the site: the wasm target, wasm-bindgen, Trunk, wasm-opt and esbuild.
+    /// The tools that build the site: the wasm target, wasm-bindgen, Trunk and esbuild.
     Site,
     /// The Rust target of the site's modules.
     WasmTarget,
@@ -201,7 +204,8 @@ fn cargo_tool(package: &str) -> Result<()> {
 
 /// Builds crates/xtask/bindgen. It runs after every edit, so it is worth optimising a little.
 fn bindgen() -> Result<()> {
-    if output("wasm-bindgen", &["--version"]).is_some_and(|text| names_version(&text, BINDGEN)) {
+    let installed = output("wasm-bindgen", &["--version"]).unwrap_or_default();
+    if [BINDGEN, BINDGEN_REVISION].iter().all(|word| names_version(&installed, word)) {
         return Ok(());
     }
     announce(&format!("wasm-bindgen {BINDGEN}"), || {
@@ -232,8 +236,8 @@ fn unpack(tool: &Tool) -> Result<()> {
 }
 
 fn npm_packages() -> Result<()> {
-    npm_install("npm", "wasm-opt, esbuild, axe-core and the linters from npm", NPM, NPM_LOCK)
-        .context("Node.js 20.19 or later with npm is needed for wasm-opt, esbuild and axe-core")
+    npm_install("npm", "esbuild, axe-core and the linters from npm", NPM, NPM_LOCK)
+        .context("Node.js 20.19 or later with npm is needed for esbuild and axe-core")
 }
 
 /// Installs the packages of a lock file into a folder of the cache, unless they are already there.

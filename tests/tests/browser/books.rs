@@ -139,7 +139,12 @@ fn a_whole_chapter_runs_from_one_module_within_its_budget() {
         "return [...new Set(performance.getEntriesByType('resource').map(({ name }) => name))]";
     let files = crate::reader::strings(&browser.run(files, &[]));
     let base = server.url();
-    let size = |file: &str| gzipped_size(&xtask::site::dist().join(file));
+    let size = |file: &str| {
+        gzipped_size(&xtask::site::dist().join(file.split('?').next().unwrap_or(file)))
+    };
     let bytes: u64 = files.iter().filter_map(|url| url.strip_prefix(&base)).map(size).sum();
-    assert!((size("all_bg.wasm")..=BUDGET).contains(&bytes), "it loads {bytes} bytes");
+    assert!(
+        (gzipped_size(&suite::site::modules().join("all_bg.wasm"))..=BUDGET).contains(&bytes),
+        "it loads {bytes} bytes"
+    );
 }

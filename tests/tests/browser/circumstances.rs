@@ -161,6 +161,6 @@ fn a_figure_that_fails_says_so_and_offers_its_link() {
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
 fn a_module_has_the_places_that_a_panic_prints() {
-    let module = std::fs::read(xtask::site::dist().join("cap_bg.wasm")).expect("a module");
+    let module = std::fs::read(site::modules().join("cap_bg.wasm")).expect("a module");
     assert!(String::from_utf8_lossy(&module).contains("crates/sim/src/world.rs"));
 }

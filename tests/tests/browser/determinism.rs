@@ -25,7 +25,7 @@ fn links_by_module() -> BTreeMap<&'static str, Vec<String>> {
 fn node_runs_what_the_native_build_runs() {
     for (module, links) in links_by_module() {
         let mut node = tools::command("node");
-        node.args(["tests/wasm_hash.mjs".as_ref(), xtask::site::dist().as_os_str()]);
+        node.args(["tests/wasm_hash.mjs".as_ref(), site::modules().as_os_str()]);
         let output = node.arg(module).args(&links).output().expect("node runs");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         let hashes = String::from_utf8(output.stdout).expect("text");

@@ -60,7 +60,7 @@ fn a_worker_finds_what_the_command_line_finds() {
     let reader = Reader::at_a_desk("cap/");
     let script = "const [base, spec, budget] = arguments; \
                   const { Job } = await imported(base, 'job.js'); \
-                  const job = new Job(base, 'Exploring'); \
+                  const job = new Job('Exploring'); \
                   await job.ask('begin', spec, budget, 'cap'); \
                   while (!(await job.ask('work', 100)).done); \
                   const report = await job.ask('report', 0); \

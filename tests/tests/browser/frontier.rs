@@ -35,8 +35,8 @@ fn workers_measure_what_the_command_line_does() {
     let reader = Reader::at_a_desk("frontier/?net=continents&runs=2");
     let link = "frontier?net=continents&runs=2";
     let script = "const [base, link, units] = arguments; \
-                  const { Job } = await import(`${base}job.js`); \
-                  const job = new Job(base, ['Player', 'frontier'], 'frontier'); job.open(link); \
+                  const { Job } = await imported(base, 'job.js'); \
+                  const job = new Job(['Player', 'frontier'], 'frontier'); job.open(link); \
                   const results = await job.ask('run_units', units); \
                   job.end(); \
                   return [...new Uint32Array(results.buffer)]";
@@ -58,7 +58,7 @@ fn workers_measure_what_the_command_line_does() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn workers_need_no_module_but_the_figures_own() {
-    let server = xtask::server::Server::start(&xtask::site::dist(), 0).expect("a free port");
+    let server = site::serve(&xtask::site::dist());
     let reader = Reader::at_a_desk("cap/");
     // The site has precomputed results for the default run, so that run needs no workers.
     reader.open(&format!("{}frontier/?runs=1&t=1", server.url()));

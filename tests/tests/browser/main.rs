@@ -42,6 +42,7 @@ mod reference;
 mod release;
 mod share;
 mod shrink;
+mod static_host;
 mod stories;
 mod story_editor;
 mod sweep;

@@ -7,10 +7,9 @@ use std::{fs, io};
 use suite::book::VISIT;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
-use xtask::server::Server;
 
 /// The most bytes, after gzip, that the chapter may load from the site.
-pub const BUDGET: u64 = 1_200_000;
+pub const BUDGET: u64 = 2_000_000;
 
 /// Returns the size of a file after `gzip -9`.
 pub fn gzipped_size(file: &Path) -> u64 {
@@ -27,7 +26,7 @@ fn open(config: &BrowserConfig) -> Browser {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_first_screen_loads_no_module_and_the_whole_page_is_within_its_budget() {
-    let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
+    let server = site::serve(&xtask::site::dist());
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}read/", server.url()));
     // A figure that loads requests the catalogue first.

@@ -37,8 +37,8 @@ fn natively(link: &str, seeds: u64, vary: &[&str], worst: &str) -> Value {
 fn a_worker_measures_what_the_command_line_does() {
     let reader = Reader::at_a_desk("cap/");
     let script = "const [base, link, vary] = arguments; \
-                  const { Job } = await import(`${base}job.js`); \
-                  const jobs = [new Job(base, 'Sweep'), new Job(base, 'Sweep')]; \
+                  const { Job } = await imported(base, 'job.js'); \
+                  const jobs = [new Job('Sweep'), new Job('Sweep')]; \
                   const plans = await Promise.all(jobs.map(job => job.ask('plan', link, '3', vary))); \
                   const [{ runs }] = plans; \
                   for (let from = runs - 1; from >= 0; from--) \

@@ -90,7 +90,7 @@ async function check(file) {
       throw new Error(`${file?.name} could not be read as a file`);
     });
     if (isSuperseded()) return;
-    const own = (job = new Job(root, ["HistoryCheck", "check"], new Uint8Array(bytes)));
+    const own = (job = new Job(["HistoryCheck", "check"], new Uint8Array(bytes)));
     if (file) field.value = file.size > SHOWN_MAX ? `${file.name}: ${megabytes(file.size)}` : await own.ask("text");
     await search(own);
     const summary = await own.ask("finish");

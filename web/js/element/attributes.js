@@ -104,7 +104,7 @@ export function reflectAttributes(prototype) {
  * @param {HTMLElement} el
  */
 export function upgradeProperties(el) {
-  for (const name of ATTRIBUTES.filter((name) => Object.hasOwn(el, name))) {
+  for (const name of ATTRIBUTES.filter((name) => Object.getOwnPropertyDescriptor(el, name))) {
     const value = el[name];
     delete el[name];
     el[name] = value;

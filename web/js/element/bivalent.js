@@ -18,12 +18,13 @@ import {
 import { setClock, takeLead } from "./clock.js";
 import { exposeParts, makeFooter } from "./footer.js";
 import { containKeys } from "./key-boundary.js";
-import { base, isDiagramId, load, NAME } from "./loading.js";
+import { isDiagramId, load, NAME, script } from "./loading.js";
 import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
 import { Placeholder } from "./placeholder.js";
 import { Selection } from "./selection.js";
 import { hasStory, stepElements, stepSources } from "./story-source.js";
 import { isOnDark, unwatchSurroundings, watchSurroundings } from "./surroundings.js";
+import { site } from "../site/addresses.js";
 
 /** @import { BivalentMethods } from "../../types/element.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
@@ -203,7 +204,7 @@ class BivalentFigure extends HTMLElement {
     let loaded, comparison;
     try {
       loaded = await load(diagramOf(link));
-      if (this.hasAttribute("against")) comparison = await import("./pair.js");
+      if (this.hasAttribute("against")) comparison = await script("pair");
     } catch (error) {
       if (generation === this.#generation) this.#fail(error);
       return null;
@@ -234,7 +235,7 @@ class BivalentFigure extends HTMLElement {
     const opened = plays && !linkPlays ? `${link}${link.includes("?") ? "&" : "?"}play` : link;
     // A small figure shows none of the diagram's texts. It needs them only to find an example's opening moment.
     const deferTexts = isSmall(this) && (keyOf(link, "t") != null || hasStory(this));
-    const figure = (this.#figure = new Figure(box, opened, { Player, module, base, host: this, themed: this.#root, deferTexts }));
+    const figure = (this.#figure = new Figure(box, opened, { Player, module, base: site, host: this, themed: this.#root, deferTexts }));
     if (!figure.player) return figure;
     if (!plays) figure.pause();
     exposeParts(figure);
@@ -270,7 +271,8 @@ class BivalentFigure extends HTMLElement {
     if (!elements || !(this.#narration || hasStory(this) || this.hasAttribute("steps"))) return;
     if (!this.#narration) this.#root.classList.add("narrated");
     try {
-      const { Narration } = await import("./narration.js");
+      /** @type {typeof import("./narration.js")} */
+      const { Narration } = await script("narration");
       const figures = await Promise.all(elements.map((el) => el.figure ?? el.start()));
       if (generation !== this.#generation) return;
       if (!figures.every((figure) => figure?.player)) return this.#root.classList.remove("narrated");

@@ -1,8 +1,9 @@
 // Fetches static images, scripts, styles and WebAssembly modules from the site, once for all figures of a page.
 
 import { diagramOf, sourceOf } from "./attributes.js";
-
-export const base = new URL(".", import.meta.url);
+import { asset, build, site } from "../site/addresses.js";
+import { isOutdated, refreshElementScript, UPDATED } from "../site/release.js";
+import { isSupportedBrowser, SUPPORTED_BROWSERS } from "../site/support.js";
 
 /** The element's name. */
 export const NAME = "bivalent-figure";
@@ -17,14 +18,37 @@ function once(load) {
     }));
 }
 
+/** Resolves to true if the host has another release. The next load of the page then gets that release. */
+const checkRelease = once(async () => {
+  const outdated = await isOutdated(site, build);
+  if (outdated) await refreshElementScript(site);
+  return outdated;
+});
+
+/**
+ * Throws the error of a failed load, or a plainer one if the host no longer has this release.
+ * @param {Error} error
+ * @returns {Promise<never>}
+ */
+async function explainFailure(error) {
+  throw (await checkRelease()) ? new Error(UPDATED, { cause: error }) : error;
+}
+
+/**
+ * Loads one of this build's scripts. The address is computed, so that `bivalent.js` does not bundle the script.
+ * @param {"shell" | "pair" | "narration"} name
+ * @returns {Promise<any>}
+ */
+export const script = (name) => import(asset(`${name}.js`).href).catch(explainFailure);
+
 /** The scripts and styles that all figures share. */
-const common = once(() => Promise.all([import("../figure/shell.js"), styles()]));
+const common = once(() => Promise.all([script("shell"), styles()]));
 
 /** @type {() => Promise<import("../../types/page.d.ts").Catalogue>} the site's catalogue */
 const listed = once(async () => (await file("catalogue.json")).json());
 
 async function file(name) {
-  const answer = await fetch(new URL(name, base));
+  const answer = await fetch(asset(name));
   if (!answer.ok) throw new Error(`${name}: ${answer.status}`);
   return answer;
 }
@@ -35,12 +59,16 @@ export const isDiagramId = (id) => /^[a-z0-9-]+$/.test(id);
 /** Loads everything that a live figure of the diagram `id` needs. */
 export async function load(id) {
   if (!isDiagramId(id)) throw new Error(`there is no diagram "${id}"`);
+  if (!isSupportedBrowser()) throw new Error(`this browser is too old, and the figure needs ${SUPPORTED_BROWSERS}`);
   if (typeof WebAssembly !== "object") throw new Error("WebAssembly is unsupported or disabled in this browser");
-  const [[{ Figure, module }, style], { figures, weights }] = await Promise.all([common(), listed()]);
+  checkRelease();
+  const [[shell, style], { figures, weights }] = await Promise.all([common(), listed()]).catch(explainFailure);
+  /** @type {typeof import("../figure/shell.js")} */
+  const { Figure, module } = shell;
   const ids = figures.map((one) => one.id);
   if (!ids.includes(id)) throw new Error(`there is no diagram "${id}"; the diagrams are ${ids.join(", ")}`);
   const name = chosen(id, weights);
-  const { Player } = await module(name);
+  const { Player } = await module(name).catch(explainFailure);
   return { Figure, Player, module: name, style };
 }
 
@@ -51,14 +79,15 @@ function run(link) {
   return [id, ...pairs.map(String).sort()].join("&");
 }
 
-/** Returns the path of a static image of the link's run. If the site has none, the image shows the diagram's title. */
+/** Returns the address of a static image of the link's run. If the site has none, the image shows the diagram's title. */
 export async function picture(link) {
   const [id] = link.split("?");
   const stills = await listed().then(
-    (site) => Object.entries(site.stills),
+    (catalogue) => Object.entries(catalogue.stills),
     () => [],
   );
-  return stills.find(([known]) => run(known) === run(link))?.[1] ?? `${id}/cover.svg`;
+  const path = stills.find(([known]) => run(known) === run(link))?.[1] ?? `${id}/cover.svg`;
+  return new URL(`${path}?build=${build}`, site).href;
 }
 
 /** The module with every diagram. */

@@ -92,7 +92,9 @@ function sheet(text, window) {
  */
 export function applyStyles(shadow, figureStyle) {
   const { defaultView } = shadow.ownerDocument;
-  if (defaultView) shadow.adoptedStyleSheets = [BASE_STYLE, figureStyle].filter(Boolean).map((text) => sheet(text, defaultView));
+  // An older browser shows only the static image, which needs the base styles.
+  if (!shadow.adoptedStyleSheets) shadow.append(make("style", {}, BASE_STYLE));
+  else if (defaultView) shadow.adoptedStyleSheets = [BASE_STYLE, figureStyle].filter(Boolean).map((text) => sheet(text, defaultView));
 }
 
 /**
@@ -101,7 +103,7 @@ export function applyStyles(shadow, figureStyle) {
  */
 export function applyHostStyles(el) {
   const { defaultView } = el.ownerDocument;
-  if (!defaultView || !el.isConnected) return;
+  if (!defaultView || !el.isConnected || !el.ownerDocument.adoptedStyleSheets) return;
   const root = /** @type {Document | ShadowRoot} */ (el.getRootNode());
   const styles = sheet(HOST_STYLE, defaultView);
   if (!root.adoptedStyleSheets.includes(styles)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, styles];

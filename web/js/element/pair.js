@@ -1,15 +1,14 @@
 // Two runs of one diagram on one clock. Both figures mark their differences, a worker finds the first
 // event that differs, and a slider changes the second run's parameter towards the first run's value.
 
-import "./bivalent.js";
 import { Job } from "../workers/job.js";
 import { fillTable } from "../figure/notes.js";
 import { button, h, slide, text } from "../figure/shell.js";
+import { site } from "../site/addresses.js";
 
 /** @import { Between, Parting } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
 
-const base = new URL(".", import.meta.url);
 const NAMES = ["First run", "Second run"];
 let pairs = 0;
 
@@ -107,7 +106,7 @@ export class Pair {
 
   async compare() {
     const [one, other] = this.elements.map((el) => el.link());
-    const job = (this.job = new Job(base, "Compare", one, other));
+    const job = (this.job = new Job("Compare", one, other));
     text(this.says, "Computing both runs…");
     try {
       if (this.outdated) this.offer(await job.ask("between"));
@@ -130,7 +129,7 @@ export class Pair {
     const at = figures.findIndex((figure) => figure?.player);
     if (at < 0 || figures[0]?.entry?.id === figures[1]?.entry?.id) return;
     const link = this.elements[at].link();
-    const href = new URL(`compare/?${new URLSearchParams({ a: link, b: link })}`, base).href;
+    const href = new URL(`compare/?${new URLSearchParams({ a: link, b: link })}`, site).href;
     this.says.append(h("a", { href }, `Open the ${NAMES[at].toLowerCase()} twice, and change one copy`));
   }
 

@@ -1,7 +1,7 @@
 // The static image that a reader sees until the figure is live, and the button that starts the figure.
 
 import { diagramOf, sourceOf } from "./attributes.js";
-import { base, picture } from "./loading.js";
+import { picture } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 
@@ -49,8 +49,8 @@ export class Placeholder {
     }
     const [update, link] = [++this.#updates, sourceOf(host)];
     const alt = (this.#image.alt = `A static image of the diagram ${diagramOf(link)}.`);
-    const path = await picture(link);
-    if (update === this.#updates && !this.el.hidden) this.#show(new URL(path, base).href, alt);
+    const src = await picture(link);
+    if (update === this.#updates && !this.el.hidden) this.#show(src, alt);
   }
 
   /** @param {string} src @param {string} alt */

@@ -4,6 +4,7 @@
 import { Edits } from "./edits.js";
 import { pressed } from "./keys.js";
 import { button, h, show, stored, text } from "./shell.js";
+import { asset } from "../site/addresses.js";
 
 /** @import { Example, Intervened, Task, TextAlternative, Texts } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -14,7 +15,7 @@ const PATIENCE = 3000;
 // In pages of others the element brings them with its own.
 if (!customElements.get("bivalent-figure"))
   await new Promise((done) => {
-    const href = new URL("below.css", import.meta.url).href;
+    const href = asset("below.css").href;
     document.head.append(h("link", { rel: "stylesheet", href, onload: done, onerror: done }));
     setTimeout(done, PATIENCE);
   });

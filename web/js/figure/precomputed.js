@@ -1,5 +1,7 @@
 // Loads the results of auxiliary runs that the site build has computed for the figure's link.
 
+import { asset } from "../site/addresses.js";
+
 /** @import { Figure } from "./figure.js" */
 
 /**
@@ -8,10 +10,10 @@
  * @param {Figure} figure
  */
 export async function loadPrecomputed(figure) {
-  const { plain: link, base, entry } = figure;
+  const { plain: link, entry } = figure;
   const name = figure.precomputed[link];
   if (!name) return;
-  const response = await fetch(new URL(`${entry.id}/${name}`, base)).catch(() => null);
+  const response = await fetch(asset(`${entry.id}/${name}`)).catch(() => null);
   const bytes = response?.ok ? await response.arrayBuffer().catch(() => null) : null;
   // The reader may have changed the run during the download.
   if (!bytes || bytes.byteLength % Float32Array.BYTES_PER_ELEMENT || figure.plain !== link) return;

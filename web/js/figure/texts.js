@@ -1,6 +1,7 @@
 // Loads a diagram's texts and the notes under its figure. The run does not wait for them.
 
 import { later } from "./modules.js";
+import { asset } from "../site/addresses.js";
 
 /** @import { Figure } from "./figure.js" */
 /** @import { Texts } from "../../types/page.d.ts" */
@@ -31,7 +32,7 @@ export async function startTexts(figure, deferred) {
 async function loadTexts(figure, opening) {
   // A figure in another site's page shows no definitions, legend or errata, so it loads fewer texts.
   const name = figure.host === figure.root ? "texts" : "guide";
-  const file = fetch(new URL(`${figure.entry.id}/${name}.json`, figure.base));
+  const file = fetch(asset(`${figure.entry.id}/${name}.json`));
   const script = await later("notes");
   const answer = await file;
   if (!answer.ok) throw new Error(`${name}.json: ${answer.status}`);

@@ -14,7 +14,7 @@ later("glossary")
 document.querySelectorAll("thead th").forEach(sortable);
 guide(document.getElementById("cases"));
 inPlace(".both", async (link) => {
-  const { Pair } = await later("pair");
+  const [{ Pair }] = await Promise.all([later("pair"), later("bivalent")]);
   const names = [...link.closest("article").querySelectorAll("h4")].map((el) => el.textContent);
   return new Pair([...new URLSearchParams(link.search).values()], { actions: "none", ...link.dataset }, names).el;
 });

@@ -1,5 +1,6 @@
 // The page that compares two runs. Its address names the runs. Without them, it shows an example.
 
+import "../element/bivalent.js";
 import { Pair } from "../element/pair.js";
 import { later, themeButton } from "../figure/shell.js";
 

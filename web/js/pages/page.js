@@ -1,9 +1,10 @@
 // A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
 
 import { button, currentPanel, Figure, h, later, module, same, stored, STORY, themeButton, trusted, withData } from "../figure/shell.js";
+import { site } from "../site/addresses.js";
+import { isSupportedBrowser } from "../site/support.js";
 
-const { page, base, live: id } = document.body.dataset;
-const root = new URL(base ?? "", location.href);
+const { page, live: id } = document.body.dataset;
 /** @param {string} id @returns {any} what every page has */
 const part = (id) => document.getElementById(id);
 /** @type {any} */
@@ -13,7 +14,8 @@ const live = part("figure");
 if (page && new URLSearchParams(location.search).has("embed")) later("embed");
 else {
   themeButton(part("theme"));
-  opened().then(start, missing);
+  // In an older browser, site/boot.js explains why the static picture stays.
+  if (isSupportedBrowser()) opened().then(start, missing);
 }
 
 /** The page's figure. */
@@ -23,7 +25,7 @@ async function opened() {
   const { first, told } = document.body.dataset;
   const linked = page && withData(location.search, location.hash);
   const query = linked || (first ? `?${first}` : "");
-  return new Figure(live, id + query, { Player, base: root, page: Boolean(page), caption: linked ? "" : told });
+  return new Figure(live, id + query, { Player, base: site, page: Boolean(page), caption: linked ? "" : told });
 }
 
 /** Puts round the figure what its page has besides. */
@@ -41,10 +43,9 @@ function start(figure) {
   setTimeout(async () => {
     await figure.later("about");
     const { mark } = await later("glossary");
-    await mark(main, root);
-    figure.guide.onWords = (el) => mark(el, root);
+    await mark(main);
+    figure.guide.onWords = (el) => mark(el);
   }, 60);
-  keep().catch(() => {});
 }
 
 /**
@@ -74,26 +75,9 @@ function leadOn({ notes }) {
   if (next && notes?.tasks.every(({ done }) => done)) notes.far.append(" ", next.cloneNode(true));
 }
 
-const idle = globalThis.requestIdleCallback ?? setTimeout;
-
-/** Has the site kept, this page's module first; where the browser keeps nothing, the network has it. */
-async function keep() {
-  const { serviceWorker } = navigator;
-  if (!serviceWorker) return;
-  const registration = await serviceWorker.register(trusted.createScriptURL(new URL("sw.js", root)));
-  // A newer version waits until no page of the older one is open but one, which is loaded again with it.
-  if (serviceWorker.controller) {
-    serviceWorker.addEventListener("controllerchange", () => location.reload());
-    // The page that was just left is counted for a moment.
-    setTimeout(() => registration.waiting?.postMessage("skip"), 1000);
-  }
-  const { active } = await serviceWorker.ready;
-  idle(() => active?.postMessage({ open: id }));
-}
-
 /** Says that nothing can run here, and shows what a page without scripts shows. */
 function missing(error) {
-  // Has the service worker check what it keeps: see unready.js.
+  // Has the service worker check what it keeps: see site/boot.js.
   reportError(error);
   const why =
     typeof WebAssembly === "object"

@@ -1,6 +1,7 @@
 // The front page's search for diagrams, terms, tours, examples and tables. The first keystroke loads its index.
 
 import { h, stored, text } from "../figure/shell.js";
+import { asset } from "../site/addresses.js";
 
 const SHOWN = 12;
 /** @type {any} */
@@ -47,4 +48,4 @@ async function search() {
 /** Converts text to lower case and removes its accents. */
 const plain = (words) => words.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
-const read = async (name) => (await fetch(new URL(`${name}.json`, import.meta.url))).json();
+const read = async (name) => (await fetch(asset(`${name}.json`))).json();

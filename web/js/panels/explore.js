@@ -63,7 +63,7 @@ class Panel extends Below {
   /** The job that searches: a new one after each search, so that its memory is given back. */
   get searcher() {
     if (this.job?.ended) this.job = null;
-    return (this.job ??= new Job(this.figure.base, "Exploring"));
+    return (this.job ??= new Job("Exploring"));
   }
 
   forget() {

@@ -2,6 +2,7 @@
 
 import { openAt, openDialog } from "../figure/menu.js";
 import { button, h, show } from "../figure/shell.js";
+import { asset } from "../site/addresses.js";
 
 /** @import { Term } from "../../types/page.d.ts" */
 
@@ -10,12 +11,9 @@ const PROSE = ".purpose,.question,.caption .serif,.tasks li>div>span:not(.hide),
 
 /** @type {Promise<Term[]> | undefined} */
 let terms;
-/**
- * @param {URL} base of the site
- * @returns {Promise<Term[]>}
- */
-const loaded = (base) =>
-  (terms ??= fetch(new URL("glossary.json", base))
+/** @returns {Promise<Term[]>} */
+const loaded = () =>
+  (terms ??= fetch(asset("glossary.json"))
     .then((answer) => answer.json())
     .catch((error) => {
       terms = undefined;
@@ -33,8 +31,8 @@ function finder(terms) {
 }
 
 /** Has the first of each term in the prose below `root` open what it means. */
-export async function mark(root, base) {
-  const terms = await loaded(base);
+export async function mark(root) {
+  const terms = await loaded();
   const left = new Set(terms);
   const find = finder(terms);
   for (const el of root.querySelectorAll(PROSE)) for (const node of texts(el)) markIn(node, find, left);
@@ -42,10 +40,9 @@ export async function mark(root, base) {
 
 /** Gives a page without a figure of its own the button for all terms, and their popovers in each article. */
 export async function offer() {
-  const base = new URL(".", import.meta.url);
-  document.getElementById("glossary-all")?.addEventListener("click", () => glossary({ base }));
+  document.getElementById("glossary-all")?.addEventListener("click", () => glossary());
   for (const article of document.querySelectorAll("article")) {
-    await mark(article, base);
+    await mark(article);
     // The reader is answered between two of them.
     await new Promise((done) => {
       setTimeout(done);
@@ -89,8 +86,8 @@ function explain(opener, term) {
 const meaning = ({ name, meaning, source }) => [h("b", {}, name), h("p", {}, meaning), h("p.source", {}, source)];
 
 /** Opens all terms, those on the page first. */
-export async function glossary({ base }) {
-  const terms = await loaded(base);
+export async function glossary() {
+  const terms = await loaded();
   const said = new Set(document.querySelector("main")?.textContent?.toLowerCase().match(finder(terms)));
   const here = terms.filter((term) => words(term).some((word) => said.has(word)));
   const items = new Map(terms.map((term) => [term, h("li", {}, ...meaning(term))]));

@@ -1,6 +1,7 @@
 // Shows what a paste box has read, and applies it to the figure on request.
 
 import { button, h, module, show, text } from "../figure/shell.js";
+import { asset } from "../site/addresses.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 /** @import * as Reader from "../../types/reader.d.ts" */
@@ -34,7 +35,7 @@ export async function preview(figure, box) {
  * @param {any} el
  */
 async function addStyles(el) {
-  const response = await fetch(new URL("preview.css", import.meta.url)).catch(() => null);
+  const response = await fetch(asset("preview.css")).catch(() => null);
   if (!response?.ok) return;
   const sheet = new el.ownerDocument.defaultView.CSSStyleSheet();
   sheet.replaceSync(await response.text());

@@ -1,6 +1,7 @@
 // The links and embed code in the Share dialog.
 
 import { button, h, packed, permalink, show, text } from "../figure/shell.js";
+import { asset } from "../site/addresses.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 /** @import { Catalogue } from "../../types/page.d.ts" */
@@ -94,7 +95,7 @@ const escaped = (value) => value.replace(/&/g, "&amp;").replace(/"/g, "&quot;").
  */
 async function versionChoice(base, onChange) {
   /** @type {Partial<Catalogue>} */
-  const { version, pinned } = await fetch(new URL("catalogue.json", base))
+  const { version, pinned } = await fetch(asset("catalogue.json"))
     .then((answer) => answer.json())
     .catch(() => ({}));
   if (base.pathname.endsWith(`/v/${version}/`)) return h("p.about", {}, `These links use version ${version}, which never changes.`);

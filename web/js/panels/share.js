@@ -4,6 +4,7 @@ import { Job } from "../workers/job.js";
 import { openDialog } from "../figure/menu.js";
 import { linkSection } from "./share-links.js";
 import { button, h, packed, permalink, save, text, trusted } from "../figure/shell.js";
+import { asset } from "../site/addresses.js";
 
 /** Opens it for the run at hand; in a frame of no origin, which may keep none, without files. */
 export async function share(figure) {
@@ -57,7 +58,7 @@ const sheets = new WeakMap();
 
 /** Puts the dialogs' styles into the page or the shadow root where they are to stand. */
 export async function styles(root) {
-  rules ??= fetch(new URL("share.css", import.meta.url)).then((answer) => answer.text());
+  rules ??= fetch(asset("share.css")).then((answer) => answer.text());
   try {
     const text = await rules;
     const { defaultView } = root.ownerDocument ?? root;
@@ -168,7 +169,7 @@ class Files {
   }
 
   async compute() {
-    const job = (this.job ??= new Job(this.figure.base, "Whole", this.address));
+    const job = (this.job ??= new Job("Whole", this.address));
     text(this.status, "Computing the run…");
     for (let part = 0; part < 1;) {
       part = await job.ask("work");
@@ -218,7 +219,7 @@ function forRoom(figure, go) {
   const place = h("div.code", { role: "status" });
   const code = async () => {
     const link = await packed(figure.address(permalink(figure, true)));
-    const job = new Job(figure.base, "Whole", link);
+    const job = new Job("Whole", link);
     try {
       const svg = await job.ask("code", link);
       place.replaceChildren(...new DOMParser().parseFromString(trusted.createHTML(svg), "text/html").body.children);

@@ -48,7 +48,7 @@ class Panel extends Below {
     if (this.job) return;
     const [link, verdict] = [this.figure.call("link", false), this.verdict.input.value];
     /** @type {Job<"Shrink">} */
-    const job = (this.job = new Job(this.figure.base, "Shrink", link, verdict));
+    const job = (this.job = new Job("Shrink", link, verdict));
     text(this.command, `bivalent shrink '${link}' --verdict ${verdict}`);
     show(this.wrong, false);
     show(this.result, false);

@@ -99,7 +99,7 @@ class Panel extends Below {
   /** The job that plans. Once a sweep has begun it keeps what comes of it, and there is another. */
   get planner() {
     if (this.plans?.ended) this.plans = null;
-    return (this.plans ??= new Job(this.figure.base, "Sweep"));
+    return (this.plans ??= new Job("Sweep"));
   }
 
   get link() {
@@ -248,7 +248,7 @@ class Panel extends Below {
   /** One worker's part: slices, until none are left. Whether it could start: if not, the others do its part. */
   async work(run) {
     /** @type {Job<"Sweep">} */
-    const job = new Job(this.figure.base, "Sweep");
+    const job = new Job("Sweep");
     run.jobs.push(job);
     /** @type {[string, string, string[]]} */
     const asked = run.asked;

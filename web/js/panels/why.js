@@ -33,7 +33,7 @@ export class Answer {
   constructor(figure, question) {
     this.figure = figure;
     this.question = question;
-    this.job = new Job(figure.base, "Whole", figure.call("link", false));
+    this.job = new Job("Whole", figure.call("link", false));
     this.words = h("p.serif", { role: "status" }, "Finding the causes…");
     this.count = h("small");
     this.effect = button("Show the effect", () => this.show(this.step - 1));

@@ -1,36 +1,75 @@
-// Comes before the page's own scripts, and is no module, since it is about those.
+// The first script of every page. It is a classic script in old syntax, so that it also runs where the
+// page's modules cannot.
+//
+// A cached page of an earlier release may load this release's copy. The script must therefore keep
+// its name, and keep reading the attributes `data-policy` and `data-build`.
 
-// Puts their policy in force: not every host sends one. In a sandboxed frame WebKit does not take 'self' for
-// the site, so its address goes with it.
-if (location.protocol !== "file:")
-  document.head.append(
-    Object.assign(document.createElement("meta"), {
-      httpEquiv: "Content-Security-Policy",
-      content: document.currentScript?.dataset.policy?.replaceAll("'self'", `'self' ${location.origin}`),
-    }),
-  );
+import { isOutdated } from "./release.js";
+import { isSupportedBrowser, SUPPORTED_BROWSERS } from "./support.js";
 
-// Says why no figure comes where scripts cannot be loaded, or are damaged. Has the service worker check what it
-// keeps: the next attempt has anew what was not as it should be.
-addEventListener(
-  "error",
-  ({ target }) => {
-    if (target !== window && !(target instanceof HTMLScriptElement)) return;
-    try {
-      navigator.serviceWorker?.controller?.postMessage("check");
-    } catch {
-      // A frame of no origin keeps nothing.
-    }
-    const why =
-      location.protocol === "file:"
-        ? "This page was opened as a file, and browsers do not load JavaScript modules from files. Serve the site's folder, for example by running `python3 -m http.server` in it, and open the address that the server prints."
-        : "The scripts of this page could not be loaded. Try reloading the page.";
-    const say = () => {
-      const place = document.querySelector(".loading");
-      if (place) place.textContent = why;
-    };
-    if (document.readyState === "loading") addEventListener("DOMContentLoaded", say);
-    else say();
-  },
-  true,
-);
+const script = /** @type {HTMLScriptElement} */ (document.currentScript);
+const isFile = location.protocol === "file:";
+
+const TOO_OLD = `This browser is too old for the interactive figures, so the page shows static pictures. The figures need ${SUPPORTED_BROWSERS}.`;
+const OPENED_AS_FILE =
+  "This page was opened as a file, and browsers do not load JavaScript modules from files. Serve the site's folder, for example by running `python3 -m http.server` in it, and open the address that the server prints.";
+const NOT_LOADED = "The scripts of this page could not be loaded. Try reloading the page.";
+
+if (!isFile) {
+  applyPolicy();
+  reloadIfOutdated();
+}
+if (isSupportedBrowser()) addEventListener("error", reportFailure, true);
+else whenParsed(explainOldBrowser);
+
+/** Applies the content security policy, because not every host sends one. */
+function applyPolicy() {
+  const meta = document.createElement("meta");
+  meta.httpEquiv = "Content-Security-Policy";
+  // In a sandboxed frame, WebKit does not match 'self' with the site, so the policy also names its origin.
+  meta.content = (script.dataset.policy ?? "").replace(/'self'/g, `'self' ${location.origin}`);
+  document.head.append(meta);
+}
+
+/** Reloads a page that came from a cache after the host has got another release. */
+async function reloadIfOutdated() {
+  // The outdated page removes the keys that it does not know from its address.
+  const address = location.href;
+  const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  // A reload has already asked the host for the page, so another one could repeat forever.
+  if (visit?.type === "reload" || !(await isOutdated(new URL(".", script.src), script.dataset.build ?? ""))) return;
+  if (location.href !== address) history.replaceState(null, "", address);
+  location.reload();
+}
+
+/**
+ * Explains why no figure appears, and has the service worker discard damaged files.
+ * @param {Event} event
+ */
+function reportFailure({ target }) {
+  if (target !== window && !(target instanceof HTMLScriptElement)) return;
+  try {
+    navigator.serviceWorker?.controller?.postMessage("check");
+  } catch {
+    // A sandboxed frame has no service worker.
+  }
+  whenParsed(() => {
+    const status = document.querySelector(".loading p");
+    if (status) status.textContent = isFile ? OPENED_AS_FILE : NOT_LOADED;
+  });
+}
+
+function explainOldBrowser() {
+  const message = document.createElement("p");
+  message.className = "failed";
+  message.textContent = TOO_OLD;
+  const status = document.querySelector(".loading p");
+  if (status) status.replaceWith(message);
+  else document.querySelector("main")?.prepend(message);
+}
+
+/** @param {() => void} action */
+function whenParsed(action) {
+  if (document.readyState === "loading") addEventListener("DOMContentLoaded", action);
+  else action();
+}

@@ -7,6 +7,7 @@ import { namedStory, storyAddress, storyFile, storyHtml } from "./story-export.j
 import { showStep, showStory } from "./story.js";
 import { CopyField } from "../panels/share-links.js";
 import { button, h, mark, save, show, text } from "../figure/shell.js";
+import { asset } from "../site/addresses.js";
 
 /** @import { Texts } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
@@ -31,7 +32,7 @@ export async function editor(figure) {
 
 /** @returns {Promise<unknown> | null} */
 function loadStyles() {
-  const href = new URL("editor.css", import.meta.url).href;
+  const href = asset("editor.css").href;
   if (document.querySelector(`link[href="${href}"]`)) return null;
   return new Promise((done) => {
     document.head.append(h("link", { rel: "stylesheet", href, onload: done, onerror: done }));

@@ -1,6 +1,7 @@
 // Work that is too long for a frame, in a worker of its own.
 
 import { trusted } from "../figure/shell.js";
+import { asset } from "../site/addresses.js";
 
 /** A worker may start from its page's own site alone: elsewhere a script of that page's loads ours. */
 function begin(script) {
@@ -25,17 +26,16 @@ export class Job {
 
   /**
    * Starts a worker with an object of the class `kind` of the module `lab`, or of the module that is named with it.
-   * @param {URL} base
    * @param {K | [K, string]} kind
    * @param {...(string | Uint8Array)} args
    */
-  constructor(base, kind, ...args) {
+  constructor(kind, ...args) {
     this.kind = Array.isArray(kind) ? kind[0] : kind;
     this.from = Array.isArray(kind) ? kind[1] : "lab";
     /** @type {Map<number, { resolve: (answer: any) => void, reject: (error: Error) => void }>} */
     this.waiting = new Map();
     try {
-      this.worker = begin(new URL("worker.js", base));
+      this.worker = begin(asset("worker.js"));
       this.worker.addEventListener("message", ({ data }) => this.answered(data));
       this.worker.addEventListener("error", ({ message }) => this.end(message || NONE));
     } catch {

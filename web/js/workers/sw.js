@@ -1,101 +1,136 @@
-// Keeps one version of the site, so that every page of it opens without a network. `bivalent site`
-// puts the line before this one: FILES, what every page needs, each with its digest, and MODULES,
-// likewise the two files of each compiled module. FILES are kept whole or not at all: one that is not
-// as listed ends the attempt. Modules follow: that of the open page, then those of the other pages;
-// any other when it is first asked for.
+// The service worker, which stores the site so that its pages open offline.
+//
+// A page comes from the host whenever the host answers, so a link always opens in the newest release.
+// The page names its other files by their build, and those come from the cache. A new worker can
+// therefore take over at once, and never needs to reload a page.
+//
+// `bivalent site` writes the lists of files before this script. web/types/sw.d.ts describes them.
+
+import { legacyCaches, reopenLegacyPage, restoredAddress } from "./sw-legacy.js";
 
 const SCOPE = registration.scope;
-const NAME = `bivalent ${SCOPE} ${VERSION}`;
+const PREFIX = `bivalent-site ${SCOPE} `;
+const CACHE = PREFIX + VERSION;
+const DIGESTS = { ...FILES, ...EXTRAS, ...ON_DEMAND };
 
-addEventListener("install", (event) => event.waitUntil(keep()));
-addEventListener("activate", (event) => event.waitUntil(takeOver()));
+/** The time for which a stored file waits for the host's answer, in milliseconds. */
+const HOST_TIMEOUT = 3000;
+
+addEventListener("install", (event) => event.waitUntil(install()));
+addEventListener("activate", (event) => event.waitUntil(activate()));
 addEventListener("fetch", (event) => {
-  const { request } = event;
-  const { origin, pathname, search } = new URL(request.url);
-  const url = origin + pathname;
-  if (request.method !== "GET" || !url.startsWith(SCOPE)) return;
-  // The list names a page by its folder.
-  const file = url.slice(SCOPE.length).replace(/(^|\/)index\.html$/, "$1");
-  if (Object.hasOwn(FILES, file)) event.respondWith(answer(request, SCOPE + file));
-  // A page's relative addresses need the final slash, so it is added by a redirect, as hosts do.
-  else if (Object.hasOwn(FILES, `${file}/`)) event.respondWith(Response.redirect(`${url}/${search}`));
-  else if (Object.hasOwn(MODULES, file)) event.respondWith(module(file).catch(outdated));
+  const response = event.request.method === "GET" && respond(event.request);
+  if (response) event.respondWith(response);
+});
+addEventListener("message", (event) => {
+  if (event.data === "check") event.waitUntil(discardDamagedFiles());
+  else if (event.data?.loaded) event.waitUntil(storeExtras(event.data.loaded));
 });
 
-/** The version's files, and of its modules those that the version before it had. */
-async function keep() {
-  const cache = await caches.open(NAME);
-  const had = await Promise.all(Object.keys(MODULES).map((file) => caches.match(SCOPE + file)));
-  const modules = Object.entries(MODULES).filter((_, at) => had[at]);
-  const wanted = [...Object.entries(FILES), ...modules].map(
-    ([file, digest]) => new Request(SCOPE + file, { cache: "reload", integrity: `sha256-${digest}` }),
-  );
-  await cache.addAll(wanted);
+/** Stores all of FILES, or fails if one is missing or differs from its digest. */
+async function install() {
+  const requests = Object.keys(FILES).map((file) => new Request(SCOPE + file, { cache: "no-cache", integrity: integrityOf(file) }));
+  const existed = await caches.has(CACHE);
+  try {
+    await (await caches.open(CACHE)).addAll(requests);
+  } catch (error) {
+    if (!existed) await caches.delete(CACHE);
+    throw error;
+  }
+  await skipWaiting();
 }
 
-/** Keeps the module of a page that is open, then, unless data is to be saved, those of all pages. */
-async function ahead(first) {
-  const name = (file) => file.replace(/(_bg\.wasm|\.js)$/, "");
-  const files = Object.keys(MODULES).filter((file) => Object.hasOwn(FILES, `${name(file)}/`));
-  const own = files.filter((file) => name(file) === first);
-  /** @type {any} */
-  const { connection } = navigator;
-  for (const file of connection?.saveData ? own : [...own, ...files]) await module(file).catch(() => {});
-}
-
-/** A file of a module, kept from now on: as listed, or not at all. */
-async function module(file) {
-  const cache = await caches.open(NAME);
-  const kept = await cache.match(SCOPE + file);
-  if (kept) return kept;
-  const ask = (cache) => fetch(SCOPE + file, { cache, integrity: `sha256-${MODULES[file]}` });
-  const answer = await ask("default").catch(() => ask("reload"));
-  await cache.put(SCOPE + file, answer.clone());
-  return answer;
-}
-
-/** The versions before this one go when no page uses them any more, which is when this is called. */
-async function takeOver() {
-  const old = (name) => name.startsWith(`bivalent ${SCOPE} `) && name !== NAME;
-  await Promise.all((await caches.keys()).filter(old).map((name) => caches.delete(name)));
+/** Deletes the older caches. The previous one stays, because an open page may still load its files. */
+async function activate() {
+  await reopenLegacyPage();
+  const older = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
+  await Promise.all([...older.slice(0, -1), ...(await legacyCaches())].map((name) => caches.delete(name)));
   await clients.claim();
 }
 
-/** Takes over from an older version if the page that asks is the site's only one; it is then loaded again. */
-async function skip() {
-  const windows = await clients.matchAll({ type: "window", includeUncontrolled: true });
-  if (windows.filter(({ url }) => url.startsWith(SCOPE)).length < 2) await skipWaiting();
+/**
+ * Returns the response to a request, or null to leave the request to the browser.
+ * @param {Request} request
+ * @returns {Response | Promise<Response> | null}
+ */
+function respond(request) {
+  const { origin, pathname, search, searchParams } = new URL(request.url);
+  const address = origin + pathname;
+  if (!address.startsWith(SCOPE)) return null;
+  const restored = restoredAddress(request);
+  if (restored) return Response.redirect(restored);
+  // The lists name a page by its folder.
+  const file = address.slice(SCOPE.length).replace(/(^|\/)index\.html$/, "$1");
+  const isAsset = file.startsWith("assets/");
+  if (Object.hasOwn(DIGESTS, file)) return isAsset || searchParams.get("build") === BUILD ? stored(file) : newest(request, file);
+  // A page's relative addresses need the final slash, so a redirect adds it, as hosts do.
+  if (Object.hasOwn(FILES, `${file}/`)) return Response.redirect(`${address}/${search}`);
+  return isAsset ? caches.match(address).then((response) => response ?? fetch(request)) : null;
 }
 
-async function answer(request, url) {
-  const cache = await caches.open(NAME);
-  return (await cache.match(url)) ?? fetch(request);
+/**
+ * Returns the host's file, or the stored one if the host fails or is slow.
+ * @param {Request} request
+ * @param {string} file
+ */
+async function newest(request, file) {
+  const fetched = fetch(request, { cache: "no-cache" });
+  /** @type {Promise<null>} */
+  const timeout = new Promise((resolve) => {
+    setTimeout(resolve, HOST_TIMEOUT, null);
+  });
+  const response = await Promise.race([fetched.catch(() => null), timeout]);
+  if (response?.ok || response?.type === "opaqueredirect") return response;
+  return (await caches.match(SCOPE + file, { cacheName: CACHE })) ?? fetched;
 }
 
-/** Forgets whatever is kept otherwise than it is listed: from then on the network has it. */
-async function check() {
-  const cache = await caches.open(NAME);
-  const forget = async ([file, digest]) => {
-    const kept = await cache.match(SCOPE + file);
-    if (kept && (await digestOf(kept)) !== digest) await cache.delete(SCOPE + file);
+/**
+ * Returns a listed file from the cache. It downloads and stores a file that is not there yet.
+ * @param {string} file
+ */
+async function stored(file) {
+  const cache = await caches.open(CACHE);
+  const cached = await cache.match(SCOPE + file);
+  if (cached) return cached;
+  /** @param {RequestCache} mode */
+  const download = (mode) => fetch(SCOPE + file, { cache: mode, integrity: integrityOf(file) });
+  const response = await download("default").catch(() => download("reload"));
+  // A full disk must not stop the page.
+  await cache.put(SCOPE + file, response.clone()).catch(() => {});
+  return response;
+}
+
+/**
+ * Stores the files that the open page has loaded, and then EXTRAS unless the reader saves data.
+ * @param {string[]} loaded the addresses of the page's files
+ */
+async function storeExtras(loaded) {
+  const used = Object.keys(DIGESTS).filter((file) => loaded.includes(SCOPE + file));
+  const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
+  for (const file of connection?.saveData ? used : [...used, ...Object.keys(EXTRAS)]) await stored(file).catch(() => {});
+}
+
+/** Deletes each stored file that differs from its digest, so that the next request downloads it again. */
+async function discardDamagedFiles() {
+  const cache = await caches.open(CACHE);
+  /** @param {[string, string]} entry */
+  const check = async ([file, digest]) => {
+    const response = await cache.match(SCOPE + file);
+    if (response && (await digestOf(response)) !== digest) await cache.delete(SCOPE + file);
   };
-  await Promise.all(Object.entries({ ...MODULES, ...FILES }).map(forget));
+  await Promise.all(Object.entries(DIGESTS).map(check));
 }
 
-/** The digest of an answer's body, as the lists have it. */
-async function digestOf(answer) {
-  const bytes = await crypto.subtle.digest("SHA-256", await answer.arrayBuffer());
+/** @param {string} file */
+function integrityOf(file) {
+  return `sha256-${DIGESTS[file]}`;
+}
+
+/**
+ * Returns the SHA-256 digest of a response's body, in Base64.
+ * @param {Response} response
+ */
+async function digestOf(response) {
+  const bytes = await crypto.subtle.digest("SHA-256", await response.arrayBuffer());
   return btoa(String.fromCharCode(...new Uint8Array(bytes)));
 }
-
-/** What cannot be had as it is listed belongs to a newer version, or there is no network. */
-async function outdated() {
-  await registration.update().catch(() => {});
-  return Response.error();
-}
-
-addEventListener("message", (event) => {
-  if (event.data === "skip") event.waitUntil(skip());
-  else if (event.data === "check") event.waitUntil(check());
-  else event.waitUntil(ahead(event.data.open));
-});

@@ -15,7 +15,7 @@ export async function units(figure) {
   if (figure.loop.helpers != null) return;
   figure.loop.helpers = clamp(navigator.hardwareConcurrency ?? 1, 1, WORKERS);
   const link = figure.link(false);
-  const jobs = Array.from({ length: figure.loop.helpers }, () => new Job(figure.base, ["Player", figure.module], link));
+  const jobs = Array.from({ length: figure.loop.helpers }, () => new Job(["Player", figure.module], link));
   const ended = await Promise.allSettled(jobs.map((job) => help(figure, job, link)));
   for (const job of jobs) job.end();
   const helped = ended.some(({ status }) => status === "fulfilled");

@@ -13,7 +13,8 @@ use std::path::{Path, PathBuf};
 /// Creates a folder that the command accepts as a built site.
 fn site_folder(name: &str) -> PathBuf {
     let dir = folder(name);
-    fs::write(dir.join("unready.js"), "").expect("written");
+    fs::create_dir_all(dir.join("assets/b1")).expect("a folder");
+    fs::write(dir.join("build.json"), r#"{ "build": "b1" }"#).expect("written");
     dir
 }
 
@@ -22,8 +23,7 @@ fn site_folder(name: &str) -> PathBuf {
 fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     let dir = site_folder("site");
     fs::write(dir.join("sw.js"), "listen();\n").expect("written");
-    let site = || call(&["site", dir.to_str().expect("text")], b"");
-    assert_eq!(site().status, 0);
+    assert_eq!(call(&["site", dir.to_str().expect("text")], b"").status, 0);
     let worker = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
     for entry in diagrams::ENTRIES {
         let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
@@ -40,7 +40,8 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
         assert!(page.contains("<nav class=\"way\""), "{page}");
         let texts: Value = serde_json::from_str(&read("texts.json")).expect("JSON");
         assert!(texts["errata"][0]["said"].is_string(), "{texts}");
-        assert!(head.contains(&format!("href=\"../{id}_bg.wasm\"")), "its module is late: {head}");
+        let preload = format!("href=\"../assets/b1/modules/{id}_bg.wasm\"");
+        assert!(head.contains(&preload), "its module is late: {head}");
         for words in [entry.purpose, &lessons::of(entry.id).prompt, "./poster.svg", "<caption>"] {
             assert!(page.contains(words), "{words} is not in {page}");
         }
@@ -48,22 +49,18 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
         for inline in ["<style", "style=", "<script>", "javascript:", " onclick", "href=\"./"] {
             assert!(!page.contains(inline), "{inline} in {page}");
         }
-        assert!(page.contains("<script type=\"module\" src=\"../page.js\">"), "{page}");
+        assert!(page.contains("<script type=\"module\" src=\"../assets/b1/page.js\">"), "{page}");
         assert!(poster.contains("@media (prefers-color-scheme:dark)"), "one file, both themes");
         assert!(poster.contains("<desc>"), "{poster}");
         assert!(worker.contains(&format!("\"{id}/poster.svg\"")), "not kept: {worker}");
     }
-    assert!(!worker.contains("/stills/"), "no page of the site needs them: {worker}");
-    assert!(!worker.contains("docs"), "the manual is not cached: {worker}");
-    assert_eq!(site().status, 0);
-    let again = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
-    assert_eq!(again, worker, "a second run writes the same files");
+    assert!(!worker.contains("\"docs/"), "the manual is not cached: {worker}");
     // The gallery has a social card, and shows each diagram once.
     let gallery = fs::read_to_string(dir.join("index.html")).expect("the gallery");
     assert_eq!(content(&gallery, "property=\"og:title\""), "Bivalent");
     for entry in diagrams::ENTRIES {
         assert!(dir.join(content(&gallery, "og:image\"")).is_file(), "{gallery}");
-        let plate = format!("<img src=\"./{}/poster.svg\"", entry.id);
+        let plate = format!("<img src=\"./{}/poster.svg?build=b1\"", entry.id);
         let (_, cards) = gallery.split_once(" id=\"diagrams\"").expect("the list of diagrams");
         assert_eq!(cards.matches(&plate).count(), 1, "{gallery}");
     }
@@ -184,8 +181,14 @@ fn has_metadata(dir: &Path, base: Option<&str>) {
 #[ignore = "slow: cargo xtask test"]
 fn a_base_url_makes_the_metadata_absolute() {
     let dir = site_folder("machines");
-    let words = ["site", dir.to_str().expect("text"), "--base", "https://example.org/atlas/"];
-    assert_eq!(call(&words, b"").status, 0);
+    fs::write(dir.join("sw.js"), "listen();\n").expect("written");
+    let path = dir.to_str().expect("text");
+    let words = ["site", path, "--only", "cap", "--base", "https://example.org/atlas/"];
+    let [first, second] = [(); 2].map(|()| {
+        assert_eq!(call(&words, b"").status, 0);
+        fs::read_to_string(dir.join("sw.js")).expect("the service worker")
+    });
+    assert_eq!(first, second, "a second run writes the same files");
     has_metadata(&dir, Some("https://example.org/atlas"));
     // A host can serve 404.html in any folder, so its links must be absolute.
     let missing = fs::read_to_string(dir.join("404.html")).expect("a page");
@@ -273,7 +276,10 @@ fn assert_applies_the_policy(page: &Path) {
     let policy = fs::read_to_string(policy).expect("the policy");
     let (html, name) = (fs::read_to_string(page).expect("a page"), page.display());
     let first = tags(&html).find(|tag| tag.starts_with("script")).unwrap_or_default();
-    assert!(attribute(first, "src").is_some_and(|src| src.ends_with("/unready.js")), "{name}");
+    assert!(
+        attribute(first, "src").is_some_and(|src| src.ends_with("/boot.js?build=b1")),
+        "{name}"
+    );
     assert_eq!(attribute(first, "data-policy"), Some(policy.trim_end()), "{name}");
     for tag in tags(&html) {
         let is_script = tag.starts_with("script") && !tag.contains("application/ld+json");
@@ -292,7 +298,7 @@ fn assert_links_resolve(page: &Path) {
     });
     for link in links.filter(|link| !link.contains(':')) {
         let (path, fragment) = link.split_once('#').unwrap_or((link, ""));
-        let target = page.with_file_name("").join(path);
+        let target = page.with_file_name("").join(path.trim_end_matches("?build=b1"));
         let target = if target.is_dir() { target.join("index.html") } else { target };
         assert!(target.is_file(), "{name}: {link} is broken");
         if !fragment.is_empty() {

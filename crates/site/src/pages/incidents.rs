@@ -47,8 +47,8 @@ pub fn render(site: &Site<'_>, incident: &Incident, image_counts: [usize; 2]) ->
     let source = |Source { title, author, url }: &Source| context! { title, author, url };
     let content = context! {
         incident => summary(incident),
-        failure => run(&incident.failure, image_counts[0]),
-        fix => run(&incident.fix, image_counts[1]),
+        failure => run(site, &incident.failure, image_counts[0]),
+        fix => run(site, &incident.fix, image_counts[1]),
         fix_label => &account.fix,
         verdicts => account.verdicts.join(","),
         result => variables::diagram(result),
@@ -80,8 +80,9 @@ fn summary(Incident { id, account, .. }: &Incident) -> Value {
 }
 
 /// Describes the figure of a story whose first `image_count` steps have static images.
-fn run(story: &Story, image_count: usize) -> Value {
-    let image = |number| (number <= image_count).then(|| image_path(story, number));
+fn run(site: &Site<'_>, story: &Story, image_count: usize) -> Value {
+    let image =
+        |number| (number <= image_count).then(|| image_path(story, number) + &site.assets.query());
     context! {
         id => &story.id,
         title => &story.title,

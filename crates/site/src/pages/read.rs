@@ -47,7 +47,8 @@ pub fn contents() -> Value {
 /// # Errors
 /// Fails if a block is invalid, or if one of its claims is false.
 pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)>> {
-    let (images, figure_count) = (Images { only, files: RefCell::default() }, Cell::new(0));
+    let (images, figure_count) =
+        (Images { only, query: site.assets.query(), files: RefCell::default() }, Cell::new(0));
     let target = OutputTarget {
         html: true,
         site: Some(mdbook_bivalent::Site { from_root: "../", depth: 0 }),
@@ -86,6 +87,8 @@ fn resolve(link: &str) -> Target {
 /// Collects the page's static images.
 struct Images<'a> {
     only: Option<&'a str>,
+    /// The query that makes an image's address unique to the build.
+    query: String,
     /// The path within the site and the content of each image.
     files: RefCell<Vec<(String, String)>>,
 }
@@ -99,6 +102,6 @@ impl HostPage for Images<'_> {
         let mut files = self.files.borrow_mut();
         let address = format!("{}/{}.svg", images::FOLDER, files.len() + 1);
         files.push((format!("{}{address}", PAGE.path), svg));
-        address
+        address + &self.query
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Site;
 use crate::images;
-use crate::modules::DRAFT_MODULE;
+use crate::modules::LAB;
 use crate::templates::{list, strings};
 use chapter::reference::{Run, Source, source_named};
 use figure::Entry;
@@ -29,7 +29,7 @@ pub fn live_figure(site: &Site<'_>, entry: &Entry) -> Value {
     let link = Link { moment: Some(at.as_us()), view, ..Link::parse(&link).0 }.to_string();
     context! {
         id => entry.id,
-        module => if site.is_draft { DRAFT_MODULE } else { entry.id },
+        module => if site.is_draft { LAB } else { entry.id },
         query => link.split_once('?').map_or("", |(_, query)| query),
         caption,
     }

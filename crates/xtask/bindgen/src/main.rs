@@ -19,13 +19,15 @@ fn main() -> Result<()> {
         };
         match option {
             "--version" => {
-                println!("wasm-bindgen {}", env!("CARGO_PKG_VERSION"));
+                // `cargo xtask` installs this program again if the last word differs from its own.
+                println!("wasm-bindgen {} revision-2", env!("CARGO_PKG_VERSION"));
                 return Ok(());
             }
             "--target" => ensure!(value()? == "web", "only --target web is supported"),
             "--out-dir" => out_dir = Some(value()?),
             "--out-name" => _ = bindgen.out_name(&value()?),
             "--no-typescript" => _ = bindgen.typescript(false),
+            "--remove-name-section" => _ = bindgen.remove_name_section(true),
             _ if arg.starts_with('-') => bail!("the option {option} is not supported"),
             _ => _ = bindgen.input_path(&arg),
         }

@@ -1,0 +1,120 @@
+//! Bundles the scripts and style sheets with esbuild, and lays out the site's folder.
+//!
+//! The top level has only the public entry points. All other files are in `assets/BUILD/`, whose
+//! name changes with each build, so that a cache never combines the files of two releases.
+
+use super::{modules, sources};
+use crate::stamp::digest;
+use crate::tools;
+use anyhow::{Context, Result};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// The scripts among the assets that are loaded by name: those that a page's HTML names, and those
+/// that the element, a worker or a test loads. esbuild finds all others through their imports.
+const ENTRY_POINTS: &[&str] = &[
+    "check/check-page",
+    "element/bivalent",
+    "element/narration",
+    "element/pair",
+    "figure/shell",
+    "pages/chapter",
+    "pages/compare",
+    "pages/docs",
+    "pages/incidents",
+    "pages/offline",
+    "pages/page",
+    "pages/read",
+    "pages/search",
+    "pages/tours",
+    "panels/explore",
+    "story/story-link",
+    "workers/job",
+    "workers/worker",
+];
+
+/// The browsers in which a script must run far enough to say that the browser is too old.
+const OLD_BROWSERS: &str = "--target=chrome80,firefox78,safari14.1";
+
+/// The files at the top level, grouped by their options. Each one is complete in itself, so it
+/// still runs when a cache has kept it for longer than the host has kept its assets.
+const PUBLIC_FILES: [(&[&str], &[&str]); 4] = [
+    (&["web/js/element/bivalent.js"], &["--format=esm", OLD_BROWSERS]),
+    (&["web/js/site/boot.js", "web/js/workers/sw.js"], &["--format=iife", OLD_BROWSERS]),
+    (
+        &["web/js/element/widget.js", "web/js/site/retired.js", "web/css/style.css"],
+        &["--format=esm"],
+    ),
+    (
+        &["static/myst.mjs", "static/icon.svg", "static/context-capsule.schema.json"],
+        &["--loader:.mjs=copy", "--loader:.svg=copy", "--loader:.json=copy"],
+    ),
+];
+
+/// Writes the scripts and styles into `site`, and moves the compiled modules among the assets.
+///
+/// # Errors
+/// Fails if esbuild fails, which it does if two files would get the same name, or if a file cannot
+/// be read or written.
+pub fn assemble(site: &Path) -> Result<()> {
+    let assets = site.join("assets/unnamed");
+    bundle_assets(&assets)?;
+    fs::rename(site.join(modules::FOLDER), assets.join(modules::FOLDER)).context("the modules")?;
+    // The texts and data that `bivalent site` adds later depend only on the sources.
+    let build = digest(&[sources(), vec![assets.clone()]].concat())?;
+    fs::rename(&assets, assets.with_file_name(&build)).context("the assets")?;
+    fs::write(site.join("build.json"), json!({ "build": build }).to_string())?;
+    PUBLIC_FILES.iter().try_for_each(|(files, options)| {
+        tools::run(esbuild(site, &format!("assets/{build}/")).args(*files).args(*options))
+    })
+}
+
+fn bundle_assets(assets: &Path) -> Result<()> {
+    let scripts = ENTRY_POINTS.iter().map(|name| format!("web/js/{name}.js"));
+    let report = assets.join("imports.json");
+    let mut command = esbuild(assets, "./");
+    command.args(scripts).args(["web/css/*.css", "--format=esm", "--splitting"]);
+    tools::run(command.arg(format!("--metafile={}", report.display())))?;
+    let imports = static_imports(&serde_json::from_slice(&fs::read(&report)?)?);
+    fs::write(&report, json!(imports).to_string()).with_context(|| report.display().to_string())
+}
+
+/// Returns an esbuild command that writes into `out`. `assets` is the path from there to the assets.
+fn esbuild(out: &Path, assets: &str) -> Command {
+    let mut command = tools::command("esbuild");
+    command.args(["--bundle", "--minify", "--entry-names=[name]", "--log-level=warning"]);
+    command.arg(format!("--outdir={}", out.display()));
+    command.arg(format!("--define:ASSETS_PATH={}", json!(assets)));
+    command
+}
+
+/// Returns the file names of the scripts that each script needs before it can run, from esbuild's
+/// report. The pages preload them.
+fn static_imports(report: &Value) -> BTreeMap<String, Vec<String>> {
+    let name = |path: &str| Some(PathBuf::from(path).file_name()?.to_str()?.to_owned());
+    let outputs = report["outputs"].as_object().into_iter().flatten();
+    let imports_of = |output: &Value| {
+        let imports = output["imports"].as_array().into_iter().flatten();
+        let imports = imports.filter(|import| import["kind"] == "import-statement");
+        imports.filter_map(|import| name(import["path"].as_str()?)).collect()
+    };
+    outputs.filter_map(|(path, output)| Some((name(path)?, imports_of(output)))).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_script_that_loads_on_demand_is_not_preloaded() {
+        let imports = json!([
+            { "path": "out/chunk.js", "kind": "import-statement" },
+            { "path": "out/share.js", "kind": "dynamic-import" },
+        ]);
+        let report = json!({ "outputs": { "out/page.js": { "imports": imports } } });
+        assert_eq!(static_imports(&report)["page.js"], ["chunk.js"]);
+    }
+}

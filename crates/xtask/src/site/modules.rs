@@ -1,0 +1,85 @@
+//! Compiles the WebAssembly modules of the pages. Trunk compiles only the module `lab`.
+
+use crate::tools::{self, in_parallel};
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::{env, fs};
+
+/// The folder of the modules. web/index.html names it too.
+pub const FOLDER: &str = "modules";
+
+/// The name of the module that web workers load.
+const LAB: &str = "lab";
+
+/// The programs that hold no diagram: the history checker, and the reader of users' tables. They
+/// have their own classes, so a draft compiles them too.
+pub const STANDALONE: [&str; 2] = ["check", "reader"];
+
+/// The profile of the modules that pages wait for.
+pub const WEB_PROFILE: &str = "web";
+
+/// The maximum memory of a module, in bytes. Allocation fails well before the address space ends at
+/// 4 GiB.
+const MEMORY_MAX: u64 = 2 << 30;
+
+/// Sets the compiler's flags for WebAssembly. They remove this machine's paths, so that a module has
+/// the same bytes everywhere.
+pub(super) fn with_flags(command: &mut Command) -> &mut Command {
+    let home = || PathBuf::from(env::var_os("HOME").unwrap_or_default()).join(".cargo");
+    let crates = env::var_os("CARGO_HOME").map_or_else(home, PathBuf::from).join("registry/src");
+    let folders = fs::read_dir(crates).into_iter().flatten().flatten();
+    let flags = folders.map(|folder| format!("--remap-path-prefix={}=", folder.path().display()));
+    let flags = flags.chain([format!("-Clink-arg=--max-memory={MEMORY_MAX}")]);
+    let flags = flags.collect::<Vec<_>>().join(" ");
+    command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
+}
+
+/// Writes a small module for each program that the cargo arguments select into `out`.
+///
+/// wasm-opt is not used: it would save 3% of a page's download, and take almost as long as compiling
+/// the modules.
+pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
+    let options = ["--remove-name-section"];
+    in_parallel(&compile(WEB_PROFILE, programs)?, |program| bind(program, &options, out))
+}
+
+/// Writes the modules of a draft into `out`. Each diagram gets a script that forwards to `lab`.
+pub(super) fn write_draft(profile: &str, out: &Path) -> Result<()> {
+    // With the feature of `lab`, the programs share its compiled dependencies.
+    let options = [&STANDALONE.map(|name| ["--bin", name]).concat()[..], &["--features", LAB]];
+    in_parallel(&compile(profile, &options.concat())?, |program| bind(program, &[], out))?;
+    for program in fs::read_dir(crate::root().join("web/src/bin"))? {
+        let script = out.join(program?.file_name()).with_extension("js");
+        if !script.exists() && !script.ends_with("bench.js") {
+            fs::write(script, "export * from './lab.js'; export { default } from './lab.js';")?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the arguments with which cargo compiles programs of `web`.
+pub(super) fn cargo_arguments<'a>(profile: &'a str, programs: &[&'a str]) -> Vec<&'a str> {
+    let package = ["build", "--package", "bivalent_web", "--target", "wasm32-unknown-unknown"];
+    [&package, &["--profile", profile][..], programs].concat()
+}
+
+/// Compiles the programs of `web` that the cargo arguments select. One call links them in parallel.
+pub(super) fn compile(profile: &str, programs: &[&str]) -> Result<Vec<PathBuf>> {
+    let mut cargo = tools::command("cargo");
+    with_flags(&mut cargo).args(cargo_arguments(profile, programs));
+    cargo.args(["--message-format", "json-render-diagnostics"]).stderr(Stdio::inherit());
+    let output = cargo.output().context("cannot start cargo")?;
+    ensure!(output.status.success(), "the modules do not compile: {}", output.status);
+    let lines = String::from_utf8(output.stdout)?;
+    let messages = lines.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    Ok(messages.filter_map(|message| Some(message["executable"].as_str()?.into())).collect())
+}
+
+/// Writes a compiled program as a module that scripts can load.
+fn bind(program: &Path, options: &[&str], out: &Path) -> Result<()> {
+    let mut bindgen = tools::command("wasm-bindgen");
+    bindgen.args(["--target", "web", "--no-typescript", "--out-dir"]).arg(out);
+    tools::run(bindgen.args(options).arg(program))
+}

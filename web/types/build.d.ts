@@ -1,0 +1,2 @@
+/** The address of the folder `assets/BUILD/`, relative to the bundled script. The bundler defines it. */
+declare const ASSETS_PATH: string;
