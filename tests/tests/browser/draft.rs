@@ -1,0 +1,125 @@
+//! The draft that `cargo xtask serve` builds is the whole product.
+
+use crate::reader::Reader;
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+use suite::book::VISIT;
+use suite::browser::{BrowserConfig, Screen, Theme};
+use suite::site;
+use xtask::site::tested_draft;
+
+/// A reader of the draft, who stops at the first console error.
+struct Visit {
+    reader: Reader,
+    url: String,
+}
+
+impl Visit {
+    /// Opens a page and waits for an element that matches `css`.
+    fn open(&self, page: &str, css: &str) {
+        // A change of the fragment alone would not load the page again.
+        self.reader.open("about:blank");
+        self.reader.open(&format!("{}{page}", self.url));
+        self.sees(css, page);
+    }
+
+    /// Presses a button and waits for an element that matches `css`.
+    fn press(&self, name: &str, css: &str) {
+        self.reader.press_named(name);
+        self.sees(css, name);
+    }
+
+    fn sees(&self, css: &str, action: &str) {
+        let script = format!(
+            "const roots = [...document.querySelectorAll('bivalent-figure')].map((it) => it.shadowRoot);
+             return [document, ...roots].some((root) => root?.querySelector({css:?}))"
+        );
+        self.reader.wait_for(&format!("{css} after {action}"), &script);
+        assert_eq!(self.reader.console_errors(), [""; 0], "after {action}");
+    }
+
+    fn pages(&self) {
+        for page in site::pages() {
+            self.open(&page, ".alternative");
+        }
+        self.open("cap/?embed", "canvas");
+        self.open("check/", ".headline[data-tone=violated]");
+        self.open("compare/", "canvas");
+        self.open("incidents/kafka-2013/", ".narrated");
+        for page in ["incidents/", "tours/", "chapter/", "docs/", "docs/links/", "read/"] {
+            self.open(page, "h1");
+        }
+        self.reader.run_async(VISIT, &[]);
+        self.sees("canvas", "reading the chapter");
+    }
+
+    fn panels(&self) {
+        let panels = [
+            ("Share", "dialog.share"),
+            ("Help", "dialog[open]"),
+            ("Glossary", "dialog[open]"),
+            ("Make a story", ".editor"),
+            ("Sweep over many runs", ".sweep option[value=lat]"),
+            ("Find a minimal counterexample", ".below.shrink"),
+            ("Why?", ".causes"),
+        ];
+        for (name, css) in panels {
+            self.open("cap/", ".alternative");
+            self.press(name, css);
+        }
+        self.open("flp-triangle/#explore", ".below.explore option");
+        self.open("cap/#present", ".presented");
+        self.open("cap/#judge", ".headline[data-tone=violated]");
+        self.open("frontier/?runs=1&seed=5", ".alternative");
+        self.open("latency/", ".samples");
+        self.reader.opens_sections();
+        self.reader.click(".samples summary");
+        self.sees(".samples .preview", "opening the paste box");
+    }
+}
+
+/// Returns the names of the scripts among a site's assets.
+fn scripts(files: impl Iterator<Item = PathBuf>, assets: &Path) -> BTreeSet<String> {
+    let is_script = |file: &PathBuf| file.extension().is_some_and(|it| it == "js");
+    let files = files.filter(|file| file.parent() == Some(assets)).filter(is_script);
+    files.filter_map(|file| Some(file.file_name()?.display().to_string())).collect()
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn every_page_and_panel_of_a_draft_opens_without_an_error() {
+    let draft = tested_draft();
+    let server = site::serve(&draft);
+    let reader = Reader::without_a_page(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    let visit = Visit { reader, url: server.url() };
+    visit.pages();
+    visit.panels();
+
+    let assets = draft.join(site::assets_path(&draft));
+    let files = fs::read_dir(&assets).expect("the assets").flatten().map(|entry| entry.path());
+    let loaded = scripts(server.served().into_iter(), &assets);
+    let unused: Vec<_> = scripts(files, &assets).difference(&loaded).cloned().collect();
+    // Only tests load the entry points `job` and `story-link` by name.
+    assert_eq!(unused, ["job.js", "story-link.js"], "open the panels of these scripts above");
+}
+
+#[test]
+#[ignore = "needs the built site: cargo xtask test"]
+fn a_draft_has_the_files_of_the_production_build_except_its_compiled_modules() {
+    let [draft, production] = [tested_draft(), xtask::site::dist()].map(|site| {
+        let assets = site::assets_path(&site);
+        let files = files_below(&site).into_iter();
+        let names =
+            files.map(|file| file.strip_prefix(&site).expect("a path").display().to_string());
+        let names = names.filter(|name| !name.ends_with("_bg.wasm"));
+        names.map(|name| name.replace(&assets, "assets/")).collect::<BTreeSet<_>>()
+    });
+    assert!(draft.contains("sw.js") && draft.contains("assets/modules/cap.js"));
+    assert_eq!(draft.symmetric_difference(&production).collect::<Vec<_>>(), [""; 0]);
+}
+
+fn files_below(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder).expect("a folder").flatten().map(|entry| entry.path());
+    paths.flat_map(|path| if path.is_dir() { files_below(&path) } else { vec![path] }).collect()
+}

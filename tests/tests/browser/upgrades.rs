@@ -1,0 +1,162 @@
+//! A host without cache headers gets another release. No page or embedded figure may then combine
+//! the files of two releases, and a link with a newer key must reach the newer release.
+
+use crate::reader::strings;
+use crate::static_host::{LIVE, NEXT_BUILD, StaticHost};
+use std::fs;
+use suite::browser::{Browser, Screen, Theme};
+use xtask::tools::{command, run};
+
+/// A link with a key that no release knows. A page that receives the key names it in a warning.
+const NEW_LINK: &str = "hol/?seed=7&future=1";
+
+/// Waits until the page is of the host's present build, and has received the whole of [`NEW_LINK`].
+fn sees_new_link(browser: &Browser, host: &StaticHost) {
+    let script = format!(
+        "return document.querySelector('script[type=module]').src.includes({:?}) \
+         && performance.getEntriesByType('navigation')[0].name.endsWith({NEW_LINK:?}) \
+         && document.querySelector('#figure').innerText.includes('future')",
+        host.assets_path()
+    );
+    browser.wait_for("the link in the new release", &script);
+    assert_loads_only(browser, &host.assets_path());
+}
+
+/// Asserts that each script, style sheet, module and data file of the page is an entry point or is
+/// in the folder `assets`.
+fn assert_loads_only(browser: &Browser, assets: &str) {
+    let names = "return performance.getEntriesByType('resource').map(({ name }) => name)";
+    let names = strings(&browser.run(names, &[]));
+    assert!(names.iter().any(|name| name.contains(assets)), "{names:?}");
+    let allowed =
+        [assets, "atlas/boot.js", "atlas/bivalent.js", "atlas/build.json", ".svg", ".ico"];
+    let others = names.iter().filter(|name| !allowed.iter().any(|part| name.contains(part)));
+    assert_eq!(others.collect::<Vec<_>>(), [""; 0]);
+}
+
+/// Opens an author's page with one figure. The page is outside the service worker's scope.
+fn open_embed(browser: &Browser, host: &StaticHost, diagram: &str) {
+    let page = format!(
+        "<!DOCTYPE html><title>A book</title><script type=module src=atlas/bivalent.js></script>\
+         <bivalent-figure src={diagram}></bivalent-figure>"
+    );
+    fs::write(host.root.join(format!("books/{diagram}.html")), page).expect("a page");
+    browser.open(&format!("{}../{diagram}.html", host.url));
+}
+
+const EMBED_LIVE: &str = "return Boolean(document.querySelector('bivalent-figure').figure?.player)";
+
+/// Checks that a cached `bivalent.js` refuses to run a diagram of the new release, and that one
+/// reload then runs the new release alone.
+fn assert_embed_recovers(browser: &Browser, host: &StaticHost) {
+    open_embed(browser, host, "quorums");
+    let asks = "return document.querySelector('bivalent-figure').shadowRoot\
+                .querySelector('.problem')?.textContent.includes('reload this page')";
+    browser.wait_for("the request to reload", asks);
+    browser.reload();
+    browser.wait_for("a live figure", EMBED_LIVE);
+    assert_loads_only(browser, &host.assets_path());
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_reader_of_0_2_0_with_a_warm_cache_and_a_service_worker_gets_the_new_release() {
+    let host = StaticHost::with_release_0_2_0("from-0-2-0");
+    let browser = host.visited("hol/");
+    open_embed(&browser, &host, "hol");
+    browser.wait_for("a live figure", EMBED_LIVE);
+    host.publish();
+
+    assert_embed_recovers(&browser, &host);
+    browser.open(&format!("{}{NEW_LINK}", host.url));
+    sees_new_link(&browser, &host);
+    let old_caches =
+        "return caches.keys().then((all) => !all.some((it) => it.startsWith('bivalent ')))";
+    browser.wait_for("the old cache to be deleted", old_caches);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_page_that_the_worker_of_0_2_0_does_not_know_loads_only_its_own_release() {
+    let host = StaticHost::with_release_0_2_0("new-page");
+    let browser = host.visited("hol/");
+    host.publish();
+    browser.open(&format!("{}incidents/kafka-2013/", host.url));
+    browser.run("document.querySelector('bivalent-figure').start()", &[]);
+    browser.wait_for("a live figure", EMBED_LIVE);
+    assert_loads_only(&browser, &host.assets_path());
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_service_worker_opens_a_link_in_the_newest_release() {
+    let host = StaticHost::without_cache_headers("worker");
+    let browser = host.visited("hol/");
+    host.publish_next_release();
+    browser.open(&format!("{}{NEW_LINK}", host.url));
+    sees_new_link(&browser, &host);
+    assert!(host.assets_path().contains(NEXT_BUILD));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_cached_page_or_element_updates_itself_without_a_service_worker() {
+    let host = StaticHost::without_cache_headers("no-worker");
+    fs::remove_file(host.site.join("sw.js")).expect("the service worker");
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    browser.open(&format!("{}{NEW_LINK}", host.url));
+    sees_new_link(&browser, &host);
+    open_embed(&browser, &host, "hol");
+    browser.wait_for("a live figure", EMBED_LIVE);
+    host.publish_next_release();
+
+    assert_embed_recovers(&browser, &host);
+    browser.open(&format!("{}{NEW_LINK}", host.url));
+    sees_new_link(&browser, &host);
+}
+
+/// Makes the page look for a newer service worker, and returns true if one takes over.
+const UPDATE: &str = "const registration = await navigator.serviceWorker.getRegistration();
+    await registration.update();
+    const worker = registration.installing;
+    if (!worker) return false;
+    while (!['activating', 'activated', 'redundant'].includes(worker.state))
+      await new Promise((done) => worker.addEventListener('statechange', done));
+    return worker.state !== 'redundant'";
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_release_is_stored_whole_and_an_open_page_keeps_its_own() {
+    let host = StaticHost::without_cache_headers("whole");
+    let browser = host.visited("cap/");
+    let assets = host.assets_path();
+    host.publish_next_release();
+    let (script, aside) = (host.script("share"), host.root.join("aside"));
+    fs::rename(&script, &aside).expect("a script");
+    assert_eq!(browser.run_async(UPDATE, &[]), false, "an incomplete release is stored");
+    fs::rename(&aside, &script).expect("a script");
+    assert_eq!(browser.run_async(UPDATE, &[]), true, "the complete release is not stored");
+
+    // The host no longer has the open page's scripts.
+    browser.press_named("Share");
+    browser.wait_for("the dialog", "return document.querySelector('dialog')?.open");
+    assert_loads_only(&browser, &assets);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_pinned_page_does_not_reload_when_its_own_worker_takes_over() {
+    let host = StaticHost::without_cache_headers("pinned");
+    fs::create_dir(host.site.join("v")).expect("a folder");
+    let pinned = host.site.join("v/1.0.0");
+    run(command("cp").arg("-R").arg(xtask::site::dist()).arg(pinned)).expect("a copy");
+    let browser = host.visited("");
+    browser.open(&format!("{}v/1.0.0/cap/", host.url));
+    browser.wait_for("a figure", LIVE);
+    // The worker stores the module `all` only after the page has learned of the takeover.
+    let module = format!("{}v/1.0.0/{}modules/all.js", host.url, host.assets_path());
+    browser
+        .wait_for("the pinned worker", &format!("return caches.match({module:?}).then(Boolean)"));
+    let visit = "return performance.getEntriesByType('navigation')[0].type";
+    assert_eq!(browser.run(visit, &[]), "navigate");
+}
