@@ -2,6 +2,7 @@
 
 use crate::error::BlockError;
 use crate::steps::{self, BlockStep};
+use diagrams::ENTRIES;
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
@@ -37,15 +38,12 @@ const OWN: [&str; 5] = ["caption", "expect", "label", "alt", "story"];
 const SWITCHES: [&str; 2] = ["autoplay", "controls"];
 
 /// The attributes that take one of a few values.
-const CHOICES: [(&str, &[&str]); 3] = [
-    ("reveal", &["interaction", "sight"]),
-    ("theme", &["auto", "light", "dark"]),
-    ("transport", &["full", "play", "none"]),
-];
+const CHOICES: [(&str, &[&str]); 2] =
+    [("reveal", &["interaction", "sight"]), ("theme", &["auto", "light", "dark"])];
 
 /// The attributes that take any text.
-const TEXTS: [&str; 8] =
-    ["against", "view", "verdicts", "params", "actions", "steps", "clock", "names"];
+const TEXTS: [&str; 9] =
+    ["against", "view", "verdicts", "params", "transport", "actions", "steps", "clock", "names"];
 
 impl Block {
     /// Parses a block whose body starts at line number `first`.
@@ -104,10 +102,13 @@ impl Block {
         self.value("names").map_or_else(|| Link::parse(&self.link).0.names, str::to_owned)
     }
 
-    /// Returns the id of the view that the option or else the link selects.
+    /// Returns the id of the view that the option or else the link selects. An option that names
+    /// an unknown view selects nothing.
     pub fn view(&self) -> Option<String> {
+        let link = Link::parse(&self.link).0;
+        let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram)?;
         let chosen = self.option("view").and_then(|option| option.ids().next());
-        chosen.map(str::to_owned).or_else(|| Link::parse(&self.link).0.view)
+        entry.view_ids().find(|id| Some(*id) == chosen).map(str::to_owned).or(link.view)
     }
 
     /// Returns the options that become attributes of the element.

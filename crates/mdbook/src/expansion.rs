@@ -178,6 +178,7 @@ mod tests {
         site_links: false,
         figure_count: None,
         page: None,
+        warnings: None,
     };
     pub(super) const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
 

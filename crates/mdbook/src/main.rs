@@ -4,9 +4,9 @@
 
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};
-use mdbook_bivalent::{OutputTarget, Site, expand};
+use mdbook_bivalent::{BlockError, OutputTarget, Site, expand};
 use mdbook_preprocessor::parse_input;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::io::{self, Write};
 use std::path::{Component, Path};
 use std::process::ExitCode;
@@ -69,6 +69,8 @@ fn run() -> Result<()> {
     };
     let (site_links, figure_count) = (is_on("site-links")?, Cell::new(0));
     let figure_count = is_on("number-figures")?.then_some(&figure_count);
+    let warnings = (!is_on("strict")?).then(RefCell::default);
+    let sources = context.root.join(&context.config.book.src);
     if site_links && base.is_none() {
         bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
     }
@@ -77,16 +79,23 @@ fn run() -> Result<()> {
         let file = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
         let file = context.config.book.src.join(file);
         let source = context.root.join(&file);
-        let depth = chapter.path.as_deref().map_or(0, depth);
+        let folders = chapter.path.as_deref().map(folders).unwrap_or_default();
+        let base = base.as_deref().map(|base| base_from_root(base, &sources, &folders));
         let to = OutputTarget {
             html: context.renderer == "html",
-            site: base.as_deref().map(|from_root| Site { from_root, depth }),
+            site: base.as_deref().map(|from_root| Site { from_root, depth: folders.len() }),
             folder: source.parent(),
             site_links,
             figure_count,
             page: None,
+            warnings: warnings.as_ref(),
         };
-        match expand(&chapter.content, to) {
+        let expanded = expand(&chapter.content, to);
+        let located = |it: &BlockError| format!("{}:{}: {}", file.display(), it.line, it.message);
+        for warning in warnings.iter().flat_map(RefCell::take) {
+            say(&format!("warning: {}", located(&warning)));
+        }
+        match expanded {
             Ok(content) => {
                 if chapter.content.replace("\\{{#include", "").contains("{{#include") {
                     say(&format!(
@@ -98,9 +107,7 @@ fn run() -> Result<()> {
                 }
                 chapter.content = content;
             }
-            Err(errors) => wrong.extend(
-                errors.iter().map(|it| format!("{}:{}: {}", file.display(), it.line, it.message)),
-            ),
+            Err(errors) => wrong.extend(errors.iter().map(located)),
         }
     });
     if !wrong.is_empty() {
@@ -109,10 +116,28 @@ fn run() -> Result<()> {
     serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")
 }
 
-/// Returns the number of folders between the book's root and a chapter.
-fn depth(chapter: &Path) -> usize {
-    let names = chapter.components().filter(|part| matches!(part, Component::Normal(_)));
-    names.count().saturating_sub(1)
+/// Returns the names of the folders between the book's root and a chapter.
+fn folders(chapter: &Path) -> Vec<String> {
+    let parts = chapter.parent().into_iter().flat_map(Path::components);
+    let names = parts.filter(|part| matches!(part, Component::Normal(_)));
+    names.map(|name| name.as_os_str().to_string_lossy().into_owned()).collect()
+}
+
+/// Returns `base` as seen from the book's root. In version 0.1.0, a relative `base` started at each
+/// chapter. It still does if the book's `sources` have a site only there. If they have no site, the
+/// page's script tries both places.
+fn base_from_root(base: &str, sources: &Path, folders: &[String]) -> String {
+    let (mut folders, mut rest) = (folders, base);
+    while let (Some((_, outer)), Some(inner)) = (folders.split_last(), rest.strip_prefix("../")) {
+        (folders, rest) = (outer, inner);
+    }
+    let from_chapter = folders.iter().flat_map(|name| [name, "/"]).collect::<String>() + rest;
+    let has_site = |path: &str| sources.join(path).join("bivalent.js").is_file();
+    let is_relative = Site { from_root: base, depth: 0 }.is_relative();
+    if is_relative && !has_site(base) && has_site(&from_chapter) {
+        return from_chapter;
+    }
+    base.to_owned()
 }
 
 /// Returns true for a web address or a path, and false for any other scheme.

@@ -8,16 +8,19 @@ use crate::steps::BlockStep;
 use lessons::Question;
 use std::fmt::Write;
 
+/// The script that loads the element from a relative `base`.
+const RELATIVE_LOADER: &str = include_str!("relative-loader.js");
+
 /// Returns the `<script>` that defines the element.
 pub fn script(site: Site<'_>) -> String {
-    let url = format!("{}bivalent.js", site.from_root);
     if !site.is_relative() {
+        let url = format!("{}bivalent.js", site.from_root);
         return format!("<script type=\"module\" src=\"{}\"></script>", escaped(&url));
     }
-    // mdBook also copies a chapter into print.html and index.html, and does not adjust the address
-    // of a script there. Its theme defines `path_to_root` on every page.
-    let url = serde_json::Value::from(url).to_string().replace('<', "\\u003c");
-    format!("<script type=\"module\">import(new URL(path_to_root + {url}, location))</script>")
+    let base = serde_json::Value::from(site.from_root).to_string().replace('<', "\\u003c");
+    let lines = RELATIVE_LOADER.lines().map(str::trim).filter(|line| !line.starts_with("//"));
+    let (root, loader) = ("../".repeat(site.depth), lines.collect::<String>());
+    format!("<script type=\"module\">{loader}load({base}, \"{root}\")</script>")
 }
 
 /// The kind of page that a live figure is written for.

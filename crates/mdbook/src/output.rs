@@ -1,6 +1,7 @@
 //! The kind of book that is being written, and the escaping of text in its Markdown.
 
-use std::cell::Cell;
+use crate::error::BlockError;
+use std::cell::{Cell, RefCell};
 use std::path::Path;
 
 /// The output target of a book: its format, and the site that its figures refer to.
@@ -18,6 +19,8 @@ pub struct OutputTarget<'a> {
     pub figure_count: Option<&'a Cell<usize>>,
     /// The page that receives the HTML. Without one, the HTML brings its own script and images.
     pub page: Option<&'a dyn HostPage>,
+    /// Collects the problems that still allow a figure. Without a collector, they are errors.
+    pub warnings: Option<&'a RefCell<Vec<BlockError>>>,
 }
 
 /// A page that loads the element's script itself, and serves the static images as files.

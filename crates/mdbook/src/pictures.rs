@@ -84,12 +84,14 @@ impl Pictures {
             Run::new(&block.link, &names).map_err(|it| BlockError::new(block.line, it))?;
         let mut variants = BTreeMap::new();
         for option in &block.options {
-            let checked = if option.key == "expect" {
-                run.check_claim(&option.value, &mut variants).map_err(|it| format!("expect: {it}"))
-            } else {
-                run.check(option)
-            };
-            checked.map_err(|it| BlockError::new(option.line, it))?;
+            let at_line = |message| BlockError::new(option.line, message);
+            if option.key == "expect" {
+                let checked = run.check_claim(&option.value, &mut variants);
+                checked.map_err(|it| at_line(format!("expect: {it}")))?;
+            } else if let Err(unknown) = run.check(option).map_err(at_line) {
+                let Some(warnings) = book.warnings else { return Err(unknown) };
+                warnings.borrow_mut().push(unknown);
+            }
         }
         let view = block.view();
         let opening = |run: &mut Run| run.opening(view.as_deref(), &style, book);
@@ -153,13 +155,14 @@ impl Run {
         Ok(other)
     }
 
-    /// Checks that the run has each view, parameter or verdict that an option names.
+    /// Checks that the run has each id that an option names.
     fn check(&mut self, option: &BlockOption) -> Result<(), String> {
         self.figure.seek(self.figure.end());
         let entry = self.figure.entry();
         let known: Vec<_> = match option.key {
             "view" => entry.view_ids().collect(),
             "params" => entry.specs.iter().map(|spec| spec.id).collect(),
+            "transport" => vec!["full", "play", "none"],
             "verdicts" => self.figure.report().verdicts.iter().map(|it| it.id).collect(),
             _ => return Ok(()),
         };

@@ -6,8 +6,8 @@ use mdbook_driver::MDBook;
 use mdbook_driver::config::Config;
 use suite::browser::key;
 
-/// Builds the manual's three blocks as three chapters, two of them in a folder.
-fn build(name: &str, base: Option<&str>) -> Project {
+/// Returns a book with the manual's three blocks as three chapters, two of them in a folder.
+fn project(name: &str) -> Project {
     let project = Project::new("mdbook", name);
     project.append("book.toml", &snippet("mdBook", "toml"));
     let chapters = ["src/plain.md", "src/part/file.md", "src/part/steps.md"];
@@ -15,21 +15,24 @@ fn build(name: &str, base: Option<&str>) -> Project {
     for (file, block) in chapters.into_iter().zip(snippets("mdBook", "markdown")) {
         project.append(file, &format!("# Chapter\n\n{block}"));
     }
+    project
+}
+
+fn build(project: &Project, base: Option<&str>) {
     let mut config = Config::from_disk(project.dir.join("book.toml")).expect("book.toml");
     let command = format!("'{}'", commands().join("mdbook-bivalent").display());
     config.set("preprocessor.bivalent.command", command).expect("a setting");
     if let Some(base) = base {
-        project.copy(&xtask::site::dist(), &format!("src/{base}"));
         config.set("preprocessor.bivalent.base", base).expect("a setting");
     }
     MDBook::load_with_config(&project.dir, config).and_then(|it| it.build()).expect("a book");
-    project
 }
 
 #[test]
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
 fn a_story_is_live_and_printed() {
-    let project = build("mdbook", None);
+    let project = project("mdbook");
+    build(&project, None);
     let served = project.serve("book/html");
     let reader = Reader::open(&format!("{}part/steps.html", served.url));
     reader.follows_the_story();
@@ -52,7 +55,9 @@ fn a_story_is_live_and_printed() {
 #[test]
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
 fn a_relative_base_works_at_every_depth() {
-    let project = build("mdbook-relative", Some("bivalent"));
+    let project = project("mdbook-relative");
+    project.copy(&xtask::site::dist(), "src/bivalent");
+    build(&project, Some("bivalent"));
     // The print page would open a dialog.
     project.replace("book/html/print.html", "window.print", "Object");
     let served = project.serve("book");
@@ -60,4 +65,31 @@ fn a_relative_base_works_at_every_depth() {
         Reader::open(&format!("{}html/{page}", served.url));
     }
     Reader::open(&format!("{}html/print.html", served.url)).prints_the_story();
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_relative_base_may_start_at_the_root_or_at_the_chapter() {
+    // A site in book/ is copied after the build, so only the page can find it.
+    for (base, site) in [
+        ("../bivalent", "src/bivalent"),
+        ("bivalent", "src/part/bivalent"),
+        ("../../bivalent", "book/bivalent"),
+        ("../bivalent", "book/bivalent"),
+    ] {
+        let project = project("mdbook-bases");
+        project.append("src/part/file.md", "\n```bivalent\ninsight 3\n```\n");
+        let copy_site = || project.copy(&xtask::site::dist(), site);
+        let is_in_book = site.starts_with("src");
+        is_in_book.then(copy_site);
+        build(&project, Some(base));
+        (!is_in_book).then(copy_site);
+        let served = project.serve("book");
+        let reader = Reader::open(&format!("{}html/part/file.html", served.url));
+        let link = "return (await fetch(document.querySelector('blockquote a').href)).status";
+        assert_eq!(reader.browser.run_async(link, &[]), 200, "{base} for {site}");
+        let paper = project.read("book/markdown/part/file.md");
+        let expected = if base == "bivalent" { "../part/bivalent" } else { base };
+        assert!(!is_in_book || paper.contains(&format!("](<{expected}/cap/")), "{base}");
+    }
 }

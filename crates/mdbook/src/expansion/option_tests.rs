@@ -45,7 +45,21 @@ fn a_switch_takes_true_and_false() {
 }
 
 #[test]
-fn an_unknown_id_fails_at_its_line() {
+fn an_unknown_id_is_a_warning_and_the_figure_has_its_main_picture() {
+    let warnings = RefCell::default();
+    let book = OutputTarget { warnings: Some(&warnings), ..HTML };
+    for steps in ["", STEPS] {
+        let pictures = images(&expanded(&format!("{RUN}\n{steps}"), book));
+        for key in ["view", "verdicts", "params", "transport"] {
+            let html = expanded(&format!("{RUN}\n{key} = nowhere\n{steps}"), book);
+            assert!(html.contains(&format!(" {key}=\"nowhere\"")) && images(&html) == pictures);
+            assert_eq!(warnings.take().iter().map(|it| it.line).collect::<Vec<_>>(), [3], "{key}");
+        }
+    }
+}
+
+#[test]
+fn in_a_strict_book_an_unknown_id_fails_at_its_line() {
     for key in ["view", "verdicts", "params", "transport"] {
         let (line, message) = error(&block(&format!("cap?len=1s\n\n{key} = nowhere")));
         assert!(line == 4 && message.contains(&format!("\"nowhere\" for {key}")), "{message}");

@@ -56,6 +56,7 @@ pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)
         site_links: false,
         figure_count: Some(&figure_count),
         page: Some(&images),
+        warnings: None,
     };
     let (mut html, mut ids) = (String::new(), BTreeSet::new());
     for (name, text) in sources() {
