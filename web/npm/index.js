@@ -1,6 +1,6 @@
 // The entry point of the npm package. It is safe to bundle, and does nothing on a server.
 
-import { define as loadElement } from "../js/element/define.js";
+import { define as loadElement } from "./define.js";
 
 const NAME = "bivalent-figure";
 

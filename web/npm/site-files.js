@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 export const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
 /** The parts of the package that a browser never requests. */
-const NOT_SERVED = /^(npm|node_modules|package\.json)$|\.d\.ts$/;
+const NOT_SERVED = /^(npm|node_modules|package\.json|index\.js)$|\.d\.ts$/;
 
 /** A file by which an earlier copy is recognised. */
 const MARKER = "bivalent.js";

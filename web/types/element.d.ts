@@ -80,14 +80,24 @@ export type BivalentProps = Partial<BivalentProperties> & {
 /** React's props for any HTML element. They are looked up, not imported, so React's types need not be installed. */
 type HtmlProps<Elements> = "span" extends keyof Elements ? Omit<Elements["span" & keyof Elements], "ref"> : unknown;
 
+/**
+ * The JSX tag. `IntrinsicElements` inherits it, so that a project can replace it with its own declaration.
+ *
+ * TypeScript compares such a declaration with this one while `this` is still generic. It then accepts either
+ * branch, and so any type. Everywhere else, `this` is known, and the tag has the props of the first branch.
+ */
+interface DefaultElements {
+  "bivalent-figure": ([this] extends [object]
+    ? { props: BivalentProps & HtmlProps<React.JSX.IntrinsicElements> }
+    : { props: unknown })["props"];
+}
+
 declare global {
   interface HTMLElementTagNameMap {
     "bivalent-figure": BivalentFigure;
   }
 
   namespace React.JSX {
-    interface IntrinsicElements {
-      "bivalent-figure": BivalentProps & HtmlProps<IntrinsicElements>;
-    }
+    interface IntrinsicElements extends DefaultElements {}
   }
 }

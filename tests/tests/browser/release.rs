@@ -155,6 +155,54 @@ fn the_package_is_harmless_on_a_server_and_has_types() {
 }
 
 #[test]
+#[ignore = "needs the packed release: cargo xtask test"]
+fn the_package_resolves_to_the_site_and_its_paths_need_no_extension() {
+    let project = Folder::with_package("npm-paths");
+    let script = "const path = require('path'), name = 'bivalent-figure'; \
+                  const site = path.dirname(require.resolve(name)); \
+                  for (const file of process.argv.slice(1)) \
+                    console.log(path.relative(site, require.resolve(`${name}/${file}`)))";
+    let files = "bivalent.js widget.js myst.mjs sw.js catalogue.json tokens.css style.css \
+                 context-capsule.schema.json package.json cap/oembed.json npm/index.js \
+                 npm/define.js npm/vite.js";
+    let files: Vec<_> = files.split(' ').collect();
+    let names = files.iter().map(|file| file.rsplit_once('.').expect("an extension").0);
+    for paths in [files.clone(), names.collect()] {
+        let printed = stdout(project.command("node").args(["-e", script]).args(paths));
+        assert_eq!(printed.lines().collect::<Vec<_>>(), files);
+    }
+}
+
+#[test]
+#[ignore = "needs the packed release: cargo xtask test"]
+fn a_react_project_may_use_the_jsx_declaration_or_write_its_own() {
+    let project = Folder::with_package("npm-jsx");
+    // The parts of @types/react that JSX needs.
+    project.write(
+        "react.d.ts",
+        "export = React; export as namespace React;\n\
+         declare namespace React.JSX { interface IntrinsicElements { span: { id?: string } } }",
+    );
+    let relies = "<bivalent-figure id='a' theme='dark' onverdict={(event) => event.detail.id} />;\n\
+                  // @ts-expect-error\n<bivalent-figure theme='pink' />;";
+    let own = "{ interface IntrinsicElements { 'bivalent-figure': { theme: string } } } }\n\
+               <bivalent-figure theme='pink' />;\n// @ts-expect-error\n<bivalent-figure />;";
+    for source in [
+        relies.to_owned(),
+        format!("declare module './react.js' {{ namespace JSX {own}"),
+        format!("declare global {{ namespace React.JSX {own}"),
+    ] {
+        let imports = "import React from './react.js';\nimport 'bivalent-figure';\n\
+                       import type {} from 'bivalent-figure/element';\n\
+                       import type {} from 'bivalent-figure/wire';";
+        project.write("main.tsx", &format!("{imports}\n{source}"));
+        let options = "--noEmit --strict --module preserve --jsx preserve main.tsx".split(' ');
+        let checked = project.command("tsc").args(options).output().expect("tsc starts");
+        assert!(checked.status.success(), "{source}\n{}", String::from_utf8_lossy(&checked.stdout));
+    }
+}
+
+#[test]
 #[ignore = "needs the packed release and a browser: cargo xtask test"]
 fn the_package_gives_live_figures_or_says_what_is_missing() {
     let project = Folder::with_package("npm-bundle");
@@ -179,6 +227,7 @@ fn the_package_gives_live_figures_or_says_what_is_missing() {
         ("built/app.js", LIVE),
         ("built/bare.js", explained),
         ("node_modules/bivalent-figure/bivalent.js", LIVE),
+        ("node_modules/bivalent-figure/index.js", LIVE),
         ("node_modules/bivalent-figure/npm/index.js", LIVE),
     ];
     for (number, (script, expected)) in cases.into_iter().enumerate() {

@@ -1,4 +1,4 @@
-// The entry point of the npm package. Importing it has no side effect, so it is safe on a server.
+// Loads the element from a copy of the site. Importing this module has no side effect.
 
 const NAME = "bivalent-figure";
 
