@@ -220,8 +220,10 @@ fn a_widget_and_its_model_follow_each_other() {
                   const values = new Map([['src', arguments[0] + 'cap/?n=3']]), listeners = {}; \
                   window.model = { listeners, get: key => values.get(key), on: (type, call) => listeners[type] = call, \
                     set(key, value) { values.set(key, value); listeners[`change:${key}`]() }, \
+                    off() { throw new Error('not implemented yet') }, \
                     save_changes() { window.saved = values.get('src') } }; \
-                  const el = document.createElement('div'); document.body.prepend(el); render({ model, el })";
+                  const el = document.createElement('div'); document.body.prepend(el); \
+                  window.cleanUp = render({ model, el })";
     browser.run_async(render, &[site::url().into()]);
     holds(&browser, "figure.figure?.notes");
     let unfollowed =
@@ -237,6 +239,7 @@ fn a_widget_and_its_model_follow_each_other() {
         "model.set('story', '<ol slot=steps><li data-t=1>A <b>step</b>.</li></ol>')",
     );
     holds(&browser, "shown('.caption')[0]?.innerText.includes('A step.')");
+    assert_eq!(of_figure(&browser, "(cleanUp(), figure.isConnected)"), json!(false));
 }
 
 #[test]
@@ -244,7 +247,7 @@ fn a_widget_and_its_model_follow_each_other() {
 fn define_loads_the_element_or_explains_why_not() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}docs/", site::url()));
-    let source = include_str!("../../../web/js/element/define.js").replace("export ", "");
+    let source = include_str!("../../../web/npm/define.js").replace("export ", "");
     let script = format!(
         "{source}; const error = await define('../nowhere').catch(error => error.message); \
          await Promise.all([define('..'), define('..')]); \

@@ -40,8 +40,12 @@ function render({ model, el }) {
   el.append(figure);
   define(model.get("src")).catch((error) => el.replaceChildren(`This figure could not be loaded: ${error.message}.`));
   return () => {
-    for (const remove of listeners) remove();
     figure.remove();
+    try {
+      for (const remove of listeners) remove();
+    } catch {
+      // MyST's web theme has a method `off` that always throws.
+    }
   };
 }
 
