@@ -137,6 +137,42 @@ fn ordinary_paragraphs_are_steps() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
+fn distant_paragraphs_leave_autoplay_and_the_time_of_the_link_alone() {
+    let unmarked = "!document.querySelector('[aria-current]')";
+    for (attributes, start) in [
+        ("src=cap autoplay", format!("{unmarked} && figure.figure.playing")),
+        ("src='cap?play'", format!("{unmarked} && figure.figure.playing")),
+        ("src='cap?t=1'", format!("{unmarked} && seconds(figure) === 1")),
+        ("src=cap", "seconds(figure) === 2".to_owned()),
+    ] {
+        let page = format!(
+            "<bivalent-figure {attributes} steps=p></bivalent-figure>\
+             <style>p {{ margin: 2000px 0 }}</style><p data-t=2>Two.</p><p data-t=3>Three.</p>"
+        );
+        let browser = in_column(Screen::DESKTOP, &page);
+        holds(&browser, &start);
+        browser.run_async("scrollTo(0, 50); await new Promise(requestAnimationFrame)", &[]);
+        holds(&browser, &start);
+        browser.run("document.querySelector('p').scrollIntoView()", &[]);
+        is_at(&browser, 0);
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn any_text_may_follow_the_time_of_a_paragraph() {
+    let browser = in_column(
+        Screen::DESKTOP,
+        "<p data-t='1.5 sec'>One.</p><p data-t=soon>Two.</p><p data-t=2e3ms id=last>Three.</p>\
+         <bivalent-figure src=cap steps=p></bivalent-figure>",
+    );
+    is_at(&browser, 0);
+    browser.click("#last");
+    holds(&browser, "seconds(figure) === 2 && /soon/.test(shown('[role=alert]')[0]?.innerText)");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn in_the_documented_layout_every_step_is_visible_when_it_fires() {
     let manual = include_str!("../../../docs/embedding.md");
     let block = |language: &str| {

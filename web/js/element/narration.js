@@ -1,7 +1,7 @@
 // Shows an author's steps in a live figure: a story in the guide, or steps in the page's prose.
 // The element loads this script only if it has steps.
 
-import { readSteps } from "../story/steps.js";
+import { invalidTime, readProseTime, readSteps } from "../story/steps.js";
 import { openLinkedStory, showStep, showStory } from "../story/story.js";
 import { ScrollSteps } from "./scroll-steps.js";
 
@@ -16,6 +16,7 @@ import { ScrollSteps } from "./scroll-steps.js";
  * @property {HTMLElement[]} slotted the steps in the slot `steps`
  * @property {string} fragment a fragment with a story, or ""
  * @property {string | null} selector the attribute `steps`
+ * @property {boolean} hasOwnStart true if the figure plays by itself, or if its link has a time
  */
 
 /** The attributes that make an element of the page a step. */
@@ -102,14 +103,17 @@ export class Narration {
   }
 
   /** @param {Sources} sources */
-  async #updateProse({ link, view, selector }) {
+  async #updateProse({ link, view, selector, hasOwnStart }) {
     this.#page.disconnect();
+    let untimed;
     try {
       if (!selector) return this.#follow([], []);
       const root = /** @type {Document | ShadowRoot} */ (this.#host.getRootNode());
       this.#page.observe(root, { childList: true, subtree: true, attributeFilter: STEP_ATTRIBUTES });
-      const elements = findSteps(root, selector);
-      const steps = readSteps(elements, link);
+      const found = findSteps(root, selector);
+      const elements = found.filter((el) => readProseTime(el) >= 0);
+      untimed = found.find((el) => !elements.includes(el));
+      const steps = readSteps(elements, link, readProseTime);
       // The reader's own changes to the run and the view are kept, unless the steps choose them.
       const choosesRun = elements.some((el) => el.hasAttribute("data-src"));
       const choosesView = steps.some((step) => step.view);
@@ -120,22 +124,24 @@ export class Narration {
         highlight,
         caption: "",
       }));
-      this.#follow(elements, moments);
+      this.#follow(elements, moments, hasOwnStart);
     } catch (error) {
       this.#follow([], []);
       throw error;
     }
+    if (untimed) throw invalidTime(untimed);
   }
 
   /**
    * @param {HTMLElement[]} elements
    * @param {Step[]} steps their steps, in which an empty link stands for the figure's current run
+   * @param {boolean} [waits] true if the figure is left alone until the reader reaches a step
    */
-  #follow(elements, steps) {
+  #follow(elements, steps, waits = false) {
     if (this.#prose?.isFor(elements, steps)) return;
     if (this.#prose) for (const figure of this.#figures) figure.guide.highlight([]);
     this.#prose?.close();
-    this.#prose = elements.length ? new ScrollSteps(this.#host, elements, steps, (step) => this.#show(step)) : null;
+    this.#prose = elements.length ? new ScrollSteps(this.#host, elements, steps, { waits, show: (step) => this.#show(step) }) : null;
   }
 
   /** @param {Step} step */

@@ -13,6 +13,7 @@ export class ScrollSteps {
   #elements;
   #steps;
   #show;
+  #waits;
   #until = new AbortController();
   /** The index of the step that the figure shows. */
   #current = -1;
@@ -28,13 +29,16 @@ export class ScrollSteps {
    * @param {HTMLElement} host the figure's element
    * @param {HTMLElement[]} elements
    * @param {Step[]} steps
-   * @param {(step: Step) => void} show
+   * @param {object} options
+   * @param {(step: Step) => void} options.show
+   * @param {boolean} options.waits true if no step is current until the reader reaches one
    */
-  constructor(host, elements, steps, show) {
+  constructor(host, elements, steps, { show, waits }) {
     this.#host = host;
     this.#elements = elements;
     this.#steps = steps;
     this.#show = show;
+    this.#waits = waits;
     this.#madeFocusable = elements.filter((el) => !el.hasAttribute("tabindex"));
     for (const el of this.#madeFocusable) el.tabIndex = 0;
     elements.forEach((el, index) => this.#listen(el, index));
@@ -111,6 +115,8 @@ export class ScrollSteps {
       scroller.scrollHeight - scroller.clientHeight,
     );
     let index = offset > 0 ? triggers.findLastIndex((trigger) => trigger <= offset + 1) : 0;
+    const hasArrived = offset > 0 ? index >= 0 : boxes.some((box) => box.top <= line && line <= box.bottom);
+    if (this.#waits && this.#reached < 0 && !hasArrived) return;
     index = Math.max(index, 0);
     // A step that is hidden behind the figure gives way to the next step, or waits until it appears.
     if (offset > 0 && boxes[index].bottom <= top) {

@@ -1,6 +1,6 @@
 // Finds an element's story, which is either in its slot `steps` or in the fragment of its `src`.
 
-import { fragmentOf, sourceOf, viewOf } from "./attributes.js";
+import { fragmentOf, isOn, keyOf, sourceOf, viewOf } from "./attributes.js";
 
 /**
  * Returns the elements of the steps in the slot `steps`.
@@ -26,4 +26,5 @@ export const stepSources = (host) => ({
   slotted: stepElements(host),
   fragment: storyFragment(host),
   selector: host.getAttribute("steps"),
+  hasOwnStart: isOn(host, "autoplay") || ["t", "play"].some((key) => keyOf(sourceOf(host), key) != null),
 });
