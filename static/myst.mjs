@@ -1,4 +1,4 @@
-// A MyST plugin. The directive {bivalent} is a numbered figure: live on the web, and a static image in
+// A MyST plugin. The directive {bivalent} is a figure: live on the web, and a static image in
 // exports. The command `bivalent` draws the images. docs/books.md describes the directive.
 
 import { spawnSync } from "node:child_process";
@@ -111,7 +111,9 @@ function folderFor(key) {
  * @param {Step[]} steps
  * @returns {string[] | null} the image files, or null if the command is not installed
  */
-function draw({ src, against, view, names }, steps) {
+function draw({ src, against, view: views, names }, steps) {
+  // As in the element, the first word counts, and `none` selects no view.
+  const view = views?.split(/[\s,]+/).find((word) => word && word !== "none");
   const value = names ? encodeURIComponent(names) : /[?&]names=([^&#]*)/.exec(src)?.[1];
   const add = (page) => `${page.replace(/([?&])names=[^&]*/, "$1")}${page.includes("?") ? "&" : "?"}names=${value}`;
   const named = (link) => (value ? link.replace(/^[^#]*/, add) : link);
@@ -128,6 +130,26 @@ function draw({ src, against, view, names }, steps) {
     return command(["render", "-o", file, ...options, "--", named(link)]) === null ? null : file;
   });
   return files.includes(null) ? null : files;
+}
+
+/**
+ * Returns the files of `draw`. If there are none, a warning gives the reason. Only a story that cannot be
+ * drawn is an error, because a live figure without steps reports its own invalid values.
+ * @param {Parameters<typeof draw>[0]} model
+ * @param {Step[]} steps
+ * @param {(message: string) => void} warn
+ */
+function drawOrWarn(model, steps, warn) {
+  let reason = "the command bivalent is not on the PATH";
+  try {
+    const files = draw(model, steps);
+    if (files) return files;
+  } catch (error) {
+    if (steps.length) throw error;
+    reason = error.message;
+  }
+  warn(`bivalent: exports have no picture of this figure: ${reason}`);
+  return [];
 }
 
 /** Reads a story file, and returns its link, names, title and list of steps. @param {string} name `FILE` or `FILE#ID` @param {string} folder */
@@ -172,7 +194,7 @@ function printedSteps(steps, images) {
 }
 
 /** Returns the nodes that replace a directive. */
-function figure({ arg, options: { label, alt, story: storyName, ...attributes } = {}, body = "", node }, file, context) {
+function figure({ arg, options: { label, enumerated, alt, story: storyName, ...attributes } = {}, body = "", node }, file, context) {
   const [, site] = /^(https?:\/\/[^?#]+\/)[a-z0-9-]+\/?(?:[?#]|$)/.exec(arg) ?? [];
   if (!site) throw new Error(`${arg} is not an address like https://example.org/bivalent/cap/?mode=cp`);
   const folder = dirname(resolve(file.path));
@@ -184,20 +206,23 @@ function figure({ arg, options: { label, alt, story: storyName, ...attributes } 
   const src = story ? site + story.src.replace(/^(?:[^?#]*\/)?([a-z0-9-]+)\/?(?=[?#]|$)/, "$1/") : arg;
   const model = { src, names: story?.names, story: story?.list ?? ownList, ...attributes };
   const steps = model.story ? readSteps(model.story) : [];
-  const files = draw(model, steps);
-  if (!files) file.message("bivalent: the command bivalent is not on the PATH, so exports have no picture of this figure", node);
+  const files = drawOrWarn(model, steps, (message) => file.message(message, node));
+  // Version 0.1.0 numbered no figure, and 0.2.0 all. A directive that 0.1.0 could read must not shift a book's numbers.
+  const isNumbered = enumerated ?? Boolean(label || alt || model.story || model.names || model.steps);
 
   const parsed = context.parseMyst(prose).children;
   const lead = parsed[0]?.type === "paragraph" ? parsed.shift().children : story ? [text(story.title)] : [];
   const describe = (index) => steps[index]?.alt || (index && steps[index] ? words(steps[index].caption) : alt);
   const fallback = plainText({ children: lead }) || "A run of a Bivalent diagram";
-  const images = (files ?? []).map((path, index) => ({ type: "image", url: local(path), alt: describe(index) || fallback }));
+  const images = files.map((path, index) => ({ type: "image", url: local(path), alt: describe(index) || fallback }));
   const widget = { type: "anywidget", id: crypto.randomUUID(), esm: local(widgetModule(site)), model };
   // Links may have a bare percent sign, as in loss=2%, which stops MyST's build.
   const link = { type: "link", url: src.replace(/%(?![\da-f]{2})/gi, "%25"), children: [text("Open this run")] };
   const container = {
     type: "container",
     kind: "figure",
+    // A figure that does not set this key follows the book's numbering settings.
+    ...((enumerated || !isNumbered) && { enumerated: isNumbered }),
     ...(label && { label, identifier: label.trim().toLowerCase() }),
     children: [
       { type: "block", children: [webOnly([widget]), printOnly(asTypstCode(steps.length ? images.slice(0, 1) : images))] },
@@ -217,6 +242,7 @@ const bivalent = {
   options: {
     ...Object.fromEntries([...TEXTS.map(attribute(String)), ...SWITCHES.map(attribute(Boolean))]),
     label: { type: String, alias: ["name"], doc: "The label for cross-references." },
+    enumerated: { type: Boolean, alias: ["numbered"], doc: "Turns the figure's number on or off." },
     alt: { type: String, doc: "The alternative text of the static image." },
     story: { type: String, doc: "A story file, relative to this page." },
   },

@@ -66,6 +66,31 @@ fn a_figure_without_steps_has_a_picture_and_alt_text() {
 
 #[test]
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_directive_of_release_0_1_0_builds_and_takes_no_number() {
+    let figure = |options: &str| {
+        format!(":::{{bivalent}} {}cap/?len=1s\n{options}\nA caption.\n:::\n\n", site::url())
+    };
+    let options = [
+        ("", None),
+        (":view: none", None),
+        (":view: nowhere", None),
+        (":label: fig-one", Some("1")),
+        (":alt: Five servers", Some("2")),
+        (":enumerated: true", Some("3")),
+        (":label: fig-two\n:enumerated: false", None),
+    ];
+    let project = project("myst-numbers", &options.map(|it| figure(it.0)).concat());
+    let output = project.run("myst build --site --strict");
+    assert_eq!(output.matches("exports have no picture").count(), 1, "{output}");
+    let page = project.read("_build/site/content/index.json");
+    let page: serde_json::Value = serde_json::from_str(&page).expect("JSON");
+    let figures = page["mdast"]["children"][0]["children"].as_array().expect("the page's nodes");
+    let numbers: Vec<_> = figures.iter().map(|figure| figure["enumerator"].as_str()).collect();
+    assert_eq!(numbers, options.map(|it| it.1));
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
 fn a_wrong_step_is_an_error_that_names_the_page_and_the_step() {
     for (old, new, message) in [
         ("1.7s", "9s", "step 3: at: 9 s is after the end"),
