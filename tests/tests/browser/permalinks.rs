@@ -177,3 +177,20 @@ fn share_can_name_a_version_that_never_changes() {
     reader.sees("dialog", &format!("These links use version {version}"));
     assert_eq!(reader.shared("Link"), link);
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_compressed_link_never_ends_in_punctuation() {
+    // Without a filler, about one link in a hundred would.
+    let script = "const plain = Array.from({ length: 1000 }, (_, count) => \
+                    `cap?v=1&table=${Array.from({ length: 150 + count }, (_, at) => at % 97).join('.')}`); \
+                  return [plain, await Promise.all(plain.map(packed))]";
+    let reader = Reader::at_a_desk("cap/");
+    let source = include_str!("../../../web/js/figure/fragment.js").replace("export ", "");
+    let links = reader.run_async(&format!("{source}; {script}"), &[]);
+    let [plain, packed] = [0, 1].map(|at| crate::reader::strings(&links[at]));
+    for (plain, packed) in plain.iter().zip(&packed) {
+        assert!(packed.contains("#z=") && packed.ends_with(char::is_alphanumeric), "{packed}");
+        assert_eq!(params::Link::parse(packed), params::Link::parse(plain));
+    }
+}

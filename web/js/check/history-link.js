@@ -13,7 +13,7 @@ const LINK_MAX = 8000;
  * @param {Options} options
  */
 export async function linkTo(history, options) {
-  const keys = new URLSearchParams({ ...options, history: await compressed(history, "deflate-raw") });
+  const keys = new URLSearchParams({ ...options, history: await compressed(history, "deflate-raw", "\n") });
   const link = `${location.origin}${location.pathname}#${keys}`;
   return link.length <= LINK_MAX ? link : null;
 }

@@ -24,7 +24,7 @@ const DAMAGED = "its data is incomplete or damaged; ask for the link again";
 export async function encodeStory({ title, steps }) {
   const json = JSON.stringify({ v: VERSION, title, steps });
   if (steps.length > STEPS_MAX || new Blob([json]).size > BYTES_MAX) throw new Error(TOO_LARGE);
-  return compressed(json, "deflate");
+  return compressed(json, "deflate", " ");
 }
 
 /**
