@@ -196,6 +196,19 @@ fn the_shell_names_no_diagram() {
 }
 
 #[test]
+fn style_sheets_avoid_the_forms_that_webkit_ignores() {
+    for file in files(&root().join("web/css"), &["css"]) {
+        let (css, name) = (read(&file), file.display());
+        for rest in css.split("text-decoration:").skip(1) {
+            let value = rest.split([';', '}']).next().unwrap_or_default().trim();
+            assert!(!value.contains(' '), "{name}: write text-decoration:{value} as longhands");
+        }
+        let [all, prefixed] = ["user-select:", "-webkit-user-select:"].map(|it| css.matches(it));
+        assert_eq!(all.count(), 2 * prefixed.count(), "{name}: add -webkit-user-select");
+    }
+}
+
+#[test]
 fn the_map_names_every_package_and_only_existing_paths() {
     let map = read(&root().join("ARCHITECTURE.md"));
     let quoted = map.split('`').skip(1).step_by(2).collect::<Vec<_>>();
