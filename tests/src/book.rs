@@ -85,12 +85,17 @@ impl BuiltBook {
         fs::write(self.dir.join("chapter.md"), self.joined_sections()).expect("a file");
         let config = Config::from_disk(chapter_source().join("book.toml")).expect("book.toml");
         let title = format!("title={}", config.book.title.unwrap_or_default());
-        for output in ["chapter.epub", "chapter.html"] {
+        let outputs: [(_, &[_]); 2] =
+            [("chapter.epub", &["epub.css"]), ("chapter.html", &["epub.css", "print.css"])];
+        for (output, style_sheets) in outputs {
             let mut pandoc = tools::command("pandoc");
             pandoc.current_dir(&self.dir).args(["chapter.md", "--from=gfm+smart", "--standalone"]);
             pandoc.args(["--toc", "--toc-depth=1"]);
-            pandoc.args(["-M", &title, "-M", "lang=en", "-o", output, "--css"]);
-            tools::run(pandoc.arg(chapter_source().join("print.css"))).expect("Pandoc");
+            pandoc.args(["-M", &title, "-M", "lang=en", "-o", output]);
+            for file in style_sheets {
+                pandoc.arg("--css").arg(chapter_source().join(file));
+            }
+            tools::run(&mut pandoc).expect("Pandoc");
         }
         let program = Engine::Chromium.browser().expect("Chromium");
         let mut chromium = tools::command(&program.to_string_lossy());

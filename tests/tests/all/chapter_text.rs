@@ -48,3 +48,11 @@ fn no_two_headings_are_the_same() {
 fn every_expectation_of_the_chapter_is_met() {
     BuiltBook::chapter(folder("chapter-expectations"), "https://example.org");
 }
+
+#[test]
+fn the_style_sheet_of_the_epub_has_nothing_that_epubcheck_rejects() {
+    let css = section("epub.css");
+    for form in [":has(", ":is(", "@bottom-", "@top-"] {
+        assert!(!css.contains(form), "move {form} to print.css");
+    }
+}
