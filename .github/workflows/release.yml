@@ -62,7 +62,7 @@ jobs:
           "target/$TARGET/release/bivalent" run 'cap?mode=cp' --verdict linearizable
           "target/$TARGET/release/bivalent" render cap -o cap.png
           "target/$TARGET/release/mdbook-bivalent" supports html
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.target }}
           if-no-files-found: error
@@ -80,12 +80,12 @@ jobs:
         with:
           node-version: 22
       - run: rustup toolchain install
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: "*-*-*"
           path: ${{ runner.temp }}/commands
       - run: cargo xtask dist --commands "$RUNNER_TEMP/commands"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           if-no-files-found: error
@@ -100,7 +100,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - name: Attach the archives to the release
@@ -108,13 +108,17 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           sha256sum --check SHA256SUMS
-          gh release create "$TAG" --verify-tag --title "Bivalent ${TAG#v}" \
+          prerelease=false
+          if [[ $TAG == *-* ]]; then prerelease=true; fi
+          gh release create "$TAG" --verify-tag --prerelease="$prerelease" --title "Bivalent ${TAG#v}" \
             --notes "README.md in each archive explains its use. CHANGELOG.md lists the changes." ./*
 
   # A deployment replaces the whole site, so it is assembled from all releases. The newest version
-  # provides the top level, and each version keeps its folder in v/.
+  # provides the top level, and each version keeps its folder in v/. Pre-releases are left out by
+  # their tags, because `sort` would put v1.0.0-rc.1 after v1.0.0.
   pages:
     needs: release
+    if: ${{ !contains(github.ref_name, '-') }}
     runs-on: ubuntu-24.04
     permissions:
       contents: read
@@ -125,14 +129,14 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Assemble the site and set its address
         env:
           BASE: ${{ steps.pages.outputs.base_url }}
           GH_TOKEN: ${{ github.token }}
         run: |
           gh release list --exclude-drafts --exclude-pre-releases --limit 1000 \
-            --json tagName --jq '.[].tagName' | sort --version-sort > tags
+            --json tagName --jq '.[].tagName' | grep -E '^v[0-9.]+$' | sort --version-sort > tags
           mkdir versions
           while read -r tag; do
             name="bivalent-${tag#v}"
@@ -146,8 +150,8 @@ jobs:
             mv "$name" site
           done < tags
           mv versions/* site/v/
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -32,6 +32,7 @@ mod pbft_log;
 mod quorum_load;
 mod raft_sweep;
 mod register_sweep;
+mod release_workflow;
 mod store_scripts;
 mod stores_explored;
 mod tidy;
