@@ -1,5 +1,6 @@
 //! The chapter as a book: its live figures in mdBook, its EPUB and its PDF, and builds that must fail.
 
+use crate::element::in_column;
 use crate::read::{BUDGET, gzipped_size};
 use serde_json::json;
 use std::fs;
@@ -87,6 +88,34 @@ fn a_book_that_claims_what_is_not_so_is_not_built() {
     ] {
         assert!(said.contains(wrong), "{wrong} is not in: {said}");
     }
+}
+
+#[test]
+fn an_unknown_id_is_a_warning_unless_the_book_is_strict() {
+    for (settings, builds) in [("", true), ("strict = true", false)] {
+        let root = folder("unknown-id");
+        let write = |name: &str, text: &str| fs::write(root.join(name), text).expect("a file");
+        write("book.toml", &format!("[preprocessor.bivalent]\n{settings}\n"));
+        write("src/SUMMARY.md", "- [One](one.md)\n");
+        write("src/one.md", "```bivalent\ncap?len=1s\nview = nowhere\n```\n");
+        let made = BuiltBook::of(folder("unknown-id-built"), &root, "https://example.org/atlas");
+        let said = made.read("said");
+        assert!(said.contains("src/one.md:3: invalid value \"nowhere\" for view"), "{said}");
+        assert_eq!([made.done, said.contains("warning: src/")], [builds; 2], "{said}");
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_quarto_recipe_hides_the_caption_of_the_element() {
+    let manual = include_str!("../../../docs/books.md");
+    let (_, recipe) = manual.split_once("```{=html}").expect("the recipe");
+    let (html, _) = recipe.split_once("```").expect("the end of its HTML");
+    let element = "<bivalent-figure src=cap><span slot=caption>Raft</span></bivalent-figure>";
+    let html = html.replace("{{< include _raft.md >}}", element);
+    let browser = in_column(Screen::DESKTOP, &format!("<div id=fig-raft>{html}</div>"));
+    let is_shown = "return document.querySelector('[slot=caption]').checkVisibility()";
+    assert_eq!(browser.run(is_shown, &[]), json!(false));
 }
 
 #[test]
