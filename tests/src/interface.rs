@@ -1,11 +1,29 @@
-//! The recorded public interface of release 0.1.0, and the shapes of JSON values.
+//! The recorded public interface of each release, and the shapes of JSON values.
 
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// Returns the contents of tests/compatibility/interface-0.1.0.json.
-pub fn recorded() -> Value {
-    serde_json::from_str(include_str!("../compatibility/interface-0.1.0.json")).expect("JSON")
+const RECORDS: [&str; 2] = [
+    include_str!("../compatibility/interface-0.1.0.json"),
+    include_str!("../compatibility/interface-0.2.0.json"),
+];
+
+/// Returns a part of the interface, such as `flags`, from each release that has recorded it.
+fn parts(part: &str) -> impl Iterator<Item = Value> {
+    let read = move |text| serde_json::from_str::<Value>(text).expect("JSON").get(part).cloned();
+    let parts: Vec<_> = RECORDS.into_iter().filter_map(read).collect();
+    assert!(!parts.is_empty(), "no release has recorded {part}");
+    parts.into_iter()
+}
+
+/// Returns the items of a list, such as `calls`, from all releases.
+pub fn recorded_items(part: &str) -> Vec<Value> {
+    parts(part).flat_map(|list| list.as_array().expect("an array").clone()).collect()
+}
+
+/// Returns the keys and values of a table, such as `flags`, from all releases.
+pub fn recorded_entries(part: &str) -> Vec<(String, Value)> {
+    parts(part).flat_map(|table| table.as_object().expect("an object").clone()).collect()
 }
 
 /// Returns the strings of a JSON array.

@@ -5,8 +5,22 @@ use figure::image;
 use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
-const CORPUS: &str = include_str!("../../compatibility/links-0.1.0.tsv");
+/// The links of each release, and the SHA-256 hash of that file.
+const CORPUS: [(&str, &str); 2] = [
+    (
+        include_str!("../../compatibility/links-0.1.0.tsv"),
+        "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
+    ),
+    (
+        include_str!("../../compatibility/links-0.2.0.tsv"),
+        "e1aa0a6e648cfcdcc37c039665652108e2e7bf341f57061806f819ec152fb754",
+    ),
+];
 const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");
+
+fn corpus() -> impl Iterator<Item = &'static str> {
+    CORPUS.iter().flat_map(|(links, _)| links.lines())
+}
 
 fn link_of(line: &str) -> &str {
     line.split('\t').next().unwrap_or_default()
@@ -40,7 +54,7 @@ fn matches(recorded: &str, replayed: &str) -> bool {
 }
 
 fn replay(wanted: impl Fn(&str) -> bool) {
-    let lines = CORPUS.lines().filter(|line| wanted(line));
+    let lines = corpus().filter(|line| wanted(line));
     let corrected = |line| CORRECTIONS.lines().find(|it| link_of(it) == link_of(line));
     let lines: Vec<&str> = lines.map(|line| corrected(line).unwrap_or(line)).collect();
     assert!(lines.len() >= 20, "the corpus has too few of these links");
@@ -78,11 +92,10 @@ fn links_of_frontier_replay_as_recorded() {
 
 #[test]
 fn the_corpus_is_not_edited() {
-    assert_eq!(
-        format!("{:x}", Sha256::digest(CORPUS)),
-        "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
-        "corrections belong in tests/compatibility/corrections.tsv"
-    );
+    for (links, hash) in CORPUS {
+        let found = format!("{:x}", Sha256::digest(links));
+        assert_eq!(found, hash, "corrections belong in tests/compatibility/corrections.tsv");
+    }
 }
 
 #[test]
@@ -91,7 +104,7 @@ fn every_correction_is_documented() {
     let section = doc.split("\n## ").find(|section| section.starts_with("Corrected results"));
     let section = section.expect("a section on corrected results");
     for link in CORRECTIONS.lines().map(link_of) {
-        assert!(CORPUS.lines().any(|line| link_of(line) == link), "{link} is not in the corpus");
+        assert!(corpus().any(|line| link_of(line) == link), "{link} is not in the corpus");
         assert!(section.contains(&format!("`{link}`")), "docs/compatibility.md must list {link}");
     }
 }

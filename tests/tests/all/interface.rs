@@ -1,10 +1,10 @@
-//! Every link key of release 0.1.0 keeps its default and its values.
+//! Every link key of every release keeps its default and its values.
 
-use suite::interface::recorded;
+use suite::interface::recorded_entries;
 
 #[test]
 fn link_keys_keep_their_defaults_and_values() {
-    for (id, keys) in recorded()["link keys"].as_object().expect("diagrams") {
+    for (id, keys) in &recorded_entries("link keys") {
         let entry = lab::open::entry(id).expect(id);
         let words = |list: &str| keys[list].as_str().expect(list).split_whitespace();
         let read = |pair: &str| {

@@ -1,30 +1,76 @@
-//! The site and the element keep the interface of release 0.1.0. Additions pass; removals and changes
+//! The site and the element keep the interface of every release. Additions pass; removals and changes
 //! fail.
 
 use crate::embedding::{of_figure, reads, sees_live};
-use serde_json::json;
+use crate::reader::Reader;
+use serde_json::{Value, json};
 use std::fs;
+use std::path::Path;
 use suite::browser::Browser;
-use suite::interface::{missing_fields, recorded, strings};
+use suite::interface::{missing_fields, recorded_entries, recorded_items, strings};
 use suite::site;
+use xtask::tools::{command, run};
 
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
 fn the_site_keeps_its_addresses() {
-    let (recorded, dist) = (recorded(), xtask::site::dist());
-    for address in strings(&recorded["addresses"]) {
+    let dist = xtask::site::dist();
+    for address in strings(&recorded_items("addresses").into()) {
         let path = dist.join(address);
         assert!(path.is_file() || path.join("index.html").is_file(), "{address} is gone");
     }
-    for (page, anchors) in recorded["anchors"].as_object().expect("pages") {
+    for (page, anchors) in &recorded_entries("anchors") {
         let html = fs::read_to_string(dist.join(page).join("index.html")).expect(page);
         for anchor in anchors.as_str().expect("anchors").split(' ') {
             assert!(html.contains(&format!(" id=\"{anchor}\"")), "{page}#{anchor} is gone");
         }
     }
-    for (file, fields) in recorded["site json"].as_object().expect("files") {
+    for (file, fields) in &recorded_entries("site json") {
         let text = fs::read_to_string(dist.join(file)).expect(file);
         assert_eq!(missing_fields(fields, &text), [""; 0], "{file}");
+    }
+}
+
+#[test]
+#[ignore = "needs the packed release: cargo xtask test"]
+fn the_npm_package_keeps_its_entry_points() {
+    let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join("npm-entry-points");
+    let package = project.join("node_modules/bivalent-figure");
+    drop(fs::remove_dir_all(&project));
+    fs::create_dir_all(&package).expect("a folder");
+    let archive = format!("target/dist/bivalent-figure-{}.tgz", env!("CARGO_PKG_VERSION"));
+    let mut tar = command("tar");
+    tar.current_dir(&package).args(["--strip-components=1", "-xzf"]);
+    run(tar.arg(xtask::root().join(archive))).expect("the package");
+    let record = include_str!("../../compatibility/npm.json");
+    let mut node = command("node");
+    node.current_dir(&project).args(["--input-type=module", "-e", include_str!("entry-points.js")]);
+    run(node.arg(record)).expect("every entry point resolves");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_story_link_and_a_draft_of_release_0_2_0_open() {
+    let record = include_str!("../../compatibility/browser-0.2.0.json");
+    let record: Value = serde_json::from_str(record).expect("JSON");
+    let reader = Reader::at_a_desk(record["story link"].as_str().expect("a link"));
+    reader.sees(".byline", "A \"lost\" <write>");
+    reader.sees(".caption .serif", "Paris leads.");
+    reader.press_named("Next");
+    reader.sees(".caption", "Who leads?");
+    reader.press_named("Paris");
+    reader.sees(".outcome", "Another");
+
+    reader.run("Object.assign(localStorage, arguments[0])", &[record["storage"].clone()]);
+    reader.visits("hol/");
+    reader.visits("cap/");
+    reader.press_named("Share");
+    reader.sees("dialog", "Your own story");
+    reader.click("dialog section:nth-of-type(2) button");
+    let fields = "[...document.querySelectorAll('.editor :is(input, textarea)')]";
+    for text in ["A \"lost\" <write>", "Paris", "Paris is isolated.", "Who leads?", "A new leader."]
+    {
+        reader.wait_for(text, &format!("return {fields}.some(it => it.value === {})", json!(text)));
     }
 }
 

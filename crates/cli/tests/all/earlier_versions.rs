@@ -1,6 +1,7 @@
 //! Scripts and files from earlier versions still work.
 
 use crate::call::{bivalent, call, folder, root};
+use crate::manual::read;
 use std::fs;
 
 fn part(version: &str, index: u8) -> String {
@@ -61,9 +62,28 @@ fn sweep_parts_of_the_first_form_merge() {
 
 #[test]
 fn sweep_parts_of_the_second_form_merge_as_they_did() {
-    let merged = bivalent(&format!("merge {} {} --csv", part("1d4fb72", 0), part("1d4fb72", 1)));
-    let before = include_str!("../../../../tests/compatibility/sweeps/merged-1d4fb72.csv");
-    assert_eq!((merged.status, merged.out.replace("%25", "%")), (0, before.to_owned()));
+    for version in ["1d4fb72", "bca6c739"] {
+        let merged = bivalent(&format!("merge {} {} --csv", part(version, 0), part(version, 1)));
+        let before = read(&format!("tests/compatibility/sweeps/merged-{version}.csv"));
+        let [now, before] = [merged.out, before].map(|csv| csv.replace("%25", "%"));
+        assert_eq!((merged.status, now), (0, before), "{version}");
+    }
+}
+
+/// Other tests check `content/`, so a recorded file runs only if it differs from the file there.
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn story_lesson_and_incident_files_of_0_2_0_pass_their_check() {
+    for kind in ["stories", "incidents", "lessons"] {
+        let folder = root().join("tests/compatibility/files-0.2.0").join(kind);
+        for file in fs::read_dir(folder).expect(kind).map(|file| file.expect("a file")) {
+            let current = root().join("content").join(kind).join(file.file_name());
+            if fs::read(current).ok() != fs::read(file.path()).ok() {
+                let checked = call(&["story", "check", &file.path().to_string_lossy()], b"");
+                assert_eq!(checked.status, 0, "{}", checked.err);
+            }
+        }
+    }
 }
 
 #[test]

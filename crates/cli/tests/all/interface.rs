@@ -1,34 +1,55 @@
-//! The command keeps the interface of release 0.1.0. Additions pass; removals and changes fail.
+//! The command keeps the interface of every release. Additions pass; removals and changes fail.
 
 #[path = "../../../../tests/src/interface.rs"]
 mod record;
 
 use crate::call::{bivalent, call};
-use record::{missing_fields, recorded, strings};
+use record::{missing_fields, recorded_entries, recorded_items, strings};
+use std::collections::BTreeMap;
+
+/// Returns the help of each option of a command, by each of the option's flags.
+fn options(command: &str) -> BTreeMap<String, String> {
+    let help = bivalent(&format!("{command} --help"));
+    assert_eq!(help.status, 0, "{command}");
+    let lines: Vec<&str> = help.out.lines().map(str::trim_start).collect();
+    let mut options = BTreeMap::new();
+    for option in lines.chunk_by(|_, next| !next.starts_with('-') && !next.is_empty()) {
+        // An option's line starts with its flags, and two spaces end them.
+        let head = option[0].split("  ").next().unwrap_or_default();
+        let flags = head.split([' ', ',', '[']).filter(|word| word.starts_with('-'));
+        flags.for_each(|flag| _ = options.entry(flag.to_owned()).or_insert(option.join(" ")));
+    }
+    options
+}
 
 #[test]
-fn every_command_keeps_its_flags() {
-    for (command, flags) in recorded()["flags"].as_object().expect("commands") {
-        let help = bivalent(&format!("{command} --help"));
-        assert_eq!(help.status, 0, "{command}");
-        // An option's line starts with its flags, and two spaces end them.
-        let lines = help.out.lines().map(str::trim_start).filter(|line| line.starts_with('-'));
-        let heads = lines.filter_map(|line| line.split("  ").next());
-        let offered: Vec<&str> = heads.flat_map(|head| head.split([' ', ',', '['])).collect();
-        for flag in strings(flags) {
-            assert!(offered.contains(&flag), "{command} has lost {flag}");
+fn every_command_keeps_its_flags_and_their_defaults() {
+    for (command, flags) in recorded_entries("flags") {
+        let offered = options(&command);
+        for flag in strings(&flags) {
+            assert!(offered.contains_key(flag), "{command} has lost {flag}");
+        }
+    }
+    for (command, defaults) in recorded_entries("flag defaults") {
+        let offered = options(&command);
+        for (flag, default) in defaults.as_object().expect("flags") {
+            let default = format!("[default: {}]", default.as_str().expect("a text"));
+            assert!(offered[flag].contains(&default), "{command} {flag} has lost {default}");
         }
     }
 }
 
 #[test]
 fn every_call_keeps_its_status_fields_and_columns() {
-    for recorded in recorded()["calls"].as_array().expect("calls") {
+    for recorded in &recorded_items("calls") {
         let args = strings(&recorded["args"]);
         let called = call(&args, recorded["stdin"].as_str().unwrap_or_default().as_bytes());
         assert_eq!(called.status, recorded["status"], "{args:?}: {}", called.err);
         if recorded["json"].is_array() {
             assert_eq!(missing_fields(&recorded["json"], &called.out), [""; 0], "{args:?}");
+        }
+        if let Some(text) = recorded["contains"].as_str() {
+            assert!(called.out.contains(text), "{args:?} no longer prints {text}");
         }
         if let Some(columns) = recorded["columns"].as_str() {
             // Programs may read columns by position, so new columns come after the recorded ones.
