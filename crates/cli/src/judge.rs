@@ -1,5 +1,7 @@
 //! `bivalent judge`: checks an imported history.
 
+mod upgrade;
+
 use crate::ExitStatus;
 use crate::interrupt::Interrupt;
 use crate::text::{self, Align, duration, pluralize, read_input, table, wrapped};
@@ -242,9 +244,15 @@ fn check(
         }
         Err(ImportError::At(at)) => bail!("{name}:{}:{}: {}", at.line, at.column, at.message),
         Err(error @ ImportError::Init(_)) => bail!("--init: {error}"),
+        Err(error @ ImportError::Isolation(_)) if args.isolation.is_some() => {
+            bail!("{name}: {error}; remove or change --isolation")
+        }
         Err(error) => bail!("{name}: {error}"),
     };
     let found = history.result();
+    if let Some(warning) = upgrade::warning(args, history.model(), &found) {
+        text::say(&format!("warning: {warning}\n"));
+    }
     if args.json {
         serde_json::to_writer(&mut out, &found.json_report())?;
         writeln!(out)?;

@@ -106,3 +106,41 @@ fn sweep_parts_of_mixed_or_later_versions_are_refused() {
         assert!(refused.status == 3 && refused.err.contains(reason), "{other}: {}", refused.err);
     }
 }
+
+/// Returns a history in which one process performs the operations in order.
+fn history(operations: &[(&str, &str, &str)]) -> String {
+    let event =
+        |kind, f, value| format!("{{:process 0, :type :{kind}, :f :{f}, :value {value}}}\n");
+    let events = |&(f, argument, result)| event("invoke", f, argument) + &event("ok", f, result);
+    operations.iter().map(events).collect()
+}
+
+#[test]
+fn judge_names_the_flag_that_restores_the_answer_of_0_1_0() {
+    let (add, fresh) = (("add", "1", "1"), ("read", "nil", "[1]"));
+    let is_final = history(&[add, ("read", "nil, :final? true", "[1], :final? true")]);
+    let append = ("txn", "[[:append :x 1]]", "[[:append :x 1]]");
+    let read = |list| ("txn", "[[:r :x nil]]", list);
+    let forgets = history(&[append, read("[[:r :x []]]"), read("[[:r :x [1]]]")]);
+    let (stale, causal) = (history(&[add, ("read", "nil", "[]"), fresh]), "--isolation causal");
+    for (history, flags, now, restoring, before) in [
+        (stale, "", (0, "holds"), "--model set", (1, "not-linearizable")),
+        (is_final, "", (0, "holds"), "--model set", (0, "linearizable")),
+        (history(&[add]), "", (2, "unknown"), "--model set", (0, "linearizable")),
+        (forgets, causal, (1, "violated"), "--isolation causal-without-sessions", (0, "holds")),
+    ] {
+        for (flags, (status, verdict), warns) in [(flags, now, true), (restoring, before, false)] {
+            let args = format!("judge - --json {flags}");
+            let called = call(&args.split_whitespace().collect::<Vec<_>>(), history.as_bytes());
+            assert_eq!((called.status, &called.json()["verdict"]), (status, &verdict.into()));
+            assert_eq!(called.err.contains(restoring), warns, "{flags}: {}", called.err);
+        }
+    }
+    for (history, args) in [
+        (history(&[add, fresh]), &["judge", "-"][..]),
+        (history(&[add]), &["judge", "-", "--model", "g-set"]),
+        (history(&[append, read("[[:r :x [1]]]")]), &["judge", "-", "--isolation", "causal"]),
+    ] {
+        assert_eq!(call(args, history.as_bytes()).err, "", "{history}");
+    }
+}
