@@ -68,6 +68,8 @@ pub struct Metric {
     pub label: &'static str,
     /// The unrounded value in `unit`, or `None` if there was nothing to measure.
     pub amount: Option<Amount>,
+    /// The value to display instead, if it has fewer significant digits than `decimals` shows.
+    pub rounded: Option<Amount>,
     /// The unit. It is empty for counts.
     pub unit: &'static str,
     /// A qualifier, such as a total ("of 52") or a method ("exact"). It may be empty.
@@ -82,8 +84,8 @@ impl Metric {
     /// Creates a metric without a unit, displayed without decimals.
     #[must_use]
     pub fn new(id: &'static str, label: &'static str, value: Option<f64>) -> Self {
-        let amount = value.and_then(Amount::new);
-        Self { id, label, amount, unit: "", note: String::new(), decimals: 0, beside: false }
+        let (amount, note) = (value.and_then(Amount::new), String::new());
+        Self { id, label, amount, rounded: None, unit: "", note, decimals: 0, beside: false }
     }
 
     /// Creates a metric for a count.
@@ -130,6 +132,12 @@ impl Metric {
         Self { decimals, ..self }
     }
 
+    /// Sets the value to display and its number of decimal places. The amount stays exact.
+    #[must_use]
+    pub fn displayed_as(self, (value, decimals): (f64, u32)) -> Self {
+        Self { rounded: Amount::new(value), decimals, ..self }
+    }
+
     /// Sets the qualifier, such as a total or a method.
     #[must_use]
     pub fn note(self, note: impl Into<String>) -> Self {
@@ -140,7 +148,7 @@ impl Metric {
     #[must_use]
     pub fn text(&self) -> String {
         let text = |amount: Amount| number::decimal(amount.get(), self.decimals);
-        self.amount.map_or_else(|| "\u{2013}".to_owned(), text)
+        self.rounded.or(self.amount).map_or_else(|| "\u{2013}".to_owned(), text)
     }
 
     /// Returns the unit and the qualifier for display.

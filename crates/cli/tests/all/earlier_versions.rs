@@ -144,3 +144,15 @@ fn judge_names_the_flag_that_restores_the_answer_of_0_1_0() {
         assert_eq!(call(args, history.as_bytes()).err, "", "{history}");
     }
 }
+
+#[test]
+fn only_the_text_of_an_estimate_is_rounded() {
+    let run = bivalent("run evidence-cost --json").json();
+    for id in ["cost", "best", "dead"] {
+        let metrics = run["readout"].as_array().expect("metrics");
+        let metric = metrics.iter().find(|metric| metric["id"] == id).expect(id);
+        let text: f64 = metric["text"].as_str().and_then(|it| it.parse().ok()).expect("a number");
+        let error = (metric["value"].as_f64().expect("a number") / text - 1.0).abs();
+        assert!(error > 0.0 && error < 0.05, "{metric}");
+    }
+}

@@ -85,13 +85,13 @@ impl ClusterDiagram for EvidenceCost {
     fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let own = self.costs.own(params);
         let estimate = |id, label, value: Option<f64>| {
-            let (value, places) = value.map(costs::rounded).unzip();
-            Metric::new(id, label, value).decimals(places.unwrap_or(0)).auxiliary()
+            let metric = Metric::new(id, label, value).auxiliary();
+            value.map(costs::rounded).into_iter().fold(metric, Metric::displayed_as)
         };
         let best = self.costs.cheapest(params, params.kind).map(|(life, _)| life);
         let note = if own.usable { "" } else { costs::UNUSABLE };
         let dead = own.dead.map(|dead| us(dead) / 1e3);
-        // The rate is an exact count, so only its display is rounded.
+        // The rate is an exact count, so its display keeps all whole digits.
         let rate = Metric::new("rate", "message rate", Some(own.rate));
         let mut readout = vec![
             estimate("cost", "yearly cost", own.total(params)).unit("$").note(note),
