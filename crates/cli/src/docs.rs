@@ -5,6 +5,7 @@
 
 mod catalogue;
 mod limits;
+mod reference;
 mod verdicts;
 
 use crate::{ExitStatus, STATUSES, helps};
@@ -25,7 +26,7 @@ pub struct Args {
 
 const NOTES: &str = "\
 If a page already exists, only its generated regions are updated. Use an empty folder to get the
-whole manual of this version.
+whole manual of this version. The file reference.md joins the reference pages into one.
 
 Example:
   bivalent docs manual";
@@ -46,14 +47,15 @@ const PAGES: [(&str, &str); 19] = pages!(
 const REGION_START: &str = "<!-- generated: ";
 const REGION_END: &str = "<!-- end -->";
 
-/// The start of a glossary from version 0.1.0, which generated the whole file.
-const LEGACY_HEADER: &str = "<!-- Written by `bivalent docs`";
+/// The start of a file that is generated as a whole: `reference.md`, or a glossary from 0.1.0.
+const GENERATED_HEADER: &str = "<!-- Written by `bivalent docs`";
 
 /// Writes every page, and prints its path.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let dir = &args.dir;
     fs::create_dir_all(dir).with_context(|| dir.display().to_string())?;
-    for (name, built_in) in PAGES {
+    let reference = reference::page(&PAGES);
+    for (name, built_in) in PAGES.into_iter().chain([("reference.md", reference.as_str())]) {
         let path = dir.join(name);
         update(&path, built_in).with_context(|| path.display().to_string())?;
         writeln!(out, "{}", path.display())?;
@@ -67,7 +69,7 @@ fn update(path: &Path, built_in: &str) -> Result<()> {
         Err(error) if error.kind() == ErrorKind::NotFound => None,
         other => Some(other?),
     };
-    let editable = existing.as_deref().filter(|text| !text.starts_with(LEGACY_HEADER));
+    let editable = existing.as_deref().filter(|text| !text.starts_with(GENERATED_HEADER));
     let page = fill_regions(editable.unwrap_or(built_in))?;
     // The command embeds the pages, so writing an unchanged page would cause a rebuild.
     if existing.as_ref() != Some(&page) {

@@ -67,6 +67,7 @@ fn write_manual(dir: &Path) {
 fn generated_regions_are_current() {
     if std::env::var_os("UPDATE").is_some() {
         write_manual(&root().join("docs"));
+        fs::remove_file(root().join("docs/reference.md")).expect("the joined reference");
     }
     let dir = folder("manual-current");
     write_manual(&dir.join("docs"));
@@ -88,6 +89,24 @@ fn an_existing_page_keeps_its_prose() {
     assert_eq!(written("limits.md"), page("64 KiB"));
     assert_eq!(written("diagrams.md"), "No regions.");
     assert!(written("glossary.md").starts_with("# Glossary"), "a glossary of 0.1.0 is replaced");
+}
+
+#[test]
+fn the_reference_of_0_1_0_is_replaced_by_the_current_one() {
+    let dir = folder("manual-reference");
+    fs::write(dir.join("reference.md"), "<!-- Written by `bivalent docs` -->").expect("a file");
+    write_manual(&dir);
+    let reference = fs::read_to_string(dir.join("reference.md")).expect("the reference");
+    for (heading, part) in [
+        ("Links", "\n### Interventions\n"),
+        ("Diagrams", "| `checkquorum` |"),
+        ("Models", "two-phase-commit"),
+        ("Commands", "Usage: bivalent story"),
+        ("Fields", "`readout[].value`"),
+        ("Histories", "\n#### Isolation levels\n"),
+    ] {
+        assert!(section(&reference, heading).contains(part), "{heading} lacks {part}");
+    }
 }
 
 #[test]

@@ -1,0 +1,29 @@
+//! `reference.md`, which joins the reference pages of the manual into one file.
+
+/// The heading of each section, and the page that it comes from.
+const SECTIONS: [(&str, &str); 6] = [
+    ("Links", "links.md"),
+    ("Diagrams", "diagrams.md"),
+    ("Models", "model-checking.md"),
+    ("Commands", "command-line.md"),
+    ("Fields", "output-formats.md"),
+    ("Histories", "histories.md"),
+];
+
+/// Returns the file's text. `pages` has the file name and the text of each page of the manual.
+pub fn page(pages: &[(&str, &str)]) -> String {
+    let mut out =
+        format!("{}. Edits are overwritten. -->\n\n# Reference\n", super::GENERATED_HEADER);
+    for (heading, file) in SECTIONS {
+        out += &format!("\n## {heading}\n");
+        let text = pages.iter().find(|(name, _)| *name == file).map_or("", |(_, text)| text);
+        let mut is_code = false;
+        // The section's heading replaces the page's title, and the other headings move down a level.
+        for line in text.lines().skip(1) {
+            is_code ^= line.starts_with("```");
+            out.extend([if !is_code && line.starts_with('#') { "#" } else { "" }, line, "\n"]);
+        }
+    }
+    // The regions are already current, and filling them again would restore their headings.
+    out.replace(super::REGION_START, "<!-- ")
+}
