@@ -5,6 +5,7 @@ mod render;
 use crate::{ExitStatus, text};
 use anyhow::{Result, anyhow, bail};
 use diagrams::ENTRIES;
+use lessons::Observed;
 use lessons::story::{self, ReachedStep, Story};
 use std::io::Write;
 use std::path::Path;
@@ -20,7 +21,7 @@ pub struct Args {
 #[derive(clap::Subcommand)]
 enum Action {
     /// Run a story, print its steps and check its expectations
-    Check(StoryFile),
+    Check(CheckArgs),
     /// Write a numbered picture of each step, and an animation
     Render(render::Args),
     /// Print the HTML that shows a story in a page
@@ -29,8 +30,9 @@ enum Action {
 
 const NOTES: &str = "\
 A story is a TOML file with captioned steps. \"Make a story\" in a diagram's Share dialog writes
-one. An invalid file gives status 3, with the file and the line. An expectation that is not met
-gives status 1. Run `bivalent story ACTION --help` for the options of an action.
+one. An invalid file gives status 3, with the file and the line. An expected fact that is false
+gives status 1. Expected wording that is not found gives a warning, or status 1 with --strict.
+Run `bivalent story ACTION --help` for the options of an action.
 
 Examples:
   bivalent story check raft.toml
@@ -44,6 +46,18 @@ struct StoryFile {
     /// The id of the story to use, if the file has several
     #[arg(long, value_name = "ID")]
     example: Option<String>,
+    /// Treat expected wording that is not found as a failure instead of a warning
+    #[arg(long)]
+    strict: bool,
+}
+
+#[derive(clap::Args)]
+struct CheckArgs {
+    #[command(flatten)]
+    source: StoryFile,
+    /// Also print the facts at each step, as expectations to copy into the file
+    #[arg(long)]
+    facts: bool,
 }
 
 #[derive(clap::Args)]
@@ -62,27 +76,47 @@ struct EmbedArgs {
 /// Runs the action.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     match &args.action {
-        Action::Check(source) => check(source, out),
+        Action::Check(args) => check(args, out),
         Action::Render(args) => render::run(args, out),
         Action::Embed(args) => embed(args, out),
     }
 }
 
-fn check(source: &StoryFile, out: &mut dyn Write) -> Result<ExitStatus> {
-    let mut status = ExitStatus::Holds;
+fn check(CheckArgs { source, facts }: &CheckArgs, out: &mut dyn Write) -> Result<ExitStatus> {
+    let mut worst = Outcome::Met;
     for story in source.stories()? {
         let mut report = format!("{}\n", one_line(&story.title));
-        let result = source.play(&story, |step| report += &summary(&step));
+        let outcome = source.play(&story, |step| {
+            report += &summary(&step);
+            if *facts {
+                let observed = Observed { figure: step.figure, since: step.since, log: &step.log };
+                report.extend(observed.facts().iter().map(|line| format!("     {line}\n")));
+            }
+        });
         write!(out, "{report}")?;
         out.flush()?;
-        if result? == ExitStatus::Violated {
-            status = ExitStatus::Violated;
-        }
+        worst = worst.max(outcome?);
     }
-    if status == ExitStatus::Holds {
-        writeln!(out, "All steps are valid, and all expectations are met.")?;
+    match worst {
+        Outcome::Met => writeln!(out, "All steps are valid, and all expectations are met.")?,
+        Outcome::Reworded => writeln!(out, "All steps are valid, but some wording differs.")?,
+        Outcome::Failed => {}
     }
-    Ok(status)
+    Ok(worst.status())
+}
+
+/// The result of comparing a story's expectations with its runs, from best to worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Outcome {
+    Met,
+    Reworded,
+    Failed,
+}
+
+impl Outcome {
+    fn status(self) -> ExitStatus {
+        if self == Self::Failed { ExitStatus::Violated } else { ExitStatus::Holds }
+    }
 }
 
 /// The largest number of event log lines that are printed for a step.
@@ -109,7 +143,7 @@ fn one_line(text: &str) -> String {
 
 fn embed(args: &EmbedArgs, out: &mut dyn Write) -> Result<ExitStatus> {
     let story = args.source.only_story()?;
-    let status = args.source.play(&story, |_| {})?;
+    let status = args.source.play(&story, |_| {})?.status();
     let image = |number| {
         let folder = args.images.as_deref()?.trim_end_matches('/');
         Some(format!("{folder}/{}-{number}.svg", args.source.stem(&story)))
@@ -162,10 +196,18 @@ impl StoryFile {
     }
 
     /// Plays a story, and reports each expectation that is not met on standard error.
-    fn play(&self, story: &Story, visit: impl FnMut(ReachedStep<'_>)) -> Result<ExitStatus> {
+    fn play(&self, story: &Story, visit: impl FnMut(ReachedStep<'_>)) -> Result<Outcome> {
         let name = self.name();
         let unmet = story.play(ENTRIES, visit).map_err(|problem| anyhow!("{name}:{problem}"))?;
-        unmet.iter().for_each(|problem| text::say(&format!("{name}:{problem}\n")));
-        Ok(if unmet.is_empty() { ExitStatus::Holds } else { ExitStatus::Violated })
+        let mut worst = Outcome::Met;
+        for problem in unmet {
+            let (outcome, prefix) = match problem.is_wording && !self.strict {
+                true => (Outcome::Reworded, "warning: "),
+                false => (Outcome::Failed, ""),
+            };
+            text::say(&format!("{prefix}{name}:{problem}\n"));
+            worst = worst.max(outcome);
+        }
+        Ok(worst)
     }
 }

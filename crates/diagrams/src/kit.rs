@@ -13,6 +13,7 @@
 //! - `parts` has common legend symbols, menu entries and text.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
+//! - `facts` converts the protocols' notes to the facts that authors can expect.
 //! - `item_results` encodes the results of auxiliary runs for transfer between workers.
 //! - `plot` draws the axes and direct labels of a large chart.
 //! - `setups` has store configurations that are modelled on real products.
@@ -23,6 +24,8 @@ pub mod history;
 pub(crate) mod agreement;
 pub(crate) mod batch;
 pub(crate) mod cluster;
+#[cfg(feature = "files")]
+pub(crate) mod facts;
 pub(crate) mod geography;
 pub(crate) mod item_results;
 pub(crate) mod lanes;

@@ -1,5 +1,6 @@
 //! The data that a run exports: its trace and its client history.
 
+use crate::Fact;
 use machine::Time;
 use scene::Target;
 use serde::Serialize;
@@ -21,13 +22,42 @@ pub struct TraceEvent {
     pub targets: Vec<Target>,
     /// For a timeout, the time at which its timer was set.
     pub set: Option<Time>,
+    /// The facts that only the protocol knows. [`TraceEvent::facts`] completes them.
+    pub details: Vec<Fact>,
 }
 
 impl TraceEvent {
     /// Creates an event without a message, a timer or extra targets.
     #[must_use]
     pub fn new(at: Time, kind: TraceKind, process: Option<String>, text: String) -> Self {
-        Self { at, kind, process, message: None, text, targets: Vec::new(), set: None }
+        let (targets, details) = (Vec::new(), Vec::new());
+        Self { at, kind, process, message: None, text, targets, set: None, details }
+    }
+
+    /// Adds facts that only the protocol knows.
+    #[must_use]
+    pub fn with_details(mut self, details: impl IntoIterator<Item = Fact>) -> Self {
+        self.details.extend(details);
+        self
+    }
+
+    /// Returns the facts of the event, each with the event's process as the field `node`.
+    #[must_use]
+    pub fn facts(&self) -> Vec<Fact> {
+        let mut facts = self.details.clone();
+        if let Some(kind) = self.kind.fact_kind() {
+            if facts.iter().all(|fact| fact.kind != kind) {
+                facts.insert(0, Fact::new(kind));
+            }
+            let own = facts.iter_mut().find(|fact| fact.kind == kind);
+            if let (Some(fact), Some(TraceMessage { from, to, .. })) = (own, &self.message) {
+                fact.fields.extend([("from", from.clone()), ("to", to.clone())]);
+            }
+        }
+        for fact in facts.iter_mut().filter(|fact| fact.field("node").is_none()) {
+            fact.fields.splice(..0, self.process.clone().map(|process| ("node", process)));
+        }
+        facts
     }
 
     /// Creates the event for the expiry of a timer that was set at time `set`.
@@ -99,6 +129,25 @@ pub enum TraceKind {
     Network,
     /// An intervention was not possible.
     Impossible,
+}
+
+impl TraceKind {
+    /// Returns the kind of the fact that every such event has, if it has one without details.
+    fn fact_kind(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Sent => "sent",
+            Self::Arrived => "arrived",
+            Self::Lost => "lost",
+            Self::Timeout => "timeout",
+            Self::Suspected => "suspected",
+            Self::Trusted => "trusted",
+            Self::Crash => "crash",
+            Self::Restart => "restart",
+            Self::Pause => "pause",
+            Self::Resume => "resume",
+            Self::Client | Self::Server | Self::Network | Self::Impossible => return None,
+        })
+    }
 }
 
 /// An event in a client history, in the form that consistency checkers read.

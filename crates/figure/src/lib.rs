@@ -25,6 +25,8 @@ pub mod work_items;
 #[cfg(feature = "files")]
 pub mod export;
 #[cfg(feature = "files")]
+mod fact;
+#[cfg(feature = "files")]
 pub mod image;
 
 use machine::Time;
@@ -40,6 +42,8 @@ pub use crate::entry::{
 pub use crate::export::{
     Access, HistoryEvent, HistoryEventKind, TraceEvent, TraceKind, TraceMessage,
 };
+#[cfg(feature = "files")]
+pub use crate::fact::Fact;
 pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Headline, Tone};
 pub use crate::report::{

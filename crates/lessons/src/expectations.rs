@@ -1,8 +1,29 @@
 //! The results that a caption relies on, and the comparison of those results with a run.
+//!
+//! An expectation is about a fact or about wording. A fact is the same in every release. Wording
+//! may change, so a caller may treat a difference in wording as a warning.
 
-use figure::{LogLine, Metric, Report, Verdict};
-use serde::Deserialize;
+mod event;
+mod metric;
+
+pub use event::EventPattern;
+
+use figure::{Figure, LogLine, Report, Tone, Verdict};
+use machine::Time;
+use serde::{Deserialize, Deserializer, de};
 use std::collections::BTreeMap;
+
+const STATUSES: [&str; 4] = ["holds", "violated", "unknown", "waiting"];
+
+const TONES: [(&str, Tone); 4] = [
+    ("holds", Tone::Holds),
+    ("violated", Tone::Violated),
+    ("waiting", Tone::Waiting),
+    ("measured", Tone::Measured),
+];
+
+/// The largest number of events in [`Observed::facts`].
+const EVENTS_MAX: usize = 25;
 
 /// The expected results at one moment of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -11,13 +32,77 @@ pub struct Expectations {
     /// By verdict id: `holds`, `violated`, `unknown`, `waiting`, or the verdict's exact label.
     #[serde(default)]
     pub verdict: BTreeMap<String, String>,
-    /// By metric id: the value as it is displayed, such as `295.0 ms`, or a bound, such as `> 0`.
+    /// By metric id: a value such as `= 295`, a bound such as `> 0`, or the displayed text.
     #[serde(default)]
     pub metric: BTreeMap<String, String>,
+    /// The kind of the result.
+    #[serde(default, deserialize_with = "tone")]
+    pub tone: Option<Tone>,
+    /// The events that must have happened.
+    #[serde(default, deserialize_with = "event::one_or_more")]
+    pub event: Vec<EventPattern>,
     /// Text that the result's title or sentence must contain.
     pub result: Option<String>,
     /// Text that a line of the event log must contain.
     pub log: Option<String>,
+}
+
+/// The part of a run that expectations are compared with.
+#[derive(Clone, Copy)]
+pub struct Observed<'a> {
+    /// The figure, at the moment of the expectations.
+    pub figure: &'a dyn Figure,
+    /// The moment after which events count.
+    pub since: Time,
+    /// The event log since that moment.
+    pub log: &'a [LogLine],
+}
+
+impl Observed<'_> {
+    /// Returns the lines of TOML that expect the facts of this moment.
+    #[must_use]
+    pub fn facts(self) -> Vec<String> {
+        let Report { headline, verdicts, readout, .. } = self.figure.report();
+        let mut lines = vec![format!("expect.tone = {:?}", tone_name(headline.tone))];
+        lines.extend(
+            verdicts.iter().map(|it| format!("expect.verdict.{} = {:?}", it.id, status(it))),
+        );
+        lines.extend(
+            readout.iter().map(|it| format!("expect.metric.{} = {:?}", it.id, metric::as_fact(it))),
+        );
+        let events = event::between(self.figure, self.since);
+        let events = event::listed(&events, EVENTS_MAX, event::is_notable);
+        if !events.is_empty() {
+            lines.push("expect.event = [".to_owned());
+            lines.extend(events.iter().map(|event| format!("  {event:?},")));
+            lines.push("]".to_owned());
+        }
+        lines
+    }
+}
+
+/// An expectation that a run does not meet.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unmet {
+    /// The expected and the actual result.
+    pub message: String,
+    /// True if the expectation is about wording, and no fact is known to contradict it.
+    pub is_wording: bool,
+}
+
+/// Creates the report of a false fact.
+impl From<String> for Unmet {
+    fn from(message: String) -> Self {
+        Self { message, is_wording: false }
+    }
+}
+
+impl Unmet {
+    /// Creates the report of a text that was not found. `key` expects the same as a fact.
+    fn wording(message: &str, key: &str) -> Self {
+        let message = format!("{message}. Wording can change between releases, so expect {key}");
+        Self { message, is_wording: true }
+    }
 }
 
 impl Expectations {
@@ -27,39 +112,70 @@ impl Expectations {
         *self == Self::default()
     }
 
-    /// Returns a message for each expectation that the report or the event log does not meet.
+    /// Parses the name of a result's tone.
+    ///
+    /// # Errors
+    /// Returns a message with the valid names.
+    pub fn parse_tone(name: &str) -> Result<Tone, String> {
+        let found = TONES.iter().find(|(known, _)| *known == name).map(|(_, tone)| *tone);
+        let names = || TONES.map(|(name, _)| name).join(", ");
+        found.ok_or_else(|| format!("invalid tone {name:?}; expected one of {}", names()))
+    }
+
+    /// Returns each expectation that the run does not meet.
     #[must_use]
-    pub fn failures(&self, report: &Report, log: &[LogLine]) -> Vec<String> {
-        let mut failures = Vec::new();
+    pub fn unmet(&self, observed: Observed<'_>) -> Vec<Unmet> {
+        let mut unmet = self.unmet_in(&observed.figure.report(), observed.log);
+        // Finding the events replays the run.
+        if !self.event.is_empty() {
+            let events = event::between(observed.figure, observed.since);
+            unmet.extend(self.event.iter().filter_map(|it| it.failure(&events)).map(Unmet::from));
+        }
+        unmet
+    }
+
+    fn unmet_in(&self, report: &Report, log: &[LogLine]) -> Vec<Unmet> {
+        let mut unmet = Vec::new();
         for (id, expected) in &self.verdict {
-            match report.verdicts.iter().find(|verdict| verdict.id == id) {
-                Some(verdict) if [status(verdict), &verdict.label].contains(&&**expected) => {}
-                Some(verdict) => failures.push(format!(
-                    "verdict {id}: expected {expected}, found {} ({})",
-                    status(verdict),
-                    verdict.label
-                )),
-                None => failures.push(format!("the run has no verdict {id}")),
-            }
+            unmet.extend(match report.verdicts.iter().find(|verdict| verdict.id == id) {
+                Some(verdict) => unmet_verdict(verdict, expected),
+                None => Some(Unmet::from(format!("the run has no verdict {id}"))),
+            });
         }
         for (id, expected) in &self.metric {
-            match report.readout.iter().find(|metric| metric.id == id) {
-                Some(metric) if meets(metric, expected) => {}
-                Some(metric) => failures
-                    .push(format!("metric {id}: expected {expected}, found {}", displayed(metric))),
-                None => failures.push(format!("the run has no metric {id}")),
-            }
+            unmet.extend(match report.readout.iter().find(|metric| metric.id == id) {
+                Some(metric) => metric::unmet(metric, expected),
+                None => Some(Unmet::from(format!("the run has no metric {id}"))),
+            });
         }
         let result = format!("{}. {}", report.headline.title, report.headline.sentence);
+        if let Some(tone) = self.tone.filter(|tone| *tone != report.headline.tone) {
+            let (expected, found) = (tone_name(tone), tone_name(report.headline.tone));
+            unmet.push(Unmet::from(format!("tone: expected {expected}, found {found} ({result})")));
+        }
         if let Some(text) = self.result.as_ref().filter(|text| !result.contains(*text)) {
-            failures.push(format!("result: expected {text:?}, found {result:?}"));
+            let message = format!("result: expected {text:?}, found {result:?}");
+            unmet.push(Unmet::wording(&message, "a tone, a verdict or a metric"));
         }
         let is_logged = |text: &str| log.iter().any(|line| line.words.contains(text));
         if let Some(text) = self.log.as_ref().filter(|text| !is_logged(text)) {
             let latest: Vec<_> = log.iter().rev().take(8).map(|line| &line.words).collect();
-            failures.push(format!("log: expected {text:?}; the latest lines are {latest:?}"));
+            let message = format!("log: expected {text:?}; the latest lines are {latest:?}");
+            unmet.push(Unmet::wording(&message, "an event"));
         }
-        failures
+        unmet
+    }
+}
+
+fn unmet_verdict(verdict: &Verdict, expected: &str) -> Option<Unmet> {
+    let (Verdict { id, label, .. }, found) = (verdict, status(verdict));
+    let message = format!("verdict {id}: expected {expected}, found {found} ({label})");
+    if [found, label].contains(&expected) {
+        None
+    } else if STATUSES.contains(&expected) {
+        Some(Unmet::from(message))
+    } else {
+        Some(Unmet::wording(&message, &format!("one of {}", STATUSES.join(", "))))
     }
 }
 
@@ -67,26 +183,22 @@ fn status(verdict: &Verdict) -> &'static str {
     if verdict.waiting { "waiting" } else { verdict.standing.as_str() }
 }
 
-fn displayed(metric: &Metric) -> String {
-    format!("{} {}", metric.text(), metric.unit).trim_end().to_owned()
+fn tone_name(tone: Tone) -> &'static str {
+    TONES.iter().find(|(_, known)| *known == tone).map_or("", |(name, _)| name)
 }
 
-fn meets(metric: &Metric, expected: &str) -> bool {
-    let difference = |bound: &str| Some(metric.amount?.get() - bound.trim().parse::<f64>().ok()?);
-    match expected.split_at_checked(1) {
-        Some((">", bound)) => difference(bound).is_some_and(|by| by > 0.0),
-        Some(("<", bound)) => difference(bound).is_some_and(|by| by < 0.0),
-        _ => displayed(metric) == expected,
-    }
+fn tone<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Tone>, D::Error> {
+    Expectations::parse_tone(&String::deserialize(from)?).map(Some).map_err(de::Error::custom)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use figure::Metric;
     use figure::VerdictStatus::Holds;
-    use machine::Time;
 
-    fn failures(expectations: &str) -> Vec<String> {
+    /// Returns `is_wording` of each expectation that is not met.
+    fn unmet(expectations: &str) -> Vec<bool> {
         let untested = Verdict::new("safe", "no conflict", Holds, "").waiting_unless(false, "");
         let report = Report {
             verdicts: vec![Verdict::new("live", "all decided", Holds, ""), untested],
@@ -94,7 +206,8 @@ mod tests {
             ..Report::default()
         };
         let expectations: Expectations = toml::from_str(expectations).expect("valid TOML");
-        expectations.failures(&report, &[LogLine::new(Time::ZERO, "A crashes")])
+        let unmet = expectations.unmet_in(&report, &[LogLine::new(Time::ZERO, "A crashes")]);
+        unmet.iter().map(|it| it.is_wording).collect()
     }
 
     #[test]
@@ -103,27 +216,27 @@ mod tests {
             "verdict = { live = 'holds', safe = 'waiting' }",
             "verdict.live = 'all decided'",
             "metric.stale = '3'",
-            "metric.stale = '> 2'",
-            "metric.stale = '< 4'",
+            "tone = 'waiting'",
             "log = 'A crashes'",
         ] {
-            assert_eq!(failures(text), [""; 0], "{text}");
+            assert_eq!(unmet(text), [false; 0], "{text}");
         }
     }
 
     #[test]
-    fn false_expectations_fail() {
-        for text in [
-            "verdict.live = 'violated'",
-            "verdict.safe = 'holds'",
-            "verdict.other = 'holds'",
-            "metric.stale = '> 3'",
-            "metric.stale = '< three'",
-            "metric.other = '3'",
-            "log = 'B crashes'",
-            "result = 'Not available'",
+    fn a_false_expectation_is_about_a_fact_or_about_wording() {
+        for (text, is_wording) in [
+            ("verdict.live = 'violated'", false),
+            ("verdict.safe = 'holds'", false),
+            ("verdict.other = 'holds'", false),
+            ("metric.stale = '4'", false),
+            ("metric.other = '3'", false),
+            ("tone = 'holds'", false),
+            ("verdict.live = 'everyone decided'", true),
+            ("log = 'B crashes'", true),
+            ("result = 'Not available'", true),
         ] {
-            assert_eq!(failures(text).len(), 1, "{text}");
+            assert_eq!(unmet(text), [is_wording], "{text}");
         }
     }
 }

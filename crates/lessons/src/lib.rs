@@ -11,7 +11,7 @@ mod texts;
 pub mod tours;
 
 pub use example::{Example, Question, Step, Task};
-pub use expectations::Expectations;
+pub use expectations::{EventPattern, Expectations, Observed, Unmet};
 pub use texts::{ExampleText, Texts};
 
 use figure::Figure;

@@ -38,6 +38,14 @@ pub struct Problem {
     pub line: usize,
     /// The description of the problem.
     pub message: String,
+    /// True if only the wording of a result differs from the expected text.
+    pub is_wording: bool,
+}
+
+impl Problem {
+    fn new(line: usize, message: impl Into<String>) -> Self {
+        Self { line, message: message.into(), is_wording: false }
+    }
 }
 
 /// Writes `LINE: MESSAGE`, to follow a file name and a colon.
@@ -83,7 +91,7 @@ pub(crate) fn parse_with_account(text: &str) -> Result<(Vec<Story>, Option<Accou
     let outline: Outline = deserialize(text)?;
     if outline.examples.is_empty() {
         let message = "the file has no story; a story starts with the line [[examples]]";
-        return Err(Problem { line: 1, message: message.to_owned() });
+        return Err(Problem::new(1, message));
     }
     let StoryFile { incident, examples } = match outline.group {
         Some(_) => StoryFile { incident: None, examples: deserialize::<Lesson>(text)?.examples },
@@ -99,9 +107,8 @@ pub(crate) fn parse_with_account(text: &str) -> Result<(Vec<Story>, Option<Accou
 }
 
 fn deserialize<T: DeserializeOwned>(text: &str) -> Result<T, Problem> {
-    toml::from_str(text).map_err(|error| Problem {
-        line: line_at(text, error.span().map_or(0, |span| span.start)),
-        message: error.message().to_owned(),
+    toml::from_str(text).map_err(|error| {
+        Problem::new(line_at(text, error.span().map_or(0, |span| span.start)), error.message())
     })
 }
 
@@ -113,19 +120,19 @@ impl Story {
     /// Converts an example. `lines` has the line of the example, and then those of its steps.
     fn of(example: &Example, mut lines: Vec<usize>) -> Result<Self, Problem> {
         let line = lines[0];
-        let names = link_value(example).map_err(|message| Problem { line, message })?;
+        let names = link_value(example).map_err(|message| Problem::new(line, message))?;
         let mut steps = example.opening_and_steps();
         if example.caption.is_empty() && steps.len() > 1 {
             if !steps[0].expect.is_empty() {
                 let message = "an opening moment with expectations needs a caption".to_owned();
-                return Err(Problem { line, message });
+                return Err(Problem::new(line, message));
             }
             steps.remove(0);
             lines.remove(0);
         }
         let diagram = Link::parse(&example.link).0.diagram;
         for (step, &line) in steps.iter().zip(&lines) {
-            check_form(step, &diagram).map_err(|message| Problem { line, message })?;
+            check_form(step, &diagram).map_err(|message| Problem::new(line, message))?;
         }
         Ok(Self { id: example.id.clone(), title: example.title.clone(), names, steps, lines })
     }

@@ -1,9 +1,25 @@
 //! The value of a block's option `expect`: a claim about the block's run, or about a variant of it.
 
+use crate::error::BlockError;
+use crate::output::OutputTarget;
 use figure::Figure;
-use lessons::Expectations;
+use lessons::{Expectations, Observed, Unmet};
 use machine::Time;
 use params::Link;
+
+/// Reports an expectation that is not met.
+///
+/// # Errors
+/// Returns `error`, unless it is about wording and the book collects warnings.
+pub fn report(
+    error: BlockError,
+    is_wording: bool,
+    book: OutputTarget<'_>,
+) -> Result<(), BlockError> {
+    let Some(warnings) = book.warnings.filter(|_| is_wording) else { return Err(error) };
+    warnings.borrow_mut().push(error);
+    Ok(())
+}
 
 /// One claim, such as `with n=3: metric stale: > 0`.
 pub struct Claim<'a> {
@@ -50,26 +66,32 @@ impl<'a> Claim<'a> {
     ///
     /// # Errors
     /// Fails if the claim is malformed or false.
-    pub fn check(&self, figure: &mut dyn Figure) -> Result<(), String> {
+    pub fn check(&self, figure: &mut dyn Figure) -> Result<(), Unmet> {
         let moment = Link::parse(self.overrides).0.moment.map_or(figure.end(), Time::us);
         if moment > figure.end() {
-            return Err(format!("t: {moment} s is after the end of the run at {} s", figure.end()));
+            let end = figure.end();
+            return Err(format!("t: {moment} s is after the end of the run at {end} s").into());
         }
         figure.seek(Time::ZERO);
         figure.take_log_lines();
         figure.seek(moment);
         let (mut expectations, expected) = (Expectations::default(), self.expected.to_owned());
         match (self.subject, self.subject.strip_prefix("metric ")) {
-            ("result" | "log", _) | (_, Some(_)) if expected.is_empty() => {
-                return Err(format!("{} needs a value after a colon", self.subject));
+            ("result" | "log" | "tone" | "event", _) | (_, Some(_)) if expected.is_empty() => {
+                return Err(format!("{} needs a value after a colon", self.subject).into());
             }
+            ("tone", _) => expectations.tone = Some(Expectations::parse_tone(&expected)?),
+            ("event", _) => expectations.event = vec![expected.parse()?],
             ("result", _) => expectations.result = Some(expected),
             ("log", _) => expectations.log = Some(expected),
             (_, Some(id)) => expectations.metric = [(id.trim().to_owned(), expected)].into(),
-            _ => return self.check_verdict(figure),
+            _ => return Ok(self.check_verdict(figure)?),
         }
         let log = figure.take_log_lines();
-        expectations.failures(&figure.report(), &log).pop().map_or(Ok(()), Err)
+        expectations
+            .unmet(Observed { figure, since: Time::ZERO, log: &log })
+            .pop()
+            .map_or(Ok(()), Err)
     }
 
     fn check_verdict(&self, figure: &dyn Figure) -> Result<(), String> {

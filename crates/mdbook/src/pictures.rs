@@ -1,7 +1,7 @@
 //! Simulation of a block's runs: checks the block against them, and draws its static images.
 
 use crate::block::{Block, BlockOption, bare};
-use crate::claim::Claim;
+use crate::claim::{self, Claim};
 use crate::error::BlockError;
 use crate::output::OutputTarget;
 use crate::story;
@@ -10,6 +10,7 @@ use base64::engine::general_purpose::STANDARD;
 use diagrams::ENTRIES;
 use figure::Figure;
 use figure::image::{self, PrintOptions};
+use lessons::Unmet;
 use lessons::story::{ReachedStep, Story};
 use machine::Time;
 use params::Link;
@@ -86,8 +87,10 @@ impl Pictures {
         for option in &block.options {
             let at_line = |message| BlockError::new(option.line, message);
             if option.key == "expect" {
-                let checked = run.check_claim(&option.value, &mut variants);
-                checked.map_err(|it| at_line(format!("expect: {it}")))?;
+                if let Err(unmet) = run.check_claim(&option.value, &mut variants) {
+                    let error = at_line(format!("expect: {}", unmet.message));
+                    claim::report(error, unmet.is_wording, book)?;
+                }
             } else if let Err(unknown) = run.check(option).map_err(at_line) {
                 let Some(warnings) = book.warnings else { return Err(unknown) };
                 warnings.borrow_mut().push(unknown);
@@ -102,7 +105,7 @@ impl Pictures {
         }
         let mut steps = Vec::new();
         if let Some(story) = story {
-            story::play(story, block, |ReachedStep { step, figure, view, .. }| {
+            story::play(story, block, book, |ReachedStep { step, figure, view, .. }| {
                 let mut link = story.named_link(step);
                 (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
                 steps.push(Picture::of(
@@ -175,7 +178,7 @@ impl Run {
         &mut self,
         text: &str,
         variants: &mut BTreeMap<String, Self>,
-    ) -> Result<(), String> {
+    ) -> Result<(), Unmet> {
         let claim = Claim::parse(text)?;
         let Some(link) = claim.variant_of(&self.link) else {
             return claim.check(self.figure.as_mut());
@@ -187,7 +190,10 @@ impl Run {
                 claim.check(new.insert(run).figure.as_mut())
             }
         };
-        checked.map_err(|message| format!("with {}: {message}", claim.overrides))
+        checked.map_err(|it| Unmet {
+            message: format!("with {}: {}", claim.overrides, it.message),
+            ..it
+        })
     }
 
     /// Draws the moment that the link names, or else the moment that makes the run's point.

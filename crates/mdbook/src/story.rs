@@ -1,7 +1,9 @@
 //! The story of a block, which comes from a story file or from the block's own list of steps.
 
 use crate::block::{Block, BlockOption, bare};
+use crate::claim;
 use crate::error::BlockError;
+use crate::output::OutputTarget;
 use crate::steps::BlockStep;
 use diagrams::ENTRIES;
 use lessons::story::{self, Problem, ReachedStep, Story};
@@ -39,9 +41,11 @@ pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, B
 ///
 /// # Errors
 /// Fails at the first step that does not fit its run, or whose expectation is not met.
+/// Expected wording is only a warning, unless the book is strict.
 pub fn play(
     story: &Story,
     block: &Block,
+    book: OutputTarget<'_>,
     mut visit: impl FnMut(ReachedStep<'_>),
 ) -> Result<(), BlockError> {
     let mut reached = 0;
@@ -49,17 +53,16 @@ pub fn play(
         reached = step.number;
         visit(step);
     });
-    let Some(problem) = played.map_or_else(Some, |unmet| unmet.into_iter().next()) else {
-        return Ok(());
-    };
-    Err(match block.option("story") {
-        Some(file) => BlockError::new(file.line, in_file(&file.value, &problem)),
+    let located = |problem: &Problem| match block.option("story") {
+        Some(file) => BlockError::new(file.line, in_file(&file.value, problem)),
         // Steps in a block have no expectations, so the problem is in the first step not reached.
         None => {
             let line = block.steps.get(reached).map_or(block.line, |step| step.line);
             BlockError::new(line, format!("step {}: {}", reached + 1, problem.message))
         }
-    })
+    };
+    let problems = played.unwrap_or_else(|problem| vec![problem]);
+    problems.iter().try_for_each(|it| claim::report(located(it), it.is_wording, book))
 }
 
 /// Reads the story that `FILE` or `FILE#ID` names.
@@ -119,9 +122,11 @@ fn from_steps(block: &Block) -> Result<Story, BlockError> {
     };
     let head = format!("[[examples]]\ntitle = ''\nlink = {}\nsteps = [\n", json!(block.link));
     let file = format!("{head}{}]", block.steps.iter().map(table).collect::<String>());
-    story::parse(&file).map(|mut stories| stories.remove(0)).map_err(|Problem { line, message }| {
-        let index = line.checked_sub(head.lines().count() + 1);
-        let step = index.and_then(|index| block.steps.get(index));
-        BlockError::new(step.map_or(block.line, |step| step.line), message)
-    })
+    story::parse(&file).map(|mut stories| stories.remove(0)).map_err(
+        |Problem { line, message, .. }| {
+            let index = line.checked_sub(head.lines().count() + 1);
+            let step = index.and_then(|index| block.steps.get(index));
+            BlockError::new(step.map_or(block.line, |step| step.line), message)
+        },
+    )
 }

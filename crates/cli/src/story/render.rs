@@ -44,7 +44,7 @@ pub struct Args {
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let story = args.source.only_story()?;
     let mut svgs = Vec::new();
-    let status = args.source.play(&story, |step| {
+    let outcome = args.source.play(&story, |step| {
         let options = PrintOptions { view: step.view, ..PrintOptions::default() };
         svgs.push(render_print(step.figure, &options));
     })?;
@@ -64,7 +64,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         files::write(&file, bytes)?;
         writeln!(out, "{}", file.display())?;
     }
-    Ok(status)
+    Ok(outcome.status())
 }
 
 /// Animates the run and the view of the last step. If all steps have the same moment, the default

@@ -1,6 +1,6 @@
 //! `bivalent story`, on the story in the manual.
 
-use crate::call::folder;
+use crate::call::{call, folder};
 use crate::manual::read;
 use std::fs;
 use std::path::Path;
@@ -42,7 +42,12 @@ fn a_problem_has_its_status_file_and_line() {
     let dir = folder("story-problems");
     for (old, new, status, message) in [
         ("\"holds\"", "\"violated\"", 1, "raft.toml:19: verdict linearizable: expected violated"),
-        ("Paris leads term", "Rome leads term", 1, "raft.toml:6: log: expected"),
+        ("node=B", "node=C", 1, "raft.toml:6: event: expected"),
+        ("term=1", "term=1 at=0.3..0.7s", 1, "[\"leader node=B term=1 at=0.204461s\"]"),
+        ("verdict.linearizable = \"holds", "event = \"leader node=B", 1, "raft.toml:19: event: "),
+        ("verdict.linearizable = \"holds", "tone = \"measured", 1, "raft.toml:19: tone: expected"),
+        ("verdict.linearizable", "tone = \"good\" #", 3, "raft.toml:22: invalid tone"),
+        ("node=B", "B", 3, "raft.toml:10: expected an event such as"),
         ("highlight =", "hilight =", 3, "raft.toml:9: unknown field `hilight`"),
         ("\"0.9s\"", "0.9", 3, "raft.toml:13: expected a time with its unit"),
         ("\"2.9s\"", "\"9s\"", 3, "raft.toml:19: at: 9 s is after the end"),
@@ -60,6 +65,48 @@ fn a_problem_has_its_status_file_and_line() {
         assert!(found == status && errors.contains(message), "{new}: {found}: {errors}");
     }
     assert!(story(&dir, "", &["check"]).2.contains("raft.toml:1: the file has no story"));
+}
+
+#[test]
+fn a_story_of_0_2_0_survives_a_rewording_unless_the_check_is_strict() {
+    let (dir, file) =
+        (folder("story-reworded"), read("tests/compatibility/files-0.2.0/book/reworded.toml"));
+    for args in [&["check"][..], &["embed"], &["render", "--no-animation"]] {
+        let (status, _, errors) = story(&dir, &file, args);
+        assert_eq!((status, errors.matches("warning: raft.toml:9: ").count()), (0, 4), "{errors}");
+        let (status, _, errors) = story(&dir, &file, &[args, &["--strict"]].concat());
+        assert!(status == 1 && !errors.contains("warning"), "{errors}");
+    }
+    for (old, new) in [("\"holds\"", "\"violated\""), ("1 finished", "2 finished")] {
+        assert_eq!(story(&dir, file.replace(old, new), &["check"]).0, 1, "{new}");
+    }
+}
+
+#[test]
+fn the_printed_facts_are_expectations_that_the_story_meets() {
+    let dir = folder("story-facts");
+    let (_, out, _) = story(&dir, manual_story(), &["check", "--facts"]);
+    let facts = &out[out.rfind("expect.tone").expect(&out)..out.rfind("All steps").expect(&out)];
+    assert!(facts.contains("\"read node=c2 value=3 at="), "{facts}");
+    let file = manual_story().replace("expect.verdict.linearizable = \"holds\"", facts);
+    let (status, _, errors) = story(&dir, file, &["check", "--strict"]);
+    assert_eq!((status, &*errors), (0, ""));
+}
+
+#[test]
+fn every_kind_of_event_in_the_manual_can_be_expected() {
+    let file = "crates/cli/tests/all/events.toml";
+    let checked = call(&["story", "check", file], b"");
+    assert_eq!((checked.status, &*checked.err), (0, ""));
+    let (events, page) = (read(file), read("docs/lessons.md"));
+    let table = page.split_once("| Kind |").and_then(|(_, rest)| rest.split("\n\n").next());
+    for row in table.expect("the table of events").lines().skip(2) {
+        let kinds = row.split('|').nth(1).expect(row).split('`').skip(1).step_by(2);
+        for kind in kinds {
+            let is_expected = |end| events.contains(&format!("\"{kind}{end}"));
+            assert!(is_expected(' ') || is_expected('"'), "{file} lacks {kind}");
+        }
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The files in `content/tours/` are well formed, and each step agrees with its run.
 
 use figure::image;
+use lessons::Observed;
 use lessons::tours::{self, TourStep};
 use machine::Time;
 use std::collections::BTreeSet;
@@ -52,9 +53,10 @@ fn every_step_agrees_with_its_run() {
         figure.take_log_lines();
         figure.seek(figure.end());
         let log = figure.take_log_lines();
-        let failures = step.expect.failures(&figure.report(), &log);
+        let observed = Observed { figure: figure.as_ref(), since: Time::ZERO, log: &log };
+        let failures = step.expect.unmet(observed).into_iter().map(|unmet| unmet.message);
         let unknown_view = figure.entry().view_index(step.view.as_deref()).err();
-        let messages = failures.into_iter().chain(unknown_view.map(|warning| warning.message));
+        let messages = failures.chain(unknown_view.map(|warning| warning.message));
         problems.extend(messages.map(|message| format!("{id}: {message}")));
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));

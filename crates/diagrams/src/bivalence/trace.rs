@@ -6,8 +6,10 @@ use super::play::Run;
 use super::state_graph::StateGraph;
 use super::target::BivalenceTarget;
 use super::text;
-use figure::{TraceEvent, TraceKind, TraceMessage};
+use crate::kit::facts;
+use figure::{Fact, TraceEvent, TraceKind, TraceMessage};
 use machine::Time;
+use protocols::consensus::Note;
 
 /// Hands out every delivery in order, each followed by what it made its receiver send.
 pub fn trace(map: &StateGraph, run: &Run, each: &mut dyn FnMut(&TraceEvent)) {
@@ -25,6 +27,7 @@ pub fn trace(map: &StateGraph, run: &Run, each: &mut dyn FnMut(&TraceEvent)) {
                 message: Some(it),
                 targets: vec![BivalenceTarget::Process(letter.from.0).into()],
                 set: None,
+                details: Vec::new(),
             });
         }
     }
@@ -45,7 +48,23 @@ fn delivery(map: &StateGraph, run: &Run, step: u32) -> TraceEvent {
             BivalenceTarget::Process(what.to.0).into(),
         ],
         set: None,
+        details: details(run, step),
     }
+}
+
+/// Returns the facts of a delivery: a forced suspicion, and the notes of the processes.
+fn details(run: &Run, step: u32) -> Vec<Fact> {
+    let suspected = game::suspected(run.turns[step as usize].what.from);
+    let notes = run.lives[step as usize + 1].notes().iter();
+    let noted = notes.filter_map(|&(node, note)| match note {
+        Note::Suspects(_) | Note::Trusts(_) => None,
+        _ => Some(facts::consensus(note)?.with("node", game::name(node))),
+    });
+    suspected
+        .map(|peer| facts::suspicion(true, game::name(peer)))
+        .into_iter()
+        .chain(noted)
+        .collect()
 }
 
 fn carried(letter: &PendingMessage) -> TraceMessage {

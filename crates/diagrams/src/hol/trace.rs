@@ -6,7 +6,7 @@ use super::run::{LinkConfig, setups};
 use super::target::{HolTarget, TargetConstructor, code};
 use super::text;
 use figure::run::Run;
-use figure::{RunTarget, TraceEvent, TraceKind, TraceMessage};
+use figure::{Fact, RunTarget, TraceEvent, TraceKind, TraceMessage};
 use machine::{Machine, NodeId, Time};
 use protocols::transport::Note;
 use scene::Target;
@@ -59,10 +59,13 @@ impl Tracer<'_> {
         let text = format!("{verb} {from}->{to} #{id} {what}");
         let node = if kind == TraceKind::Sent { flight.from } else { flight.to };
         let targets = place.map(|place| self.targets(kind, place)).unwrap_or_default();
+        let lost = place.filter(|_| kind == TraceKind::Lost);
+        let fact =
+            lost.map(|place| Fact::new("lost").with("packet", text::number(&sendings[place])));
         TraceEvent {
             message: Some(TraceMessage { id, from, to }),
             targets,
-            ..self.local(at, kind, node, text)
+            ..self.local(at, kind, node, text).with_details(fact)
         }
     }
 
@@ -105,7 +108,9 @@ impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
                     code(HolTarget::Delivered, self.lane, *frame),
                     code(HolTarget::Stream, self.lane, stream),
                 ];
-                TraceEvent { targets, ..self.local(at, TraceKind::Server, *node, text) }
+                let fact = Fact::new("deliver").with("stream", stream + 1).with("frame", frame + 1);
+                let event = self.local(at, TraceKind::Server, *node, text).with_details([fact]);
+                TraceEvent { targets, ..event }
             }
             _ => return,
         };

@@ -3,6 +3,7 @@
 use super::cluster::{Cluster, Msg, Note};
 use super::record::{ProcessEventKind, SuspicionChange};
 use super::text;
+use crate::kit::facts;
 use crate::kit::parts::text as common;
 use figure::{TraceEvent, TraceKind};
 use machine::{NodeId, Time};
@@ -44,7 +45,8 @@ impl Tracer<'_> {
             Some(what) => text::what(node, &what),
             None => format!("{node} {note:?}"),
         };
-        self.tell(at, TraceKind::Server, Some(node), text);
+        let event = TraceEvent::new(at, TraceKind::Server, Some(node.to_string()), text);
+        (self.each)(&event.with_details(facts::raft(&note)));
     }
 }
 
@@ -62,7 +64,8 @@ impl Observer<Cluster> for Tracer<'_> {
             SimEvent::Noted(by, Note::Watch(note)) => {
                 let text = text::flip(&SuspicionChange { at, by: *by, note: *note, forgot: false });
                 let kind = if note.suspects { TraceKind::Suspected } else { TraceKind::Trusted };
-                self.tell(at, kind, Some(*by), text);
+                let event = TraceEvent::new(at, kind, Some(by.to_string()), text);
+                (self.each)(&event.with_details([facts::suspicion(note.suspects, note.node)]));
             }
             SimEvent::Noted(node, Note::Raft(note)) => self.of_raft(at, *node, *note),
             SimEvent::Crashed(node) => {
@@ -77,8 +80,10 @@ impl Observer<Cluster> for Tracer<'_> {
             SimEvent::Resumed(node) => {
                 self.of_process(at, TraceKind::Resume, *node, &ProcessEventKind::Resumed);
             }
-            SimEvent::Rewired(_) => {
-                self.tell(at, TraceKind::Network, None, "links changed manually".to_owned());
+            SimEvent::Rewired(blocked) => {
+                let text = "links changed manually".to_owned();
+                let event = TraceEvent::new(at, TraceKind::Network, None, text);
+                (self.each)(&event.with_details([facts::network(self.names, blocked)]));
             }
             SimEvent::Missed(what) => {
                 let text = format!(

@@ -1,7 +1,7 @@
 //! Computes a story's runs, and compares its steps with them.
 
 use super::{Problem, Story};
-use crate::Step;
+use crate::{Observed, Step, Unmet};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
 use params::Link;
@@ -23,7 +23,9 @@ pub struct ReachedStep<'a> {
     pub figure: &'a mut dyn Figure,
     /// The step's view, as the value of [`Frame::view`].
     pub view: Option<usize>,
-    /// The event log since the previous step, or else since the start of the run.
+    /// The moment of the previous step if it is earlier in the same run, or else the run's start.
+    pub since: Time,
+    /// The event log since that moment.
     pub log: Vec<LogLine>,
 }
 
@@ -42,18 +44,20 @@ impl Story {
         for steps in self.steps.chunk_by(|a, b| a.link == b.link) {
             let line = self.lines[number];
             let mut figure =
-                self.compute(entries, &steps[0]).map_err(|message| Problem { line, message })?;
+                self.compute(entries, &steps[0]).map_err(|message| Problem::new(line, message))?;
             let (figure, mut previous) = (figure.as_mut(), Time::ZERO);
             for step in steps {
                 let line = self.lines[number];
-                let problem = |message| Problem { line, message };
-                figure.seek(if previous < step.at { previous } else { Time::ZERO });
+                let since = if previous < step.at { previous } else { Time::ZERO };
+                figure.seek(since);
                 figure.take_log_lines();
-                let view = show(figure, step).map_err(problem)?;
+                let view = show(figure, step).map_err(|message| Problem::new(line, message))?;
                 let log = figure.take_log_lines();
-                unmet.extend(step.expect.failures(&figure.report(), &log).into_iter().map(problem));
+                let found = step.expect.unmet(Observed { figure, since, log: &log }).into_iter();
+                let problem = |Unmet { message, is_wording }| Problem { line, message, is_wording };
+                unmet.extend(found.map(problem));
                 (previous, number) = (step.at, number + 1);
-                visit(ReachedStep { number, step, figure, view, log });
+                visit(ReachedStep { number, step, figure, view, since, log });
             }
         }
         Ok(unmet)

@@ -76,6 +76,9 @@ fn a_claim_can_name_a_metric_the_result_the_log_or_a_variant() {
         "with mode=cp: linearizable: holds",
         "with mode=cp&n=3: metric stale: 0",
         "with mode=cp&names=A:Oslo: log: leads term 1",
+        "tone: violated",
+        "with mode=cp&n=3: event: leader term=1 at=0..1s",
+        "with mode=cp&n=3: metric stale: = 0",
         "with t=0.1s: metric stale: < 1",
         "with len=1s&part=none: available: holds",
     ] {
@@ -86,6 +89,10 @@ fn a_claim_can_name_a_metric_the_result_the_log_or_a_variant() {
         ("metric colour: 1", "no metric colour"),
         ("result: All is well", "result: expected"),
         ("log: leads term 1", "log: expected"),
+        ("tone: holds", "tone: expected holds, found violated"),
+        ("tone: good", "invalid tone"),
+        ("event: leader", "event: expected"),
+        ("event: leader B", "expected an event such as"),
         ("log:", "needs a value"),
         ("with mode=cp: linearizable: violated", "with mode=cp: linearizable: expected violated"),
         ("with n=many: linearizable: holds", "n: "),
@@ -264,4 +271,20 @@ fn a_story_file_supplies_the_link_the_names_and_the_steps() {
     fs::remove_dir_all(&folder).expect("the folder");
     assert!(error(&block("story = \"missing.toml\"")).1.contains("cannot read missing.toml"));
     assert!(error(&block("cap\nstory = \"raft.toml\"")).1.contains("its own link"));
+}
+
+#[test]
+fn a_chapter_of_release_0_2_0_builds_after_a_rewording_unless_a_fact_is_false() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/files-0.2.0/book");
+    let chapter = fs::read_to_string(format!("{folder}/reworded.md")).expect("the chapter");
+    let warnings = RefCell::default();
+    let strict = OutputTarget { folder: Some(folder.as_ref()), ..HTML };
+    let lenient = OutputTarget { warnings: Some(&warnings), ..strict };
+    assert_eq!(expand(&chapter, lenient).err(), None);
+    let lines: Vec<_> = warnings.take().iter().map(|warning| warning.line).collect();
+    assert_eq!(lines, [6, 7, 8, 12, 12, 12, 12]);
+    assert_eq!(expand(&chapter, strict).expect_err("a strict book").len(), 2);
+    for (old, new) in [("violated", "holds"), ("100 percent", "90 percent")] {
+        assert_eq!(expand(&chapter.replace(old, new), lenient).expect_err(new).len(), 1);
+    }
 }

@@ -2,6 +2,7 @@
 //! a diagram's page.
 
 use super::{EventKind, Narrator, ObservableConsensus};
+use crate::kit::facts;
 use crate::kit::parts::text as common;
 use figure::{TraceEvent, TraceKind};
 use machine::{NodeId, Time};
@@ -20,12 +21,9 @@ pub struct Tracer<'a, P: ObservableConsensus> {
 impl<P: ObservableConsensus> Tracer<'_, P> {
     /// What happened to a process, as the narration has it.
     fn of_process(&mut self, at: Time, kind: TraceKind, (node, what): (NodeId, &EventKind)) {
-        (self.each)(&TraceEvent::new(
-            at,
-            kind,
-            Some(node.to_string()),
-            self.story.describe_event(node, what),
-        ));
+        let text = self.story.describe_event(node, what);
+        let fact = if let EventKind::Noted(note) = what { facts::consensus(*note) } else { None };
+        (self.each)(&TraceEvent::new(at, kind, Some(node.to_string()), text).with_details(fact));
     }
 
     fn of_message(

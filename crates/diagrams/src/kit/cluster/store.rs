@@ -97,6 +97,11 @@ pub trait ObservableStore: Server + 'static {
     }
     /// Converts a server's note to an event for the record, or returns `None` to ignore it.
     fn event_kind(note: &Self::Note) -> Option<EventKind>;
+    /// Converts a server's note to a fact that authors can expect, if it has one.
+    #[cfg(feature = "files")]
+    fn fact(_note: &Self::Note) -> Option<figure::Fact> {
+        None
+    }
     /// Returns the kind of a message between servers.
     fn message_kind(peer: &Self::Peer) -> MessageKind;
     /// Describes a message between servers in a few words.

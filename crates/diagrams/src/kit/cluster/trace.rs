@@ -4,8 +4,9 @@
 use super::record::EventKind;
 use super::store::{Cluster, Msg, ObservableStore};
 use super::text;
+use crate::kit::facts;
 use crate::kit::parts::text::nodes;
-use figure::{TraceEvent, TraceKind, TraceMessage};
+use figure::{Fact, TraceEvent, TraceKind, TraceMessage};
 use machine::{NodeId, Time};
 use protocols::store::client::{self, ClientNote};
 use protocols::store::modes::Mode;
@@ -71,7 +72,18 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
         };
         let process = process.map(name);
         let message = carried(what, self.names);
-        (self.each)(&TraceEvent { message, ..TraceEvent::new(at, kind, process, text) });
+        let event = TraceEvent::new(at, kind, process, text).with_details(fact(what, self.names));
+        (self.each)(&TraceEvent { message, ..event });
+    }
+}
+
+/// Returns the fact of a note or of a change to the network.
+fn fact<S: ObservableStore>(what: &SimEvent<'_, Cluster<S>>, names: NodeNames) -> Option<Fact> {
+    match what {
+        SimEvent::Noted(_, client::Note::Client(note)) => Some(facts::client(*note)),
+        SimEvent::Noted(_, client::Note::Server(note)) => S::fact(note),
+        SimEvent::Rewired(blocked) => Some(facts::network(names, blocked)),
+        _ => None,
     }
 }
 

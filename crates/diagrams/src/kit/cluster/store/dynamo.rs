@@ -268,6 +268,12 @@ impl ObservableStore for Dynamo {
         }))
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        let Note::Suspected { server } = note else { return None };
+        Some(crate::kit::facts::suspicion(true, server))
+    }
+
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Goal {
         let mut goals: Vec<(Key, Versions)> = Vec::new();
         for at in NodeSet::first(self.servers.into()).iter() {

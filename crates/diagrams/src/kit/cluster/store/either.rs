@@ -137,6 +137,13 @@ macro_rules! watched {
                 }
             }
 
+            #[cfg(feature = "files")]
+            fn fact(note: &Self::Note) -> Option<figure::Fact> {
+                match note {
+                    $($name::$side(it) => $mine::fact(it),)+
+                }
+            }
+
             fn message_kind(peer: &Self::Peer) -> MessageKind {
                 match peer {
                     $($name::$side(it) => $mine::message_kind(it),)+

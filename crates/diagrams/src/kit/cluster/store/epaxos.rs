@@ -69,6 +69,12 @@ impl ObservableStore for EPaxos {
         })
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        let Note::Committed { fast, .. } = note else { return None };
+        Some(figure::Fact::new("commit").with("path", if *fast { "fast" } else { "slow" }))
+    }
+
     fn message_kind(peer: &PeerMessage) -> MessageKind {
         match peer {
             PeerMessage::PreAccept(..) | PeerMessage::Accept(..) | PeerMessage::Commit(..) => {

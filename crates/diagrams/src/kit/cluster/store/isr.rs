@@ -85,6 +85,11 @@ impl ObservableStore for IsrLog {
         Some(EventKind::Said(note.to_string()))
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        crate::kit::facts::isr(note)
+    }
+
     fn message_kind(peer: &Message) -> MessageKind {
         match peer {
             Message::Heartbeat(Heartbeat { proposal: Some(_), .. }) => MessageKind::Ask,

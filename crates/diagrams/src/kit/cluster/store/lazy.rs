@@ -75,6 +75,11 @@ impl ObservableStore for LazyReplication {
         Some(EventKind::Said(format!("deletes {}, which has expired", text::key(*note))))
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        Some(figure::Fact::new("delete").with("key", text::key(*note)))
+    }
+
     fn message_kind(peer: &PeerMessage) -> MessageKind {
         if peer.compares { MessageKind::Gossip } else { MessageKind::Append }
     }

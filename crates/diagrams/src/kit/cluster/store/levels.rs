@@ -89,6 +89,11 @@ impl ObservableStore for Levels {
         Raft::event_kind(note)
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        crate::kit::facts::raft(note)
+    }
+
     fn message_kind(peer: &PeerMessage) -> MessageKind {
         match peer {
             PeerMessage::Raft(message) => Raft::message_kind(message),

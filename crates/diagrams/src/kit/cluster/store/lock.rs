@@ -156,6 +156,11 @@ impl ObservableStore for Lock {
         }))
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        crate::kit::facts::lock(note)
+    }
+
     fn message_kind(peer: &PeerMessage) -> MessageKind {
         match peer {
             PeerMessage::Ask(_) => MessageKind::Heartbeat,

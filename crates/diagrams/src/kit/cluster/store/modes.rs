@@ -91,6 +91,16 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
         }
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Self::Note) -> Option<figure::Fact> {
+        match note {
+            modes::Note::Store(note) => S::fact(note),
+            modes::Note::Entered(mode, _) => Some(crate::kit::facts::mode(*mode)),
+            modes::Note::Called(at, mode) => Some(crate::kit::facts::breaker(*at, *mode)),
+            modes::Note::Gated(_) => None,
+        }
+    }
+
     fn message_kind(peer: &Self::Peer) -> MessageKind {
         match peer {
             modes::PeerMessage::Here => MessageKind::Heartbeat,

@@ -72,6 +72,11 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
         }))
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        crate::kit::facts::consensus(*note)
+    }
+
     fn message_kind(peer: &Message) -> MessageKind {
         match Pbft::claim(peer) {
             MessageClaim::Proposal(_) => MessageKind::Append,

@@ -211,6 +211,11 @@ impl ObservableStore for Raft {
         })
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        crate::kit::facts::raft(note)
+    }
+
     fn operation(peer: &Message) -> Option<OpId> {
         match peer {
             Message::Forward(id, _) | Message::Relay(id, _) => Some(*id),

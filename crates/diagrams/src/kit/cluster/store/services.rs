@@ -145,6 +145,12 @@ impl ObservableStore for Services {
         })
     }
 
+    #[cfg(feature = "files")]
+    fn fact(note: &Note) -> Option<figure::Fact> {
+        let Note::Store(0, note) = note else { return None };
+        Levels::fact(note)
+    }
+
     fn message_kind(peer: &PeerMessage) -> MessageKind {
         Levels::message_kind(&peer.msg)
     }

@@ -1,0 +1,126 @@
+//! Converts the protocols' notes to [facts](Fact). The kinds, field names and values are part of
+//! the public interface, so they never come from displayed text.
+
+use super::parts::text::key;
+use figure::Fact;
+use machine::{NodeId, NodeSet};
+use protocols::consensus;
+use protocols::store::client::{ClientNote, Op, Outcome};
+use protocols::store::modes::Mode;
+use protocols::store::raft::{self, AdminAction, AdminNote, AdminRequest};
+use protocols::store::{isr, lock};
+use sim::{BlockedLinks, NodeNames};
+
+/// Returns the fact that a failure detector began or ceased to suspect `peer`.
+pub fn suspicion(suspects: bool, peer: impl std::fmt::Display) -> Fact {
+    Fact::new(if suspects { "suspected" } else { "trusted" }).with("peer", peer)
+}
+
+/// Returns the fact of a change to the links between the servers.
+pub fn network(names: NodeNames, blocked: &BlockedLinks) -> Fact {
+    if !blocked.any() {
+        return Fact::new("heal");
+    }
+    let groups = blocked.components(NodeSet::first(names.servers.into()));
+    Fact::new("partition").with("groups", groups.into_iter().map(ids).collect::<Vec<_>>().join("/"))
+}
+
+fn ids(servers: NodeSet) -> String {
+    servers.iter().map(|server: NodeId| server.to_string()).collect::<Vec<_>>().join(",")
+}
+
+/// Returns the fact of a client's request or response.
+pub fn client(note: ClientNote) -> Fact {
+    match note {
+        ClientNote::Invoked(_, Op::Read(name)) => Fact::new("read-start").with("key", key(name)),
+        ClientNote::Invoked(_, Op::Write(name, value)) => {
+            Fact::new("write-start").with("key", key(name)).with("value", value)
+        }
+        ClientNote::Returned(_, Outcome::Read(0, _)) => Fact::new("read").with("value", "none"),
+        ClientNote::Returned(_, Outcome::Read(value, 0 | 1)) => {
+            Fact::new("read").with("value", value)
+        }
+        ClientNote::Returned(_, Outcome::Read(_, siblings)) => {
+            Fact::new("read").with("siblings", siblings)
+        }
+        ClientNote::Returned(_, Outcome::Written) => Fact::new("written"),
+        ClientNote::Returned(_, Outcome::Refused) => Fact::new("refused"),
+        ClientNote::Returned(_, Outcome::Unknown) => Fact::new("no-answer"),
+    }
+}
+
+/// Returns the fact of a consensus protocol's note.
+pub fn consensus(note: consensus::Note) -> Option<Fact> {
+    use consensus::Note;
+    Some(match note {
+        Note::Began(number) => Fact::new("round").with("number", number),
+        Note::Adopted(value) => Fact::new("adopt").with("value", value),
+        Note::Flipped(value) => Fact::new("coin").with("value", value),
+        Note::Decided(value) => Fact::new("decide").with("value", value),
+        Note::Suspects(peer) => suspicion(true, peer),
+        Note::Trusts(peer) => suspicion(false, peer),
+        Note::Stable(_) => return None,
+    })
+}
+
+/// Returns the fact of a Raft server's note.
+pub fn raft(note: &raft::Note) -> Option<Fact> {
+    use raft::Note;
+    Some(match note {
+        Note::StartedPreVote { term } => Fact::new("pre-vote").with("term", term),
+        Note::StartedElection { term } => Fact::new("candidate").with("term", term),
+        Note::BecameLeader { term } => Fact::new("leader").with("term", term),
+        Note::SteppedDown { .. } | Note::Admin(AdminNote::LeaderRemoved) => Fact::new("step-down"),
+        Note::Truncated { .. } => Fact::new("truncate"),
+        Note::Admin(AdminNote::Started(request)) => change("change-start", *request),
+        Note::Admin(AdminNote::Refused(request, _)) => change("change-refused", *request),
+        Note::Admin(AdminNote::ChangeCommitted) => Fact::new("change-commit"),
+        _ => return None,
+    })
+}
+
+fn change(kind: &'static str, AdminRequest { action, server }: AdminRequest) -> Fact {
+    let action = match action {
+        AdminAction::AddLearner => "add",
+        AdminAction::Promote => "promote",
+        AdminAction::Remove => "remove",
+        AdminAction::TransferLeadership => "transfer",
+    };
+    Fact::new(kind).with("action", action).with("peer", server)
+}
+
+/// Returns the fact of a note of the log with in-sync replicas.
+pub fn isr(note: &isr::Note) -> Option<Fact> {
+    Some(match *note {
+        isr::Note::Elected { leader, epoch, unclean } => {
+            Fact::new("leader").with("node", leader).with("term", epoch).with("unclean", unclean)
+        }
+        isr::Note::InSync(servers) => Fact::new("in-sync").with("nodes", ids(servers)),
+        isr::Note::Truncated(_) => Fact::new("truncate"),
+        isr::Note::Offline => return None,
+    })
+}
+
+/// Returns the fact of a note of the lock service or of a lock holder.
+pub fn lock(note: &lock::Note) -> Option<Fact> {
+    let (kind, token) = match note {
+        lock::Note::Relies(token) => ("lock-acquire", token),
+        lock::Note::Stops(token) => ("lock-release", token),
+        lock::Note::Returned(token) => ("lock-return", token),
+        lock::Note::Ended(token) => ("lock-expire", token),
+        lock::Note::Fenced(token, _) => ("lock-fence", token),
+        lock::Note::Granted(..) | lock::Note::Acted { .. } => return None,
+    };
+    Some(Fact::new(kind).with("token", token))
+}
+
+/// Returns the fact that a replica entered a mode.
+pub fn mode(mode: Mode) -> Fact {
+    Fact::new("mode").with("mode", ["target", "minority", "recovery"][mode as usize])
+}
+
+/// Returns the fact that the circuit breaker of a service changed its state. `index` starts at 0.
+pub fn breaker(index: u8, mode: Mode) -> Fact {
+    let state = ["closed", "open", "half-open"][mode as usize];
+    Fact::new("breaker").with("service", index + 1).with("state", state)
+}
