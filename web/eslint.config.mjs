@@ -1,3 +1,15 @@
+// A figure, its playback and its loop own their state. The type checker cannot enforce that for untyped parameters.
+const OWNER = "/^(figure|playback|loop)$/";
+const isOwner = (path) => `:matches([${path}.name=${OWNER}], [${path}.property.name=${OWNER}])`;
+const FOREIGN_ASSIGNMENT = {
+  selector: [
+    `AssignmentExpression${isOwner("left.object")}`,
+    `:matches(UpdateExpression, UnaryExpression[operator=delete])${isOwner("argument.object")}`,
+    `CallExpression[callee.object.name=Object][callee.property.name=assign]${isOwner("arguments.0")}`,
+  ].join(", "),
+  message: "Call a method instead of assigning a field of a figure, its playback or its loop.",
+};
+
 // What a formatter and the type checker do not see. Names that are not defined are tsc's to find.
 export default [
   {
@@ -21,7 +33,7 @@ export default [
       "no-loss-of-precision": "error",
       "no-promise-executor-return": "error",
       // Pages of others may have put something into every object.
-      "no-restricted-syntax": ["error", "ForInStatement"],
+      "no-restricted-syntax": ["error", "ForInStatement", FOREIGN_ASSIGNMENT],
       "no-self-assign": "error",
       "no-self-compare": "error",
       "no-shadow-restricted-names": "error",

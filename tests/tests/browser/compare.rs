@@ -66,7 +66,7 @@ fn while_they_play_what_differs_is_marked_and_nothing_else() {
     let reader = Reader::at_a_desk("cap/");
     let watch = "const [one, other] = document.querySelectorAll('bivalent-figure'); await other.pause(); await one.play(); let marks = 0; \
                  while (one.figure.moment < 2.1e6) { await new Promise(requestAnimationFrame); \
-                   if (one.figure.moment > 2.05e6) marks += one.figure.lights.pair?.length ?? 0 } \
+                   if (one.figure.moment > 2.05e6) marks += one.figure.highlights.of('pair').length } \
                  return marks > 0";
     for (other, differs) in [(1, true), (3, false)] {
         reader.open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w={other}%26t=2", site::url()));

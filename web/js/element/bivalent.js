@@ -126,7 +126,7 @@ class BivalentFigure extends HTMLElement {
     const figure = this.#figure;
     if (!figure?.player) return;
     if (PARTS.includes(name)) this.#selection?.apply();
-    if (!isSmall(this)) figure.loadDeferredTexts?.();
+    if (!isSmall(this)) figure.loadDeferredTexts();
     if (name === "view") figure.stage.lookAt(viewOf(this));
     if (name === "clock") setClock(figure, now);
     if (name === "autoplay" && !isOn(this, name)) figure.pause();

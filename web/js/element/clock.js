@@ -16,16 +16,19 @@ export function setClock(figure, name) {
   const before = clocks.get(figure);
   if (before != null && leaders.get(before) === figure) leaders.delete(before);
   clocks.delete(figure);
-  figure.onMoved = null;
+  figure.removeEventListener("move", moved);
   if (name == null) return;
   clocks.set(figure, name);
-  figure.onMoved = (time) => moved(figure, name, time);
+  figure.addEventListener("move", moved);
   const leader = leaders.get(name);
   if (leader?.player) follow(figure, leader.moment);
 }
 
-/** @param {Figure} figure @param {string} name @param {number} time */
-function moved(figure, name, time) {
+/** @param {Event} event */
+function moved(event) {
+  const figure = /** @type {Figure} */ (event.target);
+  const [name, time] = [clocks.get(figure), figure.playback.shownTime];
+  if (name == null || time == null) return;
   if (!leaders.get(name)?.player) leaders.set(name, figure);
   if (leaders.get(name) !== figure) return;
   for (const [other, clock] of clocks) if (clock === name && other !== figure && other.player) follow(other, time);
@@ -48,6 +51,6 @@ export function takeLead(figure) {
   leaders.set(name, figure);
   if (before === figure || !before?.playing) return;
   before.pause();
-  figure.speed = before.speed;
+  figure.playback.setSpeed(before.playback.speed);
   figure.toggle();
 }

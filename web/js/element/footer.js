@@ -27,6 +27,6 @@ export function makeFooter(figure, toggleControls) {
   const controls = make("button", { type: "button", onclick: toggleControls }, "Controls");
   const share = make("button", { type: "button", onclick: () => figure.share() }, "Share");
   const page = make("a", { target: "_blank", rel: "noopener", href: figure.address(figure.link(false)) }, "Open the full page");
-  page.addEventListener("click", () => (page.href = figure.address(figure.link(true)) + figure.storyFragment));
+  page.addEventListener("click", () => (page.href = figure.address(figure.link(true)) + figure.guide.storyFragment));
   return make("div", { className: "foot", part: "foot", ...ENGLISH }, controls, share, figure.voice.el, page);
 }

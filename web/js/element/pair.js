@@ -75,11 +75,10 @@ export class Pair {
 
   /** @param {Figure} figure */
   watch(figure) {
-    figure.onTold = () => this.mark(figure);
+    figure.addEventListener("report", () => this.mark(figure));
     // Only the same view of both can be compared.
     figure.stage.onLook = (view) => {
       for (const { figure: one } of this.elements) if (one?.player && one.stage.view !== view) one.stage.look(view);
-      figure.told = 0;
     };
   }
 
@@ -91,10 +90,10 @@ export class Pair {
     if (fellow.playing) return;
     // The following figure is a frame behind.
     if (told.playing) fellow.loop.catchUp();
-    const comparable = figures.every((figure) => figure.want == null);
+    const comparable = figures.every((figure) => !figure.playback.isSeeking);
     const [one, other] = figures.map((figure) => (comparable ? shown(figure) : new Map()));
     const differing = [...new Set([...one.keys(), ...other.keys()])].filter((target) => one.get(target) !== other.get(target));
-    for (const figure of figures) if (String(figure.lights.pair) !== String(differing)) figure.light("pair", differing);
+    for (const figure of figures) if (String(figure.highlights.of("pair")) !== String(differing)) figure.highlights.set("pair", differing);
   }
 
   /** Compares again, once the reader stops making changes. */

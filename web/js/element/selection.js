@@ -64,7 +64,7 @@ export class Selection {
   /** Reports the words in the attributes that this diagram does not know. */
   #check() {
     const figure = this.#figure;
-    figure.tell(0);
+    figure.results.update(0);
     const valid = {
       view: [...figure.entry.views.map(({ id }) => id), "all"],
       params: figure.entry.specs.map(({ id }) => id),

@@ -18,11 +18,12 @@ export async function about(figure) {
   const legend = new Legend(figure, texts.legend);
   const feed = new Feed(figure);
   figure.notes.first.append(feed.el);
-  figure.onTold = () => {
+  const update = () => {
     legend.show();
     feed.show();
   };
-  figure.onTold();
+  figure.addEventListener("report", update);
+  update();
   if (figure.page) remember(figure);
   figure.controls.explain(texts.helps);
   figure.panel.explain(texts.measures, (opener, words) => explain(figure, opener, words));

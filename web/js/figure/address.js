@@ -38,38 +38,46 @@ export function same(entry, ...queries) {
 
 export class AddressBar {
   timer = 0;
+  #link;
 
-  /** @param {Figure} figure */
-  constructor(figure) {
+  /** @param {Figure} figure @param {string} link the link that the figure has opened */
+  constructor(figure, link) {
     this.figure = figure;
+    this.#link = link;
     /** The link that the page opens with if its address has no query. */
     const opening = `${figure.entry.id}?${document.body.dataset.first}`;
     const linked = () => (location.search ? withData(figure.entry.id + location.search, location.hash) : opening);
-    addEventListener("popstate", () => figure.load(linked()) && figure.started());
+    addEventListener("popstate", () => figure.open((this.#link = linked())));
+  }
+
+  /** The link that the address stands for. */
+  get link() {
+    return this.#link;
   }
 
   /** Makes a link a new entry of the browser's history. */
   push(link) {
+    this.#link = link;
     history.pushState(null, "", location.pathname + search(link));
   }
 
   /** Names the run, and while that stands still its moment. */
   follow() {
     const { figure } = this;
-    if (this.timer || figure.arriving) return;
+    if (this.timer || figure.playback.awaitsLinkedMoment) return;
     this.timer = setTimeout(async () => {
       this.timer = 0;
       // An untouched page keeps its short address.
-      if (!location.search && (figure.previewing || !figure.examples.length) && !figure.touched && !figure.stage.viewKeys()) return;
+      if (!location.search && (figure.playback.isPreview || !figure.examples.length) && !figure.touched && !figure.stage.viewKeys()) return;
       const run = figure.link(!figure.playing);
       if (run == null) return;
       const view = figure.stage.viewKeys();
       const link = view && !run.includes("?") ? `${run}?v=1${view}` : run + view;
-      if (link === figure.opened) return;
-      figure.opened = link;
+      if (link === this.#link) return;
+      this.#link = link;
       const [query, data] = (await packed(search(link))).split("#z=");
       // The reader may have opened another run while the link was compressed.
-      if (figure.opened === link) history.replaceState(null, "", location.pathname + query + fragment(currentPanel(), data ?? ""));
+      if (this.#link === link) history.replaceState(null, "", location.pathname + query + fragment(currentPanel(), data ?? ""));
     }, 400);
   }
 }

@@ -106,7 +106,7 @@ export class Stage {
     this.point(null);
     this.view = view;
     this.frame();
-    this.figure.told = 0;
+    this.figure.loop.reportSoon();
     this.onLook?.(view);
   }
 
@@ -141,7 +141,7 @@ export class Stage {
   resize() {
     const { width, height } = this.canvas;
     // A canvas of a new size is empty, and this comes after the frame's own painting.
-    if (this.measure() && (width !== this.canvas.width || height !== this.canvas.height)) this.figure.paint();
+    if (this.measure() && (width !== this.canvas.width || height !== this.canvas.height)) this.figure.loop.paint();
   }
 
   /** Takes the size of its place; whether there is something to paint. */
@@ -435,7 +435,7 @@ export class Stage {
   /** Says beside the pointer what it points at; a series of a chart stands out meanwhile. */
   point(hit) {
     this.pointed = hit?.target;
-    this.figure.light("point", hit ? [hit.target] : []);
+    this.figure.highlights.set("point", hit ? [hit.target] : []);
     show(this.tip, Boolean(hit));
     this.canvas.classList.toggle("points", Boolean(hit));
     if (!hit) return;

@@ -201,7 +201,6 @@ export class Controls {
     const [row, value] = this.pending;
     this.pending = null;
     this.set(row, value);
-    cancelAnimationFrame(this.figure.loop.request);
     this.figure.loop.frame(time);
   }
 

@@ -45,10 +45,8 @@ export class Edits {
 
   undo() {
     const { figure } = this;
-    const { moment, opened } = figure;
+    const { moment } = figure;
     if (this.button.hidden || !figure.load((this.after = this.before.pop()))) return;
-    // The address bar has yet to follow.
-    figure.opened = opened;
     figure.stage.frame();
     figure.rerun(moment);
     figure.status("The last change was undone.");

@@ -3,26 +3,31 @@
 
 import { AddressBar, search } from "./address.js";
 import { Stage } from "./canvas.js";
+import { perform, setParameter } from "./changes.js";
 import { Controls } from "./controls.js";
 import { clamp, h, seconds, section } from "./dom.js";
 import { Guide } from "./guide.js";
+import { Highlights } from "./highlights.js";
 import { Loop } from "./loop.js";
 import { later } from "./modules.js";
 import { Notice } from "./notice.js";
 import { Panel } from "./panel.js";
+import { Playback } from "./playback.js";
+import { Results } from "./results.js";
 import { follow, stillness } from "./surroundings.js";
-import { requestPrecomputed, startTexts } from "./texts.js";
-import { dark } from "./theme.js";
+import { loadTexts, requestPrecomputed, startTexts } from "./texts.js";
 import { Transport } from "./transport.js";
 import { Voice } from "./voice.js";
 
 let figures = 0;
 
-/** @import { Answer, Args, Example, Methods, Player, Report, Schema } from "../../types/page.d.ts" */
+/** @import { Answer, Args, Example, Methods, Player, Schema, Texts } from "../../types/page.d.ts" */
 
-export class Figure {
-  /** @type {Player | null} what runs; none after it has failed or was closed */
-  player = null;
+/**
+ * Other scripts call its methods, and never assign its fields. It dispatches two internal events: `move` when
+ * the playhead has moved, and `report` when the results and the event log are up to date.
+ */
+export class Figure extends EventTarget {
   /** @type {Schema} */
   entry;
   /** @type {Stage} */
@@ -33,53 +38,34 @@ export class Figure {
   controls;
   /** @type {Transport} */
   transport;
-  /** @type {import("./notes.js").Notes | null} what stands under it, once that is loaded */
-  notes = null;
-  /** @type {Example[]} the diagram's examples, once its texts are loaded */
-  examples = [];
-  /** @type {Record<string, string>} the file with the precomputed results of a link, by link */
-  precomputed = {};
-  /** @type {(() => void) | null} loads the texts now, if they were deferred */
-  loadDeferredTexts = null;
-  /** True if the link named no moment and the reader has not moved the playhead. */
-  fresh = false;
-  /** True while the playhead rests at the moment that makes the run's point. Playback then starts from the beginning. */
-  previewing = false;
-  /** True once an author's step is shown, which the diagram's own examples must not replace. */
-  isScripted = false;
-  /** The fragment that opens the shown story on the diagram's page, or "". */
-  storyFragment = "";
-  /** @type {number | null} the time that the opened link names */
-  linkedAt = null;
   /** @type {Guide} */
   guide;
   until = new AbortController();
-  /** @type {number | null} where the playhead is to go */
-  want = null;
-  /** @type {number | null} where it was last */
-  at = null;
-  position = 0;
-  /** The link to the current run, without a moment. */
-  plain = "";
-  /** Whether the run is to be shown at a telling moment as soon as it is computed. */
-  resting = false;
-  /** Virtual seconds per second. */
-  speed = 0.1;
+  playback = new Playback({
+    now: () => this.call("now"),
+    end: () => this.call("end"),
+    computed: () => this.call("computed"),
+    isComputing: () => this.working,
+  });
   voice = new Voice(this);
   loop = new Loop(this);
   notice = new Notice();
-  /** Whether the reader has opened or changed a run: what the page opens by itself achieves nothing. */
-  touched = false;
-  /** @type {Report} what was known when it last changed */
-  report = { headline: { tone: "waiting", title: "", sentence: "" }, verdicts: [], readout: [], tasks: [], marks: [] };
-  /** @type {Record<string, string[]>} what is lit, by who lights it */
-  lights = {};
-  /** @type {(() => void) | null} called when report and feed are up to date */
-  onTold = null;
-  /** @type {((time: number) => void) | null} called when the playhead has moved */
-  onMoved = null;
-  /** @type {import("../panels/why.js").Answer | null} the causal past that is shown */
-  asked = null;
+  results = new Results(this);
+  highlights = new Highlights(this);
+  /** @type {Player | null} */
+  #player = null;
+  /** The link that was last opened. */
+  #opened = "";
+  #plain = "";
+  #touched = false;
+  /** @type {import("../panels/why.js").Answer | null} */
+  #asked = null;
+  /** @type {import("./notes.js").Notes | null} */
+  #notes = null;
+  /** @type {Pick<Texts, "examples" | "precomputed">} */
+  #lesson = { examples: [], precomputed: {} };
+  #textsDeferred = false;
+  #shortcutsEnabled = true;
 
   /**
    * Opens `link` in `root` with the `Player` of its `module`; with `page`, address bar and keyboard are the figure's as well.
@@ -94,6 +80,7 @@ export class Figure {
     link,
     { Player, module = link.split("?")[0], base, page = false, host = root, themed, caption = "", deferTexts = false },
   ) {
+    super();
     this.Player = Player;
     this.module = module;
     this.root = root;
@@ -103,19 +90,127 @@ export class Figure {
     this.themed = themed;
     this.caption = caption;
     this.uid = `f${++figures}`;
-    this.seen = true;
     root.classList.add("figure");
     if (!this.load(link)) return;
-    this.build();
-    this.started();
+    this.stage = new Stage(this);
+    this.panel = new Panel(this);
+    this.controls = new Controls(this);
+    this.transport = new Transport(this);
+    this.guide = new Guide(this);
+    this.transport.el.hidden = this.entry.still;
+    this.stage.pin.append(this.guide.el);
+    /** The folded parts of the side panel. */
+    this.sections = h("div.sections", {}, section("More settings", this.stage.tools, this.controls.more), this.panel.el);
+    this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.stage.deeds, this.sections);
+    root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.side, this.transport.el), this.voice.el);
+    this.#start(link);
     follow(this);
-    if (page) this.addressBar = new AddressBar(this);
+    if (page) this.addressBar = new AddressBar(this, link);
     // Tabs that came later would push the picture down.
     this.stage.measure();
+    this.#textsDeferred = deferTexts;
     /** What is told of it, once that is read. */
     this.texts = startTexts(this, deferTexts);
     // Who cannot be told of the run sees it all the same.
     this.texts.catch(() => {});
+  }
+
+  /** The run in the module, or null after the figure has failed or was closed. */
+  get player() {
+    return this.#player;
+  }
+
+  /** The link to the current run, without a moment. */
+  get plain() {
+    return this.#plain;
+  }
+
+  /** True if the reader has opened or changed a run. A run that the page opens by itself completes no task. */
+  get touched() {
+    return this.#touched;
+  }
+
+  /** The results at the playhead. */
+  get report() {
+    return this.results.report;
+  }
+
+  /** The answer to "Why?" that is shown, if any. */
+  get asked() {
+    return this.#asked;
+  }
+
+  /** The notes under the figure, once they are loaded. */
+  get notes() {
+    return this.#notes;
+  }
+
+  /** @returns {Example[]} the diagram's examples, once its texts are loaded */
+  get examples() {
+    return this.#lesson.examples;
+  }
+
+  /** The name of the file with the precomputed results of a link, by link. */
+  get precomputed() {
+    return this.#lesson.precomputed;
+  }
+
+  get shortcutsEnabled() {
+    return this.#shortcutsEnabled;
+  }
+
+  get working() {
+    return this.loop.isComputing;
+  }
+
+  get seen() {
+    return this.loop.isVisible;
+  }
+
+  get playing() {
+    return this.playback.isPlaying;
+  }
+
+  get moment() {
+    return this.playback.moment;
+  }
+
+  /** Whether nothing is to move by itself. */
+  get still() {
+    return stillness.matches;
+  }
+
+  markTouched() {
+    this.#touched = true;
+  }
+
+  /** @param {boolean} enabled false to ignore the single-key shortcuts */
+  enableShortcuts(enabled) {
+    this.#shortcutsEnabled = enabled;
+  }
+
+  /** @param {Figure["asked"]} answer the answer to "Why?" that has opened, or null if it has closed */
+  setAnswer(answer) {
+    this.#asked = answer;
+  }
+
+  /** @param {Texts} texts */
+  setLesson({ examples, precomputed }) {
+    this.#lesson = { examples, precomputed };
+  }
+
+  /** @param {import("./notes.js").Notes} notes */
+  addNotes(notes) {
+    this.#notes = notes;
+    this.root.append(notes.el);
+    notes.showDeeds(this.call("interventions") ?? []);
+  }
+
+  /** Loads the texts now, if they were deferred. */
+  loadDeferredTexts() {
+    if (!this.#textsDeferred) return;
+    this.#textsDeferred = false;
+    (this.texts = loadTexts(this, false)).catch(() => {});
   }
 
   /** Puts the run of a link in place of the one at hand; false if there is no such run. */
@@ -125,35 +220,17 @@ export class Figure {
       player = new this.Player(link);
       this.entry ??= player.schema();
     } catch (error) {
-      this.opened = link;
-      this.fail(error);
+      this.fail(error, link);
       return false;
     }
-    this.player?.free();
-    this.player = player;
-    this.opened = link;
+    this.#player?.free();
+    this.#player = player;
     return true;
   }
 
-  build() {
-    this.stage = new Stage(this);
-    this.panel = new Panel(this);
-    this.controls = new Controls(this);
-    this.transport = new Transport(this);
-    this.transport.el.hidden = this.entry.still;
-    this.guide = new Guide(this);
-    this.stage.pin.append(this.guide.el);
-    /** The folded parts of the side panel. */
-    this.sections = h("div.sections", {}, section("More settings", this.stage.tools, this.controls.more), this.panel.el);
-    this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.stage.deeds, this.sections);
-    this.root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.side, this.transport.el), this.voice.el);
-  }
-
-  /** Paints what is in sight; what is not rests. */
-  sighted() {
-    this.seekUnseen();
-    if (this.seen) this.changed();
-    else this.stage.rest(dark(this.themed));
+  /** @param {string} link a link to this diagram, which is shown with its moment and its view */
+  open(link) {
+    if (this.load(link)) this.#start(link);
   }
 
   /** Ends it for good. */
@@ -164,9 +241,9 @@ export class Figure {
     for (const dialog of this.root.querySelectorAll("dialog")) dialog.close();
     // Chromium keeps what is gone for the groups of its radio buttons, and with them the whole figure.
     for (const choice of this.root.querySelectorAll("[type=radio]")) choice.removeAttribute("name");
-    cancelAnimationFrame(this.loop.request);
-    this.player?.free();
-    this.player = null;
+    this.loop.cancel();
+    this.#player?.free();
+    this.#player = null;
   }
 
   emit(type, detail) {
@@ -174,21 +251,18 @@ export class Figure {
   }
 
   /** Begins with a run that was just loaded. */
-  started() {
-    const query = new URLSearchParams(this.opened.split("?")[1]);
-    this.playing = !stillness.matches && this.call("plays");
-    // Until the moment of a link is computed, the playhead waits for it.
-    this.arriving = this.call("has_moment");
-    // Where nothing moves by itself, a run that is not narrated is first seen past its middle, and not at its empty start.
-    this.resting = stillness.matches && this.call("plays") && !this.arriving;
-    this.fresh = !this.arriving && !query.has("play") && !query.has("why");
-    this.previewing = false;
-    this.linkedAt = this.arriving ? Math.round(Number(query.get("t")) * 1e6) : null;
+  #start(link) {
+    this.#opened = link;
+    const query = new URLSearchParams(link.split("?")[1]);
+    this.playback.open({
+      autoplay: this.call("plays"),
+      reducedMotion: this.still,
+      linkedTime: this.call("has_moment") ? Math.round(Number(query.get("t")) * 1e6) : null,
+      explicit: query.has("play") || query.has("why"),
+    });
     this.known();
     this.asked?.close();
     if (query.has("why")) this.later("why", query.get("why"));
-    this.want = this.at = null;
-    this.position = this.call("now");
     this.voice.hush();
     this.stage.restore(query);
     this.controls.show(this.call("values"));
@@ -196,13 +270,13 @@ export class Figure {
     this.notice.showIssues(this.call("issues"), true);
     this.stage.frame();
     this.anew();
-    this.guide.recognize(this.linkedAt);
+    this.guide.recognize();
   }
 
   /** Takes note of which run this is; whether it is another than before. */
   known() {
     const before = this.plain;
-    this.plain = this.call("link", false);
+    this.#plain = this.call("link", false);
     const other = this.plain !== before;
     if (other && before) this.emit("change", { link: this.plain });
     if (other) requestPrecomputed(this);
@@ -230,82 +304,28 @@ export class Figure {
     }
   }
 
-  fail(error) {
+  fail(error, link = this.addressBar?.link ?? this.#opened) {
     console.error(error);
-    this.player = null;
-    this.playing = false;
-    const reload = h("a", { href: this.address(this.opened) }, "reload with this link");
+    this.#player = null;
+    this.playback.pause();
+    const reload = h("a", { href: this.address(link) }, "reload with this link");
     this.root.replaceChildren(h("p.failed", { role: "alert" }, `This figure stopped: ${error.message ?? error}. You can `, reload, "."));
     this.emit("error", { message: String(error.message ?? error) });
   }
 
-  // What the loop is asked for, and what it calls.
-
   /** Has the picture painted again. */
   changed() {
-    this.dirty = true;
-    this.loop.wake();
+    this.loop.repaint();
   }
 
   /** Has the run computed and told again after a change to it. */
   anew() {
-    this.working = true;
-    this.loop.begin();
-    this.told = 0;
-    this.changed();
-  }
-
-  /** Out of sight there are no frames, but its link is to name the moment that was asked for. */
-  seekUnseen() {
-    if (!this.seen && this.want != null) this.loop.advance(0);
-  }
-
-  paint() {
-    this.dirty = false;
-    this.stage.paint(dark(this.themed));
-  }
-
-  move(time) {
-    if (time !== this.at) this.call("seek", time);
-    this.moved(time);
-  }
-
-  moved(time) {
-    if (time === this.at) return;
-    if (time < (this.at ?? 0)) this.voice.back(time);
-    this.at = time;
-    this.voice.hear();
-    this.guide.followPlayhead(time);
-    this.dirty = true;
-    this.onMoved?.(time);
-  }
-
-  /** Brings everything that is not the picture up to date. */
-  tell(time) {
-    this.told = time;
-    const report = this.call("report");
-    if (report) {
-      this.panel.show(report);
-      this.report = report;
-      this.transport.showMarks(report.marks);
-      this.dirty = true;
-    }
-    if (this.touched) this.notes?.showTasks(this.report.tasks);
-    this.transport.showComputed(this.call("computed"));
-    const hits = this.call("hits");
-    if (hits) this.stage.showHits(hits);
-    this.stage.showActs();
-    // A preview jumps over the events, so it does not narrate them.
-    if (this.previewing) this.voice.say("", 0);
-    else this.voice.speak(time);
-    if (!this.playing) this.notes?.showAlternative();
-    this.onTold?.();
-    this.addressBar?.follow();
+    this.loop.restart();
   }
 
   /** Says something now. */
   status(words) {
-    this.previewing = false;
+    this.playback.endPreview();
     this.voice.say(words);
   }
 
@@ -328,43 +348,14 @@ export class Figure {
 
   // What a reader can do.
 
-  /** Whether nothing is to move by itself. */
-  get still() {
-    return stillness.matches;
-  }
-
-  /** Lights up targets in the picture and parts of the page, until `who` lights others. */
-  light(who, targets) {
-    if (targets.length === (this.lights[who] ?? []).length && !targets.length) return;
-    this.lights[who] = targets;
-    const lit = Object.values(this.lights).flat();
-    this.call("light", lit);
-    /** @type {NodeListOf<HTMLElement>} */
-    const parts = this.root.querySelectorAll("[data-see]");
-    for (const part of parts) part.classList.toggle("lit", lit.includes(part.dataset.see ?? ""));
-    this.changed();
-  }
-
-  /** Plays or pauses; where a narrated run waits, it goes on. */
-  playOrNext() {
-    if (this.guide.waits) this.guide.next();
-    else this.toggle();
-  }
-
   toggle() {
-    this.fresh = false;
-    if (this.playing) return this.pause();
-    if (this.previewing || this.moment >= this.call("end")) this.seek(0);
-    this.resting = false;
-    this.position = this.moment;
-    this.playing = true;
-    this.loop.wake();
+    this.playback.toggle();
+    this.loop.followPlayback();
   }
 
   pause() {
-    this.playing = false;
-    this.told = 0;
-    this.loop.wake();
+    this.playback.pause();
+    this.loop.reportSoon();
   }
 
   /** Stands still until the function it returns is called. */
@@ -375,28 +366,13 @@ export class Figure {
   }
 
   seek(time) {
-    this.arriving = this.fresh = this.resting = this.previewing = false;
-    this.position = this.want = clamp(time, 0, this.call("end"));
-    this.seekUnseen();
-    this.told = 0;
-    this.loop.wake();
-  }
-
-  /** Where the playhead is, or is on its way to. */
-  get moment() {
-    return this.want ?? this.call("now");
-  }
-
-  /** Moves by a fiftieth of the run. */
-  scrub(way) {
-    const grain = 1000;
-    this.seek(Math.round((this.moment + (way * this.call("end")) / 50) / grain) * grain);
+    this.playback.seek(clamp(time, 0, this.call("end")));
+    this.loop.followPlayback();
   }
 
   step(forward) {
-    this.pause();
-    this.want = null;
-    this.fresh = this.resting = this.previewing = false;
+    this.playback.beginStep();
+    this.loop.reportSoon();
     this.call("step", forward);
     this.voice.last = 0;
     this.changed();
@@ -404,50 +380,18 @@ export class Figure {
 
   /** Sets a parameter; the issue there is with it, or null. The playhead stays where it is. */
   set(id, value) {
-    const [now, events] = [this.moment, this.call("events")];
-    const seen = Boolean(this.entry.clock) && !this.previewing && now >= this.call("end");
-    const issue = this.call("set", id, value);
-    this.rerun(now);
-    // Whoever has seen the end of one run sees another one from its beginning.
-    if (seen && this.call("events") !== events) {
-      this.seek(0);
-      if (!this.playing && !stillness.matches) this.toggle();
-    }
-    return issue;
+    return setParameter(this, id, value);
   }
 
   /** Does what a choice or a gesture means: an intervention, parameters set, or another look. */
-  act({ kind, code }) {
-    if (kind === "example") return this.notes?.openExample(code);
-    if (kind === "open") {
-      const [id, query] = code.split("?");
-      return void open(new URL(`${id}/${query ? `?${query}` : ""}`, this.base), this.page ? "_self" : "_blank");
-    }
-    const [before, issue] = [this.plain, this.call("act", kind, code)];
-    if (issue) this.notes?.edits.refuse(issue.message);
-    // A change of settings can take effect and still have a warning.
-    if (issue && this.call("link", false) === before) return this.status(issue.message);
-    const now = this.call("now");
-    const deed = this.rerun(now)?.findLast(({ at }) => at === now);
-    if (kind === "look" || kind === "seek") return;
-    this.notes?.edits.made(before, Boolean(issue));
-    if (issue) this.status(issue.message);
-    else if (deed) this.status(`${this.says(now)}: ${deed.label}`);
-    // Who was given the next steps makes them.
-    if (this.entry.clock && !this.playing && !stillness.matches && this.call("end") > now) this.toggle();
-  }
-
-  forget(index) {
-    const now = this.moment;
-    this.call("forget", index);
-    this.rerun(now);
+  act(action) {
+    perform(this, action);
   }
 
   /** Goes on from `now` in a run that was changed, and gives the interventions it has. */
   rerun(now) {
     if (!this.player) return null;
-    this.touched = true;
-    this.fresh = this.resting = this.previewing = false;
+    this.markTouched();
     if (this.known()) {
       this.asked?.close();
       this.voice.hush();
@@ -466,21 +410,16 @@ export class Figure {
     this.stage.point(null);
     const deeds = this.call("interventions");
     this.notes?.showDeeds(deeds);
-    this.at = null;
-    this.want = this.position = now;
+    this.playback.continueAt(now);
     this.anew();
     return deeds;
   }
 
-  /**
-   * Opens a link to this diagram, and scrolls the figure into view.
-   * @param {string} link
-   */
+  /** @param {string} link a link that the reader follows, which also scrolls the figure into view */
   openLink(link) {
     this.addressBar?.push(link);
-    if (!this.load(link)) return;
-    this.touched = true;
-    this.started();
+    this.markTouched();
+    this.open(link);
     this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });
   }
 

@@ -34,6 +34,8 @@ export class Guide {
   completed = null;
   /** @type {((el: HTMLElement) => void) | null} called after the caption has changed */
   onWords = null;
+  #isScripted = false;
+  #storyFragment = "";
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -56,6 +58,16 @@ export class Guide {
     );
   }
 
+  /** True once an author's step is shown, which the diagram's own examples must not replace. */
+  get isScripted() {
+    return this.#isScripted;
+  }
+
+  /** The fragment that opens the shown story on the diagram's page, or "". */
+  get storyFragment() {
+    return this.#storyFragment;
+  }
+
   /** @returns {Step | undefined} the current step, unless the reader has left its run */
   get step() {
     return this.active ? this.example?.steps[this.index] : undefined;
@@ -74,10 +86,10 @@ export class Guide {
   /**
    * Shows the example that the figure's link belongs to, if there is one. The figure calls this
    * method when it has opened a link, and when the examples have arrived.
-   * @param {number | null} moment the time that the link names, if any
    */
-  recognize(moment) {
-    const { examples, plain, fresh, touched } = this.figure;
+  recognize() {
+    const { examples, plain, playback, touched } = this.figure;
+    const moment = playback.linkedMoment;
     /** @param {Step} step */
     const isShown = ({ link, at }) => link === plain && at === moment;
     // One example's opening may also be a step of another example's guide.
@@ -87,9 +99,33 @@ export class Guide {
     this.active = Boolean(exact);
     this.predictions = [];
     this.task = null;
-    if (exact && this.index === OPENING && !touched) this.figure.previewing = true;
-    if (this.example && !exact && fresh) this.goTo(OPENING, true);
+    if (exact && this.index === OPENING && !touched) playback.startPreview();
+    if (this.example && !exact && playback.isDefaultMoment) this.goTo(OPENING, true);
     else this.render();
+  }
+
+  /**
+   * Starts an author's story.
+   * @param {Guided} story
+   * @param {Promise<string>} fragment the story as the fragment of an address
+   */
+  startStory(story, fragment) {
+    this.#isScripted = true;
+    this.example = story;
+    this.predictions = [];
+    this.start();
+    fragment.then((ready) => (this.#storyFragment = ready));
+  }
+
+  /**
+   * Shows the moment of an author's step that has no caption in the guide.
+   * @param {string} link
+   * @param {number} at
+   */
+  showScriptedMoment(link, at) {
+    this.#isScripted = true;
+    this.suspend();
+    this.showMoment(link, at);
   }
 
   /** Pauses the guide, because the reader has changed the run or asked for something else. */
@@ -110,7 +146,7 @@ export class Guide {
     this.active = false;
     this.showMoment(step.link, step.at);
     if (!keepView) this.figure.stage.lookAt(step.view);
-    this.figure.previewing = index === OPENING;
+    if (index === OPENING) this.figure.playback.startPreview();
     this.enter(index);
   }
 
@@ -124,19 +160,16 @@ export class Guide {
     figure.pause();
     figure.asked?.close();
     if (link !== figure.plain) {
-      const { opened } = figure;
       if (!figure.load(link)) return;
-      // The address bar has yet to follow.
-      figure.opened = opened;
       figure.known();
       figure.voice.hush();
       figure.notice.showIssues([], true);
       figure.stage.frame();
       figure.refresh(at);
     }
-    figure.seek(at);
-    // The end of a run that was just opened may still be unknown.
-    figure.want = figure.position = at;
+    // `figure.seek` would limit the time to the end of the run, which may still be unknown.
+    figure.playback.seek(at);
+    figure.loop.followPlayback();
   }
 
   /** @param {number} index the step that the figure has reached */
@@ -157,7 +190,7 @@ export class Guide {
     if (!following) return this.example?.isStory ? this.start() : this.finish();
     if (figure.still || figure.playing || !this.following) return this.goTo(this.index + 1);
     figure.stage.lookAt(following.view);
-    figure.light("guide", []);
+    figure.highlights.set("guide", []);
     figure.transport.setSpeed((following.at - step.at) / STEP_SECONDS / 1e6);
     figure.toggle();
   }
@@ -190,7 +223,7 @@ export class Guide {
    */
   followPlayhead(now) {
     const { index: before, example } = this;
-    if (!this.guiding || !example || this.figure.want != null) return;
+    if (!this.guiding || !example) return;
     while (this.following && this.following.at <= now) this.index++;
     /** @param {Step} earlier @param {Step} current */
     const isEarlier = (earlier, current) => now < current.at && earlier.link === current.link && earlier.at < current.at;
@@ -255,7 +288,7 @@ export class Guide {
 
   /** @param {string[]} items the items to highlight, as in a step */
   highlight(items) {
-    this.figure.light(
+    this.figure.highlights.set(
       "guide",
       items.map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`)),
     );

@@ -23,7 +23,7 @@ export function acts(figure) {
 export function pressed(figure, event) {
   const { target, key } = event;
   const elsewhere = target !== document.body && !figure.root.contains(target);
-  if (figure.quiet && key.length === 1 && key !== " ") return;
+  if (!figure.shortcutsEnabled && key.length === 1 && key !== " ") return;
   if (!figure.player || elsewhere || event.altKey || event.defaultPrevented) return;
   if (target.closest("[popover],dialog,select,textarea,input:not([type=range],[type=checkbox])")) return;
   if (event.ctrlKey || event.metaKey) {
@@ -61,9 +61,9 @@ function towards(from, key) {
 }
 
 function deed(figure, key, shift) {
-  const by = (way) => () => (shift ? figure.scrub(way) : figure.step(way > 0));
+  const by = (way) => () => (shift ? figure.transport.scrub(way) : figure.step(way > 0));
   const fixed = {
-    " ": () => figure.playOrNext(),
+    " ": () => figure.transport.playOrNext(),
     ArrowLeft: by(-1),
     ArrowRight: by(1),
     Home: () => figure.seek(0),

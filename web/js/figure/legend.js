@@ -13,7 +13,7 @@ function sample(figure, index, [id, name]) {
   const canvas = h("canvas", { width: WIDTH * ratio, height: HEIGHT * ratio, "aria-hidden": "true" });
   const context = canvas.getContext("2d");
   if (context) figure.call("sample", context, index, ratio, dark(figure.themed));
-  const light = (on) => () => figure.light("legend", on ? [`sign:${id}`] : []);
+  const light = (on) => () => figure.highlights.set("legend", on ? [`sign:${id}`] : []);
   const button = h("button", { type: "button", onfocus: light(true), onblur: light(false) }, canvas, name);
   button.addEventListener("pointerenter", light(true));
   button.addEventListener("pointerleave", light(false));

@@ -2,6 +2,7 @@
 
 import { clamp } from "./dom.js";
 import { later } from "./modules.js";
+import { dark } from "./theme.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -14,120 +15,185 @@ const SLICE = 250;
 let shared = { time: 0, spent: 0, told: 0 };
 
 export class Loop {
-  request = 0;
+  #figure;
+  #request = 0;
   /** The time of the last frame; 0 after a sleep. */
-  last = 0;
+  #last = 0;
+  /** The time of the last report, or 0 if the next frame must report. */
+  #reported = 0;
   /** Events in a slice of work. */
-  slice = SLICE;
+  #slice = SLICE;
   /** Whether the last frame ended after computing. */
-  cut = false;
-  /** @type {number | null} the workers that measure for it; none where none can start, and null while none is asked */
-  helpers = null;
+  #cut = false;
+  /** True if the picture must be painted again. */
+  #dirty = false;
+  #computing = false;
+  #visible = true;
+  /** @type {"idle" | "running" | "unavailable"} the workers that compute auxiliary runs */
+  #workers = "idle";
 
   /** @param {Figure} figure */
   constructor(figure) {
-    this.figure = figure;
+    this.#figure = figure;
   }
 
-  /** Begins with a run that was changed. What workers can do as well, they are asked to. */
-  begin() {
-    this.slice = SLICE;
-    if (this.helpers != null || !this.figure.call("share", new Float32Array(), 1)?.length) return;
-    later("units").then(
-      ({ units }) => units(this.figure),
-      () => (this.helpers = 0),
-    );
+  /** True until the run is computed to its end. */
+  get isComputing() {
+    return this.#computing;
+  }
+
+  /** True if a part of the figure is in the window. Otherwise, the figure has no frames. */
+  get isVisible() {
+    return this.#visible;
+  }
+
+  /** @param {boolean} visible */
+  setVisible(visible) {
+    this.#visible = visible;
+    this.#seekUnseen();
+    if (visible) this.repaint();
+    else this.#figure.stage.rest(dark(this.#figure.themed));
+  }
+
+  /** Computes, paints and reports a run that is new or has changed. */
+  restart() {
+    this.#computing = true;
+    this.#slice = SLICE;
+    if (this.#workers === "idle" && this.#figure.call("share", new Float32Array(), 1)?.length) this.#startWorkers();
+    this.#reported = 0;
+    this.repaint();
+  }
+
+  async #startWorkers() {
+    const script = await later("units").catch(() => null);
+    if (this.#workers !== "idle") return;
+    this.#workers = "running";
+    const helped = await script?.units(this.#figure);
+    this.#workers = helped ? "idle" : "unavailable";
+    // There may be more to do since they ended.
+    if (helped) this.restart();
+  }
+
+  /** Paints the picture in the next frame. */
+  repaint() {
+    this.#dirty = true;
+    this.wake();
+  }
+
+  /** Updates the results and the controls in the next frame. */
+  reportSoon() {
+    this.#reported = 0;
+    this.wake();
+  }
+
+  /** Carries out a command that the playback has just received. */
+  followPlayback() {
+    this.#seekUnseen();
+    this.reportSoon();
+  }
+
+  /** A figure that is out of view has no frames, but its link must name the requested moment. */
+  #seekUnseen() {
+    if (!this.#visible && this.#figure.playback.isSeeking) this.#advance(0);
   }
 
   wake() {
-    if (this.request || !this.figure.player || !this.figure.seen || document.hidden) return;
-    this.request = requestAnimationFrame((time) => this.frame(time));
+    if (this.#request || !this.#figure.player || !this.#visible || document.hidden) return;
+    this.#request = requestAnimationFrame((time) => this.frame(time));
   }
 
+  /** Cancels the next frame. */
+  cancel() {
+    cancelAnimationFrame(this.#request);
+    this.#request = 0;
+  }
+
+  /** @param {number} time the time of the current animation frame, in which this call replaces any scheduled one */
   frame(time) {
-    const { figure } = this;
-    this.request = 0;
-    if (!figure.seen) return;
-    const elapsed = this.last ? Math.min(time - this.last, 100) : 0;
-    this.last = time;
+    const figure = this.#figure;
+    const { playback } = figure;
+    this.cancel();
+    if (!this.#visible) return;
+    const elapsed = this.#last ? Math.min(time - this.#last, 100) : 0;
+    this.#last = time;
     const begun = performance.now();
     // Of those that go on, one a frame.
-    const due = time - (figure.told || 0) >= TELL && shared.told !== time;
+    const due = time - this.#reported >= TELL && shared.told !== time;
     // Telling, and painting a run that stands, take the place of computing, unless frames are so few that they always would.
-    const busy = (due || (figure.dirty && !figure.playing && elapsed > 0)) && elapsed < TELL / 4 && figure.want == null;
+    const busy = (due || (this.#dirty && !playback.isPlaying && elapsed > 0)) && elapsed < TELL / 4 && !playback.isSeeking;
     // Where painting is slow and frames are few, a share of each frame's time.
-    const free = figure.want != null || !(figure.playing || this.helpers);
-    if (figure.working && !busy && !this.cut) this.work(time, free ? 8 : Math.max(figure.page ? 4 : 1, (elapsed - 12) / 6));
+    const free = playback.isSeeking || !(playback.isPlaying || this.#workers === "running");
+    if (this.#computing && !busy && !this.#cut) this.#work(time, free ? 8 : Math.max(figure.page ? 4 : 1, (elapsed - 12) / 6));
     // After a slice that could not be kept short, the page may answer its reader before the picture is drawn.
-    if ((this.cut = !this.cut && performance.now() - begun > 16)) return this.wake();
-    this.advance(elapsed);
-    if (figure.dirty && figure.want == null) figure.paint();
+    if ((this.#cut = !this.#cut && performance.now() - begun > 16)) return this.wake();
+    this.#advance(elapsed);
+    if (this.#dirty && !playback.isSeeking) this.paint();
     if (!figure.player) return;
-    figure.transport.show(figure.call("now"), figure.call("end"), figure.playing);
-    if (due || !(figure.playing || figure.working)) figure.tell((shared.told = time));
-    if (figure.playing || figure.working || figure.want != null || figure.dirty) return this.wake();
-    this.last = 0;
+    figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
+    if (due || !(playback.isPlaying || this.#computing)) this.#report((shared.told = time));
+    if (playback.isPlaying || this.#computing || playback.isSeeking || this.#dirty) return this.wake();
+    this.#last = 0;
     if (figure.voice.unsaid) setTimeout(() => this.wake(), figure.voice.wait(time));
   }
 
   /** Computes ahead in a frame for what is left of so many milliseconds, in slices of two at most. */
-  work(time, budget) {
-    const { figure } = this;
+  #work(time, budget) {
     if (shared.time !== time) shared = { ...shared, time, spent: 0 };
     let now = performance.now();
     const start = now - shared.spent;
     const until = start + budget;
-    while (figure.working && now < until) {
-      figure.working = figure.call("work", Math.round(this.slice));
+    while (this.#computing && now < until) {
+      this.#computing = this.#figure.call("work", Math.round(this.#slice));
       const took = performance.now() - now;
-      this.slice = clamp(this.slice * clamp(Math.min(2, budget / 2) / (took || 0.1), 0.5, 2), 50, 1e6);
+      this.#slice = clamp(this.#slice * clamp(Math.min(2, budget / 2) / (took || 0.1), 0.5, 2), 50, 1e6);
       now += took;
     }
     shared.spent = now - start;
-    if (!figure.working) this.completed();
+    if (!this.#computing) this.#completed();
   }
 
   /** Takes note that the run is computed to its end. */
-  completed() {
-    const { figure } = this;
-    figure.told = 0;
-    figure.dirty = true;
+  #completed() {
+    const figure = this.#figure;
+    this.#reported = 0;
+    this.#dirty = true;
     figure.notice.showIssues(figure.call("issues"));
-    if (!figure.resting) return;
-    const { fresh } = figure;
-    figure.seek(figure.call("representative_time"));
-    // If the link turns out to be an example, the example's own moment replaces this one.
-    Object.assign(figure, { fresh, previewing: true });
+    if (!figure.playback.awaitsRepresentativeMoment) return;
+    figure.playback.previewAt(clamp(figure.call("representative_time"), 0, figure.call("end")));
   }
 
-  /** Moves the playhead: to where it is wanted, or on; or follows it to where the figure put it. */
-  advance(elapsed) {
-    const { figure } = this;
-    const computed = figure.call("computed");
-    figure.arriving &&= figure.working;
-    if (figure.want != null) {
-      // A run that was changed may end before the moment that was shown.
-      figure.move(Math.min(figure.want, computed, figure.working ? Infinity : figure.call("end")));
-      if (computed >= figure.want || !figure.working) figure.want = null;
-    } else if (figure.playing && elapsed && !figure.arriving) {
-      // A narrated run waits at each of its captions.
-      const stop = figure.guide.stop(figure.at ?? 0) ?? Infinity;
-      figure.position = Math.min(figure.position + elapsed * 1000 * figure.speed, computed, stop);
-      const grain = figure.speed >= 0.2 ? 1000 : figure.speed >= 0.02 ? 100 : 10;
-      const to = Math.min(Math.round(figure.position / grain) * grain, computed);
-      const there = Math.max(figure.position, to) >= stop;
-      figure.move(there ? stop : to);
-      if (there) figure.pause();
-      if (!figure.working && figure.position >= figure.call("end")) figure.pause();
-    } else {
-      figure.moved(figure.call("now"));
-    }
+  /** Moves the playhead, and lets the narration and the guide follow it. */
+  #advance(elapsed) {
+    const figure = this.#figure;
+    const { playback, guide, voice } = figure;
+    const before = playback.shownTime;
+    const { time, cause, stopped } = playback.advance(elapsed, guide.stop(before ?? 0));
+    if (stopped) this.reportSoon();
+    if (time === before) return;
+    if (cause !== "run") figure.call("seek", time);
+    if (time < (before ?? 0)) voice.back(time);
+    playback.markShown(time);
+    voice.hear();
+    if (cause !== "seek") guide.followPlayhead(time);
+    this.#dirty = true;
+    figure.dispatchEvent(new Event("move"));
+  }
+
+  /** Paints the picture now. */
+  paint() {
+    this.#dirty = false;
+    this.#figure.stage.paint(dark(this.#figure.themed));
+  }
+
+  #report(time) {
+    this.#reported = time;
+    this.#figure.results.update(time);
   }
 
   /** Shows the wanted moment now, and not in the next frame. */
   catchUp() {
-    this.advance(0);
-    this.figure.paint();
-    this.figure.tell(performance.now());
+    this.#advance(0);
+    this.paint();
+    this.#report(performance.now());
   }
 }

@@ -3,8 +3,8 @@
 
 import { Edits } from "./edits.js";
 import { pressed } from "./keys.js";
-import { button, h, show, stored, text } from "./shell.js";
 import { asset } from "../site/addresses.js";
+import { button, h, removeIntervention, show, stored, text } from "./shell.js";
 
 /** @import { Example, Intervened, Task, TextAlternative, Texts } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -243,7 +243,7 @@ export class Notes {
       ...deeds.map(({ at, label }, index) => {
         const jump = button(this.figure.says(at), () => this.figure.seek(at));
         jump.title = "Go to this moment";
-        const undo = button(`Undo: ${label}`, () => this.figure.forget(index), "M4 4l8 8m0-8l-8 8", "button.line");
+        const undo = button(`Undo: ${label}`, () => removeIntervention(this.figure, index), "M4 4l8 8m0-8l-8 8", "button.line");
         return h("li", {}, jump, h("span", {}, label), undo);
       }),
     );

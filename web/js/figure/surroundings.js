@@ -14,10 +14,7 @@ export const stillness = matchMedia("(prefers-reduced-motion: reduce)");
  */
 export function follow(figure) {
   const { until } = figure;
-  const sight = new IntersectionObserver((entries) => {
-    figure.seen = Boolean(entries.at(-1)?.isIntersecting);
-    figure.sighted();
-  });
+  const sight = new IntersectionObserver((entries) => figure.loop.setVisible(Boolean(entries.at(-1)?.isIntersecting)));
   sight.observe(figure.root);
   until.signal.addEventListener("abort", () => sight.disconnect());
   figure.stage.watch(until.signal);
@@ -26,7 +23,7 @@ export function follow(figure) {
   stillness.addEventListener("change", () => figure.still && figure.pause(), until);
   figure.controls.listen(until);
   addEventListener("beforeprint", () => figure.player && plate(figure), until);
-  addEventListener("afterprint", () => (figure.status(""), figure.sighted()), until);
+  addEventListener("afterprint", () => (figure.status(""), figure.loop.setVisible(figure.seen)), until);
 }
 
 /**

@@ -15,11 +15,7 @@ import { asset } from "../site/addresses.js";
  */
 export async function startTexts(figure, deferred) {
   if (!deferred) return loadTexts(figure, true);
-  figure.loadDeferredTexts = () => {
-    figure.loadDeferredTexts = null;
-    (figure.texts = loadTexts(figure, false)).catch(() => {});
-  };
-  for (const type of ["pointerdown", "focusin"]) figure.root.addEventListener(type, () => figure.loadDeferredTexts?.(), true);
+  for (const type of ["pointerdown", "focusin"]) figure.root.addEventListener(type, () => figure.loadDeferredTexts(), true);
   addNotes(figure, await later("notes"));
   return null;
 }
@@ -29,7 +25,7 @@ export async function startTexts(figure, deferred) {
  * @param {boolean} opening true if the figure has just opened, so that it may still show an example
  * @returns {Promise<Texts>}
  */
-async function loadTexts(figure, opening) {
+export async function loadTexts(figure, opening) {
   // A figure in another site's page shows no definitions, legend or errata, so it loads fewer texts.
   const name = figure.host === figure.root ? "texts" : "guide";
   const file = fetch(asset(`${figure.entry.id}/${name}.json`));
@@ -39,14 +35,12 @@ async function loadTexts(figure, opening) {
   /** @type {Texts} */
   const texts = await answer.json();
   if (!figure.player) return texts;
-  figure.examples = texts.examples;
-  figure.precomputed = texts.precomputed;
+  figure.setLesson(texts);
   if (opening || figure.working) requestPrecomputed(figure);
   addNotes(figure, script);
   figure.notes?.showLesson(texts);
   if (!opening) return texts;
-  // The reader may have left the link's moment while the texts were loading.
-  if (!figure.isScripted) figure.guide.recognize(figure.arriving || figure.moment === figure.linkedAt ? figure.linkedAt : null);
+  if (!figure.guide.isScripted) figure.guide.recognize();
   figure.anew();
   return texts;
 }
@@ -57,10 +51,7 @@ async function loadTexts(figure, opening) {
  * @param {typeof import("./notes.js")} script
  */
 function addNotes(figure, { Notes }) {
-  if (figure.notes || !figure.player) return;
-  figure.notes = new Notes(figure);
-  figure.root.append(figure.notes.el);
-  figure.notes.showDeeds(figure.call("interventions") ?? []);
+  if (!figure.notes && figure.player) figure.addNotes(new Notes(figure));
 }
 
 /**

@@ -34,7 +34,7 @@ export class Transport {
   constructor(figure) {
     this.figure = figure;
     this.end = 1;
-    this.play = button("Play", () => figure.playOrNext(), PLAY, "button.play");
+    this.play = button("Play", () => this.playOrNext(), PLAY, "button.play");
     this.time = h("output.time", {}, figure.says(0));
     this.range = h("input", { type: "range", min: 0, max: 1, step: 1000, value: 0, "aria-label": "Time in the run" });
     this.range.addEventListener("input", () => figure.seek(Number(this.range.value)));
@@ -97,7 +97,7 @@ export class Transport {
   setSpeed(speed) {
     const far = (value) => Math.abs(Math.log(value / speed));
     const at = SPEEDS.reduce((best, value, index) => (far(value) < far(SPEEDS[best]) ? index : best), 0);
-    this.figure.speed = SPEEDS[at];
+    this.figure.playback.setSpeed(SPEEDS[at]);
     slide(this.speed, at);
     const words = SPEEDS[at] < 1 ? `1/${Math.round(1 / SPEEDS[at])}` : `${SPEEDS[at]}×`;
     text(this.speedText, words);
@@ -111,18 +111,31 @@ export class Transport {
     this.figure.status(`Speed ${this.speedText.textContent}`);
   }
 
+  /** Plays or pauses. If the guide waits at a step, it continues instead. */
+  playOrNext() {
+    const { figure } = this;
+    if (figure.guide.waits) figure.guide.next();
+    else figure.toggle();
+  }
+
+  /** @param {number} direction 1 to move forward by a fiftieth of the run, or -1 to move back */
+  scrub(direction) {
+    const { figure } = this;
+    figure.seek(Math.round((figure.moment + (direction * figure.call("end")) / 50) / 1000) * 1000);
+  }
+
   key(event) {
     const step = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
     if (!step) return;
     event.preventDefault();
     if (event.shiftKey) this.figure.step(step > 0);
-    else this.figure.scrub(step);
+    else this.scrub(step);
   }
 
   /** Shows the playhead. */
   show(now, end, playing) {
     if (this.end !== end) {
-      const wasDefault = this.figure.speed === this.defaultSpeed();
+      const wasDefault = this.figure.playback.speed === this.defaultSpeed();
       this.end = end;
       if (wasDefault) this.setSpeed(this.defaultSpeed());
       this.range.max = end;

@@ -19,7 +19,7 @@ const belongsToLink = (pair) => pair && !["embed", "theme", ...options].includes
 const query = location.search.slice(1).split("&").filter(belongsToLink).join("&");
 
 const figure = document.createElement("bivalent-figure");
-const openRun = () => (figure.src = document.body.dataset.page + (query && `?${query}`) + location.hash);
+const openRun = () => figure.setAttribute("src", document.body.dataset.page + (query && `?${query}`) + location.hash);
 openRun();
 addEventListener("hashchange", openRun);
 // As an attribute, the names also apply to the run of `against`.

@@ -34,7 +34,7 @@ function start(figure) {
   /** @type {any[]} */
   const [visit] = performance.getEntriesByType("navigation");
   const chosen = page && visit?.type === "navigate";
-  figure.touched = Boolean(chosen) && !same(figure.entry, new URLSearchParams(location.search), new URLSearchParams());
+  if (chosen && !same(figure.entry, new URLSearchParams(location.search), new URLSearchParams())) figure.markTouched();
   live.addEventListener("task", () => leadOn(figure));
   controls(figure);
   if (page) followStoryLinks(figure);
@@ -105,9 +105,13 @@ function controls(figure) {
   if (location.hash.startsWith("#judge")) figure.later("judge");
   part("glossary").addEventListener("click", () => figure.later("glossary"));
   dropped((file) => figure.later("judge", file));
-  figure.quiet = stored.get("bivalent-keys") === "off";
+  figure.enableShortcuts(stored.get("bivalent-keys") !== "off");
   document.addEventListener("keydown", (event) => {
-    if (event.key === "?" && !figure.quiet && !(event.target instanceof Element && event.target.closest("input,select,textarea,dialog")))
+    if (
+      event.key === "?" &&
+      figure.shortcutsEnabled &&
+      !(event.target instanceof Element && event.target.closest("input,select,textarea,dialog"))
+    )
       help();
   });
 }

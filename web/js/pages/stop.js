@@ -92,20 +92,22 @@ class TourStep {
     const { plain } = figure;
     const ended = () => {
       if (figure.working || figure.call("now") < figure.call("end")) return;
-      figure.onTold = null;
+      figure.removeEventListener("report", ended);
       this.reveal(figure.plain === plain ? this.measured(figure.report) : "You changed the run. The answer applies to the original run.");
       this.rest(figure);
     };
     figure.seek(0);
-    figure.onTold = () => {
+    const computed = () => {
       const end = figure.call("end");
       if (!end || figure.call("computed") < end) return;
-      figure.onTold = ended;
+      figure.removeEventListener("report", computed);
+      figure.addEventListener("report", ended);
       figure.transport.setSpeed(end / 1e6 / PLAYBACK_SECONDS);
       if (figure.still) figure.seek(end);
       else if (!figure.playing && figure.moment < end) figure.toggle();
       ended();
     };
+    figure.addEventListener("report", computed);
   }
 
   /** Seeks to the most informative moment: the violation, the measured fault, or just after the timeline's last mark. */

@@ -40,10 +40,10 @@ const keys = (figure) => [
 
 /** Lets single keys be switched off, for those whose software types them. */
 function keySwitch(figure) {
-  const box = h("input", { type: "checkbox", checked: !figure.quiet });
+  const box = h("input", { type: "checkbox", checked: figure.shortcutsEnabled });
   box.addEventListener("change", () => {
-    figure.quiet = !box.checked;
-    stored.set("bivalent-keys", figure.quiet ? "off" : null);
+    figure.enableShortcuts(box.checked);
+    stored.set("bivalent-keys", box.checked ? null : "off");
   });
   return h("label.check", {}, box, " Enable single-key shortcuts");
 }

@@ -20,7 +20,8 @@ export async function why(figure, question) {
   // The main picture shows few messages, and the causes are chains of messages.
   if (!figure.stage.view && figure.stage.tabs.indexOf("lanes")) figure.stage.lookAt("lanes");
   figure.pause();
-  const answer = (figure.asked = new Answer(figure, question));
+  const answer = new Answer(figure, question);
+  figure.setAnswer(answer);
   await answer.find();
 }
 
@@ -74,7 +75,7 @@ export class Answer {
     this.cause.disabled = first;
     const begun = targets.filter(([since]) => since <= at).map(([, one]) => one);
     const inked = begun.filter((one, index) => one.startsWith("n:") || index >= begun.length - IN_SIGHT);
-    figure.light("why", [target, ...inked.map((one) => `past:${one}`)]);
+    figure.highlights.set("why", [target, ...inked.map((one) => `past:${one}`)]);
     figure.seek(at);
   }
 
@@ -83,7 +84,7 @@ export class Answer {
     this.job.end();
     if (this.el.matches(":focus-within")) figure.transport.el.querySelector(".play")?.focus({ preventScroll: true });
     this.el.remove();
-    figure.asked = null;
-    figure.light("why", []);
+    figure.setAnswer(null);
+    figure.highlights.set("why", []);
   }
 }

@@ -24,17 +24,13 @@ export function showStory(figure, { title, steps }, { untrusted = false } = {}) 
   const issues = [];
   const resolved = steps.map((step, index) => resolve(figure, step, (message) => issues.push({ key: `Step ${index + 1}:`, message })));
   const byline = untrusted ? `Written by the author of this link, not by Bivalent${title && `: “${title}”`}` : "";
-  const { guide } = figure;
-  figure.isScripted = true;
-  // The guide's first entry is an opening moment, which a story skips.
-  guide.example = { id: "", title, steps: [resolved[0], ...resolved], isStory: true, byline };
-  guide.predictions = [];
-  guide.start();
   // A story that is too large for a link leaves the page with the run alone.
-  encodeStory({ title, steps: resolved }).then(
-    (data) => (figure.storyFragment = `#story=${data}`),
-    () => (figure.storyFragment = ""),
+  const fragment = encodeStory({ title, steps: resolved }).then(
+    (data) => `#story=${data}`,
+    () => "",
   );
+  // The guide's first entry is an opening moment, which a story skips.
+  figure.guide.startStory({ id: "", title, steps: [resolved[0], ...resolved], isStory: true, byline }, fragment);
   if (issues.length) figure.notice.show("Some steps of this story are invalid:", issues);
 }
 
@@ -48,9 +44,7 @@ export function showStep(figure, step) {
   /** @type {Issue[]} */
   const issues = [];
   const { link, at, view, highlight } = resolve(figure, step, (message) => issues.push({ key: "Step:", message }));
-  figure.isScripted = true;
-  figure.guide.suspend();
-  figure.guide.showMoment(link, at);
+  figure.guide.showScriptedMoment(link, at);
   // A step without a view stays in the view that the page has chosen.
   if (view) figure.stage.lookAt(view);
   figure.guide.highlight(highlight);

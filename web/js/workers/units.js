@@ -10,18 +10,14 @@ const BATCH = 100;
 
 const NOTHING = new Float32Array();
 
-/** Has workers run what is left of a figure's units. */
+/** Has workers run what is left of a figure's units. Resolves to false if no worker could start. */
 export async function units(figure) {
-  if (figure.loop.helpers != null) return;
-  figure.loop.helpers = clamp(navigator.hardwareConcurrency ?? 1, 1, WORKERS);
+  const workers = clamp(navigator.hardwareConcurrency ?? 1, 1, WORKERS);
   const link = figure.link(false);
-  const jobs = Array.from({ length: figure.loop.helpers }, () => new Job(["Player", figure.module], link));
+  const jobs = Array.from({ length: workers }, () => new Job(["Player", figure.module], link));
   const ended = await Promise.allSettled(jobs.map((job) => help(figure, job, link)));
   for (const job of jobs) job.end();
-  const helped = ended.some(({ status }) => status === "fulfilled");
-  figure.loop.helpers = helped ? null : 0;
-  // There may be more to do since they ended.
-  if (helped) figure.anew();
+  return ended.some(({ status }) => status === "fulfilled");
 }
 
 /** One worker's part; its player has opened `link`. */

@@ -1,0 +1,68 @@
+// The reader's changes to a run, and the playback that follows each of them.
+
+/** @import { Choice, Issue } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+/**
+ * Sets a parameter. The playhead stays where it is.
+ * @param {Figure} figure
+ * @param {string} id
+ * @param {string} value
+ * @returns {Issue | null | undefined} the problem with the value, if there is one
+ */
+export function setParameter(figure, id, value) {
+  const [now, events] = [figure.moment, figure.call("events")];
+  const sawEnd = Boolean(figure.entry.clock) && !figure.playback.isPreview && now >= figure.call("end");
+  const issue = figure.call("set", id, value);
+  figure.rerun(now);
+  // A reader who has seen the end of one run sees the next run from its beginning.
+  if (sawEnd && figure.call("events") !== events) {
+    figure.seek(0);
+    autoplay(figure);
+  }
+  return issue;
+}
+
+/**
+ * Performs the action of a choice or a gesture: an intervention, a change of settings, or a change of view.
+ * @param {Figure} figure
+ * @param {Choice["action"]} action
+ */
+export function perform(figure, { kind, code }) {
+  if (kind === "example") return figure.notes?.openExample(code);
+  if (kind === "open") {
+    const [id, query] = code.split("?");
+    return void open(new URL(`${id}/${query ? `?${query}` : ""}`, figure.base), figure.page ? "_self" : "_blank");
+  }
+  const [before, issue] = [figure.plain, figure.call("act", kind, code)];
+  if (issue) figure.notes?.edits.refuse(issue.message);
+  // A change of settings can take effect and still have a warning.
+  if (issue && figure.call("link", false) === before) return figure.status(issue.message);
+  const now = figure.call("now");
+  const intervention = figure.rerun(now)?.findLast(({ at }) => at === now);
+  if (kind === "look" || kind === "seek") return;
+  figure.notes?.edits.made(before, Boolean(issue));
+  if (issue) figure.status(issue.message);
+  else if (intervention) figure.status(`${figure.says(now)}: ${intervention.label}`);
+  // A run that counts steps plays the steps that the action has added.
+  if (figure.entry.clock && figure.call("end") > now) autoplay(figure);
+}
+
+/**
+ * Removes an intervention.
+ * @param {Figure} figure
+ * @param {number} index
+ */
+export function removeIntervention(figure, index) {
+  const now = figure.moment;
+  figure.call("forget", index);
+  figure.rerun(now);
+}
+
+/**
+ * Starts playback, unless the reader prefers reduced motion.
+ * @param {Figure} figure
+ */
+function autoplay(figure) {
+  if (!figure.playing && !figure.still) figure.toggle();
+}

@@ -1,0 +1,244 @@
+// The playback of one figure, as a state machine. It decides where the playhead goes, and never touches
+// the page or changes the run: loop.js calls `advance` in each frame and shows the result.
+// Times are virtual microseconds.
+
+/**
+ * A read-only view of the run.
+ * @typedef {object} Run
+ * @property {() => number} now the time that the run is set to
+ * @property {() => number} end the time of its end, which may change while it is computed
+ * @property {() => number} computed the time up to which it is computed
+ * @property {() => boolean} isComputing
+ */
+
+/**
+ * The reader's intent. A seek does not change it, so playback continues after the seek.
+ * @typedef {"paused" | "playing"} Motion
+ */
+
+/**
+ * The moment that a newly opened run waits for until it is computed.
+ * - `linked`: the moment that the link names. Playback does not start before.
+ * - `representative`: the moment that makes the run's point, which is shown in place of an animation.
+ * @typedef {"nothing" | "linked" | "representative"} Awaited
+ */
+
+/**
+ * The origin of the moment that is shown.
+ * - `default`: nobody has chosen a moment, so an example's opening may replace it.
+ * - `defaultPreview`: the figure chose a preview, and an example's opening may still replace it.
+ * - `preview`: the moment is a preview that stays, such as an example's opening.
+ * - `chosen`: the reader, the link or an author chose the moment.
+ *
+ * Playback from either kind of preview starts at the beginning of the run.
+ * @typedef {"default" | "defaultPreview" | "preview" | "chosen"} Origin
+ */
+
+/**
+ * The result of one frame.
+ * @typedef {object} Advance
+ * @property {number} time the time to show
+ * @property {"seek" | "play" | "run"} cause `run` if the playhead only follows the run's own time
+ * @property {boolean} stopped true if playback has just paused at a stop or at the end
+ */
+
+export class Playback {
+  #run;
+  /** @type {Motion} */
+  #motion = "paused";
+  /** @type {Awaited} */
+  #awaited = "nothing";
+  /** @type {Origin} */
+  #origin = "chosen";
+  /** @type {number | null} the time that a seek has yet to reach */
+  #target = null;
+  /** The playhead's time during playback, before it is rounded for display. */
+  #position = 0;
+  /** @type {number | null} */
+  #shownTime = null;
+  /** @type {number | null} */
+  #linkedTime = null;
+  #speed = 0.1;
+
+  /** @param {Run} run */
+  constructor(run) {
+    this.#run = run;
+  }
+
+  get isPlaying() {
+    return this.#motion === "playing";
+  }
+
+  get isSeeking() {
+    return this.#target != null;
+  }
+
+  get awaitsLinkedMoment() {
+    return this.#awaited === "linked";
+  }
+
+  get awaitsRepresentativeMoment() {
+    return this.#awaited === "representative";
+  }
+
+  get isPreview() {
+    return this.#origin === "preview" || this.#origin === "defaultPreview";
+  }
+
+  /** True if an example's opening may replace the moment. */
+  get isDefaultMoment() {
+    return this.#origin === "default" || this.#origin === "defaultPreview";
+  }
+
+  /** The time of the playhead, or the time that it is seeking. */
+  get moment() {
+    return this.#target ?? this.#run.now();
+  }
+
+  /** The time that the link names, or null if it names none or the playhead has left that time. */
+  get linkedMoment() {
+    return this.awaitsLinkedMoment || this.moment === this.#linkedTime ? this.#linkedTime : null;
+  }
+
+  /** The time that was last shown, or null if the run is new or has changed since. */
+  get shownTime() {
+    return this.#shownTime;
+  }
+
+  /** Virtual seconds per second. */
+  get speed() {
+    return this.#speed;
+  }
+
+  /** @param {number} speed virtual seconds per second */
+  setSpeed(speed) {
+    this.#speed = speed;
+  }
+
+  /**
+   * Starts again with a run that was just opened. Only the speed is kept.
+   * @param {object} link
+   * @param {boolean} link.autoplay true if the run plays without being asked
+   * @param {boolean} link.reducedMotion true to show a representative moment in place of autoplay
+   * @param {number | null} link.linkedTime the time that the link names
+   * @param {boolean} link.explicit true if the link asks for playback or an explanation, which no example may replace
+   */
+  open({ autoplay, reducedMotion, linkedTime, explicit }) {
+    const isLinked = linkedTime != null;
+    this.#motion = autoplay && !reducedMotion ? "playing" : "paused";
+    this.#awaited = isLinked ? "linked" : autoplay && reducedMotion ? "representative" : "nothing";
+    this.#origin = isLinked || explicit ? "chosen" : "default";
+    this.#linkedTime = linkedTime;
+    this.#target = this.#shownTime = null;
+    this.#position = this.#run.now();
+  }
+
+  /** Plays or pauses at the reader's request. From a preview or from the end, playback starts at the beginning. */
+  toggle() {
+    if (this.isPlaying) {
+      this.#origin = this.isPreview ? "preview" : "chosen";
+      return this.pause();
+    }
+    if (this.isPreview || this.moment >= this.#run.end()) this.seek(0);
+    this.#markChosen();
+    this.#position = this.moment;
+    this.#motion = "playing";
+  }
+
+  pause() {
+    this.#motion = "paused";
+  }
+
+  /**
+   * Sends the playhead to a time. It gets there as soon as the run is computed that far.
+   * @param {number} time
+   */
+  seek(time) {
+    this.#awaited = "nothing";
+    this.#origin = "chosen";
+    this.#position = this.#target = time;
+  }
+
+  /** Pauses and abandons any seek, so that the playhead follows the run as it steps from event to event. */
+  beginStep() {
+    this.pause();
+    this.#markChosen();
+    this.#target = null;
+  }
+
+  /**
+   * Continues at a time in a run that has changed, and must therefore be computed and shown again.
+   * @param {number} time
+   */
+  continueAt(time) {
+    this.#markChosen();
+    this.#position = this.#target = time;
+    this.#shownTime = null;
+  }
+
+  /** Marks the current moment as a preview. */
+  startPreview() {
+    this.#origin = this.isDefaultMoment ? "defaultPreview" : "preview";
+  }
+
+  /** Makes the previewed moment an ordinary one, from which playback continues. */
+  endPreview() {
+    this.#origin = this.isDefaultMoment ? "default" : "chosen";
+  }
+
+  /**
+   * Seeks to the representative moment as a preview. This does not count as a choice of a moment.
+   * @param {number} time
+   */
+  previewAt(time) {
+    const origin = this.#origin;
+    this.seek(time);
+    this.#origin = origin;
+    this.startPreview();
+  }
+
+  /**
+   * Moves the playhead by one frame.
+   * @param {number} elapsed the real time since the last frame, in milliseconds
+   * @param {number | null} [stop] a time at which playback must pause
+   * @returns {Advance}
+   */
+  advance(elapsed, stop = null) {
+    if (this.awaitsLinkedMoment && !this.#run.isComputing()) this.#awaited = "nothing";
+    if (this.#target != null) return this.#approach(this.#target);
+    if (this.isPlaying && elapsed && !this.awaitsLinkedMoment) return this.#play(elapsed, stop ?? Infinity);
+    return { time: this.#run.now(), cause: "run", stopped: false };
+  }
+
+  /** @param {number} time the time that the figure now shows */
+  markShown(time) {
+    this.#shownTime = time;
+  }
+
+  /** @param {number} target @returns {Advance} */
+  #approach(target) {
+    const [computed, isComputing] = [this.#run.computed(), this.#run.isComputing()];
+    if (computed >= target || !isComputing) this.#target = null;
+    // A run that was changed may end before the target.
+    return { time: Math.min(target, computed, isComputing ? Infinity : this.#run.end()), cause: "seek", stopped: false };
+  }
+
+  /** @param {number} elapsed @param {number} stop @returns {Advance} */
+  #play(elapsed, stop) {
+    const computed = this.#run.computed();
+    this.#position = Math.min(this.#position + elapsed * 1000 * this.#speed, computed, stop);
+    // Round times make short links. Slow playback needs finer ones to stay smooth.
+    const resolution = this.#speed >= 0.2 ? 1000 : this.#speed >= 0.02 ? 100 : 10;
+    const rounded = Math.min(Math.round(this.#position / resolution) * resolution, computed);
+    const atStop = Math.max(this.#position, rounded) >= stop;
+    const stopped = atStop || (!this.#run.isComputing() && this.#position >= this.#run.end());
+    if (stopped) this.pause();
+    return { time: atStop ? stop : rounded, cause: "play", stopped };
+  }
+
+  /** Records that the reader has taken over, so that no preview may move the playhead later. */
+  #markChosen() {
+    this.#origin = "chosen";
+    if (this.awaitsRepresentativeMoment) this.#awaited = "nothing";
+  }
+}

@@ -1,0 +1,44 @@
+// Brings everything around the picture up to date with the playhead.
+
+/** @import { Report } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+export class Results {
+  #figure;
+  /** @type {Report} */
+  #report = { headline: { tone: "waiting", title: "", sentence: "" }, verdicts: [], readout: [], tasks: [], marks: [] };
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.#figure = figure;
+  }
+
+  /** The report of the last update. */
+  get report() {
+    return this.#report;
+  }
+
+  /** @param {number} time the time of the current frame, in milliseconds */
+  update(time) {
+    const figure = this.#figure;
+    const { panel, transport, stage, voice, notes } = figure;
+    const report = figure.call("report");
+    if (report) {
+      panel.show(report);
+      this.#report = report;
+      transport.showMarks(report.marks);
+      figure.changed();
+    }
+    if (figure.touched) notes?.showTasks(this.#report.tasks);
+    transport.showComputed(figure.call("computed"));
+    const hits = figure.call("hits");
+    if (hits) stage.showHits(hits);
+    stage.showActs();
+    // A preview jumps over the events, so it does not narrate them.
+    if (figure.playback.isPreview) voice.say("", 0);
+    else voice.speak(time);
+    if (!figure.playing) notes?.showAlternative();
+    figure.dispatchEvent(new Event("report"));
+    figure.addressBar?.follow();
+  }
+}
