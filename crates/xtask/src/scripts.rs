@@ -18,20 +18,18 @@ const INSIDE: &str = "export type InitInput";
 const TYPES: &str = "import type * as wire from \"./wire\";\n\n";
 const STARTED: &str = "\n\nexport default function init(): Promise<unknown>;\n";
 
-/// Checks the scripts' sources. This needs no built site.
+/// Checks the scripts' sources, and runs their unit tests. This needs no built site.
 pub(crate) fn check() -> Result<()> {
-    tools::run(command("prettier").args(["--ignore-path", "web/.prettierignore"]).args([
-        "--check",
-        "web/js",
-        "web/npm",
-        "web/types",
-    ]))?;
-    tools::run(command("eslint").args(["--config", "web/eslint.config.mjs", "web/js", "web/npm"]))?;
+    let linted = ["web/js", "web/npm", "web/tests"];
+    let formatted = ["--ignore-path", "web/.prettierignore", "--check", "web/types"];
+    tools::run(command("prettier").args(formatted).args(linted))?;
+    tools::run(command("eslint").args(["--config", "web/eslint.config.mjs"]).args(linted))?;
     // A service worker has another global scope.
     for project in ["web/tsconfig.json", "web/tsconfig.sw.json"] {
         tools::run(command("tsc").args(["--project", project]))?;
     }
-    Ok(())
+    // Node.js 20 expands no patterns, and later versions accept no folder, so it searches by itself.
+    tools::run(command("node").arg("--test").current_dir(xtask::root().join("web/tests")))
 }
 
 /// Checks that the committed declarations match the modules. The site must be built first.
