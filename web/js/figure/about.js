@@ -1,14 +1,10 @@
-// What a page tells of its figure once that is live: what its signs, controls and measures mean, what
-// has happened, what is often said, what is simplified.
+// The explanations that a page adds to its live figure: the legend, and the meanings of its controls and metrics.
 
 import { openAt } from "./menu.js";
-import { button, currentPanel, dark, h, list, mark, section, show } from "./shell.js";
+import { currentPanel, dark, h, mark, section, show } from "./shell.js";
 import { marks as marksOf, samples } from "./legend.js";
 
-/** Lines of the feed that are kept in sight. */
-const LINES = 40;
-
-/** @import { FeedLine, Texts } from "../../types/page.d.ts" */
+/** @import { Texts } from "../../types/page.d.ts" */
 
 /** Adds all that to a figure. */
 export async function about(figure) {
@@ -16,18 +12,10 @@ export async function about(figure) {
   /** @type {Texts} */
   const texts = await figure.texts;
   const legend = new Legend(figure, texts.legend);
-  const feed = new Feed(figure);
-  figure.notes.first.append(feed.el);
-  const update = () => {
-    legend.show();
-    feed.show();
-  };
-  figure.addEventListener("report", update);
-  update();
+  figure.addEventListener("report", () => legend.show());
   if (figure.page) remember(figure);
   figure.controls.explain(texts.helps);
   figure.panel.explain(texts.measures, (opener, words) => explain(figure, opener, words));
-  figure.notes.addTexts(texts);
 }
 
 /** Opens the view or the verdict that the address names, and keeps the open verdict in the address. */
@@ -93,47 +81,5 @@ class Legend {
     if (known === this.known) return;
     this.known = known;
     this.items.replaceChildren(...samples(figure, signs, this.signs), ...marks);
-  }
-}
-
-/** What has happened, the latest first. */
-class Feed {
-  constructor(figure) {
-    this.figure = figure;
-    this.lines = h("ol");
-    this.all = h("input", { type: "checkbox", onchange: () => this.show() });
-    this.none = h("p", {}, "No events yet. Play the run, or step through it.");
-    this.el = h(
-      "section.feed",
-      {},
-      h("h2", {}, "Event log"),
-      h("label.check", {}, this.all, " Show routine events"),
-      this.none,
-      h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "Event log" }, this.lines),
-    );
-  }
-
-  show() {
-    const { figure } = this;
-    const shown = figure.voice.feed.filter(({ minor }) => this.all.checked || !minor);
-    // Where all that happened is minor, it is all there is to tell.
-    const lines = (shown.length ? shown : figure.voice.feed).slice(-LINES).reverse();
-    show(this.none, !lines.length);
-    list(this.lines, lines, {
-      key: ({ at, words }) => `${at} ${words}`,
-      make: (line) => this.line(line),
-      update: () => {},
-    });
-  }
-
-  /** @param {FeedLine} line */
-  line({ at, words }) {
-    const go = () => {
-      this.figure.pause();
-      this.figure.seek(at);
-    };
-    const jump = button(this.figure.says(at), go);
-    jump.title = "Go to this moment";
-    return h("li", {}, jump, h("span", {}, words));
   }
 }

@@ -269,6 +269,8 @@ export class Figure extends EventTarget {
     this.notes?.showDeeds(this.call("interventions"));
     this.notice.showIssues(this.call("issues"), true);
     this.stage.frame();
+    // On a slow machine the first report comes after the first paint, and its buttons would move the rest.
+    this.stage.showActs();
     this.anew();
     this.guide.recognize();
   }

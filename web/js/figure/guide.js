@@ -334,21 +334,22 @@ export class Guide {
   renderIdle() {
     const { examples, entry, caption } = this.figure;
     if (this.index > OPENING) this.fill({ words: `The guide is paused. ${entry.hint}`, label: "Resume the guide" });
-    else if (!examples.length) this.fill({ words: caption || entry.hint });
+    else if (!examples.length) this.fill({ words: caption || entry.hint, label: "Start the guide", pending: true });
     else this.fill({ words: entry.hint, label: "Start the guide" });
   }
 
   /**
-   * Sets the texts, and hides the parts that have none.
-   * @param {{ words: string, asked?: string, count?: string, label?: string }} texts
+   * Sets the texts, and hides the parts that have none. A `pending` button is invisible, but keeps its place.
+   * @param {{ words: string, asked?: string, count?: string, label?: string, pending?: boolean }} texts
    */
-  fill({ words, asked = "", count = "", label = "" }) {
+  fill({ words, asked = "", count = "", label = "", pending = false }) {
     text(this.words, words);
     text(this.asked, asked);
     text(this.count, count);
     text(this.forward, label);
     show(this.asked, Boolean(asked));
     show(this.forward, Boolean(label));
+    this.forward.classList.toggle("reserved", pending);
     for (const el of [this.back, this.answers, this.outcome]) show(el, false);
   }
 

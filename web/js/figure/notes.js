@@ -4,13 +4,16 @@
 import { Edits } from "./edits.js";
 import { pressed } from "./keys.js";
 import { asset } from "../site/addresses.js";
-import { button, h, removeIntervention, show, stored, text } from "./shell.js";
+import { button, h, list, removeIntervention, show, stored, text } from "./shell.js";
 
-/** @import { Example, Intervened, Task, TextAlternative, Texts } from "../../types/page.d.ts" */
+/** @import { Example, FeedLine, Intervened, Task, TextAlternative, Texts } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 /** How long notes wait for their styles, in milliseconds. Without, they are plain. */
 const PATIENCE = 3000;
+
+/** Lines of the feed that are kept in sight. */
+const LINES = 40;
 
 // In pages of others the element brings them with its own.
 if (!customElements.get("bivalent-figure"))
@@ -53,17 +56,21 @@ export class Notes {
   }
 
   /**
-   * Adds the tasks, the examples and the question.
+   * Adds all parts of the lesson at once, because a part that came later would move the others.
    * @param {Texts} texts
    */
-  showLesson({ tasks, prompt, search, causal }) {
+  showLesson(texts) {
+    const { tasks, prompt, search, causal } = texts;
     this.causal.push(...causal);
     const done = new Set((stored.get(this.kept) ?? "").split(" "));
     this.tasks = tasks.map((task) => this.task(task, done.has(task.id)));
     this.first.prepend(this.makeTasks(), this.makeExamples());
     this.second.prepend(section("Think about it", h("p.serif.question", {}, prompt)));
     this.count();
-    if (search && this.figure.page) this.makeSearch(search);
+    if (!this.figure.page) return;
+    if (search) this.makeSearch(search);
+    this.first.append(new Feed(this.figure).el);
+    this.addTexts(texts);
   }
 
   /** The choice that shows a target's causal past, if it has one: messages, operations, processes and verdicts do. */
@@ -99,8 +106,8 @@ export class Notes {
     this.far = h("p.far", { role: "status" });
     const again = button("Reset the tasks", () => this.forget());
     this.again = h("span", {}, " ", again);
-    const list = h("ul.tasks", {}, ...this.tasks.map(({ el }) => el));
-    const el = section("Try it yourself", list, h("p", {}, this.far, this.again));
+    const items = h("ul.tasks", {}, ...this.tasks.map(({ el }) => el));
+    const el = section("Try it yourself", items, h("p", {}, this.far, this.again));
     el.classList.add("you");
     el.tabIndex = -1;
     show(el, this.tasks.length > 0);
@@ -202,14 +209,14 @@ export class Notes {
         h("p", {}, h("small", {}, "Correction: "), right),
         h("p.source", {}, source),
       );
-    const list = (title, items) => {
+    const add = (title, items) => {
       if (!items.length) return;
       const el = section(title, h("ul", {}, ...items));
       el.className = "errata";
       this.alternative.before(el);
     };
-    list("Common misconceptions", errata.map(erratum));
-    list(
+    add("Common misconceptions", errata.map(erratum));
+    add(
       "Simplifications",
       simplified.map((words) => h("li.serif", {}, h("p", {}, words))),
     );
@@ -269,6 +276,49 @@ export function fillTable(table, { caption, head, rows }) {
     h("thead", {}, h("tr", {}, ...head.map((cell) => h("th", { scope: "col" }, cell)))),
     h("tbody", {}, ...rows.map(row)),
   );
+}
+
+/** What has happened, the latest first. */
+class Feed {
+  constructor(figure) {
+    this.figure = figure;
+    this.lines = h("ol");
+    this.all = h("input", { type: "checkbox", onchange: () => this.show() });
+    this.none = h("p", {}, "No events yet. Play the run, or step through it.");
+    this.el = h(
+      "section.feed",
+      {},
+      h("h2", {}, "Event log"),
+      h("label.check", {}, this.all, " Show routine events"),
+      h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "Event log" }, this.none, this.lines),
+    );
+    figure.addEventListener("report", () => this.show());
+    this.show();
+  }
+
+  show() {
+    const { figure } = this;
+    const shown = figure.voice.feed.filter(({ minor }) => this.all.checked || !minor);
+    // Where all that happened is minor, it is all there is to tell.
+    const lines = (shown.length ? shown : figure.voice.feed).slice(-LINES).reverse();
+    show(this.none, !lines.length);
+    list(this.lines, lines, {
+      key: ({ at, words }) => `${at} ${words}`,
+      make: (line) => this.line(line),
+      update: () => {},
+    });
+  }
+
+  /** @param {FeedLine} line */
+  line({ at, words }) {
+    const go = () => {
+      this.figure.pause();
+      this.figure.seek(at);
+    };
+    const jump = button(this.figure.says(at), go);
+    jump.title = "Go to this moment";
+    return h("li", {}, jump, h("span", {}, words));
+  }
 }
 
 const section = (title, ...content) => h("section", {}, h("h2", {}, title), ...content);

@@ -79,7 +79,7 @@ export class Transport {
 
   makeMarks() {
     return h(
-      "div.buttons.jump",
+      "div.buttons.jump.reserved",
       {},
       button("Go to the previous mark", () => this.jump(-1), "M10 3L5 8l5 5", "button.line"),
       button("Go to the next mark", () => this.jump(1), "M6 3l5 5-5 5", "button.line"),
@@ -196,8 +196,7 @@ export class Transport {
     const computed = this.computed ?? 0;
     this.computed = null;
     this.showComputed(computed);
-    const el = this.el?.querySelector(".jump");
-    if (el) show(el, this.marks.length > 0);
+    this.el?.querySelector(".jump").classList.toggle("reserved", !this.marks.length);
   }
 
   hover(event) {

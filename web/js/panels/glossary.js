@@ -1,8 +1,8 @@
 // What the words of the trade mean: behind the first of each in a page's prose, and all in a dialog.
 
 import { openAt, openDialog } from "../figure/menu.js";
-import { button, h, show } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
+import { h, show } from "../figure/shell.js";
 
 /** @import { Term } from "../../types/page.d.ts" */
 
@@ -54,7 +54,7 @@ export async function offer() {
 function texts(el) {
   const walker = document.createTreeWalker(el, NodeFilter.SHOW_TEXT);
   const found = [];
-  while (walker.nextNode()) if (!walker.currentNode.parentElement?.closest("button")) found.push(walker.currentNode);
+  while (walker.nextNode()) if (!walker.currentNode.parentElement?.closest("button,.term")) found.push(walker.currentNode);
   return found;
 }
 
@@ -66,11 +66,24 @@ function markIn(node, find, left) {
     left.delete(term);
     const rest = node.splitText(index);
     rest.deleteData(0, word.length);
-    const opener = button(word, () => explain(opener, term));
-    opener.className = "term";
-    opener.setAttribute("aria-haspopup", "dialog");
-    rest.before(opener);
+    rest.before(opener(word, term));
   }
+}
+
+/**
+ * Makes a word open its definition. A `<button>` cannot break across lines, so it would move the text after it.
+ * @param {string} word
+ * @param {Term} term
+ */
+function opener(word, term) {
+  /** @param {KeyboardEvent} event */
+  const onkeydown = (event) => {
+    if (event.key !== "Enter" && event.key !== " ") return;
+    event.preventDefault();
+    el.click();
+  };
+  const el = h("span.term", { role: "button", tabIndex: 0, "aria-haspopup": "dialog", onclick: () => explain(el, term), onkeydown }, word);
+  return el;
 }
 
 const meant = (word, terms) => [...terms].find((term) => words(term).includes(word.toLowerCase()));
