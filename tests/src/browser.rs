@@ -8,46 +8,26 @@ use crate::site::IMPORTED;
 use fantoccini::actions::{Actions, InputSource, KeyAction, KeyActions};
 use fantoccini::actions::{MOUSE_BUTTON_LEFT, MouseActions, PointerAction, TouchActions};
 use fantoccini::elements::Element;
-use fantoccini::error::{CmdError, ErrorStatus};
+use fantoccini::error::CmdError;
 use fantoccini::wd::{TimeoutConfiguration, WindowHandle};
 use fantoccini::{Client, Locator};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 use std::fs;
 use std::sync::{Arc, Mutex};
-use std::thread::sleep;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use tokio::runtime::{self, Runtime};
 use xtask::engine::Engine;
 use xtask::tools;
 
 mod driver;
 mod engines;
+mod waits;
 
 use driver::Driver;
 pub use engines::Capability;
-
-/// The timeout for anything that a test waits for in a page.
-const PATIENCE: Duration = Duration::from_secs(240);
-
-/// Returns the timeout of a wait. `BIVALENT_WAIT` sets it in seconds, so that a broken test can
-/// fail quickly.
-fn wait_timeout() -> Duration {
-    let seconds = std::env::var("BIVALENT_WAIT").ok().and_then(|text| text.parse().ok());
-    seconds.map_or(PATIENCE, Duration::from_secs)
-}
-
-/// Discards the next click if its press misses the element given as the argument. Afterwards,
-/// `endClickGuard()` returns true if the press missed. The click's own target would not do for this
-/// test, because pointer capture can redirect it.
-const DISCARD_STRAY_CLICK: &str = "const [aim] = arguments; let stray = false; \
-    const guards = new AbortController(); \
-    const options = { capture: true, once: true, signal: guards.signal }; \
-    addEventListener('pointerdown', event => { stray = !event.composedPath().includes(aim); }, options); \
-    addEventListener('click', event => { \
-      if (stray) { event.preventDefault(); event.stopImmediatePropagation(); } \
-    }, options); \
-    window.endClickGuard = () => { guards.abort(); return stray; }";
+pub use waits::FRAMES;
+use waits::TIMEOUT;
 
 /// The timeout for a script that a test runs in a page.
 const SCRIPT: Duration = Duration::from_secs(280);
@@ -130,6 +110,8 @@ pub struct Browser {
     session: Arc<Session>,
     /// The Chromium browser context that isolates this window from earlier windows of the session.
     context: Option<Value>,
+    /// True if JavaScript is enabled. Otherwise, a page has no animation frames.
+    scripts: bool,
 }
 
 /// A running browser.
@@ -182,10 +164,11 @@ impl Browser {
         let engine = Engine::selected();
         let idle = IDLE.lock().expect("the idle sessions").pop();
         let session = idle.unwrap_or_else(|| Arc::new(Session::start(engine, setting)));
-        let mut browser = Self { engine, client: session.client.clone(), session, context: None };
+        let (client, scripts) = (session.client.clone(), setting.scripts);
+        let mut browser = Self { engine, client, session, context: None, scripts };
         browser.context =
             (engine == Engine::Chromium).then(|| browser.open_context(setting.screen));
-        let limits = TimeoutConfiguration::new(Some(SCRIPT), Some(PATIENCE * 3), None);
+        let limits = TimeoutConfiguration::new(Some(SCRIPT), Some(TIMEOUT * 3), None);
         browser.ask(browser.client.update_timeouts(limits), "timeouts");
         browser.settle(setting);
         browser
@@ -249,46 +232,9 @@ impl Browser {
         value
     }
 
-    /// Waits until a script returns a value other than `null`, `false` or `""`, and returns that
-    /// value.
-    ///
-    /// # Panics
-    /// Panics on timeout. `what` describes the condition in the message.
-    pub fn wait_for(&self, what: &str, script: &str) -> Value {
-        self.wait_near("main", what, script)
-    }
-
-    /// Waits like [`Browser::wait_for`], and reports the text of the elements that match `css` on
-    /// failure.
-    ///
-    /// # Panics
-    /// Panics on timeout.
-    pub fn wait_near(&self, css: &str, what: &str, script: &str) -> Value {
-        let start = Instant::now();
-        loop {
-            // What a script stumbles over may not be there yet.
-            let value = self.session.runtime.block_on(self.client.execute(script, Vec::new()));
-            let value = value.unwrap_or_else(|error| {
-                assert!(start.elapsed() < wait_timeout(), "waited in vain for {what}: {error}");
-                Value::Null
-            });
-            if !matches!(&value, Value::Null | Value::Bool(false)) && value != json!("") {
-                return value;
-            }
-            let near = "return [...document.querySelectorAll(arguments[0])]\
-                          .map(el => el.innerText.slice(0, 8000))";
-            let shown = || self.run(near, &[json!(css)]);
-            assert!(
-                start.elapsed() < wait_timeout(),
-                "waited in vain for {what}; shown: {}",
-                shown()
-            );
-            sleep(Duration::from_millis(50));
-        }
-    }
-
     /// Taps the centre of the first element that matches `css`.
     pub fn tap(&self, css: &str) {
+        self.wait_for_scrolling();
         self.run(
             "document.querySelector(arguments[0]).scrollIntoView({ block: 'center' })",
             &[json!(css)],
@@ -300,41 +246,8 @@ impl Browser {
 
     /// Clicks the centre of the first element that matches `css`.
     pub fn click(&self, css: &str) {
-        self.press_at_rest(&self.find(css), css);
-    }
-
-    /// Clicks an element once it has stopped moving. A driver aims first and clicks later, so the
-    /// layout can shift in between. A click that lands elsewhere is discarded and repeated.
-    fn press_at_rest(&self, element: &Element, what: &str) {
-        let intercepted = |error: &CmdError| matches!(error, CmdError::Standard(reported) if reported.error == ErrorStatus::ElementClickIntercepted);
-        for _ in 0..10 {
-            self.wait_for_rest(element, what);
-            self.run(DISCARD_STRAY_CLICK, &[json!(element)]);
-            let clicked = self.session.runtime.block_on(element.click());
-            // The script fails if the click has opened another page, and then the click did not miss.
-            let stray = self.client.execute("return window.endClickGuard?.()", Vec::new());
-            let stray =
-                self.session.runtime.block_on(stray).is_ok_and(|stray| stray == json!(true));
-            if !stray && !clicked.as_ref().is_err_and(intercepted) {
-                return self.ask(async { clicked }, what);
-            }
-        }
-        panic!("{what}: another element received every click");
-    }
-
-    fn wait_for_rest(&self, element: &Element, what: &str) {
-        let place = || {
-            sleep(Duration::from_millis(20));
-            self.ask(element.rectangle(), what)
-        };
-        let mut before = place();
-        for _ in 0..50 {
-            let now = place();
-            if now == before {
-                break;
-            }
-            before = now;
-        }
+        self.wait_for_scrolling();
+        self.ask(self.find(css).click(), css);
     }
 
     /// Clicks the control whose accessible name equals `words`, or else starts with `words`. If a
@@ -343,12 +256,13 @@ impl Browser {
     /// # Panics
     /// Panics if no visible control has that name.
     pub fn press_named(&self, words: &str) {
+        self.wait_for_scrolling();
         let script = format!(
             "const capital = text => text.replace(/^./, first => first.toUpperCase()); \
              const called = el => capital((el.ariaLabel ?? el.innerText).trim()); \
              const name = capital({}); \
              const within = document.querySelector('dialog[open]') ?? document; \
-             const all = [...within.querySelectorAll('button,a,summary,label,[role=tab]')] \
+             const all = [...within.querySelectorAll('button,a,summary,label,[role=tab],[role=button]')] \
                .filter(el => el.checkVisibility()); \
              const el = all.find(el => called(el) === name) ?? \
                all.find(el => called(el).startsWith(name)) ?? null; \
@@ -359,7 +273,7 @@ impl Browser {
         let element = self.wait_for(&format!("something called {words}"), &script);
         let id = element[ELEMENT].as_str().expect("an element").to_owned();
         let element = Element::from_element_id(self.client.clone(), id.into());
-        self.press_at_rest(&element, words);
+        self.ask(element.click(), words);
     }
 
     /// Types into the first element that matches `css`.
@@ -388,12 +302,7 @@ impl Browser {
     /// next tap would only stop the scrolling.
     pub fn swipe(&self, points: &[(f64, f64)]) {
         self.drag_by(TouchActions::new("touch".to_owned()), points);
-        let place = || self.run("return scrollY", &[]);
-        let mut before = Value::Null;
-        while before != place() {
-            before = place();
-            sleep(Duration::from_millis(150));
-        }
+        self.wait_for_scrolling();
     }
 
     fn drag_by(&self, pointer: impl InputSource<Action = PointerAction>, points: &[(f64, f64)]) {
@@ -432,11 +341,15 @@ impl Browser {
     /// Panics if axe-core is not installed.
     #[must_use]
     pub fn accessibility_violations_in(&self, css: &str) -> Vec<String> {
-        let axe = tools::npm_file("axe-core", "axe.min.js");
-        let source = fs::read_to_string(&axe).expect("axe-core: run `cargo xtask test`");
-        self.run(&format!("{source}; window.axe = axe;"), &[]);
+        if self.run("return 'axe' in window", &[]) == false {
+            let axe = tools::npm_file("axe-core", "axe.min.js");
+            let source = fs::read_to_string(&axe).expect("axe-core: run `cargo xtask test`");
+            self.run(&format!("{source}; window.axe = axe;"), &[]);
+        }
+        // Every rule runs, but axe-core does not describe the elements that pass.
         let found = self.run_async(
-            "const { violations } = await window.axe.run(arguments[0]); \
+            "const options = { resultTypes: ['violations'] }; \
+             const { violations } = await window.axe.run(arguments[0], options); \
              return violations.flatMap(({ id, help, nodes }) => \
                nodes.map(({ target, failureSummary }) => \
                  `${id}: ${help}: ${target.join(' ')}: ${failureSummary}`));",

@@ -25,10 +25,14 @@ pub enum Capability {
     Focus,
     /// Loading a script that was corrupted in the cache after its last use.
     Damage,
+    /// Running a script before the page's own scripts.
+    EarlyScripts,
 }
 
 /// The capabilities that each engine lacks, with the reasons.
-const MISSING: [(Engine, Capability, &str); 4] = [
+const MISSING: [(Engine, Capability, &str); 6] = [
+    (Engine::Firefox, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
+    (Engine::WebKit, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
     (
         Engine::WebKit,
         Capability::Damage,
@@ -121,6 +125,8 @@ fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
         "--disable-component-update",
         "--disable-sync",
         "--hide-scrollbars",
+        // Otherwise each test's window starts two more processes, which cost a second of CPU time.
+        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
     ];
     let mut args = fixed.map(str::to_owned).to_vec();
     // Chromium's sandbox does not start as root. Everyone else keeps its protection.

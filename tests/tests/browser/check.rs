@@ -151,13 +151,15 @@ fn the_latest_request_is_the_one_that_is_answered() {
         "const read = Blob.prototype.arrayBuffer; \
          Blob.prototype.arrayBuffer = async function () { \
            if (this.name === 'slow.log') await new Promise(done => (window.release = done)); \
-           return read.call(this); }",
+           return (window.reading = read.call(this)); }",
         &[],
     );
     reader.drops("slow.log", &writes(1..2));
     reader.drops("other.log", &writes(1..3));
     reader.sees_window("of 4");
-    reader.run_async("release(); await new Promise(done => setTimeout(done, 300))", &[]);
+    reader.run_async("release(); await null; await reading", &[]);
+    reader.wait_for_frames();
+    assert!(!reader.is_shown("#working"), "the earlier file is being checked");
     reader.sees("#source", "other.log");
     reader.sees_window("of 4");
 

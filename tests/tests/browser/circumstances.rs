@@ -2,8 +2,6 @@
 
 use crate::reader::Reader;
 use serde_json::json;
-use std::thread::sleep;
-use std::time::Duration;
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 
@@ -16,7 +14,7 @@ fn with_reduced_motion_a_figure_waits() {
     let later = "return parseFloat(document.querySelector('.time').textContent) > 1";
     reader.wait_for("a telling moment", later);
     let shown = reader.moment();
-    sleep(Duration::from_millis(300));
+    reader.wait_for_frames();
     assert!((reader.moment() - shown).abs() < 1e-9, "it plays unasked");
     // Consecutive events can be closer together than the displayed millisecond.
     for _ in 0..3 {
@@ -37,9 +35,9 @@ fn a_figure_that_nobody_sees_stands_still() {
     let hide = "Object.defineProperty(document, 'hidden', { value: arguments[0], configurable: true }); \
                 document.dispatchEvent(new Event('visibilitychange'))";
     let stands = |why: &str| {
-        sleep(Duration::from_millis(100));
+        reader.wait_for_frames();
         let then = reader.moment();
-        sleep(Duration::from_millis(300));
+        reader.wait_for_frames();
         assert!((reader.moment() - then).abs() < 1e-9, "it runs on {why}");
         then
     };
@@ -92,7 +90,7 @@ fn a_lost_canvas_is_painted_again() {
     let reader = Reader::at_a_desk("cap/?t=1");
     // The legend comes last, and takes its place from the picture.
     reader.wait_for("the legend", "return document.querySelector('.legend')");
-    sleep(Duration::from_millis(200));
+    reader.wait_for_frames();
     let before = reader.picture_sum();
     reader.run(
         "const canvas = document.querySelector('canvas'); \
@@ -102,8 +100,7 @@ fn a_lost_canvas_is_painted_again() {
     );
     assert_ne!(reader.picture_sum(), before, "nothing was lost");
     reader.run("document.querySelector('canvas').dispatchEvent(new Event('contextrestored'))", &[]);
-    sleep(Duration::from_millis(200));
-    assert_eq!(reader.picture_sum(), before);
+    reader.sees_the_picture(&before);
 }
 
 #[test]

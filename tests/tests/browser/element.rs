@@ -153,6 +153,7 @@ fn the_theme_follows_a_style_sheet_that_is_swapped_later() {
          <bivalent-figure src='cap?t=1'></bivalent-figure>",
     );
     holds(&browser, "shown('[data-theme=light]').length");
+    // The element looks again 200 ms after a change. Timers fire in order, so the swap comes later.
     let swap = "document.body.className = 'dark'; \
                 setTimeout(() => document.getElementById('dark').media = 'all', 600)";
     browser.run(swap, &[]);

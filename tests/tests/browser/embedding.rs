@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::thread;
-use suite::browser::{Browser, BrowserConfig, Screen, Theme};
+use suite::browser::{Browser, BrowserConfig, FRAMES, Screen, Theme};
 use suite::site;
 
 /// `told` lists the elements' events and the frames' messages, `usual` the globals there are
@@ -185,7 +185,7 @@ fn a_figure_does_what_its_page_asks() {
     assert_eq!(of_figure(&browser, ground), json!("rgb(255, 255, 255)"));
 
     // Without `autoplay` it stands still, until it is told to go.
-    thread::sleep(std::time::Duration::from_millis(300));
+    browser.wait_for_frames();
     assert!(moment(&browser, "f") <= 0.0, "it plays unasked");
     of_figure(&browser, "await figure.play()");
     browser.wait_for(
@@ -239,7 +239,7 @@ fn twenty_figures_share_one_module_and_rest_out_of_sight() {
     assert_eq!(browser.run(modules, &[]), json!(1));
 
     // The last one is in sight and runs; the first one rests.
-    thread::sleep(std::time::Duration::from_millis(100));
+    browser.wait_for_frames();
     let (first, last) = (moment(&browser, "f0"), moment(&browser, "f19"));
     let on = format!(
         "return parseFloat(document.getElementById('f19').shadowRoot.querySelector('.time').textContent) > {}",
@@ -375,22 +375,27 @@ fn a_frame_tells_its_height_and_heeds_four_wishes() {
         json!({ "type": "bivalent:theme", "theme": "pink" }),
         json!({ "type": "bivalent:set", "id": "n", "value": "3" }),
     ];
+    // The frame's own listener comes first, so a counted message has been handled.
+    inside("window.received = 0; addEventListener('message', () => received++)");
+    let all_received = format!("return received === {}", garbage.len());
     garbage.into_iter().for_each(send);
-    thread::sleep(std::time::Duration::from_millis(300));
-    assert_eq!(inside(link), json!("cap?v=1&mode=cp&t=1"));
+    let waits = |what: &str, script: &str| browser.wait_until(what, || inside(script) == true);
+    let after_frames =
+        |script: &str| inside(&format!("return {FRAMES}.then(() => {{ {script} }})"));
+    waits("the messages", &all_received);
+    assert_eq!(after_frames(link), json!("cap?v=1&mode=cp&t=1"));
     assert_eq!(inside("return figure.getAttribute('theme')"), json!("dark"));
     send(json!({ "type": "bivalent:seek", "seconds": 2.5 }));
     send(json!({ "type": "bivalent:theme", "theme": "light" }));
-    thread::sleep(std::time::Duration::from_millis(500));
-    assert_eq!(inside(link), json!("cap?v=1&mode=cp&t=2.5"));
-    assert_eq!(inside("return figure.getAttribute('theme')"), json!("light"));
+    waits("the seek", "return figure.link(true) === 'cap?v=1&mode=cp&t=2.5'");
+    waits("the theme", "return figure.getAttribute('theme') === 'light'");
     send(json!({ "type": "bivalent:play" }));
-    thread::sleep(std::time::Duration::from_millis(500));
+    waits("playback", "return figure.link(true) !== 'cap?v=1&mode=cp&t=2.5'");
     send(json!({ "type": "bivalent:pause" }));
-    thread::sleep(std::time::Duration::from_millis(200));
+    waits("the pause", "return figure.shadowRoot.querySelector('.play').ariaLabel === 'Play'");
     let there = inside(link);
-    assert_ne!(there, json!("cap?v=1&mode=cp&t=2.5"), "it did not play");
-    thread::sleep(std::time::Duration::from_millis(200));
-    assert_eq!(inside(link), there, "it did not pause");
+    assert_eq!(after_frames(link), there, "it did not pause");
+    let before_the_end = inside("return figure.figure.moment < figure.figure.call('end')");
+    assert_eq!(before_the_end, true, "it played to the end");
     assert_eq!(browser.console_errors(), Vec::<String>::new());
 }

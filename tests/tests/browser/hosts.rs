@@ -240,11 +240,8 @@ fn a_whole_page_runs_in_a_frame_that_may_keep_nothing() {
                       (document.querySelector('.chip') ? 'live' : '')";
         browser.in_frame("iframe", script)
     };
-    let started = std::time::Instant::now();
-    while shown() == json!("") {
-        assert!(started.elapsed().as_secs() < 60, "no figure in the frame");
-        std::thread::sleep(std::time::Duration::from_millis(100));
-    }
-    std::thread::sleep(std::time::Duration::from_millis(500));
+    // The legend is the last part of a page to load.
+    let loaded = "return document.querySelector('.failed, .legend') !== null";
+    browser.wait_until("a figure in the frame", || browser.in_frame("iframe", loaded) == true);
     assert_eq!(shown(), json!("live"));
 }

@@ -87,7 +87,7 @@ fn a_bad_link_gives_the_nearest_run_and_a_list_of_what_was_changed() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_run_that_meets_its_limits_says_so_when_it_does() {
-    let reader = Reader::at_a_desk("cap/?mode=cp&n=21&len=3600s&lat=1ms&hb=5ms&t=0");
+    let reader = Reader::at_a_desk("modes/?system=server&load=5000&retries=100&duration=3600s&t=0");
     reader.sees(".notice", "This run is too large");
     reader.press_named("Dismiss");
     assert!(!reader.is_shown(".notice"));

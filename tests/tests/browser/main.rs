@@ -29,6 +29,7 @@ mod interface;
 mod keyboard;
 mod latency;
 mod layers;
+mod layout;
 mod links;
 mod modes;
 mod offline;

@@ -30,7 +30,8 @@ fn the_first_screen_loads_no_module_and_the_whole_page_is_within_its_budget() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}read/", server.url()));
     // A figure that loads requests the catalogue first.
-    browser.run_async("await new Promise((done) => setTimeout(done, 1000))", &[]);
+    browser.wait_for("the element", "return Boolean(customElements.get('bivalent-figure'))");
+    browser.wait_for_frames();
     let fetched = |name: &str| server.served().iter().any(|file| file.ends_with(name));
     assert_eq!(["bivalent.js", "catalogue.json", "all_bg.wasm"].map(fetched), [true, false, false]);
 

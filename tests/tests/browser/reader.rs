@@ -2,7 +2,6 @@
 
 use serde_json::{Value, json};
 use std::ops::Deref;
-use std::time::{Duration, Instant};
 use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
 use suite::site;
 
@@ -194,18 +193,12 @@ impl Reader {
 
     /// Waits until the picture is not that one any more.
     pub fn sees_another_picture(&self, before: &Value) {
-        let start = Instant::now();
-        while self.picture_sum() == *before {
-            assert!(start.elapsed() < Duration::from_secs(10), "the picture stays as it was");
-        }
+        self.wait_until("another picture", || self.picture_sum() != *before);
     }
 
     /// Waits until the picture is that one.
     pub fn sees_the_picture(&self, expected: &Value) {
-        let start = Instant::now();
-        while self.picture_sum() != *expected {
-            assert!(start.elapsed() < Duration::from_secs(10), "the picture is another");
-        }
+        self.wait_until("the same picture", || self.picture_sum() == *expected);
     }
 
     /// Where in the window the pointer finds something in the picture that is called so.

@@ -145,7 +145,7 @@ fn what_happened_is_listed_and_what_is_done_stays_done() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_run_that_plays_moves_nothing_below_its_figure() {
     let reader = Reader::at_a_desk("cap/?len=2s");
-    reader.wait_for("all texts", "return document.querySelector('.errata')");
+    reader.wait_for("all texts", "return document.querySelector('.legend')");
     // The first readings have come, and with them their rows.
     reader.wait_for(
         "the run",
@@ -153,9 +153,9 @@ fn a_run_that_plays_moves_nothing_below_its_figure() {
     );
     let places = reader.run_async(
         "const places = new Set(), el = document.querySelector('.alternative'); \
-         for (let at = 0; at < 30; at++) { \
+         while (parseFloat(document.querySelector('.time').textContent) < 0.4 || !places.size) { \
            places.add(Math.round(el.getBoundingClientRect().top + scrollY)); \
-           await new Promise(done => setTimeout(done, 100)); \
+           await new Promise(requestAnimationFrame); \
          } \
          return [...places]",
         &[],

@@ -75,7 +75,7 @@ impl Reader {
         for pressed in [',', '.'] {
             self.browser.press(pressed);
         }
-        self.browser.run_async("await new Promise(done => setTimeout(done, 500))", &[]);
+        self.browser.wait_for_frames();
         assert_eq!(self.value(host_state), before);
     }
 

@@ -1,0 +1,94 @@
+//! Waits for conditions and for frames. No test waits for a duration, which a slow machine exceeds.
+
+use super::Browser;
+use serde_json::{Value, json};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+/// The timeout for anything that a test waits for in a page.
+pub(super) const TIMEOUT: Duration = Duration::from_secs(120);
+
+/// The first and the longest pause between two checks of a condition.
+const PAUSES: (Duration, Duration) = (Duration::from_millis(10), Duration::from_millis(100));
+
+/// A JavaScript promise that resolves after ten animation frames.
+pub const FRAMES: &str =
+    "(async () => { for (let i = 0; i < 10; i++) await new Promise(requestAnimationFrame) })()";
+
+/// Returns the timeout of a wait. `BIVALENT_WAIT` sets it in seconds, so that a broken test can
+/// fail quickly.
+fn timeout() -> Duration {
+    let seconds = std::env::var("BIVALENT_WAIT").ok().and_then(|text| text.parse().ok());
+    seconds.map_or(TIMEOUT, Duration::from_secs)
+}
+
+/// Calls `attempt` until it returns a value. Returns `None` on timeout.
+fn poll<T>(mut attempt: impl FnMut() -> Option<T>) -> Option<T> {
+    let (start, mut pause) = (Instant::now(), PAUSES.0);
+    loop {
+        let value = attempt();
+        if value.is_some() || start.elapsed() >= timeout() {
+            return value;
+        }
+        sleep(pause);
+        pause = PAUSES.1.min(pause * 3 / 2);
+    }
+}
+
+impl Browser {
+    /// Waits until a script returns a value other than `null`, `false` or `""`, and returns that
+    /// value.
+    ///
+    /// # Panics
+    /// Panics on timeout. `what` describes the condition in the message.
+    pub fn wait_for(&self, what: &str, script: &str) -> Value {
+        self.wait_near("main", what, script)
+    }
+
+    /// Waits like [`Browser::wait_for`], and reports the text of the elements that match `css` on
+    /// failure.
+    ///
+    /// # Panics
+    /// Panics on timeout.
+    pub fn wait_near(&self, css: &str, what: &str, script: &str) -> Value {
+        let mut error = None;
+        let found = poll(|| {
+            // A script may throw because an element is not there yet.
+            let result = self.session.runtime.block_on(self.client.execute(script, Vec::new()));
+            error = result.as_ref().err().map(ToString::to_string);
+            result.ok().filter(|value| !value.is_null() && *value != false && *value != "")
+        });
+        found.unwrap_or_else(|| {
+            let near = "return [...document.querySelectorAll(arguments[0])]\
+                          .map(el => el.innerText.slice(0, 8000))";
+            let detail =
+                error.unwrap_or_else(|| format!("shown: {}", self.run(near, &[json!(css)])));
+            panic!("waited in vain for {what}; {detail}")
+        })
+    }
+
+    /// Waits until `condition` returns true.
+    ///
+    /// # Panics
+    /// Panics on timeout. `what` describes the condition in the message.
+    pub fn wait_until(&self, what: &str, mut condition: impl FnMut() -> bool) {
+        assert!(poll(|| condition().then_some(())).is_some(), "waited in vain for {what}");
+    }
+
+    /// Waits for ten animation frames. Call it before asserting that something has not happened.
+    pub fn wait_for_frames(&self) {
+        self.run_async(&format!("await {FRAMES}"), &[]);
+    }
+
+    /// Waits until the page's scroll position is the same in three frames in a row. A page scrolls
+    /// smoothly to an example or to the tasks, and keeps scrolling after a swipe.
+    pub(super) fn wait_for_scrolling(&self) {
+        let script = "for (let equal = 0, top = scrollY; equal < 3; top = scrollY) { \
+                        await new Promise(requestAnimationFrame); \
+                        equal = scrollY === top ? equal + 1 : 0; \
+                      }";
+        if self.scripts {
+            self.run_async(script, &[]);
+        }
+    }
+}
