@@ -1,10 +1,13 @@
 //! Measures how quickly each diagram's page loads and responds, in Chromium, for
 //! `cargo xtask bench`. Prints one JSON object per line. Arguments select diagrams by id.
+//!
+//! `--baseline=DIR` also measures the built site in `DIR`, page by page, and prints each ratio to it.
 
 use figure::{Entry, image};
 use flate2::{Compression, read::GzEncoder};
 use params::Link;
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::{env, fs, io};
 use suite::browser::{Browser, Screen, Theme};
@@ -20,28 +23,45 @@ const ROUND_TRIP: u32 = 60;
 const SLOWDOWN: u32 = 4;
 
 fn main() -> io::Result<()> {
-    let wanted: Vec<String> = env::args().skip(1).collect();
+    let (options, wanted): (Vec<_>, Vec<_>) =
+        env::args().skip(1).partition(|it| it.starts_with('-'));
     let is_wanted = |entry: &&&Entry| wanted.is_empty() || wanted.iter().any(|id| id == entry.id);
-    let copy = xtask::root().join("target/compressed-site");
-    copy_compressed(&xtask::site::dist(), &copy)?;
-    let site = Server::start_with(&copy, 0, &[("/sw.js", Some(""))]).expect("a free port").url();
-    let mut worst: Vec<(&str, f64)> = Vec::new();
+    let copies = xtask::root().join("target/compressed-sites");
+    let site = serve(&xtask::site::dist(), &copies.join("current"))?;
+    let baseline = options.first().map(|option| {
+        let folder = option.strip_prefix("--baseline=").expect("the only option is --baseline=DIR");
+        serve(Path::new(folder), &copies.join("baseline"))
+    });
+    let baseline = baseline.transpose()?;
+    let mut worst = BTreeMap::new();
     for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
-        let results = [loading(&site, entry), responding(&site, entry)].concat();
-        worst.resize(results.len(), ("", 0.0));
-        for ((name, value), worst) in results.into_iter().zip(&mut worst) {
-            print(&format!("{name}, {}", entry.id), value);
-            *worst = (name, value.max(worst.1));
+        let measure = |site: &str| [loading(site, entry), responding(site, entry)].concat();
+        let times = measure(&site);
+        let before = baseline.as_deref().map(measure).unwrap_or_default();
+        let ratios = times.iter().zip(before).map(|((name, now), (_, before))| {
+            (format!("{name} relative to the baseline"), now / before, "times")
+        });
+        let times = times.iter().map(|&(name, time)| (name.to_owned(), time, "ms"));
+        for (name, value, unit) in times.chain(ratios) {
+            print(&format!("{name}, {}", entry.id), value, unit);
+            let largest = worst.entry((name, unit)).or_insert(value);
+            *largest = value.max(*largest);
         }
     }
-    for (name, value) in worst {
-        print(&format!("{name}, worst page"), value);
+    for ((name, unit), value) in worst {
+        print(&format!("{name}, worst page"), value, unit);
     }
-    fs::remove_dir_all(copy)
+    fs::remove_dir_all(copies)
 }
 
-fn print(name: &str, value: f64) {
-    println!("{}", json!({ "name": format!("page: {name}"), "value": value, "unit": "ms" }));
+fn print(name: &str, value: f64, unit: &str) {
+    println!("{}", json!({ "name": format!("page: {name}"), "value": value, "unit": unit }));
+}
+
+/// Serves a compressed copy of a site without its service worker, and returns its address.
+fn serve(site: &Path, copy: &Path) -> io::Result<String> {
+    copy_compressed(site, copy)?;
+    Ok(Server::start_with(copy, 0, &[("/sw.js", Some(""))]).expect("a free port").url())
 }
 
 /// Copies a folder, and adds a compressed copy of each file, which the server then sends instead.
