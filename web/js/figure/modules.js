@@ -34,23 +34,36 @@ const SCRIPTS = {
  */
 export const later = (name) => SCRIPTS[name]();
 
-/** @type {Map<unknown, Promise<unknown>>} the start of each module, by its initialiser, which several names can share */
-const starts = new Map();
+/** @type {Map<unknown, Promise<any>>} the load of each module by its name, and its start by its initialiser */
+const pending = new Map();
 
 /**
- * Starts a WebAssembly module, once for all figures that use it. A start that failed is tried again on the next call.
+ * Returns the same promise for every call with one key, so that callers continue in the order of their calls.
+ * Work that failed is tried again on the next call.
+ * @param {unknown} key
+ * @param {() => Promise<any>} work
+ * @returns {Promise<any>}
+ */
+function once(key, work) {
+  const promise =
+    pending.get(key) ??
+    work().catch((error) => {
+      pending.delete(key);
+      throw error;
+    });
+  pending.set(key, promise);
+  return promise;
+}
+
+/**
+ * Starts a WebAssembly module, once for all figures that use it.
  * @param {string} name
  * @returns {Promise<import("../../types/page.d.ts").Module>}
  */
-export async function module(name) {
-  const exports = await import(asset(`modules/${name}.js`).href);
-  const initialize = exports.default;
-  if (!starts.has(initialize)) starts.set(initialize, initialize());
-  try {
-    await starts.get(initialize);
-  } catch (error) {
-    starts.delete(initialize);
-    throw error;
-  }
-  return exports;
-}
+export const module = (name) =>
+  once(name, async () => {
+    const exports = await import(asset(`modules/${name}.js`).href);
+    // In a draft, several names share one module.
+    await once(exports.default, exports.default);
+    return exports;
+  });
