@@ -62,13 +62,13 @@ impl Visit {
             ("Make a story", ".editor"),
             ("Sweep over many runs", ".sweep option[value=lat]"),
             ("Find a minimal counterexample", ".below.shrink"),
-            ("Why?", ".causes"),
         ];
         for (name, css) in panels {
             self.open("cap/", ".alternative");
             self.press(name, css);
         }
         self.open("flp-triangle/#explore", ".below.explore option");
+        self.open("cap/?t=3&why=verdict:linearizable@3", ".causes");
         self.open("cap/#present", ".presented");
         self.open("cap/#judge", ".headline[data-tone=violated]");
         self.open("frontier/?runs=1&seed=5", ".alternative");
