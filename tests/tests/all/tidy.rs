@@ -46,7 +46,7 @@ const EDGES: [(&str, &str); 7] = [
     (
         "suite",
         "chapter check diagrams explore figure histories lab lessons machine models params protocols scene \
-         sim svg xtask",
+         sim site svg xtask",
     ),
 ];
 

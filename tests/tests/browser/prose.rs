@@ -99,7 +99,7 @@ fn until_it_is_live_a_figure_claims_nothing_of_another_run() {
          .every(({ shadowRoot }) => shadowRoot.querySelector('img').naturalWidth > 0)",
     );
     let stills = "[...document.querySelectorAll('bivalent-figure')]\
-                  .map(({ shadowRoot }) => shadowRoot.querySelector('img').src.split('/').slice(-2).join('/'))";
+                  .map(({ shadowRoot }) => shadowRoot.querySelector('img').src.split('?')[0].split('/').slice(-2).join('/'))";
     // The last is an example's run, however its link is written.
     assert_eq!(
         of_figure(&browser, stills),
