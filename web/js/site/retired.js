@@ -1,5 +1,5 @@
 // The site serves this script under the names that `bivalent.js` of releases up to 0.2.0 imports, such as
-// `cap.js`. Only a cached copy of that script still requests them. It must not get code of this release.
+// `shell.js`. Only a cached copy of that script still requests them. It must not get code of this release.
 
 import { refreshElementScript, UPDATED } from "./release.js";
 
