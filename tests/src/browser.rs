@@ -273,6 +273,8 @@ impl Browser {
         let element = self.wait_for(&format!("something called {words}"), &script);
         let id = element[ELEMENT].as_str().expect("an element").to_owned();
         let element = Element::from_element_id(self.client.clone(), id.into());
+        // The script above may have scrolled the page.
+        self.wait_for_scrolling();
         self.ask(element.click(), words);
     }
 

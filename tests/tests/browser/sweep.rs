@@ -140,6 +140,7 @@ fn a_sweep_over_two_parameters_is_a_map_by_touch_and_in_the_dark() {
     reader.sets("Vary", "mode");
     reader.sets("Also vary", "lat");
     reader.sets("Seeds per setting", "2");
+    reader.sees(".sweep .count", "20 runs");
     reader.press_named("Start the sweep");
     reader.sees(".sweep .count", "20 runs completed.");
     // In so short a run not every readout has something to measure.
