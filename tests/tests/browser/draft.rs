@@ -44,6 +44,10 @@ impl Visit {
             self.open(&page, ".alternative");
         }
         self.open("cap/?embed", "canvas");
+        self.open("cap/?embed&against=cap%3Fmode%3Dcp", ".differs");
+        let recorded = include_str!("../../compatibility/browser-0.2.0.json");
+        let recorded: serde_json::Value = serde_json::from_str(recorded).expect("JSON");
+        self.open(recorded["story link"].as_str().expect("a story link"), ".byline");
         self.open("check/", ".headline[data-tone=violated]");
         self.open("compare/", "canvas");
         self.open("incidents/kafka-2013/", ".narrated");
@@ -67,6 +71,8 @@ impl Visit {
             self.open("cap/", ".alternative");
             self.press(name, css);
         }
+        self.open("cap/", ".alternative");
+        self.reader.does_to("Replica A", "Crash A");
         self.open("flp-triangle/#explore", ".below.explore option");
         self.open("cap/?t=3&why=verdict:linearizable@3", ".causes");
         self.open("cap/#present", ".presented");
