@@ -18,6 +18,7 @@
 mod diagram;
 mod draw;
 mod headline;
+mod measure;
 mod params;
 mod pause;
 mod target;

@@ -22,6 +22,7 @@ mod comparison;
 mod control_run;
 mod diagram;
 mod draw;
+mod measure;
 mod nemesis;
 mod params;
 mod probe;
@@ -41,6 +42,7 @@ pub static ENTRY: Entry = Entry {
     ),
     hint: "Choose a mechanism, then click a replica in the outlined cluster to crash or pause it. Faults apply to both runs.",
     controls: &["guard", "on", "f", "lat", "loss", "crash"],
+    subject: Some("guard"),
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
     legend: &SIGNS,

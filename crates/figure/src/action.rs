@@ -1,6 +1,7 @@
 //! The actions that a reader can take on a figure.
 
 use machine::Time;
+use params::Warning;
 use serde::Serialize;
 
 /// A reader's action, which changes either the run or the view of it.
@@ -21,6 +22,9 @@ pub enum Action {
     Open(String),
     /// The id of an example in the diagram's lesson. The page opens it.
     Example(String),
+    /// A change to one of the runs that are sampled for a curve. The code has the slider's value
+    /// and then the seed: `loss=4%&seed=3`.
+    Sample(String),
 }
 
 impl Action {
@@ -36,9 +40,24 @@ impl Action {
             "seek" => Some(Self::Seek(code)),
             "open" => Some(Self::Open(code)),
             "example" => Some(Self::Example(code)),
+            "sample" => Some(Self::Sample(code)),
             _ => None,
         }
     }
+}
+
+/// The effects of a reader's change of a setting.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Adjustment {
+    /// The problem with the value, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub warning: Option<Warning>,
+    /// The new time of the playhead, if the change has moved it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional, type = "number"))]
+    pub moment: Option<Time>,
 }
 
 /// An action that is available on a target in the picture.

@@ -1,13 +1,14 @@
 //! The [`Diagram`] trait, which each diagram implements, and the types that its methods take.
 
 use crate::action::{Action, MenuItem};
+use crate::curves::{Measure, Sample};
 use crate::entry::Entry;
 #[cfg(feature = "files")]
 use crate::export::{HistoryEvent, TraceEvent};
 use crate::report::{LogLine, Mark, MarkKind, Metric, TextAlternative, Verdict};
 use crate::run::{InputOf, Notation, Run};
 use crate::work_items::WorkItems;
-use crate::{Fingerprint, Frame, Headline};
+use crate::{Explanation, Fingerprint, Frame, Headline};
 use machine::Time;
 use params::{Parameters, Warning};
 use scene::{Point, Scene, Target};
@@ -32,6 +33,11 @@ pub trait Diagram: Sized + 'static {
     type Params: Parameters;
     /// The kind of run that the diagram shows.
     type Run: Run;
+    /// The function that returns the quantities on the sliders' curves. A diagram that has one also
+    /// implements [`Diagram::sample`].
+    const MEASURE: Option<fn(&Self::Params) -> Measure> = None;
+    /// The ids of the network conditions that can derail a script, such as the message loss.
+    const CONDITIONS: &'static [&'static str] = &[];
 
     /// Returns the notation for interventions in a run with these parameters.
     fn notation(params: &Self::Params) -> NotationOf<Self>;
@@ -72,6 +78,43 @@ pub trait Diagram: Sized + 'static {
     fn preserved_on_change(before: &Self::Params, after: &Self::Params) -> Preserved {
         let _ = (before, after);
         Preserved::Inputs
+    }
+
+    /// Turns a scenario into the one that is sampled for the curves. That scenario has steady
+    /// traffic and the same faults. Settings that cannot affect the measure may be reset, so that
+    /// changing them keeps the sample. A second call must change nothing.
+    fn make_steady(params: &mut Self::Params, inputs: &mut Vec<InputOf<Self::Run>>) {
+        let _ = (params, inputs);
+    }
+
+    /// Computes a sampled run, and returns one value for each quantity of [`Diagram::MEASURE`].
+    /// The run is never drawn or rewound.
+    fn sample(plan: RunPlan<'_, Self>) -> Sample {
+        let _ = plan;
+        Sample::new()
+    }
+
+    /// Prepares a sampled run to replace the run with the settings `shown`. It restores the settings
+    /// that [`Diagram::make_steady`] has reset, and adds the interventions that the seed determines.
+    fn prepare_sampled_run(
+        shown: &Self::Params,
+        params: &mut Self::Params,
+        inputs: &mut Vec<InputOf<Self::Run>>,
+    ) {
+        let _ = (shown, params, inputs);
+    }
+
+    /// Returns true if all requests are interventions, so that they form a script.
+    fn is_scripted(params: &Self::Params) -> bool {
+        let _ = params;
+        false
+    }
+
+    /// Returns a number for the result of each request up to `at.now`. Two runs of a script have
+    /// the same numbers if their clients saw the same.
+    fn request_results(&self, at: RunAt<'_, Self>) -> Vec<u64> {
+        let _ = at;
+        Vec::new()
     }
 
     /// Resets the diagram's state after the run has been rebuilt.
@@ -161,6 +204,12 @@ pub trait Diagram: Sized + 'static {
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric>;
     /// Returns the main result at `at.now`, given the verdicts and metrics at that time.
     fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline;
+    /// Returns the reason why a setting has changed the lesson, if one has. `at.now` is the end of
+    /// the computed part, so that the explanation stays the same during playback.
+    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
+        let _ = at;
+        None
+    }
     /// Returns the id of each task in the diagram's lesson, with true if the run has completed that
     /// task by `at.now`.
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {

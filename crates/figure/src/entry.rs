@@ -1,6 +1,7 @@
 //! The static description of a diagram: its title, parameters, views and legend.
 
 use crate::Figure;
+use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
 use crate::live::LiveFigure;
 use check::analysis::statistics::Summary;
@@ -42,6 +43,9 @@ pub struct Entry {
     pub controls: &'static [&'static str],
     /// The number of leading `controls` that an embedded figure shows by default.
     pub choices: usize,
+    /// The id of the menu that changes the subject, if there is one. Choosing one of its entries
+    /// opens the first example that has this entry, because each subject needs its own scenario.
+    pub subject: Option<&'static str>,
     /// The legend symbols, in order. Every drawn [`scene::Hit`] names one of them.
     pub legend: &'static [LegendSymbol],
     /// The unit in which the playhead moves.
@@ -70,6 +74,9 @@ pub struct Entry {
     pub says: Option<SweepSummarizer>,
     /// The kind of data that a user can paste, if the diagram has a paste box.
     pub samples: Option<PasteBox>,
+    /// The function that computes a sampled run from its link and its seed, if the diagram's sliders
+    /// have curves.
+    pub sampler: Option<fn(&Link, u64) -> Sample>,
     /// The function that opens a link with a limit on the number of events. See [`Entry::open`].
     pub start: fn(&Link, u64) -> Box<dyn Figure>,
 }
@@ -86,6 +93,7 @@ impl Entry {
             purpose: "",
             controls: &[],
             choices: 1,
+            subject: None,
             specs: D::Params::SPECS,
             texts: D::Params::TEXTS,
             legend: &[],
@@ -101,6 +109,7 @@ impl Entry {
             charts: &[],
             says: None,
             samples: None,
+            sampler: if D::MEASURE.is_some() { Some(sampling::sample::<D>) } else { None },
             start: LiveFigure::<D>::start,
         }
     }
@@ -121,7 +130,7 @@ impl Entry {
         if id == ALL_VIEWS {
             return Ok(None);
         }
-        self.views.iter().position(|view| view.id == id).map(Some).ok_or_else(|| {
+        self.tabs().position(|view| view.id == id).map(Some).ok_or_else(|| {
             let ids = self.view_ids().collect::<Vec<_>>().join(", ");
             let message = format!("The link names an unknown view. The views are: {ids}.");
             Warning { key: "view".to_owned(), message }
@@ -130,7 +139,25 @@ impl Entry {
 
     /// Returns every id that [`Entry::view_index`] accepts.
     pub fn view_ids(&self) -> impl Iterator<Item = &'static str> + Clone {
-        self.views.iter().map(|view| view.id).chain([ALL_VIEWS])
+        self.tabs().map(|view| view.id).chain([ALL_VIEWS])
+    }
+
+    /// Returns the diagram's own views, followed by "Many runs" if its sliders have curves.
+    pub fn tabs(&self) -> impl Iterator<Item = &'static View> + Clone + use<> {
+        self.views.iter().chain(self.sampler.map(|_| &MANY_RUNS))
+    }
+
+    /// Returns true if a value of [`Frame::view`](crate::Frame::view) means "Many runs".
+    #[must_use]
+    pub fn is_many_runs(&self, view: Option<usize>) -> bool {
+        self.sampler.is_some() && view == Some(self.views.len())
+    }
+
+    /// Computes the values of a sampled run.
+    pub fn sample(&self, run: &mut SampledRun) {
+        if let Some(sample) = self.sampler {
+            run.values = sample(&Link::parse(&run.link).0, run.seed.into());
+        }
     }
 
     /// Opens a link. Invalid link values are reported in [`Figure::warnings`].
@@ -148,6 +175,9 @@ impl Entry {
 
 /// The id of the layout that shows all views together.
 const ALL_VIEWS: &str = "all";
+
+/// The view that enlarges a slider's curve.
+static MANY_RUNS: View = View { id: "runs", label: "Many runs" };
 
 /// A verdict's id and its label when it holds.
 pub type Claim = (&'static str, &'static str);

@@ -57,3 +57,25 @@ impl Headline {
         Self { verdict: Some(verdict), ..self }
     }
 }
+
+/// The reason why a setting has changed the lesson of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Explanation {
+    /// One or two sentences that name the cause, with the run's numbers.
+    pub cause: String,
+    /// The change of settings that removes the cause, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub cure: Option<Cure>,
+}
+
+/// A change of settings that the result offers to the reader.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Cure {
+    /// The text of the button, such as "Raise the election timeout".
+    pub label: &'static str,
+    /// The id of each parameter, with its new value in link syntax.
+    pub settings: Vec<(&'static str, String)>,
+}

@@ -32,8 +32,20 @@ pub fn run_to_end(figure: &mut dyn Figure) -> Option<Warning> {
 /// Renders the run at the playhead as a standalone SVG file.
 pub fn render_svg(figure: &mut dyn Figure, frame: Frame, theme: Coloring) -> String {
     let mut scene = Scene::default();
+    complete_view(figure, frame.view);
     figure.draw(frame, &mut scene);
     written(figure, &scene, theme, "")
+}
+
+/// Computes the sampled runs that the view "Many runs" needs. Other views need none.
+fn complete_view(figure: &mut dyn Figure, view: Option<usize>) {
+    let entry = figure.entry();
+    if entry.is_many_runs(view)
+        && let Some(id) = figure.enlarged_curve()
+    {
+        figure.choose_curves(vec![id.to_owned()]);
+        figure.curves().into_iter().for_each(|curves| curves.complete(entry));
+    }
 }
 
 /// Returns the URL that replays the run at the playhead, on the same site as the URL `opened`.

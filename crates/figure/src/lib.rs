@@ -7,6 +7,7 @@
 //! This crate never depends on a protocol or on a particular diagram, and it does no I/O.
 
 pub mod action;
+pub mod curves;
 pub mod diagram;
 pub mod entry;
 pub mod fingerprint;
@@ -33,7 +34,7 @@ use machine::Time;
 use params::{Link, ShortHash, Warning};
 use scene::{Point, Scene, Target};
 
-pub use crate::action::{Action, InterventionRecord, MenuItem};
+pub use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
 pub use crate::entry::{
     Chart, Claim, Clock, Curve, Entry, Gesture, LegendSymbol, PasteBox, SAMPLE, View,
     concat_legends, words,
@@ -45,7 +46,7 @@ pub use crate::export::{
 #[cfg(feature = "files")]
 pub use crate::fact::Fact;
 pub use crate::fingerprint::Fingerprint;
-pub use crate::headline::{Headline, Tone};
+pub use crate::headline::{Cure, Explanation, Headline, Tone};
 pub use crate::report::{
     LogLine, Mark, MarkKind, Metric, Report, TextAlternative, Verdict, VerdictStatus,
 };
@@ -59,7 +60,7 @@ pub struct Frame {
     pub width: f32,
     /// The height in CSS pixels.
     pub height: f32,
-    /// An index into [`Entry::views`], or `None` to draw all views together.
+    /// The view's index from [`Entry::view_index`], or `None` to draw all views together.
     pub view: Option<usize>,
     /// The time span of views with a time axis, as a multiple of their default span.
     pub zoom: f32,
@@ -82,6 +83,22 @@ pub trait Figure {
     /// Returns a warning if the value is invalid, if it was replaced by the nearest valid value, or
     /// if the change removed interventions.
     fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning>;
+    /// Sets one parameter as a reader's control does. Unlike [`Figure::set_param`], it keeps the
+    /// picture meaningful: while the settings derail the opened link's script, it shows a typical
+    /// run of the sample instead.
+    fn adjust(&mut self, id: &str, text: &str) -> Adjustment;
+    /// Returns the curves of the sliders for the present settings. Returns `None` if the diagram
+    /// has no measure, or if the settings do not fit in a link.
+    fn curves(&mut self) -> Option<&mut curves::Curves>;
+    /// Chooses the sliders that have curves, in place of the visible ones.
+    fn choose_curves(&mut self, ids: Vec<String>);
+    /// Chooses the slider whose curve the view "Many runs" shows.
+    fn enlarge_curve(&mut self, id: &str);
+    /// Returns the id of the slider whose curve the view "Many runs" shows.
+    fn enlarged_curve(&mut self) -> Option<&'static str>;
+    /// Replaces the run that stands in for a script if the finished sample shows that it is not
+    /// typical. Returns true if the run has changed.
+    fn confirm_typical_run(&mut self) -> bool;
     /// Returns the link to this run, which holds its parameters and interventions. With
     /// `with_moment`, it also holds the playhead time.
     fn link(&self, with_moment: bool) -> Link;

@@ -3,7 +3,13 @@
 //! A [`Diagram`] supplies the behaviour that is specific to it. [`LiveFigure`] does the rest: it
 //! opens the link, drives the run and applies the reader's actions.
 
-use crate::action::{Action, InterventionRecord, MenuItem};
+mod script;
+mod sliders;
+
+use self::script::{Sampled, Script};
+use self::sliders::Sliders;
+use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
+use crate::curves::{Curves, draw_chart};
 use crate::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use crate::entry::Entry;
 #[cfg(feature = "files")]
@@ -59,6 +65,15 @@ pub struct LiveFigure<D: Diagram> {
     shared: Option<ShortHash>,
     /// The author's names, which replace the ids in every text for the reader.
     names: Names,
+    /// The opened link's script, until the reader intervenes.
+    script: Option<Script<D>>,
+    /// The reason why a sampled run is shown, if one is.
+    sampled: Option<Sampled>,
+    sliders: Sliders,
+    /// True once the reader has changed a setting, so that the report explains its effects.
+    is_adjusted: bool,
+    /// True if the last picture was the view "Many runs".
+    shows_curve: bool,
 }
 
 impl<D: Diagram> LiveFigure<D> {
@@ -70,6 +85,7 @@ impl<D: Diagram> LiveFigure<D> {
         issues.extend(D::ENTRY.view_index(link.view.as_deref()).err());
         let inputs = valid_inputs::<D>(&params, &link.ev, &mut issues);
         let names = Names::parse(&link.names, &mut issues);
+        let script = Script::of(&params, D::notation(&params).write_all(&inputs));
         let mut live = Self {
             run: D::build_run(RunPlan { params: &params, inputs, events }),
             events,
@@ -86,7 +102,13 @@ impl<D: Diagram> LiveFigure<D> {
             complete: false,
             shared: link.fingerprint,
             names,
+            script,
+            sampled: None,
+            sliders: Sliders::default(),
+            is_adjusted: false,
+            shows_curve: false,
         };
+        live.sliders.enlarged.clone_from(&link.curve);
         live.look();
         live.want(link.moment.map_or(Time::ZERO, Time::us));
         Box::new(live)
@@ -178,6 +200,7 @@ impl<D: Diagram> LiveFigure<D> {
     fn rerun(&mut self, params: D::Params, ev: Option<String>) -> Option<Warning> {
         let before = std::mem::replace(&mut self.params, params);
         self.shared = None;
+        self.sliders.invalidate();
         let keeps = D::preserved_on_change(&before, &self.params);
         if keeps == Preserved::Run && ev.is_none() {
             self.look();
@@ -204,21 +227,27 @@ impl<D: Diagram> LiveFigure<D> {
         removal_warning(removed)
     }
 
-    /// Sets some parameters, in one go, and the interventions if they are given. What is wrong with one keeps no
-    /// other from being set.
-    fn change(&mut self, pairs: &[(String, String)], ev: Option<String>) -> Result<(), Warning> {
-        let mut params = self.params.clone();
+    /// Returns the parameters after a change, and the first warning about that change.
+    fn changed(before: &D::Params, pairs: &[(String, String)]) -> (D::Params, Option<Warning>) {
+        let mut params = before.clone();
         let mut wrong = None;
         for (id, text) in pairs {
             wrong = wrong.or(params.set_text(id, text).err());
         }
-        D::propagate_change(&self.params, &mut params);
+        D::propagate_change(before, &mut params);
         let settled = D::normalize(&mut params);
-        let unsettled_before = D::normalize(&mut self.params.clone());
+        let unsettled_before = D::normalize(&mut before.clone());
         let new = settled.into_iter().find(|issue| !unsettled_before.contains(issue));
+        (params, wrong.or(new))
+    }
+
+    /// Sets some parameters, in one go, and the interventions if they are given. What is wrong with one keeps no
+    /// other from being set.
+    fn change(&mut self, pairs: &[(String, String)], ev: Option<String>) -> Result<(), Warning> {
+        let (params, warning) = Self::changed(&self.params, pairs);
         let changed = params != self.params || ev.is_some();
         let removed = if changed { self.rerun(params, ev) } else { None };
-        wrong.or(new).or(removed).map_or(Ok(()), Err)
+        warning.or(removed).map_or(Ok(()), Err)
     }
 
     fn intervene(&mut self, code: &str) -> Result<(), String> {
@@ -231,6 +260,7 @@ impl<D: Diagram> LiveFigure<D> {
         // What follows the intervention at once is told, where the playhead moves with it.
         self.said = self.said.min(now);
         self.run.intervene(input)?;
+        self.forget_script();
         self.unsay();
         self.diagram.on_intervention();
         self.look();
@@ -249,7 +279,33 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning> {
+        self.forget_script();
         self.change(&[(id.to_owned(), text.to_owned())], None)
+    }
+
+    fn adjust(&mut self, id: &str, text: &str) -> Adjustment {
+        self.adjust_settings(&[(id.to_owned(), text.to_owned())])
+    }
+
+    fn curves(&mut self) -> Option<&mut Curves> {
+        self.current_curves()
+    }
+
+    fn choose_curves(&mut self, ids: Vec<String>) {
+        self.sliders.choose(ids);
+    }
+
+    fn enlarge_curve(&mut self, id: &str) {
+        self.sliders.enlarged = Some(id.to_owned());
+    }
+
+    fn enlarged_curve(&mut self) -> Option<&'static str> {
+        self.current_curves()?;
+        self.sliders.enlarged_curve().map(|(_, curve)| curve.spec.id)
+    }
+
+    fn confirm_typical_run(&mut self) -> bool {
+        self.replace_untypical_run()
     }
 
     fn link(&self, with_moment: bool) -> Link {
@@ -346,9 +402,13 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             Action::Intervene(code) => self.intervene(code).map_err(issue),
             Action::Set(query) => {
                 let (link, _) = Link::parse(query);
-                let whole = query.split('&').any(|pair| pair.starts_with("ev="));
-                self.change(&link.pairs, whole.then_some(link.ev))
+                if !query.split('&').any(|pair| pair.starts_with("ev=")) {
+                    return self.adjust_settings(&link.pairs).warning.map_or(Ok(()), Err);
+                }
+                self.forget_script();
+                self.change(&link.pairs, Some(link.ev))
             }
+            Action::Sample(code) => self.show_chosen_run(code),
             Action::Open(_) | Action::Example(_) => Ok(()),
             Action::Seek(to) => {
                 self.seek(to.parse().map_or(self.now(), Time::us));
@@ -376,6 +436,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn remove_intervention(&mut self, index: usize) {
         let now = self.wanted.unwrap_or_else(|| self.now());
         self.run.remove_input(index);
+        self.forget_script();
         self.unsay();
         self.look();
         self.want(now);
@@ -390,6 +451,9 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn menu(&self, target: &Target) -> Vec<MenuItem> {
+        if let Some(item) = self.sliders.menu(target) {
+            return vec![item];
+        }
         let computed = self.run.computed_until();
         let moments = self.diagram.time_jumps(self.at(), target).into_iter();
         let go =
@@ -401,11 +465,16 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        self.diagram.gesture_action(self.at(), trail)
+        if self.shows_curve { None } else { self.diagram.gesture_action(self.at(), trail) }
     }
 
     fn draw(&mut self, frame: Frame, into: &mut Scene) {
         into.clear(frame.width, frame.height);
+        self.shows_curve = D::ENTRY.is_many_runs(frame.view);
+        if self.shows_curve {
+            self.current_curves();
+            return draw_chart(self.sliders.enlarged_curve(), into);
+        }
         self.diagram.draw(at(&self.params, &self.run), frame, into);
         self.names.apply_to_scene(into);
         highlight(into, &self.lit, &|target| self.diagram.related_targets(self.at(), target));
@@ -414,8 +483,11 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn report(&self) -> Report {
         let (verdicts, readout) =
             (self.diagram.verdicts(self.at()), self.diagram.metrics(self.at()));
+        let whole = RunAt { now: self.run.computed_until(), ..self.at() };
         self.names.in_report(Report {
             headline: self.diagram.headline(self.at(), &verdicts, &readout),
+            explanation: self.is_adjusted.then(|| self.diagram.explanation(whole)).flatten(),
+            note: self.sampled.map(Sampled::note),
             verdicts,
             readout,
             tasks: self.diagram.tasks(self.at()),
@@ -454,7 +526,10 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn text_alternative(&self) -> TextAlternative {
-        self.names.in_table(self.diagram.text_alternative(self.at()))
+        match self.sliders.enlarged_curve().filter(|_| self.shows_curve) {
+            Some((curves, curve)) => curves.table(curve),
+            None => self.names.in_table(self.diagram.text_alternative(self.at())),
+        }
     }
 
     #[cfg(feature = "files")]

@@ -1,7 +1,7 @@
 //! The results of a run at one time: verdicts, metrics, log lines, marks and the text alternative.
 
-use crate::Headline;
 pub use crate::metric::{Amount, Metric};
+use crate::{Explanation, Headline};
 use machine::Time;
 use serde::Serialize;
 
@@ -149,6 +149,14 @@ pub struct Mark {
 pub struct Report {
     /// The main result.
     pub headline: Headline,
+    /// The reason why a setting has changed the lesson, if one has.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub explanation: Option<Explanation>,
+    /// A sentence that says so if the figure shows a sampled run in place of the reader's own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub note: Option<&'static str>,
     /// The verdicts.
     pub verdicts: Vec<Verdict>,
     /// The metrics.

@@ -62,6 +62,10 @@ pub struct Schema {
     controls: &'static [&'static str],
     /// The number of leading `controls` that an embedded figure shows by default.
     choices: usize,
+    /// The id of the menu whose entries open their own examples.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    subject: Option<&'static str>,
     specs: Vec<Parameter>,
     /// The name of one playhead step. It is absent if the playhead counts virtual time.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -75,7 +79,9 @@ pub struct Schema {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     gesture: Option<Gesture>,
-    views: &'static [View],
+    views: Vec<&'static View>,
+    /// True if the sliders have curves. The last view is then "Many runs".
+    curves: bool,
     /// True if runs have a client history.
     history: bool,
     /// Models that can be explored, by name.
@@ -100,12 +106,14 @@ impl Schema {
             title: entry.title,
             controls: entry.controls,
             choices: entry.choices,
+            subject: entry.subject,
             specs: entry.specs.iter().map(Parameter::of).collect(),
             clock,
             still: entry.clock == Clock::Still,
             hint: entry.hint,
             gesture: Some(entry.gesture).filter(|gesture| *gesture != Gesture::Idle),
-            views: entry.views,
+            views: entry.tabs().collect(),
+            curves: entry.sampler.is_some(),
             history: entry.history,
             models: entry.models,
             samples: entry.samples,

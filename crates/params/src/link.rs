@@ -27,6 +27,8 @@ pub struct Link {
     pub play: Option<bool>,
     /// The id of the view to show alone.
     pub view: Option<String>,
+    /// The id of the slider whose curve the view "Many runs" shows.
+    pub curve: Option<String>,
     /// The author's own names for nodes, clients and keys, as in `A:Oslo,c1:Alice`.
     pub names: String,
     /// The fingerprint of the run when the link was shared. An edited link has none.
@@ -34,8 +36,8 @@ pub struct Link {
 }
 
 /// The link's own keys, which no parameter has as its id.
-pub(crate) const RESERVED: [&str; 8] =
-    ["v", "ev", "t", "play", "view", "names", "fp", compression::KEY];
+pub(crate) const RESERVED: [&str; 9] =
+    ["v", "ev", "t", "play", "view", "curve", "names", "fp", compression::KEY];
 
 /// Keys that say nothing of the run: a page's own question and zoom, and what mails and searches add to
 /// links they pass on, besides those that begin with [`CAMPAIGN`].
@@ -143,6 +145,10 @@ impl Link {
             out.push_str("&view=");
             encode(view, IN_VALUE, &mut out);
         }
+        if let Some(curve) = &self.curve {
+            out.push_str("&curve=");
+            encode(curve, IN_VALUE, &mut out);
+        }
         if let Some(run) = self.fingerprint {
             out.push_str("&fp=");
             out.push_str(&fingerprint::write(self, run));
@@ -173,6 +179,10 @@ impl Link {
             "t" => self.take_moment(&value),
             "view" => {
                 self.view = Some(value);
+                None
+            }
+            "curve" => {
+                self.curve = Some(value);
                 None
             }
             "play" => {

@@ -2,13 +2,15 @@
 //! that all diagrams of a store share.
 
 use super::diagram::{Evidence, Store};
+use super::measure;
 use super::params::Params;
 use crate::kit::cluster::{ClusterAdapter, RecordWriter, Run};
 use crate::kit::target::FigureTarget;
+use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::{
-    Action, Entry, Fingerprint, Frame, Headline, LogLine, Mark, MenuItem, Metric, TextAlternative,
-    Verdict,
+    Action, Entry, Explanation, Fingerprint, Frame, Headline, LogLine, Mark, MenuItem, Metric,
+    TextAlternative, Verdict,
 };
 use machine::{NodeId, NodeSet, Time};
 use params::Warning;
@@ -40,6 +42,21 @@ impl Diagram for WithPause {
     const ENTRY: &'static Entry = Inner::ENTRY;
     type Params = Params;
     type Run = Run<Store>;
+    const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
+    const CONDITIONS: &'static [&'static str] = Inner::CONDITIONS;
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        Inner::make_steady(params, inputs);
+    }
+
+    fn sample(plan: RunPlan<'_, Self>) -> Sample {
+        let length = plan.params.length;
+        measure::sample(Self::build_run(plan), length)
+    }
+
+    fn is_scripted(params: &Params) -> bool {
+        Inner::is_scripted(params)
+    }
 
     fn build_run(plan: RunPlan<'_, Self>) -> Run<Store> {
         let RunPlan { params, inputs, events } = plan;
@@ -133,6 +150,8 @@ impl Diagram for WithPause {
         verdicts() -> Vec<Verdict>;
         metrics() -> Vec<Metric>;
         headline(verdicts: &[Verdict], metrics: &[Metric]) -> Headline;
+        explanation() -> Option<Explanation>;
+        request_results() -> Vec<u64>;
         tasks() -> Vec<(&'static str, bool)>;
         marks() -> Vec<Mark>;
         text_alternative() -> TextAlternative;

@@ -5,6 +5,7 @@ use super::chain;
 use super::comparison::{self, MECHANISM};
 use super::control_run::ControlRun;
 use super::draw::Picture;
+use super::measure;
 use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
 use super::target::GuardianTarget;
@@ -15,6 +16,7 @@ use crate::kit::cluster::{
 };
 use crate::kit::replica_row::ReplicaRow;
 use crate::kit::target::FigureTarget;
+use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::run::Run as _;
 use figure::{Action, Entry, Frame, Headline, MenuItem, Metric, Verdict, VerdictStatus};
@@ -270,6 +272,22 @@ impl ClusterDiagram for Guardian {
         );
         params.replicas = LEAST;
         vec![Warning { key: "n".to_owned(), message }]
+    }
+
+    fn measure(_params: &Params) -> Measure {
+        measure::measure()
+    }
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        measure::make_steady(params, inputs);
+    }
+
+    fn sample(params: &Params, _inputs: Vec<Input>, _events: u64) -> Sample {
+        measure::sample(params)
+    }
+
+    fn prepare_sampled_run(shown: &Params, params: &mut Params, inputs: &mut Vec<Input>) {
+        measure::prepare_sampled_run(shown, params, inputs);
     }
 
     /// The auxiliary runs detect changed parameters themselves.

@@ -13,6 +13,7 @@ mod store;
 
 mod config;
 mod record;
+pub mod sample;
 mod search;
 mod snapshot;
 #[cfg(feature = "files")]
@@ -22,6 +23,7 @@ mod trial;
 mod analysis;
 mod detection;
 mod elections;
+mod explanation;
 #[cfg(feature = "files")]
 mod history;
 mod invariants;

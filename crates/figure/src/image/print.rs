@@ -54,7 +54,13 @@ impl PrintOptions {
             "inf" => Some("zoom=all".to_owned()),
             zoom => Some(format!("zoom={zoom}")),
         };
-        for pair in view.map(|id| format!("view={id}")).into_iter().chain(zoom) {
+        let curve = params::Link::parse(opened).0.curve;
+        let curve = curve.filter(|id| {
+            let entry = figure.entry();
+            entry.is_many_runs(self.view) && entry.specs.iter().any(|spec| spec.id == id)
+        });
+        let curve = curve.map(|id| format!("curve={id}"));
+        for pair in view.map(|id| format!("view={id}")).into_iter().chain(curve).chain(zoom) {
             url.push(if url.contains('?') { '&' } else { '?' });
             url.push_str(&pair);
         }
@@ -86,6 +92,7 @@ pub fn print_scene(figure: &mut dyn Figure, options: &PrintOptions) -> Scene {
     let link = options.link.as_deref().map(|address| footer::PrintedLink::new(address, width));
     let height = height - link.as_ref().map_or(0.0, footer::PrintedLink::height);
     let mut scene = Scene { print: true, ..Scene::default() };
+    super::complete_view(figure, options.view);
     figure.draw(Frame { width, height, view: options.view, zoom: options.zoom }, &mut scene);
     if options.legend {
         footer::append_legend(&mut scene, figure.entry().legend);

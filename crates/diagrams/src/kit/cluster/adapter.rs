@@ -5,14 +5,16 @@ use super::config::{ClusterConfig, Run};
 use super::legend::LEGEND;
 use super::monitor::{ClusterMonitor, VIEWS};
 use super::report::{CONVERGED, ClusterReport};
+use super::sample;
 use super::store::ObservableStore;
 use crate::kit::parts::text;
+use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Entry, Frame, Gesture, Headline, LogLine, Mark, MenuItem, Metric, TextAlternative,
-    Verdict,
+    Action, Entry, Explanation, Frame, Gesture, Headline, LogLine, Mark, MenuItem, Metric,
+    TextAlternative, Verdict,
 };
 use machine::{NodeSet, Time};
 use params::{Parameters, Warning};
@@ -44,6 +46,42 @@ pub trait ClusterDiagram: Default + 'static {
     /// See [`Diagram::propagate_change`].
     fn propagate_change(before: &Self::Params, after: &mut Self::Params) {
         let _ = (before, after);
+    }
+
+    /// Returns the quantities on the sliders' curves. See [`Diagram::MEASURE`].
+    fn measure(params: &Self::Params) -> Measure {
+        let _ = params;
+        sample::request_measure()
+    }
+
+    /// Turns a scenario into the one that is sampled. See [`Diagram::make_steady`].
+    fn make_steady(params: &mut Self::Params, inputs: &mut Vec<Input>) {
+        sample::make_steady(Self::config(params).servers, params, inputs);
+    }
+
+    /// Computes a sampled run. See [`Diagram::sample`].
+    fn sample(params: &Self::Params, inputs: Vec<Input>, events: u64) -> Sample {
+        let history = sample::history(&Self::config(params), inputs, events);
+        history.map_or_else(Sample::new, |history| sample::request_shares(&history))
+    }
+
+    /// Prepares a sampled run to be shown. See [`Diagram::prepare_sampled_run`].
+    fn prepare_sampled_run(
+        shown: &Self::Params,
+        params: &mut Self::Params,
+        inputs: &mut Vec<Input>,
+    ) {
+        let _ = (shown, params, inputs);
+    }
+
+    /// Returns the reason why a setting has changed the lesson. See [`Diagram::explanation`].
+    fn explanation(
+        &self,
+        params: &Self::Params,
+        run: &Run<Self::Store>,
+        known: &ClusterReport<'_>,
+    ) -> Option<Explanation> {
+        super::explanation::of_failures(params, run, known)
     }
 
     /// Returns the verdicts on the checked properties.
@@ -211,6 +249,32 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     const ENTRY: &'static Entry = C::ENTRY;
     type Params = C::Params;
     type Run = Run<C::Store>;
+    const MEASURE: Option<fn(&C::Params) -> Measure> = Some(C::measure);
+    const CONDITIONS: &'static [&'static str] = &["lat", "loss", "crash"];
+
+    fn make_steady(params: &mut C::Params, inputs: &mut Vec<Input>) {
+        C::make_steady(params, inputs);
+    }
+
+    fn sample(plan: RunPlan<'_, Self>) -> Sample {
+        C::sample(plan.params, plan.inputs, plan.events)
+    }
+
+    fn prepare_sampled_run(shown: &C::Params, params: &mut C::Params, inputs: &mut Vec<Input>) {
+        C::prepare_sampled_run(shown, params, inputs);
+    }
+
+    fn is_scripted(params: &C::Params) -> bool {
+        C::config(params).clients.pace == super::param_groups::Pace::Manual
+    }
+
+    fn request_results(&self, at: RunAt<'_, Self>) -> Vec<u64> {
+        sample::request_results(&self.known(at))
+    }
+
+    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
+        self.own.explanation(at.params, at.run, &self.known(at))
+    }
 
     fn notation(params: &C::Params) -> NodeNames {
         C::config(params).names()

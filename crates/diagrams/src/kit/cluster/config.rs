@@ -144,7 +144,8 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         }
     }
 
-    fn setup(&self) -> Setup<Cluster<S>> {
+    /// Returns the simulator's configuration, without interventions.
+    pub(super) fn setup(&self) -> Setup<Cluster<S>> {
         let workload = self.workload();
         let nodes = workload.processes();
         let network = self.network.network(workload.servers.into(), workload.clients.into());

@@ -97,6 +97,10 @@ pub trait ObservableStore: Server + 'static {
     }
     /// Converts a server's note to an event for the record, or returns `None` to ignore it.
     fn event_kind(note: &Self::Note) -> Option<EventKind>;
+    /// Returns the read and its conflicting values, if a server's note reports such values.
+    fn siblings(_note: &Self::Note) -> Option<(OpId, [Value; 4])> {
+        None
+    }
     /// Converts a server's note to a fact that authors can expect, if it has one.
     #[cfg(feature = "files")]
     fn fact(_note: &Self::Note) -> Option<figure::Fact> {

@@ -237,6 +237,10 @@ impl ObservableStore for Dynamo {
         }
     }
 
+    fn siblings(note: &Note) -> Option<(OpId, [Value; 4])> {
+        if let Note::SiblingsRead { op, values } = note { Some((*op, *values)) } else { None }
+    }
+
     fn event_kind(note: &Note) -> Option<EventKind> {
         Some(EventKind::Tended(match note {
             Note::Suspected { server } => {

@@ -8,7 +8,7 @@ use super::{
 use check::analysis::evidence::Event;
 use machine::{NodeId, Time};
 use protocols::store::any::{Either, OneOfFive, OneOfFour, OneOfThree};
-use protocols::store::client::OpId;
+use protocols::store::client::{OpId, Value};
 
 /// The servers, all of which are of this side.
 macro_rules! those {
@@ -128,6 +128,12 @@ macro_rules! watched {
             fn evidence(node: NodeId, note: &Self::Note) -> Option<Event> {
                 match note {
                     $($name::$side(it) => $mine::evidence(node, it),)+
+                }
+            }
+
+            fn siblings(note: &Self::Note) -> Option<(OpId, [Value; 4])> {
+                match note {
+                    $($name::$side(it) => $mine::siblings(it),)+
                 }
             }
 

@@ -6,7 +6,7 @@ use super::{
 };
 use check::analysis::evidence::Event;
 use machine::{NodeId, Time};
-use protocols::store::client::OpId;
+use protocols::store::client::{OpId, Value};
 use protocols::store::modes::{self, Modes};
 
 impl<S: ObservableStore> ObservableStore for Modes<S> {
@@ -80,6 +80,10 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
         let (mode, heard) = (state.mode().name(), state.reachable());
         let mode = format!("Its mode is {mode}: it hears from {heard}.");
         [mode, S::describe_state(state.store())].join(" ")
+    }
+
+    fn siblings(note: &Self::Note) -> Option<(OpId, [Value; 4])> {
+        if let modes::Note::Store(note) = note { S::siblings(note) } else { None }
     }
 
     fn event_kind(note: &Self::Note) -> Option<EventKind> {

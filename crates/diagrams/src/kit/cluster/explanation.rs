@@ -1,0 +1,179 @@
+//! Explains the failed requests that latency, message loss or random crashes have caused.
+//!
+//! The store diagrams share their parameter groups, so settings are looked up by their link keys.
+
+use super::analysis::ClientOperation;
+use super::config::{Run, latency};
+use super::elections::Elections;
+use super::report::ClusterReport;
+use super::store::ObservableStore;
+use figure::{Cure, Explanation};
+use machine::Time;
+use params::{Kind, Parameters, Spec};
+use protocols::store::client::Outcome;
+use scene::number::duration;
+
+/// The number of attempts that cures most failures from lost messages.
+const MANY_ATTEMPTS: u64 = 5;
+/// The downtime that is shorter than a client's timeout.
+const SHORT_DOWNTIME: Time = Time::ms(50);
+
+/// The failed requests of a run, by their circumstances.
+#[derive(Default)]
+struct Failures {
+    /// The number of requests that have finished.
+    finished: usize,
+    /// The number of requests that have failed.
+    all: usize,
+    /// The failed requests during which no link was cut and no replica was down or paused.
+    without_fault: usize,
+    /// The failed requests during which the client's own replica was down.
+    at_crashed_replica: usize,
+}
+
+impl Failures {
+    fn of(report: &ClusterReport<'_>) -> Self {
+        let (absences, wirings) = (report.record.absences(report.now), &report.record.wirings);
+        let mut failures = Self::default();
+        for request in report.operations() {
+            let (Some(outcome), Some(ended)) = (request.ended_by(report.now), request.ended) else {
+                continue;
+            };
+            failures.finished += 1;
+            if !matches!(outcome, Outcome::Refused | Outcome::Unknown) {
+                continue;
+            }
+            let ClientOperation { invoked, id, .. } = *request;
+            let mut absent =
+                absences.iter().filter(|(_, span, _)| span.0 <= ended && span.1 >= invoked);
+            let first = wirings.partition_point(|it| it.at <= invoked).saturating_sub(1);
+            let was_cut = wirings[first..].iter().any(|it| it.cut && it.at <= ended);
+            failures.all += 1;
+            failures.without_fault += usize::from(!was_cut && absent.clone().next().is_none());
+            let home = report.home(id.client);
+            failures.at_crashed_replica +=
+                usize::from(absent.any(|(node, _, is_down)| *node == home && *is_down));
+        }
+        failures
+    }
+
+    /// Returns a phrase such as "3 of 40 requests".
+    fn share(&self, count: usize) -> String {
+        let noun = if self.finished == 1 { "request" } else { "requests" };
+        format!("{count} of {} {noun}", self.finished)
+    }
+}
+
+/// Returns the description and the value of the parameter with this key, if the diagram has it.
+fn setting<P: Parameters>(params: &P, key: &str) -> Option<(&'static Spec, u64)> {
+    let index = P::SPECS.iter().position(|spec| spec.id == key)?;
+    Some((&P::SPECS[index], params.get(index)))
+}
+
+/// Returns the setting that raises a duration to `least`, rounded up, unless it is long enough.
+fn raised(params: &impl Parameters, key: &str, least: Time) -> Option<(&'static str, String)> {
+    let (spec, _) = setting(params, key).filter(|(_, value)| *value < least.as_us())?;
+    Some((spec.id, spec.text(spec.clamp(least.as_us().next_multiple_of(100_000)))))
+}
+
+/// Returns the main reason for the failed requests of a run, unless its planned faults are.
+pub fn of_failures<S: ObservableStore>(
+    params: &impl Parameters,
+    run: &Run<S>,
+    report: &ClusterReport<'_>,
+) -> Option<Explanation> {
+    let (failures, round_trip) = (Failures::of(report), latency(run) * 2);
+    let loss = setting(params, "loss").filter(|(_, loss)| *loss > 0);
+    let timeout = report.timeout;
+    if failures.all == 0 {
+        return None;
+    }
+    if let Some(explanation) = slow_votes(params, round_trip, report) {
+        return Some(explanation);
+    }
+    // A request needs up to four round trips. With loss, only a clear excess counts as the cause.
+    let round_trips = if loss.is_some() { 2 } else { 4 };
+    if round_trip >= timeout || (failures.without_fault > 0 && round_trip * round_trips >= timeout)
+    {
+        let several = if round_trip < timeout { ", and a request can need several" } else { "" };
+        let cause = format!(
+            "A round trip between replicas takes {}{several}. Clients wait only {}, and {} fail.",
+            duration(round_trip.as_us()),
+            duration(timeout.as_us()),
+            failures.share(failures.all),
+        );
+        let settings = longer_waits(params, round_trip, Time::ZERO);
+        return Some(Explanation { cause, cure: cure("Raise the request timeout", settings) });
+    }
+    if let Some((spec, loss)) = loss.filter(|_| failures.without_fault > 0) {
+        let cause = format!(
+            "The network loses {} of all messages, so {} fail even without a partition or a crash.",
+            spec.display(loss),
+            failures.share(failures.without_fault),
+        );
+        let attempts = setting(params, "tries").filter(|(_, tries)| *tries < MANY_ATTEMPTS);
+        let settings = attempts.map(|(spec, _)| (spec.id, spec.text(MANY_ATTEMPTS)));
+        return Some(Explanation { cause, cure: cure("Allow more attempts", settings) });
+    }
+    crashes(params, &failures)
+}
+
+fn cure(
+    label: &'static str,
+    settings: impl IntoIterator<Item = (&'static str, String)>,
+) -> Option<Cure> {
+    Some(Cure { label, settings: settings.into_iter().collect() })
+        .filter(|cure| !cure.settings.is_empty())
+}
+
+/// Returns the settings that let clients wait long enough, in a run that leaves them time for
+/// several requests after `start`.
+fn longer_waits(
+    params: &impl Parameters,
+    round_trip: Time,
+    start: Time,
+) -> Vec<(&'static str, String)> {
+    let timeout = round_trip * 6;
+    let Some(longer) = raised(params, "timeout", timeout) else { return Vec::new() };
+    [longer].into_iter().chain(raised(params, "len", start + timeout * 3)).collect()
+}
+
+/// Explains elections that fail because a vote takes longer than the election timeout.
+fn slow_votes(
+    params: &impl Parameters,
+    round_trip: Time,
+    report: &ClusterReport<'_>,
+) -> Option<Explanation> {
+    let shortest = Time::us(setting(params, "et")?.1);
+    let elections = Elections::of(report.record, report.now);
+    if round_trip < shortest || elections.fruitless <= elections.won {
+        return None;
+    }
+    let cause = format!(
+        "A vote takes {} to come back, but a candidate gives up after {} to {}. {} of {} terms end \
+         without a leader.",
+        duration(round_trip.as_us()),
+        duration(shortest.as_us()),
+        duration(shortest.as_us() * 2),
+        elections.terms - elections.won.min(elections.terms),
+        elections.terms,
+    );
+    let election_timeout = round_trip * 3;
+    // Clients start after three election timeouts.
+    let waits = longer_waits(params, round_trip, election_timeout * 3);
+    let settings = raised(params, "et", election_timeout).into_iter().chain(waits);
+    Some(Explanation { cause, cure: cure("Raise the election timeout", settings) })
+}
+
+/// Explains requests that fail because random crashes have hit their replicas.
+fn crashes(params: &impl Parameters, failures: &Failures) -> Option<Explanation> {
+    setting(params, "crash").filter(|(_, rate)| *rate > 0 && failures.at_crashed_replica > 0)?;
+    let cause = format!(
+        "Each client talks to one replica, so {} fail because that replica has crashed.",
+        failures.share(failures.at_crashed_replica),
+    );
+    let downtime = setting(params, "down")
+        .filter(|(spec, down)| spec.kind == Kind::Duration && *down > SHORT_DOWNTIME.as_us());
+    let settings = downtime.map(|(spec, _)| (spec.id, spec.text(SHORT_DOWNTIME.as_us())));
+    Some(Explanation { cause, cure: cure("Restart replicas sooner", settings) })
+}

@@ -1,0 +1,253 @@
+//! The curves of a figure's sliders: a diagram's measure across each slider's whole range.
+//!
+//! Each point of a curve is a sample of [`RUNS`] runs with the seeds 1, 2, 3 and so on. A sampled
+//! run depends only on its link and its seed, so any thread or worker can compute it. Results are
+//! stored by link. A result that arrives late is therefore never wrong, and a slider's own curve
+//! stays valid while that slider moves.
+
+mod chart;
+pub mod grid;
+mod measure;
+pub mod sampling;
+mod text;
+mod track;
+
+pub(crate) use chart::{ChartTarget, draw_chart};
+pub use measure::{Estimate, Measure, Sample, Series, Unit, occurred, percent};
+pub use track::{Clause, CurvesView, Layer, Progress, Track};
+
+use params::Spec;
+use serde::Serialize;
+use std::collections::{BTreeMap, VecDeque};
+
+/// The number of runs at each point of a finished curve.
+pub const RUNS: usize = 16;
+/// The number of runs at every second point of a coarse curve.
+const COARSE_RUNS: usize = 4;
+/// The number of settings whose results are kept although no curve uses them.
+const SPARE_SETTINGS: usize = 1_000;
+
+/// One sampled run: the link of its settings, its seed and, once it is computed, its values.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct SampledRun {
+    /// The link of the settings, without the seed.
+    pub link: String,
+    /// The seed, from 1 to [`RUNS`].
+    pub seed: u32,
+    /// The measured values.
+    pub values: Vec<Option<f64>>,
+}
+
+/// A value of a slider, and the link of the runs that are sampled there.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CurvePoint {
+    /// The raw value of the parameter.
+    pub value: u64,
+    /// The link of the settings, without the seed.
+    pub link: String,
+}
+
+/// The points of one slider's curve.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SliderCurve {
+    /// The slider's parameter.
+    pub spec: &'static Spec,
+    /// The present value of the parameter.
+    pub present: u64,
+    /// The points in ascending order. They include the present value if it lies on the track.
+    pub points: Vec<CurvePoint>,
+}
+
+/// The settings at which a figure's curves are sampled.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CurvePlan {
+    /// The measured quantities.
+    pub measure: Measure,
+    /// The link of the sample at the present settings.
+    pub present: String,
+    /// The curves, in the order of their sliders.
+    pub curves: Vec<SliderCurve>,
+}
+
+/// A plan, the results so far, and the runs that remain.
+pub struct Curves {
+    plan: CurvePlan,
+    /// The result of each seed, by link.
+    results: BTreeMap<String, [Option<Sample>; RUNS]>,
+    /// The link and the seed's index of each run that nobody has taken yet.
+    queue: VecDeque<(String, usize)>,
+}
+
+impl Curves {
+    /// Creates curves that have no results yet.
+    #[must_use]
+    pub fn new(plan: CurvePlan) -> Self {
+        let mut curves = Self { plan, results: BTreeMap::new(), queue: VecDeque::new() };
+        curves.fill_queue();
+        curves
+    }
+
+    /// Replaces the plan. Results that the new plan also needs are kept.
+    pub fn replan(&mut self, plan: CurvePlan) {
+        self.plan = plan;
+        let needed: Vec<&String> = self.plan.links().collect();
+        if self.results.len() > needed.len() + SPARE_SETTINGS {
+            self.results.retain(|link, _| needed.contains(&link));
+        }
+        self.fill_queue();
+    }
+
+    /// Returns the plan.
+    #[must_use]
+    pub fn plan(&self) -> &CurvePlan {
+        &self.plan
+    }
+
+    /// Queues the present sample first, then the coarse curves, and then the remaining runs.
+    fn fill_queue(&mut self) {
+        let CurvePlan { present, curves, .. } = &self.plan;
+        let mut queue: VecDeque<_> = (0..RUNS).map(|run| (present.clone(), run)).collect();
+        for is_coarse_pass in [true, false] {
+            for curve in curves {
+                for (point, is_coarse) in curve.with_coarseness() {
+                    let coarse = if is_coarse { COARSE_RUNS } else { 0 };
+                    let runs = if is_coarse_pass { 0..coarse } else { coarse..RUNS };
+                    if point.link != *present {
+                        queue.extend(runs.map(|run| (point.link.clone(), run)));
+                    }
+                }
+            }
+        }
+        self.queue = queue;
+    }
+
+    /// Takes up to `count` runs that have no result yet, the most urgent first.
+    pub fn take_pending(&mut self, count: usize) -> Vec<SampledRun> {
+        let mut pending = Vec::new();
+        while pending.len() < count && !self.is_too_long() {
+            let Some((link, run)) = self.queue.pop_front() else { break };
+            if self.results.get(&link).is_none_or(|runs| runs[run].is_none()) {
+                pending.push(SampledRun { link, seed: run as u32 + 1, values: Vec::new() });
+            }
+        }
+        pending
+    }
+
+    /// Stores computed runs. A run with a seed outside the sample is ignored.
+    pub fn add_results(&mut self, runs: Vec<SampledRun>) {
+        for SampledRun { link, seed, values } in runs {
+            if (1..=RUNS).contains(&(seed as usize)) {
+                self.results.entry(link).or_default()[seed as usize - 1] = Some(values);
+            }
+        }
+    }
+
+    /// Computes all pending runs on this thread.
+    pub fn complete(&mut self, entry: &crate::Entry) {
+        loop {
+            let mut runs = self.take_pending(1);
+            let Some(run) = runs.first_mut() else { return };
+            entry.sample(run);
+            self.add_results(runs);
+        }
+    }
+
+    /// Returns true if a run at the present settings has exceeded the event limit of a sample.
+    #[must_use]
+    pub fn is_too_long(&self) -> bool {
+        self.runs(&self.plan.present).any(|(_, values)| values.is_empty())
+    }
+
+    /// Returns the seed and the values of each computed run of a link.
+    pub fn runs(&self, link: &str) -> impl Iterator<Item = (u32, &Sample)> + Clone {
+        let runs = self.results.get(link).into_iter().flatten();
+        (1..).zip(runs).filter_map(|(seed, values)| Some((seed, values.as_ref()?)))
+    }
+
+    /// Returns the value of one quantity in each computed run of a link.
+    #[must_use]
+    pub fn values(&self, link: &str, series: usize) -> Vec<Option<f64>> {
+        self.runs(link).map(|(_, values)| values.get(series).copied().flatten()).collect()
+    }
+
+    /// Estimates one quantity from the computed runs of a link.
+    #[must_use]
+    pub fn estimate(&self, link: &str, series: usize) -> Option<Estimate> {
+        Estimate::of(self.plan.measure.series.get(series)?.unit, &self.values(link, series))
+    }
+
+    /// Returns true if every run of a link is computed.
+    #[must_use]
+    pub fn is_complete(&self, link: &str) -> bool {
+        self.runs(link).count() == RUNS
+    }
+
+    /// Returns the progress of a curve.
+    #[must_use]
+    pub fn progress(&self, curve: &SliderCurve) -> Progress {
+        let mut coarse = curve.with_coarseness().filter(|(_, is_coarse)| *is_coarse);
+        if curve.points.iter().all(|point| self.is_complete(&point.link)) {
+            Progress::Final
+        } else if coarse.all(|(point, _)| self.has_enough_runs(point)) {
+            Progress::Coarse
+        } else {
+            Progress::Pending
+        }
+    }
+
+    fn has_enough_runs(&self, point: &CurvePoint) -> bool {
+        self.runs(&point.link).count() >= COARSE_RUNS
+    }
+
+    /// Returns the points of a curve that have enough runs to be drawn.
+    fn known_points<'a>(&self, curve: &'a SliderCurve) -> Vec<&'a CurvePoint> {
+        curve.points.iter().filter(|point| self.has_enough_runs(point)).collect()
+    }
+
+    /// Returns the seed of a typical run at the present settings, once their sample is complete. A
+    /// run is typical if it is as close to the medians as half of the runs are. The seed
+    /// `preferred` is returned if its run is typical.
+    #[must_use]
+    pub fn typical_seed(&self, preferred: u32) -> Option<u32> {
+        let link = &self.plan.present;
+        if !self.is_complete(link) {
+            return None;
+        }
+        let mut distances = [0.0; RUNS];
+        for series in 0..self.plan.measure.series.len() {
+            let values = self.values(link, series);
+            let Some(statistics) = check::analysis::statistics::Summary::of(&values).of else {
+                continue;
+            };
+            let scale = statistics.p99.max(f64::MIN_POSITIVE);
+            for (distance, value) in distances.iter_mut().zip(values) {
+                *distance += value.map_or(1.0, |it| (it - statistics.p50).abs() / scale);
+            }
+        }
+        let closer = |run: usize| distances.iter().filter(|it| **it < distances[run]).count();
+        let is_typical = |seed: &u32| closer(*seed as usize - 1) < RUNS / 2;
+        let best = (0..RUNS).find(|run| closer(*run) == 0)? as u32 + 1;
+        Some(Some(preferred).filter(is_typical).unwrap_or(best))
+    }
+}
+
+impl CurvePlan {
+    fn links(&self) -> impl Iterator<Item = &String> {
+        let points = self.curves.iter().flat_map(|curve| &curve.points);
+        points.map(|point| &point.link).chain([&self.present])
+    }
+}
+
+impl SliderCurve {
+    /// Returns each point, with true if it belongs to the coarse curve. The coarse curve has both
+    /// ends and every second point of the grid.
+    fn with_coarseness(&self) -> impl Iterator<Item = (&CurvePoint, bool)> {
+        let grid = grid::values(self.spec);
+        let last = self.points.last().map(|point| point.value);
+        self.points.iter().map(move |point| {
+            let is_even = grid.iter().step_by(2).any(|value| *value == point.value);
+            (point, is_even || Some(point.value) == last)
+        })
+    }
+}

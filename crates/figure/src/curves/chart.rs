@@ -1,0 +1,232 @@
+//! The view "Many runs": one slider's curve with axes, intervals and a dot for each run.
+
+use super::{CurvePoint, Curves, Progress, RUNS, Series, SliderCurve, grid};
+use scene::chart::Axis;
+use scene::metrics::{text_width, wrap};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, targets};
+
+targets! {
+    /// The parts of the view.
+    #[derive(Copy)]
+    pub enum ChartTarget {
+        /// A sampled run. The number is its point's index times [`RUNS`], plus its seed's index.
+        Run(usize) = "sample",
+    }
+}
+
+const TEXT: TextStyle = TextStyle::new(13.0);
+const LINE_HEIGHT: f32 = 18.0;
+const AXIS: Style = Style::stroke(Token::Muted, 1.25);
+/// The symbol of each quantity, which tells them apart without colour.
+const SHAPES: [Shape; 2] = [Shape::Circle, Shape::Diamond];
+/// The room for the labels of the vertical axes, and for those of the horizontal axis.
+const LEFT_MARGIN: f32 = 52.0;
+const BOTTOM_MARGIN: f32 = 44.0;
+
+/// Draws the curve of one slider into the whole scene. Without a curve, it says why there is none.
+pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
+    scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
+    let is_small = scene.bounds().w < 560.0;
+    let area = scene.bounds().inset(if is_small { 8.0 } else { 20.0 }, 8.0);
+    let Some((curves, curve)) = shown else {
+        write(scene, area, "These settings have no slider with a curve.", TEXT);
+        return;
+    };
+    if curves.is_too_long() {
+        write(scene, area, &curves.lead(), TEXT);
+        return;
+    }
+    let measure = &curves.plan.measure;
+    let title = format!("{}, {RUNS} runs at each value", measure.conditions);
+    let area =
+        write(scene, area, &title, TextStyle::new(if is_small { 14.0 } else { 16.0 }).bold());
+    let note = match (curves.progress(curve), scene.print || is_small) {
+        (Progress::Final, true) => "Dots are runs. Bands are 95\u{a0}% intervals.",
+        (Progress::Final, false) => {
+            "Each dot is one run: click it to see that run. Lines are means, and bands are 95\u{a0}% intervals."
+        }
+        _ => "The runs are still being computed.",
+    };
+    let area = write(scene, area, note, TEXT.muted());
+    // Quantities with different units get a panel each.
+    let indices: Vec<usize> = (0..measure.series.len()).collect();
+    let unit = |index: &usize| measure.series[*index].unit.symbol();
+    let panels: Vec<&[usize]> = indices.chunk_by(|a, b| unit(a) == unit(b)).collect();
+    let height = (area.h - BOTTOM_MARGIN) / panels.len() as f32;
+    for (row, series) in panels.iter().enumerate() {
+        let place = Rect { y: area.y + row as f32 * height + 4.0, h: height - 4.0, ..area };
+        let panel = Panel::new((curves, curve), series, place, scene);
+        panel.draw(scene);
+        if row + 1 == panels.len() {
+            panel.draw_slider_axis(scene);
+        }
+    }
+}
+
+/// Writes a paragraph at the top of `area`, and returns the rest of the area.
+fn write(scene: &mut Scene, mut area: Rect, text: &str, style: TextStyle) -> Rect {
+    for line in wrap(text, style.font, area.w) {
+        scene.text(Point::new(area.x, area.y + style.font.size), line, style);
+        area = area.split_top(style.font.size + 6.0).1;
+    }
+    area
+}
+
+/// The plot of the quantities that share a unit.
+struct Panel<'a> {
+    curves: &'a Curves,
+    curve: &'a SliderCurve,
+    /// The indices of the quantities.
+    series: &'a [usize],
+    axis: Axis,
+    plot: Rect,
+}
+
+impl<'a> Panel<'a> {
+    /// Draws the legend at the top of `place`, and lays out the plot below it.
+    fn new(
+        (curves, curve): (&'a Curves, &'a SliderCurve),
+        series: &'a [usize],
+        place: Rect,
+        scene: &mut Scene,
+    ) -> Self {
+        let all = &curves.plan.measure.series;
+        let mut at = Point::new(place.x, place.y + LINE_HEIGHT / 2.0);
+        for &index in series {
+            let Series { label, unit, colour, .. } = all[index];
+            let text = format!("{} ({})", capitalized(label), unit.symbol());
+            let width = text_width(&text, TEXT.font) + 32.0;
+            if at.x > place.x && at.x + width - 16.0 > place.right() {
+                at = Point::new(place.x, at.y + LINE_HEIGHT);
+            }
+            scene.mark(at.offset(5.0, 0.0), SHAPES[index % 2], 5.0, Style::fill(colour));
+            scene.text_middle(at.offset(16.0, 0.0), text, TEXT);
+            at.x += width;
+        }
+        let top = at.y + LINE_HEIGHT + 2.0;
+        let plot = Rect::new(
+            place.x + LEFT_MARGIN,
+            top,
+            place.w - LEFT_MARGIN - 8.0,
+            (place.bottom() - top - 6.0).max(1.0),
+        );
+        let values = series.iter().flat_map(|index| {
+            curve.points.iter().flat_map(|point| curves.values(&point.link, *index)).flatten()
+        });
+        let is_share = all[series[0]].unit.is_percent();
+        let most = if is_share { 100.0 } else { values.fold(0.0, f64::max) };
+        let ticks = ((plot.h / 40.0) as usize).clamp(1, 5);
+        Self { curves, curve, series, axis: Axis::linear("", (0.0, most), ticks), plot }
+    }
+
+    /// Returns the width of the column in which the dots of one point are spread.
+    fn column(&self) -> f32 {
+        (0.55 * self.plot.w / self.curve.points.len().max(8) as f32).min(36.0)
+    }
+
+    fn x(&self, value: u64) -> f32 {
+        let track = self.plot.inset(self.column() / 2.0 + 6.0, 0.0);
+        track.x + track.w * grid::position(self.curve.spec, value)
+    }
+
+    fn y(&self, value: f64) -> f32 {
+        self.plot.bottom() - self.plot.h * (value / self.axis.range().end).min(1.0) as f32
+    }
+
+    fn draw(&self, scene: &mut Scene) {
+        let plot = self.plot;
+        for tick in self.axis.ticks() {
+            let at = Point::new(plot.x, self.y(tick.value));
+            let style = if tick.value > 0.0 { Style::stroke(Token::Line, 0.75) } else { AXIS };
+            scene.line(at, at.offset(plot.w, 0.0), style);
+            let label = match tick.value {
+                1e6.. => scene::chart::format_short(tick.value / 1e6) + "M",
+                _ => tick.label.clone(),
+            };
+            scene.text_middle(at.offset(-6.0, 0.0), label, TEXT.muted().end());
+        }
+        let present = Point::new(self.x(self.curve.present), plot.y);
+        scene.line(present, present.offset(0.0, plot.h), Style::stroke(Token::Ink, 1.25).dashed());
+        for &series in self.series {
+            self.draw_means(scene, series);
+        }
+        for &series in self.series {
+            for (index, point) in self.curve.points.iter().enumerate() {
+                self.draw_runs(scene, series, (index, point));
+            }
+        }
+    }
+
+    /// Draws the line of a quantity's means over the band of their intervals.
+    fn draw_means(&self, scene: &mut Scene, series: usize) {
+        let colour = self.curves.plan.measure.series[series].colour;
+        let points = self.curves.known_points(self.curve).into_iter();
+        let estimates: Vec<_> = points
+            .map(|it| Some((self.x(it.value), self.curves.estimate(&it.link, series)?)))
+            .collect();
+        for stretch in estimates.split(Option::is_none).filter(|it| it.len() > 1) {
+            let known = || stretch.iter().flatten();
+            let upper = known().map(|(x, it)| Point::new(*x, self.y(it.high)));
+            let lower = known().rev().map(|(x, it)| Point::new(*x, self.y(it.low)));
+            scene.path().polyline(upper.chain(lower)).close().draw(Style::fill(colour).alpha(46));
+            let means = known().map(|(x, it)| Point::new(*x, self.y(it.mean)));
+            scene.path().polyline(means).draw(Style::stroke(colour, 2.5));
+        }
+    }
+
+    /// Draws a dot for each run of a point. The keyboard reaches the runs at the present value.
+    fn draw_runs(&self, scene: &mut Scene, series: usize, (index, point): (usize, &CurvePoint)) {
+        let all = &self.curves.plan.measure.series;
+        let (column, spec) = (self.column(), self.curve.spec);
+        let radius = (column / 11.0).clamp(1.75, 3.0);
+        for (seed, values) in self.curves.runs(&point.link) {
+            let Some(Some(value)) = values.get(series) else { continue };
+            let run = seed as usize - 1;
+            let offset = column * (run as f32 / (RUNS - 1) as f32 - 0.5);
+            let at = Point::new(self.x(point.value) + offset, self.y(*value));
+            scene.mark(at, SHAPES[series % 2], radius, Style::fill(all[series].colour).alpha(150));
+            let label = format!(
+                "Run {seed}, with {} {}: {}",
+                spec.label,
+                spec.display(point.value),
+                all[series].describe_run(*value)
+            );
+            let hit =
+                Hit::new(ChartTarget::Run(index * RUNS + run), label, Rect::around(at, 3.0, 3.0));
+            scene.add_hit(Hit { focusable: point.value == self.curve.present, ..hit });
+        }
+    }
+
+    /// Labels the horizontal axis. The present value comes first, and the other values fill the
+    /// room that is left.
+    fn draw_slider_axis(&self, scene: &mut Scene) {
+        let SliderCurve { spec, present, points } = self.curve;
+        let baseline = self.plot.bottom() + 21.0;
+        let ends = points.first().into_iter().chain(points.last());
+        let others = ends.chain(points).map(|point| point.value);
+        let mut taken: Vec<Rect> = Vec::new();
+        for value in [*present].into_iter().chain(others) {
+            let style = if value == *present { TEXT.bold() } else { TEXT.muted() };
+            let (label, x) = (spec.display(value), self.x(value));
+            let half = text_width(&label, style.font) / 2.0;
+            let centre = x.min(scene.bounds().right() - half - 2.0).max(half + 2.0);
+            let place = Rect::around(Point::new(centre, baseline), half + 6.0, 8.0);
+            if taken.iter().all(|other| !other.overlaps(place)) {
+                let foot = Point::new(x, self.plot.bottom());
+                scene.line(foot, foot.offset(0.0, 6.0), AXIS);
+                scene.text(place.center(), label, style.middle());
+                taken.push(place);
+            }
+        }
+        let title = Point::new(self.plot.center().x, baseline + 21.0);
+        scene.text(title, capitalized(spec.label), TEXT.bold().middle());
+    }
+}
+
+fn capitalized(text: &str) -> String {
+    let mut text = text.to_owned();
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    text
+}

@@ -1,0 +1,176 @@
+//! The quantities that a diagram measures in sampled runs, and their estimates over a sample.
+
+use check::analysis::statistics::{Summary, wilson_interval};
+use scene::chart::format_short;
+use scene::{Token, number};
+use serde::Serialize;
+
+/// The quantities that the curves of a diagram's sliders chart.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Measure {
+    /// The conditions of the sampled runs, as the start of a sentence: "With steady traffic".
+    pub conditions: &'static str,
+    /// One or two quantities. A [`Sample`] has one value for each of them.
+    pub series: Vec<Series>,
+    /// True if the quantities are parts of one whole, so that a slider's track stacks them.
+    pub stacked: bool,
+}
+
+/// One measured quantity.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Series {
+    /// The stable id, which names the quantity in JSON.
+    pub id: &'static str,
+    /// The name in a legend, such as "failed requests" or "runs that disagree".
+    pub label: &'static str,
+    /// A clause in which `{}` stands for the value with its unit: "{} of requests fail".
+    pub clause: &'static str,
+    /// The unit of the values.
+    pub unit: Unit,
+    /// The colour.
+    pub colour: Token,
+}
+
+impl Series {
+    /// Describes an estimate in a clause, or says that the sample has no value.
+    #[must_use]
+    pub fn describe(&self, estimate: Option<Estimate>) -> String {
+        match estimate {
+            Some(estimate) => self.clause.replace("{}", &self.unit.format(estimate.mean)),
+            None => format!("too few data to measure {}", self.label),
+        }
+    }
+
+    /// Describes the value of a single run.
+    #[must_use]
+    pub fn describe_run(&self, value: f64) -> String {
+        match self.unit {
+            Unit::PercentOfRuns if value > 0.0 => format!("counts among the {}", self.label),
+            Unit::PercentOfRuns => format!("does not count among the {}", self.label),
+            unit => self.clause.replace("{}", &unit.format(value)),
+        }
+    }
+}
+
+/// The unit of a measured quantity.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    /// A share within each run, from 0 to 100.
+    Percent,
+    /// A share of the runs. The value of one run is 0 or 100.
+    PercentOfRuns,
+    /// A duration in milliseconds.
+    Milliseconds,
+    /// An amount of money.
+    Dollars,
+    /// Any other unit, such as "requests/s".
+    Named(&'static str),
+}
+
+impl Unit {
+    /// Returns the unit's symbol. Quantities with the same symbol share an axis.
+    #[must_use]
+    pub const fn symbol(self) -> &'static str {
+        match self {
+            Self::Percent | Self::PercentOfRuns => "%",
+            Self::Milliseconds => "ms",
+            Self::Dollars => "$",
+            Self::Named(name) => name,
+        }
+    }
+
+    /// Returns true for a share, whose largest value is 100.
+    #[must_use]
+    pub const fn is_percent(self) -> bool {
+        matches!(self, Self::Percent | Self::PercentOfRuns)
+    }
+
+    /// Formats a value with its unit. A share is never rounded to 0 % or to 100 %.
+    #[must_use]
+    pub fn format(self, value: f64) -> String {
+        match self {
+            Self::Percent | Self::PercentOfRuns => match value {
+                _ if value > 0.0 && value < 0.5 => "under 1\u{a0}%".to_owned(),
+                _ if (99.5..100.0).contains(&value) => "over 99\u{a0}%".to_owned(),
+                _ => number::decimal(value, 0) + "\u{a0}%",
+            },
+            Self::Milliseconds => {
+                number::duration((value * 1e3).round() as u64).replace(' ', "\u{a0}")
+            }
+            Self::Dollars => format!("${}", format_short(value)),
+            Self::Named(name) => format!("{}\u{a0}{name}", format_short(value)),
+        }
+    }
+}
+
+/// The values of one sampled run, in the order of [`Measure::series`]. A value is `None` if the run
+/// has nothing to measure. A run that exceeds its event limit has no values at all.
+pub type Sample = Vec<Option<f64>>;
+
+/// The mean of a quantity over a sample of runs, with its 95 % confidence interval.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct Estimate {
+    /// The mean over the runs that have a value.
+    pub mean: f64,
+    /// The lower end of the interval.
+    pub low: f64,
+    /// The upper end of the interval.
+    pub high: f64,
+}
+
+impl Estimate {
+    /// Estimates a quantity from its value in each run. Returns `None` unless at least half of the
+    /// runs have a value, because the remaining runs would then not represent the sample.
+    #[must_use]
+    pub fn of(unit: Unit, values: &[Option<f64>]) -> Option<Self> {
+        let summary = Summary::of(values);
+        let statistics = summary.of.filter(|_| summary.n >= summary.skipped)?;
+        let mean = statistics.mean;
+        if unit == Unit::PercentOfRuns {
+            let count = values.iter().flatten().filter(|value| **value > 0.0).count();
+            let (low, high) = wilson_interval(count, summary.n);
+            return Some(Self { mean, low: low * 100.0, high: high * 100.0 });
+        }
+        let half = statistics.ci95.unwrap_or(0.0);
+        let most = if unit.is_percent() { 100.0 } else { f64::MAX };
+        Some(Self { mean, low: (mean - half).max(0.0), high: (mean + half).min(most) })
+    }
+}
+
+/// Returns `part` as a percentage of `whole`, or `None` if `whole` is 0.
+#[must_use]
+pub fn percent(part: u64, whole: u64) -> Option<f64> {
+    (whole > 0).then(|| part as f64 * 100.0 / whole as f64)
+}
+
+/// Returns the value of one run for a quantity in [`Unit::PercentOfRuns`].
+#[must_use]
+pub fn occurred(event: bool) -> Option<f64> {
+    Some(if event { 100.0 } else { 0.0 })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missing_value_is_never_taken_as_zero() {
+        let mean = |values: &[_]| Estimate::of(Unit::Milliseconds, values).map(|it| it.mean);
+        assert_eq!(mean(&[Some(80.0), None]), Some(80.0));
+        assert_eq!(mean(&[Some(80.0), None, None]), None);
+        assert_eq!(mean(&[]), None);
+    }
+
+    #[test]
+    fn an_event_that_never_occurred_may_still_be_possible() {
+        let never = Estimate::of(Unit::PercentOfRuns, &[occurred(false); 16]).expect("an estimate");
+        assert!(never.low < 0.01 && (19.0..20.0).contains(&never.high), "{never:?}");
+    }
+
+    #[test]
+    fn a_share_is_not_rounded_to_none_or_all() {
+        let texts = [0.0, 0.2, 35.4, 99.7, 100.0].map(|it| Unit::Percent.format(it));
+        let texts = texts.map(|it| it.replace('\u{a0}', " "));
+        assert_eq!(texts, ["0 %", "under 1 %", "35 %", "over 99 %", "100 %"]);
+    }
+}
