@@ -4,7 +4,7 @@ use crate::text::{self, Align, RunLength, table, wrapped};
 use crate::{ExitStatus, open};
 use anyhow::{Result, anyhow, bail};
 use figure::Figure;
-use figure::{Clock, Metric, Report, TextAlternative, Verdict, VerdictStatus};
+use figure::{Clock, Headline, Metric, Report, TextAlternative, Verdict, VerdictStatus};
 use lab::{history, trace};
 use machine::Time;
 use params::Warning;
@@ -156,6 +156,7 @@ struct RunJson<'a> {
     fingerprint: Option<String>,
     events: u64,
     until: Time,
+    result: &'a Headline,
     verdicts: Vec<VerdictJson<'a>>,
     readout: &'a [Metric],
     table: TextAlternative,
@@ -183,6 +184,7 @@ impl<'a> RunJson<'a> {
             fingerprint: figure.fingerprint().map(|fingerprint| fingerprint.to_string()),
             events: figure.event_count(),
             until: figure.now(),
+            result: &report.headline,
             verdicts: report.verdicts.iter().map(VerdictJson::of).collect(),
             readout: &report.readout,
             table: figure.text_alternative(),
@@ -199,11 +201,14 @@ impl<'a> VerdictJson<'a> {
     }
 }
 
-/// Formats the run's verdicts and metrics as text.
+/// Formats the run's result, verdicts and metrics as text.
 fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
     let mut out = format!("{}\n", figure.link(false));
     let (hash, events, now) = (figure.hash(), figure.event_count(), figure.now());
     out.push_str(&format!("{events} events in {now} s, hash {hash:016x}\n\n"));
+    let Headline { title, sentence, .. } = &report.headline;
+    out.push_str(&wrapped(&format!("Result: {title}. {sentence}"), 0));
+    out.push('\n');
     for verdict in &report.verdicts {
         let since = verdict.since.map(|at| format!(", since {at} s")).unwrap_or_default();
         out.push_str(&format!("{} {}{since}\n", lab::verdict_glyph(verdict), verdict.label));

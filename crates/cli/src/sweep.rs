@@ -1,5 +1,6 @@
 //! `bivalent sweep`: runs a link with many seeds and parameter values, and summarizes the runs.
 
+mod curve;
 mod output;
 mod runner;
 
@@ -20,8 +21,13 @@ pub struct Args {
     /// A link such as cap or cap?n=7&seed=3, or the full URL of a diagram's page
     link: String,
     /// The seeds, from A (inclusive) to B (exclusive), such as 0..1000
-    #[arg(long, value_name = "A..B", value_parser = seeds, allow_hyphen_values = true)]
-    seeds: Range<u64>,
+    #[arg(long, value_name = "A..B", value_parser = seeds, allow_hyphen_values = true,
+          required_unless_present = "curve")]
+    seeds: Option<Range<u64>>,
+    /// Print the curve that a page draws on this slider, such as loss
+    #[arg(long, value_name = "KEY",
+          conflicts_with_all = ["seeds", "vary", "shard", "readout", "worst"])]
+    curve: Option<String>,
     /// A parameter and the values to try. Repeat the option to try every
     /// combination of several parameters
     #[arg(long, verbatim_doc_comment, value_name = "KEY=V,V...", value_parser = vary)]
@@ -45,12 +51,16 @@ interval, and the exact 50th and 99th percentiles (nearest rank). Runs without a
 are excluded from it, and the output gives the number of runs that remain. The output also counts
 the runs in which each verdict holds, and links to the worst run of each setting.
 
+--curve chooses the seeds and the values itself, and replaces a script of requests with steady
+traffic. It prints the diagram's own measure at each value, and --json prints an array of points.
+
 The exit status is 0 regardless of the verdicts. An interrupted sweep prints the results of the
 completed runs and exits with status 2.
 
 Examples:
   bivalent sweep cap --seeds 0..1000 --vary mode=cp,ap
   bivalent sweep 'cap?mode=cp&crash=30' --seeds 0..1000 --until 20s --vary et=50ms,100ms,150ms
+  bivalent sweep 'cap?mode=cp' --curve lat
   bivalent sweep cap --seeds 0..100000 --shard 3/8 > part-3.json";
 
 /// Runs the sweep, or one shard of it, and prints the result.
@@ -65,7 +75,10 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if let Some(until) = args.until {
         run::set_length(figure.as_mut(), until)?;
     }
-    let (seeds, vary) = (args.seeds.clone(), args.vary.clone());
+    if let Some(key) = &args.curve {
+        return curve::run(figure.as_mut(), key, args.output.curve_format(), out);
+    }
+    let (seeds, vary) = (args.seeds.clone().unwrap_or_default(), args.vary.clone());
     let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
     let plan = Plan::new(figure.as_ref(), request).map_err(option_error)?;
     plan.issues.iter().for_each(open::note);

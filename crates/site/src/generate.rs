@@ -3,7 +3,7 @@
 use crate::assets::Assets;
 use crate::files::write;
 use crate::pages::{self, Site, manual};
-use crate::precomputed::Precomputed;
+use crate::precomputed::{Precomputed, opening_curves};
 use crate::{catalogue, images, metadata, offline, search, social_card};
 use anyhow::{Context, Result};
 use chapter::glossary;
@@ -131,7 +131,7 @@ impl Builder<'_> {
     }
 
     /// Writes a diagram's page and the files next to it. For a diagram that `only` excludes, it
-    /// skips the slow parts: the social card and the auxiliary runs behind the charts.
+    /// skips the slow parts: the social card and the runs behind the charts and the curves.
     fn write_diagram(&self, entry: &Entry) -> Result<()> {
         let file = |name: &str| format!("{}/{name}", entry.id);
         let complete = self.wants_all_images(entry);
@@ -148,6 +148,13 @@ impl Builder<'_> {
             let mut default = self.complete_run(entry, "");
             self.write(&images::default_path(entry), images::poster(default.as_mut(), None))?;
             precomputed = Precomputed::of(entry);
+        }
+        if entry.sampler.is_some() {
+            let runs = if complete { opening_curves(entry) } else { Vec::new() };
+            self.write(
+                &self.site.assets.path(&file("curves.json")),
+                serde_json::to_string(&runs)?,
+            )?;
         }
         for (name, bytes) in &precomputed.files {
             self.write(&self.site.assets.path(&file(name)), bytes)?;

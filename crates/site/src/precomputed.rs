@@ -1,8 +1,20 @@
-//! Results of auxiliary runs that the site build computes, so that a page opens with full charts.
+//! Results of auxiliary and sampled runs that the site build computes, so that a page opens with
+//! full charts and curves.
 
 use figure::Entry;
+use figure::curves::SampledRun;
 use params::Link;
 use std::collections::BTreeMap;
+
+/// Computes the sampled runs for the curves of the diagram's opening.
+#[must_use]
+pub fn opening_curves(entry: &Entry) -> Vec<SampledRun> {
+    let mut figure = entry.open(&Link::parse(&lessons::of(entry.id).first_example().link).0);
+    let mut runs =
+        figure.curves().map(|curves| curves.take_pending(usize::MAX)).unwrap_or_default();
+    runs.iter_mut().for_each(|run| entry.sample(run));
+    runs
+}
 
 /// The precomputed results of one diagram.
 #[derive(Default)]

@@ -1,5 +1,6 @@
 //! Formats the result of a sweep as a text table, CSV or JSON.
 
+use super::curve::Format;
 use super::option_error;
 use crate::text::{Align, table};
 use anyhow::Result;
@@ -30,6 +31,15 @@ impl OutputArgs {
         ResultOptions {
             readout: self.readout.as_ref().map(ids),
             worst: self.worst.as_deref().map(WorstCriterion::parse),
+        }
+    }
+
+    /// Returns the format in which a curve is printed.
+    pub fn curve_format(&self) -> Format {
+        match (self.json, self.csv) {
+            (true, _) => Format::Json,
+            (_, true) => Format::Csv,
+            _ => Format::Text,
         }
     }
 

@@ -3,6 +3,8 @@
 use crate::interrupt::Interrupt;
 use crate::text::say;
 use anyhow::Result;
+use figure::Entry;
+use figure::curves::SampledRun;
 use lab::sweep::{self, Outcomes, Plan, Shard};
 use std::io::{self, IsTerminal};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -17,35 +19,54 @@ use std::time::{Duration, Instant};
 pub fn run_shard(plan: &Plan, shard: Shard, interrupt: &Interrupt) -> Result<Outcomes> {
     let part = plan.shard_runs(shard);
     let mut outcomes = vec![None; plan.run_count()];
+    let mut short = 0;
+    for (index, done) in on_all_cores(&part, interrupt, |index| (*index, sweep::run(plan, *index)))
+    {
+        let outcome = done?;
+        short += usize::from(!outcome.complete);
+        outcomes[index] = Some(outcome);
+    }
+    if short > 0 {
+        let of = part.len();
+        say(&format!("note: {short} of {of} runs reached a size limit and stopped early.\n"));
+    }
+    Ok(outcomes)
+}
+
+/// Executes the sampled runs of a curve. After an interrupt, returns the runs completed so far.
+pub fn run_sampled(entry: &Entry, runs: &[SampledRun], interrupt: &Interrupt) -> Vec<SampledRun> {
+    on_all_cores(runs, interrupt, |run| {
+        let mut run = run.clone();
+        entry.sample(&mut run);
+        run
+    })
+}
+
+/// Calls `compute` for each run until an interrupt, and returns the results in any order.
+fn on_all_cores<T: Sync, R: Send>(
+    runs: &[T],
+    interrupt: &Interrupt,
+    compute: impl Fn(&T) -> R + Sync,
+) -> Vec<R> {
     let next = AtomicUsize::new(0);
-    let workers = thread::available_parallelism().map_or(1, usize::from).min(part.len());
-    let (to_us, from_workers) = mpsc::channel();
+    let workers = thread::available_parallelism().map_or(1, usize::from).min(runs.len());
+    let (sender, receiver) = mpsc::channel();
     thread::scope(|scope| {
         for _ in 0..workers {
-            let (to_us, next, part) = (to_us.clone(), &next, &part);
+            let (sender, next, compute) = (sender.clone(), &next, &compute);
             scope.spawn(move || {
-                while let Some(&index) = part.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    if interrupt.is_requested() {
-                        return;
-                    }
-                    // Nobody listens any more once a run has failed.
-                    if to_us.send((index, sweep::run(plan, index))).is_err() {
+                while let Some(run) = runs.get(next.fetch_add(1, Ordering::Relaxed)) {
+                    if interrupt.is_requested() || sender.send(compute(run)).is_err() {
                         return;
                     }
                 }
             });
         }
-        drop(to_us);
-        let mut progress = Progress::new(part.len());
-        let mut short = 0;
-        for (index, done) in from_workers {
-            let outcome = done?;
-            short += usize::from(!outcome.complete);
-            outcomes[index] = Some(outcome);
-            progress.one_more();
-        }
-        progress.end(short);
-        Ok(outcomes)
+        drop(sender);
+        let mut progress = Progress::new(runs.len());
+        let results = receiver.into_iter().inspect(|_| progress.one_more()).collect();
+        progress.end();
+        results
     })
 }
 
@@ -73,7 +94,7 @@ impl Progress {
         say(&format!("{begin}{} of {} runs{end}", self.done, self.of));
     }
 
-    fn end(&self, short: usize) {
+    fn end(&self) {
         if self.live {
             // The line is overwritten with blanks.
             say(&format!("\r{:40}\r", ""));
@@ -83,10 +104,6 @@ impl Progress {
                 "note: The sweep was interrupted after {} of {} runs.\n",
                 self.done, self.of
             ));
-        }
-        if short > 0 {
-            let of = self.of;
-            say(&format!("note: {short} of {of} runs reached a size limit and stopped early.\n"));
         }
     }
 }

@@ -1,0 +1,139 @@
+//! `bivalent sweep --curve`: prints the curve that a page draws on a slider's track.
+
+use super::runner;
+use crate::ExitStatus;
+use crate::interrupt::Interrupt;
+use crate::text::{self, Align, table, wrapped};
+use anyhow::{Result, anyhow, bail};
+use figure::Figure;
+use figure::curves::{CurvePoint, Curves, Estimate, RUNS, SliderCurve, grid};
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::io::Write;
+
+/// The format of the output.
+#[derive(Clone, Copy)]
+pub enum Format {
+    /// A table, with the curve's gist and the measure at the link's own settings.
+    Text,
+    /// An array with one object for each point.
+    Json,
+    /// One row for each point.
+    Csv,
+}
+
+/// One point of the curve in the output of `--json`.
+#[derive(Serialize)]
+struct PointJson<'a> {
+    /// The slider's value in link syntax.
+    value: String,
+    /// The link of the sampled runs, without the seed.
+    link: &'a str,
+    /// The number of computed runs.
+    runs: usize,
+    /// The quantities by id.
+    measures: BTreeMap<&'static str, MeasureJson>,
+}
+
+#[derive(Serialize)]
+struct MeasureJson {
+    label: &'static str,
+    unit: &'static str,
+    mean: Option<f64>,
+    low: Option<f64>,
+    high: Option<f64>,
+    /// The value of each run, in the order of the seeds.
+    values: Vec<Option<f64>>,
+}
+
+/// Computes and prints the curve of the slider `key`.
+pub fn run(
+    figure: &mut dyn Figure,
+    key: &str,
+    format: Format,
+    out: &mut dyn Write,
+) -> Result<ExitStatus> {
+    check_key(figure, key)?;
+    let entry = figure.entry();
+    figure.choose_curves(vec![key.to_owned()]);
+    let curves = figure.curves().ok_or_else(|| anyhow!("--curve: the link is too long"))?;
+    let Some(curve) = curves.plan().curves.first().cloned() else {
+        bail!("--curve: {key} has no effect with the other settings of this link");
+    };
+    let interrupt = Interrupt::watch()?;
+    // The first run shows whether the others are worth starting.
+    for count in [1, usize::MAX] {
+        let runs = runner::run_sampled(entry, &curves.take_pending(count), &interrupt);
+        curves.add_results(runs);
+    }
+    if curves.is_too_long() {
+        bail!("--curve: the runs of this link are too long to sample; shorten them with --until");
+    }
+    let output = match format {
+        Format::Text => format_text(curves, &curve),
+        Format::Csv => format_csv(curves, &curve),
+        Format::Json => {
+            let points: Vec<_> = curve.points.iter().map(|it| json(curves, &curve, it)).collect();
+            serde_json::to_string(&points)? + "\n"
+        }
+    };
+    out.write_all(output.as_bytes())?;
+    Ok(if interrupt.is_requested() { ExitStatus::Unknown } else { ExitStatus::Holds })
+}
+
+fn check_key(figure: &dyn Figure, key: &str) -> Result<()> {
+    let entry = figure.entry();
+    if entry.sampler.is_none() {
+        bail!("--curve: the diagram {} has no curves", entry.id);
+    }
+    let sliders = || entry.specs.iter().filter(|spec| grid::is_slider(spec)).map(|spec| spec.id);
+    if !sliders().any(|id| id == key) {
+        bail!("--curve: {} has no slider {key:?}{}", entry.id, text::suggestion(key, sliders()));
+    }
+    Ok(())
+}
+
+fn json<'a>(curves: &Curves, curve: &SliderCurve, point: &'a CurvePoint) -> PointJson<'a> {
+    let link = &point.link;
+    let measures = curves.plan().measure.series.iter().enumerate().map(|(index, series)| {
+        let [mean, low, high] = bounds(curves.estimate(link, index));
+        let (label, unit, values) =
+            (series.label, series.unit.symbol(), curves.values(link, index));
+        (series.id, MeasureJson { label, unit, mean, low, high, values })
+    });
+    let (value, runs) = (curve.spec.text(point.value), curves.runs(link).count());
+    PointJson { value, link, runs, measures: measures.collect() }
+}
+
+fn bounds(estimate: Option<Estimate>) -> [Option<f64>; 3] {
+    estimate.map_or([None; 3], |it| [it.mean, it.low, it.high].map(Some))
+}
+
+fn format_csv(curves: &Curves, curve: &SliderCurve) -> String {
+    let series = &curves.plan().measure.series;
+    let columns =
+        series.iter().flat_map(|it| ["mean", "low", "high"].map(|end| format!("{}_{end}", it.id)));
+    let head = [curve.spec.id.to_owned(), "runs".to_owned()].into_iter().chain(columns);
+    let mut out = lab::csv(head) + "\n";
+    for CurvePoint { value, link } in &curve.points {
+        let numbers = (0..series.len()).flat_map(|index| bounds(curves.estimate(link, index)));
+        let cells = numbers.map(|number| number.map(|it| it.to_string()).unwrap_or_default());
+        let first = [curve.spec.text(*value), curves.runs(link).count().to_string()];
+        out += &(lab::csv(first.into_iter().chain(cells)) + "\n");
+    }
+    out
+}
+
+fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
+    let alternative = curves.table(curve);
+    let rows: Vec<_> = [alternative.head].into_iter().chain(alternative.rows).collect();
+    let parts = [
+        format!("{}, seeds 1 to {RUNS}\n", curves.plan().present),
+        wrapped(&curves.sentence(), 0) + "\n",
+        table(&[Align::Right, Align::Left, Align::Left], &rows) + "\n",
+        "Each cell has the mean, and its 95 % confidence interval in parentheses.\n".to_owned(),
+        wrapped(&alternative.caption, 0),
+    ];
+    // Only a page needs spaces at which a line cannot break.
+    parts.concat().replace('\u{a0}', " ")
+}
