@@ -2,6 +2,7 @@
 //! of [`wire`].
 
 use crate::js::{given, given_if};
+use figure::curves::SampledRun;
 use figure::wire;
 use figure::{Action, Entry, Figure, Frame, Report, SAMPLE};
 use machine::Time;
@@ -121,6 +122,62 @@ impl Player {
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn set(&mut self, id: &str, text: &str) -> JsValue {
         given_if(self.figure.set_param(id, text).err().as_ref())
+    }
+
+    /// Sets a parameter as a reader's control does. See [`Figure::adjust`].
+    #[wasm_bindgen(unchecked_return_type = "wire.Adjustment")]
+    pub fn adjust(&mut self, id: &str, text: &str) -> JsValue {
+        given(&self.figure.adjust(id, text))
+    }
+
+    /// Returns the curves of the sliders, as far as their runs are computed.
+    #[wasm_bindgen(unchecked_return_type = "wire.CurvesView | undefined")]
+    pub fn curves(&mut self) -> JsValue {
+        given_if(self.figure.curves().map(|curves| curves.view()).as_ref())
+    }
+
+    /// Chooses the sliders that have curves.
+    pub fn choose_curves(&mut self, ids: Vec<String>) {
+        self.figure.choose_curves(ids);
+    }
+
+    /// Chooses the slider whose curve the view "Many runs" shows.
+    pub fn enlarge_curve(&mut self, id: &str) {
+        self.figure.enlarge_curve(id);
+    }
+
+    /// Returns the id of the slider whose curve the view "Many runs" shows.
+    pub fn enlarged_curve(&mut self) -> Option<String> {
+        self.figure.enlarged_curve().map(str::to_owned)
+    }
+
+    /// Takes up to `count` of the runs that the curves still need.
+    #[wasm_bindgen(unchecked_return_type = "wire.SampledRun[]")]
+    pub fn take_pending_runs(&mut self, count: usize) -> JsValue {
+        given(&self.figure.curves().map(|curves| curves.take_pending(count)).unwrap_or_default())
+    }
+
+    /// Computes sampled runs of this diagram, usually in a worker. Each link has one seed.
+    #[must_use]
+    #[wasm_bindgen(unchecked_return_type = "wire.SampledRun[]")]
+    pub fn sample_runs(&self, links: Vec<String>, seeds: &[u32]) -> JsValue {
+        let run = |(link, &seed)| SampledRun { link, seed, values: Vec::new() };
+        let mut runs: Vec<SampledRun> = links.into_iter().zip(seeds).map(run).collect();
+        runs.iter_mut().for_each(|run| self.figure.entry().sample(run));
+        given(&runs)
+    }
+
+    /// Stores the values of a sampled run, with NaN for a missing value.
+    pub fn add_sampled_run(&mut self, link: String, seed: u32, values: &[f64]) {
+        let values = values.iter().map(|value| value.is_finite().then_some(*value)).collect();
+        if let Some(curves) = self.figure.curves() {
+            curves.add_results(vec![SampledRun { link, seed, values }]);
+        }
+    }
+
+    /// Replaces the run that stands in for a script if it is not typical. Returns true if it did.
+    pub fn confirm_typical_run(&mut self) -> bool {
+        self.figure.confirm_typical_run()
     }
 
     /// Returns the link to this run. With `with_moment`, it includes the playhead time.

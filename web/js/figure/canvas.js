@@ -90,7 +90,14 @@ export class Stage {
   /** Returns the link keys for the current view and zoom, each with its `&`. */
   viewKeys() {
     const zoom = this.zoom === Infinity ? "all" : Number(this.zoom.toPrecision(4));
-    return (this.view ? `&view=${this.tabs.idOf(this.view)}` : "") + (zoom === 1 ? "" : `&zoom=${zoom}`);
+    const curve = this.showsManyRuns && this.figure.call("enlarged_curve");
+    return (this.view ? `&view=${this.tabs.idOf(this.view)}` : "") + (curve ? `&curve=${curve}` : "") + (zoom === 1 ? "" : `&zoom=${zoom}`);
+  }
+
+  /** True if the picture is the enlarged curve of a slider. */
+  get showsManyRuns() {
+    const { curves, views } = this.figure.entry;
+    return curves && this.view === views.length - 1;
   }
 
   /**

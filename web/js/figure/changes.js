@@ -24,6 +24,43 @@ export function setParameter(figure, id, value) {
 }
 
 /**
+ * Sets a parameter for one of the figure's own controls. A menu that changes the subject opens that
+ * subject's example, and a setting that derails a script shows a typical run instead.
+ * @param {Figure} figure
+ * @param {string} id
+ * @param {string} value
+ * @returns {Issue | null | undefined} the problem with the value, if there is one
+ */
+export function adjustParameter(figure, id, value) {
+  const { entry, guide } = figure;
+  // An author's story keeps its own runs.
+  if (guide.isScripted) return setParameter(figure, id, value);
+  if (id === entry.subject && openSubject(figure, value)) return null;
+  // Without its caption, a figure could not say that it shows another run.
+  if (!entry.curves || !guide.el.offsetParent) return setParameter(figure, id, value);
+  const now = figure.moment;
+  const adjustment = figure.call("adjust", id, value);
+  figure.rerun(adjustment?.moment ?? now);
+  return adjustment?.warning;
+}
+
+/**
+ * Opens the first example of a subject. Returns false if the subject has no example.
+ * @param {Figure} figure
+ * @param {string} value the entry of the diagram's subject menu
+ */
+function openSubject(figure, value) {
+  const { subject = "", specs } = figure.entry;
+  const usual = specs.find(({ id }) => id === subject)?.default;
+  const openings = figure.examples.map(({ steps }) => steps[0]);
+  const step = openings.find(({ link }) => (new URLSearchParams(link.split("?")[1]).get(subject) ?? usual) === value);
+  if (!step) return false;
+  const view = figure.stage.showsManyRuns ? figure.stage.viewKeys() : "";
+  figure.openLink(`${step.link}${step.link.includes("?") ? "" : "?v=1"}&t=${step.at / 1e6}${view}`, false);
+  return true;
+}
+
+/**
  * Performs the action of a choice or a gesture: an intervention, a change of settings, or a change of view.
  * @param {Figure} figure
  * @param {Choice["action"]} action
@@ -41,9 +78,10 @@ export function perform(figure, { kind, code }) {
   const now = figure.call("now");
   const intervention = figure.rerun(now)?.findLast(({ at }) => at === now);
   if (kind === "look" || kind === "seek") return;
+  if (kind === "sample") figure.stage.look(0);
   figure.notes?.edits.made(before, Boolean(issue));
   if (issue) figure.status(issue.message);
-  else if (intervention) figure.status(`${figure.says(now)}: ${intervention.label}`);
+  else if (intervention && kind !== "sample") figure.status(`${figure.says(now)}: ${intervention.label}`);
   // A run that counts steps plays the steps that the action has added.
   if (figure.entry.clock && figure.call("end") > now) autoplay(figure);
 }

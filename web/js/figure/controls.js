@@ -1,5 +1,6 @@
 // The controls of a schema: native inputs, labelled, with typed values and a way back.
 
+import { adjustParameter } from "./changes.js";
 import { button, clamp, h, show, slide, text } from "./dom.js";
 
 /** A raw value (an integer) as typed in a link. */
@@ -42,6 +43,9 @@ export class Controls {
 
   /** @type {any} the row whose help is shown */
   helped = null;
+
+  /** The id of the parameter that the reader has set last. */
+  lastChanged = "";
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -112,6 +116,7 @@ export class Controls {
     range.addEventListener("dblclick", () => this.set(row, spec.default));
     field.addEventListener("change", () => this.typed(row, field));
     field.addEventListener("focus", () => field.select());
+    row.range = range;
     let longest = 0;
     row.put = (value) => {
       const at = log ? toStop(spec, value.raw) : value.raw;
@@ -183,7 +188,9 @@ export class Controls {
 
   /** Knows whether a pointer is down, anywhere. */
   listen({ signal }) {
-    const on = (type, down) => addEventListener(type, () => (this.down = down), { signal, capture: true });
+    // A slider beside the picture stays where it is, so the caption may change during its drag.
+    const isSafe = (event) => event.composedPath()[0].type === "range" && this.figure.side.offsetLeft > this.figure.stage.area.offsetLeft;
+    const on = (type, down) => addEventListener(type, (event) => (this.down = down && !isSafe(event)), { signal, capture: true });
     on("pointerdown", true);
     on("pointerup", false);
     on("pointercancel", false);
@@ -206,7 +213,12 @@ export class Controls {
 
   /** Sets one parameter; what is wrong with the value is said beside it, and the run at hand stays. */
   set(row, value) {
-    const issue = this.figure.set(row.spec.id, value);
+    this.lastChanged = row.spec.id;
+    this.showIssue(row, adjustParameter(this.figure, row.spec.id, value));
+  }
+
+  /** @param {any} row @param {import("../../types/page.d.ts").Issue | null | undefined} issue */
+  showIssue(row, issue) {
     text(row.error, issue?.message ?? "");
     show(row.error, Boolean(issue));
     row.el.classList.toggle("wrong", Boolean(issue));
@@ -214,7 +226,7 @@ export class Controls {
 
   reset() {
     this.rows.forEach((row, at) => {
-      if (this.values[at].text !== row.spec.default) this.set(row, row.spec.default);
+      if (this.values[at].text !== row.spec.default) this.showIssue(row, this.figure.set(row.spec.id, row.spec.default));
     });
   }
 

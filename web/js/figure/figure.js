@@ -57,6 +57,7 @@ export class Figure extends EventTarget {
   /** The link that was last opened. */
   #opened = "";
   #plain = "";
+  #openedPlain = "";
   #touched = false;
   /** @type {import("../panels/why.js").Answer | null} */
   #asked = null;
@@ -101,7 +102,7 @@ export class Figure extends EventTarget {
     this.stage.pin.append(this.guide.el);
     /** The folded parts of the side panel. */
     this.sections = h("div.sections", {}, section("More settings", this.stage.tools, this.controls.more), this.panel.el);
-    this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.stage.deeds, this.sections);
+    this.side = h("div.side", {}, this.panel.headline.el, this.panel.sample, this.controls.el, this.stage.deeds, this.sections);
     root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.side, this.transport.el), this.voice.el);
     this.#start(link);
     follow(this);
@@ -111,8 +112,21 @@ export class Figure extends EventTarget {
     this.#textsDeferred = deferTexts;
     /** What is told of it, once that is read. */
     this.texts = startTexts(this, deferTexts);
+    if (this.entry.curves) this.#loadCurves();
     // Who cannot be told of the run sees it all the same.
     this.texts.catch(() => {});
+  }
+
+  /** The sliders work without their curves, so a script that cannot be loaded is no error. */
+  async #loadCurves() {
+    this.root.classList.add("curves");
+    const script = await later("curves").catch(() => null);
+    if (script && this.player) new script.Curves(this);
+  }
+
+  /** True if the reader has changed the run since its link was opened. */
+  get isChanged() {
+    return this.#plain !== this.#openedPlain;
   }
 
   /** The run in the module, or null after the figure has failed or was closed. */
@@ -261,6 +275,7 @@ export class Figure extends EventTarget {
       explicit: query.has("play") || query.has("why"),
     });
     this.known();
+    this.#openedPlain = this.#plain;
     this.asked?.close();
     if (query.has("why")) this.later("why", query.get("why"));
     this.voice.hush();
@@ -417,12 +432,15 @@ export class Figure extends EventTarget {
     return deeds;
   }
 
-  /** @param {string} link a link that the reader follows, which also scrolls the figure into view */
-  openLink(link) {
+  /**
+   * @param {string} link a link that the reader follows
+   * @param {boolean} [scroll] false to leave the page where it is
+   */
+  openLink(link, scroll = true) {
     this.addressBar?.push(link);
     this.markTouched();
     this.open(link);
-    this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });
+    if (scroll) this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });
   }
 
   /** Opens the dialog of links and files. */

@@ -36,6 +36,8 @@ export class Guide {
   onWords = null;
   #isScripted = false;
   #storyFragment = "";
+  /** The caption for a run whose settings have changed the lesson, or "". */
+  #explanation = "";
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -126,6 +128,12 @@ export class Guide {
     this.#isScripted = true;
     this.suspend();
     this.showMoment(link, at);
+  }
+
+  /** @param {string} explanation the sentences that replace the usage hint, or "" */
+  explain(explanation) {
+    this.#explanation = explanation;
+    if (!this.step && !this.task) this.render();
   }
 
   /** Pauses the guide, because the reader has changed the run or asked for something else. */
@@ -333,9 +341,11 @@ export class Guide {
 
   renderIdle() {
     const { examples, entry, caption } = this.figure;
-    if (this.index > OPENING) this.fill({ words: `The guide is paused. ${entry.hint}`, label: "Resume the guide" });
-    else if (!examples.length) this.fill({ words: caption || entry.hint, label: "Start the guide", pending: true });
-    else this.fill({ words: entry.hint, label: "Start the guide" });
+    const label = this.index > OPENING ? "Resume the guide" : "Start the guide";
+    if (this.#explanation) this.fill({ words: this.#explanation, label });
+    else if (this.index > OPENING) this.fill({ words: `The guide is paused. ${entry.hint}`, label });
+    else if (!examples.length) this.fill({ words: caption || entry.hint, label, pending: true });
+    else this.fill({ words: entry.hint, label });
   }
 
   /**

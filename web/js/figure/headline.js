@@ -2,7 +2,7 @@
 
 import { button, h, show, text } from "./dom.js";
 
-/** @import { Headline, Tone } from "../../types/page.d.ts" */
+/** @import { Cure, Headline, Tone } from "../../types/page.d.ts" */
 
 /** @type {Record<Tone, string>} */
 const SYMBOLS = { holds: "✓", violated: "✕", waiting: "…", measured: "i" };
@@ -11,8 +11,16 @@ export class HeadlineBox {
   /** @type {string | undefined} the id of the verdict that explains the result */
   verdict;
 
-  /** @param {(verdict: string) => void} explain opens the explanation of a verdict */
-  constructor(explain) {
+  /** @type {Cure | undefined} */
+  #cure;
+
+  /**
+   * @param {(verdict: string) => void} explain opens the explanation of a verdict
+   * @param {(cure: Cure) => void} apply changes the settings as a cure says
+   */
+  constructor(explain, apply) {
+    this.cure = button("", () => this.#cure && apply(this.#cure), null, "button.link.cure");
+    this.cure.hidden = true;
     this.symbol = h("i", { "aria-hidden": "true" });
     this.title = h("b");
     this.sentence = h("span");
@@ -24,8 +32,18 @@ export class HeadlineBox {
       this.symbol,
       this.title,
       h("p", {}, this.sentence, " ", this.why),
+      this.cure,
     );
     this.el.dataset.see = "result";
+  }
+
+  /** @param {Cure | undefined} cure the change of settings to offer, if there is one */
+  offer(cure) {
+    // The button disappears once it has done its work, so the focus moves to the result.
+    if (!cure && this.cure.matches(":focus")) Object.assign(this.el, { tabIndex: -1 }).focus({ preventScroll: true });
+    this.#cure = cure;
+    text(this.cure, cure?.label ?? "");
+    show(this.cure, Boolean(cure));
   }
 
   /** @param {Headline} headline */

@@ -157,7 +157,8 @@ export class Loop {
     const figure = this.#figure;
     this.#reported = 0;
     this.#dirty = true;
-    figure.notice.showIssues(figure.call("issues"));
+    if (figure.isChanged) figure.notice.showLimit(figure.call("issues"));
+    else figure.notice.showIssues(figure.call("issues"));
     if (!figure.playback.awaitsRepresentativeMoment) return;
     figure.playback.previewAt(clamp(figure.call("representative_time"), 0, figure.call("end")));
   }

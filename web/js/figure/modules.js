@@ -6,6 +6,7 @@ import { asset } from "../site/addresses.js";
 const SCRIPTS = {
   about: () => import("./about.js"),
   bivalent: () => import("../element/bivalent.js"),
+  curves: () => import("./curves.js"),
   editor: () => import("../story/editor.js"),
   embed: () => import("../pages/embed.js"),
   explore: () => import("../panels/explore.js"),

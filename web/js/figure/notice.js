@@ -7,6 +7,7 @@ import { button, h } from "./dom.js";
 export class Notice {
   el = h("div.notice", { role: "status", hidden: true });
   count = 0;
+  #limit = "";
 
   /**
    * Shows the issues of a run if it is `fresh` or has more: it may meet its limits long after it was opened.
@@ -18,6 +19,16 @@ export class Notice {
     const replay = issues.find(({ key }) => key === "fp");
     const adjusted = issues.filter((issue) => issue !== replay);
     this.show("Some settings in the link were adjusted:", adjusted, replay?.message);
+  }
+
+  /**
+   * Shows only whether a run that the reader has changed is too large. Its other issues concern links.
+   * @param {Issue[] | null} issues
+   */
+  showLimit(issues) {
+    const limit = issues?.find(({ key }) => key === "events")?.message ?? "";
+    if (limit !== this.#limit) this.show("", [], limit);
+    this.#limit = limit;
   }
 
   /**

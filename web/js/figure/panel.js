@@ -1,5 +1,6 @@
 // The results at the playhead: the main result, and all checks and metrics.
 
+import { adjustParameter } from "./changes.js";
 import { button, h, list, reveal, section, show, text } from "./dom.js";
 import { HeadlineBox } from "./headline.js";
 
@@ -20,7 +21,12 @@ export class Panel {
     this.figure = figure;
     this.chips = h("div.chips", { role: "group", "aria-label": "Verdicts" });
     this.metrics = h("tbody");
-    this.headline = new HeadlineBox((id) => this.openVerdict(id));
+    this.headline = new HeadlineBox(
+      (id) => this.openVerdict(id),
+      ({ settings }) => settings.forEach(([id, value]) => adjustParameter(figure, id, value)),
+    );
+    /** The measure of the sliders' curves at the present settings. `curves.js` fills it. */
+    this.sample = h("p.sample", { hidden: !figure.entry.curves });
     this.el = section("All checks", this.chips, h("table", {}, h("caption.hide", {}, "Metrics"), this.metrics));
     /** @type {(() => void) | null} called before a verdict is opened */
     this.onOpen = null;

@@ -5,6 +5,7 @@
 
 export class Results {
   #figure;
+  #explained = "[null,null]";
   /** @type {Report} */
   #report = { headline: { tone: "waiting", title: "", sentence: "" }, verdicts: [], readout: [], tasks: [], marks: [] };
 
@@ -18,6 +19,19 @@ export class Results {
     return this.#report;
   }
 
+  /**
+   * Shows the cause of a changed lesson in the caption, and its cure in the result.
+   * @param {Report} report
+   */
+  #explain({ note, explanation }) {
+    const { guide, panel, controls } = this.#figure;
+    const known = JSON.stringify([note, explanation]);
+    if (known === this.#explained) return;
+    this.#explained = known;
+    guide.explain([note, explanation?.cause].filter(Boolean).join(" "));
+    controls.free(() => panel.headline.offer(explanation?.cure));
+  }
+
   /** @param {number} time the time of the current frame, in milliseconds */
   update(time) {
     const figure = this.#figure;
@@ -26,6 +40,7 @@ export class Results {
     if (report) {
       panel.show(report);
       this.#report = report;
+      this.#explain(report);
       transport.showMarks(report.marks);
       figure.changed();
     }
