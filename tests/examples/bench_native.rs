@@ -7,6 +7,7 @@ use check::import::{CheckOptions, Format, ModelName};
 use check::{Budget, History, LinearizabilityChecker, Register, RegisterOp};
 use diagrams::bench::{PlainBenchmark, RewindableBenchmark};
 use figure::Frame;
+use figure::curves::SampledRun;
 
 use lab::sweep::{Plan, SweepRequest, run};
 use machine::Progress;
@@ -45,6 +46,31 @@ fn main() {
     quorums();
     compared();
     designs();
+    sampled();
+}
+
+/// The speed of the runs behind a curve, and of the same runs in a sweep.
+fn sampled() {
+    const LINK: &str = "cap?mode=cp";
+    const SEEDS: u32 = 1_000;
+    let open = |link: &str| lab::open::link(link).expect("a link").0;
+    let events_of = |seed| {
+        let mut figure = open(&format!("{LINK}&seed={seed}"));
+        figure.hash();
+        figure.event_count()
+    };
+    let events = (0..SEEDS).map(events_of).sum::<u64>() as f64;
+    let figure = open(LINK);
+    let sample = |seed| {
+        figure.entry().sample(&mut SampledRun { link: LINK.to_owned(), seed, values: Vec::new() });
+    };
+    let sampling = timed(|| (0..SEEDS).for_each(sample)).1;
+    let (seeds, runs_max) = (0..SEEDS.into(), SweepRequest::RUNS_MAX);
+    let request = SweepRequest { seeds, vary: Vec::new(), runs_max };
+    let plan = Plan::new(figure.as_ref(), request).expect("a plan");
+    let sweeping = timed(|| (0..plan.run_count()).filter_map(|at| run(&plan, at).ok()).count()).1;
+    print("sampled runs, native, a core", events / sampling, "events/s");
+    print("sampled runs relative to a sweep", sweeping / sampling, "times");
 }
 
 /// What figures measure in runs beside the one that they show.

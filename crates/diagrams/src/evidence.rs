@@ -17,6 +17,7 @@
 
 mod diagram;
 mod draw;
+mod explanation;
 mod headline;
 mod measure;
 mod params;
@@ -40,9 +41,12 @@ pub static ENTRY: Entry = Entry {
     claims: &[diagram::IN_TIME],
     views: VIEWS,
     legend: &SIGNS,
-    start: Entry::of::<pause::WithPause>("evidence", 5).start,
+    start: WITH_PAUSE.start,
+    sampler: WITH_PAUSE.sampler,
     ..cluster::entry::<diagram::Evidence>("evidence", 5)
 };
+
+const WITH_PAUSE: Entry = Entry::of::<pause::WithPause>("evidence", 5);
 
 const CHARTS: &[Chart] = &[Chart {
     id: "price",

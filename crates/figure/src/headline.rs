@@ -51,6 +51,17 @@ impl Headline {
         Self::new(tone, title, sentence).explained_by(verdict.id)
     }
 
+    /// Returns the result for the end of the run, where there is nothing left to wait for.
+    #[must_use]
+    pub fn at_end(self) -> Self {
+        match self.tone {
+            Tone::Waiting => {
+                Self { tone: Tone::Measured, title: "No result in this run".to_owned(), ..self }
+            }
+            _ => self,
+        }
+    }
+
     /// Refers to the verdict that explains the result in full.
     #[must_use]
     pub fn explained_by(self, verdict: &'static str) -> Self {

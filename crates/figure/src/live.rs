@@ -11,7 +11,7 @@ use self::sliders::Sliders;
 use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
 use crate::curves::{Curves, draw_chart};
 use crate::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
-use crate::entry::Entry;
+use crate::entry::{Clock, Entry};
 #[cfg(feature = "files")]
 use crate::export::{HistoryEvent, TraceEvent};
 use crate::highlight::highlight;
@@ -61,6 +61,8 @@ pub struct LiveFigure<D: Diagram> {
     bounded: bool,
     /// True once the run is fully computed and its warnings have been added.
     complete: bool,
+    /// True once the run and its auxiliary runs are computed and checked.
+    is_checked: bool,
     /// The fingerprint in the link, until the reader changes the run.
     shared: Option<ShortHash>,
     /// The author's names, which replace the ids in every text for the reader.
@@ -100,6 +102,7 @@ impl<D: Diagram> LiveFigure<D> {
             named: link.moment.is_some(),
             bounded: false,
             complete: false,
+            is_checked: false,
             shared: link.fingerprint,
             names,
             script,
@@ -190,6 +193,7 @@ impl<D: Diagram> LiveFigure<D> {
     fn unsay(&mut self) {
         self.issues.truncate(self.link_issues);
         (self.named, self.bounded, self.complete) = (false, false, false);
+        self.is_checked = false;
         self.shared = None;
     }
 
@@ -343,7 +347,9 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn work_auxiliary(&mut self, events: u32) -> bool {
-        self.diagram.work_auxiliary(&self.params, &mut self.run, events)
+        let more = self.diagram.work_auxiliary(&self.params, &mut self.run, events);
+        self.is_checked = self.complete && !more;
+        more
     }
 
     fn work_items(&mut self) -> Option<&mut dyn WorkItems> {
@@ -484,8 +490,11 @@ impl<D: Diagram> Figure for LiveFigure<D> {
         let (verdicts, readout) =
             (self.diagram.verdicts(self.at()), self.diagram.metrics(self.at()));
         let whole = RunAt { now: self.run.computed_until(), ..self.at() };
+        let headline = self.diagram.headline(self.at(), &verdicts, &readout);
+        // A run that counts steps can always be continued by the reader.
+        let is_over = D::ENTRY.clock == Clock::Time && self.is_checked && self.now() >= self.end();
         self.names.in_report(Report {
-            headline: self.diagram.headline(self.at(), &verdicts, &readout),
+            headline: if is_over { headline.at_end() } else { headline },
             explanation: self.is_adjusted.then(|| self.diagram.explanation(whole)).flatten(),
             note: self.sampled.map(Sampled::note),
             verdicts,

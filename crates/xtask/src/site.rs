@@ -7,12 +7,12 @@ mod modules;
 pub use modules::{STANDALONE, WEB_PROFILE};
 
 use crate::stamp::BuildStamp;
-use crate::tools::{self, Requirement, in_parallel};
+use crate::tools::{self, Requirement};
 use anyhow::{Context, Result};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
-use std::{env, fs};
+use std::{env, fs, thread};
 
 /// Returns the files and folders from which the site is built.
 #[must_use]
@@ -135,7 +135,11 @@ fn compile(mode: BuildMode<'_>) -> Result<()> {
         &|| draft.map_or_else(|| modules::compile(WEB_PROFILE, &["--bins"]).map(drop), |_| Ok(())),
         &|| tools::install(&[Requirement::Site]),
     ];
-    in_parallel(&jobs, |job| job())
+    // Each job has its own thread, because installing the tools mostly waits for one core or the network.
+    thread::scope(|scope| {
+        let threads = jobs.map(|job| scope.spawn(job));
+        threads.into_iter().try_for_each(|thread| thread.join().expect("no panic"))
+    })
 }
 
 fn trunk(mode: BuildMode<'_>, output: &Path) -> Result<()> {

@@ -101,6 +101,15 @@ impl ClusterDiagram for Evidence {
         params.settle()
     }
 
+    fn explanation(
+        &self,
+        params: &Params,
+        run: &Run<Store>,
+        known: &ClusterReport<'_>,
+    ) -> Option<figure::Explanation> {
+        super::explanation::explanation(params, run, known)
+    }
+
     fn sync_to_playhead(&mut self, run: &Run<Store>) {
         self.now = run.playhead().now();
         self.ledger = run.record().record.evidence_at(self.now);

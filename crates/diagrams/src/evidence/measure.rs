@@ -39,7 +39,7 @@ pub fn sample(mut run: Run<Store>, length: Time) -> Sample {
 }
 
 /// Returns the time up to `end` in which no replica relied on evidence that was still valid.
-fn vacant_time(ledger: &Ledger, end: Time) -> Time {
+pub fn vacant_time(ledger: &Ledger, end: Time) -> Time {
     let (mut held, mut covered_until) = (Time::ZERO, Time::ZERO);
     for reliance in &ledger.relied {
         let valid_until = ledger.evidence[reliance.on].end_time().unwrap_or(end);

@@ -4,6 +4,7 @@
 use super::diagram::{Evidence, Store};
 use super::measure;
 use super::params::Params;
+use crate::kit::cluster::sample::add_steady_traffic;
 use crate::kit::cluster::{ClusterAdapter, RecordWriter, Run};
 use crate::kit::target::FigureTarget;
 use figure::curves::{Measure, Sample};
@@ -45,8 +46,9 @@ impl Diagram for WithPause {
     const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
     const CONDITIONS: &'static [&'static str] = Inner::CONDITIONS;
 
+    /// The script's requests stay, because a write just before the pause is part of the fault.
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-        Inner::make_steady(params, inputs);
+        add_steady_traffic(params, inputs);
     }
 
     fn sample(plan: RunPlan<'_, Self>) -> Sample {

@@ -419,8 +419,8 @@ impl ClusterDiagram for Guardian {
         };
         let is_least = size == Some(chain::of(params.guard).least);
         let mut readout = vec![
-            share("without", "violations without the mechanism", wrong[0]),
-            share("with", "violations with the mechanism", wrong[1]),
+            share("without", "violations that the search found without the mechanism", wrong[0]),
+            share("with", "violations that the search found with the mechanism", wrong[1]),
             count("faults", "faults in the smallest counterexample", size.map(|size| size.0)),
             count("requests", "requests in the smallest counterexample", size.map(|size| size.1))
                 .note(if is_least { "no smaller one exists" } else { "" }),

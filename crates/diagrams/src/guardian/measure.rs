@@ -9,8 +9,12 @@ use super::nemesis;
 use super::params::{Guard, Params};
 use super::seed_search::SeedSearch;
 use figure::curves::{Measure, Sample, Series, Unit, occurred};
+use machine::Time;
 use scene::Token;
 use sim::Input;
+
+/// A sample has far fewer runs than the search, so its runs are longer by this factor.
+const LENGTH_FACTOR: u64 = 4;
 
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure() -> Measure {
@@ -34,12 +38,18 @@ pub fn measure() -> Measure {
 /// Replaces the scenario with that of the search, and keeps the settings of the visible sliders.
 pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
     let mut harsh = SeedSearch::new(params.guard).harsh;
+    // Settings for a faster network than the default one are slowed down to suit that default.
+    let factor = (Params::default().network.latency.as_us() / harsh.network.latency.as_us()).max(1);
+    (harsh.election, harsh.clients.timeout) =
+        (harsh.election * factor, harsh.clients.timeout * factor);
+    harsh.clients.rate /= factor;
     (harsh.network.latency, harsh.network.loss) = (params.network.latency, params.network.loss);
     (harsh.faults.crashes, harsh.faults.down) = (params.faults.crashes, params.faults.down);
     if params.guard == Guard::Pbft {
         (harsh.replicas, harsh.liars, harsh.quorum) =
             (params.replicas, params.liars, params.quorum);
     }
+    harsh.length = harsh.length * factor * LENGTH_FACTOR;
     *params = harsh;
     inputs.clear();
 }
@@ -52,7 +62,12 @@ pub fn sample(params: &Params) -> Sample {
 
 /// Adds the requests and the faults of the attack on the store that lacks the mechanism.
 pub fn prepare_sampled_run(shown: &Params, params: &mut Params, inputs: &mut Vec<Input>) {
-    (*inputs, _) = nemesis::attack(params);
-    inputs.retain(|input| input.at <= params.length);
+    let (attack, violation) = nemesis::attack(params);
+    if let Some(at) = violation {
+        // The figure shows the attack up to its success, and a little of what follows.
+        params.length = params.length.min(Time::s(at.as_us() / 1_000_000 + 2));
+    }
+    *inputs = attack;
+    inputs.retain(|input| input.at <= violation.unwrap_or(params.length));
     (params.on, params.seeds) = (shown.on, shown.seeds);
 }

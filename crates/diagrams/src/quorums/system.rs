@@ -192,7 +192,7 @@ fn rows(replicas: u8) -> u8 {
 fn fit(set: &mut Settings, told: &CustomQuorums, issues: &mut Vec<Warning>) {
     let mut change = |key: &str, value: &mut u64, to: u64, why: &str| {
         if *value != to {
-            let message = format!("{key}={value} {why}: {key}={to} is shown.");
+            let message = format!("{value} {why}, so the figure uses {to}.");
             issues.push(Warning { key: key.to_owned(), message });
             *value = to;
         }
@@ -224,7 +224,7 @@ fn fit(set: &mut Settings, told: &CustomQuorums, issues: &mut Vec<Warning>) {
         [("r", &mut set.read_quorum), ("w", &mut set.write_quorum), ("liars", &mut set.liars)];
     for (key, value) in keys {
         let most = (*value).min(replicas);
-        change(key, value, most, "exceeds the number of replicas");
+        change(key, value, most, "replicas are more than the cluster has");
     }
 }
 

@@ -1,14 +1,14 @@
 //! The rules for a diagram's page: legible pictures, visible controls and a short result.
 
-use crate::reader::{assert_none, finish, open, selected};
-use figure::{Entry, Figure, Frame, Tone};
+use crate::reader::{assert_none, finish, open, selected, visible_controls};
+use figure::{Figure, Frame, Headline, Tone};
 use lessons::Step;
 use params::{Kind, Link, Spec};
 use scene::Scene;
 use std::collections::BTreeSet;
 
 /// The picture's size in a page 1280 pixels wide, in a 700-pixel column, and on a 390-pixel phone.
-const SIZES: [(f32, f32); 3] = [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)];
+pub const SIZES: [(f32, f32); 3] = [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)];
 
 /// The smallest text in the main picture and in the other views, in pixels.
 const MAIN_TEXT: f32 = 13.0;
@@ -18,31 +18,41 @@ const OTHER_TEXT: f32 = 11.0;
 const TITLE_MAX: usize = 28;
 const SENTENCE_MAX: usize = 105;
 
-fn draw(figure: &mut dyn Figure, view: usize, (width, height): (f32, f32)) -> Scene {
+pub fn draw(figure: &mut dyn Figure, view: usize, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
     figure.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
     scene
 }
 
+/// Returns the problems of one view at the playhead, at every size.
+pub fn picture_problems(figure: &mut dyn Figure, view: usize) -> Vec<String> {
+    let entry = figure.entry();
+    let is_main = view == 0 || entry.is_many_runs(Some(view));
+    let id = entry.view_ids().nth(view).expect("a view");
+    let mut problems = Vec::new();
+    for size in SIZES {
+        let scene = draw(figure, view, size);
+        let found = scene.illegible_texts(if is_main { MAIN_TEXT } else { OTHER_TEXT });
+        let found = found.into_iter().chain(scene.validate().err());
+        problems.extend(found.map(|it| format!("{id} at {size:?}: {it}")));
+    }
+    problems
+}
+
+/// Returns a message if a result does not fit its box.
+pub fn result_problem(result: &Headline) -> Option<String> {
+    let fits = |text: &str, max| (1..=max).contains(&text.chars().count());
+    let is_short = fits(&result.title, TITLE_MAX) && fits(&result.sentence, SENTENCE_MAX);
+    (!is_short).then(|| format!("the result does not fit its box: {result:?}"))
+}
+
 /// Returns the problems of the main picture, the step's own view and the result.
 fn problems_at(figure: &mut dyn Figure, step: &Step) -> Vec<String> {
     figure.seek(step.at);
-    let views = figure.entry().views;
-    let own = views.iter().position(|view| Some(view.id) == step.view.as_deref());
-    let mut problems = Vec::new();
-    for view in BTreeSet::from([0, own.unwrap_or(0)]) {
-        for size in SIZES {
-            let scene = draw(figure, view, size);
-            let found = scene.illegible_texts(if view == 0 { MAIN_TEXT } else { OTHER_TEXT });
-            let found = found.into_iter().chain(scene.validate().err());
-            problems.extend(found.map(|it| format!("{} at {size:?}: {it}", views[view].id)));
-        }
-    }
-    let result = figure.report().headline;
-    let fits = |text: &str, max| (1..=max).contains(&text.chars().count());
-    if !fits(&result.title, TITLE_MAX) || !fits(&result.sentence, SENTENCE_MAX) {
-        problems.push(format!("the result does not fit its box: {result:?}"));
-    }
+    let own = figure.entry().views.iter().position(|it| Some(it.id) == step.view.as_deref());
+    let views = BTreeSet::from([0, own.unwrap_or(0)]).into_iter();
+    let mut problems: Vec<_> = views.flat_map(|view| picture_problems(figure, view)).collect();
+    problems.extend(result_problem(&figure.report().headline));
     problems
 }
 
@@ -64,20 +74,6 @@ fn every_example_and_step_is_legible_at_every_width() {
         }
     }
     assert_none(&problems);
-}
-
-/// Returns the parameters whose controls are visible with the figure's current settings.
-fn visible_controls(figure: &dyn Figure) -> Vec<&'static Spec> {
-    let Entry { id: diagram, controls, specs, .. } = figure.entry();
-    let spec = |id: &&str| {
-        specs.iter().find(|it| it.id == *id).unwrap_or_else(|| panic!("{diagram} has no {id}"))
-    };
-    let applies = |spec: &&Spec| {
-        spec.when.is_none_or(|(id, values)| {
-            values.split('|').any(|value| figure.param_value(id).as_deref() == Some(value))
-        })
-    };
-    controls.iter().map(spec).filter(applies).collect()
 }
 
 #[test]

@@ -4,6 +4,8 @@ mod bivalence;
 mod cap;
 mod cap_membership;
 mod cap_picture;
+mod controls;
+mod curves;
 mod every;
 mod evidence;
 mod evidence_cost;

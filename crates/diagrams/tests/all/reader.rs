@@ -2,7 +2,7 @@
 
 use diagrams::ENTRIES;
 use figure::{Entry, Figure, Frame, VerdictStatus};
-use params::Link;
+use params::{Link, Spec};
 use scene::Scene;
 
 /// Returns all diagrams, or only those in the comma-separated environment variable `DIAGRAM`.
@@ -33,6 +33,40 @@ pub fn assert_none(problems: &[String]) {
 pub fn open(text: &str) -> Box<dyn Figure> {
     let link = Link::parse(text).0;
     entry(&link.diagram).open(&link)
+}
+
+/// Returns the parameters whose controls are visible with the figure's current settings.
+pub fn visible_controls(figure: &dyn Figure) -> Vec<&'static Spec> {
+    let Entry { id: diagram, controls, specs, .. } = figure.entry();
+    let spec = |id: &&str| {
+        specs.iter().find(|it| it.id == *id).unwrap_or_else(|| panic!("{diagram} has no {id}"))
+    };
+    let applies = |spec: &&Spec| {
+        spec.when.is_none_or(|(id, values)| {
+            values.split('|').any(|value| figure.param_value(id).as_deref() == Some(value))
+        })
+    };
+    controls.iter().map(spec).filter(applies).collect()
+}
+
+/// Opens an example as a page does, without its auxiliary runs.
+fn open_example(example: &lessons::Example) -> Box<dyn Figure> {
+    let mut figure = run(&example.link);
+    figure.seek(example.at);
+    figure
+}
+
+/// Opens the first example of a diagram.
+pub fn opening(id: &str) -> Box<dyn Figure> {
+    open_example(lessons::of(id).first_example())
+}
+
+/// Opens the first example in which the diagram's subject menu has this entry.
+pub fn subject_example(entry: &Entry, value: &str) -> Option<Box<dyn Figure>> {
+    let subject = entry.subject?;
+    let has_value =
+        |it: &&lessons::Example| open(&it.link).param_value(subject).as_deref() == Some(value);
+    lessons::of(entry.id).examples.iter().find(has_value).map(open_example)
 }
 
 /// The run of a link, at its end.

@@ -1,10 +1,18 @@
 //! The curves in words: the measure at the present settings, and the gist of each curve.
 
-use super::{Curves, RUNS, SliderCurve};
+use super::{Curves, Estimate, RUNS, SliderCurve};
 use crate::TextAlternative;
 
-/// A change that is smaller than this share of the larger value is not worth reporting.
-const NEGLIGIBLE: f64 = 0.05;
+/// A step between two points is a cliff if it exceeds this share of the curve's whole range.
+const CLIFF: f64 = 0.3;
+
+/// A slider's value and the estimate there.
+type Known = (u64, Estimate);
+
+/// Returns true if the confidence intervals of two points do not overlap.
+fn differ((_, a): &Known, (_, b): &Known) -> bool {
+    a.low > b.high || b.low > a.high
+}
 
 impl Curves {
     /// Returns the start of the sentence about the present settings.
@@ -43,38 +51,41 @@ impl Curves {
         format!("From {from} to {to}: {}.", trends.collect::<Vec<_>>().join("; "))
     }
 
-    /// Describes how one quantity changes along a curve.
+    /// Describes how one quantity changes along a curve. It reports only differences that exceed
+    /// the confidence intervals.
     fn trend(&self, curve: &SliderCurve, index: usize) -> String {
         let series = &self.plan.measure.series[index];
         let points = self.known_points(curve).into_iter();
-        let means: Vec<(u64, f64)> = points
-            .filter_map(|it| Some((it.value, self.estimate(&it.link, index)?.mean)))
-            .collect();
-        let [Some(first), Some(last)] = [means.first(), means.last()] else {
+        let known: Vec<Known> =
+            points.filter_map(|it| Some((it.value, self.estimate(&it.link, index)?))).collect();
+        let [Some(first), Some(last)] = [known.first(), known.last()] else {
             return series.describe(None);
         };
-        let (label, format) = (series.label, |value| series.unit.format(value));
-        let by_mean = |a: &&(u64, f64), b: &&(u64, f64)| a.1.total_cmp(&b.1);
-        let least = means.iter().min_by(by_mean).unwrap_or(first);
-        let most = means.iter().max_by(by_mean).unwrap_or(first);
-        let negligible = NEGLIGIBLE * if series.unit.is_percent() { 40.0 } else { most.1 };
-        if most.1 - least.1 <= negligible {
-            return format!("{label} near {} throughout", format(first.1));
-        }
-        let at = |point: &(u64, f64)| curve.spec.display(point.0);
-        let step = |pair: &&[(u64, f64)]| (pair[1].1 - pair[0].1).abs();
-        let steepest = means.windows(2).max_by(|a, b| step(a).total_cmp(&step(b)));
-        let detail = if most.1 > first.1.max(last.1) + negligible {
-            format!(", with a peak of {} at {}", format(most.1), at(most))
-        } else if least.1 < first.1.min(last.1) - negligible {
-            format!(", with a low of {} at {}", format(least.1), at(least))
+        let (label, at) = (series.label, |point: &Known| curve.spec.display(point.0));
+        let mean = |point: &Known| series.unit.format(point.1.mean);
+        let by_mean = |a: &&Known, b: &&Known| a.1.mean.total_cmp(&b.1.mean);
+        let least = known.iter().min_by(by_mean).unwrap_or(first);
+        let most = known.iter().max_by(by_mean).unwrap_or(first);
+        let rise = |from: &Known, to: &Known| (to.1.mean - from.1.mean).abs();
+        let steepest =
+            known.windows(2).max_by(|a, b| rise(&a[0], &a[1]).total_cmp(&rise(&b[0], &b[1])));
+        let cliff = steepest.filter(|pair| {
+            known.len() > 3
+                && differ(&pair[0], &pair[1])
+                && rise(&pair[0], &pair[1]) > CLIFF * rise(least, most)
+        });
+        let detail = if differ(most, first) && differ(most, last) {
+            format!(", with a peak of {} at {}", mean(most), at(most))
+        } else if differ(least, first) && differ(least, last) {
+            format!(", with a low of {} at {}", mean(least), at(least))
+        } else if !differ(first, last) {
+            return format!("{label} near {}, with no clear trend", mean(first));
+        } else if let Some([before, after]) = cliff {
+            format!(", changing most between {} and {}", at(before), at(after))
         } else {
-            let change = |pair: &[_]| {
-                format!(", changing most between {} and {}", at(&pair[0]), at(&pair[1]))
-            };
-            steepest.filter(|_| means.len() > 2).map(change).unwrap_or_default()
+            String::new()
         };
-        format!("{label} from {} to {}{detail}", format(first.1), format(last.1))
+        format!("{label} from {} to {}{detail}", mean(first), mean(last))
     }
 
     /// Returns a curve as a table, with one row for each point.

@@ -71,7 +71,7 @@ fn setting<P: Parameters>(params: &P, key: &str) -> Option<(&'static Spec, u64)>
 }
 
 /// Returns the setting that raises a duration to `least`, rounded up, unless it is long enough.
-fn raised(params: &impl Parameters, key: &str, least: Time) -> Option<(&'static str, String)> {
+pub fn raised(params: &impl Parameters, key: &str, least: Time) -> Option<(&'static str, String)> {
     let (spec, _) = setting(params, key).filter(|(_, value)| *value < least.as_us())?;
     Some((spec.id, spec.text(spec.clamp(least.as_us().next_multiple_of(100_000)))))
 }
@@ -118,7 +118,8 @@ pub fn of_failures<S: ObservableStore>(
     crashes(params, &failures)
 }
 
-fn cure(
+/// Returns a cure, unless it would change no setting.
+pub fn cure(
     label: &'static str,
     settings: impl IntoIterator<Item = (&'static str, String)>,
 ) -> Option<Cure> {

@@ -67,7 +67,11 @@ impl ClusterReport<'_> {
             let (failed, ended) = (total.refused + total.unanswered, total.ended());
             let verb = if failed == 1 { "was" } else { "were" };
             let timeouts = if total.unanswered > 0 { " or timed out" } else { "" };
-            let rest = if holds { ", but the history is still linearizable" } else { "" };
+            let rest = if holds && total.reads > 0 {
+                ", but the history is still linearizable"
+            } else {
+                ""
+            };
             let sentence = format!("{failed} of {ended} requests {verb} refused{timeouts}{rest}.");
             return Headline::of(&available, "Not available", sentence);
         }

@@ -19,6 +19,10 @@ use sim::{Input, Intervention, Observer, SimEvent, World};
 /// The conditions of a sample in which clients keep sending requests.
 pub const STEADY_TRAFFIC: &str = "With steady traffic";
 
+/// The requests per second of each client that had a script. A client skips requests while it waits
+/// for an answer, so a higher rate would count quick refusals more often than slow answers.
+const STEADY_RATE: &str = "4";
+
 /// The share of the finished requests that were refused or timed out.
 pub const FAILED: Series = Series {
     id: "failed",
@@ -43,18 +47,24 @@ pub fn request_measure() -> Measure {
     Measure { conditions: STEADY_TRAFFIC, series: vec![FAILED, STALE], stacked: true }
 }
 
-/// Replaces a script of requests with steady traffic, and keeps the faults. It also removes the
-/// interventions on single messages, because a message's id differs from run to run.
+/// Replaces a script of requests with steady traffic, and keeps the faults.
 pub fn make_steady(servers: u64, params: &mut impl Parameters, inputs: &mut Vec<Input>) {
-    if params.text("pace").is_some_and(|pace| pace == "manual") {
-        let set = params.set_text("pace", "rate");
-        debug_assert_eq!(set, Ok(()));
-    }
+    add_steady_traffic(params, inputs);
     inputs.retain(|input| match input.what {
         Intervention::Command { node, .. } => u64::from(node.0) < servers,
-        Intervention::Drop(_) | Intervention::Delay { .. } | Intervention::Deliver(_) => false,
         _ => true,
     });
+}
+
+/// Lets clients that had only a script also send requests at a steady rate. It removes the
+/// interventions on single messages, because a message's id differs from run to run.
+pub fn add_steady_traffic(params: &mut impl Parameters, inputs: &mut Vec<Input>) {
+    use Intervention::{Delay, Deliver, Drop};
+    if params.text("pace").is_some_and(|pace| pace == "manual") {
+        let set = params.set_text("pace", "rate").and(params.set_text("rate", STEADY_RATE));
+        debug_assert_eq!(set, Ok(()));
+    }
+    inputs.retain(|input| !matches!(input.what, Drop(_) | Delay { .. } | Deliver(_)));
 }
 
 /// Simulates a run and returns its clients' history, or `None` if the run exceeds `events` events.

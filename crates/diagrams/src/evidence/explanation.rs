@@ -1,0 +1,48 @@
+//! Explains why latency or message loss leaves the replicas without a lease.
+
+use super::diagram::Store;
+use super::measure::vacant_time;
+use super::params::Params;
+use crate::kit::cluster::explanation::{cure, of_failures, raised};
+use crate::kit::cluster::{ClusterReport, Run};
+use figure::Explanation;
+use machine::Ratio;
+use scene::number::duration;
+
+/// The number of round trips for which a lease must last to be useful: one to obtain it, one to load
+/// the data, and two for requests and a renewal.
+const USEFUL_ROUND_TRIPS: u64 = 4;
+
+/// Returns the reason why a setting has changed the lesson, if one has.
+pub fn explanation(
+    params: &Params,
+    run: &Run<Store>,
+    report: &ClusterReport<'_>,
+) -> Option<Explanation> {
+    let round_trip = params.network.latency * 2;
+    let vacant = vacant_time(&report.evidence(), report.now);
+    if params.is_raft() || vacant * 4 < report.now {
+        return of_failures(params, run, report);
+    }
+    let effect = format!(
+        "Nobody holds the lease for {} of these {}.",
+        duration(vacant.as_us()),
+        duration(report.now.as_us())
+    );
+    if params.lease < round_trip * USEFUL_ROUND_TRIPS {
+        let cause = format!(
+            "A lease lasts {}, but obtaining or renewing it takes {}. {effect}",
+            duration(params.lease.as_us()),
+            duration(round_trip.as_us()),
+        );
+        let lease = round_trip * USEFUL_ROUND_TRIPS;
+        let settings = [("lease", lease), ("len", lease * 3)];
+        let settings = settings.into_iter().filter_map(|(key, least)| raised(params, key, least));
+        return Some(Explanation { cause, cure: cure("Lengthen the lease", settings) });
+    }
+    if params.network.loss == Ratio::ZERO {
+        return of_failures(params, run, report);
+    }
+    let cause = format!("Requests for the lease, grants and renewals get lost. {effect}");
+    Some(Explanation { cause, cure: None })
+}

@@ -1,0 +1,249 @@
+//! Walks the visible controls of every diagram from its opening, and checks what must always hold.
+
+use crate::first_screen::{SIZES, draw, picture_problems, result_problem};
+use crate::reader::{assert_none, opening, selected, subject_example, visible_controls};
+use figure::curves::{Curves, SliderCurve, grid};
+use figure::{Access, Entry, Figure, HistoryEventKind, Report, Tone, VerdictStatus};
+use machine::Time;
+use params::Spec;
+use sim::Rng;
+
+/// The number of seeded pairs of moves in each diagram.
+const PAIRS: usize = 6;
+
+/// The longest sentence about a sample and the longest cause that fit their places, in characters.
+const SAMPLE_SENTENCE_MAX: usize = 120;
+const CAUSE_MAX: usize = 145;
+
+/// The curves on which more faults do improve the first quantity: the diagram, the entry of its
+/// first menu, the slider and the reason.
+const EXCEPTIONS: &[(&str, &str, &str, &str)] = &[];
+
+/// The diagram whose first quantity is neither availability nor cost. It counts violations, and
+/// faults leave fewer finished requests that could reveal one.
+const COUNTS_VIOLATIONS: &str = "guardian";
+
+/// A control and the value to which a reader moves it.
+type Move = (&'static str, String);
+
+/// Returns both ends and the middle of a slider, or each entry of a menu.
+fn moves_of(spec: &'static Spec) -> Vec<Move> {
+    let values = if grid::is_slider(spec) {
+        let grid = grid::values(spec);
+        vec![spec.min, grid[grid.len() / 2], spec.max]
+    } else {
+        (spec.min..=spec.max).collect()
+    };
+    values.into_iter().map(|value| (spec.id, spec.text(value))).collect()
+}
+
+fn moves(figure: &dyn Figure) -> Vec<Move> {
+    visible_controls(figure).into_iter().flat_map(moves_of).collect()
+}
+
+/// Moves a control as the page does, and returns the warning that the reader sees.
+fn apply(figure: &mut Box<dyn Figure>, (id, value): &Move) -> Option<String> {
+    let entry = figure.entry();
+    if entry.subject == Some(id) {
+        *figure = subject_example(entry, value).expect("each subject has an example");
+        return None;
+    }
+    let warning = figure.adjust(id, value).warning.map(|it| it.message);
+    while figure.work(10_000) {}
+    warning
+}
+
+/// Returns each single move, and seeded pairs whose second control is visible after the first move.
+fn walks(entry: &Entry) -> Vec<Vec<Move>> {
+    let (first, mut rng) = (moves(opening(entry.id).as_ref()), Rng::new(entry.number.into()));
+    let mut pick = |moves: &[Move]| moves[rng.below(moves.len() as u32) as usize].clone();
+    let pair = |_| {
+        let (one, mut figure) = (pick(&first), opening(entry.id));
+        apply(&mut figure, &one);
+        let mut others = moves(figure.as_ref());
+        others.retain(|other| other.0 != one.0 && entry.subject != Some(other.0));
+        if others.is_empty() { vec![one] } else { vec![one, pick(&others)] }
+    };
+    let pairs: Vec<_> = (0..PAIRS).map(pair).collect();
+    first.iter().map(|it| vec![it.clone()]).chain(pairs).collect()
+}
+
+/// Checks that the result agrees with the verdicts, and that no metric has two values.
+fn report_problems(report: &Report) -> Vec<String> {
+    let Report { headline, verdicts, readout, explanation, .. } = report;
+    let mut problems: Vec<String> = result_problem(headline).into_iter().collect();
+    let cited = verdicts.iter().find(|verdict| Some(verdict.id) == headline.verdict);
+    let agrees = cited.is_none_or(|verdict| match headline.tone {
+        Tone::Holds => verdict.standing == VerdictStatus::Holds && !verdict.waiting,
+        Tone::Violated => verdict.standing == VerdictStatus::Violated,
+        Tone::Waiting | Tone::Measured => true,
+    });
+    if !agrees {
+        problems.push(format!("{headline:?} contradicts {cited:?}"));
+    }
+    for (index, metric) in readout.iter().enumerate() {
+        let mut same = readout[..index].iter().filter(|it| it.label == metric.label);
+        if same.any(|other| other.note == metric.note && other.text() != metric.text()) {
+            problems.push(format!("{:?} has two values", metric.label));
+        }
+    }
+    let cause = explanation.iter().filter(|it| it.cause.chars().count() > CAUSE_MAX);
+    problems.extend(cause.map(|it| format!("the cause is too long: {}", it.cause)));
+    problems
+}
+
+/// Checks that no write is acknowledged before it could have reached another replica and returned.
+fn latency_problem(figure: &dyn Figure) -> Option<String> {
+    let needs_another_replica = match figure.entry().id {
+        "cap" | "evidence" => true,
+        "quorums" => figure.param_value("w")? != "1",
+        _ => false,
+    };
+    let latency = params::parse_duration_us(&figure.param_value("lat")?).ok()?;
+    // The jitter shortens each way by at most a quarter.
+    let (round_trip, history) = (Time::us(latency * 3 / 2), figure.history());
+    let too_fast = history.iter().enumerate().find_map(|(index, end)| {
+        let start = history[..index].iter().rfind(|it| it.process == end.process)?;
+        let is_write = (end.told, end.f) == (HistoryEventKind::Ok, Access::Write);
+        Some(end.at - start.at).filter(|took| is_write && *took < round_trip)
+    });
+    let took = too_fast.filter(|_| needs_another_replica)?;
+    Some(format!("a write took {took} s, but a round trip takes {round_trip} s"))
+}
+
+/// Computes the sample at the present settings, and returns the mean of its first quantity.
+fn present_mean(figure: &mut dyn Figure) -> Option<f64> {
+    let entry = figure.entry();
+    figure.choose_curves(Vec::new());
+    let curves = figure.curves()?;
+    curves.complete(entry);
+    Some(curves.estimate(&curves.plan().present, 0)?.mean)
+}
+
+fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
+    let mut figure = opening(entry.id);
+    let warnings: Vec<_> = walk.iter().filter_map(|it| apply(&mut figure, it)).collect();
+    let with_syntax = warnings.iter().filter(|it| it.contains(['=', '@']));
+    let mut problems: Vec<_> = with_syntax.map(|it| format!("link syntax in {it:?}")).collect();
+    present_mean(figure.as_mut());
+    figure.confirm_typical_run();
+    let sentence = figure.curves().map(|curves| curves.sentence()).unwrap_or_default();
+    if sentence.chars().count() > SAMPLE_SENTENCE_MAX || sentence.contains("too long") {
+        problems.push(format!("the sample's sentence is {sentence:?}"));
+    }
+    while figure.work(10_000) || figure.work_auxiliary(100_000) {}
+    problems.extend(picture_problems(figure.as_mut(), 0));
+    problems.extend(report_problems(&figure.report()));
+    figure.seek(figure.end());
+    let report = figure.report();
+    problems.extend(report_problems(&report));
+    if report.headline.tone == Tone::Waiting {
+        problems.push(format!("the result still waits at the end: {:?}", report.headline));
+    }
+    problems.extend(latency_problem(figure.as_ref()));
+    problems.dedup();
+    problems
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn every_move_gives_a_true_and_legible_result() {
+    let mut problems = Vec::new();
+    for entry in selected() {
+        for walk in walks(entry) {
+            let found = walk_problems(entry, &walk);
+            problems.extend(found.into_iter().map(|it| format!("{} {walk:?}: {it}", entry.id)));
+        }
+    }
+    assert_none(&problems);
+}
+
+/// Finds two points of a curve at which the later one is better beyond both intervals.
+fn improvement(curves: &Curves, curve: &SliderCurve) -> Option<String> {
+    let known =
+        curve.points.iter().filter_map(|it| Some((it.value, curves.estimate(&it.link, 0)?)));
+    let known: Vec<_> = known.collect();
+    known.iter().enumerate().find_map(|(index, (value, later))| {
+        let (before, earlier) =
+            known[..index].iter().find(|(_, it)| it.low > later.high + 0.001)?;
+        let [before, value] = [before, value].map(|it| curve.spec.display(*it));
+        Some(format!("improves from {earlier:?} at {before} to {later:?} at {value}"))
+    })
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn more_loss_and_more_crashes_never_help() {
+    let mut problems = Vec::new();
+    for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
+        let first = visible_controls(opening(entry.id).as_ref())[0];
+        for choice in moves_of(first) {
+            let mut figure = opening(entry.id);
+            apply(&mut figure, &choice);
+            let sliders = visible_controls(figure.as_ref()).into_iter();
+            let faults = sliders.filter(|it| ["message loss", "node crashes"].contains(&it.label));
+            figure.choose_curves(faults.map(|spec| spec.id.to_owned()).collect());
+            let curves = figure.curves().expect("curves");
+            curves.complete(entry);
+            for curve in &curves.plan().curves {
+                let key = (entry.id, choice.1.as_str(), curve.spec.id);
+                if entry.id == COUNTS_VIOLATIONS {
+                    let mut runs = curve.points.iter().flat_map(|it| curves.values(&it.link, 1));
+                    if runs.any(|value| value != Some(0.0)) {
+                        problems.push(format!("{key:?} has a violation with the mechanism"));
+                    }
+                    continue;
+                }
+                let is_listed = EXCEPTIONS.iter().any(|it| (it.0, it.1, it.2) == key);
+                match improvement(curves, curve) {
+                    Some(found) if !is_listed => problems.push(format!("{key:?} {found}")),
+                    None if is_listed => problems.push(format!("{key:?} is no exception")),
+                    _ => {}
+                }
+            }
+        }
+    }
+    assert_none(&problems);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn every_offered_cure_helps() {
+    let mut problems = Vec::new();
+    for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
+        for change in moves(opening(entry.id).as_ref()) {
+            let mut figure = opening(entry.id);
+            apply(&mut figure, &change);
+            let Some(cure) = figure.report().explanation.and_then(|it| it.cure) else { continue };
+            let before = (present_mean(figure.as_mut()), figure.report().explanation);
+            let warnings = cure.settings.iter().filter_map(|it| apply(&mut figure, it)).count();
+            let after = (present_mean(figure.as_mut()), figure.report().explanation);
+            let is_better = after.0.is_some() && (before.0.is_none() || after.0 < before.0);
+            if warnings > 0 || !(is_better || after.1.is_none()) {
+                problems.push(format!("{} {change:?}: {before:?} becomes {after:?}", entry.id));
+            }
+        }
+    }
+    assert_none(&problems);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn every_enlarged_curve_of_an_opening_is_legible_and_has_its_dots() {
+    let mut problems = Vec::new();
+    for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
+        let mut figure = opening(entry.id);
+        let curves = figure.curves().expect("curves");
+        curves.complete(entry);
+        let ids: Vec<_> = curves.plan().curves.iter().map(|curve| curve.spec.id).collect();
+        for id in ids {
+            figure.enlarge_curve(id);
+            let mut found = picture_problems(figure.as_mut(), entry.views.len());
+            if draw(figure.as_mut(), entry.views.len(), SIZES[0]).hits.len() < 16 {
+                found.push("it has too few dots".to_owned());
+            }
+            problems.extend(found.into_iter().map(|it| format!("{}, {id}: {it}", entry.id)));
+        }
+    }
+    assert_none(&problems);
+}

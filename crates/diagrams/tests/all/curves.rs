@@ -1,0 +1,206 @@
+//! The sliders' curves, the runs behind them, and the picture that a reader sees after a change.
+
+use crate::reader::{amount, finish, open, opening, run, selected, violated};
+use figure::curves::{Curves, Progress, RUNS, SampledRun};
+use figure::{Action, Figure, Frame, Tone};
+use machine::Time;
+use scene::{Scene, Target};
+
+/// Computes the curves of the given sliders.
+fn curves<'a>(figure: &'a mut dyn Figure, ids: &[&str]) -> &'a Curves {
+    let entry = figure.entry();
+    figure.choose_curves(ids.iter().map(|id| (*id).to_owned()).collect());
+    let curves = figure.curves().expect("a diagram with curves");
+    curves.complete(entry);
+    curves
+}
+
+/// Returns the mean of each quantity at the present settings.
+fn means(figure: &mut dyn Figure) -> Vec<f64> {
+    let curves = curves(figure, &[]);
+    let series = 0..curves.plan().measure.series.len();
+    series.map(|it| curves.estimate(&curves.plan().present, it).expect("a value").mean).collect()
+}
+
+fn adjusted(id: &str, changes: &[(&str, &str)]) -> Box<dyn Figure> {
+    let mut figure = opening(id);
+    for (key, value) in changes {
+        assert_eq!(figure.adjust(key, value).warning, None);
+    }
+    while figure.work(10_000) {}
+    figure
+}
+
+#[test]
+fn every_diagram_with_a_network_slider_has_curves() {
+    for entry in selected() {
+        let has_curves = !["bivalence", "layers"].contains(&entry.id);
+        assert_eq!(entry.sampler.is_some(), has_curves, "{}", entry.id);
+        assert_eq!(entry.view_ids().any(|id| id == "runs"), has_curves, "{}", entry.id);
+    }
+}
+
+#[test]
+fn choosing_availability_turns_failed_requests_into_stale_reads() {
+    let available = means(opening("cap").as_mut());
+    let consistent = means(adjusted("cap", &[("mode", "cp")]).as_mut());
+    assert!(available[0] == 0.0 && available[1] > 5.0, "{available:?}");
+    assert!(consistent[0] > 20.0 && consistent[1] == 0.0, "{consistent:?}");
+}
+
+#[test]
+fn a_sampled_run_has_the_numbers_of_the_run_that_its_link_shows() {
+    for link in ["cap?loss=5%", "cap?mode=cp&crash=30", "quorums?r=1&w=1&loss=5%"] {
+        for seed in 1..=4 {
+            let mut sampled = SampledRun { link: link.to_owned(), seed, values: Vec::new() };
+            let shown = run(&format!("{link}&seed={seed}"));
+            shown.entry().sample(&mut sampled);
+            let ends = shown.history().into_iter().map(|event| event.told);
+            let ends: Vec<_> = ends.filter(|it| *it != figure::HistoryEventKind::Invoke).collect();
+            let failed = ends.iter().filter(|it| **it != figure::HistoryEventKind::Ok).count();
+            let counts = [failed as f64, amount(shown.as_ref(), "stale")];
+            for (share, count) in sampled.values.iter().zip(counts) {
+                let expected = 100.0 * count / ends.len() as f64;
+                let is_equal = share.is_some_and(|share| (share - expected).abs() < 0.001);
+                assert!(is_equal, "{link}, seed {seed}: {share:?} is not {expected}");
+            }
+        }
+    }
+}
+
+#[test]
+fn coarse_curves_come_first_and_a_slider_keeps_its_own_curve() {
+    let mut figure = opening("cap");
+    let entry = figure.entry();
+    let all = figure.curves().expect("curves");
+    let progress = |all: &Curves| -> Vec<Progress> {
+        all.plan().curves.iter().map(|curve| all.progress(curve)).collect()
+    };
+    assert_eq!(progress(all), [Progress::Pending; 3]);
+    let mut first = all.take_pending(RUNS + 3 * 7 * 4);
+    first.iter_mut().for_each(|run| entry.sample(run));
+    all.add_results(first);
+    assert_eq!(progress(all), [Progress::Coarse; 3]);
+    all.complete(entry);
+    assert!(all.plan().curves.iter().all(|curve| curve.points.len() >= 12));
+
+    figure.adjust("loss", "25%");
+    let expected = [Progress::Pending, Progress::Final, Progress::Pending];
+    assert_eq!(progress(figure.curves().expect("curves")), expected);
+}
+
+#[test]
+fn runs_that_are_too_long_are_not_sampled() {
+    let mut figure = open("cap?len=3600s&rate=100");
+    let all = curves(figure.as_mut(), &["loss"]);
+    assert_eq!(all.runs(&all.plan().present).count(), 1);
+    assert!(all.sentence().contains("too long to sample"), "{}", all.sentence());
+}
+
+#[test]
+fn message_loss_does_not_cure_an_opening_fault() {
+    for id in ["cap", "guardian", "evidence"] {
+        let mut figure = adjusted(id, &[("loss", "10%")]);
+        assert!(figure.report().note.is_some_and(|it| it.contains("typical run")), "{id}");
+        let series = usize::from(id != "guardian");
+        assert!(means(figure.as_mut())[series] > 0.0, "{id}");
+        figure.confirm_typical_run();
+        assert!(!figure.confirm_typical_run(), "{id} must settle on one run");
+        assert_ne!(figure.report().headline.tone, Tone::Waiting, "{id}");
+    }
+}
+
+#[test]
+fn the_link_of_a_typical_run_replays_it_without_a_warning() {
+    for (id, key, value) in
+        [("cap", "loss", "10%"), ("guardian", "lat", "300ms"), ("evidence", "crash", "60")]
+    {
+        let mut shown = adjusted(id, &[(key, value)]);
+        let mut replayed = open(&shown.permalink(true).to_string());
+        while replayed.work(10_000) {}
+        assert_eq!(replayed.warnings(), [], "{id}");
+        assert_eq!((replayed.now(), replayed.hash()), (shown.now(), shown.hash()), "{id}");
+        assert_eq!(replayed.report().headline, shown.report().headline, "{id}");
+    }
+}
+
+#[test]
+fn the_script_returns_when_the_slider_does() {
+    let untouched = opening("cap");
+    let back = adjusted("cap", &[("loss", "30%"), ("loss", "0%")]);
+    assert_eq!(back.link(true), untouched.link(true));
+    assert_eq!(back.report().note, None);
+}
+
+#[test]
+fn a_slower_script_stays_and_is_shown_once_its_read_has_returned() {
+    let figure = adjusted("cap", &[("lat", "60ms"), ("mode", "ap")]);
+    let report = figure.report();
+    assert_eq!((report.note, report.headline.title.as_str()), (None, "Not linearizable"));
+    assert!(figure.now() >= Time::ms(1_420));
+}
+
+#[test]
+fn links_programs_and_a_reader_s_own_scenario_keep_their_runs() {
+    let script = opening("cap").link(false).ev;
+    let mut set = opening("cap");
+    set.set_param("loss", "10%").expect("a valid value");
+    assert_eq!(set.link(false).ev, script);
+
+    let mut own = opening("cap");
+    own.apply_action(&Action::Intervene("xA".to_owned())).expect("a crash");
+    let with_crash = own.link(false).ev;
+    own.adjust("loss", "10%");
+    assert_eq!((own.link(false).ev, own.report().note), (with_crash, None));
+}
+
+#[test]
+fn slow_votes_are_named_and_a_longer_election_timeout_cures_them() {
+    let mut figure = adjusted("cap", &[("mode", "cp"), ("lat", "200ms")]);
+    let explanation = figure.report().explanation.expect("a cause");
+    assert!(explanation.cause.starts_with("A vote takes 400 ms to come back"), "{explanation:?}");
+    assert!(means(figure.as_mut())[0] > 99.0);
+    for (id, value) in explanation.cure.expect("a cure").settings {
+        assert_eq!(figure.adjust(id, &value).warning, None);
+    }
+    assert!(means(figure.as_mut())[0] < 10.0);
+}
+
+#[test]
+fn an_available_store_that_fails_at_high_latency_says_why() {
+    let report = adjusted("cap", &[("lat", "500ms")]).report();
+    let explanation = report.explanation.expect("a cause");
+    assert!(explanation.cause.contains("takes 1 s. Clients wait only 400 ms"), "{explanation:?}");
+    assert_eq!(report.headline.title, "Not available");
+    assert!(!report.headline.sentence.contains("linearizable"), "{:?}", report.headline);
+}
+
+#[test]
+fn a_dot_opens_its_own_run() {
+    let mut figure = opening("cap");
+    curves(figure.as_mut(), &["loss"]);
+    let view = figure.entry().view_index(Some("runs")).expect("a view");
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 902.0, height: 460.0, view, zoom: 1.0 }, &mut scene);
+    let dot = scene.hits.iter().find(|hit| hit.label.starts_with("Run 5, with message loss 25 %"));
+    let action = figure.menu(&dot.expect("a dot").target).remove(0).action;
+    figure.apply_action(&action).expect("the run");
+    let values = ["loss", "seed", "pace"].map(|id| figure.param_value(id).expect(id));
+    assert_eq!(values, ["25%", "5", "rate"]);
+    assert_eq!(figure.menu(&Target::parse("sample:9999")), []);
+    assert!(figure.apply_action(&Action::Sample("loss=1%&seed=x".to_owned())).is_err());
+}
+
+#[test]
+fn each_mechanism_has_an_example_that_fails_without_it() {
+    let entry = opening("guardian").entry();
+    let spec = entry.specs.iter().find(|spec| Some(spec.id) == entry.subject).expect("a subject");
+    for value in (spec.min..=spec.max).map(|value| spec.text(value)) {
+        let mut figure = crate::reader::subject_example(entry, &value).expect(&value);
+        assert_eq!(figure.report().headline.tone, Tone::Violated, "{value}");
+        let [without, with] = means(figure.as_mut())[..] else { panic!("two quantities") };
+        assert!(without > with, "{value}: {without} % without and {with} % with the mechanism");
+        finish(figure.as_mut());
+        assert_ne!(violated(figure.as_ref()), [""; 0], "{value}");
+    }
+}
