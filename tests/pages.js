@@ -44,12 +44,17 @@
     return [...frames.values()];
   };
 
-  /** Drags each visible slider to ten positions in its range, and then restores its default. */
+  const visible = (css) => [...document.querySelectorAll(`.side > .controls .row:not([hidden]) ${css}`)];
+
+  /** Drags each visible slider to ten positions in its range, and then returns it to where it was. */
   const sliderTimes = async () => {
     await settled();
     const times = [];
-    for (const slider of document.querySelectorAll(".side > .controls .row:not([hidden]) [type=range]")) {
+    for (const slider of visible("[type=range]")) {
+      const before = slider.value;
       for (let position = 0.05; position < 1; position += 0.1) {
+        // By now, the workers are computing the curves of the previous position.
+        await sleep(150);
         slider.value = Number(slider.min) + position * (slider.max - slider.min);
         // The page applies the value in the next frame. A painting before that shows the old run.
         const nextFrame = new Promise((done) => request(() => done(performance.now())));
@@ -60,10 +65,28 @@
         while (painted.last <= applied);
         times.push(painted.last - start);
       }
-      slider.dispatchEvent(new MouseEvent("dblclick"));
+      slider.value = before;
+      slider.dispatchEvent(new Event("input", { bubbles: true }));
     }
     return times;
   };
 
-  window.bench = { loadTimes, frameTimes, sliderTimes };
+  /** Moves the last slider to a fifth of its range, and returns the times to the coarse and to the final curves. */
+  const curveTimes = async () => {
+    await settled();
+    const until = async (test) => {
+      while (!test(visible(".curve").map((curve) => curve.dataset.progress))) await sleep(10);
+      return performance.now();
+    };
+    const slider = visible("[type=range]").at(-1);
+    slider.value = Number(slider.min) + 0.2 * (slider.max - slider.min);
+    const start = performance.now();
+    slider.dispatchEvent(new Event("input", { bubbles: true }));
+    await until((all) => all.includes("pending"));
+    const coarse = await until((all) => !all.includes("pending"));
+    const final = await until((all) => all.every((progress) => progress === "final"));
+    return { "coarse curves": coarse - start, "final curves": final - start };
+  };
+
+  window.bench = { loadTimes, frameTimes, sliderTimes, curveTimes };
 }

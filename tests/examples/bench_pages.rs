@@ -41,7 +41,9 @@ fn main() -> io::Result<()> {
         let ratios = times.iter().zip(before).map(|((name, now), (_, before))| {
             (format!("{name} relative to the baseline"), now / before, "times")
         });
-        let times = times.iter().map(|&(name, time)| (name.to_owned(), time, "ms"));
+        let curves = entry.sampler.map(|_| curves(&site, entry));
+        let times = times.iter().chain(curves.iter().flatten());
+        let times = times.map(|&(name, time)| (name.to_owned(), time, "ms"));
         for (name, value, unit) in times.chain(ratios) {
             print(&format!("{name}, {}", entry.id), value, unit);
             let largest = worst.entry((name, unit)).or_insert(value);
@@ -113,13 +115,17 @@ fn loading(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
 }
 
 /// Returns the 95th percentiles of a frame's script time and of the time from a slider's move to
-/// the new picture. Both are measured in the default run, at the moment that a static image shows.
+/// the new picture. Frames are measured in the default run, from the moment that a static image
+/// shows. Sliders are measured in the page's opening.
 fn responding(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
     let mut figure = entry.open(&Link::default());
     while figure.work(image::SLICE) {}
-    let address = format!("{site}{}/?v=1&t={}", entry.id, figure.representative_time());
+    let opening = format!("{site}{}/", entry.id);
+    let default = format!("{opening}?v=1&t={}", figure.representative_time());
     let browser = instrumented_browser();
-    [("frame p95", "frameTimes"), ("slider p95", "sliderTimes")].map(|(name, function)| {
+    let measurements =
+        [("frame p95", "frameTimes", default), ("slider p95", "sliderTimes", opening)];
+    measurements.map(|(name, function, address)| {
         browser.open(&address);
         let times = browser.run_async(&format!("return bench.{function}()"), &[]);
         let times = times.as_array().expect("a list of times").iter();
@@ -127,4 +133,13 @@ fn responding(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
         times.sort_by(f64::total_cmp);
         (name, times.get(times.len() * 95 / 100).copied().unwrap_or(0.0))
     })
+}
+
+/// Returns the times from the first change of an opening to its coarse and to its final curves. They
+/// include the start of the workers.
+fn curves(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
+    let browser = instrumented_browser();
+    browser.open(&format!("{site}{}/", entry.id));
+    let times = browser.run_async("return bench.curveTimes()", &[]);
+    ["coarse curves", "final curves"].map(|name| (name, times[name].as_f64().expect("a time")))
 }

@@ -206,7 +206,7 @@ impl Curves {
     }
 
     /// Returns the seed of a typical run at the present settings, once their sample is complete. A
-    /// run is typical if it is as close to the medians as half of the runs are. The seed
+    /// run is typical if it is among the quarter that is closest to the medians. The seed
     /// `preferred` is returned if its run is typical.
     #[must_use]
     pub fn typical_seed(&self, preferred: u32) -> Option<u32> {
@@ -221,12 +221,14 @@ impl Curves {
                 continue;
             };
             let scale = statistics.p99.max(f64::MIN_POSITIVE);
+            // Whether an event occurs at all matters more than how often it does.
+            let kind = |value: f64| f64::from(u8::from((value > 0.0) != (statistics.p50 > 0.0)));
             for (distance, value) in distances.iter_mut().zip(values) {
-                *distance += value.map_or(1.0, |it| (it - statistics.p50).abs() / scale);
+                *distance += value.map_or(2.0, |it| kind(it) + (it - statistics.p50).abs() / scale);
             }
         }
         let closer = |run: usize| distances.iter().filter(|it| **it < distances[run]).count();
-        let is_typical = |seed: &u32| closer(*seed as usize - 1) < RUNS / 2;
+        let is_typical = |seed: &u32| closer(*seed as usize - 1) < RUNS / 4;
         let best = (0..RUNS).find(|run| closer(*run) == 0)? as u32 + 1;
         Some(Some(preferred).filter(is_typical).unwrap_or(best))
     }

@@ -38,6 +38,8 @@ const GOALS: &[(&str, GoalDirection, f64)] = &[
     ("page: live, worst page", GoalDirection::Less, 2_000.0),
     ("page: frame p95, worst page", GoalDirection::Less, 8.0),
     ("page: slider p95, worst page", GoalDirection::Less, 50.0),
+    ("page: coarse curves, worst page", GoalDirection::Less, 500.0),
+    ("page: final curves, worst page", GoalDirection::Less, 3_000.0),
     ("element: still", GoalDirection::Less, 150.0),
     ("element: live", GoalDirection::Less, 400.0),
     ("element: script in a frame p95, computing", GoalDirection::Less, 4.0),

@@ -7,6 +7,7 @@ mod check;
 mod circumstances;
 mod compare;
 mod controls;
+mod curves;
 mod detectors;
 mod determinism;
 mod draft;

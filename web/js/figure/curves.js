@@ -92,7 +92,7 @@ export class Curves {
     this.#sampler.suspend();
     // A slider's own value does not affect its curve.
     for (const { id, chart } of this.#sliders) if (!(isDragged && id === this.#active)) chart.dataset.progress = "pending";
-    this.#figure.panel.sample.dataset.progress = "pending";
+    this.#figure.panel.estimate.dataset.progress = "pending";
     clearTimeout(this.#resumeTimer);
     this.#resumeTimer = setTimeout(() => this.#resume(), isFirst ? 0 : RESUME_DELAY);
   }
@@ -143,9 +143,9 @@ export class Curves {
 
   /** @param {CurvesView | undefined} view */
   #showSentence(view) {
-    const { sample } = this.#figure.panel;
+    const { estimate } = this.#figure.panel;
     if (view && !view.unavailable && !view.clauses.length) return;
-    sample.dataset.progress = "final";
+    estimate.dataset.progress = "final";
     const clauses = (view?.clauses ?? []).flatMap(({ text: words, colour, filled }, index) => {
       const symbol = h(filled ? "i.filled" : "i", { "aria-hidden": "true" });
       symbol.style.setProperty("color", `var(--${colour})`);
@@ -153,7 +153,7 @@ export class Curves {
       const [first, ...rest] = words.split(" ");
       return [index ? ", and " : " ", h("span", {}, symbol, first), rest.map((word) => ` ${word}`).join("")];
     });
-    sample.replaceChildren(view?.lead ?? "", ...clauses, clauses.length ? "." : "");
+    estimate.replaceChildren(view?.lead ?? "", ...clauses, clauses.length ? "." : "");
   }
 }
 

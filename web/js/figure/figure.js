@@ -102,7 +102,7 @@ export class Figure extends EventTarget {
     this.stage.pin.append(this.guide.el);
     /** The folded parts of the side panel. */
     this.sections = h("div.sections", {}, section("More settings", this.stage.tools, this.controls.more), this.panel.el);
-    this.side = h("div.side", {}, this.panel.headline.el, this.panel.sample, this.controls.el, this.stage.deeds, this.sections);
+    this.side = h("div.side", {}, this.panel.headline.el, this.panel.estimate, this.controls.el, this.stage.deeds, this.sections);
     root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.side, this.transport.el), this.voice.el);
     this.#start(link);
     follow(this);

@@ -26,7 +26,7 @@ export class Panel {
       ({ settings }) => settings.forEach(([id, value]) => adjustParameter(figure, id, value)),
     );
     /** The measure of the sliders' curves at the present settings. `curves.js` fills it. */
-    this.sample = h("p.sample", { hidden: !figure.entry.curves });
+    this.estimate = h("p.estimate", { hidden: !figure.entry.curves });
     this.el = section("All checks", this.chips, h("table", {}, h("caption.hide", {}, "Metrics"), this.metrics));
     /** @type {(() => void) | null} called before a verdict is opened */
     this.onOpen = null;

@@ -14,11 +14,11 @@ pub fn diagrams() -> String {
 }
 
 fn diagram(entry: &Entry) -> String {
-    let Entry { id, title, purpose, specs, texts, views, .. } = entry;
+    let Entry { id, title, purpose, specs, texts, .. } = entry;
     let presets = &lessons::of(id).examples;
     let mut out = format!("\n## `{id}`\n\n**{title}.** {purpose}\n");
     let views: Vec<_> =
-        views.iter().map(|view| format!("`{}` ({})", view.id, view.label)).collect();
+        entry.tabs().map(|view| format!("`{}` ({})", view.id, view.label)).collect();
     let _ = writeln!(out, "\n**Views:** {}.", views.join(", "));
     let verdicts: Vec<_> = verdicts::ids(entry).iter().map(|id| format!("`{id}`")).collect();
     let _ = writeln!(out, "\n**Verdicts:** {}.", verdicts.join(", "));

@@ -20,6 +20,7 @@ fn links_and_runs(name: &str) -> Option<String> {
         "interventions" => count(sim::INPUTS_MAX),
         "processes" => count(machine::NODES_MAX),
         "run-events" => count(run.events),
+        "sampled-run-events" => count(figure::curves::sampling::EVENTS_MAX),
         "run-history" => count(diagrams::kit::HISTORY_MAX),
         "messages-in-flight" => count(run.in_flight),
         "paused-backlog" => count(run.backlog),

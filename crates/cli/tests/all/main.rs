@@ -5,6 +5,7 @@ mod cli;
 mod closed_pipe;
 mod compare;
 mod completions;
+mod curve;
 mod earlier_versions;
 mod encodings;
 mod examples;

@@ -48,7 +48,7 @@ impl Sampled {
     pub fn note(self) -> &'static str {
         match self {
             Self::Typical(_) => {
-                "These settings derail the scripted example, so you see a typical run of the sample."
+                "With these settings the example no longer plays out, so this is a typical run."
             }
             Self::Chosen => "This is one of the runs that were sampled for the curve.",
         }

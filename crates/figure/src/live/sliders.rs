@@ -3,7 +3,7 @@
 use super::LiveFigure;
 use crate::curves::sampling::set_seed;
 use crate::curves::{ChartTarget, CurvePlan, CurvePoint, Curves, RUNS, SliderCurve, grid};
-use crate::diagram::Diagram;
+use crate::diagram::{Diagram, RunAt};
 use crate::link_inputs::valid_inputs;
 use crate::run::{InputOf, Notation, Run};
 use crate::{Action, Figure, MenuItem, VerdictStatus};
@@ -161,17 +161,24 @@ impl<D: Diagram> LiveFigure<D> {
         self.want(self.decisive_time());
     }
 
-    /// Returns the time shortly after the violation that the run's final result reports. If that
-    /// result reports none, the end of the run shows it best.
+    /// Returns the time shortly after the violation that the run's final result reports. A result
+    /// that goes on counting, such as failed requests, says more in the middle of the run. Without
+    /// a violation, the end shows the result best.
     fn decisive_time(&self) -> Time {
-        let (end, diagram) = (self.end(), &self.diagram);
-        let at = crate::diagram::RunAt { now: end, ..self.at() };
-        let verdicts = diagram.verdicts(at);
-        let reported = diagram.headline(at, &verdicts, &diagram.metrics(at)).verdict;
+        let result_at = |now| {
+            let at = RunAt { now, ..self.at() };
+            let verdicts = self.diagram.verdicts(at);
+            (self.diagram.headline(at, &verdicts, &self.diagram.metrics(at)), verdicts)
+        };
+        let end = self.end();
+        let (result, verdicts) = result_at(end);
         let violation = verdicts
             .iter()
-            .find(|it| Some(it.id) == reported && it.standing == VerdictStatus::Violated);
-        let since = violation.and_then(|verdict| verdict.since);
-        since.map_or(end, |since| end.min(since + Time::us(end.as_us() / 50)))
+            .find(|it| Some(it.id) == result.verdict && it.standing == VerdictStatus::Violated);
+        let Some(since) = violation.and_then(|verdict| verdict.since) else { return end };
+        let hundredth = Time::us(end.as_us() / 100);
+        let early = end.min(since + hundredth * 2);
+        let middle = early.max(hundredth * 60);
+        if result_at(early).0 == result_at(middle).0 { early } else { middle }
     }
 }

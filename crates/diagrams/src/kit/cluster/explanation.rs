@@ -25,6 +25,8 @@ struct Failures {
     finished: usize,
     /// The number of requests that have failed.
     all: usize,
+    /// The failed requests that got no answer. The others were refused.
+    timeouts: usize,
     /// The failed requests during which no link was cut and no replica was down or paused.
     without_fault: usize,
     /// The failed requests during which the client's own replica was down.
@@ -49,6 +51,7 @@ impl Failures {
             let first = wirings.partition_point(|it| it.at <= invoked).saturating_sub(1);
             let was_cut = wirings[first..].iter().any(|it| it.cut && it.at <= ended);
             failures.all += 1;
+            failures.timeouts += usize::from(outcome == Outcome::Unknown);
             failures.without_fault += usize::from(!was_cut && absent.clone().next().is_none());
             let home = report.home(id.client);
             failures.at_crashed_replica +=
@@ -105,11 +108,11 @@ pub fn of_failures<S: ObservableStore>(
         let settings = longer_waits(params, round_trip, Time::ZERO);
         return Some(Explanation { cause, cure: cure("Raise the request timeout", settings) });
     }
-    if let Some((spec, loss)) = loss.filter(|_| failures.without_fault > 0) {
+    if let Some((spec, loss)) = loss.filter(|_| failures.timeouts > 0) {
         let cause = format!(
-            "The network loses {} of all messages, so {} fail even without a partition or a crash.",
+            "The network loses {} of all messages, and {} get no answer in time.",
             spec.display(loss),
-            failures.share(failures.without_fault),
+            failures.share(failures.timeouts),
         );
         let attempts = setting(params, "tries").filter(|(_, tries)| *tries < MANY_ATTEMPTS);
         let settings = attempts.map(|(spec, _)| (spec.id, spec.text(MANY_ATTEMPTS)));
