@@ -12,6 +12,8 @@
 //! - `trials` measures one design, and `load` counts the messages per replica.
 //! - `measurement` holds the results of one design, and compares two designs.
 //! - `designs` schedules the measurements and computes the frontier.
+//! - `ranking` decides if the user's design is on the frontier, and explains that result.
+//! - `measure` samples the user's design for the sliders' curves.
 //! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
 //! - `text_alternative` presents the chart as a table.
 //! - `target` lists the objects that a user can point at.
@@ -22,11 +24,13 @@ mod designs;
 mod load;
 mod measurement;
 mod plans;
+mod ranking;
 mod trials;
 
 mod bounds;
 mod diagram;
 mod draw;
+mod measure;
 mod params;
 mod target;
 mod text_alternative;

@@ -8,6 +8,7 @@
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the verdicts and metrics.
 //! - `params` declares the parameters.
+//! - `measure` defines the median read, for the result and for the sliders' curves.
 //! - `costs` measures every way of reading and writing, and checks its guarantee.
 //! - `transactions` sets up the run for transactions over two shards, and `request_order` sorts
 //!   its requests.
@@ -19,6 +20,7 @@ mod costs;
 mod curve;
 mod diagram;
 mod draw;
+mod measure;
 mod params;
 mod request_order;
 mod route;

@@ -44,6 +44,8 @@ pub struct Spec {
     /// True if the parameter injects a fault. Its smallest value or first option disables the
     /// fault.
     pub fault: bool,
+    /// True if the parameter is a rate in percent that is displayed as a factor: 400 as "4×".
+    pub factor: bool,
 }
 
 /// The type and unit of a parameter's values.
@@ -112,7 +114,7 @@ impl Spec {
         let help = crate::help(help);
         let (scale, when) = (Scale::Linear, None);
         let (label, min, link_max) = (id, 0, max);
-        let (group, hidden, fault) = ("", false, false);
+        let (group, hidden, fault, factor) = ("", false, false, false);
         Self {
             id,
             label,
@@ -128,6 +130,7 @@ impl Spec {
             group,
             hidden,
             fault,
+            factor,
         }
     }
 
@@ -196,6 +199,13 @@ impl Spec {
     #[must_use]
     pub const fn fault(mut self) -> Self {
         self.fault = true;
+        self
+    }
+
+    /// Displays a rate in percent as a factor (`factor`). Links keep the percentage.
+    #[must_use]
+    pub const fn factor(mut self) -> Self {
+        self.factor = true;
         self
     }
 

@@ -59,6 +59,7 @@ impl Spec {
                 with_unit(decimal(value, decimals), if unit == "us" { "µs" } else { unit })
             }
             Kind::Share => decimal(value, 4) + " %",
+            Kind::Rate { .. } if self.factor => decimal(value, 5) + "×",
             Kind::Rate { unit } => with_unit(decimal(value, 3), unit),
             Kind::Switch | Kind::Seed => self.text(value),
             Kind::Choice(options) => {
@@ -83,7 +84,10 @@ impl Spec {
             Kind::Count { unit } => number(without_unit(plain, unit), 0),
             Kind::Duration => duration(plain, 3),
             Kind::Share => number(plain.strip_suffix('%').unwrap_or(plain), 4),
-            Kind::Rate { unit } => number(without_unit(plain, unit), 3),
+            Kind::Rate { unit } => match plain.strip_suffix(['×', 'x']).filter(|_| self.factor) {
+                Some(factor) => number(factor, 5),
+                None => number(without_unit(plain, unit), 3),
+            },
             Kind::Switch => switch(plain).map(u64::from).map(Number::exactly),
             Kind::Choice(options) => {
                 let named = |o: &crate::Opt| o.id == plain || self::plain(o.label) == plain;
@@ -99,6 +103,7 @@ impl Spec {
             Kind::Count { .. } | Kind::Seed => "a whole number",
             Kind::Duration => "a duration like 250us, 20ms or 1.5s",
             Kind::Share => "a percentage like 2%",
+            Kind::Rate { .. } if self.factor => "a factor like 2x",
             Kind::Rate { .. } => "a number like 0.5",
             Kind::Switch => "on or off",
             Kind::Choice(options) => {

@@ -153,10 +153,25 @@ impl Designs {
         true
     }
 
+    /// Returns the designs that can beat others: those whose values on both axes are known. With
+    /// `linearizable`, only linearizable designs compete. No design does if chance decides.
+    pub fn rivals(
+        &self,
+        axes: [Axis; 2],
+        linearizable: bool,
+    ) -> impl Iterator<Item = &Measurement> {
+        let is_ranked = self.params.as_ref().is_none_or(|params| !params.set.is_left_to_chance());
+        self.measured().filter(move |one| {
+            is_ranked
+                && (one.linearizable || !linearizable)
+                && axes.iter().all(|axis| one.known(*axis).is_some())
+        })
+    }
+
     /// Returns the designs that have the best means and that no design beats, from left to right.
     /// With `linearizable`, only linearizable designs compete.
     pub fn frontier(&self, axes: [Axis; 2], linearizable: bool) -> Vec<&Measurement> {
-        let rivals = || self.measured().filter(|one| one.linearizable || !linearizable);
+        let rivals = || self.rivals(axes, linearizable);
         let mut unbeaten: Vec<&Measurement> = Vec::new();
         for one in rivals() {
             if !unbeaten.iter().any(|other| other.has_better_means(one, axes)) {
@@ -175,9 +190,8 @@ impl Designs {
     /// Returns a design that beats the user's. It prefers a design on the frontier, then the
     /// fewest changes, then the largest improvement.
     pub fn better(&self, axes: [Axis; 2]) -> Option<&Measurement> {
-        let own = self.own()?;
-        let as_safe = |one: &&Measurement| one.linearizable || !own.linearizable;
-        let better = self.measured().filter(as_safe).filter(|one| one.beats(own, axes));
+        let own = self.own().filter(|own| own.has_place(axes))?;
+        let better = self.rivals(axes, own.linearizable).filter(|one| one.beats(own, axes));
         let ratio = |one: &Measurement, axis| one.value(axis) / own.value(axis).max(1e-3);
         let score = |one| ((ratio(one, axes[0]) + ratio(one, axes[1])) * 1e6) as u64;
         let frontier = self.frontier(axes, own.linearizable);
@@ -235,6 +249,7 @@ fn indices(regions: &[usize]) -> Vec<u8> {
 
 #[cfg(test)]
 mod tests {
+    use super::super::measurement::{AXES, Coverage};
     use super::*;
 
     fn design(values: [f32; 2], give: f32) -> Measurement {
@@ -244,6 +259,7 @@ mod tests {
         Measurement {
             plan,
             values: [read, write, none, none, none, none, none, none],
+            coverage: [Coverage::Complete; AXES],
             linearizable: true,
         }
     }

@@ -3,25 +3,30 @@
 use super::ENTRY;
 use super::designs::DesignCache;
 use super::draw::Chart;
+use super::measure;
+use super::measurement::Coverage;
 use super::params::{Axis, Params};
 use super::plans;
+use super::ranking::Rank;
 use super::store::AnyStore;
 use super::target::FrontierTarget;
 use super::text_alternative;
+use super::trials::Period;
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, draw_views};
 use crate::kit::setups;
+use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Claim, Entry, Frame, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict,
-    VerdictStatus,
+    Action, Claim, Entry, Explanation, Frame, Headline, MenuItem, Metric, TextAlternative, Tone,
+    Verdict, VerdictStatus,
 };
 use machine::Time;
 use params::Warning;
-use protocols::store::client::Op;
 use scene::chart::format_short;
 use scene::{Scene, Target};
+use sim::Input;
 
 /// The verdict that no other design beats the user's.
 pub const FOUND: Claim = ("frontier", "on the frontier");
@@ -73,6 +78,38 @@ impl ClusterDiagram for Frontier {
         issues
     }
 
+    fn measure(params: &Params) -> Measure {
+        measure::measure(&params.set)
+    }
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        measure::make_steady(&mut params.set);
+        inputs.clear();
+    }
+
+    fn sample(params: &Params, _: Vec<Input>, events: u64) -> Sample {
+        measure::sample(params, events)
+    }
+
+    fn prepare_sampled_run(shown: &Params, params: &mut Params, _: &mut Vec<Input>) {
+        params.set.length = shown.set.length;
+    }
+
+    fn explanation(
+        &self,
+        params: &Params,
+        _: &Run<AnyStore>,
+        _: &ClusterReport<'_>,
+    ) -> Option<Explanation> {
+        let designs = self.designs.get(params);
+        Rank::of(params, &designs).explanation(params, &designs)
+    }
+
+    /// A partition affects only the main run, which the chart does not show.
+    fn partition_label(_: &Params, _: String) -> Option<String> {
+        None
+    }
+
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let (x, y) = (before.set.x, before.set.y);
         let mut same = after.clone();
@@ -114,25 +151,17 @@ impl ClusterDiagram for Frontier {
     fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
         let designs = self.designs.get(params);
         let own = designs.own();
-        let ids = [
-            "own-read",
-            "own-write",
-            "own-stale",
-            "own-lost",
-            "own-load",
-            "own-stored",
-            "own-asked",
-            "own-honest",
-        ];
-        let mut readout: Vec<Metric> = ids
-            .into_iter()
-            .zip(Axis::ALL)
-            .map(|(id, axis)| {
-                let value = own.and_then(|own| own.known(*axis));
-                let metric = Metric::new(id, axis.label(), value).unit(axis.unit()).decimals(1);
-                metric.note(if axis.is_configured() { "configured" } else { "" }).auxiliary()
-            })
-            .collect();
+        let metric = |&axis: &Axis| {
+            let note = match own.filter(|own| own.is_lower_bound(axis)) {
+                Some(own) => format!("{} ms, because a request got no answer", own.text(axis)),
+                None if axis.is_configured() => "configured".to_owned(),
+                None => String::new(),
+            };
+            let metric =
+                Metric::new(axis.metric_id(), axis.label(), own.and_then(|it| it.known(axis)));
+            metric.unit(axis.unit()).decimals(1).note(note).auxiliary()
+        };
+        let mut readout: Vec<Metric> = Axis::ALL.iter().map(metric).collect();
         let (done, all) = (designs.measured().count(), designs.count());
         let tried = Metric::count("tried", "designs measured", done as u64);
         readout.push(tried.note(format!("of {all}")).auxiliary());
@@ -144,48 +173,26 @@ impl ClusterDiagram for Frontier {
         &self,
         params: &Params,
         known: &ClusterReport<'_>,
-        verdicts: &[Verdict],
+        _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        let (designs, axes) = (self.designs.get(params), [params.set.x, params.set.y]);
-        if let Some((own, better)) = designs.own().zip(designs.better(axes)) {
-            let gain = |axis| (own.value(axis) - better.value(axis)) / own.value(axis).max(1e-3);
-            let axis = axes[usize::from(gain(axes[1]) > gain(axes[0]))];
-            let [from, to] = [own, better].map(|one| format_short(one.value(axis)));
-            let (label, unit) = (axis.label(), axis.unit());
-            let sentence =
-                format!("A better design reduces the {label} from {from} to {to} {unit}.");
-            return Headline::of(&verdicts[0], "Behind the frontier", sentence);
+        let designs = self.designs.get(params);
+        if let Some(result) = Rank::of(params, &designs).headline(params, &designs) {
+            return result;
         }
-        if let Some(percent) = designs.progress() {
-            let own = axes.into_iter().zip(self.own_values(params, known));
-            let sentence = match own.filter_map(|(axis, value)| Some((axis, value?))).next_back() {
-                Some((axis, value)) => {
-                    format!(
-                        "The {} of your design is {} {}.",
-                        axis.label(),
-                        format_short(value),
-                        axis.unit()
-                    )
-                }
-                None => {
-                    format!("Your design is being compared with {} others.", designs.count() - 1)
-                }
-            };
-            return Headline::new(Tone::Waiting, format!("Measuring: {percent} %"), sentence);
-        }
-        let is_linearizable = designs.own().is_some_and(|own| own.linearizable);
-        let count =
-            designs.measured().filter(|one| one.linearizable || !is_linearizable).count() - 1;
-        let sentence = match is_linearizable {
-            true => format!(
-                "None of the {count} other linearizable designs clearly beats yours. Equal designs share a dot."
-            ),
-            false => format!(
-                "None of the {count} other designs clearly beats yours, but yours is not linearizable."
-            ),
+        let is_exact = |axis| designs.own().is_none_or(|own| !own.is_lower_bound(axis));
+        let own = params.set.axes().into_iter().zip(self.own_values(params, known));
+        let mut own =
+            own.filter_map(|(axis, value)| Some((axis, value.filter(|_| is_exact(axis))?)));
+        let sentence = match own.next_back() {
+            Some((axis, value)) => {
+                let (label, value, unit) = (axis.label(), format_short(value), axis.unit());
+                format!("The {label} of your design is {value} {unit}.")
+            }
+            None => format!("Your design is being compared with {} others.", designs.count() - 1),
         };
-        Headline::of(&verdicts[0], "On the frontier", sentence)
+        let percent = designs.progress().unwrap_or(100);
+        Headline::new(Tone::Waiting, format!("Measuring: {percent} %"), sentence)
     }
 
     fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
@@ -235,47 +242,29 @@ pub fn least(params: &Params) -> f64 {
 }
 
 impl Frontier {
-    /// Returns the values of the user's design on the two axes. Until that design is measured, its
+    /// Returns the place of the user's design on the two axes. Until that design is measured, its
     /// latencies come from the main run.
     fn own_values(&self, params: &Params, known: &ClusterReport<'_>) -> [Option<f64>; 2] {
-        let (designs, axes) = (self.designs.get(params), [params.set.x, params.set.y]);
+        let (designs, set) = (self.designs.get(params), &params.set);
         if let Some(own) = designs.own() {
-            return axes.map(|axis| own.known(axis));
+            return set.axes().map(|axis| own.at_least(axis));
         }
-        if !axes.iter().all(|axis| matches!(axis, Axis::Read | Axis::Write)) {
+        if !set.axes().into_iter().all(Axis::is_latency) {
             return [None; 2];
         }
-        axes.map(|axis| {
-            let all = known.operations().iter();
-            let chosen = all.filter(|it| matches!(it.op, Op::Write(..)) == (axis == Axis::Write));
-            let slowest = chosen.filter_map(|it| Some(it.ended? - it.invoked)).max()?;
-            Some(slowest.as_us() as f64 / 1_000.0)
+        let (history, users) = (known.history(), params.told.sites().clients.len());
+        // The main run may not be computed to its end yet.
+        let until = history.ops().last().map_or(Time::ZERO, |last| last.invoked);
+        let period = Period { ops: history.ops(), until, users, timeout: set.clients.timeout };
+        set.axes().map(|axis| {
+            let (slowest, coverage) = period.slowest(axis == Axis::Write);
+            (coverage == Coverage::Complete).then_some(slowest)
         })
     }
 
     /// Returns the verdict on whether the user's design is on the frontier.
     fn standing(&self, params: &Params) -> Verdict {
         let designs = self.designs.get(params);
-        let (done, all) = (designs.measured().count(), designs.count());
-        let verdict = |label: &str, standing, why| Verdict::new(FOUND.0, label, standing, why);
-        let Some(own) = designs.own() else {
-            let why = "Your design is being measured.".to_owned();
-            return verdict("frontier: being measured", VerdictStatus::Unknown, why);
-        };
-        let Some(better) = designs.better([params.set.x, params.set.y]) else {
-            let none = if own.linearizable { "no linearizable design" } else { "none" };
-            let so_far = if done < all { " so far" } else { "" };
-            let why = format!(
-                "Of the {done} designs measured{so_far}, {none} is clearly better on one axis \
-                 and at least tied on the other."
-            );
-            let standing = if done < all { VerdictStatus::Unknown } else { VerdictStatus::Holds };
-            let label = if done < all { "unbeaten so far" } else { FOUND.1 };
-            return verdict(label, standing, why);
-        };
-        let what = better.plan.in_words(&params.told.sites().matrix);
-        let why =
-            format!("Another design is better on one axis and at least tied on the other: {what}.");
-        verdict("behind the frontier", VerdictStatus::Violated, why)
+        Rank::of(params, &designs).verdict(params, &designs)
     }
 }

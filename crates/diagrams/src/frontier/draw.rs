@@ -159,7 +159,7 @@ impl Canvas<'_> {
     }
 
     fn is_visible(&self, one: &Measurement) -> bool {
-        (0..2).all(|at| one.value(self.axes[at]) <= self.ends[at])
+        one.has_place(self.axes) && (0..2).all(|at| one.value(self.axes[at]) <= self.ends[at])
     }
 
     fn add_hit(&mut self, target: FrontierTarget, label: &str, rect: Rect, symbol: &'static str) {
@@ -183,7 +183,8 @@ impl Canvas<'_> {
     }
 
     fn has_values(&self, axis: Axis) -> bool {
-        self.chart.designs.own().is_none_or(|own| own.known(axis).is_some())
+        let designs = self.chart.designs;
+        designs.own().is_none() || designs.measured().any(|one| one.at_least(axis).is_some())
     }
 
     fn draw_axes(&mut self) {
@@ -315,8 +316,9 @@ impl Canvas<'_> {
     /// Returns a line of a label with the times of a design, if both axes show times.
     fn times(&self, one: &Measurement) -> String {
         let [x, y] = self.axes.map(|axis| {
-            let value = format_short(one.known(axis).filter(|_| axis.is_time())?);
-            Some(format!("{} {value} ms", axis.label().strip_prefix("slowest ")?))
+            let value = format_short(one.at_least(axis).filter(|_| axis.is_time())?);
+            let sign = if one.is_lower_bound(axis) { "≥ " } else { "" };
+            Some(format!("{} {sign}{value} ms", axis.label().strip_prefix("slowest ")?))
         });
         x.zip(y).map(|(x, y)| format!("\n{x}, {y}")).unwrap_or_default()
     }
@@ -324,10 +326,15 @@ impl Canvas<'_> {
     /// Draws the user's design, and an arrow to a better one.
     fn draw_own(&mut self) {
         let Chart { params, designs, own, .. } = self.chart;
-        if *own == [None; 2] {
+        let [Some(x), Some(y)] = *own else {
+            if designs.own().is_some() {
+                let (text, at) =
+                    ("Your design\ntoo few data to place it", self.plot.point(0.5, 0.7));
+                self.plot.draw_label(self.scene, (text, Token::Blue), &[at], Point::new(0.0, 1.0));
+            }
             return;
-        }
-        let at = self.point(own.map(|value| value.unwrap_or(0.0)));
+        };
+        let at = self.point([x, y]);
         let rect = Rect::around(at, 10.0, 10.0);
         self.plot.taken.push(rect);
         if let Some((own, better)) = designs.own().zip(self.better) {
@@ -374,6 +381,12 @@ impl Canvas<'_> {
         if let Some(percent) = progress {
             let (text, at) = (format!("Measuring: {percent} %"), self.plot.point(0.0, 1.0));
             self.plot.draw_label(self.scene, (&text, Token::Ink), &[at], Point::new(6.0, 6.0));
+        }
+        if self.chart.params.set.is_left_to_chance() {
+            let text = "No frontier\nluck decides the order";
+            let anchors = [0.9, 0.6, 0.4].map(|y| self.plot.point(0.25, y));
+            self.plot.has_plates = true;
+            self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(0.0, 1.0));
         }
         let (bounds, style) = (self.scene.bounds(), self.plot.text);
         if let Some(top) = top {

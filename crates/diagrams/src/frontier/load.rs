@@ -28,10 +28,10 @@ impl LoadCounter {
         Self { until, under_way: Vec::new(), caused: false, requests: 0, handled }
     }
 
-    /// Messages for each request at the busiest replica.
-    pub fn at_the_busiest(&self) -> f64 {
+    /// Messages for each request at the busiest replica, or `None` if there was no request.
+    pub fn at_the_busiest(&self) -> Option<f64> {
         let most = self.handled.iter().max().copied().unwrap_or_default();
-        f64::from(most) / f64::from(self.requests.max(1))
+        (self.requests > 0).then(|| f64::from(most) / f64::from(self.requests))
     }
 
     fn count(&mut self, node: NodeId) {

@@ -36,6 +36,25 @@ impl Axis {
         matches!(self, Self::Writes | Self::Reads | Self::Honest)
     }
 
+    /// Returns the id of the metric for the user's design.
+    pub fn metric_id(self) -> &'static str {
+        match self {
+            Self::Read => "own-read",
+            Self::Write => "own-write",
+            Self::Stale => "own-stale",
+            Self::Lost => "own-lost",
+            Self::Load => "own-load",
+            Self::Writes => "own-stored",
+            Self::Reads => "own-asked",
+            Self::Honest => "own-honest",
+        }
+    }
+
+    /// Returns true if the value is the latency of the slowest request.
+    pub fn is_latency(self) -> bool {
+        matches!(self, Self::Read | Self::Write)
+    }
+
     /// Returns true if the value is a duration.
     pub fn is_time(self) -> bool {
         matches!(self, Self::Read | Self::Write | Self::Stale)
@@ -90,6 +109,21 @@ params! {
         "len" length: Duration = secs(10), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
+    }
+}
+
+impl Settings {
+    /// Returns the horizontal and the vertical axis.
+    pub fn axes(&self) -> [Axis; 2] {
+        [self.x, self.y]
+    }
+
+    /// Returns true if random faults decide which designs look best. One lost message or one crash
+    /// determines a run's slowest request, and a single run has no confidence interval.
+    pub fn is_left_to_chance(&self) -> bool {
+        let is_noisy = |axis: Axis| axis.is_latency() || (self.runs == 1 && !axis.is_configured());
+        (self.network.loss > Ratio::ZERO || self.faults.crashes > 0)
+            && self.axes().into_iter().any(is_noisy)
     }
 }
 

@@ -1,27 +1,33 @@
 //! Measures one design in several auxiliary runs.
 
 use super::load::LoadCounter;
-use super::measurement::{AXES, Measurement};
+use super::measurement::{AXES, Coverage, Measurement};
 use super::params::{Axis, Params};
 use super::plans::Plan;
 use super::store::{self, AnyStore, ReplicaRequirements};
 use crate::kit::batch::{AuxiliaryRun, Batch};
 use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
 use crate::kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Trial};
+use crate::kit::geography::UNSCALED;
 use crate::kit::setups;
 use check::analysis::statistics::{mean, student_t_quantile};
 use check::history::staleness::staleness;
 use check::{Budget, Op, OpStatus, Register, RegisterOp};
-use machine::{NodeId, Ratio, Time};
-use sim::{Input, Intervention, Observer, SimEvent};
+use figure::curves::percent;
+use machine::{NodeId, NodeSet, Ratio, Time};
+use sim::{Input, Intervention, Observer, SimEvent, World};
+
+/// The value of one run on one axis, and its coverage.
+pub type Reading = (f64, Coverage);
+
+const MISSING: Reading = (0.0, Coverage::Missing);
 
 /// The auxiliary runs of one design, one per seed.
 pub struct Trials {
     plan: Plan,
     runs: Batch<u64, Cluster<AnyStore>, TrialObserver>,
-    came_to: Vec<[f64; AXES]>,
+    came_to: Vec<[Reading; AXES]>,
     linearizable: bool,
-    needs: ReplicaRequirements,
     jitter: Ratio,
 }
 
@@ -31,7 +37,6 @@ impl Trials {
         let trials = (0..params.set.runs).map(|run| trial(params, plan, run));
         let trials: Vec<_> = trials.collect();
         Self {
-            needs: store::needs(&trials[0].setup.machine.server),
             plan: plan.clone(),
             runs: Batch::new(trials),
             came_to: Vec::new(),
@@ -42,28 +47,45 @@ impl Trials {
 
     /// Simulates about `events` more events. Returns the measurement once all runs have ended.
     pub fn work(&mut self, events: u32) -> Option<Measurement> {
-        if let Some(AuxiliaryRun { record, end, .. }) = self.runs.work(events) {
-            self.came_to.push(values(&record, end, self.needs));
-            self.linearizable = self.linearizable && is_linearizable(&record.heard);
+        if let Some(run) = self.runs.work(events) {
+            self.came_to.push(readings(&run));
+            self.linearizable = self.linearizable && is_linearizable(&run.record.heard);
         }
         (self.runs.remaining() == 0).then(|| self.sum_up())
     }
 
+    /// Averages the runs that have a value. An axis has no value unless at least half of them do.
     fn sum_up(&self) -> Measurement {
-        let value = |axis: usize| {
-            let all: Vec<f64> = self.came_to.iter().map(|run| run[axis]).collect();
-            let middle = mean(&all).unwrap_or(0.0);
+        let (mut values, mut coverage) = ([(0.0, 0.0); AXES], [Coverage::Missing; AXES]);
+        for (index, axis) in Axis::ALL.iter().enumerate() {
+            let readings = self.came_to.iter().map(|run| run[index]);
+            let present = readings.filter(|reading| reading.1 != Coverage::Missing);
+            let all: Vec<f64> = present.clone().map(|reading| reading.0).collect();
+            let Some(middle) = mean(&all).filter(|_| all.len() * 2 >= self.came_to.len()) else {
+                continue;
+            };
             // A single run has no confidence interval, but jitter still makes its times uncertain.
-            let uncertainty = if all.len() == 1 && Axis::ALL[axis].is_time() {
+            let uncertainty = if all.len() == 1 && axis.is_time() {
                 middle * f64::from(self.jitter.as_ppm()) / 1e6 / 2.0
             } else {
                 interval(&all, middle)
             };
-            (middle as f32, uncertainty as f32)
-        };
-        let values = std::array::from_fn(value);
-        Measurement { plan: self.plan.clone(), values, linearizable: self.linearizable }
+            values[index] = (middle as f32, uncertainty as f32);
+            let mut bounds = present.map(|reading| reading.1);
+            coverage[index] =
+                bounds.find(|it| *it == Coverage::LowerBound).unwrap_or(Coverage::Complete);
+        }
+        Measurement { plan: self.plan.clone(), values, coverage, linearizable: self.linearizable }
     }
+}
+
+/// Simulates the first run of a design. Returns `None` if the run exceeds `events` events.
+pub fn first_run(params: &Params, plan: &Plan, events: u64) -> Option<[Reading; AXES]> {
+    let mut run = trial(params, plan, 0);
+    run.setup.limits.events = events;
+    let mut world = World::new(&run.setup, &mut run.record);
+    world.run(&run.setup, run.end, &mut run.record);
+    (!world.exhausted(&run.setup)).then(|| readings(&run))
 }
 
 /// An observer that records the clients' history and the load on the replicas.
@@ -79,8 +101,8 @@ impl Observer<Cluster<AnyStore>> for TrialObserver {
     }
 }
 
-/// When a region is lost, counted from when clients begin, and how much longer the run lasts.
-const LOST_AFTER: Time = Time::s(3);
+/// The time for which clients send requests before a region is lost, and again afterwards.
+const PERIOD: Time = Time::s(3);
 
 fn trial(
     params: &Params,
@@ -91,7 +113,9 @@ fn trial(
     sites.move_replicas(&plan.regions);
     let set = &params.set;
     let begin = setups::client_start_time(&sites);
-    let (lost, end) = (begin + LOST_AFTER, begin + LOST_AFTER * 2);
+    // A slower network needs a longer period for the same number of requests.
+    let lost = begin + PERIOD * set.network.scale.max(UNSCALED) / UNSCALED;
+    let end = lost + PERIOD;
     let clients = &Clients { pace: Pace::Closed, ..set.clients.clone() };
     let faults = Faults { partition: Partition::None, ..set.faults };
     let servers = sites.servers.len();
@@ -116,33 +140,77 @@ fn trial(
     }
 }
 
-/// What one run came to, by [`Axis`].
-fn values(
-    TrialObserver { heard, load }: &TrialObserver,
-    end: Time,
-    needs: ReplicaRequirements,
-) -> [f64; AXES] {
-    let lost = end - LOST_AFTER;
-    let before = |op: &Op<RegisterOp>| op.ended.is_some_and(|ended| ended < lost);
-    let ms = |time: Time| time.as_us() as f64 / 1_000.0;
-    let ops = heard.history.ops();
-    // Requests that time out count too. Otherwise a design would gain by not answering them.
-    let slow = |writes: bool| {
-        let chosen = ops.iter().filter(|op| before(op) && is_write(op) == writes);
-        chosen.filter_map(|op| Some(op.ended? - op.invoked)).max().map_or(0.0, ms)
-    };
+/// Returns the values of a finished run, by [`Axis`].
+fn readings(run: &AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver>) -> [Reading; AXES] {
+    let (TrialObserver { heard, load }, machine) = (&run.record, &run.setup.machine);
+    let (ops, lost) = (heard.history.ops(), run.end - PERIOD);
+    let (users, timeout) = (machine.workload.clients.into(), machine.workload.timeout);
+    let period = Period { ops, until: lost, users, timeout };
     // A read may return the value of a write that ends later, so only the reads are filtered.
-    let stale = staleness(ops).into_iter().filter(|one| before(&ops[one.read]));
+    let stale = staleness(ops).into_iter().filter(|one| period.has_ended(&ops[one.read]));
     let oldest = stale.filter(|one| one.versions > 0).map(|one| one.behind).max();
+    let oldest = period.has_answered_everyone(false).then(|| oldest.map_or(0.0, ms));
     let after = ops.iter().filter(|op| op.invoked > lost && op.end != OpStatus::Pending);
-    let (failed, all) = after.fold((0_u32, 0_u32), |(failed, all), op| {
-        (failed + u32::from(op.end != OpStatus::Ok), all + 1)
-    });
-    let share = f64::from(failed) / f64::from(all.max(1)) * 100.0;
-    let ReplicaRequirements { writes, reads, honest } = needs;
-    let [writes, reads, honest] = [writes, reads, honest].map(|share| share * 100.0);
-    let (stale, load) = (oldest.map_or(0.0, ms), load.at_the_busiest());
-    [slow(false), slow(true), stale, share, load, writes, reads, honest]
+    let failed = after.clone().filter(|op| op.end != OpStatus::Ok).count();
+    let ReplicaRequirements { writes, reads, honest } = store::needs(&machine.server);
+    let complete = |value: Option<f64>| value.map_or(MISSING, |value| (value, Coverage::Complete));
+    let [writes, reads, honest] = [writes, reads, honest].map(|it| complete(Some(it * 100.0)));
+    let [stale, failed, load] =
+        [oldest, percent(failed as u64, after.count() as u64), load.at_the_busiest()].map(complete);
+    [period.slowest(false), period.slowest(true), stale, failed, load, writes, reads, honest]
+}
+
+/// The requests of a run up to some time.
+pub struct Period<'a> {
+    /// All requests of the run.
+    pub ops: &'a [Op<RegisterOp>],
+    /// The end of the period.
+    pub until: Time,
+    /// The number of clients.
+    pub users: usize,
+    /// The time after which a client gives up.
+    pub timeout: Time,
+}
+
+impl Period<'_> {
+    fn has_ended(&self, op: &Op<RegisterOp>) -> bool {
+        op.end != OpStatus::Pending && op.ended.is_some_and(|ended| ended < self.until)
+    }
+
+    fn requests(&self, writes: bool) -> impl Iterator<Item = &Op<RegisterOp>> {
+        self.ops.iter().filter(move |op| op.invoked < self.until && is_write(op) == writes)
+    }
+
+    fn answered(&self, writes: bool) -> impl Iterator<Item = &Op<RegisterOp>> {
+        self.requests(writes).filter(|op| op.end == OpStatus::Ok && self.has_ended(op))
+    }
+
+    fn has_answered_everyone(&self, writes: bool) -> bool {
+        let users: NodeSet = self.answered(writes).map(|op| NodeId(op.process as u8)).collect();
+        users.len() == self.users
+    }
+
+    /// Returns the latency of the slowest read or write. It needs an answer for every user, because
+    /// the slowest requests come from the most distant one.
+    pub fn slowest(&self, writes: bool) -> Reading {
+        if self.requests(writes).any(|op| op.end != OpStatus::Ok && self.has_ended(op)) {
+            return (ms(self.timeout), Coverage::LowerBound);
+        }
+        let slowest = self.answered(writes).filter_map(|op| Some(op.ended? - op.invoked)).max();
+        let Some(slowest) = slowest.filter(|_| self.has_answered_everyone(writes)) else {
+            return MISSING;
+        };
+        // The period ends in the middle of some requests. Only one that is overdue matters.
+        let open = self.requests(writes).filter(|op| !self.has_ended(op));
+        match open.map(|op| self.until - op.invoked).max() {
+            Some(waited) if waited > slowest * 2 => (ms(waited), Coverage::LowerBound),
+            _ => (ms(slowest), Coverage::Complete),
+        }
+    }
+}
+
+fn ms(time: Time) -> f64 {
+    time.as_us() as f64 / 1_000.0
 }
 
 fn is_write(op: &Op<RegisterOp>) -> bool {

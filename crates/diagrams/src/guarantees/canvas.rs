@@ -210,7 +210,10 @@ impl Canvas<'_> {
                 format!("{crashed} replica{} down", if crashed == 1 { "" } else { "s" })
             }
             (_, Some(value)) => assignment(self.key(at), value),
-            (Role::Cache(_), None) => "empty".to_owned(),
+            (Role::Cache(_), None) => match state.expired(at, self.key(at)) {
+                Some(value) => format!("{} expired", assignment(self.key(at), value)),
+                None => "empty".to_owned(),
+            },
             _ => String::new(),
         }
     }

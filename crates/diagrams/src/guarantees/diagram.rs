@@ -11,6 +11,7 @@ use super::violations::{Findings, Violations};
 use super::{ENTRY, draw, result};
 use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, PropertyViolation, Run,
+    sample,
 };
 use figure::{
     Action, Claim, Entry, Frame, Headline, MenuItem, Metric, RunTarget, TextAlternative, Verdict,
@@ -21,6 +22,7 @@ use params::Warning;
 use protocols::store::client::Op;
 use protocols::store::services::{Flag, Role, Services};
 use scene::{Point, Rect, Scene, Target};
+use sim::Input;
 use std::cell::OnceCell;
 
 /// The claim that the run kept the meet of the services' vectors.
@@ -29,6 +31,9 @@ pub const CEILING: Claim = ("ceiling", "weakest service's guarantees kept");
 pub const COMPOSED: Claim = ("composed", "composed guarantees kept");
 /// The claim that no client missed its own write.
 pub const OWN_WRITES: Claim = ("own-writes", "read your writes");
+
+/// The least time for which clients send requests in a sampled run.
+const SAMPLED_TRAFFIC: Time = Time::s(2);
 
 /// The diagram of composed guarantees.
 #[derive(Default)]
@@ -145,6 +150,16 @@ impl ClusterDiagram for Guarantees {
         Vec::new()
     }
 
+    /// On a slow network, the first election takes so long that the run must be longer too.
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        sample::make_steady(params.set.replicas, params, inputs);
+        params.set.length = params.set.length.max(Self::config(params).begin + SAMPLED_TRAFFIC);
+    }
+
+    fn partition_label(_: &Params, _: String) -> Option<String> {
+        None
+    }
+
     fn on_checked(&mut self, params: &Params, known: Option<&ClusterReport<'_>>) {
         let (whole, network) = (&self.computed(params).1[0], &params.set.network);
         self.findings = known.map(|known| {
@@ -236,11 +251,11 @@ impl ClusterDiagram for Guarantees {
         &self,
         params: &Params,
         known: &ClusterReport<'_>,
-        verdicts: &[Verdict],
+        _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
         let (graph, composed) = self.computed(params);
-        result::headline(self, (graph, &composed[0]), known, verdicts)
+        result::headline(self, (graph, &composed[0]), known, known.now >= params.set.length)
     }
 
     fn metrics(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {

@@ -5,7 +5,7 @@ use super::diagram::Guarantees;
 use super::draw::Preservation;
 use super::lattice::Axis;
 use super::result::{self, Measurement};
-use super::stages::{Stage, offered_axes, stages};
+use super::stages::{Stage, lane_axes, stages};
 use super::target::ChainTarget;
 use crate::kit::cluster::{ClusterReport, text as cluster_text};
 use crate::kit::parts::label::{first_fit, labelled_box};
@@ -77,7 +77,7 @@ impl Lanes<'_> {
 
         self.draw_services(&layout, &stages, scene);
         self.draw_clients(&layout, scene);
-        let axes = offered_axes(graph, &composed[0]);
+        let axes = lane_axes(graph, &composed[0]);
         let top = header + if narrow { 2.0 } else { 24.0 };
         let height = ((area.h - top - 4.0) / axes.len() as f32).max(1.0);
         for (index, axis) in axes.into_iter().enumerate() {
@@ -155,10 +155,11 @@ impl Lanes<'_> {
         let all = settings.join(", ");
         let first = settings.first().map_or("", |first| first);
         let amount = first.trim_start_matches("caches for ").trim_end_matches(" available");
+        let value_brief = if value.ends_with("expired") { "expired" } else { "" };
         let lines: [(&[&str], TextStyle); 3] = [
             (&[&title, &capitalize(kind), &number], layout.text.bold()),
             (&[&all, first, amount], layout.text),
-            (&[&value], layout.text),
+            (&[&value, value_brief], layout.text),
         ];
         let count = if value.is_empty() { 2 - usize::from(all.is_empty()) } else { 3 };
         labelled_box(to, rect, BOX, &lines[..count]);
@@ -259,10 +260,13 @@ impl Lanes<'_> {
             };
             before = value;
             draw_band(rect, state, is_last, scene);
-            let (phrase, short) = run[0].describe(axis);
+            let (phrase, short) = match state {
+                Preservation::Free => ("not offered by the store".into(), "not offered".into()),
+                _ if value == 0 => (run[0].describe(axis).0, "lost".into()),
+                _ => run[0].describe(axis),
+            };
             let inside = Rect { w: rect.w - if is_last { 10.0 } else { 3.0 }, ..rect };
-            let short = if value == 0 { "lost" } else { &short };
-            label_band(inside, state, [change, &phrase, short], layout.text, scene);
+            label_band(inside, state, [change, &phrase, &short], layout.text, scene);
             let label = format!("{name}. {}.", capitalize(&format!("{change}{phrase}")));
             let hit = Hit::pointer_only(ChainTarget::Row(axis as u8), label, rect);
             scene.add_hit(hit.symbol(state.symbol()));
@@ -305,7 +309,12 @@ fn draw_band(rect: Rect, state: Preservation, is_last: bool, scene: &mut Scene) 
         Preservation::Degraded => {
             (Style::fill(Token::Yellow).alpha(80), Style::stroke(Token::Muted, 1.25))
         }
-        _ => (Style::fill(Token::Green).alpha(50), Style::stroke(Token::Green, 1.5)),
+        Preservation::Free => {
+            (Style::fill(Token::Gray).alpha(40), Style::stroke(Token::Gray, 1.25).dashed())
+        }
+        Preservation::Preserved => {
+            (Style::fill(Token::Green).alpha(50), Style::stroke(Token::Green, 1.5))
+        }
     };
     let shoulder = rect.right() - if is_last { (rect.h * 0.35).min(rect.w) } else { 0.0 };
     let corners = [

@@ -3,9 +3,9 @@
 use super::compose::{Composition, Graph};
 use super::diagram::{CEILING, COMPOSED, Guarantees, OWN_WRITES, answered, by, first_violation};
 use super::lattice::{Axis, FRESH, LINEARIZABLE, within};
-use super::stages::offered_axes;
+use super::stages::lane_axes;
 use crate::kit::cluster::ClusterReport;
-use figure::{Headline, Tone, Verdict, VerdictStatus};
+use figure::{Headline, Tone};
 use machine::Time;
 use scene::number;
 
@@ -54,6 +54,7 @@ pub fn measure(
             ("not tested yet", false)
         }
         (Axis::Recency, None) => ("no stale read", false),
+        _ if whole.offered[axis] == 0 => ("not checked", false),
         _ if diagram.findings.is_none() => ("being checked", false),
         _ if whole.ceiling[axis] != whole.offered[axis] && !linearizable => ("not checked", false),
         _ => ("no violation", false),
@@ -61,12 +62,13 @@ pub fn measure(
     Measurement { text: text.to_owned(), violated }
 }
 
-/// Returns the main result: the most serious loss that the run has shown.
+/// Returns the main result: the most serious loss that the run has shown. `is_over` is true at the
+/// end of the run.
 pub fn headline(
     diagram: &Guarantees,
     (graph, whole): (&Graph, &Composition),
     report: &ClusterReport<'_>,
-    verdicts: &[Verdict],
+    is_over: bool,
 ) -> Headline {
     let Some(findings) = &diagram.findings else {
         return Headline::new(
@@ -103,30 +105,63 @@ pub fn headline(
         };
         return Headline::new(Tone::Violated, title, sentence).explained_by(claim.0);
     }
-    if !report.has_answered_read() {
-        let sentence = "No read has returned a value yet.";
-        return Headline::new(Tone::Waiting, "Waiting for a read", sentence)
-            .explained_by(COMPOSED.0);
+    if report.has_answered_read() {
+        return survivors(diagram, (graph, whole), report, by(&findings.own_writes, now).is_some());
     }
-    let axes = offered_axes(graph, whole);
-    let is_kept = |axis: &&Axis| axis.at_most(whole.offered[**axis], whole.vector[**axis]);
-    let (kept, all) = (axes.iter().filter(is_kept).count(), axes.len());
-    let mut sentence = match &stale {
-        Some(age) => format!("A client read a value that had been overwritten {age} earlier."),
-        None => format!("No read was stale, and {served} of {ended} requests were answered."),
+    let (tone, title, sentence) = match (is_over, ended - served) {
+        (false, _) => {
+            (Tone::Waiting, "Waiting for a read", "No read has returned a value yet.".into())
+        }
+        (true, 0) => (Tone::Measured, "Not tested", "No read returned a value in this run.".into()),
+        (true, failed) => {
+            let sentence =
+                format!("No read returned a value, and {failed} of {ended} requests failed.");
+            (Tone::Measured, "Not tested", sentence)
+        }
+    };
+    Headline::new(tone, title, sentence).explained_by(COMPOSED.0)
+}
+
+/// Returns the result that counts the guarantees which reach the clients.
+fn survivors(
+    diagram: &Guarantees,
+    (graph, whole): (&Graph, &Composition),
+    report: &ClusterReport<'_>,
+    missed_own_write: bool,
+) -> Headline {
+    let (axes, (served, ended)) = (lane_axes(graph, whole), answered(report));
+    let is_kept = |axis: Axis| {
+        whole.offered[axis] > 0
+            && axis.at_most(whole.offered[axis], whole.vector[axis])
+            && !measure(diagram, whole, report, axis).violated
+    };
+    let (kept, all) = (axes.iter().filter(|axis| is_kept(**axis)).count(), axes.len());
+    let absent = [Axis::Order, Axis::Recency].into_iter().filter(|axis| whole.offered[*axis] == 0);
+    let absent = absent.map(Axis::label).collect::<Vec<_>>().join(" or ");
+    let sentence = match (staleness(report).map(number::duration), absent.is_empty()) {
+        (Some(age), _) if missed_own_write => {
+            format!("A client missed its own write, and reads were up to {age} stale.")
+        }
+        (Some(age), true) => {
+            format!("A client read a value that had been overwritten {age} earlier.")
+        }
+        (Some(age), false) => {
+            format!("The store does not guarantee {absent} at all, and a read was {age} stale.")
+        }
+        (None, true) => {
+            format!("No read was stale, and {served} of {ended} requests were answered.")
+        }
+        (None, false) => format!(
+            "The store does not guarantee {absent} at all. It answered {served} of {ended} requests."
+        ),
     };
     if kept == all {
         let title = format!("All {all} guarantees survive");
         return Headline::new(Tone::Holds, title, sentence).explained_by(COMPOSED.0);
     }
-    let is_violated =
-        |it: &Verdict| it.id == "linearizable" && it.standing == VerdictStatus::Violated;
-    let (tone, verdict) = if by(&findings.own_writes, now).is_some() {
-        sentence = stale.map_or(sentence, |age| {
-            format!("A client missed its own write, and reads were up to {age} stale.")
-        });
+    let (tone, verdict) = if missed_own_write {
         (Tone::Violated, OWN_WRITES.0)
-    } else if whole.offered[Axis::Order] == LINEARIZABLE && verdicts.iter().any(is_violated) {
+    } else if whole.offered[Axis::Order] == LINEARIZABLE && report.violates_linearizability() {
         (Tone::Violated, "linearizable")
     } else {
         (Tone::Measured, COMPOSED.0)

@@ -57,10 +57,14 @@ pub fn stages(graph: &Graph, composed: &[Composition], room: usize) -> Vec<Stage
     stages
 }
 
-/// Returns the guarantees that a store offers. Scope is left out if there is only one key.
-pub fn offered_axes(graph: &Graph, whole: &Composition) -> Vec<Axis> {
-    let applies =
-        |axis: &Axis| whole.offered[*axis] > 0 && (*axis != Axis::Scope || graph.keys > 1);
+/// Returns the guarantees that have a lane. A weaker store has the same lanes as a linearizable one,
+/// so that it does not seem to lose less. Scope is left out if there is only one key.
+pub fn lane_axes(graph: &Graph, whole: &Composition) -> Vec<Axis> {
+    let applies = |axis: &Axis| match axis {
+        Axis::Scope => graph.keys > 1,
+        Axis::Visibility => whole.offered[*axis] > 0,
+        _ => true,
+    };
     Axis::ALL.into_iter().filter(applies).collect()
 }
 

@@ -23,7 +23,7 @@ mod trial;
 mod analysis;
 mod detection;
 mod elections;
-mod explanation;
+pub mod explanation;
 #[cfg(feature = "files")]
 mod history;
 mod invariants;

@@ -8,7 +8,7 @@ mod panes;
 mod regions;
 mod sites;
 
-pub use conditions::Conditions;
+pub use conditions::{Conditions, UNSCALED};
 pub use map::Map;
 pub use map_view::{MapView, SIGNS};
 pub use panes::{ChartPosition, draw_views};

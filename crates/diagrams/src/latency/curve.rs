@@ -1,10 +1,11 @@
 //! Draws the main picture: a bar for the read latency at each of five consistency levels.
 
 use super::costs::{Costs, Strategy};
+use super::measure::Median;
 use super::params::{ConsistencyLevel, Params};
 use super::route::letter;
 use super::target::LatencyTarget;
-use machine::Time;
+use machine::{Ratio, Time};
 use scene::layout::Lanes;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
@@ -24,8 +25,20 @@ const RULE: Style = Style::stroke(Token::Line, 1.0);
 struct Level {
     level: ConsistencyLevel,
     latency: Time,
-    /// False if the latency comes from the formula.
-    measured: bool,
+    source: Source,
+}
+
+/// The origin of a level's latency.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Source {
+    /// The closed form.
+    Formula,
+    /// An auxiliary run, which has no faults.
+    Auxiliary,
+    /// The run on screen.
+    Shown,
+    /// Most reads in the run on screen failed, so the level has no latency.
+    Failed,
 }
 
 /// The layout: a row for each level, with its name, who answers it, and its bar.
@@ -100,7 +113,7 @@ fn caption(level: ConsistencyLevel) -> (usize, &'static str, &'static str, &'sta
     let strong = |row, who| (row, "Linearizable", "never stale", who);
     let session = |name, note| (1, name, note, "once it has caught up");
     match level {
-        L::Eventual => (0, "Eventual", "can be stale", "at once"),
+        L::Eventual => (0, "Eventual", "stale or uncommitted", "at once"),
         L::MonotonicReads => session("Monotonic reads", "never goes back"),
         L::ReadYourWrites => session("Read your writes", "sees own writes"),
         L::Prefix => (1, "Consistent prefix", "sees writes in order", "at once"),
@@ -123,7 +136,7 @@ pub struct Curve<'a> {
     /// The results of the auxiliary runs.
     pub costs: &'a Costs,
     /// The median latency of the reader's reads in the main run.
-    pub median: Option<Time>,
+    pub median: Option<Median>,
 }
 
 impl Curve<'_> {
@@ -135,7 +148,12 @@ impl Curve<'_> {
         let longest = levels.iter().fold(light.unwrap_or_default(), |max, it| max.max(it.latency));
         let table = Table::new(area, longest);
         let floor = light.map(|light| table.scale.x(light.as_us()));
-        table.draw_frame(&format!("Median read latency from {}", sites.own_region_name()), scene);
+        let region = sites.own_region_name();
+        let title = match self.has_random_faults() {
+            true => format!("Median from {region} (faults in shaded row only)"),
+            false => format!("Median read latency from {region}"),
+        };
+        table.draw_frame(&title, scene);
         // The last two rows share a name if they give the same guarantee.
         let grouped = levels[3].level.is_linearizable();
         for (index, level) in levels.iter().enumerate() {
@@ -152,6 +170,10 @@ impl Curve<'_> {
         }
     }
 
+    fn has_random_faults(&self) -> bool {
+        self.params.set.network.loss > Ratio::ZERO || self.params.set.faults.crashes > 0
+    }
+
     /// Returns the five levels. The selected level replaces the one that is most like it.
     fn levels(&self) -> [Level; COUNT] {
         use ConsistencyLevel::{Bounded, Causal, Eventual, Lease, ReadIndex};
@@ -161,9 +183,16 @@ impl Curve<'_> {
         levels.map(|level| {
             let way = Strategy::Read(level);
             let auxiliary = self.costs.of(way).and_then(|cost| Some(cost.own?.0));
-            let measured = self.median.filter(|_| level == set.level).or(auxiliary);
-            let latency = measured.unwrap_or_else(|| way.expected(set, sites, sites.from));
-            Level { level, latency, measured: measured.is_some() }
+            let chosen = level == set.level;
+            let (latency, source) = match (self.median.filter(|_| chosen), auxiliary) {
+                (Some(Median::Answered(median)), _) => (median, Source::Shown),
+                (Some(Median::Failed), _) => (Time::ZERO, Source::Failed),
+                (None, Some(median)) if !(chosen && self.has_random_faults()) => {
+                    (median, Source::Auxiliary)
+                }
+                (None, _) => (way.expected(set, sites, sites.from), Source::Formula),
+            };
+            Level { level, latency, source }
         })
     }
 
@@ -203,9 +232,19 @@ impl Curve<'_> {
             let at = Point::new(table.notes, y);
             table.write(at, x - at.x - table.text.font.size * 1.4, &[(&who, table.text)], scene);
         }
+        let target = LatencyTarget::Way(it.level.id());
+        if it.source == Source::Failed {
+            scene.text_middle(
+                Point::new(x, y),
+                "Most reads fail",
+                table.text.bold().token(Token::Red),
+            );
+            let label = format!("{}: most reads failed in this run", it.level.label());
+            return scene.add_hit(Hit::new(target, label, cell));
+        }
         let width = (table.scale.x(it.latency.as_us()) - x).max(2.0);
         let bar = Rect::new(x, y - half, width, 2.0 * half);
-        scene.rect(bar, 0.0, if it.measured { MEASURED } else { PREDICTED });
+        scene.rect(bar, 0.0, if it.source == Source::Formula { PREDICTED } else { MEASURED });
         if let Some(x) = floor {
             let top = if table.narrow { bar.y - 2.0 } else { row.y + 4.0 * (4 - index) as f32 };
             let ends = [Point::new(x, top), Point::new(x, row.bottom())];
@@ -213,10 +252,12 @@ impl Curve<'_> {
             scene.line(ends[0], ends[1], LIGHT);
         }
         let duration = number::duration(it.latency.as_us());
-        let (source, sign, value) = match (it.measured, chosen && self.median.is_some()) {
-            (false, _) => ("predicted by the formula", "predicted", format!("~{duration}")),
-            (true, false) => ("measured in a run without faults", "measured", duration.clone()),
-            (true, true) => ("measured in this run", "measured", duration.clone()),
+        let (source, sign, value) = match it.source {
+            Source::Formula => ("predicted by the formula", "predicted", format!("~{duration}")),
+            Source::Auxiliary => ("measured in a run without faults", "measured", duration.clone()),
+            Source::Shown | Source::Failed => {
+                ("measured in this run", "measured", duration.clone())
+            }
         };
         let large = TextStyle::new(table.text.font.size + if table.narrow { 0.0 } else { 2.0 });
         let end = bar.right().max(floor.unwrap_or(0.0));
@@ -227,7 +268,7 @@ impl Curve<'_> {
             scene.text_middle(at, "no round trip to the leader", table.text.muted());
         }
         let label = format!("{}: {duration}, {source}", it.level.label());
-        scene.add_hit(Hit::new(LatencyTarget::Way(it.level.id()), label, cell).symbol(sign));
+        scene.add_hit(Hit::new(target, label, cell).symbol(sign));
     }
 
     /// Names the line that marks the speed of light, below the last bar.

@@ -4,21 +4,25 @@ use super::ENTRY;
 use super::costs::{self, Costs, Strategy};
 use super::curve::Curve;
 use super::draw::Chart;
+use super::measure::{self, Median};
 use super::params::{AckPolicy, ConsistencyLevel, LOCAL_WRITES, Params, Settings};
 use super::route::{self, Route};
 use super::target::LatencyTarget;
 use super::text_alternative;
 use crate::kit::cluster::{
-    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, leaders,
+    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, explanation,
+    leaders, sample,
 };
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, Spread, draw_views};
 use crate::kit::setups;
 use check::analysis::statistics::percentile;
+use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::metric::us;
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Entry, Frame, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, VerdictStatus,
+    Action, Entry, Explanation, Frame, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict,
+    VerdictStatus,
 };
 use machine::{NodeId, Ratio, Time};
 use params::Warning;
@@ -29,6 +33,7 @@ use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
 use scene::{Scene, Style, Target, Token, number};
+use sim::Input;
 
 /// The latency diagram.
 #[derive(Default)]
@@ -43,6 +48,10 @@ pub type Store = OneOfThree<Levels, Abd, EPaxos>;
 
 /// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
 pub const TRANSACTION: u8 = 4;
+
+/// The reason why the weakest level can have the fewest stale reads.
+const UNCOMMITTED_READS: &str = "Eventual reads return writes before they are committed, so fewer \
+                                 are stale than causal reads. But such a write can still be lost.";
 
 /// Returns the store for these settings.
 pub fn store(settings: &Settings, sites: &Sites) -> Store {
@@ -133,6 +142,46 @@ impl ClusterDiagram for Latency {
         issues
     }
 
+    fn measure(_: &Params) -> Measure {
+        measure::measure()
+    }
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        sample::make_steady(Self::config(params).servers, params, inputs);
+        params.set.uncertainty = Settings::default().uncertainty;
+    }
+
+    fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
+        let history = sample::history(&Self::config(params), inputs, events);
+        history.map_or_else(Sample::new, |history| measure::sample(params, &history))
+    }
+
+    fn prepare_sampled_run(shown: &Params, params: &mut Params, _: &mut Vec<Input>) {
+        params.set.uncertainty = shown.set.uncertainty;
+    }
+
+    fn explanation(
+        &self,
+        params: &Params,
+        run: &Run<Store>,
+        known: &ClusterReport<'_>,
+    ) -> Option<Explanation> {
+        let set = &params.set;
+        let reads_early =
+            set.level == ConsistencyLevel::Eventual && set.acknowledge == AckPolicy::Majority;
+        explanation::of_failures(params, run, known).or_else(|| {
+            reads_early.then(|| Explanation { cause: UNCOMMITTED_READS.to_owned(), cure: None })
+        })
+    }
+
+    fn partition_label(params: &Params, _: String) -> Option<String> {
+        let sites = params.told.sites();
+        Some(match sites.home(sites.from).index() > sites.servers.len() / 2 {
+            true => format!("Partition {} from the majority", sites.own_region_name()),
+            false => "Partition the network".to_owned(),
+        })
+    }
+
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         // The clock uncertainty affects only the auxiliary run of transactions.
         let mut same = after.clone();
@@ -165,7 +214,7 @@ impl ClusterDiagram for Latency {
             let leader =
                 Some(NodeId(sites.leader as u8)).filter(|it| leaders(stage.run).iter().eq([*it]));
             route::draw(last.as_ref(), sites, leader, strip, into);
-            return Curve { params, costs, median: median_read(sites, &known) }.draw(chart, into);
+            return Curve { params, costs, median: Median::of(sites, &known) }.draw(chart, into);
         }
         let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
         let chart = Chart { params, costs };
@@ -189,15 +238,34 @@ impl ClusterDiagram for Latency {
             failed += i64::from(!answered);
         }
         let region = sites.own_region_name();
-        let Some(median) = median_read(sites, known) else {
-            let sentence = format!("No read from {region} has succeeded yet, and {failed} failed.");
-            return Headline::new(Tone::Waiting, "Waiting for a read", sentence);
+        let reads = if count == 1 { "read" } else { "reads" };
+        let median = match Median::of(sites, known) {
+            Some(Median::Answered(median)) => median,
+            Some(Median::Failed) => {
+                let title =
+                    if failed == count { "No read succeeded" } else { "Most of your reads fail" };
+                let sentence = format!(
+                    "Of your {count} {reads} from {region}, {failed} failed, so there is no median latency."
+                );
+                return Headline::new(Tone::Measured, title, sentence);
+            }
+            None if known.now >= params.set.length => {
+                let sentence = format!("The run ended before a read from {region} had finished.");
+                return Headline::new(Tone::Measured, "Too few data", sentence);
+            }
+            None => {
+                let sentence = format!("No read from {region} has finished yet.");
+                return Headline::new(Tone::Waiting, "Waiting for a read", sentence);
+            }
         };
         let title = format!("Your reads take {}", number::duration(median.as_us()));
-        let reads = if count == 1 { "read" } else { "reads" };
-        let sentence = format!(
-            "This is the median from {region}. Your {count} {reads} so far: {stale} stale, {failed} failed."
-        );
+        let counts = format!("Your {count} {reads} so far: {stale} stale, {failed} failed.");
+        let sentence = match params.set.level {
+            ConsistencyLevel::Eventual => {
+                format!("This is the median. {counts} Reads can see uncommitted writes.")
+            }
+            _ => format!("This is the median from {region}. {counts}"),
+        };
         Headline {
             verdict: verdicts.first().map(|it| it.id),
             ..Headline::new(Tone::Measured, title, sentence)
@@ -244,7 +312,8 @@ impl ClusterDiagram for Latency {
             let expected = if writes { form.write } else { form.read };
             let caveat = writes && params.set.level.allows_local_writes();
             let note = if caveat { "through Raft; this level allows local writes" } else { "" };
-            readout.push(Metric::ms(ids[0], labels[0], at(50)).decimals(1).note(note));
+            let median = if writes { at(50) } else { median_read(sites, known).map(us) };
+            readout.push(Metric::ms(ids[0], labels[0], median).decimals(1).note(note));
             readout.push(Metric::ms(ids[1], labels[1], Some(us(expected))).decimals(1));
             tails.push(Metric::ms(ids[2], labels[2], at(99)).decimals(1));
         }
@@ -328,10 +397,9 @@ fn own_reads<'a>(
     })
 }
 
-/// Returns the median latency of the reader's successful reads.
+/// Returns the median latency of the reader's reads, unless most of them failed.
 fn median_read(sites: &Sites, known: &ClusterReport<'_>) -> Option<Time> {
-    let reads = known.latencies(|who, op| who == sites.own_client() && matches!(op, Op::Read(_)));
-    percentile(&reads, Ratio::percent(50))
+    Median::of(sites, known)?.latency()
 }
 
 /// Returns the lowest closed-form latency of the reader's reads over all choices of leader.

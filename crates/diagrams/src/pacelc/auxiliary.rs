@@ -5,8 +5,8 @@
 
 use super::class::{self, LEAVES, PacelcClass};
 use super::diagram;
-use super::experiment::{Experiment, Observation, TestRun};
-use super::measurements::{Measurement, RUNS};
+use super::experiment::{Experiment, Observation, RUNS, TestRun};
+use super::measurements::Measurement;
 use super::params::{Params, Settings};
 use super::requests::{Phases, Request};
 use crate::kit::batch::{AuxiliaryRun, Batch};
@@ -22,7 +22,7 @@ const EVENTS_MAX: u64 = 200_000;
 
 /// A work item in progress.
 struct Job {
-    runs: Batch<Setup, Cluster<AnyStore>, RecordWriter<AnyStore>>,
+    runs: Batch<bool, Cluster<AnyStore>, RecordWriter<AnyStore>>,
     result: ItemResult,
 }
 
@@ -119,7 +119,7 @@ impl Auxiliary {
     fn start(&self, item: usize) -> Option<Job> {
         let experiment = self.experiment.as_ref()?;
         let runs: Vec<TestRun> = match store_of(item) {
-            Some(store) => (0..RUNS).map(|index| experiment.run(store, index)).collect(),
+            Some(store) => experiment.runs(store),
             None => vec![self.repetition(class::representative(*LEAVES.get(item)?))],
         };
         let result = ItemResult { item, stamp: self.stamp(item), values: Vec::new() };
@@ -134,15 +134,15 @@ impl Auxiliary {
         let mut setup = config.trial((), set.length).setup;
         setup.limits.events = EVENTS_MAX;
         let record = RecordWriter::new(config.server, NodeSet::first(sites.servers.len()));
-        AuxiliaryRun { key: store, setup, end: set.length, record }
+        AuxiliaryRun { key: false, setup, end: set.length, record }
     }
 
     fn advance(&self, job: &mut Job, events: u32) {
         let (Some(run), Some(experiment)) = (job.runs.work(events), &self.experiment) else {
             return;
         };
-        if store_of(job.result.item).is_some() {
-            return experiment.observe(&run).encode(&mut job.result.values);
+        if let Some(store) = store_of(job.result.item) {
+            return experiment.observe(store, &run).encode(&mut job.result.values);
         }
         let record = &run.record.record;
         let mut analysis = HistoryAnalysis::new(self.params.told.sites().servers.len() as u32);
@@ -161,8 +161,8 @@ impl Auxiliary {
             return;
         };
         let mut values = values.iter().copied();
-        let runs = (0..RUNS).map(|_| Observation::decode(&mut values)).collect();
-        if let (Some(runs), Some(experiment)) = (runs, &self.experiment) {
+        let runs: Vec<_> = std::iter::from_fn(|| Observation::decode(&mut values)).collect();
+        if let Some(experiment) = self.experiment.as_ref().filter(|_| runs.len() >= RUNS) {
             self.measured.push(Measurement::new(store, runs, experiment.half()));
         }
     }

@@ -3,13 +3,15 @@
 use super::auxiliary::Auxiliary;
 use super::class::{self, PA_EC, PA_EL, PC_EL};
 use super::cost::Cost;
-use super::measurements::Measurement;
+use super::measurements::{Measurement, ShownRun};
 use super::params::{Params, Settings};
 use super::requests::Phases;
 use super::target::PacelcTarget;
 use super::tree::Tree;
 use super::{CLUSTER_VIEW, ENTRY, cluster_view, headline, leaf, table, text_alternative};
-use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
+use crate::kit::cluster::{
+    ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, ObservableStore, Run, sample,
+};
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
 use crate::kit::setups::{self, AnyStore, Setup};
 use figure::diagram::Preserved;
@@ -17,8 +19,10 @@ use figure::work_items::WorkItems;
 use figure::{
     Action, Entry, Frame, Headline, MenuItem, Metric, TextAlternative, Verdict, VerdictStatus,
 };
+use machine::Ratio;
 use params::Warning;
 use scene::{Scene, Target};
+use sim::Input;
 
 /// The PACELC diagram.
 #[derive(Default)]
@@ -68,6 +72,19 @@ impl ClusterDiagram for Pacelc {
         let by_switch = after.store == before.store && after.switches() != before.switches();
         let store = if by_switch { class::representative(after.switches()) } else { after.store };
         after.select(store);
+    }
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        sample::make_steady(Self::config(params).servers, params, inputs);
+        *params.set = params.set.without_prices();
+    }
+
+    fn prepare_sampled_run(shown: &Params, params: &mut Params, _: &mut Vec<Input>) {
+        *params.set = params.set.with_prices_of(&shown.set);
+    }
+
+    fn partition_label(_: &Params, _: String) -> Option<String> {
+        Some("Partition the network".to_owned())
     }
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
@@ -122,12 +139,20 @@ impl ClusterDiagram for Pacelc {
         if params.set.store == Setup::Kafka && durability.standing == VerdictStatus::Violated {
             return headline::lost_writes(&durability);
         }
-        headline::headline(&self.phases.requests(known.operations()), known.now)
+        let requests = self.phases.requests(known.operations());
+        headline::headline(&requests, known, known.now >= params.set.length)
     }
 
     fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
-        let mut verdicts =
-            vec![self.auxiliary.of(params.set.store).map_or_else(measuring, Measurement::verdict)];
+        let shown = ShownRun {
+            report: known,
+            discards: Self::config(params).server.discards_concurrent_writes(),
+            has_faults: known.was_partitioned()
+                || known.has_crash_or_pause()
+                || params.set.network.loss > Ratio::ZERO,
+        };
+        let measured = self.auxiliary.of(params.set.store);
+        let mut verdicts = vec![measured.map_or_else(measuring, |found| found.verdict(&shown))];
         verdicts.extend(known.verdicts());
         verdicts
     }

@@ -2,6 +2,9 @@
 //!
 //! The run has a healthy period, a partition and a recovery. The partition puts the leader on the
 //! minority side, because only then can a store with a leader lose writes.
+//!
+//! A store with an in-sync replica set has one more test, in which the partition comes in two
+//! stages. The set first shrinks to its minimum size, and is then cut off from the controller.
 
 use super::diagram;
 use super::params::Settings;
@@ -13,11 +16,15 @@ use crate::kit::cluster::{
 use crate::kit::geography::Sites;
 use crate::kit::setups::{self, AnyStore, Setup};
 use machine::{NodeId, NodeSet, Time};
+use protocols::store::any::OneOfFour::Fourth;
 use protocols::store::client::{Key, Op, Outcome};
 use sim::{Input, Intervention};
 
-/// A test run, with the store that it tests as its key.
-pub type TestRun = AuxiliaryRun<Setup, Cluster<AnyStore>, RecordWriter<AnyStore>>;
+/// A test run. Its key is true if the partition comes in two stages.
+pub type TestRun = AuxiliaryRun<bool, Cluster<AnyStore>, RecordWriter<AnyStore>>;
+
+/// The number of test runs of each store with a plain partition. Each run has its own seed.
+pub const RUNS: usize = 4;
 
 /// The highest request rate of a client in a test run, in requests per second.
 const RATE_MAX: u64 = 20;
@@ -34,6 +41,8 @@ pub struct Experiment {
     start: Time,
     /// The length of each half of the partition. An election fits into the first half.
     half: Time,
+    /// The controller that the minority can still reach during the first half, if there is one.
+    reachable: Option<NodeId>,
 }
 
 /// The shares of a set of requests that had each bad outcome.
@@ -113,13 +122,28 @@ impl Experiment {
         set.clients.pace = Pace::Closed;
         set.clients.rate = set.clients.rate.min(params::rate(RATE_MAX));
         set.faults.partition = Partition::None;
-        let (servers, leader) = (sites.servers.len(), NodeId(sites.leader as u8));
-        let mut nearest: Vec<NodeId> = NodeSet::first(servers).iter().collect();
-        machine::sort_by_key(&mut nearest, |&it| (it != leader, sites.round_trip(leader, it), it));
-        let minority = nearest.into_iter().take((servers - 1) / 2).collect();
+        let servers = sites.servers.len();
+        let minority = around_leader(sites, NodeSet::first(servers), (servers - 1) / 2);
         let half = (setups::heartbeat(sites) * 20).max(Time::s(2));
         let start = setups::client_start_time(sites) + half;
-        Self { set, sites: sites.without_loss(), minority, start, half }
+        Self { set, sites: sites.without_loss(), minority, start, half, reachable: None }
+    }
+
+    /// Returns the test in two stages, if `store` has an in-sync replica set that can shrink. Every
+    /// server has a busy client, so that the shrunken set receives writes.
+    fn staged(&self, store: Setup) -> Option<Self> {
+        let (mut set, mut sites) = (self.set.clone(), self.sites.clone());
+        let Fourth(log) = store.store(&sites, set.clients.timeout, &set.in_sync) else {
+            return None;
+        };
+        let size = usize::from(log.min_in_sync).min(log.replicas().len().saturating_sub(1));
+        let minority = around_leader(&sites, log.replicas(), size);
+        (sites.clients, sites.from) = (sites.servers.clone(), 0);
+        set.clients = Settings::default().clients;
+        (set.clients.count, set.clients.timeout) =
+            (sites.servers.len() as u64, self.set.clients.timeout);
+        let (half, reachable) = (self.half + log.max_lag, Some(log.controller));
+        (size > 0).then_some(Self { set, sites, minority, start: self.start, half, reachable })
     }
 
     /// Returns the settings of the test runs.
@@ -145,29 +169,51 @@ impl Experiment {
         (servers..servers + self.sites.clients.len()).map(|client| NodeId(client as u8))
     }
 
-    /// Returns the test run of `store` with this index.
-    pub fn run(&self, store: Setup, index: u64) -> TestRun {
+    /// Returns the test runs of `store`. The first [`RUNS`] have a plain partition.
+    pub fn runs(&self, store: Setup) -> Vec<TestRun> {
+        let plain = (0..RUNS as u64).map(|index| self.run(store, index));
+        plain.chain(self.staged(store).map(|staged| staged.run(store, 0))).collect()
+    }
+
+    /// Returns the interventions that start the partition, in time order.
+    fn cuts(&self) -> Vec<Input> {
+        let whole = Intervention::Part(vec![self.minority]);
+        let Some(controller) = self.reachable else {
+            let mut inputs = vec![Input { at: self.start, what: whole }];
+            // One write reaches the minority before any replica can detect the partition.
+            if let Some(node) = self.clients().find(|client| self.in_minority(*client)) {
+                let what = Intervention::Command { node, code: 1 };
+                inputs.push(Input { at: self.start + Time::ms(1), what });
+            }
+            return inputs;
+        };
+        let others = NodeSet::first(self.sites.servers.len()).minus(self.minority);
+        let others = others.without(controller);
+        let links = self.minority.iter().flat_map(|a| others.iter().map(move |b| (a, b)));
+        let first = links.map(|(a, b)| Input { at: self.start, what: Intervention::CutLink(a, b) });
+        first.chain([Input { at: self.start + self.half, what: whole }]).collect()
+    }
+
+    fn run(&self, store: Setup, index: u64) -> TestRun {
         let seed = machine::stable_hash(&(self.set.seed, index));
         let set = Settings { store, seed, ..self.set.clone() };
         let config = diagram::design(&set, &self.sites);
         let end = self.heal() + setups::heartbeat(&self.sites) * 8;
         let mut setup = config.trial((), end).setup;
         if !self.minority.is_empty() {
-            let what = Intervention::Part(vec![self.minority]);
-            setup.inputs.push(Input { at: self.start, what });
-            // One write reaches the minority before any replica can detect the partition.
-            if let Some(node) = self.clients().find(|client| self.in_minority(*client)) {
-                let what = Intervention::Command { node, code: 1 };
-                setup.inputs.push(Input { at: self.start + Time::ms(1), what });
-            }
+            setup.inputs.extend(self.cuts());
             setup.inputs.push(Input { at: self.heal(), what: Intervention::Heal });
         }
         let record = RecordWriter::new(config.server, NodeSet::first(self.sites.servers.len()));
-        AuxiliaryRun { key: store, setup, end, record }
+        AuxiliaryRun { key: self.reachable.is_some(), setup, end, record }
     }
 
-    /// Checks the history of a finished run.
-    pub fn observe(&self, run: &TestRun) -> Observation {
+    /// Checks the history of a finished test run of `store`.
+    pub fn observe(&self, store: Setup, run: &TestRun) -> Observation {
+        self.staged(store).filter(|_| run.key).as_ref().unwrap_or(self).check(run)
+    }
+
+    fn check(&self, run: &TestRun) -> Observation {
         let record = &run.record.record;
         let mut analysis = HistoryAnalysis::new(self.sites.servers.len() as u32);
         while analysis.work(record, true) {}
@@ -187,8 +233,9 @@ impl Experiment {
         let discards = run.setup.machine.server.discards_concurrent_writes();
         // Last-writer-wins also discards writes without a partition. Only a conflict between the
         // two sides counts here.
+        let since = if discards { self.heal() } else { self.start };
         let is_lost = |op: &ClientOperation| {
-            (!discards || diverged.contains(&op.op.key())) && self.lost_at_heal(record, op)
+            (!discards || diverged.contains(&op.op.key())) && self.lost_since(record, op, since)
         };
         let healthy = || ops.iter().filter(|op| op.answered_by(self.start));
         let reads = || healthy().filter(|op| matches!(op.op, Op::Read(_)));
@@ -209,10 +256,10 @@ impl Experiment {
         latency(op) > self.sites.client_round_trip(client, self.sites.home(client)) * 2
     }
 
-    /// Returns true if `op` is a write from before the heal that was lost after the heal.
-    fn lost_at_heal(&self, record: &Record, op: &ClientOperation) -> bool {
+    /// Returns true if `op` is a write from before the heal that was lost at `since` or later.
+    fn lost_since(&self, record: &Record, op: &ClientOperation, since: Time) -> bool {
         op.invoked < self.heal()
-            && record.lost.iter().any(|&(at, id, _)| id == op.id && at >= self.heal())
+            && record.lost.iter().any(|&(at, id, _)| id == op.id && at >= since)
     }
 
     /// Returns the keys for which both sides acknowledged a write during the partition.
@@ -257,6 +304,13 @@ impl Experiment {
             halves: first.or(second).zip(second.or(first)).map(<[Shares; 2]>::from),
         }
     }
+}
+
+/// Returns the leader and the servers of `among` that are nearest to it, `count` in all.
+fn around_leader(sites: &Sites, among: NodeSet, count: usize) -> NodeSet {
+    let (leader, mut nearest) = (NodeId(sites.leader as u8), among.iter().collect::<Vec<_>>());
+    machine::sort_by_key(&mut nearest, |&it| (it != leader, sites.round_trip(leader, it), it));
+    nearest.into_iter().take(count).collect()
 }
 
 fn latency(op: &ClientOperation) -> Time {

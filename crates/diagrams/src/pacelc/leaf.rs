@@ -1,6 +1,6 @@
 //! The four leaves of the decision tree, and the card that shows the measurements of each.
 
-use super::class::{DuringPartition, Otherwise, PacelcClass};
+use super::class::{DuringPartition, Otherwise, PC_EL, PacelcClass};
 use super::requests::Tally;
 use super::target::PacelcTarget;
 use crate::kit::setups::Setup;
@@ -79,16 +79,24 @@ impl Leaf {
 
     /// Returns the two measurements that the leaves of a branch compare, each with its name: the
     /// cost of consistency, and the cost of giving it up.
-    fn measurements(&self, tally: Tally) -> [(Option<String>, &'static str); 2] {
+    fn measurements(
+        &self,
+        tally: Tally,
+        class: PacelcClass,
+    ) -> [(Option<String>, &'static str); 2] {
         let first = match self.partitioned {
             true => (tally.failed_text(), "failed requests"),
             false => (tally.median_text(), "median read"),
         };
-        [first, (tally.stale_text(), "stale reads")]
+        let is_due_to_el = self.partitioned && class == PC_EL && tally.stale > 0;
+        [first, (tally.stale_text(), if is_due_to_el { "stale due to EL" } else { "stale reads" })]
     }
 
-    /// Draws the leaf's card. `tally` is `None` while the leaf's run is being computed.
-    pub fn draw(&self, card: Rect, tally: Option<Tally>, chosen: bool, scene: &mut Scene) {
+    /// Draws the leaf's card, given the positions of the `switches`. `tally` is `None` while the
+    /// leaf's run is being computed.
+    pub fn draw(&self, card: Rect, tally: Option<Tally>, switches: PacelcClass, scene: &mut Scene) {
+        let class = self.applied_to(switches);
+        let chosen = class == switches;
         let token = if self.consistent { Token::Blue } else { Token::Green };
         if chosen {
             scene.rect(card, 8.0, Style::fill(token).alpha(32));
@@ -106,7 +114,7 @@ impl Leaf {
             scene.text_middle(line(0.235), self.behaviour, plain.middle());
         }
         let mut results = Vec::new();
-        let measurements = self.measurements(tally.unwrap_or_default());
+        let measurements = self.measurements(tally.unwrap_or_default(), class);
         for ((value, name), share) in measurements.into_iter().zip([first, second]) {
             let missing = if tally.is_none() { "\u{2026}" } else { "\u{2013}" };
             let value = value.as_deref().unwrap_or(missing);
@@ -120,7 +128,8 @@ impl Leaf {
             (true, _) => "Your choice, measured in this run",
             _ => "Measured in the same run with the other choice, without your interventions",
         };
-        let label = format!("{}: {}. {source}.", self.title, results.join(", "));
+        let caveat = if self.partitioned && class == PC_EL { PC_EL_CAVEAT } else { "" };
+        let label = format!("{}: {}. {source}.{caveat}", self.title, results.join(", "));
         scene.add_hit(Hit::new(PacelcTarget::Leaf(self.id), label, card).symbol("leaf"));
     }
 
@@ -153,6 +162,10 @@ impl Leaf {
         }
     }
 }
+
+/// The reason why the consistent leaf of a partition can have stale reads.
+const PC_EL_CAVEAT: &str = " With low latency (EL), a read can be stale at any time. PC means only \
+                            that a partition does not weaken consistency further.";
 
 /// The least height of a card that also shows the behaviour and the products.
 const FULL_HEIGHT: f32 = 140.0;

@@ -2,19 +2,18 @@
 //!
 //! An anomaly in a history proves that a store gives up consistency, but its absence proves less.
 //! If a store is designed to give up consistency and no run shows it, the class is not tested.
+//! For the same reason, an anomaly in the run on screen refutes a class that the tests have shown.
 
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use super::cost::Cost;
-use super::experiment::{Consistency, Observation, Shares};
+use super::experiment::{ClientResult, Consistency, Observation, RUNS, Shares};
 use super::params::Settings;
+use crate::kit::cluster::ClusterReport;
 use crate::kit::setups::Setup;
 use check::analysis::statistics::percentile;
 use figure::{Verdict, VerdictStatus};
 use machine::{Ratio, Time};
 use std::collections::BinaryHeap;
-
-/// The number of test runs of each store. Each run has its own seed.
-pub const RUNS: u64 = 4;
 
 /// One half of a class with the evidence for it, or the reason why the runs did not test it.
 type Finding<T> = Result<(T, &'static str), &'static str>;
@@ -26,43 +25,56 @@ pub struct Measurement {
     /// The median and the 90th percentile of the latency before the partition.
     pub latency: Option<[Time; 2]>,
     /// The outcomes of the requests during the partition, on the majority and on the minority side.
-    pub sides: [Shares; 2],
+    /// A side without requests has none.
+    pub sides: [Option<Shares>; 2],
+    /// The outcomes on both sides together, with the same weight for every client.
+    pub overall: Option<Shares>,
     /// The result of checking the histories for linearizability.
     pub linearizable: VerdictStatus,
     partitioned: Finding<DuringPartition>,
     otherwise: Finding<Otherwise>,
+    /// The runs with a plain partition, which all stores share.
     runs: Vec<Observation>,
+    /// True if the store also had the test in two stages.
+    was_staged: bool,
     /// The length of each half of the test partition.
     half: Time,
 }
 
 impl Measurement {
     /// Summarizes the test runs of a store, whose partitions had halves of length `half`.
-    pub fn new(store: Setup, runs: Vec<Observation>, half: Time) -> Self {
-        let latencies = runs.iter().flat_map(|run| &run.latencies).copied();
+    pub fn new(store: Setup, mut runs: Vec<Observation>, half: Time) -> Self {
+        let plain = &runs[..RUNS];
+        let latencies = plain.iter().flat_map(|run| &run.latencies).copied();
         let latencies = latencies.collect::<BinaryHeap<Time>>().into_sorted_vec();
         let at = |percent| percentile(&latencies, Ratio::percent(percent));
-        let sides = [false, true].map(|in_minority| {
-            let clients = runs.iter().flat_map(|run| &run.clients);
-            let side = clients.filter(|client| client.in_minority == in_minority);
-            let halves: Vec<Shares> = side.filter_map(|client| client.halves).flatten().collect();
-            Shares::mean(&halves).unwrap_or_default()
-        });
+        let shares = |chosen: &dyn Fn(&&ClientResult) -> bool| {
+            let clients = plain.iter().flat_map(|run| &run.clients).filter(chosen);
+            Shares::mean(&clients.filter_map(|client| client.halves).flatten().collect::<Vec<_>>())
+        };
+        let sides = [false, true].map(|side| shares(&|client| client.in_minority == side));
+        let overall = shares(&|_| true);
         let (designed_p, designed_e) = class::intended(store);
-        let otherwise = classify_healthy(&runs, designed_e);
+        let otherwise = classify_healthy(plain, designed_e);
         let was_consistent = matches!(otherwise, Ok((Otherwise::Consistent, _)));
+        let partitioned = classify_partition(&runs, designed_p, was_consistent, overall);
+        let linearizable = match runs.iter().map(|run| run.overall).max() {
+            Some(Consistency::Linearizable) => VerdictStatus::Holds,
+            Some(Consistency::Violated) => VerdictStatus::Violated,
+            _ => VerdictStatus::Unknown,
+        };
+        let (latency, was_staged) = (at(50).zip(at(90)).map(<[Time; 2]>::from), runs.len() > RUNS);
+        runs.truncate(RUNS);
         Self {
             store,
-            latency: at(50).zip(at(90)).map(<[Time; 2]>::from),
+            latency,
             sides,
-            linearizable: match runs.iter().map(|run| run.overall).max() {
-                Some(Consistency::Linearizable) => VerdictStatus::Holds,
-                Some(Consistency::Violated) => VerdictStatus::Violated,
-                _ => VerdictStatus::Unknown,
-            },
-            partitioned: classify_partition(&runs, designed_p, was_consistent, sides),
+            overall,
+            linearizable,
+            partitioned,
             otherwise,
             runs,
+            was_staged,
             half,
         }
     }
@@ -84,19 +96,57 @@ impl Measurement {
         self.class().and_then(|_| Cost::of(&self.runs, self.half, set))
     }
 
-    /// Returns the verdict that names the class.
-    pub fn verdict(&self) -> Verdict {
+    /// Returns the verdict that names the class, unless the run on screen has refuted that class.
+    pub fn verdict(&self, shown: &ShownRun<'_>) -> Verdict {
+        if let Some(refutation) = self.class().and_then(|class| shown.refutation(class)) {
+            return refutation;
+        }
+        let staged = match self.was_staged {
+            true => " In one more test, the in-sync set shrank before it was cut off.",
+            false => "",
+        };
         let label = self.class().map_or_else(
             || "class not tested".to_owned(),
             |class| format!("behaved as {}", class::name(class)),
         );
         let why = format!(
-            "The store ran {RUNS} separate tests, with the leader's region on the minority side of a partition. {} {}",
+            "The store ran {RUNS} separate tests, with the leader's region on the minority side of a partition.{staged} {} {}",
             self.otherwise.map_or_else(|reason| reason, |it| it.1),
             self.partitioned.map_or_else(|reason| reason, |it| it.1),
         );
         Verdict::new("class", label, VerdictStatus::Holds, why.as_str())
             .waiting_unless(self.class().is_some(), &why)
+    }
+}
+
+/// The run on screen, as evidence against a class.
+pub struct ShownRun<'a> {
+    /// The results up to the playhead.
+    pub report: &'a ClusterReport<'a>,
+    /// True if the store discards one of two concurrent writes by design.
+    pub discards: bool,
+    /// True if the run has a partition, a crash, a pause or lost messages.
+    pub has_faults: bool,
+}
+
+impl ShownRun<'_> {
+    /// Returns the verdict against `class`, if the run has an anomaly that the class rules out.
+    fn refutation(&self, class: PacelcClass) -> Option<Verdict> {
+        let is_pc = class.0 == DuringPartition::Consistent;
+        let keeps_order = class.1 == Otherwise::Consistent && (is_pc || !self.has_faults);
+        let promises = [
+            (is_pc && !self.discards, self.report.durability(), "has lost an acknowledged write"),
+            (keeps_order, self.report.linearizability(), "is not linearizable"),
+        ];
+        let (_, broken, anomaly) = promises.into_iter().find(|(is_promised, verdict, _)| {
+            *is_promised && verdict.standing == VerdictStatus::Violated
+        })?;
+        let name = class::name(class);
+        let why = format!(
+            "The store behaved as {name} in its separate tests, but the run on screen {anomaly}."
+        );
+        let label = format!("not {name} in this run");
+        Some(Verdict::new("class", label, VerdictStatus::Violated, why).since(broken.since))
     }
 }
 
@@ -129,7 +179,7 @@ fn classify_partition(
     runs: &[Observation],
     designed: DuringPartition,
     was_consistent: bool,
-    sides: [Shares; 2],
+    overall: Option<Shares>,
 ) -> Finding<DuringPartition> {
     use DuringPartition::{Available, Consistent};
     let consistency = runs.iter().map(|run| run.overall).max();
@@ -143,7 +193,7 @@ fn classify_partition(
         Err(
             "The store allows writes on both sides of a partition, but no two such writes conflicted. The minority may be too small or too slow to form a quorum.",
         )
-    } else if sides.iter().all(|side| side.failed <= 0.0) {
+    } else if overall.is_none_or(|shares| shares.failed <= 0.0) {
         Err(
             "No request failed or conflicted, so the store never had to choose between consistency and availability.",
         )

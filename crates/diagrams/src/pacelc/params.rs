@@ -74,14 +74,19 @@ impl Settings {
         self.store = store;
         (self.partitioned, self.otherwise) = match (store, self.in_sync.acks) {
             (Setup::Kafka, Acks::Leader) => class::PA_EL,
+            (Setup::Kafka, Acks::All) if self.in_sync.unclean => class::PA_EC,
             _ => class::intended(store),
         };
     }
 
     /// Returns the settings with the default prices. Prices do not affect any run.
     pub fn without_prices(&self) -> Self {
-        let Self { revenue, slow, refusal, wrong, lost_write, load, cuts, cut, .. } =
-            Self::default();
+        self.with_prices_of(&Self::default())
+    }
+
+    /// Returns the settings with the prices of `other`.
+    pub fn with_prices_of(&self, other: &Self) -> Self {
+        let Self { revenue, slow, refusal, wrong, lost_write, load, cuts, cut, .. } = *other;
         Self { revenue, slow, refusal, wrong, lost_write, load, cuts, cut, ..self.clone() }
     }
 }

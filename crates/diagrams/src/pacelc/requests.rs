@@ -151,7 +151,14 @@ impl Tally {
     }
 }
 
+/// The least number of requests from which a percentage is derived.
+const SAMPLE_MIN: usize = 10;
+
+/// Formats a share as a percentage, or as a count such as `1 of 3` if the sample is small.
 fn share(part: usize, whole: usize) -> Option<String> {
+    if (1..SAMPLE_MIN).contains(&whole) {
+        return Some(format!("{part} of {whole}"));
+    }
     if part > 0 && part * 100 < whole {
         return Some("< 1 %".to_owned());
     }

@@ -20,8 +20,8 @@ const COLUMNS: [([&str; 2], [f32; 2]); 8] = [
     (["Modelled", "on"], [0.165, 0.0]),
     (["Measured", "class"], [0.085, 0.21]),
     (["Median", "latency"], [0.07, 0.0]),
-    (["Failed: minority /", "majority side"], [0.13, 0.0]),
-    (["Stale: minority /", "majority side"], [0.13, 0.0]),
+    (["Failed requests", "in a partition"], [0.13, 0.0]),
+    (["Stale reads", "in a partition"], [0.13, 0.0]),
     (["Tests were", "linearizable"], [0.095, 0.0]),
     (["Yearly cost,", "million $"], [0.11, 0.25]),
 ];
@@ -89,8 +89,7 @@ fn product(store: Setup) -> &'static str {
 
 fn results(found: &Measurement, set: &Settings) -> [String; 6] {
     let dash = || "\u{2013}".to_owned();
-    let both =
-        |[majority, minority]: [f64; 2]| format!("{} / {}", percent(minority), percent(majority));
+    let share = |of: fn(Shares) -> f64| found.overall.map(of).map_or_else(dash, percent);
     let linearizable = match found.class().map(|_| found.linearizable) {
         Some(VerdictStatus::Holds) => "yes",
         Some(VerdictStatus::Violated) => "no",
@@ -99,8 +98,8 @@ fn results(found: &Measurement, set: &Settings) -> [String; 6] {
     [
         found.class().map_or("not tested", class::name).to_owned(),
         found.latency.map_or_else(dash, |[median, _]| number::duration(median.as_us())),
-        both(found.sides.map(|side| side.failed)),
-        both(found.sides.map(|side| side.stale)),
+        share(|all| all.failed),
+        share(|all| all.stale),
         linearizable.to_owned(),
         found.cost(set).map_or_else(dash, Cost::text),
     ]
@@ -112,7 +111,7 @@ fn describe(found: &Measurement, set: &Settings) -> String {
     let latency = latency.map(|[median, slow]| format!("median latency {median}, p90 {slow}; "));
     let cost = found.cost(set).map(|cost| cost.text() + " million $ a year");
     format!(
-        "{}minority side {}; majority side {}; {}",
+        "{}minority side {}; majority side {}; {}. The tests cut off the leader's region, and a quorum can be on either side",
         latency.unwrap_or_default(),
         outcomes(found.sides[1]),
         outcomes(found.sides[0]),
@@ -121,7 +120,8 @@ fn describe(found: &Measurement, set: &Settings) -> String {
 }
 
 /// Describes the outcomes on one side of the partition.
-fn outcomes(side: Shares) -> String {
+fn outcomes(side: Option<Shares>) -> String {
+    let Some(side) = side else { return "without requests".to_owned() };
     let lost =
         if side.lost > 0.0 { format!(", {} lost", percent(side.lost)) } else { String::new() };
     format!("{} refused, {} stale{lost}", percent(side.failed), percent(side.stale))

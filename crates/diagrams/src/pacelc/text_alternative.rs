@@ -19,11 +19,12 @@ pub fn percent(share: f64) -> String {
 pub fn text_alternative(params: &Params, leaves: &Auxiliary) -> TextAlternative {
     let row = |found: &Measurement| {
         let latency = found.latency.map(|times| times.map(Time::as_us).map(number::duration));
+        let dash = || "\u{2013}".to_owned();
         let both = |share: fn(Shares) -> f64| {
-            let [majority, minority] = found.sides.map(|side| percent(share(side)));
+            let [majority, minority] =
+                found.sides.map(|side| side.map(share).map_or_else(dash, percent));
             format!("{minority}, {majority}")
         };
-        let dash = || "\u{2013}".to_owned();
         vec![
             found.store.label().to_owned(),
             found.class().map_or("not tested", class::name).to_owned(),

@@ -147,7 +147,7 @@ impl Tree<'_> {
             }
             let requests = if chosen { Some(&*own) } else { self.auxiliary.repeated(class) };
             let tally = requests.map(|all| Tally::of(all, leaf.partitioned, self.now));
-            leaf.draw(card, tally, chosen, scene);
+            leaf.draw(card, tally, self.set.switches(), scene);
             leaf.draw_products(card, self.set.store, scene);
         }
         decision(layout.root, ["Network", "partitioned?"], text.bold(), scene);

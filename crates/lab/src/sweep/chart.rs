@@ -262,6 +262,7 @@ impl<'a> VariedParam<'a> {
         let most = self.raw.iter().copied().fold(0, u64::max);
         let (one, unit) = match self.spec.kind {
             Kind::Count { unit } => (1.0, unit),
+            Kind::Rate { .. } if self.spec.factor => (1e5, "×"),
             Kind::Rate { unit } => (1e3, unit),
             Kind::Share => (1e4, "%"),
             Kind::Duration => match most {

@@ -221,6 +221,12 @@ impl State {
         self.entry((service, key)).filter(|entry| !entry.expired)?.answer.value()
     }
 
+    /// Returns the value of a key in a cache, if its lifetime has ended.
+    #[must_use]
+    pub fn expired(&self, service: u8, key: Key) -> Option<Value> {
+        self.entry((service, key)).filter(|entry| entry.expired)?.answer.value()
+    }
+
     /// Returns the context of an unanswered call from `caller` to `callee`. A caller of `None`
     /// means a client.
     #[must_use]

@@ -182,6 +182,13 @@ pub trait ClusterDiagram: Default + 'static {
         Vec::new()
     }
 
+    /// Returns the label of the button that partitions a minority, or `None` for no button. The
+    /// `usual` label names replicas by their letters, which the main picture must then show.
+    fn partition_label(params: &Self::Params, usual: String) -> Option<String> {
+        let _ = params;
+        Some(usual)
+    }
+
     /// Returns the commands for a server, which follow the shared actions in its menu.
     fn server_commands(run: &Run<Self::Store>, target: &Target) -> Option<Vec<MenuItem>> {
         let _ = (run, target);
@@ -385,6 +392,8 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut choices = self.own.menu(at.params, target);
         choices.extend(self.watch.menu(at.run, target));
+        let relabel = |usual| C::partition_label(at.params, usual);
+        super::menu::relabel_partition(&mut choices, target, Self::notation(at.params), relabel);
         if let Some(commands) = C::server_commands(at.run, target) {
             choices.extend(commands);
         }

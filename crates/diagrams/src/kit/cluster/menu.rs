@@ -29,6 +29,32 @@ pub fn choices<S: ObservableStore>(
     }
 }
 
+/// Returns the intervention that partitions the last servers, fewer than half, from the others.
+fn minority_partition(servers: u8) -> Intervention {
+    Intervention::Part(vec![(servers / 2 + 1..servers).map(NodeId).collect()])
+}
+
+/// Replaces the label of the button that partitions a minority. If `relabel` returns `None`, the
+/// action has no button, but an embedding page can still select it.
+pub fn relabel_partition(
+    choices: &mut Vec<MenuItem>,
+    target: &Target,
+    names: NodeNames,
+    relabel: impl FnOnce(String) -> Option<String>,
+) {
+    let usual = menu::offer(names, &minority_partition(names.servers));
+    match (relabel(usual.label.clone()), target.as_str()) {
+        (Some(label), "") => {
+            if let Some(choice) = choices.iter_mut().find(|choice| **choice == usual) {
+                choice.label = label;
+            }
+        }
+        (None, "") => choices.retain(|choice| *choice != usual),
+        (None, "more-actions") => choices.push(usual),
+        _ => {}
+    }
+}
+
 struct Menu<'a, S: ObservableStore> {
     run: &'a Run<S>,
     names: NodeNames,
@@ -99,11 +125,9 @@ impl<S: ObservableStore> Menu<'_, S> {
     /// Returns at most two actions: partition the selected group or a minority, heal the partition,
     /// and clear the selection.
     fn of_network(&self) -> Vec<MenuItem> {
-        let servers = self.servers();
-        let minority = (servers / 2 + 1..servers).map(NodeId).collect();
         let mut choices: Vec<MenuItem> = self.of_picked().into_iter().collect();
         if choices.is_empty() && !self.is_partitioned() {
-            choices.push(self.does(&Intervention::Part(vec![minority])));
+            choices.push(self.does(&minority_partition(self.servers())));
         }
         if self.run.playhead().blocked_links().any() {
             choices.push(self.does(&Intervention::Heal));

@@ -9,8 +9,8 @@ pub const UNSCALED: u64 = rate(100);
 params! {
     /// The conditions on the links between regions.
     pub struct Conditions {
-        /// The length of every round trip, as a percentage of its measured or given time.
-        "scale" scale: Rate("%") = UNSCALED, in rate(25)..=rate(400), log, label "latency";
+        /// The factor by which every measured or given round trip is multiplied. A link writes 4× as 400.
+        "scale" scale: Rate("%") = UNSCALED, in rate(25)..=rate(400), log, factor, label "latency";
         /// The share of messages that are lost, between replicas and to clients alike.
         "loss" loss: Share = 0, in 0..=percent(50), link percent(100), label "message loss", fault;
     }

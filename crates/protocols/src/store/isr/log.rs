@@ -49,8 +49,20 @@ impl Log {
     /// Returns true if the log contains this write.
     #[must_use]
     pub fn contains(&self, id: OpId) -> bool {
-        let mut entries = self.0.iter().map(|entry| entry.id);
-        entries.rfind(|it| it.client == id.client && it.number <= id.number) == Some(id)
+        self.find(id).is_some()
+    }
+
+    /// Returns the end of the prefix whose last entry is this write, if the log contains it.
+    #[must_use]
+    pub fn find(&self, id: OpId) -> Option<Position> {
+        let is_candidate = |it: &Entry| it.id.client == id.client && it.id.number <= id.number;
+        let index = self.0.iter().rposition(is_candidate)?;
+        (self.0[index].id == id).then(|| self.position(index + 1))
+    }
+
+    /// Returns the end of each epoch that has entries.
+    pub fn epoch_ends(&self) -> impl Iterator<Item = Position> {
+        self.0.chunk_by(|a, b| a.epoch == b.epoch).map(|run| self.end_of_epoch(run[0].epoch))
     }
 
     /// Returns a register's value after the first `offset` entries.

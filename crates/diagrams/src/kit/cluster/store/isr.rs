@@ -7,21 +7,46 @@ use super::{
 use crate::kit::cluster::text;
 use machine::NodeId;
 use protocols::store::client::{Op, OpId};
-use protocols::store::isr::{Heartbeat, IsrLog, Message, Note, Offset, State};
+use protocols::store::isr::{Epoch, Heartbeat, IsrLog, Message, Note, Offset, Position, State};
+
+/// The log with which the newest leader took office. Every other replica truncates its log to match
+/// that leader's, so an older entry that the leader lacks is lost, even while a disk still has it.
+#[derive(Clone, Default)]
+pub struct InheritedLog {
+    /// The leader's epoch.
+    epoch: Epoch,
+    /// The end of each earlier epoch in the leader's log.
+    ends: Vec<Position>,
+}
+
+impl InheritedLog {
+    /// Returns true if the entry at this position survives the leader's election.
+    fn keeps(&self, entry: Position) -> bool {
+        entry.epoch >= self.epoch
+            || self.ends.iter().any(|end| end.epoch == entry.epoch && end.offset >= entry.offset)
+    }
+}
 
 impl ObservableStore for IsrLog {
-    type Ghost = ();
+    type Ghost = InheritedLog;
     /// The highest high watermark.
     type Goal = Offset;
 
-    fn ghost(&self) {}
+    fn ghost(&self) -> InheritedLog {
+        InheritedLog::default()
+    }
 
     fn check_invariants(
         &self,
-        (): &mut (),
-        _: &Servers<'_, Self>,
-        _: NodeId,
+        inherited: &mut InheritedLog,
+        servers: &Servers<'_, Self>,
+        node: NodeId,
     ) -> Vec<InvariantViolation> {
+        let leader = servers(node).filter(|state| state.is_leader()).map(|state| &state.disk);
+        if let Some(disk) = leader.filter(|disk| disk.metadata.epoch > inherited.epoch) {
+            let ends = disk.log.epoch_ends().collect();
+            *inherited = InheritedLog { epoch: disk.metadata.epoch, ends };
+        }
         Vec::new()
     }
 
@@ -39,10 +64,9 @@ impl ObservableStore for IsrLog {
         replicas.all(|it| log.has_prefix(it.disk.log.end()) && it.disk.high_watermark >= goal)
     }
 
-    fn holds_write((): &(), kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
-        match kept {
-            ServerData::Up(State { disk, .. }) | ServerData::Down(disk) => disk.log.contains(id),
-        }
+    fn holds_write(inherited: &InheritedLog, kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
+        let (ServerData::Up(State { disk, .. }) | ServerData::Down(disk)) = kept;
+        disk.log.find(id).is_some_and(|entry| inherited.keeps(entry))
     }
 
     /// Returns the leader in the newest metadata that a running server has.

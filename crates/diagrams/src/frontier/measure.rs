@@ -1,0 +1,56 @@
+//! The measure on the sliders: the values of the user's design on the two axes.
+//!
+//! A sampled run is one of the auxiliary runs that place the design in the chart.
+
+use super::measurement::Coverage;
+use super::params::{Axis, Params, Settings};
+use super::{plans, trials};
+use crate::kit::cluster::param_groups::Pace;
+use figure::curves::{Measure, Sample, Series, Unit};
+use scene::Token;
+
+/// Returns the two axes. An axis that faults can only worsen comes first.
+fn ordered_axes(set: &Settings) -> [Axis; 2] {
+    let worsens = |axis: Axis| axis.is_latency() || axis == Axis::Lost;
+    if worsens(set.y) && !worsens(set.x) { [set.y, set.x] } else { set.axes() }
+}
+
+fn series(axis: Axis, colour: Token) -> Series {
+    let (clause, unit) = match axis {
+        Axis::Read => ("the slowest read waits {}", Unit::Milliseconds),
+        Axis::Write => ("the slowest write waits {}", Unit::Milliseconds),
+        Axis::Stale => ("reads are up to {} stale", Unit::Milliseconds),
+        Axis::Lost => ("a region loss fails {} of requests", Unit::Percent),
+        Axis::Load => ("the peak load is {}", Unit::Named(axis.unit())),
+        Axis::Writes => ("a write needs {} of the replicas", Unit::Percent),
+        Axis::Reads => ("a read or election needs {} of replicas", Unit::Percent),
+        Axis::Honest => ("{} of the replicas must be honest", Unit::Percent),
+    };
+    Series { id: axis.metric_id(), label: axis.label(), clause, unit, colour }
+}
+
+/// Returns the measure whose values [`sample`] gives.
+pub fn measure(set: &Settings) -> Measure {
+    let [first, second] = ordered_axes(set);
+    let has_latency = first.is_latency() || second.is_latency();
+    Measure {
+        conditions: if has_latency { "Including timeouts" } else { "In your design" },
+        series: vec![series(first, Token::Blue), series(second, Token::Cyan)],
+        stacked: false,
+    }
+}
+
+/// Measures each design in one run, so that the diamond shows the values of the sampled run. The
+/// length and the workload of the main run do not affect a design's runs.
+pub fn make_steady(set: &mut Settings) {
+    (set.runs, set.length, set.clients.pace) = (1, Settings::default().length, Pace::Closed);
+}
+
+/// Computes one run of the user's design. A request without an answer counts as a timeout.
+pub fn sample(params: &Params, events: u64) -> Sample {
+    let Some(readings) = trials::first_run(params, &plans::own(params), events) else {
+        return Sample::new();
+    };
+    let readings = ordered_axes(&params.set).map(|axis| readings[axis as usize]);
+    readings.map(|(value, coverage)| (coverage != Coverage::Missing).then_some(value)).to_vec()
+}

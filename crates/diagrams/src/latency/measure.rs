@@ -1,0 +1,78 @@
+//! The median latency of the reader's reads, for the result and for the sliders' curves.
+//!
+//! A failed read counts as slower than every answered read. Otherwise, a store would look faster
+//! by failing its slow reads.
+
+use super::params::Params;
+use crate::kit::cluster::ClusterReport;
+use crate::kit::cluster::sample::{FAILED, failed_share};
+use crate::kit::geography::Sites;
+use check::analysis::statistics::percentile;
+use check::{History, OpStatus, RegisterOp};
+use figure::curves::{Measure, Sample, Series, Unit};
+use machine::{Ratio, Time};
+use protocols::store::client::Op;
+use scene::Token;
+use std::collections::BinaryHeap;
+
+/// The median of the reader's finished reads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Median {
+    /// The median read was answered after this time.
+    Answered(Time),
+    /// More than half of the reads failed.
+    Failed,
+}
+
+impl Median {
+    /// Returns the median of the reader's reads that have ended, or `None` if there are none.
+    pub fn of(sites: &Sites, report: &ClusterReport<'_>) -> Option<Self> {
+        let own = report.operations().iter().filter(|it| it.id.client == sites.own_client());
+        Self::among(own.filter(|it| matches!(it.op, Op::Read(_))).filter_map(|read| {
+            let ended = read.ended.filter(|ended| *ended <= report.now)?;
+            Some(read.answered_by(ended).then(|| ended - read.invoked))
+        }))
+    }
+
+    /// Returns the median of `latencies`, in which `None` stands for a failed read.
+    fn among(latencies: impl Iterator<Item = Option<Time>>) -> Option<Self> {
+        let sorted = latencies.map(|it| it.unwrap_or(Time::MAX)).collect::<BinaryHeap<Time>>();
+        let median = percentile(&sorted.into_sorted_vec(), Ratio::percent(50))?;
+        Some(if median == Time::MAX { Self::Failed } else { Self::Answered(median) })
+    }
+
+    /// Returns the latency, unless most reads failed.
+    pub fn latency(self) -> Option<Time> {
+        match self {
+            Self::Answered(latency) => Some(latency),
+            Self::Failed => None,
+        }
+    }
+}
+
+/// Returns the measure whose values [`sample`] gives.
+pub fn measure() -> Measure {
+    let read = Series {
+        id: "read",
+        label: "your median read",
+        clause: "your median read takes {}",
+        unit: Unit::Milliseconds,
+        colour: Token::Blue,
+    };
+    let conditions = "Counting failures as timeouts";
+    Measure { conditions, series: vec![read, FAILED], stacked: false }
+}
+
+/// Measures the history of a sampled run.
+pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
+    let client = u32::from(params.told.sites().own_client().0);
+    let own = history.ops().iter().filter(|op| op.process == client);
+    let reads = own.filter(|op| matches!(op.what, RegisterOp::Read(_)));
+    let median = Median::among(
+        reads
+            .filter(|op| op.end != OpStatus::Pending)
+            .map(|op| op.ended.filter(|_| op.end == OpStatus::Ok).map(|ended| ended - op.invoked)),
+    );
+    let wait = median.map(|median| median.latency().unwrap_or(params.set.clients.timeout));
+    vec![wait.map(|wait| wait.as_us() as f64 / 1_000.0), failed_share(history)]
+}
