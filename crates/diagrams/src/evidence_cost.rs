@@ -8,7 +8,9 @@
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the metrics.
 //! - `runs` configures and observes the auxiliary runs.
-//! - `costs` collects their results and converts them into yearly costs.
+//! - `suspicions` calculates the false suspicions that message loss causes.
+//! - `costs` collects these results and converts them into yearly costs.
+//! - `measure` defines the sliders' curves, and explains how latency and loss change the cost.
 //! - `params` declares the parameters.
 //! - `trade_off` draws the main picture, and `draw` the other views.
 //! - `target` lists the objects that a user can point at.
@@ -16,8 +18,10 @@
 mod costs;
 mod diagram;
 mod draw;
+mod measure;
 mod params;
 mod runs;
+mod suspicions;
 mod target;
 mod trade_off;
 

@@ -8,6 +8,8 @@
 //!   of the simulator.
 //! - `run` configures the simulation: the network, the crash and the adversary. The adversary is a
 //!   list of planned interventions that inspect the messages in flight.
+//! - `crashes` keeps the slider for crashes equal to the number of crashes in the run.
+//! - `measure` defines the sliders' curves, and explains how a slider changes the outcome.
 //! - `report` produces verdicts, metrics, task results and timeline marks from the record that
 //!   `kit::agreement` keeps of the run.
 //! - `draw` draws the triangle and the run, and `legend` lists the symbols.
@@ -15,6 +17,8 @@
 //! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
 
 mod claim;
+mod crashes;
+mod measure;
 mod params;
 mod protocol;
 
@@ -37,7 +41,7 @@ pub static ENTRY: Entry = Entry {
     purpose: words(
         "If one process may crash, no deterministic consensus protocol is both safe and live in an asynchronous network.",
     ),
-    controls: &["give", "lat", "loss", "down"],
+    controls: &["give", "lat", "loss", "crashes"],
     hint: "Choose an edge of the triangle, or click a property to give it up.",
     legend: &legend::LEGEND,
     views: &[View { id: "triangle", label: "Triangle" }, View { id: "run", label: "Messages" }],

@@ -5,6 +5,7 @@
 //! - `run` simulates both transports to the end and records every packet and frame. The record of
 //!   one transport is a *lane*. `paired_run` adds the playhead and the packets that the user drops.
 //! - `measure` computes delays and stalls up to the playhead. `closed_form` predicts them.
+//! - `curves` defines the measure on the sliders.
 //! - `report` produces verdicts, metrics, task results and timeline marks.
 //! - `bars` finds the intervals in which a stream's data was missing or blocked.
 //! - `draw` draws the lanes and the charts, and `legend` lists the symbols.
@@ -15,6 +16,7 @@ mod params;
 mod run;
 
 mod closed_form;
+mod curves;
 mod measure;
 mod paired_run;
 mod report;

@@ -8,6 +8,7 @@
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the run and computes the verdicts and metrics.
 //! - `headline` states the main result.
+//! - `measure` defines the sliders' curves, and explains false alarms and unnoticed partitions.
 //! - `params` declares the parameters.
 //! - `periods` divides the run into periods per mode and counts the responses in each mode.
 //! - `draw` draws the state machine, the lanes, the table and the operator's dashboard.
@@ -18,6 +19,7 @@
 mod diagram;
 mod draw;
 mod headline;
+mod measure;
 mod overload;
 mod params;
 mod periods;
@@ -25,6 +27,7 @@ mod systems;
 mod target;
 
 use crate::kit::cluster::{self, LEGEND};
+use figure::curves::sampling;
 use figure::live::LiveFigure;
 use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, words};
 
@@ -35,8 +38,8 @@ pub static ENTRY: Entry = Entry {
         "Each mode makes its own promise. A replica picks its mode from heartbeats, so it reacts \
          late or to a false alarm.",
     ),
-    hint: "Click a replica to partition or crash it, then watch how long it takes to change its \
-     mode.",
+    hint: "Click a node in the picture to make it fail, then watch how long the system takes to \
+     react.",
     controls: &[
         "mode",
         "load",
@@ -52,10 +55,12 @@ pub static ENTRY: Entry = Entry {
     ],
     // Only one of the first two controls applies to each system.
     choices: 2,
+    subject: Some("system"),
     charts: CHARTS,
     claims: &[diagram::KEPT, overload::report::SERVING],
     views: VIEWS,
     legend: &SIGNS,
+    sampler: Some(sampling::sample::<systems::Systems>),
     start: LiveFigure::<systems::Systems>::start,
     ..cluster::entry::<diagram::OperatingModes>("modes", 7)
 };

@@ -10,6 +10,7 @@
 //! - `cluster` combines the detectors and Raft into one state machine, and `run` sets up its run.
 //! - `record` stores the detectors' output, and `ground_truth` gives the actual state of the links
 //!   and processes. `report` compares the two (`check::analysis::quality`).
+//! - `measure` defines the sliders' curves, and explains how a slider changes the suspicions.
 //! - `table` measures every detector under every kind of fault.
 //! - `belief` computes the probability that a silent process is up.
 //! - `draw`, `legend` and `target` hold the views, the legend symbols and the tooltips.
@@ -18,6 +19,7 @@
 mod belief;
 mod cluster;
 mod ground_truth;
+mod measure;
 mod params;
 mod preset;
 mod record;

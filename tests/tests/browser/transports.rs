@@ -16,8 +16,6 @@ fn a_packet_dropped_by_hand_is_lost_over_both_and_stays_in_the_link() {
     reader.sees_verdict("TCP: no stream blocks another");
     let packet = reader.finds("Packet 21 (stream 1)").expect("a packet");
     reader.drag(&[packet]);
-    reader.sees(".menu", "Drop packet 21");
-    reader.press_named("Drop packet 21");
     assert_eq!(reader.deeds(), ["drop packet 21"]);
     reader.wait_for("the link", "return location.search.includes('ev=d20@0.45')");
     reader.goes_to(0.7);
@@ -49,8 +47,6 @@ fn each_task_can_be_done_by_hand_and_is_then_ticked() {
     reader.goes_to(0.45);
     let packet = reader.finds("Packet 21 (stream 1)").expect("a packet");
     reader.drag(&[packet]);
-    reader.sees(".menu", "Drop packet 21");
-    reader.press_named("Drop packet 21");
     assert_eq!(ticked(), [false; 3], "nothing waits yet");
     reader.goes_to(0.7);
     reader.sees(".tasks .done", all);

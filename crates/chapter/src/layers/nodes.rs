@@ -59,9 +59,13 @@ pub static PLACES: &[MapNode] = &[
         layer: Truth,
         kind: "theorem",
         words: "Consensus with f Byzantine nodes needs n > 3f processes, unless messages are \
-            signed and their delay has a known bound.",
+            signed and always arrive within a known time.",
         source: "Pease, Shostak & Lamport 1980; Dwork, Lynch & Stockmeyer 1988",
-        needs: &[&[(Liars, true), (Signatures, false)], &[(Liars, true), (Asynchrony, true)]],
+        needs: &[
+            &[(Liars, true), (Signatures, false)],
+            &[(Liars, true), (Asynchrony, true)],
+            &[(Liars, true), (Losses, true)],
+        ],
         run: "guardian?guard=pbft&on=on&n=6&f=2",
     },
     MapNode {
@@ -69,10 +73,10 @@ pub static PLACES: &[MapNode] = &[
         name: "slow or crashed",
         layer: Truth,
         kind: "theorem",
-        words: "If messages may take any time, no timeout can distinguish a crashed process from \
-            a slow one.",
+        words: "If messages may take any time or be lost, no timeout can distinguish a crashed \
+            process from a slow one.",
         source: "Chandra & Toueg 1996",
-        needs: &[&[(Asynchrony, true), (Crashes, true)]],
+        needs: &[&[(Asynchrony, true), (Crashes, true)], &[(Losses, true), (Crashes, true)]],
         run: "partitions",
     },
     MapNode {

@@ -130,7 +130,7 @@ fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
     let parts = [
         format!("{}, seeds 1 to {RUNS}\n", curves.plan().present),
         wrapped(&curves.sentence(), 0) + "\n",
-        table(&[Align::Right, Align::Left, Align::Left], &rows) + "\n",
+        table(&[Align::Right, Align::Left, Align::Left][..rows[0].len()], &rows) + "\n",
         "Each cell has the mean, and its 95 % confidence interval in parentheses.\n".to_owned(),
         wrapped(&alternative.caption, 0),
     ];

@@ -232,6 +232,10 @@ impl Diagram for Bivalence {
         self.known(at).map_or_else(searching, |known| known.headline(verdicts))
     }
 
+    fn explanation(&self, at: RunAt<'_, Self>) -> Option<figure::Explanation> {
+        self.known(at)?.explanation()
+    }
+
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         let Some(known) = at.run.known() else { return Vec::new() };
         let now = step_of(at.now);

@@ -1,14 +1,14 @@
 //! The verdicts, metrics and timeline marks of a run.
 
 use super::game::{PROCESSES, name, suspected};
-use super::params::{CrashedProcess, Params, Protocol};
+use super::params::{CrashedProcess, Params, Player, Protocol};
 use super::play::{Chooser, Run, words as valency_words};
 use super::probability::{CurveUnit, UndecidedCurves};
 use super::snapshot::Snapshot;
 use super::state_graph::StateGraph;
 use super::text;
 use explore::valency::Valency;
-use figure::{Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
+use figure::{Cure, Explanation, Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
 
@@ -55,7 +55,14 @@ impl ReportInput<'_> {
             return Headline::of(validity, "Invalid decision", &validity.why);
         }
         if let Some((_, value)) = self.first() {
-            return Headline::of(decided, format!("Decided {value}"), &decided.why);
+            let inputs = text::inputs(self.run.inputs);
+            let fixed = format!("The inputs {inputs} allowed no other value.");
+            let sentence = if self.began_bivalent() {
+                decided.why.clone()
+            } else {
+                format!("{} {fixed}", decided.why)
+            };
+            return Headline::of(decided, format!("Decided {value}"), sentence);
         }
         if self.stuck() {
             let sentence = format!("After {count}, the running processes wait forever.");
@@ -68,6 +75,35 @@ impl ReportInput<'_> {
         let title = if valency == Valency::Bivalent { "Still bivalent" } else { "Not decided yet" };
         let tone = if self.now == 0 { Tone::Waiting } else { Tone::Measured };
         Headline::new(tone, title, sentence).explained_by(decided.id)
+    }
+
+    fn began_bivalent(&self) -> bool {
+        self.map.valency(self.run.state(0)) == Valency::Bivalent
+    }
+
+    /// Explains why the adversary has nothing to keep open, and offers bivalent inputs if any exist.
+    pub fn explanation(&self) -> Option<Explanation> {
+        let is_flp = self.params.protocol == Protocol::BenOr
+            && self.params.player == Player::Adversary
+            && self.params.crashed == CrashedProcess::Nobody
+            && !self.params.asks_how_soon();
+        if !is_flp || self.began_bivalent() {
+            return None;
+        }
+        let Some(start) = self.snapshot.inputs.iter().position(|it| *it == Valency::Bivalent)
+        else {
+            let cause = "No inputs are bivalent under this rule. It does not refute FLP, because \
+                         one crash can keep it from deciding.";
+            return Some(Explanation { cause: cause.to_owned(), cure: None });
+        };
+        let cause = format!(
+            "Under this rule, the inputs {} fix the outcome. FLP needs only one bivalent start, \
+             such as {}.",
+            text::inputs(self.run.inputs),
+            text::inputs(start as u32),
+        );
+        let settings = vec![("inputs", format!("{start:03b}"))];
+        Some(Explanation { cause, cure: Some(Cure { label: "Use bivalent inputs", settings }) })
     }
 
     fn stuck(&self) -> bool {

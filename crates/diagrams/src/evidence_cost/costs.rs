@@ -2,8 +2,8 @@
 //! is up, and how long it is still trusted after that process crashes.
 
 use super::params::{EvidenceKind, Params};
-use super::runs;
-use machine::Time;
+use super::{runs, suspicions};
+use machine::{Ratio, Time};
 use scene::{Shape, Token, number};
 use std::cell::RefCell;
 
@@ -50,7 +50,7 @@ pub struct Cost {
 /// The reason why a measurement is not [usable](Cost::usable).
 pub const UNUSABLE: &str = "unusable: timeout shorter than a round trip";
 
-/// Rounds to two significant digits, which is all that a run with one crash supports. Also returns
+/// Rounds to two significant digits, which is all that a few short runs support. Also returns
 /// the number of decimal places that show these digits.
 pub fn rounded(value: f64) -> (f64, u32) {
     if value <= 0.0 {
@@ -81,17 +81,25 @@ pub fn dollars(value: f64) -> String {
 }
 
 impl Cost {
-    /// Returns the yearly cost of the messages and of the downtime, in dollars. There is no cost if
-    /// the lifetime is unusable or the crash was never detected.
+    /// Returns the number of false suspicions in a year.
+    pub fn suspicions(&self, params: &Params) -> f64 {
+        suspicions::rate(&Params { life: self.life, ..params.clone() }, self.kind) * YEAR
+    }
+
+    /// Returns the yearly cost of renewals and of downtime, in dollars. Renewals cost messages, and
+    /// false suspicions if they fail. There is no cost if the lifetime is unusable, the crash was
+    /// never detected, or no message arrives.
     pub fn yearly(&self, params: &Params) -> Option<[f64; 2]> {
-        let minutes = self.dead.filter(|_| self.usable)?.as_s_f64() / 60.0;
+        let works = self.usable && params.network.loss < Ratio::ONE;
+        let minutes = self.dead.filter(|_| works)?.as_s_f64() / 60.0;
         let messages = self.rate * YEAR / 1e6 * params.price as f64;
-        Some([messages, params.crashes as f64 * minutes * params.harm as f64])
+        let renewals = messages + self.suspicions(params) * params.alarm as f64;
+        Some([renewals, params.crashes as f64 * minutes * params.harm as f64])
     }
 
     /// Returns the sum of the [yearly costs](Cost::yearly).
     pub fn total(&self, params: &Params) -> Option<f64> {
-        self.yearly(params).map(|[messages, downtime]| messages + downtime)
+        self.yearly(params).map(|[renewals, downtime]| renewals + downtime)
     }
 
     /// Formats the time for which the evidence was trusted after the crash.
@@ -116,6 +124,12 @@ impl Cost {
 /// The number of seconds in a year.
 const YEAR: f64 = 31_557_600.0;
 
+/// The longest lifetime that can be reported as the cheapest, in seconds.
+const LONGEST: f64 = YEAR;
+
+/// The number of cached measurements above which those of unusual lifetimes are discarded.
+const CACHE_MAX: usize = 200;
+
 /// The lifetimes that are always measured.
 pub const LIVES: [Time; 6] =
     [Time::ms(100), Time::ms(300), Time::s(1), Time::s(3), Time::s(10), Time::s(30)];
@@ -129,7 +143,7 @@ pub fn lifetimes(params: &Params) -> Vec<Time> {
     lives
 }
 
-/// A cache of measurements. Each takes one short run, so the main picture and the metrics measure
+/// A cache of measurements. Each takes a few short runs, so the main picture and the metrics measure
 /// on demand. The other measurements are made in the background.
 #[derive(Default)]
 pub struct Costs(RefCell<Measurements>);
@@ -146,11 +160,14 @@ impl Costs {
     fn cached(&self, params: &Params, kind: EvidenceKind, life: Time) -> Option<Cost> {
         let (mut cache, mut conditions) = (self.0.borrow_mut(), params.clone());
         (conditions.kind, conditions.life) = (EvidenceKind::Lease, Time::ZERO);
-        (conditions.price, conditions.harm, conditions.crashes) = (1, 1, 1);
+        (conditions.price, conditions.harm, conditions.crashes, conditions.alarm) = (1, 1, 1, 1);
+        (conditions.network.loss, conditions.seed) = (Ratio::ZERO, 0);
         if cache.conditions.as_ref() != Some(&conditions) {
             *cache = Measurements { conditions: Some(conditions), all: Vec::new() };
         }
-        cache.all.retain(|cost| cost.life == params.life || LIVES.contains(&cost.life));
+        if cache.all.len() > CACHE_MAX {
+            cache.all.retain(|cost| cost.life == params.life || LIVES.contains(&cost.life));
+        }
         cache.all.iter().find(|cost| cost.kind == kind && cost.life == life).copied()
     }
 
@@ -158,20 +175,10 @@ impl Costs {
     pub fn get(&self, params: &Params, kind: EvidenceKind, life: Time) -> Cost {
         self.cached(params, kind, life).unwrap_or_else(|| {
             let params = Params { life, ..params.clone() };
-            let meter = runs::measure(&params, kind);
-            let cost = |kind| {
-                let (rate, dead) = meter.result(kind);
-                Cost { kind, life, rate, dead, usable: runs::is_usable(&params, kind) }
-            };
-            let all = &mut self.0.borrow_mut().all;
-            match kind {
-                // These two kinds share a run.
-                EvidenceKind::All | EvidenceKind::Swim => {
-                    all.extend([EvidenceKind::All, EvidenceKind::Swim].map(cost));
-                }
-                _ => all.push(cost(kind)),
-            }
-            cost(kind)
+            let (rate, dead) = runs::measure(&params, kind);
+            let cost = Cost { kind, life, rate, dead, usable: runs::is_usable(&params, kind) };
+            self.0.borrow_mut().all.push(cost);
+            cost
         })
     }
 
@@ -188,25 +195,31 @@ impl Costs {
         self.get(params, params.kind, params.life)
     }
 
-    /// Returns the cheapest usable lifetime of a kind in seconds, and its yearly cost.
+    /// Returns the cheapest usable lifetime of a kind in seconds, and the measurement at that
+    /// lifetime rounded to two digits. Selecting the rounded lifetime therefore gives the same price.
     ///
-    /// Both are extrapolated from the longest standard lifetime, where latency matters least. The
-    /// message rate is inversely proportional to the lifetime, and the downtime is proportional.
-    pub fn cheapest(&self, params: &Params, kind: EvidenceKind) -> Option<(f64, f64)> {
+    /// The lifetime is extrapolated from the longest standard lifetime, where latency matters least.
+    /// The cost of renewals is inversely proportional to the lifetime, and downtime is proportional.
+    pub fn cheapest(&self, params: &Params, kind: EvidenceKind) -> Option<(f64, Cost)> {
         let reference = LIVES[LIVES.len() - 1];
-        let [messages, downtime] = self.get(params, kind, reference).yearly(params)?;
-        let reference = reference.as_s_f64();
-        let mut best = (downtime > 0.0).then(|| reference * libm::sqrt(messages / downtime))?;
+        let [renewals, downtime] = self.get(params, kind, reference).yearly(params)?;
+        let optimum = reference.as_s_f64() * libm::sqrt(renewals / downtime);
+        let optimum = optimum.clamp(LIVES[0].as_s_f64(), LONGEST);
+        let nearest = Time::us(rounded(optimum * 1e6).0 as u64);
         // The cost rises beyond the optimum, so the first usable lifetime after it is the cheapest.
-        let is_usable = |life: f64| {
-            let life = Time::us((life * 1e6) as u64).max(Time::ms(1));
-            runs::is_usable(&Params { life, ..params.clone() }, kind)
-        };
-        while best < reference && !is_usable(best) {
-            best = (best * 1.01).max(1e-3);
+        let mut life = nearest;
+        while life < reference && !runs::is_usable(&Params { life, ..params.clone() }, kind) {
+            life += Time::us(10_u64.pow(life.as_us().ilog10() - 1));
         }
-        let factor = best / reference;
-        (best > 0.0).then(|| (best, messages / factor + downtime * factor))
+        let best = self.get(params, kind, life);
+        let price = |cost: &Cost| cost.total(params).map(|total| rounded(total).0);
+        let least = price(&best)?;
+        // The extrapolation is not exact, so the selected lifetime may be slightly cheaper.
+        let own = (kind == params.kind).then(|| self.own(params));
+        if let Some(own) = own.filter(|own| price(own).is_some_and(|it| it < least)) {
+            return Some((own.life.as_s_f64(), own));
+        }
+        Some((if life == nearest { optimum } else { life.as_s_f64() }, best))
     }
 
     /// Returns the finished measurements of a kind, by ascending lifetime.

@@ -1,18 +1,22 @@
 //! Configures the main run, and reports the cost of the evidence that the user selected.
 
-use super::ENTRY;
 use super::costs::{self, Cost, Costs};
 use super::draw::Charts;
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use super::trade_off::DragHandle;
-use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext};
+use super::{ENTRY, measure};
+use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
+use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::metric::us;
-use figure::{Action, Entry, Frame, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict};
+use figure::{
+    Action, Entry, Explanation, Frame, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict,
+};
 use machine::{Ratio, Time};
 use protocols::store::lock::Lock;
 use scene::{Point, Scene, Target, number};
+use sim::Input;
 
 /// The diagram of the cost of evidence.
 #[derive(Default)]
@@ -49,15 +53,36 @@ impl ClusterDiagram for EvidenceCost {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Lock;
+    const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Lock> {
         design(params)
     }
 
+    fn measure(_params: &Params) -> Measure {
+        measure::measure()
+    }
+
+    /// The cost comes from the auxiliary runs, so the main run's scenario can stay as it is.
+    fn make_steady(_params: &mut Params, _inputs: &mut Vec<Input>) {}
+
+    fn sample(params: &Params, _inputs: Vec<Input>, _events: u64) -> Sample {
+        measure::sample(params)
+    }
+
+    fn explanation(
+        &self,
+        params: &Params,
+        _: &Run<Lock>,
+        _: &ClusterReport<'_>,
+    ) -> Option<Explanation> {
+        measure::explanation(params, &self.costs)
+    }
+
     /// The kind of evidence and the prices change what is shown, and not the run.
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        let Params { kind, price, harm, crashes, .. } = *before;
-        let same = Params { kind, price, harm, crashes, ..after.clone() } == *before;
+        let Params { kind, price, harm, crashes, alarm, .. } = *before;
+        let same = Params { kind, price, harm, crashes, alarm, ..after.clone() } == *before;
         if same { Preserved::Run } else { Preserved::Inputs }
     }
 
@@ -93,11 +118,12 @@ impl ClusterDiagram for EvidenceCost {
         let dead = own.dead.map(|dead| us(dead) / 1e3);
         // The rate is an exact count, so its display keeps all whole digits.
         let rate = Metric::new("rate", "message rate", Some(own.rate));
+        let lossless = if params.network.loss > Ratio::ZERO { "without loss" } else { "" };
         let mut readout = vec![
             estimate("cost", "yearly cost", own.total(params)).unit("$").note(note),
             estimate("best", "cheapest lifetime", best).unit("s"),
-            rate.decimals(costs::rounded(own.rate).1).unit("/s").auxiliary(),
-            estimate("dead", "downtime after a crash", dead).unit("ms"),
+            rate.decimals(costs::rounded(own.rate).1).unit("/s").note(lossless).auxiliary(),
+            estimate("dead", "downtime after a crash", dead).unit("ms").note(lossless),
         ];
         readout.extend(
             known
@@ -105,6 +131,11 @@ impl ClusterDiagram for EvidenceCost {
                 .into_iter()
                 .filter(|one| ["reads", "writes", "refused"].contains(&one.id)),
         );
+        readout.push(estimate(
+            "suspicions",
+            "false suspicions a year",
+            Some(own.suspicions(params)),
+        ));
         readout
     }
 
@@ -121,6 +152,10 @@ impl ClusterDiagram for EvidenceCost {
                 "With a lifetime of {life}, the timeout expires before a reply can arrive."
             );
             return Headline::new(Tone::Violated, "Too short for this latency", sentence);
+        }
+        if params.network.loss == Ratio::ONE {
+            let sentence = "Every renewal is lost, so a live node is suspected all the time.";
+            return Headline::new(Tone::Violated, "No message arrives", sentence);
         }
         let Some(total) = own.total(params) else {
             let sentence =
@@ -160,8 +195,8 @@ impl ClusterDiagram for EvidenceCost {
                 vec![item(format!("kind={kind}&life={life}ms"), "Select this evidence")]
             }
             Some(CostTarget::Cheapest) => {
-                let select = |(life, _): (f64, f64)| {
-                    let life = costs::rounded(life * 1e3).0 as u64;
+                let select = |(_, best): (f64, Cost)| {
+                    let life = best.life.as_us() / 1_000;
                     item(format!("life={life}ms"), "Select this lifetime")
                 };
                 self.costs.cheapest(params, params.kind).map(select).into_iter().collect()

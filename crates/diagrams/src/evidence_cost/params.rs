@@ -44,21 +44,28 @@ params! {
         /// The number of times per year that the monitored node crashes. It multiplies the downtime
         /// that is measured after one crash.
         "crashes" crashes: Count("per year") = 50, in 1..=10_000, log, label "node crashes", group "Your costs";
+        /// The cost of one false suspicion, such as a needless failover. The default is only an
+        /// illustration.
+        "alarm" alarm: Count("$") = 1, in 0..=100, link 1_000_000, label "cost of a false suspicion", group "Your costs";
         /// The network.
         network: Group(Network) { "dup", hide; };
         /// The faults, none of which is scheduled.
         faults: Group(Faults) { "part" = 0, hide; "at", hide; "for", hide; "crash", hide; "down", hide; };
         /// The clients and their workload.
         clients: Group(Clients) { "keys", hide; };
+        /// The shortest length of the run in the views of the cluster. The run lasts at least four
+        /// lifetimes anyway.
+        "least" least: Duration = 0, in 0..=secs(60), link secs(600), label "shortest run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 
 impl Params {
-    /// Returns the length of the main run: a little over four lifetimes, and eight round trips.
+    /// Returns the length of the main run: a little over four lifetimes and eight round trips,
+    /// unless the shortest length is more.
     pub fn end(&self) -> Time {
-        self.life * 4 + self.life / 6 + self.network.latency * 16
+        (self.life * 4 + self.life / 6 + self.network.latency * 16).max(self.least)
     }
 }
 

@@ -1,14 +1,16 @@
 //! The auxiliary runs, one for each kind of evidence and lifetime.
 //!
 //! All kinds follow the same [`Schedule`]. Their messages are counted over a whole number of
-//! renewal intervals, and the monitored process then crashes halfway between two renewals.
+//! renewal intervals, and the monitored process then crashes halfway between two renewals. The
+//! runs lose no messages and have fixed seeds, so that a cost depends only on the settings.
 
 use super::diagram::design;
 use super::params::{EvidenceKind, Params};
+use super::suspicions::PROXIES;
 use crate::kit::batch::{AuxiliaryRun, Batch};
 use crate::kit::cluster::param_groups::{Pace, Shape};
 use crate::kit::cluster::{Cluster, NetworkModel};
-use machine::{Machine, Time};
+use machine::{Machine, Ratio, Time};
 use protocols::detector::attestation::{Attestation, SUBJECT};
 use protocols::detector::estimate::{Method, Tuning};
 use protocols::detector::monitor::{HeartbeatMonitor, HeartbeatTopology, Msg, TICKS};
@@ -21,7 +23,9 @@ use sim::{Input, Intervention, Observer, Setup, SimEvent};
 type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;
 
 /// The number of lifetimes over which messages are counted.
-const LIFETIMES: u64 = 8;
+const LIFETIMES: u64 = 2;
+/// The number of runs that are averaged for one measurement. Each has one crash.
+const CRASHES: u32 = 4;
 /// The largest number of renewal intervals before the count starts.
 const WARM_UP_MAX: u64 = 100;
 
@@ -42,10 +46,11 @@ impl Schedule {
         // The count starts once the replies to the first renewals are under way.
         let delays = params.network.latency * 4;
         let warm_up = interval * (delays.as_us() / interval.as_us() + 1).min(WARM_UP_MAX);
-        let from = first + warm_up + interval / 2;
+        // A process that starts late can be suspected during the first lifetime.
+        let from = first + warm_up + interval * params.renewals + interval / 2;
         let counted = interval * (LIFETIMES * params.renewals);
-        // On a ring, the news of the crash needs up to one interval per process.
-        let end = from + counted * 2 + interval * params.replicas + warm_up;
+        // SWIM needs up to two intervals per process to probe the subject, and then spreads the news.
+        let end = from + counted + interval * (params.renewals + params.replicas * 3) + warm_up;
         Self { from, crash: from + counted, end }
     }
 
@@ -64,7 +69,7 @@ impl Schedule {
 /// Index 1 of each array is for SWIM, which shares a run with heartbeats. Index 0 is for all
 /// others.
 #[derive(Default)]
-pub struct Meter {
+struct Meter {
     schedule: Schedule,
     sent: [u32; 2],
     detected: [Option<Time>; 2],
@@ -74,7 +79,7 @@ pub struct Meter {
 
 impl Meter {
     /// Returns the messages per second, and the time from the crash to its detection.
-    pub fn result(&self, kind: EvidenceKind) -> (f64, Option<Time>) {
+    fn result(&self, kind: EvidenceKind) -> (f64, Option<Time>) {
         let (index, Schedule { from, crash, .. }) =
             (usize::from(kind == EvidenceKind::Swim), self.schedule);
         let rate = f64::from(self.sent[index]) / (crash - from).as_s_f64();
@@ -145,7 +150,7 @@ fn interval(params: &Params) -> Time {
 
 fn swim(params: &Params) -> Swim {
     let period = interval(params);
-    Swim { period, wait: period / 3, proxies: 3, objection: period }
+    Swim { period, wait: period / 3, proxies: PROXIES.into(), objection: period }
 }
 
 /// Returns false if a reply cannot be expected before the timeout for it. SWIM then falls back to
@@ -166,8 +171,21 @@ pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
     }
 }
 
-/// Simulates the run that measures a kind of evidence at the lifetime in `params`.
-pub fn measure(params: &Params, kind: EvidenceKind) -> Meter {
+/// Returns the mean message rate and the mean time to detect a crash, for a kind of evidence at the
+/// lifetime in `params`. The time is `None` if a crash was not detected.
+pub fn measure(params: &Params, kind: EvidenceKind) -> (f64, Option<Time>) {
+    let (mut params, mut rate, mut dead) = (params.clone(), 0.0, Some(Time::ZERO));
+    params.network.loss = Ratio::ZERO;
+    for seed in 1..=CRASHES {
+        params.seed = seed.into();
+        let result = simulate(&params, kind).result(kind);
+        rate += result.0;
+        dead = dead.zip(result.1).map(|(sum, time)| sum + time);
+    }
+    (rate / f64::from(CRASHES), dead.map(|sum| sum / u64::from(CRASHES)))
+}
+
+fn simulate(params: &Params, kind: EvidenceKind) -> Meter {
     match kind {
         EvidenceKind::All | EvidenceKind::Ring | EvidenceKind::Swim => {
             finish(heartbeats(params, kind))

@@ -1,7 +1,7 @@
 //! Draws the main picture: the yearly cost of messages and of downtime against the lifetime, their
 //! U-shaped sum, and the lowest cost of every kind of evidence.
 
-use super::costs::{self, Costs, dollars};
+use super::costs::{self, Cost, Costs, dollars};
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use crate::kit::parts::label::first_fit;
@@ -80,7 +80,7 @@ struct Chart<'a> {
     params: &'a Params,
     costs: &'a Costs,
     plot: Plot,
-    /// Each usable lifetime in seconds, with the yearly cost of its messages and of its downtime.
+    /// Each usable lifetime in seconds, with the yearly cost of its renewals and of its downtime.
     measured: Vec<(f64, [f64; 2])>,
     /// The ends of the x axis, in seconds, and of the y axis, in dollars.
     longest: f64,
@@ -89,7 +89,12 @@ struct Chart<'a> {
 
 impl<'a> Chart<'a> {
     fn new(params: &'a Params, costs: &'a Costs, area: Rect) -> Self {
-        let all = costs::lifetimes(params).into_iter().map(|it| costs.get(params, params.kind, it));
+        let longest = LONGEST.max(params.life.as_s_f64());
+        let mut lives = costs::lifetimes(params);
+        let best = costs.cheapest(params, params.kind).map(|(_, best)| best.life);
+        lives.extend(best.filter(|life| life.as_s_f64() <= longest && !lives.contains(life)));
+        machine::sort(&mut lives);
+        let all = lives.into_iter().map(|it| costs.get(params, params.kind, it));
         let measured: Vec<_> =
             all.filter_map(|it| Some((it.life.as_s_f64(), it.yearly(params)?))).collect();
         let least = measured.iter().map(|(_, [a, b])| a + b).reduce(f64::min).unwrap_or(1.0);
@@ -99,7 +104,6 @@ impl<'a> Chart<'a> {
         let power = libm::pow(10.0, libm::floor(libm::log10(step)));
         let round = [1.0, 2.0, 3.0, 4.0, 5.0].into_iter().find(|it| it * power >= step);
         let top = 4.0 * power * round.unwrap_or(10.0);
-        let longest = LONGEST.max(params.life.as_s_f64());
         Self { params, costs, plot: Plot::new(area), measured, longest, top }
     }
 
@@ -187,11 +191,12 @@ impl<'a> Chart<'a> {
         let total = own.total(params);
         let at = self.point(own.life.as_s_f64(), total.unwrap_or(self.top / 2.0));
         self.plot.taken.push(Rect::around(at, 11.0, 11.0));
-        if let Some((life, estimate)) = self.costs.cheapest(params, params.kind) {
-            self.draw_minimum(scene, life, estimate);
+        if let Some((_, best)) = self.costs.cheapest(params, params.kind) {
+            self.draw_minimum(scene, best);
         }
         let note = match total {
             Some(total) => format!("{} a year", dollars(total)),
+            None if params.network.loss == machine::Ratio::ONE => "no message arrives".to_owned(),
             None if own.usable => "crash not detected".to_owned(),
             None => "too short for this latency".to_owned(),
         };
@@ -205,20 +210,20 @@ impl<'a> Chart<'a> {
         at
     }
 
-    /// Marks the cheapest lifetime, whose extrapolated cost is `estimate`.
-    fn draw_minimum(&mut self, scene: &mut Scene, life: f64, estimate: f64) {
+    /// Marks the cheapest lifetime.
+    fn draw_minimum(&mut self, scene: &mut Scene, best: Cost) {
+        let (life, Some(cost)) = (best.life.as_s_f64(), best.total(self.params)) else { return };
         let title = format!("Cheapest: {} s", costs::format_rounded(life));
-        let Some(cost) = self.interpolate(life).map(|[a, b]| a + b) else {
-            let text = format!("{title}\noutside the measured range");
-            let at = self.point(life, estimate).offset(0.0, -60.0);
+        if life > self.longest {
+            let text = format!("{title}\nbeyond the axis");
+            let at = self.point(life, cost).offset(0.0, -60.0);
             self.plot.draw_label(scene, (&text, Token::Ink), &[at], Point::new(0.0, -10.0));
             return;
-        };
+        }
         let at = self.point(life, cost);
         let foot = Point::new(at.x, self.plot.rect.bottom());
         self.plot.draw_line(scene, &[at, foot], Style::stroke(Token::Muted, 1.25).dashed());
-        // The label repeats the figure in the list of kinds, unless the curve contradicts it.
-        let shown = dollars(if (cost / estimate - 1.0).abs() < 0.05 { estimate } else { cost });
+        let shown = dollars(cost);
         let text = format!("{title}\n{shown} a year");
         self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(0.0, -22.0));
         draw_cheapest(scene, at);
@@ -230,10 +235,13 @@ impl<'a> Chart<'a> {
     /// Labels each cost in the area under its curve, or with a callout if that area is too low.
     fn label_curves(&mut self, scene: &mut Scene, [messages, downtime, total]: &[Vec<Point>; 3]) {
         let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > 480.0);
-        let renewals = if is_wide {
-            "Renewal messages\nshort lifetimes cost more"
-        } else {
-            "Messages\nto renew"
+        let has_alarms =
+            self.costs.own(self.params).suspicions(self.params) > 0.0 && self.params.alarm > 0;
+        let renewals = match (has_alarms, is_wide) {
+            (false, true) => "Renewal messages\nshort lifetimes cost more",
+            (false, false) => "Messages\nto renew",
+            (true, true) => "False suspicions and messages\nshort lifetimes cost more",
+            (true, false) => "False suspicions\nand messages",
         };
         let crashes = if is_wide {
             "Downtime after crashes\nlong lifetimes cost more"
@@ -274,6 +282,7 @@ fn draw_kinds(params: &Params, costs: &Costs, (rect, text): (Rect, TextStyle), s
     let mut all = Vec::new();
     for &kind in EvidenceKind::ALL {
         let best = costs.cheapest(params, kind);
+        let best = best.and_then(|(_, best)| Some((best.life.as_s_f64(), best.total(params)?)));
         let rank = all.partition_point(|&(_, other)| cost_of(other) <= cost_of(best));
         all.insert(rank, (kind, best));
     }
@@ -291,7 +300,7 @@ fn draw_kinds(params: &Params, costs: &Costs, (rect, text): (Rect, TextStyle), s
         let width = best.map_or(0.0, |(_, cost)| (cost / most) as f32 * (row.w - 122.0));
         let fill = if is_selected { Style::fill(Token::Green) } else { Style::fill(Token::Line) };
         scene.rect(Rect::new(row.x, middle + 2.0, width, 12.0), 2.0, fill);
-        let label = format!("Estimated lowest yearly cost with {}: {value}", kind.label());
+        let label = format!("Lowest yearly cost with {}: {value}", kind.label());
         scene.text_middle(
             Point::new(row.x + width + 6.0, middle + 8.0),
             value,

@@ -8,14 +8,15 @@ use super::protocol::Protocol;
 use super::report::ReportInput;
 use super::run::{self, Run};
 use super::target::TriangleTarget;
-use super::{ENTRY, target, text, text_alternative};
+use super::{ENTRY, crashes, measure, target, text, text_alternative};
 use crate::kit::agreement::Narrator;
 use crate::kit::parts::{menu, text as common};
+use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::{
-    Action, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric, RunTarget, TextAlternative,
-    Verdict,
+    Action, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric, RunTarget,
+    TextAlternative, Verdict,
 };
 use machine::{NodeId, Time};
 use params::{Parameters, Warning};
@@ -45,6 +46,20 @@ impl Diagram for Triangle {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Run = Run;
+    const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        let last = inputs.last().map_or(Time::ZERO, |input| input.at);
+        params.length = (last + measure::sampled_length(params)).min(Time::s(60));
+    }
+
+    fn sample(plan: RunPlan<'_, Self>) -> Sample {
+        measure::sample(plan)
+    }
+
+    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
+        measure::explanation(&known(at))
+    }
 
     fn notation(params: &Params) -> NodeNames {
         NodeNames { servers: params.processes as u8, nodes: params.processes as u8 }
@@ -68,6 +83,7 @@ impl Diagram for Triangle {
             params.given_up.apply(params);
         }
         params.given_up = GivenUp::of(params);
+        crashes::normalize(params);
         Vec::new()
     }
 
@@ -77,6 +93,7 @@ impl Diagram for Triangle {
             after.given_up.apply(after);
         }
         after.given_up = GivenUp::of(after);
+        crashes::follow_change(before, after);
     }
 
     /// The reader can only crash and restart processes.

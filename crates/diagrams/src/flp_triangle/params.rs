@@ -95,6 +95,10 @@ params! {
         /// The share of messages that are lost. Any loss is outside the theorem's model, in which every message arrives.
         "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults";
         /// Processes that crash in addition to the example's own crash, if it has one. The theorem's model allows one crash in total.
-        "down" extra_crashes: Count("") = 0, in 0..=2, label "node crashes", group "Faults";
+        "down" extra_crashes: Count("") = 0, in 0..=2, label "additional crashes", group "Faults";
+        /// The additional crashes happen at the start, before those processes have sent a message.
+        "silent" silent_crashes: Switch = false, label "crash before sending", group "Faults";
+        /// The total number of processes that crash, including the example's own crash. It sets the other crash settings. In a link, it can only add crashes to them.
+        "crashes" crashes: Count("") = 0, in 0..=2, link 3, label "node crashes", group "Faults";
     }
 }

@@ -117,6 +117,11 @@ impl ReportInput<'_> {
             return Headline::of(termination, "No process ever decides", sentence);
         }
         if let Some(at) = self.record().last_decision_time(self.now) {
+            if self.witness() == Witness::WaitAll && self.record().crashes(self.now) > 0 {
+                let sentence = "Every input was sent before the crash. An earlier crash would \
+                                block the other processes forever.";
+                return Headline::of(termination, "Consensus only by luck", sentence);
+            }
             let lucky = matches!(self.witness(), Witness::Middle | Witness::Undecided);
             let note = if lucky && note.is_empty() { " Other runs never end." } else { &note };
             let sentence = format!("Every running process decided within {}.{note}", text::ms(at));
@@ -127,6 +132,10 @@ impl ReportInput<'_> {
         let sentence = format!("{waiting} {subject} undecided after {arrived}.{note}");
         if self.is_stalled() {
             return Headline::new(Tone::Measured, "Stalled", sentence).explained_by(termination.id);
+        }
+        if self.now >= self.params.length {
+            let title = "Undecided at the run's end";
+            return Headline::new(Tone::Measured, title, sentence).explained_by(termination.id);
         }
         Headline::of(termination, "No consensus yet", sentence)
     }

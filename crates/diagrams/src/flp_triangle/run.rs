@@ -1,6 +1,7 @@
 //! Configures the simulation of a witness: its protocol, network, crash and adversary.
 
 use super::claim::Witness;
+use super::crashes::has_own_crash;
 use super::params::{Params, Victim};
 use super::protocol::{Msg, Protocol};
 use crate::kit::agreement::{ConsensusRun, RecordWriter};
@@ -114,12 +115,15 @@ fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>>
         let phases = (0..=times).map(|phase| params.latency * phase);
         plan.extend(phases.map(|at| PlannedIntervention { at, what: hold }));
     }
-    // The adversary's endless run needs no crash.
-    let crashes = params.crash && !matches!(witness, Witness::Undecided | Witness::Middle);
-    if let Some(what) = crash(witness, params).filter(|_| crashes) {
+    if let Some(what) = crash(witness, params).filter(|_| has_own_crash(params)) {
         plan.push(PlannedIntervention { at: params.crash_at, what });
     }
-    let extra = |_| PlannedIntervention { at: params.crash_at, what: crash_last };
+    let (at, what): (Time, InterventionFn) = if params.silent_crashes {
+        (Time::ZERO, crash_last_silently)
+    } else {
+        (params.crash_at, crash_last)
+    };
+    let extra = |_| PlannedIntervention { at, what };
     plan.extend((0..params.extra_crashes).map(extra));
     machine::sort_by_key(&mut plan, |planned| planned.at);
     plan
@@ -129,6 +133,15 @@ fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>>
 fn crash_last(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
     let up = NodeSet::first(setup.nodes).iter().filter(|node| world.state(*node).is_some());
     up.skip(1).last().map(Intervention::Crash).into_iter().collect()
+}
+
+/// Crashes the last process that is up before its messages leave.
+fn crash_last_silently(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
+    let crash = crash_last(world, setup);
+    let unsent =
+        world.in_flight_messages().filter(|it| crash.contains(&Intervention::Crash(it.from)));
+    let drops: Vec<_> = unsent.map(|flight| Intervention::Drop(flight.id)).collect();
+    [drops, crash].concat()
 }
 
 /// The crash. One that matters is of the leader, or of the only process that knows of a 0.

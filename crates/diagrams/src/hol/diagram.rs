@@ -8,9 +8,9 @@ use super::measure::{Measurements, measure};
 use super::paired_run::{PairedRun, dropped};
 use super::params::{Mode, NAMES, Params};
 use super::report::{ReportInput, TRANSPORTS};
-use super::target;
-use super::text;
+use super::{curves, target, text};
 use crate::kit::parts::text::capitalize;
+use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
@@ -61,6 +61,15 @@ impl Diagram for Hol {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Run = PairedRun;
+    const MEASURE: Option<fn(&Params) -> Measure> = Some(curves::measure);
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        curves::make_steady(params, inputs);
+    }
+
+    fn sample(plan: RunPlan<'_, Self>) -> Sample {
+        curves::sample(&Self::build_run(plan))
+    }
 
     fn notation(_params: &Params) -> NodeNames {
         NAMES
@@ -142,7 +151,8 @@ impl Diagram for Hol {
             let what = Intervention::Drop(MsgId(number));
             let new = at.run.inputs().iter().all(|input| input.what != what);
             let label = capitalize(&text::intervention(&what));
-            new.then(|| MenuItem::in_menu(Action::Intervene(NAMES.write(&what)), label))
+            let item = MenuItem::in_menu(Action::Intervene(NAMES.write(&what)), label);
+            new.then(|| MenuItem { direct: pointed.is_some(), ..item })
         };
         named.unwrap_or_else(latest).and_then(drop).into_iter().collect()
     }
@@ -176,7 +186,7 @@ impl Diagram for Hol {
     }
 
     fn headline(&self, at: RunAt<'_, Self>, _: &[Verdict], _: &[Metric]) -> Headline {
-        self.known(at).headline()
+        self.known(at).headline(at.now >= at.run.end())
     }
 
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {

@@ -52,9 +52,9 @@ params! {
         "loss" loss: Share = percent(2), in 0..=percent(30), label "message loss", fault;
         /// The mean number of packets lost in a row. At 1, losses are independent. [Gilbert 1960]
         "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", group "Network";
-        /// The round-trip time, rounded up by half an interval between packets. This many packets
-        /// are sent before a lost packet is retransmitted.
-        "d" later: Count("in packet intervals") = 12, in 1..=60,
+        /// The time until a lost packet is retransmitted, as a multiple of the time between two
+        /// packets. It is the round-trip time plus half a packet interval.
+        "d" later: Count("× packet interval") = 12, in 1..=60,
             label "latency", when ("mode", "ideal");
         /// The round-trip time, without queueing.
         "rtt" rtt: Duration = ms(200), in ms(4)..=secs(1), log,

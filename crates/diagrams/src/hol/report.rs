@@ -35,7 +35,8 @@ pub struct ReportInput<'a> {
 
 impl ReportInput<'_> {
     /// Compares the transports: by their stalled streams during a stall, else by their late frames.
-    pub fn headline(&self) -> Headline {
+    /// `has_ended` is true at the end of the run.
+    pub fn headline(&self, has_ended: bool) -> Headline {
         let [tcp, quic] = self.measured;
         let stalled =
             self.lanes.each_ref().map(|it| text::stalled_streams(&self.load, it, self.now));
@@ -47,6 +48,12 @@ impl ReportInput<'_> {
         } else if tcp.stalled + quic.stalled > 0 {
             let [over_tcp, over_quic] = [tcp, quic].map(text::late_share);
             format!("{over_tcp} of the frames were late over TCP, and {over_quic} over QUIC.")
+        } else if has_ended {
+            let sentence = format!(
+                "All {} frames were on time, so this run did not test blocking.",
+                tcp.frames
+            );
+            return Headline::new(Tone::Measured, "No stream stalled", sentence);
         } else {
             let sentence = format!("Frames delivered over TCP so far: {}, none late.", tcp.frames);
             return Headline::new(Tone::Waiting, "No stream has stalled yet", sentence);
@@ -55,7 +62,10 @@ impl ReportInput<'_> {
             (true, true) => (Tone::Violated, "Both block other streams", 1),
             (true, false) => (Tone::Violated, "TCP blocks other streams", 0),
             (false, true) => (Tone::Violated, "QUIC blocks other streams", 1),
-            (false, false) => (Tone::Measured, "No stream blocks another", 0),
+            (false, false) if stalled != [0, 0] => {
+                (Tone::Measured, "Stalled by missing packets", 0)
+            }
+            (false, false) => (Tone::Measured, "No stream blocked another", 0),
         };
         Headline::new(tone, title, sentence).explained_by(VERDICTS[transport][1])
     }

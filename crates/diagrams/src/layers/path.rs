@@ -69,6 +69,21 @@ impl Path {
         columns
     }
 
+    /// Returns the wordings of a note on the other limits that follow from the assumptions, from
+    /// the longest to the shortest. Limits that need no assumption are left out.
+    pub fn other_limits(&self, params: &Settings) -> Vec<String> {
+        let is_other = |node: &&MapNode| node.layer == self.limit.layer && node.id != self.limit.id;
+        let follows = |node: &&MapNode| !node.needs[0].is_empty() && applies(params, node);
+        let names: Vec<_> =
+            PLACES.iter().filter(is_other).filter(follows).map(|it| it.name).collect();
+        let short = match names.len() {
+            0 => return vec!["No other limit follows".to_owned()],
+            1 => "1 other limit follows".to_owned(),
+            count => format!("{count} other limits follow"),
+        };
+        vec![format!("{short}: {}", names.join(", ")), short]
+    }
+
     /// Reports whether the limit applies, and how many of its implementations work.
     pub fn headline(&self, params: &Settings) -> Headline {
         let verb = if applies(params, self.limit) { "applies" } else { "does not apply" };
@@ -84,13 +99,7 @@ impl Path {
             _ => format!("{working} of the"),
         };
         let work = if working > 1 { "work" } else { "works" };
-        let limits = || PLACES.iter().filter(|node| node.layer == self.limit.layer);
-        let (applying, all) =
-            (limits().filter(|node| applies(params, node)).count(), limits().count());
-        let sentence = format!(
-            "{share} {total} example protocols {work} under your assumptions, which imply \
-             {applying} of the full map's {all} limits."
-        );
+        let sentence = format!("{share} {total} example protocols {work} under your assumptions.");
         let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.limit.id);
         Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }
     }

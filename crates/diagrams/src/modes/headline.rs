@@ -27,39 +27,71 @@ pub fn headline(params: &Params, known: &ClusterReport<'_>, verdicts: &[Verdict]
         };
         return result(Tone::Violated, "A mode broke its promise", sentence);
     }
+    let (tone, title, sentence) = reaction(params, known, &spans);
+    let is_final = tone == Tone::Waiting && known.now >= params.length;
+    result(if is_final { Tone::Measured } else { tone }, title, sentence)
+}
+
+/// Returns `count` with the noun "false alarm".
+pub fn false_alarms(count: usize) -> String {
+    format!("{count} false alarm{}", if count == 1 { "" } else { "s" })
+}
+
+/// Returns the tone, the title and the sentence about the replicas' changes of mode.
+fn reaction(
+    params: &Params,
+    known: &ClusterReport<'_>,
+    spans: &[ModePeriod],
+) -> (Tone, &'static str, String) {
+    let (alarms, timeout) = (periods::false_alarms(spans).count(), long(params.detection));
     let by_replica = spans.chunk_by(|a, b| a.server == b.server);
     let delays = by_replica.filter_map(|periods| periods::detection_delay(periods.iter()));
     // The first replica is the one that the main picture follows.
     if let Some(late) = delays.min_by_key(|it| it.server) {
-        let (server, delay) = (late.server, long(late.length()));
-        let then = if params.policy == Policy::Cp {
-            "only then began to refuse requests"
-        } else {
-            "kept answering in degraded mode"
+        let noticed =
+            format!("{} noticed the partition after {}", late.server, long(late.length()));
+        if alarms > 0 {
+            let sentence =
+                format!("{noticed}, but the replicas also raised {}.", false_alarms(alarms));
+            return (Tone::Measured, "Late, and with false alarms", sentence);
+        }
+        let then = match params.policy {
+            Policy::Cp => "only then began to refuse requests",
+            Policy::Ap => "kept answering in degraded mode",
         };
-        let sentence = format!("{server} noticed the partition after {delay}, and {then}.");
-        return result(Tone::Measured, "Partition detected late", sentence);
+        return (Tone::Measured, "Partition detected late", format!("{noticed}, and {then}."));
+    }
+    if alarms > 0 {
+        let sentence = format!(
+            "The replicas raised {}, by degrading although a majority was reachable.",
+            false_alarms(alarms)
+        );
+        return (
+            Tone::Measured,
+            if alarms == 1 { "False alarm" } else { "False alarms" },
+            sentence,
+        );
     }
     let is_unaware = |it: &&ModePeriod| it.is_wrong() && it.mode != Mode::Minority;
     if let Some(span) = spans.iter().filter(is_unaware).find(|it| it.times.1 == known.now) {
         let (server, time) = (span.server, long(span.length()));
         let sentence =
             format!("{server} has been cut off for {time}, but its timeout has not expired yet.");
-        return result(Tone::Waiting, "Partition not yet detected", sentence);
+        return (Tone::Waiting, "Partition not yet detected", sentence);
+    }
+    if let Some(span) = periods::longest_unaware(spans) {
+        let (server, time) = (span.server, long(span.length()));
+        let sentence = format!(
+            "{server} was cut off for {time}, and did not degrade in that time. Its timeout is {timeout}."
+        );
+        return (Tone::Measured, "Partition went unnoticed", sentence);
     }
     let changes = known.mode_changes().filter(|change| change.2 == Mode::Minority).count();
     if changes > 0 {
         let times = if changes == 1 { "once".to_owned() } else { format!("{changes} times") };
-        let sentence = format!("Missing heartbeats have put a replica into degraded mode {times}.");
-        let mistaken = spans.iter().any(|it| it.mode == Mode::Minority && it.is_wrong());
-        let title = if mistaken && !known.was_partitioned() {
-            "False alarm"
-        } else {
-            "Replicas changed mode"
-        };
-        return result(Tone::Measured, title, sentence);
+        let sentence = format!("A replica has entered degraded mode {times}, with no false alarm.");
+        return (Tone::Measured, "Replicas changed mode", sentence);
     }
-    let sentence =
-        format!("No replica has gone {} without hearing from a majority.", long(params.detection));
-    result(Tone::Waiting, "No partition detected", sentence)
+    let sentence = format!("No replica has gone {timeout} without hearing from a majority.");
+    (Tone::Waiting, "No partition detected", sentence)
 }

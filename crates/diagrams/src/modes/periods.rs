@@ -66,6 +66,29 @@ pub fn detection_delay<'a>(periods: impl Iterator<Item = &'a ModePeriod>) -> Opt
     found
 }
 
+/// Returns the periods that a replica began by entering degraded mode although it could reach a
+/// majority. Every other period in the wrong mode is a late reaction to a real change.
+pub fn false_alarms(spans: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod> {
+    let is_false_alarm = |index: &usize| {
+        let (before, period) = (spans[index - 1], spans[*index]);
+        let was_right = before.majority == Some(true) && before.mode != Mode::Minority;
+        // A timeout that expires just after a partition has healed is a late reaction to it.
+        let is_late = spans[..index - 1].last().is_some_and(|cut| {
+            let was_unaware = cut.is_wrong() && cut.mode != Mode::Minority;
+            cut.server == period.server && was_unaware && cut.length() > before.length()
+        });
+        let is_mistaken = period.mode == Mode::Minority && period.is_wrong();
+        before.server == period.server && was_right && is_mistaken && !is_late
+    };
+    (1..spans.len()).filter(is_false_alarm).map(|index| &spans[index])
+}
+
+/// Returns the longest period in which a replica was cut off but not in degraded mode.
+pub fn longest_unaware(spans: &[ModePeriod]) -> Option<&ModePeriod> {
+    let unaware = spans.iter().filter(|it| it.is_wrong() && it.mode != Mode::Minority);
+    unaware.rev().max_by_key(|it| it.length())
+}
+
 /// Returns all periods so far, ordered by replica and then by time.
 pub fn spans(known: &ClusterReport<'_>) -> Vec<ModePeriod> {
     let mut spans = Vec::new();

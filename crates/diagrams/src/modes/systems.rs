@@ -1,22 +1,24 @@
 //! Combines the diagram's two systems, the replicas and the busy server, into one [`Diagram`].
 
-use super::ENTRY;
 use super::diagram::OperatingModes;
 use super::overload::change::{self, Change};
 use super::overload::run::LoadRun;
 use super::overload::{draw, report};
-use super::params::{Params, System};
-use crate::kit::cluster::ClusterAdapter;
+use super::params::{Params, Policy, System};
+use super::periods::{self, ModePeriod};
+use super::{ENTRY, measure};
+use crate::kit::cluster::{ClusterAdapter, ClusterMonitor};
+use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::run::Run;
 use figure::{
-    Action, Entry, Fingerprint, Frame, Headline, LogLine, Mark, MenuItem, Metric, TextAlternative,
-    Verdict,
+    Action, Entry, Explanation, Fingerprint, Frame, Headline, LogLine, Mark, MenuItem, Metric,
+    TextAlternative, Verdict,
 };
 use machine::Time;
 use params::Warning;
 use scene::{Point, Scene, Target};
-use sim::{Input, NodeNames};
+use sim::{Input, Intervention, NodeNames};
 
 type Replicas = ClusterAdapter<OperatingModes>;
 
@@ -122,10 +124,45 @@ fn replicas(at: RunAt<'_, Systems>) -> Option<RunAt<'_, Replicas>> {
     }
 }
 
+/// Returns the replicas' periods up to `at.now`. They need no check of the clients' history.
+fn mode_periods(at: RunAt<'_, Replicas>) -> Vec<ModePeriod> {
+    periods::spans(&ClusterMonitor::new(at.params.replicas).report(at.run, at.now))
+}
+
 impl Diagram for Systems {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Run = SystemRun;
+    const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
+
+    /// Heartbeats are steady traffic already. A message's id differs from run to run.
+    fn make_steady(_params: &mut Params, inputs: &mut Vec<Input>) {
+        inputs.retain(|input| {
+            !matches!(
+                input.what,
+                Intervention::Drop(_) | Intervention::Delay { .. } | Intervention::Deliver(_)
+            )
+        });
+    }
+
+    fn sample(plan: RunPlan<'_, Self>) -> Sample {
+        let params = plan.params;
+        let mut run = Self::build_run(plan);
+        while run.work(u32::MAX) {}
+        let now = run.computed_until();
+        match query(RunAt { params, run: &run, now }) {
+            _ if run.hit_limit() => Sample::new(),
+            Query::Replicas(at) => measure::wrong_times(&mode_periods(at)),
+            Query::Server(run) => vec![Some(report::goodput(run, now))],
+        }
+    }
+
+    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
+        let at = replicas(at)?;
+        // Only an AP store breaks its promise by failing requests.
+        let failures = (at.params.policy == Policy::Ap).then(|| self.0.explanation(at)).flatten();
+        failures.or_else(|| measure::explanation(at.params, &mode_periods(at)))
+    }
 
     fn notation(params: &Params) -> NodeNames {
         match params.system {

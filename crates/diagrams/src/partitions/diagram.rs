@@ -9,13 +9,14 @@ use super::report::ReportInput;
 use super::run::{self, Run};
 use super::table::Table;
 use super::target::DetectorTarget;
-use super::{preset, target, text, text_alternative};
+use super::{measure, preset, target, text, text_alternative};
 use crate::kit::parts::{menu, text as common};
+use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump, message_jumps};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::{
-    Action, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric, RunTarget, ServerPair,
-    TextAlternative, Verdict,
+    Action, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric, RunTarget,
+    ServerPair, TextAlternative, Verdict,
 };
 use machine::Time;
 use params::{Parameters, Warning};
@@ -48,6 +49,19 @@ impl Diagram for Partitions {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Run = Run;
+    const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        measure::make_steady(params, inputs);
+    }
+
+    fn sample(plan: RunPlan<'_, Self>) -> Sample {
+        measure::sample(plan.params, plan.inputs, plan.events)
+    }
+
+    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
+        measure::explanation(at.params, &at.run.record().record, at.now)
+    }
 
     fn notation(params: &Params) -> NodeNames {
         params.names()

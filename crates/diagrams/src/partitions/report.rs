@@ -37,7 +37,14 @@ impl ReportInput<'_> {
     }
 
     /// Returns the main result: Raft's leadership if Raft runs, and else the detector's accuracy.
+    /// A question that is still open at the end of the run is reported as a measurement.
     pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
+        let headline = self.headline_so_far(verdicts);
+        let is_final = headline.tone == Tone::Waiting && self.now >= self.params.length;
+        Headline { tone: if is_final { Tone::Measured } else { headline.tone }, ..headline }
+    }
+
+    fn headline_so_far(&self, verdicts: &[Verdict]) -> Headline {
         let [complete, accurate, rest @ ..] = verdicts else { return Headline::default() };
         if let Some(leader) = rest.first() {
             let title = match leader.standing {

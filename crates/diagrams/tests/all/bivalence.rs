@@ -439,3 +439,11 @@ fn a_suspicion_says_whom() {
         opened("bivalence?protocol=chandra-toueg&player=hand&crashed=p1").text_alternative().rows;
     assert!(rows.iter().any(|row| row[0] == "p2 suspects p1" && row[1] == "p1 has crashed"));
 }
+
+#[test]
+fn inputs_that_fix_the_outcome_are_named_and_bivalent_inputs_are_offered() {
+    let mut figure = crate::sliding::adjusted("bivalence?len=30", "coin=parity");
+    assert!(figure.report().headline.sentence.ends_with("1 1 0 allowed no other value."));
+    crate::sliding::cure(figure.as_mut(), "one bivalent start");
+    assert_eq!(figure.report().headline.title, "Still bivalent");
+}

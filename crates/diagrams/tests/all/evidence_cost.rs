@@ -1,6 +1,7 @@
 //! The `evidence-cost` diagram measures all kinds of evidence under the same conditions.
 
 use crate::reader::{achieved, amount, finish, measured, run};
+use crate::sliding::{adjusted, cure, means};
 use figure::{Figure, Frame};
 use scene::{Item, Point, Scene};
 
@@ -92,7 +93,7 @@ fn a_timeout_below_a_round_trip_is_marked_and_does_not_affect_the_cheapest_lifet
 
     // Costly crashes favour a short lifetime. The probe timeout is a sixth of it, and needs 50 ms.
     let urgent = measured("evidence-cost?kind=swim&harm=100000&crashes=10000");
-    assert_near(amount(urgent.as_ref(), "best"), 0.3, 0.001, "best");
+    assert_near(amount(urgent.as_ref(), "best"), 0.31, 0.001, "best");
 }
 
 #[test]
@@ -151,4 +152,75 @@ fn the_labels_of_real_systems_stay_in_place_while_the_curves_are_measured() {
     let before = places(figure.as_mut());
     finish(figure.as_mut());
     assert_eq!(places(figure.as_mut()), before);
+}
+
+#[test]
+fn every_increase_in_loss_raises_the_cost_and_the_seed_changes_nothing() {
+    for kind in ["all", "ring", "swim", "lease", "reads", "certificate"] {
+        let cost = |query| {
+            amount(run(&format!("evidence-cost?kind={kind}&life=3s&{query}")).as_ref(), "cost")
+        };
+        let costs = ["loss=0%", "loss=1%", "loss=10%", "loss=50%"].map(cost);
+        assert!(costs.is_sorted_by(|a, b| a < b), "{kind}: {costs:?}");
+        assert_near(cost("seed=99"), costs[0], 0.0, kind);
+    }
+}
+
+/// The diagram of partitions simulates the same heartbeats under message loss.
+#[test]
+fn the_calculated_false_suspicions_match_a_simulation() {
+    let simulated = run("partitions?kind=healthy&det=fixed&hb=250ms&to=500ms&base=30%&len=60s");
+    let suspected = 1.0 - amount(simulated.as_ref(), "accuracy") / 100.0;
+    let calculated =
+        amount(run("evidence-cost?kind=all&life=500ms&loss=30%").as_ref(), "suspicions");
+    assert_near(calculated * 0.25 / 31_557_600.0, suspected, 0.15, "share of intervals");
+}
+
+#[test]
+fn the_cheapest_lifetime_has_one_price() {
+    for (harm, life) in [(200, "2.3"), (100_000, "0.10")] {
+        let hits = drawn(run(&format!("evidence-cost?harm={harm}")).as_mut(), "trade-off").hits;
+        let selected = run(&format!("evidence-cost?harm={harm}&life={life}s")).report().headline;
+        let price =
+            selected.sentence.split("about ").nth(1).and_then(|it| it.split(" a year").next());
+        let price = price.expect("a price");
+        for label in [
+            format!("Cheapest: {life} s, about {price} a year"),
+            format!("Lowest yearly cost with leases: {price} at {life} s"),
+        ] {
+            assert!(hits.iter().any(|hit| hit.label == label), "{label}");
+        }
+    }
+}
+
+#[test]
+fn the_curve_has_the_cost_that_the_figure_shows() {
+    for link in ["evidence-cost?life=10s&harm=200", "evidence-cost?kind=swim&loss=5%"] {
+        let shown: String =
+            run(link).report().readout[0].text().matches(char::is_numeric).collect();
+        assert_near(means(link)[0], shown.parse().expect("a number"), 1e-9, link);
+    }
+}
+
+#[test]
+fn loss_and_latency_are_explained_and_cured() {
+    let mut lossy = adjusted("evidence-cost?life=10s&harm=200", "loss=10%");
+    let before = amount(lossy.as_ref(), "cost");
+    cure(lossy.as_mut(), "false suspicions cost");
+    assert!(amount(lossy.as_ref(), "cost") < before / 10.0);
+    let mut slow = adjusted("evidence-cost?life=300ms&harm=200", "lat=200ms");
+    cure(slow.as_mut(), "round trip takes 400 ms");
+    assert_eq!(slow.report().headline.title, "Near the lowest cost");
+}
+
+#[test]
+fn the_examples_keep_their_crash_at_every_lifetime_and_offer_no_unseen_nodes() {
+    for example in &lessons::of("evidence-cost").examples {
+        let figure = adjusted(&example.link, "life=100ms&lat=1ms");
+        assert_eq!(run(&figure.link(false).to_string()).warnings(), []);
+        assert_eq!(
+            (figure.interventions().len(), figure.menu(&scene::Target::default())),
+            (1, vec![])
+        );
+    }
 }

@@ -1,5 +1,6 @@
 //! The verdicts and metrics of the FLP triangle for known links.
 
+use crate::sliding::{adjusted, cure, means};
 use diagrams::ENTRIES;
 use figure::Entry;
 use figure::{Action, Figure, Frame, Report, VerdictStatus};
@@ -259,13 +260,13 @@ fn the_handle_is_dragged_and_the_corners_follow() {
     let action =
         figure.gesture_action(&[middle, safety_and_liveness.offset(-6.0, 4.0)]).expect("a spot");
     figure.apply_action(&action).expect("it can be put there");
-    assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off&give=async");
+    assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off&give=async&crashes=1");
     assert_eq!(figure.menu(&Target::parse("s:7"))[0].label, "Keep all three corners");
     assert_eq!(figure.menu(&Target::default())[0].label, "Restore all properties");
     take(figure.as_mut(), "s:0");
     assert_eq!(
         figure.link(false).to_string(),
-        "flp-triangle?v=1&async=off&safe=off&live=off&give=async"
+        "flp-triangle?v=1&async=off&safe=off&live=off&give=async&crashes=1"
     );
     assert!(
         figure.menu(&Target::parse("s:x")).is_empty()
@@ -349,4 +350,47 @@ fn the_table_of_votes_shows_the_majorities_that_the_processes_heard() {
         proposal.contains("which a majority reported")
     };
     assert_eq!(drawn, [7, 11, 9].map(proposes));
+}
+
+#[test]
+fn the_slider_counts_every_crash_of_the_run() {
+    for (give, total) in FIVE.into_iter().flat_map(|give| (0..3).map(move |it| (give, it))) {
+        for first in [format!("give={give}"), format!("crashes={total}")] {
+            let mut figure = adjusted("flp-triangle", &first);
+            figure.set_param("give", give).expect("a property");
+            figure.set_param("crashes", &total.to_string()).expect("a count");
+            let replayed = opened(&figure.link(false).to_string());
+            assert_eq!(reading(&replayed.report(), "crashes"), total.to_string(), "{give}");
+        }
+    }
+    assert_eq!(opened("flp-triangle?async=off").param_value("crashes").as_deref(), Some("1"));
+}
+
+#[test]
+fn one_crash_blocks_the_protocol_that_tolerates_none() {
+    let mut figure = adjusted("flp-triangle?give=crash", "crashes=1");
+    assert_eq!(figure.report().headline.title, "Stalled");
+    cure(figure.as_mut(), "blocks all the others");
+    assert_eq!(monitors(&figure.report()), [VerdictStatus::Holds; 3]);
+    let late_crash = opened("flp-triangle?give=crash&down=1").report();
+    assert_eq!(late_crash.headline.title, "Consensus only by luck");
+}
+
+#[test]
+fn the_curves_show_which_property_is_given_up() {
+    for (give, shares) in [("none", [100.0, 0.0]), ("safe", [0.0, 100.0]), ("det", [0.0, 0.0])] {
+        assert_eq!(
+            means(&format!("flp-triangle?give={give}&lat=200ms")),
+            shares.to_vec(),
+            "{give}"
+        );
+    }
+}
+
+#[test]
+fn a_run_that_is_too_short_says_so() {
+    let mut figure = adjusted("flp-triangle?give=async&len=800ms", "lat=200ms");
+    assert_eq!(figure.report().headline.tone, figure::Tone::Measured);
+    cure(figure.as_mut(), "ends before the outcome");
+    assert_eq!(monitors(&figure.report()), [VerdictStatus::Holds; 3]);
 }

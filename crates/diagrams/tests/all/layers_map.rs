@@ -122,3 +122,35 @@ fn the_run_of_the_two_generals_disagrees_without_a_crash() {
     run.set_param("drop", "0%").expect("a share");
     assert_eq!(status(open(&run.link(false).to_string()).as_ref(), "agreement"), Holds);
 }
+
+#[test]
+fn lost_messages_keep_the_limits_of_partial_synchrony() {
+    for (query, limit) in [("lie=on&sign=on", "liars"), ("crash=on", "silence")] {
+        let applies = |loss| {
+            applying(open(&format!("layers?async=off&{query}&loss={loss}")).as_ref())
+                .contains(&limit)
+        };
+        assert!(applies("on") && !applies("off"), "{limit}");
+    }
+}
+
+#[test]
+fn every_visible_assumption_changes_the_main_picture() {
+    for (width, height) in [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)] {
+        let drawn = |query: &str| {
+            let (mut map, mut scene) =
+                (open(&format!("layers?from=cap&{query}")), scene::Scene::default());
+            map.draw(figure::Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+            scene.items
+        };
+        for query in [
+            "async=on",
+            "async=off&crash=off",
+            "async=off&det=off",
+            "async=off&lie=on",
+            "async=off&loss=off",
+        ] {
+            assert!(drawn(query) != drawn("async=off"), "{query} at {width}");
+        }
+    }
+}

@@ -254,7 +254,14 @@ impl PathView<'_> {
         let Some(now) = self.levels.last() else { return };
         let by = self.levels.iter().rev().find_map(|level| level.taken).map(|(_, by)| by);
         let open = now.stand.valency == Valency::Bivalent && now.stand.decided == 0;
+        let began_open = self.picture.snapshot.trail.first() == Some(&Valency::Bivalent);
         let note = match by {
+            Some(Chooser::Adversary) if !began_open && area.w < 780.0 => {
+                "These inputs were never bivalent"
+            }
+            Some(Chooser::Adversary) if !began_open => {
+                "These inputs were never bivalent, so the adversary had no two outcomes to keep open"
+            }
             Some(Chooser::Adversary) if open && area.w < 780.0 => {
                 "The adversary keeps both outcomes possible"
             }

@@ -9,6 +9,7 @@ use crate::hol::run::{BYTES, PacketRecord};
 use crate::hol::target::{HolTarget, TargetConstructor, code};
 use crate::hol::text;
 use machine::Time;
+use protocols::transport::Pacing;
 use scene::layout::Lanes;
 use scene::metrics::text_width;
 use scene::number::duration;
@@ -351,6 +352,20 @@ impl Panel<'_> {
             scene.text(at.offset(0.0, 16.0), tick.label, style);
         }
         let below = if self.area.y > 200.0 { 35.0 } else { 31.0 };
-        scene.text(Point::new(rect.center().x, y + below), "Arrival time at the receiver", style);
+        scene.text(Point::new(rect.center().x, y + below), self.axis_title(), style);
+    }
+
+    /// Returns the title of the time axis. At a constant rate, it also converts the latency from
+    /// packet intervals into a time.
+    fn axis_title(&self) -> String {
+        let Pacing::Ideal { every, later } = self.picture.load.pace else {
+            return "Arrival time at the receiver".to_owned();
+        };
+        let [interval, wait] = [every, every * u64::from(later)].map(|it| duration(it.as_us()));
+        if self.wide {
+            format!("Arrival time (a lost packet is resent after {later} × {interval} = {wait})")
+        } else {
+            format!("Arrival time (resent after {wait})")
+        }
     }
 }

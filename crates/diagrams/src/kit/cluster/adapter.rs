@@ -32,6 +32,8 @@ pub trait ClusterDiagram: Default + 'static {
     type Params: Parameters;
     /// The store that the diagram runs.
     type Store: ObservableStore;
+    /// True if the main picture draws the servers, so that the figure's buttons may name them.
+    const DRAWS_SERVERS: bool = true;
 
     /// Returns the configuration of the run.
     fn config(params: &Self::Params) -> ClusterConfig<'_, Self::Store>;
@@ -384,7 +386,11 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut choices = self.own.menu(at.params, target);
-        choices.extend(self.watch.menu(at.run, target));
+        // A partition that the reader made in another view can still be healed.
+        let is_cut = at.run.playhead().blocked_links().any();
+        if C::DRAWS_SERVERS || !target.is_empty() || is_cut {
+            choices.extend(self.watch.menu(at.run, target));
+        }
         if let Some(commands) = C::server_commands(at.run, target) {
             choices.extend(commands);
         }

@@ -2,6 +2,7 @@
 //! through its design patterns to their implementations.
 
 use super::{COLOURS, MapView, SYMBOLS, TITLES};
+use crate::kit::parts::label::first_fit;
 use crate::layers::path::Path;
 use crate::layers::route::{applies, assumptions, missing};
 use crate::layers::summary::{known_use, summary, title};
@@ -195,6 +196,7 @@ impl MapView<'_> {
             }
             self.draw_node(scene, &layout, node, *rect);
         }
+        self.draw_other_limits(scene, &layout, &path);
         let hidden = path.implementations.len() - boxes.len();
         if hidden > 0 {
             let x = if layout.narrow { all.w - 124.0 } else { 26.0 };
@@ -202,6 +204,22 @@ impl MapView<'_> {
             let label = format!("{hidden} more not shown");
             scene.text_middle(Point::new(x, rect.center().y), label.as_str(), SMALL.muted());
             scene.add_hit(Hit::new(LayersTarget::More(path.limit.id), label, rect));
+        }
+    }
+
+    /// Names the other limits that follow, so that an assumption has a visible effect even if the
+    /// chosen limit does not depend on it.
+    fn draw_other_limits(&self, scene: &mut Scene, layout: &Layout, path: &Path) {
+        let (limit, wordings) = (layout.rows[0], path.other_limits(self.params));
+        let wordings: Vec<&str> = wordings.iter().map(String::as_str).collect();
+        if layout.narrow {
+            let area = Rect::new(limit.x + 56.0, limit.y - 24.0, limit.w - 55.0, 24.0);
+            let at = Point::new(limit.right(), limit.y - 13.0);
+            first_fit(scene, area, at, &wordings, SMALL.end());
+        } else {
+            let area = Rect::new(24.0, limit.bottom(), limit.center().x - 32.0, 26.0);
+            let at = Point::new(26.0, limit.bottom() + layout.size - 2.0);
+            first_fit(scene, area, at, &wordings, SMALL);
         }
     }
 

@@ -12,6 +12,9 @@ use scene::number;
 /// The claim that at least 90 % of the requests succeed.
 pub const SERVING: Claim = ("serving", "requests succeed");
 
+/// The time for which requests must succeed before the server counts as recovered.
+const RECOVERED: Time = Time::s(1);
+
 /// Formats the rate of a total over the last second of `samples`.
 fn rate_text(samples: &[Sample], total: Total) -> String {
     number::decimal(sample::rate(samples, total), 0)
@@ -33,10 +36,25 @@ pub fn verdict(run: &LoadRun, now: Time) -> Verdict {
         .waiting_unless(tested, "No request has ended in the last second.")
 }
 
-/// Returns the time from the end of the last outage until requests stopped failing.
-fn recovery_time(last: &Sample) -> Option<Time> {
+/// Returns the number of requests that succeeded in the second before `now`.
+pub fn goodput(run: &LoadRun, now: Time) -> f64 {
+    sample::rate(run.samples(now), Total::Succeeded)
+}
+
+/// Returns the time from the end of the last outage until requests first stopped failing. Later
+/// dips do not count, because a server near its capacity has them without any outage.
+fn recovery_time(samples: &[Sample]) -> Option<Time> {
+    let last = samples.last()?;
     let end = last.outage_end.filter(|_| last.conditions.is_reachable() && !last.is_failing())?;
-    Some(last.last_failing.unwrap_or(end).saturating_sub(end))
+    let since = &samples[samples.partition_point(|it| it.at < end)..];
+    let mut periods = since.chunk_by(|a, b| a.is_failing() == b.is_failing());
+    let is_recovery = |period: &&[Sample]| {
+        let (from, to) = (period[0].at, period[period.len() - 1].at);
+        // The failures of a short outage appear only after its end, when the last retry times out.
+        let least = if from == since[0].at { RECOVERED * 3 } else { RECOVERED };
+        !period[0].is_failing() && (to == last.at || to - from >= least)
+    };
+    Some(periods.find(is_recovery)?[0].last_failing.unwrap_or(end).saturating_sub(end))
 }
 
 /// Returns the metrics up to `now`.
@@ -54,7 +72,7 @@ pub fn metrics(run: &LoadRun, now: Time) -> Vec<Metric> {
         rate("goodput", "goodput", Total::Succeeded),
         rate("sent", "sent, with retries", Total::Sent),
         Metric::count("queued", "requests in the queue", last.queued),
-        Metric::s("recovery", "recovery time", recovery_time(last)).decimals(1),
+        Metric::s("recovery", "recovery time", recovery_time(samples)).decimals(1),
         Metric::percent("succeeded", "successful requests", (succeeded, ended)).decimals(1),
         Metric::ms("response", "mean response time", Some(response)).decimals(1),
         Metric::new("mean-queue", "mean queue length", Some(mean_queue)).decimals(1),
@@ -107,7 +125,7 @@ pub fn headline(run: &LoadRun, now: Time) -> Headline {
         (Tone::Violated, title, format!("{cause} {rates}."))
     } else if last.total(Total::Succeeded) == 0 {
         (Tone::Waiting, "No answer yet", "The server has not answered a request yet.".to_owned())
-    } else if let Some(time) = recovery_time(last).filter(|time| *time > Time::ZERO) {
+    } else if let Some(time) = recovery_time(samples).filter(|time| *time > Time::ZERO) {
         let time = number::duration(time.as_us());
         let sentence = format!("Goodput returned {time} after the outage, and is now {goodput}/s.");
         (Tone::Holds, "Recovered", sentence)

@@ -1,0 +1,48 @@
+//! Calculates how often message loss makes a live node look as if it had crashed.
+//!
+//! These rates are calculated, because a simulation would miss them: at 1 % loss, a run of eight
+//! lifetimes almost never has a false suspicion, although a year has thousands.
+
+use super::params::{EvidenceKind, Params};
+
+/// The number of nodes that SWIM asks to probe an unresponsive node.
+pub const PROXIES: u8 = 3;
+
+/// Returns the false suspicions per second of one observer, for the lifetime in `params`. Each
+/// renewal interval in which the evidence has lapsed counts once.
+pub fn rate(params: &Params, kind: EvidenceKind) -> f64 {
+    lapsed_share(params, kind) * params.renewals as f64 / params.life.as_s_f64()
+}
+
+/// Returns the probability that every renewal within one lifetime fails, if messages are lost
+/// independently of each other.
+fn lapsed_share(params: &Params, kind: EvidenceKind) -> f64 {
+    let arrives = 1.0 - params.network.loss.as_f64();
+    let answered = arrives * arrives;
+    let renewed = match kind {
+        EvidenceKind::All | EvidenceKind::Ring => arrives,
+        EvidenceKind::Lease => answered,
+        EvidenceKind::Reads => majority(params.replicas, answered),
+        EvidenceKind::Certificate => majority(params.replicas, answered) * arrives,
+        // One probe raises a suspicion, if it fails both directly and through every proxy.
+        EvidenceKind::Swim => {
+            let proxies = u64::from(PROXIES).min(params.replicas - 2);
+            return (1.0 - answered) * power(1.0 - answered * answered, proxies);
+        }
+    };
+    power((1.0 - renewed).max(0.0), params.renewals)
+}
+
+/// Returns the probability that enough of a node's peers answer to form a majority with it.
+fn majority(nodes: u64, answers: f64) -> f64 {
+    let (peers, mut ways, mut too_few) = (nodes - 1, 1.0, 0.0);
+    for count in 0..nodes / 2 {
+        too_few += ways * power(answers, count) * power(1.0 - answers, peers - count);
+        ways *= (peers - count) as f64 / (count + 1) as f64;
+    }
+    1.0 - too_few
+}
+
+fn power(base: f64, exponent: u64) -> f64 {
+    libm::pow(base, exponent as f64)
+}

@@ -1,0 +1,51 @@
+//! Keeps the parameter `crashes` equal to the number of crashes that the other settings schedule.
+
+use super::claim::Witness;
+use super::params::{Params, Victim};
+
+/// The largest number of additional crashes.
+const EXTRA_MAX: u64 = 2;
+
+/// Returns true if the example crashes a process to show that its protocol tolerates the crash. The
+/// adversary's endless run needs no crash.
+pub fn has_own_crash(params: &Params) -> bool {
+    params.crash && !matches!(Witness::of(params), Witness::Undecided | Witness::Middle)
+}
+
+/// Returns the number of scheduled crashes. One process always stays up.
+fn count(params: &Params) -> u64 {
+    let own = has_own_crash(params) && params.victim != Victim::Nobody;
+    (u64::from(own) + params.extra_crashes).min(params.processes - 1)
+}
+
+/// Schedules `total` crashes, of which the example's own crash is the first.
+fn schedule(params: &mut Params, total: u64) {
+    let has_own = has_own_crash(params);
+    if has_own && total == 0 {
+        params.victim = Victim::Nobody;
+    } else if has_own && params.victim == Victim::Nobody {
+        params.victim = Victim::Telling;
+    }
+    params.extra_crashes = total.saturating_sub(has_own.into()).min(EXTRA_MAX);
+    // "Wait for all" blocks only if the crash comes before the process has sent its input.
+    params.silent_crashes = total > 0 && Witness::of(params) == Witness::WaitAll;
+}
+
+/// Applies a move of the slider. A change of protocol keeps the total that the reader has chosen.
+pub fn follow_change(before: &Params, after: &mut Params) {
+    let is_new_protocol = Witness::of(before) != Witness::of(after);
+    let keeps_total =
+        is_new_protocol && before.extra_crashes > 0 && after.extra_crashes == before.extra_crashes;
+    if after.crashes != before.crashes || keeps_total {
+        schedule(after, after.crashes);
+    }
+    after.crashes = count(after);
+}
+
+/// Adds the crashes that a link asks for, and then counts them all.
+pub fn normalize(params: &mut Params) {
+    if params.crashes > count(params) {
+        schedule(params, params.crashes);
+    }
+    params.crashes = count(params);
+}

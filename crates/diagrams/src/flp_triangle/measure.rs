@@ -1,0 +1,114 @@
+//! The measure on the sliders, and the reasons why a slider changes the outcome of a run.
+
+use super::claim::Witness;
+use super::diagram::Triangle;
+use super::params::Params;
+use super::report::ReportInput;
+use figure::curves::sampling::CompletedRun;
+use figure::curves::{Measure, Sample, Series, Unit, occurred};
+use figure::diagram::RunPlan;
+use figure::run::Run as _;
+use figure::{Cure, Explanation, VerdictStatus};
+use machine::Time;
+use scene::Token;
+use scene::number::duration;
+
+/// The length of a sampled run, in message delays.
+const DELAYS: u64 = 60;
+
+/// Returns the measure whose values [`sample`] gives.
+pub fn measure(params: &Params) -> Measure {
+    let witness = Witness::of(params);
+    let share =
+        |id, label, clause, colour| Series { id, label, clause, unit: Unit::PercentOfRuns, colour };
+    let undecided = share("undecided", "undecided runs", "{} of runs stay undecided", Token::Gray);
+    let (label, clause) = match witness {
+        Witness::AlwaysZero => ("runs with an invalid decision", "{} decide an invalid value"),
+        _ => ("runs that disagree", "{} disagree"),
+    };
+    let conditions = match witness {
+        Witness::AfterGst => "After 60 timely message delays",
+        _ => "After 60 message delays",
+    };
+    let series = vec![undecided, share("unsafe", label, clause, Token::Red)];
+    Measure { conditions, series, stacked: true }
+}
+
+/// Returns the length that gives a protocol equally many steps at every latency.
+pub fn sampled_length(params: &Params) -> Time {
+    let unstable = if Witness::of(params) == Witness::AfterGst { params.gst } else { Time::ZERO };
+    (unstable + params.latency * DELAYS).clamp(Time::ms(200), Time::s(60))
+}
+
+/// Computes a run, and classifies it by its verdicts. An unsafe run does not count as undecided.
+pub fn sample(plan: RunPlan<'_, Triangle>) -> Sample {
+    let Some(completed) = CompletedRun::of(plan) else { return Sample::new() };
+    let at = completed.at_end();
+    let verdicts = ReportInput { params: at.params, run: at.run, now: at.now }.verdicts();
+    let is_unsafe = verdicts[..2].iter().any(|it| it.standing == VerdictStatus::Violated);
+    let is_decided = verdicts[2].standing == VerdictStatus::Holds;
+    vec![occurred(!is_unsafe && !is_decided), occurred(is_unsafe)]
+}
+
+/// Explains an outcome that differs from the protocol's claim.
+pub fn explanation(report: &ReportInput<'_>) -> Option<Explanation> {
+    let (params, witness) = (report.params, Witness::of(report.params));
+    let verdicts = report.verdicts();
+    let holds = |index: usize| verdicts[index].standing == VerdictStatus::Holds;
+    let is_proven = holds(2) || verdicts[2].standing == VerdictStatus::Violated;
+    if is_proven && (0..3).all(|index| holds(index) == witness.claim().run[index]) {
+        return None;
+    }
+    let is_endless = !witness.claim().run[2];
+    let tolerated = u64::from(params.crash && !is_endless);
+    let fewer_crashes = ("crashes", tolerated.to_string());
+    let (cause, label, setting) = if u64::from(params.loss) > 0 && params.crashes <= tolerated {
+        (lost_messages(params, witness), "Remove the message loss", ("loss", "0%".to_owned()))
+    } else if params.crashes > tolerated {
+        let label = if tolerated == 0 { "Crash no process" } else { "Crash only one process" };
+        (crashes(params, witness, holds(2))?, label, fewer_crashes)
+    } else if !is_proven && params.length < sampled_length(params) && report.run.inputs().is_empty()
+    {
+        let cause = format!(
+            "Each message takes about {}, so this run of {} ends before the outcome is known.",
+            duration(params.latency.as_us()),
+            duration(params.length.as_us()),
+        );
+        let length = format!("{}ms", sampled_length(params).as_us() / 1_000);
+        (cause, "Lengthen the run", ("len", length))
+    } else {
+        return None;
+    };
+    Some(Explanation { cause, cure: Some(Cure { label, settings: vec![setting] }) })
+}
+
+fn lost_messages(params: &Params, witness: Witness) -> String {
+    let loss = Unit::Percent.format(params.loss.as_f64() * 100.0);
+    let effect = match witness {
+        Witness::AfterGst => "so Paxos has to retry its ballots",
+        _ => "and this protocol never resends one",
+    };
+    format!(
+        "The network loses {loss} of the messages, {effect}. FLP assumes that every message arrives."
+    )
+}
+
+fn crashes(params: &Params, witness: Witness, is_decided: bool) -> Option<String> {
+    let Params { crashes, processes, .. } = *params;
+    Some(match witness {
+        Witness::WaitAll => "Each process waits for every input, so a process that crashes before \
+                             sending its input blocks all the others."
+            .to_owned(),
+        Witness::Middle | Witness::Undecided if is_decided => {
+            "After a crash, the others must wait for each other, so they see the same votes. FLP \
+             needs only the possibility of a crash."
+                .to_owned()
+        }
+        _ if crashes > 1 => {
+            format!(
+                "{crashes} of {processes} processes crash, but this protocol tolerates only one crash."
+            )
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,39 @@
+//! The measure on the sliders: the mean delay of a frame over each transport.
+
+use super::measure::measure as measure_lane;
+use super::paired_run::{PairedRun, dropped};
+use super::params::Params;
+use figure::curves::{Measure, Sample, Series, Unit};
+use scene::Token;
+use sim::Input;
+
+/// The largest number of packets in a sampled transfer.
+const PACKETS_MAX: u32 = 400;
+
+/// Returns the measure whose values [`sample`] gives.
+pub fn measure(params: &Params) -> Measure {
+    let delay =
+        |id, label, clause, colour| Series { id, label, clause, unit: Unit::Milliseconds, colour };
+    let series = vec![
+        delay("tcp-mean", "delay over TCP", "a frame is {} late over TCP", Token::Red),
+        delay("quic-mean", "delay over QUIC", "{} late over QUIC", Token::Blue),
+    ];
+    let is_shortened = params.packets > PACKETS_MAX.into();
+    let conditions = if is_shortened { "On average over 400 packets" } else { "On average" };
+    Measure { conditions, series, stacked: false }
+}
+
+/// Shortens a long transfer. The dropped packets stay, because their numbers are the same in every
+/// run.
+pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+    if params.packets > PACKETS_MAX.into() {
+        params.packets = PACKETS_MAX.into();
+        inputs.retain(|input| dropped(input).is_some_and(|number| number < PACKETS_MAX));
+    }
+}
+
+/// Measures both transports at the end of a run.
+pub fn sample(run: &PairedRun) -> Sample {
+    let mean = |lane| measure_lane(&run.load, lane, run.end()).mean().map(|us| us / 1e3);
+    run.lanes.iter().map(mean).collect()
+}

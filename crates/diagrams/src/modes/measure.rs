@@ -1,0 +1,79 @@
+//! The measure on the sliders, and the reasons for false alarms and unnoticed partitions.
+
+use super::diagram::long;
+use super::headline::false_alarms;
+use super::params::{Params, System};
+use super::periods::{self, ModePeriod};
+use figure::curves::{Measure, Sample, Series, Unit};
+use figure::{Cure, Explanation};
+use machine::{Ratio, Time};
+use scene::Token;
+
+/// Returns the measure of the chosen system.
+pub fn measure(params: &Params) -> Measure {
+    if params.system == System::Server {
+        let goodput = Series {
+            id: "goodput",
+            label: "goodput",
+            clause: "goodput is {}",
+            unit: Unit::Named("requests/s"),
+            colour: Token::Green,
+        };
+        return Measure { conditions: "In the last second", series: vec![goodput], stacked: false };
+    }
+    let time =
+        |id, label, clause, colour| Series { id, label, clause, unit: Unit::Milliseconds, colour };
+    let series = vec![
+        time("false-alarms", "false alarms", "false alarms last {}", Token::Red),
+        time("late", "late reactions", "late reactions last {}", Token::Gray),
+    ];
+    Measure { conditions: "Summed over all replicas", series, stacked: true }
+}
+
+/// Divides the total time in the wrong mode into false alarms and late reactions.
+pub fn wrong_times(spans: &[ModePeriod]) -> Sample {
+    let us = |period: &ModePeriod| period.length().as_us();
+    let wrong: u64 = spans.iter().filter(|it| it.is_wrong()).map(us).sum();
+    let alarms: u64 = periods::false_alarms(spans).map(us).sum();
+    [alarms, wrong - alarms].map(|time| Some(time as f64 / 1e3)).to_vec()
+}
+
+/// Explains the false alarms of a run, or a partition that no replica noticed.
+pub fn explanation(params: &Params, spans: &[ModePeriod]) -> Option<Explanation> {
+    let (latency, timeout) = (params.network.latency, long(params.detection));
+    let alarms = periods::false_alarms(spans).count();
+    // This timeout outlasts the first heartbeat's delay and ordinary jitter.
+    let enough = Time::us((latency * 4).as_us().next_multiple_of(100_000)).max(Time::ms(200));
+    let cure =
+        |label| Cure { label, settings: vec![("wait", format!("{}ms", enough.as_us() / 1_000))] };
+    if alarms == 0 {
+        let silence = periods::longest_unaware(spans)?.length();
+        if periods::detection_delay(spans.iter()).is_some() || silence >= params.detection {
+            return None;
+        }
+        let cause = format!(
+            "The partition lasts {}, but a replica waits {timeout} before it degrades. Both sides \
+             stay in normal mode.",
+            long(silence)
+        );
+        let cure = (enough * 2 < silence).then(|| cure("Shorten the timeout"));
+        return Some(Explanation { cause, cure });
+    }
+    let (alarms, loss) = (false_alarms(alarms), params.network.loss);
+    let is_too_slow = params.detection < latency * 2;
+    if loss > Ratio::ZERO && !is_too_slow {
+        let cause = format!(
+            "The timeout spans four heartbeats, and {} of them are lost. Consecutive losses look \
+             like a partition: {alarms} in all.",
+            Unit::Percent.format(loss.as_f64() * 100.0)
+        );
+        let (label, settings) = ("Remove the message loss", vec![("loss", "0%".to_owned())]);
+        return Some(Explanation { cause, cure: Some(Cure { label, settings }) });
+    }
+    let cause = format!(
+        "Each heartbeat takes about {} to arrive, but a replica waits only {timeout}. The run has \
+         {alarms} in all.",
+        long(latency)
+    );
+    is_too_slow.then(|| Explanation { cause, cure: Some(cure("Raise the timeout")) })
+}

@@ -1,0 +1,35 @@
+//! The sliders, the result and the packets of the `hol` diagram.
+
+use crate::reader::{amount, run};
+use crate::sliding::{means, sampled_run};
+use figure::{Frame, Tone};
+use machine::Time;
+use scene::Scene;
+
+#[test]
+fn the_curves_show_the_mean_delays_of_the_figure() {
+    let (values, shown) = sampled_run("hol?loss=10%");
+    for (value, id) in values.into_iter().zip(["tcp-mean", "quic-mean"]) {
+        assert!((value - amount(shown.as_ref(), id)).abs() < 0.01, "{id}");
+    }
+    let (low, high) = (means("hol?loss=2%"), means("hol?loss=20%"));
+    assert!(low[1] < low[0] && low[0] < high[0], "{low:?} {high:?}");
+}
+
+#[test]
+fn the_result_agrees_with_the_stalls() {
+    let mut burst = run("hol?loss=0%&ev=d20@0,d21@0,d22@0,d23@0,d24@0");
+    burst.seek(Time::ms(750));
+    assert_eq!(burst.report().headline.title, "Stalled by missing packets");
+    assert_eq!(run("hol?loss=0%").report().headline.tone, Tone::Measured);
+}
+
+#[test]
+fn a_click_drops_a_packet_at_once() {
+    let (mut figure, mut scene) = (run("hol?loss=0%"), Scene::default());
+    figure.seek(Time::ms(750));
+    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    let packet = scene.hits.iter().find(|hit| hit.label.contains("acket 21")).expect("a packet");
+    let direct = figure.menu(&packet.target).into_iter().find(|item| item.direct);
+    assert_eq!(direct.expect("an action").label, "Drop packet 21");
+}

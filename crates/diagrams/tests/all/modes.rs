@@ -1,0 +1,47 @@
+//! The replicas in `modes`: late reactions, false alarms, and the curves of both systems.
+
+use crate::reader::{amount, run};
+use crate::sliding::{adjusted, cure, means, sampled_run};
+
+fn opening() -> &'static str {
+    &lessons::of("modes").first_example().link
+}
+
+#[test]
+fn the_timeout_trades_late_reactions_against_false_alarms() {
+    let [short, long] = ["20ms", "800ms"].map(|it| means(&format!("modes?loss=30%&wait={it}")));
+    assert!(short[0] > long[0] && short[1] < long[1], "{short:?} {long:?}");
+    assert!(means(opening())[0] < 0.001, "a healthy network raises no false alarm");
+}
+
+#[test]
+fn a_sampled_run_has_the_values_of_its_figure() {
+    let (times, shown) = sampled_run("modes?loss=40%&crash=30");
+    assert!((times[0] + times[1] - 1e3 * amount(shown.as_ref(), "wrong")).abs() < 0.01);
+    let (goodput, shown) = sampled_run("modes?system=server&queue=100");
+    assert!((goodput[0] - amount(shown.as_ref(), "goodput")).abs() < 0.01 && goodput[0] > 200.0);
+}
+
+#[test]
+fn false_alarms_are_reported_explained_and_cured() {
+    for (query, words) in [("lat=500ms", "takes about 500 ms"), ("loss=50%", "50 % of them")] {
+        let mut figure = adjusted(opening(), query);
+        assert!(figure.report().headline.sentence.contains("false alarm"), "{query}");
+        cure(figure.as_mut(), words);
+        assert!(!figure.report().headline.sentence.contains("false alarm"), "{query}");
+    }
+}
+
+#[test]
+fn a_partition_that_is_shorter_than_the_timeout_goes_unnoticed() {
+    let mut figure = adjusted(opening(), "wait=5s");
+    assert_eq!(figure.report().headline.title, "Partition went unnoticed");
+    cure(figure.as_mut(), "lasts 1.5 s");
+    assert_eq!(figure.report().headline.title, "Partition detected late");
+}
+
+#[test]
+fn later_dips_do_not_postpone_the_recovery() {
+    let recovery = amount(run("modes?system=server&load=320&queue=100").as_ref(), "recovery");
+    assert!((1.5..2.5).contains(&recovery), "{recovery}");
+}

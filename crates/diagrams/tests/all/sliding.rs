@@ -1,0 +1,46 @@
+//! Helpers for tests of the sliders: their measure, and the explanation of their effects.
+
+use crate::reader::{finish, open, run};
+use figure::curves::SampledRun;
+use figure::{Action, Figure};
+
+/// Returns the mean of each series at the settings of a link.
+pub fn means(link: &str) -> Vec<f64> {
+    let mut figure = open(link);
+    figure.choose_curves(Vec::new());
+    let entry = figure.entry();
+    let curves = figure.curves().expect("a measure");
+    curves.complete(entry);
+    let plan = curves.plan();
+    let mean = |series| curves.estimate(&plan.present, series).expect("an estimate").mean;
+    (0..plan.measure.series.len()).map(mean).collect()
+}
+
+/// Returns the values of one sampled run, and the figure that shows the same run.
+pub fn sampled_run(link: &str) -> (Vec<f64>, Box<dyn Figure>) {
+    let mut figure = open(link);
+    let link = figure.curves().expect("a measure").plan().present.clone();
+    let shown = run(&format!("{link}&seed=3"));
+    let mut sampled = SampledRun { link, seed: 3, values: Vec::new() };
+    figure.entry().sample(&mut sampled);
+    (sampled.values.into_iter().map(|it| it.expect("a value")).collect(), shown)
+}
+
+/// Opens a link, changes settings as a reader does, and moves to the end of the run.
+pub fn adjusted(link: &str, query: &str) -> Box<dyn Figure> {
+    let mut figure = run(link);
+    assert_eq!(figure.apply_action(&Action::Set(query.to_owned())), Ok(()));
+    finish(figure.as_mut());
+    figure
+}
+
+/// Checks that the explanation contains `words`, and then applies its cure.
+pub fn cure(figure: &mut dyn Figure, words: &str) {
+    let explanation = figure.report().explanation.expect(words);
+    let cause = explanation.cause.replace('\u{a0}', " ");
+    assert!(cause.contains(words) && cause.chars().count() <= 140, "{cause}");
+    let settings = explanation.cure.expect("a cure").settings;
+    let pairs: Vec<_> = settings.iter().map(|(id, value)| format!("{id}={value}")).collect();
+    assert_eq!(figure.apply_action(&Action::Set(pairs.join("&"))), Ok(()));
+    finish(figure);
+}
