@@ -258,3 +258,38 @@ fn each_task_can_be_done() {
     assert!(done(&report).ends_with(&["move", "pass"]), "{:#?}", report.readout);
     assert_eq!(standing(&report, "linearizable"), VerdictStatus::Violated);
 }
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn no_design_is_ranked_by_requests_that_happened_to_finish() {
+    for query in ["runs=1&loss=1%", "runs=1&loss=50%", "runs=1&crash=30"] {
+        let report = finish(opened(&format!("frontier?{query}")).as_mut());
+        assert_eq!(report.headline.title, "Too noisy to rank", "{query}");
+        assert_eq!(standing(&report, "frontier"), VerdictStatus::Unknown, "{query}");
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_better_design_is_never_faster_than_its_round_trip() {
+    // Every choice of regions leaves one user at least 120 ms from a majority.
+    for (scale, factor) in [(25, 0.25), (100, 1.0), (400, 4.0)] {
+        let mut figure = opened(&format!("frontier?runs=1&scale={scale}"));
+        finish(figure.as_mut());
+        let table = figure.text_alternative().expect("a table");
+        let column = |name: &str| table.head.iter().position(|it| it.contains(name)).expect(name);
+        let cell = |row: &[String], name| row[column(name)].replace(' ', "").parse::<f64>().ok();
+        let safe = table.rows.iter().filter(|row| row[column("linearizable")] == "yes");
+        let writes: Vec<f64> = safe.filter_map(|row| cell(row, "slowest write")).collect();
+        assert!(!writes.is_empty(), "{table:?}");
+        assert!(writes.iter().all(|write| *write > 120.0 * factor), "{scale}: {writes:?}");
+    }
+}
+
+#[test]
+fn a_timeout_is_not_reported_as_a_latency() {
+    let report = own_design("frontier?runs=1&scale=400");
+    let write = report.readout.iter().find(|it| it.id == "own-write").expect("a metric");
+    assert!(write.amount.is_none() && write.note.contains("no answer"), "{write:?}");
+    assert!(report.explanation.is_some_and(|it| it.cause.contains("Clients wait only 1")));
+}

@@ -366,3 +366,17 @@ fn a_capsule_shows_the_call_that_crosses_its_boundary() {
         "Now: write x=4; identity none; key c1-2-1; token: log position 2. "
     );
 }
+
+#[test]
+fn a_weaker_store_never_seems_to_keep_more_guarantees() {
+    let survivors = |store: &str| {
+        let mut figure = crate::reader::opening(ENTRY.id);
+        assert_eq!(figure.adjust("store", store).warning, None);
+        finish(figure.as_mut());
+        let title = figure.report().headline.title;
+        let counts: Vec<u32> = title.split(' ').filter_map(|word| word.parse().ok()).collect();
+        <[u32; 2]>::try_from(counts).expect(&title)
+    };
+    let ([strong, lanes], [weak, weak_lanes]) = (survivors("linearizable"), survivors("eventual"));
+    assert!(weak <= strong && weak_lanes == lanes, "{weak} of {weak_lanes}, {strong} of {lanes}");
+}

@@ -282,3 +282,30 @@ fn work_items_give_the_same_results_and_late_results_are_ignored() {
     assert_eq!(table("latency?jitter=10%").len(), 19);
     assert!(table("latency?jitter=10%&scale=200").is_empty());
 }
+
+#[test]
+fn a_level_has_no_latency_if_most_of_its_reads_fail() {
+    let report = crate::reader::run("latency?loss=50%").report();
+    assert!(report.headline.sentence.contains("no median latency"), "{:?}", report.headline);
+    assert!(report.readout.iter().any(|it| it.id == "read" && it.amount.is_none()));
+}
+
+#[test]
+fn eventual_reads_are_said_to_see_uncommitted_writes() {
+    for (level, is_said) in [("eventual", true), ("causal", false)] {
+        let report = crate::reader::run(&format!("latency?level={level}")).report();
+        assert_eq!(report.headline.sentence.contains("uncommitted"), is_said, "{level}");
+    }
+}
+
+#[test]
+fn the_sampled_read_takes_its_round_trips_at_every_latency() {
+    for scale in [25, 100, 200] {
+        let link = format!("latency?scale={scale}");
+        let report = crate::reader::run(&link).report();
+        let mut metrics = report.readout.iter().filter(|it| it.id == "read-expected");
+        let expected = metrics.find_map(|it| it.amount).expect("a closed form").get();
+        let sampled = crate::sliding::means(&link)[0];
+        assert!((0.9..1.2).contains(&(sampled / expected)), "{scale}: {sampled} and {expected}");
+    }
+}

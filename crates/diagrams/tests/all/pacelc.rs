@@ -284,3 +284,26 @@ fn the_latency_slider_scales_the_test_runs() {
     let ratio = waiting(200) / waiting(100);
     assert!((1.8..2.2).contains(&ratio), "{ratio}");
 }
+
+#[test]
+fn an_unclean_election_makes_kafka_available_instead_of_consistent() {
+    assert_class("store=kafka&min-isr=1&unclean=on", "PA/EC");
+    assert_class("store=kafka", "PC/EC");
+}
+
+#[test]
+fn a_write_is_lost_once_a_leader_without_it_is_elected() {
+    let script = "pace=manual&at=60s&keys=1&ev=xB@0.5,xD@0.5,xE@0.5,ic1-1@3,xA@4,rB@4.5,ic2-0@8";
+    for (settings, is_lost) in [("min-isr=1&unclean=on", true), ("min-isr=1", false)] {
+        let figure = run(&format!("pacelc?store=kafka&{settings}&{script}"));
+        assert_eq!(violated(figure.as_ref()).contains(&"durable"), is_lost, "{settings}");
+    }
+}
+
+#[test]
+fn the_result_names_an_anomaly_that_no_stale_read_shows() {
+    let figure = run("pacelc?p=available&rate=8&keys=1&loss=40%");
+    let headline = figure.report().headline;
+    assert_eq!(headline.tone, figure::Tone::Violated, "{headline:?}");
+    assert!(violated(figure.as_ref()).contains(&headline.verdict.expect("a verdict")));
+}
