@@ -176,7 +176,9 @@ export class Controls {
 
   /** Sets what was typed. */
   typed(row, field) {
-    const { value } = field;
+    // A link writes a factor as a percentage, so a typed number needs the sign that the field shows.
+    const isFactor = this.values[this.rows.indexOf(row)].display.endsWith("×") && /\d$/.test(field.value.trim());
+    const value = isFactor ? `${field.value.trim()}×` : field.value;
     this.free(() => this.set(row, value));
   }
 

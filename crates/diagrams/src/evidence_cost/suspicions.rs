@@ -1,6 +1,6 @@
 //! Calculates how often message loss makes a live node look as if it had crashed.
 //!
-//! These rates are calculated, because a simulation would miss them: at 1 % loss, a run of eight
+//! These rates are calculated, because a simulation would miss them: at 1 % loss, a run of a few
 //! lifetimes almost never has a false suspicion, although a year has thousands.
 
 use super::params::{EvidenceKind, Params};

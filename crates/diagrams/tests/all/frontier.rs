@@ -276,11 +276,11 @@ fn a_better_design_is_never_faster_than_its_round_trip() {
     for (scale, factor) in [(25, 0.25), (100, 1.0), (400, 4.0)] {
         let mut figure = opened(&format!("frontier?runs=1&scale={scale}"));
         finish(figure.as_mut());
-        let table = figure.text_alternative().expect("a table");
-        let column = |name: &str| table.head.iter().position(|it| it.contains(name)).expect(name);
-        let cell = |row: &[String], name| row[column(name)].replace(' ', "").parse::<f64>().ok();
-        let safe = table.rows.iter().filter(|row| row[column("linearizable")] == "yes");
-        let writes: Vec<f64> = safe.filter_map(|row| cell(row, "slowest write")).collect();
+        let table = figure.text_alternative();
+        let column = table.head.iter().position(|it| it.starts_with("slowest write"));
+        let safe = table.rows.iter().filter(|row| row[0].ends_with("linearizable"));
+        let cells = safe.map(|row| &row[column.expect("a column")]);
+        let writes: Vec<f64> = cells.filter_map(|cell| cell.parse().ok()).collect();
         assert!(!writes.is_empty(), "{table:?}");
         assert!(writes.iter().all(|write| *write > 120.0 * factor), "{scale}: {writes:?}");
     }

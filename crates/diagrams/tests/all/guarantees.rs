@@ -377,6 +377,6 @@ fn a_weaker_store_never_seems_to_keep_more_guarantees() {
         let counts: Vec<u32> = title.split(' ').filter_map(|word| word.parse().ok()).collect();
         <[u32; 2]>::try_from(counts).expect(&title)
     };
-    let ([strong, lanes], [weak, weak_lanes]) = (survivors("linearizable"), survivors("eventual"));
+    let ([strong, lanes], [weak, weak_lanes]) = (survivors("strong"), survivors("eventual"));
     assert!(weak <= strong && weak_lanes == lanes, "{weak} of {weak_lanes}, {strong} of {lanes}");
 }

@@ -303,7 +303,7 @@ fn the_sampled_read_takes_its_round_trips_at_every_latency() {
     for scale in [25, 100, 200] {
         let link = format!("latency?scale={scale}");
         let report = crate::reader::run(&link).report();
-        let mut metrics = report.readout.iter().filter(|it| it.id == "read-expected");
+        let mut metrics = report.readout.iter().filter(|it| it.id == "read-form");
         let expected = metrics.find_map(|it| it.amount).expect("a closed form").get();
         let sampled = crate::sliding::means(&link)[0];
         assert!((0.9..1.2).contains(&(sampled / expected)), "{scale}: {sampled} and {expected}");

@@ -296,7 +296,7 @@ fn a_write_is_lost_once_a_leader_without_it_is_elected() {
     let script = "pace=manual&at=60s&keys=1&ev=xB@0.5,xD@0.5,xE@0.5,ic1-1@3,xA@4,rB@4.5,ic2-0@8";
     for (settings, is_lost) in [("min-isr=1&unclean=on", true), ("min-isr=1", false)] {
         let figure = run(&format!("pacelc?store=kafka&{settings}&{script}"));
-        assert_eq!(violated(figure.as_ref()).contains(&"durable"), is_lost, "{settings}");
+        assert_eq!(violated(figure.as_ref()).contains(&"no-lost-write"), is_lost, "{settings}");
     }
 }
 
