@@ -32,16 +32,18 @@ fn main() -> io::Result<()> {
         let folder = option.strip_prefix("--baseline=").expect("the only option is --baseline=DIR");
         serve(Path::new(folder), &copies.join("baseline"))
     });
-    let baseline = baseline.transpose()?;
+    let sites: Vec<String> = [site].into_iter().chain(baseline.transpose()?).collect();
     let mut worst = BTreeMap::new();
     for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
-        let measure = |site: &str| [loading(site, entry), responding(site, entry)].concat();
-        let times = measure(&site);
-        let before = baseline.as_deref().map(measure).unwrap_or_default();
-        let ratios = times.iter().zip(before).map(|((name, now), (_, before))| {
+        let loads = loading(&sites, entry).into_iter().zip(&sites);
+        let mut all = loads.map(|(loads, site)| [loads, responding(site, entry)].concat());
+        let (times, before) = (all.next().expect("the site"), all.next().unwrap_or_default());
+        // A page without sliders has no time for them.
+        let pairs = times.iter().zip(before).filter(|(_, (_, before))| *before > 0.0);
+        let ratios = pairs.map(|((name, now), (_, before))| {
             (format!("{name} relative to the baseline"), now / before, "times")
         });
-        let curves = entry.sampler.map(|_| curves(&site, entry));
+        let curves = entry.sampler.map(|_| curves(&sites[0], entry));
         let times = times.iter().chain(curves.iter().flatten());
         let times = times.map(|&(name, time)| (name.to_owned(), time, "ms"));
         for (name, value, unit) in times.chain(ratios) {
@@ -90,8 +92,9 @@ fn instrumented_browser() -> Browser {
 }
 
 /// Returns the times to the first picture and to the live figure, without a cache, on a slow
-/// network and a slow CPU. Each is the median of three loads.
-fn loading(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
+/// network and a slow CPU, for each site. Each is the median of five loads. The sites take turns, so
+/// that a busy moment of the machine affects them alike.
+fn loading(sites: &[String], entry: &Entry) -> Vec<[(&'static str, f64); 2]> {
     let browser = instrumented_browser();
     let network = json!({
         "offline": false,
@@ -103,15 +106,19 @@ fn loading(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
     browser.devtools("Network.setCacheDisabled", &json!({ "cacheDisabled": true }));
     browser.devtools("Network.emulateNetworkConditions", &network);
     browser.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": SLOWDOWN }));
-    let loads: [Value; 3] = std::array::from_fn(|_| {
+    let load = |site: &String| {
+        // The previous page would otherwise compete with the load.
+        browser.open("about:blank");
         browser.open(&format!("{site}{}/", entry.id));
         browser.run_async("return bench.loadTimes()", &[])
-    });
-    ["first picture", "live"].map(|name| {
-        let mut times = loads.each_ref().map(|load| load[name].as_f64().expect("a time"));
+    };
+    let rounds: [Vec<Value>; 5] = std::array::from_fn(|_| sites.iter().map(load).collect());
+    let median = |site: usize, name| {
+        let mut times = rounds.each_ref().map(|loads| loads[site][name].as_f64().expect("a time"));
         times.sort_by(f64::total_cmp);
-        (name, times[1])
-    })
+        (name, times[times.len() / 2])
+    };
+    (0..sites.len()).map(|site| ["first picture", "live"].map(|name| median(site, name))).collect()
 }
 
 /// Returns the 95th percentiles of a frame's script time and of the time from a slider's move to

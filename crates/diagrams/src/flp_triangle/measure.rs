@@ -63,7 +63,11 @@ pub fn explanation(report: &ReportInput<'_>) -> Option<Explanation> {
     let tolerated = u64::from(params.crash && !is_endless);
     let fewer_crashes = ("crashes", tolerated.to_string());
     let (cause, label, setting) = if u64::from(params.loss) > 0 && params.crashes <= tolerated {
-        (lost_messages(params, witness), "Remove the message loss", ("loss", "0%".to_owned()))
+        (
+            lost_messages(params, witness, holds(2)),
+            "Remove the message loss",
+            ("loss", "0%".to_owned()),
+        )
     } else if params.crashes > tolerated {
         let label = if tolerated == 0 { "Crash no process" } else { "Crash only one process" };
         (crashes(params, witness, holds(2))?, label, fewer_crashes)
@@ -82,8 +86,14 @@ pub fn explanation(report: &ReportInput<'_>) -> Option<Explanation> {
     Some(Explanation { cause, cure: Some(Cure { label, settings: vec![setting] }) })
 }
 
-fn lost_messages(params: &Params, witness: Witness) -> String {
+fn lost_messages(params: &Params, witness: Witness, is_decided: bool) -> String {
     let loss = Unit::Percent.format(params.loss.as_f64() * 100.0);
+    if is_decided && matches!(witness, Witness::Middle | Witness::Undecided) {
+        return format!(
+            "With {loss} message loss, the adversary lacks a vote that it needs to prevent the \
+             decision. FLP needs only one run that never ends."
+        );
+    }
     let effect = match witness {
         Witness::AfterGst => "so Paxos has to retry its ballots",
         _ => "and this protocol never resends one",

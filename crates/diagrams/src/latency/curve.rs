@@ -5,7 +5,7 @@ use super::measure::Median;
 use super::params::{ConsistencyLevel, Params};
 use super::route::letter;
 use super::target::LatencyTarget;
-use machine::{Ratio, Time};
+use machine::Time;
 use scene::layout::Lanes;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
@@ -149,7 +149,7 @@ impl Curve<'_> {
         let table = Table::new(area, longest);
         let floor = light.map(|light| table.scale.x(light.as_us()));
         let region = sites.own_region_name();
-        let title = match self.has_random_faults() {
+        let title = match self.params.set.has_random_faults() {
             true => format!("Median from {region} (faults in shaded row only)"),
             false => format!("Median read latency from {region}"),
         };
@@ -170,10 +170,6 @@ impl Curve<'_> {
         }
     }
 
-    fn has_random_faults(&self) -> bool {
-        self.params.set.network.loss > Ratio::ZERO || self.params.set.faults.crashes > 0
-    }
-
     /// Returns the five levels. The selected level replaces the one that is most like it.
     fn levels(&self) -> [Level; COUNT] {
         use ConsistencyLevel::{Bounded, Causal, Eventual, Lease, ReadIndex};
@@ -187,7 +183,7 @@ impl Curve<'_> {
             let (latency, source) = match (self.median.filter(|_| chosen), auxiliary) {
                 (Some(Median::Answered(median)), _) => (median, Source::Shown),
                 (Some(Median::Failed), _) => (Time::ZERO, Source::Failed),
-                (None, Some(median)) if !(chosen && self.has_random_faults()) => {
+                (None, Some(median)) if !(chosen && set.has_random_faults()) => {
                     (median, Source::Auxiliary)
                 }
                 (None, _) => (way.expected(set, sites, sites.from), Source::Formula),

@@ -10,8 +10,8 @@ use super::route::{self, Route};
 use super::target::LatencyTarget;
 use super::text_alternative;
 use crate::kit::cluster::{
-    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, explanation,
-    leaders, sample,
+    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, leaders,
+    sample,
 };
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, Spread, draw_views};
 use crate::kit::setups;
@@ -49,9 +49,8 @@ pub type Store = OneOfThree<Levels, Abd, EPaxos>;
 /// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
 pub const TRANSACTION: u8 = 4;
 
-/// The reason why the weakest level can have the fewest stale reads.
-const UNCOMMITTED_READS: &str = "Eventual reads return writes before they are committed, so fewer \
-                                 are stale than causal reads. But such a write can still be lost.";
+/// The least number of reads whose median the result reports if faults make reads differ.
+const MEDIAN_MIN: i64 = 3;
 
 /// Returns the store for these settings.
 pub fn store(settings: &Settings, sites: &Sites) -> Store {
@@ -166,12 +165,7 @@ impl ClusterDiagram for Latency {
         run: &Run<Store>,
         known: &ClusterReport<'_>,
     ) -> Option<Explanation> {
-        let set = &params.set;
-        let reads_early =
-            set.level == ConsistencyLevel::Eventual && set.acknowledge == AckPolicy::Majority;
-        explanation::of_failures(params, run, known).or_else(|| {
-            reads_early.then(|| Explanation { cause: UNCOMMITTED_READS.to_owned(), cure: None })
-        })
+        measure::explanation(params, run, known)
     }
 
     fn partition_label(params: &Params, _: String) -> Option<String> {
@@ -240,6 +234,12 @@ impl ClusterDiagram for Latency {
         let region = sites.own_region_name();
         let reads = if count == 1 { "read" } else { "reads" };
         let median = match Median::of(sites, known) {
+            Some(Median::Answered(_)) if count < MEDIAN_MIN && params.set.has_random_faults() => {
+                let sentence = format!(
+                    "Only {count} {reads} from {region} finished, which is too few for a median under faults."
+                );
+                return Headline::new(Tone::Measured, "Too few data", sentence);
+            }
             Some(Median::Answered(median)) => median,
             Some(Median::Failed) => {
                 let title =

@@ -3,17 +3,23 @@
 //! A failed read counts as slower than every answered read. Otherwise, a store would look faster
 //! by failing its slow reads.
 
-use super::params::Params;
-use crate::kit::cluster::ClusterReport;
+use super::diagram::Store;
+use super::params::{AckPolicy, ConsistencyLevel, Params};
 use crate::kit::cluster::sample::{FAILED, failed_share};
+use crate::kit::cluster::{ClusterReport, Run, explanation, leaders};
 use crate::kit::geography::Sites;
 use check::analysis::statistics::percentile;
 use check::{History, OpStatus, RegisterOp};
+use figure::Explanation;
 use figure::curves::{Measure, Sample, Series, Unit};
 use machine::{Ratio, Time};
 use protocols::store::client::Op;
 use scene::Token;
 use std::collections::BinaryHeap;
+
+/// The reason why the weakest level can have the fewest stale reads.
+const UNCOMMITTED_READS: &str = "Eventual reads return writes before they are committed, so fewer \
+                                 are stale than causal reads. But such a write can still be lost.";
 
 /// The median of the reader's finished reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,4 +81,31 @@ pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
     );
     let wait = median.map(|median| median.latency().unwrap_or(params.set.clients.timeout));
     vec![wait.map(|wait| wait.as_us() as f64 / 1_000.0), failed_share(history)]
+}
+
+/// Explains a leader in another region, failed requests, or the freshness of the weakest level.
+pub fn explanation(
+    params: &Params,
+    run: &Run<Store>,
+    report: &ClusterReport<'_>,
+) -> Option<Explanation> {
+    let (set, sites) = (&params.set, params.told.sites());
+    let moved = leaders(run).iter().find(|leader| leader.index() != sites.leader);
+    let failures = explanation::of_failures(params, run, report);
+    let cause = match (moved.filter(|_| set.faults.crashes > 0), failures) {
+        (Some(leader), _) => format!(
+            "After a crash, the leader is in {} instead of {}. A read that needs the leader now \
+             travels a different distance.",
+            sites.region_name(leader.index()),
+            sites.region_name(sites.leader),
+        ),
+        // A quicker restart does not shorten the elections for which reads wait.
+        (None, Some(failures)) if set.faults.crashes > 0 => failures.cause,
+        (None, Some(failures)) => return Some(failures),
+        _ if set.level == ConsistencyLevel::Eventual && set.acknowledge == AckPolicy::Majority => {
+            UNCOMMITTED_READS.to_owned()
+        }
+        _ => return None,
+    };
+    Some(Explanation { cause, cure: None })
 }

@@ -108,5 +108,12 @@ params! {
     }
 }
 
+impl Settings {
+    /// Returns true if messages are lost or replicas crash at random.
+    pub fn has_random_faults(&self) -> bool {
+        self.network.loss > Ratio::ZERO || self.faults.crashes > 0
+    }
+}
+
 /// The settings together with the regions that the user selects.
 pub type Params = WithTexts<Settings, Regions>;

@@ -264,10 +264,12 @@ impl Experiment {
 
     /// Returns the keys for which both sides acknowledged a write during the partition.
     fn diverged_keys(&self, ops: &[ClientOperation]) -> Vec<Key> {
+        // During the first of two stages, the sides can still reach each other.
+        let separated = if self.reachable.is_some() { self.start + self.half } else { self.start };
         let written = |key: Key, in_minority: bool| {
             ops.iter().any(|op| {
                 op.op.key() == key
-                    && op.invoked >= self.start
+                    && op.invoked >= separated
                     && op.ended_by(self.heal()) == Some(Outcome::Written)
                     && self.in_minority(op.id.client) == in_minority
             })

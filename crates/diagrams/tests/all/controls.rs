@@ -15,9 +15,14 @@ const PAIRS: usize = 6;
 const SAMPLE_SENTENCE_MAX: usize = 120;
 const CAUSE_MAX: usize = 145;
 
-/// The curves on which more faults do improve the first quantity: the diagram, the entry of its
-/// first menu, the slider and the reason.
-const EXCEPTIONS: &[(&str, &str, &str, &str)] = &[];
+/// The curves on which more faults do improve the first quantity, for some entry of the diagram's
+/// first menu: the diagram, the slider and the reason.
+const EXCEPTIONS: &[(&str, &str, &str)] = &[
+    ("flp-triangle", "loss", "The adversary needs every vote to keep the processes undecided."),
+    ("flp-triangle", "crashes", "The survivors wait for each other, so they see the same votes."),
+    ("latency", "crash", "An election can move the leader closer to the reader."),
+    ("partitions", "crashes", "A suspicion of a partitioned node is correct once it has crashed."),
+];
 
 /// The diagram whose first quantity is neither availability nor cost. It counts violations, and
 /// faults leave fewer finished requests that could reveal one.
@@ -111,6 +116,16 @@ fn latency_problem(figure: &dyn Figure) -> Option<String> {
     Some(format!("a write took {took} s, but a round trip takes {round_trip} s"))
 }
 
+/// Checks the median read in `latency` against the round trips that its level needs.
+fn median_problem(figure: &dyn Figure, report: &Report) -> Option<String> {
+    let amount = |id| Some(report.readout.iter().find(|it| it.id == id)?.amount?.get());
+    let (median, needed) = (amount("read")?, amount("read-form")?);
+    // A fault can move the leader, and the formula assumes its first region.
+    let is_healthy = figure.param_value("crash")? == "0" && figure.param_value("loss")? == "0%";
+    (is_healthy && median < needed * 0.75 || median <= 0.0)
+        .then(|| format!("the median read takes {median} ms, but it needs {needed} ms"))
+}
+
 /// Computes the sample at the present settings, and returns the mean of its first quantity.
 fn present_mean(figure: &mut dyn Figure) -> Option<f64> {
     let entry = figure.entry();
@@ -122,6 +137,10 @@ fn present_mean(figure: &mut dyn Figure) -> Option<f64> {
 
 fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
     let mut figure = opening(entry.id);
+    // The opening measures each of its 2,400 designs in several runs, which would take minutes here.
+    if entry.id == "frontier" {
+        figure.adjust("runs", "1");
+    }
     let warnings: Vec<_> = walk.iter().filter_map(|it| apply(&mut figure, it)).collect();
     let with_syntax = warnings.iter().filter(|it| it.contains(['=', '@']));
     let mut problems: Vec<_> = with_syntax.map(|it| format!("link syntax in {it:?}")).collect();
@@ -137,10 +156,13 @@ fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
     figure.seek(figure.end());
     let report = figure.report();
     problems.extend(report_problems(&report));
-    if report.headline.tone == Tone::Waiting {
+    // A run whose deliveries the reader chooses has no end.
+    let awaits_reader = figure.param_value("player").as_deref() == Some("hand");
+    if report.headline.tone == Tone::Waiting && !awaits_reader {
         problems.push(format!("the result still waits at the end: {:?}", report.headline));
     }
     problems.extend(latency_problem(figure.as_ref()));
+    problems.extend(median_problem(figure.as_ref(), &report));
     problems.dedup();
     problems
 }
@@ -174,7 +196,8 @@ fn improvement(curves: &Curves, curve: &SliderCurve) -> Option<String> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn more_loss_and_more_crashes_never_help() {
-    let mut problems = Vec::new();
+    let (mut problems, mut unneeded) = (Vec::new(), EXCEPTIONS.to_vec());
+    unneeded.retain(|it| selected().iter().any(|entry| entry.id == it.0));
     for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
         let first = visible_controls(opening(entry.id).as_ref())[0];
         for choice in moves_of(first) {
@@ -194,15 +217,15 @@ fn more_loss_and_more_crashes_never_help() {
                     }
                     continue;
                 }
-                let is_listed = EXCEPTIONS.iter().any(|it| (it.0, it.1, it.2) == key);
-                match improvement(curves, curve) {
-                    Some(found) if !is_listed => problems.push(format!("{key:?} {found}")),
-                    None if is_listed => problems.push(format!("{key:?} is no exception")),
-                    _ => {}
+                let Some(found) = improvement(curves, curve) else { continue };
+                match EXCEPTIONS.iter().find(|it| (it.0, it.1) == (key.0, key.2)) {
+                    Some(exception) => unneeded.retain(|it| it != exception),
+                    None => problems.push(format!("{key:?} {found}")),
                 }
             }
         }
     }
+    problems.extend(unneeded.iter().map(|it| format!("{it:?} is no exception")));
     assert_none(&problems);
 }
 

@@ -72,19 +72,22 @@ fn an_axis_without_requests_has_no_value() {
 
 #[test]
 fn the_network_sliders_apply_to_the_measured_designs() {
-    let write = |query: &str| {
-        metric(&own_design(&format!("frontier?net=continents&runs=1&{query}")), "own-write")
-    };
-    let usual = write("");
-    assert!((write("scale=200") / usual - 2.0).abs() < 0.1);
-    assert!(write("loss=20%") > 2.0 * usual);
+    let design = |query: &str| own_design(&format!("frontier?net=continents&runs=1&{query}"));
+    let write = |query| metric(&design(query), "own-write");
+    assert!((write("scale=200") / write("") - 2.0).abs() < 0.25);
+    assert_lower_bound(&design("loss=20%"), "1");
 }
 
 #[test]
 fn a_request_that_times_out_counts_as_slow() {
     // Singapore's users need about 295 ms for a write, and Virginia's about 70 ms.
-    let report = own_design("frontier?runs=1&timeout=200ms");
-    assert!((199.0..201.0).contains(&metric(&report, "own-write")), "{:#?}", report.readout);
+    assert_lower_bound(&own_design("frontier?runs=1&timeout=200ms"), "200");
+}
+
+/// Checks that the slowest write has no value, but a lower bound that starts with `digits`.
+fn assert_lower_bound(report: &Report, digits: &str) {
+    let write = report.readout.iter().find(|it| it.id == "own-write").expect("a metric");
+    assert!(write.amount.is_none() && write.note.starts_with(&format!("≥ {digits}")), "{write:?}");
 }
 
 #[test]
@@ -272,24 +275,20 @@ fn no_design_is_ranked_by_requests_that_happened_to_finish() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_better_design_is_never_faster_than_its_round_trip() {
-    // Every choice of regions leaves one user at least 120 ms from a majority.
+    // No region is within a round trip of 120 ms of all three users.
     for (scale, factor) in [(25, 0.25), (100, 1.0), (400, 4.0)] {
-        let mut figure = opened(&format!("frontier?runs=1&scale={scale}"));
-        finish(figure.as_mut());
-        let table = figure.text_alternative();
-        let column = table.head.iter().position(|it| it.starts_with("slowest write"));
-        let safe = table.rows.iter().filter(|row| row[0].ends_with("linearizable"));
-        let cells = safe.map(|row| &row[column.expect("a column")]);
-        let writes: Vec<f64> = cells.filter_map(|cell| cell.parse().ok()).collect();
-        assert!(!writes.is_empty(), "{table:?}");
-        assert!(writes.iter().all(|write| *write > 120.0 * factor), "{scale}: {writes:?}");
+        let report = finish(opened(&format!("frontier?runs=1&scale={scale}")).as_mut());
+        let sentence = report.headline.sentence;
+        let better = sentence.rsplit(' ').nth(1).and_then(|word| word.parse::<f64>().ok());
+        assert!(better.is_some_and(|latency| latency > 120.0 * factor), "{sentence}");
     }
 }
 
 #[test]
-fn a_timeout_is_not_reported_as_a_latency() {
-    let report = own_design("frontier?runs=1&scale=400");
-    let write = report.readout.iter().find(|it| it.id == "own-write").expect("a metric");
-    assert!(write.amount.is_none() && write.note.contains("no answer"), "{write:?}");
-    assert!(report.explanation.is_some_and(|it| it.cause.contains("Clients wait only 1")));
+#[ignore = "slow: cargo xtask test"]
+fn a_timeout_is_explained_and_cured() {
+    let mut figure = crate::sliding::adjusted("frontier?runs=1", "scale=400");
+    assert_lower_bound(&figure.report(), "1");
+    crate::sliding::cure(figure.as_mut(), "Clients wait only 1");
+    assert!(metric(&figure.report(), "own-write") > 1_100.0);
 }

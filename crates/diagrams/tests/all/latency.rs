@@ -285,7 +285,9 @@ fn work_items_give_the_same_results_and_late_results_are_ignored() {
 
 #[test]
 fn a_level_has_no_latency_if_most_of_its_reads_fail() {
-    let report = crate::reader::run("latency?loss=50%").report();
+    let short = crate::reader::run("latency?loss=50%").report();
+    assert_eq!(short.headline.title, "Too few data");
+    let report = crate::reader::run("latency?loss=50%&len=60s").report();
     assert!(report.headline.sentence.contains("no median latency"), "{:?}", report.headline);
     assert!(report.readout.iter().any(|it| it.id == "read" && it.amount.is_none()));
 }
