@@ -146,12 +146,11 @@ export class Curves {
     const { estimate } = this.#figure.panel;
     if (view && !view.unavailable && !view.clauses.length) return;
     estimate.dataset.progress = "final";
-    const clauses = (view?.clauses ?? []).flatMap(({ text: words, colour, filled }, index) => {
+    const clauses = (view?.clauses ?? []).flatMap(({ text: words, value, colour, filled }, index) => {
       const symbol = h(filled ? "i.filled" : "i", { "aria-hidden": "true" });
       symbol.style.setProperty("color", `var(--${colour})`);
-      // The symbol stays on one line with the first word.
-      const [first, ...rest] = words.split(" ");
-      return [index ? ", and " : " ", h("span", {}, symbol, first), rest.map((word) => ` ${word}`).join("")];
+      const start = words.indexOf(value);
+      return [index ? ", and " : " ", words.slice(0, start), h("span", {}, symbol, value), words.slice(start + value.length)];
     });
     estimate.replaceChildren(view?.lead ?? "", ...clauses, clauses.length ? "." : "");
   }

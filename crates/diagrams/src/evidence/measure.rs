@@ -24,7 +24,7 @@ pub fn measure(params: &Params) -> Measure {
         _ => ("time without a lease holder", "nobody holds the lease {} of the time"),
     };
     let vacant = Series { id: "vacant", label, clause, unit: Unit::Percent, colour: Token::Gray };
-    Measure { conditions: STEADY_TRAFFIC, series: vec![vacant, late], stacked: false }
+    Measure::new(STEADY_TRAFFIC, vec![vacant, late])
 }
 
 /// Computes a run to its end, and measures it.

@@ -19,7 +19,7 @@ pub fn measure() -> Measure {
         unit: Unit::Dollars,
         colour: Token::Blue,
     };
-    Measure { conditions: "At these prices", series: vec![cost], stacked: false }
+    Measure { is_random: false, ..Measure::new("With these settings", vec![cost]) }
 }
 
 /// Returns the yearly cost, rounded as the figure shows it. It does not depend on the seed.

@@ -31,7 +31,7 @@ pub fn measure(params: &Params) -> Measure {
         _ => "After 60 message delays",
     };
     let series = vec![undecided, share("unsafe", label, clause, Token::Red)];
-    Measure { conditions, series, stacked: true }
+    Measure::new(conditions, series).stacked()
 }
 
 /// Returns the length that gives a protocol equally many steps at every latency.

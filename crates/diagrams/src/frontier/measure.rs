@@ -32,12 +32,10 @@ fn series(axis: Axis, colour: Token) -> Series {
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure(set: &Settings) -> Measure {
     let [first, second] = ordered_axes(set);
-    let has_latency = first.is_latency() || second.is_latency();
-    Measure {
-        conditions: if has_latency { "Including timeouts" } else { "In your design" },
-        series: vec![series(first, Token::Blue), series(second, Token::Cyan)],
-        stacked: false,
-    }
+    Measure::new(
+        "In a larger sample",
+        vec![series(first, Token::Blue), series(second, Token::Cyan)],
+    )
 }
 
 /// Measures each design in one run, so that the diamond shows the values of the sampled run. The

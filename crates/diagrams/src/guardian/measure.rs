@@ -32,7 +32,7 @@ pub fn measure() -> Measure {
         colour: Token::Blue,
         ..without
     };
-    Measure { conditions: "Under targeted faults", series: vec![without, with], stacked: false }
+    Measure::new("Under targeted faults", vec![without, with])
 }
 
 /// Replaces the scenario with that of the search, and keeps the settings of the visible sliders.

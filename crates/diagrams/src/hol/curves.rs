@@ -20,7 +20,7 @@ pub fn measure(params: &Params) -> Measure {
     ];
     let is_shortened = params.packets > PACKETS_MAX.into();
     let conditions = if is_shortened { "On average over 400 packets" } else { "On average" };
-    Measure { conditions, series, stacked: false }
+    Measure::new(conditions, series)
 }
 
 /// Shortens a long transfer. The dropped packets stay, because their numbers are the same in every

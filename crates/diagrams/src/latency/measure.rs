@@ -5,7 +5,7 @@
 
 use super::diagram::Store;
 use super::params::{AckPolicy, ConsistencyLevel, Params};
-use crate::kit::cluster::sample::{FAILED, failed_share};
+use crate::kit::cluster::sample::{FAILED, STEADY_TRAFFIC, failed_share};
 use crate::kit::cluster::{ClusterReport, Run, explanation, leaders};
 use crate::kit::geography::Sites;
 use check::analysis::statistics::percentile;
@@ -61,12 +61,11 @@ pub fn measure() -> Measure {
     let read = Series {
         id: "read",
         label: "your median read",
-        clause: "your median read takes {}",
+        clause: "your median read waits {}",
         unit: Unit::Milliseconds,
         colour: Token::Blue,
     };
-    let conditions = "Counting failures as timeouts";
-    Measure { conditions, series: vec![read, FAILED], stacked: false }
+    Measure::new(STEADY_TRAFFIC, vec![read, FAILED])
 }
 
 /// Measures the history of a sampled run.

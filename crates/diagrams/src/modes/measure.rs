@@ -19,7 +19,7 @@ pub fn measure(params: &Params) -> Measure {
             unit: Unit::Named("requests/s"),
             colour: Token::Green,
         };
-        return Measure { conditions: "In the last second", series: vec![goodput], stacked: false };
+        return Measure::new("In the last second", vec![goodput]);
     }
     let time =
         |id, label, clause, colour| Series { id, label, clause, unit: Unit::Milliseconds, colour };
@@ -27,7 +27,7 @@ pub fn measure(params: &Params) -> Measure {
         time("false-alarms", "false alarms", "false alarms last {}", Token::Red),
         time("late", "late reactions", "late reactions last {}", Token::Gray),
     ];
-    Measure { conditions: "Summed over all replicas", series, stacked: true }
+    Measure::new("Summed over all replicas", series).stacked()
 }
 
 /// Divides the total time in the wrong mode into false alarms and late reactions.

@@ -14,6 +14,7 @@ use crate::kit::cluster::{
 };
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
 use crate::kit::setups::{self, AnyStore, Setup};
+use figure::curves::Measure;
 use figure::diagram::Preserved;
 use figure::work_items::WorkItems;
 use figure::{
@@ -72,6 +73,11 @@ impl ClusterDiagram for Pacelc {
         let by_switch = after.store == before.store && after.switches() != before.switches();
         let store = if by_switch { class::representative(after.switches()) } else { after.store };
         after.select(store);
+    }
+
+    /// The tree separates the partition from the rest of the run, but the curves do not.
+    fn measure(_: &Params) -> Measure {
+        Measure { conditions: "Over the whole run", ..sample::request_measure() }
     }
 
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {

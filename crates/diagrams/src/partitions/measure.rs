@@ -33,11 +33,7 @@ pub fn measure(_params: &Params) -> Measure {
         unit: Unit::Milliseconds,
         colour: Token::Blue,
     };
-    Measure {
-        conditions: "With one real crash",
-        series: vec![suspected, detection],
-        stacked: false,
-    }
+    Measure::new("With one real crash", vec![suspected, detection])
 }
 
 /// Adds a crash at the end of the scenario unless it has one, and leaves time to detect the crash.

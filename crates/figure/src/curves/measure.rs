@@ -14,6 +14,22 @@ pub struct Measure {
     pub series: Vec<Series>,
     /// True if the quantities are parts of one whole, so that a slider's track stacks them.
     pub stacked: bool,
+    /// False if every seed gives the same values, so that the number of runs means nothing.
+    pub is_random: bool,
+}
+
+impl Measure {
+    /// Creates a measure whose quantities are drawn separately.
+    #[must_use]
+    pub fn new(conditions: &'static str, series: Vec<Series>) -> Self {
+        Self { conditions, series, stacked: false, is_random: true }
+    }
+
+    /// Stacks the quantities.
+    #[must_use]
+    pub fn stacked(self) -> Self {
+        Self { stacked: true, ..self }
+    }
 }
 
 /// One measured quantity.

@@ -1,6 +1,6 @@
 //! The curves in words: the measure at the present settings, and the gist of each curve.
 
-use super::{Curves, Estimate, RUNS, SliderCurve};
+use super::{Curves, Estimate, Measure, RUNS, SliderCurve};
 use crate::TextAlternative;
 
 /// A step between two points is a cliff if it exceeds this share of the curve's whole range.
@@ -20,7 +20,12 @@ impl Curves {
         if self.is_too_long() {
             return "These runs are too long to sample. Shorten the run to see curves.".to_owned();
         }
-        format!("{} ({RUNS}\u{a0}runs):", self.plan.measure.conditions)
+        match &self.plan.measure {
+            Measure { conditions, is_random: true, .. } => {
+                format!("{conditions} ({RUNS}\u{a0}runs):")
+            }
+            Measure { conditions, .. } => format!("{conditions},"),
+        }
     }
 
     /// Returns one clause for each quantity, or none until the present sample is complete.

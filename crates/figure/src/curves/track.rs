@@ -27,6 +27,8 @@ pub struct CurvesView {
 pub struct Clause {
     /// The text, such as "35 % of requests fail".
     pub text: String,
+    /// The part of the text that is the value, such as "35 %". It is empty if there is no value.
+    pub value: String,
     /// The name of the colour's CSS custom property.
     pub colour: &'static str,
     /// True if the quantity is drawn as an area. Otherwise it is a line.
@@ -78,7 +80,9 @@ impl Curves {
     pub fn view(&self) -> CurvesView {
         let clause = |(index, text)| {
             let (colour, filled) = self.appearance(index);
-            Clause { text, colour, filled }
+            let unit = self.plan.measure.series[index].unit;
+            let value = self.estimate(&self.plan.present, index).map(|it| unit.format(it.mean));
+            Clause { text, value: value.unwrap_or_default(), colour, filled }
         };
         CurvesView {
             lead: self.lead(),

@@ -67,11 +67,9 @@ impl ClusterReport<'_> {
             let (failed, ended) = (total.refused + total.unanswered, total.ended());
             let verb = if failed == 1 { "was" } else { "were" };
             let timeouts = if total.unanswered > 0 { " or timed out" } else { "" };
-            let rest = if holds && total.reads > 0 {
-                ", but the history is still linearizable"
-            } else {
-                ""
-            };
+            // A history without an answer is linearizable, but that says nothing about the store.
+            let is_tested = holds && failed < ended;
+            let rest = if is_tested { ", but the history is still linearizable" } else { "" };
             let sentence = format!("{failed} of {ended} requests {verb} refused{timeouts}{rest}.");
             return Headline::of(&available, "Not available", sentence);
         }

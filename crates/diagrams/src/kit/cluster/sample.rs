@@ -44,7 +44,7 @@ const STALE: Series = Series {
 /// Returns the measure whose values [`request_shares`] gives.
 #[must_use]
 pub fn request_measure() -> Measure {
-    Measure { conditions: STEADY_TRAFFIC, series: vec![FAILED, STALE], stacked: true }
+    Measure::new(STEADY_TRAFFIC, vec![FAILED, STALE]).stacked()
 }
 
 /// Replaces a script of requests with steady traffic, and keeps the faults.
