@@ -187,3 +187,14 @@ test("opening another run keeps only the speed", () => {
   const { speed, isPlaying, isSeeking, isPreview, shownTime } = playback;
   assert.deepEqual([speed, isPlaying, isSeeking, isPreview, shownTime], [2, false, false, false, null]);
 });
+
+test("a run that ends early does not lower the intended moment, but a seek does", () => {
+  const { playback, run, frame } = opened();
+  run.end = run.computed = SECOND;
+  playback.continueAt(5 * SECOND);
+  frame();
+  assert.deepEqual([playback.moment, playback.intendedMoment], [SECOND, 5 * SECOND]);
+  playback.seek(SECOND);
+  frame();
+  assert.equal(playback.intendedMoment, SECOND);
+});

@@ -22,7 +22,11 @@ fn declared<T: TS>() -> String {
 }
 
 fn declarations() -> String {
-    let page = [
+    HEAD.to_owned() + &page_types() + &worker_types()
+}
+
+fn page_types() -> String {
+    [
         declared::<wire::Catalogue>(),
         declared::<wire::DiagramSummary>(),
         declared::<wire::Schema>(),
@@ -65,8 +69,12 @@ fn declarations() -> String {
         declared::<report::Mark>(),
         declared::<report::MarkKind>(),
         declared::<report::TextAlternative>(),
-    ];
-    let workers = [
+    ]
+    .concat()
+}
+
+fn worker_types() -> String {
+    [
         declared::<models::ListedModel>(),
         declared::<models::ListedKey>(),
         declared::<models::WorkStatus>(),
@@ -95,8 +103,8 @@ fn declarations() -> String {
         declared::<compare::Interpolation>(),
         declared::<why::CausalPast>(),
         declared::<why::Cause>(),
-    ];
-    HEAD.to_owned() + &page.concat() + &workers.concat()
+    ]
+    .concat()
 }
 
 #[test]

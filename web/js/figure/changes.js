@@ -38,7 +38,7 @@ export function adjustParameter(figure, id, value) {
   if (id === entry.subject && openSubject(figure, value)) return null;
   // Without its caption, a figure could not say that it shows another run.
   if (!entry.curves || !guide.el.offsetParent) return setParameter(figure, id, value);
-  const now = figure.moment;
+  const now = figure.playback.intendedMoment;
   const adjustment = figure.call("adjust", id, value);
   figure.rerun(adjustment?.moment ?? now);
   return adjustment?.warning;

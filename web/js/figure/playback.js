@@ -58,6 +58,8 @@ export class Playback {
   #shownTime = null;
   /** @type {number | null} */
   #linkedTime = null;
+  /** @type {{ target: number, end: number } | null} the last seek, if the run ended before its target */
+  #shortened = null;
   #speed = 0.1;
 
   /** @param {Run} run */
@@ -95,6 +97,11 @@ export class Playback {
     return this.#target ?? this.#run.now();
   }
 
+  /** Like `moment`, but a run that ends too early does not lower it. The next run can then show that time again. */
+  get intendedMoment() {
+    return this.#shortened?.end === this.moment ? this.#shortened.target : this.moment;
+  }
+
   /** The time that the link names, or null if it names none or the playhead has left that time. */
   get linkedMoment() {
     return this.awaitsLinkedMoment || this.moment === this.#linkedTime ? this.#linkedTime : null;
@@ -129,7 +136,7 @@ export class Playback {
     this.#awaited = isLinked ? "linked" : autoplay && reducedMotion ? "representative" : "nothing";
     this.#origin = isLinked || explicit ? "chosen" : "default";
     this.#linkedTime = linkedTime;
-    this.#target = this.#shownTime = null;
+    this.#target = this.#shownTime = this.#shortened = null;
     this.#position = this.#run.now();
   }
 
@@ -220,7 +227,9 @@ export class Playback {
     const [computed, isComputing] = [this.#run.computed(), this.#run.isComputing()];
     if (computed >= target || !isComputing) this.#target = null;
     // A run that was changed may end before the target.
-    return { time: Math.min(target, computed, isComputing ? Infinity : this.#run.end()), cause: "seek", stopped: false };
+    const time = Math.min(target, computed, isComputing ? Infinity : this.#run.end());
+    this.#shortened = time < target && !isComputing ? { target, end: time } : null;
+    return { time, cause: "seek", stopped: false };
   }
 
   /** @param {number} elapsed @param {number} stop @returns {Advance} */

@@ -103,7 +103,9 @@ export class Sampler {
     if (results) return results;
     job?.end();
     this.#isLocal = true;
-    await new Promise((resolve) => setTimeout(resolve));
+    await new Promise((resolve) => {
+      setTimeout(resolve);
+    });
     return this.#figure.call("sample_runs", links, seeds) ?? [];
   }
 

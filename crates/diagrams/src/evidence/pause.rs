@@ -47,8 +47,14 @@ impl Diagram for WithPause {
     const CONDITIONS: &'static [&'static str] = Inner::CONDITIONS;
 
     /// The script's requests stay, because a write just before the pause is part of the fault.
+    /// A revocation does not: it would make the next request late, and hide the effect of the pause.
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         add_steady_traffic(params, inputs);
+        let servers = params.servers();
+        inputs.retain(|input| match input.what {
+            Intervention::Command { node, .. } => u64::from(node.0) >= servers,
+            _ => true,
+        });
     }
 
     fn sample(plan: RunPlan<'_, Self>) -> Sample {

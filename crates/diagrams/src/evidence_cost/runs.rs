@@ -150,7 +150,7 @@ fn interval(params: &Params) -> Time {
 
 fn swim(params: &Params) -> Swim {
     let period = interval(params);
-    Swim { period, wait: period / 3, proxies: PROXIES.into(), objection: period }
+    Swim { period, wait: period / 3, proxies: PROXIES, objection: period }
 }
 
 /// Returns false if a reply cannot be expected before the timeout for it. SWIM then falls back to

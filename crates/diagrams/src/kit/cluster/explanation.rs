@@ -60,10 +60,14 @@ impl Failures {
         failures
     }
 
-    /// Returns a phrase such as "3 of 40 requests".
-    fn share(&self, count: usize) -> String {
-        let noun = if self.finished == 1 { "request" } else { "requests" };
-        format!("{count} of {} {noun}", self.finished)
+    /// Returns a clause such as "3 of the run's 40 requests fail". It names the run, because the
+    /// result beside it counts only up to the playhead.
+    fn clause(&self, count: usize, verb: &str) -> String {
+        let ending = if count == 1 { "s" } else { "" };
+        match self.finished {
+            1 => format!("the run's only request {verb}s"),
+            all => format!("{count} of the run's {all} requests {verb}{ending}"),
+        }
     }
 }
 
@@ -98,21 +102,21 @@ pub fn of_failures<S: ObservableStore>(
     let round_trips = if loss.is_some() { 2 } else { 4 };
     if round_trip >= timeout || (failures.without_fault > 0 && round_trip * round_trips >= timeout)
     {
-        let several = if round_trip < timeout { ", and a request can need several" } else { "" };
+        let several = if round_trip < timeout { ", and a request needs several" } else { "" };
         let cause = format!(
-            "A round trip between replicas takes {}{several}. Clients wait only {}, and {} fail.",
+            "A round trip between replicas takes {}{several}. Clients wait only {}, and {}.",
             duration(round_trip.as_us()),
             duration(timeout.as_us()),
-            failures.share(failures.all),
+            failures.clause(failures.all, "fail"),
         );
         let settings = longer_waits(params, round_trip, Time::ZERO);
         return Some(Explanation { cause, cure: cure("Raise the request timeout", settings) });
     }
     if let Some((spec, loss)) = loss.filter(|_| failures.timeouts > 0) {
         let cause = format!(
-            "The network loses {} of all messages, and {} get no answer in time.",
+            "The network loses {} of all messages, and {} no answer in time.",
             spec.display(loss),
-            failures.share(failures.timeouts),
+            failures.clause(failures.timeouts, "get"),
         );
         let attempts = setting(params, "tries").filter(|(_, tries)| *tries < MANY_ATTEMPTS);
         let settings = attempts.map(|(spec, _)| (spec.id, spec.text(MANY_ATTEMPTS)));
@@ -173,8 +177,8 @@ fn slow_votes(
 fn crashes(params: &impl Parameters, failures: &Failures) -> Option<Explanation> {
     setting(params, "crash").filter(|(_, rate)| *rate > 0 && failures.at_crashed_replica > 0)?;
     let cause = format!(
-        "Each client talks to one replica, so {} fail because that replica has crashed.",
-        failures.share(failures.at_crashed_replica),
+        "Each client talks to one replica, so {} because that replica has crashed.",
+        failures.clause(failures.at_crashed_replica, "fail"),
     );
     let downtime = setting(params, "down")
         .filter(|(spec, down)| spec.kind == Kind::Duration && *down > SHORT_DOWNTIME.as_us());
