@@ -42,6 +42,7 @@ pub static ENTRY: Entry = Entry {
         "If one process may crash, no deterministic consensus protocol is both safe and live in an asynchronous network.",
     ),
     controls: &["give", "lat", "loss", "crashes"],
+    subject: Some("give"),
     hint: "Choose an edge of the triangle, or click a property to give it up.",
     legend: &legend::LEGEND,
     views: &[View { id: "triangle", label: "Triangle" }, View { id: "run", label: "Messages" }],

@@ -57,7 +57,7 @@ impl ReportInput<'_> {
         if let Some((_, value)) = self.first() {
             let inputs = text::inputs(self.run.inputs);
             let fixed = format!("The inputs {inputs} allowed no other value.");
-            let sentence = if self.began_bivalent() {
+            let sentence = if self.began_bivalent() || self.params.protocol != Protocol::BenOr {
                 decided.why.clone()
             } else {
                 format!("{} {fixed}", decided.why)

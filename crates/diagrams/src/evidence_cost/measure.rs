@@ -60,7 +60,7 @@ pub fn explanation(params: &Params, costs: &Costs) -> Option<Explanation> {
         dollars(alarms),
     );
     let cure = better_renewals(params, own, total).map(|renewals| Cure {
-        label: "Renew more often",
+        label: "Add renewals per lifetime",
         settings: vec![("renewals", renewals.to_string())],
     });
     Some(Explanation { cause, cure })

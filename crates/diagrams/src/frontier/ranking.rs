@@ -158,7 +158,7 @@ impl<'a> Rank<'a> {
             Self::LeftToChance => {
                 let fault = if set.network.loss > Ratio::ZERO { "lost message" } else { "crash" };
                 let cause = format!(
-                    "A single {fault} can make a request wait for the whole timeout of {}, even in the best design.",
+                    "One {fault} can make a request wait for the whole timeout of {}, even in the best design.",
                     duration(set.clients.timeout.as_us())
                 );
                 let settings = vec![("loss", "0%".to_owned()), ("crash", "0".to_owned())];
@@ -176,6 +176,11 @@ impl<'a> Rank<'a> {
                 let settings =
                     vec![("timeout", format!("{}s", longer.as_us().div_ceil(1_000_000)))];
                 explained(cause, "Raise the request timeout", settings)
+            }
+            Self::Behind(_, better) if !better.linearizable => {
+                let cause = "Your store is not linearizable, so it competes with all designs. A \
+                             limit for linearizable stores does not bind the better one.";
+                Some(Explanation { cause: cause.to_owned(), cure: None })
             }
             Self::Undecided if set.runs < MANY_RUNS => {
                 let cause = "The results vary so much between runs that the two designs' \

@@ -43,7 +43,7 @@ impl ReportInput<'_> {
         let sentence = if stalled != [0, 0] {
             let ([over_tcp, over_quic], all) = (stalled, text::stream_count(self.load.streams));
             format!(
-                "Packet loss has stalled {over_tcp} of {all} over TCP, and {over_quic} over QUIC."
+                "Packet loss now stalls {over_tcp} of {all} over TCP, and {over_quic} over QUIC."
             )
         } else if tcp.stalled + quic.stalled > 0 {
             let [over_tcp, over_quic] = [tcp, quic].map(text::late_share);

@@ -99,7 +99,12 @@ impl Path {
             _ => format!("{working} of the"),
         };
         let work = if working > 1 { "work" } else { "works" };
-        let sentence = format!("{share} {total} example protocols {work} under your assumptions.");
+        let sentence = if working == 0 && !applies(params, self.limit) {
+            "Your assumptions lack one of its conditions, so you need none of its design patterns."
+                .to_owned()
+        } else {
+            format!("{share} {total} example protocols {work} under your assumptions.")
+        };
         let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.limit.id);
         Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }
     }

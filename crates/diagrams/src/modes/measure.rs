@@ -71,8 +71,8 @@ pub fn explanation(params: &Params, spans: &[ModePeriod]) -> Option<Explanation>
         return Some(Explanation { cause, cure: Some(Cure { label, settings }) });
     }
     let cause = format!(
-        "Each heartbeat takes about {} to arrive, but a replica waits only {timeout}. The run has \
-         {alarms} in all.",
+        "Each heartbeat takes about {}, so the first one or a slow one misses the timeout of \
+         {timeout}. The run has {alarms} in all.",
         long(latency)
     );
     is_too_slow.then(|| Explanation { cause, cure: Some(cure("Raise the timeout")) })

@@ -102,8 +102,8 @@ pub fn explanation(params: &Params, record: &Record, now: Time) -> Option<Explan
         )
     } else if is_fixed && params.timeout < params.beat + params.p99 {
         format!(
-            "Heartbeats leave every {beat} and can take {slowest}, so the gaps exceed the \
-             timeout of {timeout} even on healthy links."
+            "Heartbeats leave every {beat}, and a rare slow one can take {slowest}. Some gaps \
+             exceed the timeout of {timeout} even on healthy links."
         )
     } else {
         return None;

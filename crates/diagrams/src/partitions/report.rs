@@ -85,8 +85,10 @@ impl ReportInput<'_> {
         }
         let plural = if mistakes == 1 { "" } else { "s" };
         let title = format!("{mistakes} false suspicion{plural}");
-        let sentence =
-            format!("Live nodes were suspected {mistakes} time{plural}, but none is now.");
+        let sentence = format!(
+            "Among all {} nodes, live ones were suspected {mistakes} time{plural}, but none is now.",
+            self.nodes()
+        );
         Headline::new(Tone::Measured, title, sentence).explained_by(accurate.id)
     }
 

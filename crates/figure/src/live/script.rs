@@ -47,9 +47,7 @@ impl Sampled {
     /// Returns the sentence that tells the reader about the run.
     pub fn note(self) -> &'static str {
         match self {
-            Self::Typical(_) => {
-                "With these settings the example no longer plays out, so this is a typical run."
-            }
+            Self::Typical(_) => "These settings disturb the example, so this is a typical run.",
             Self::Chosen => "This is one of the runs that were sampled for the curve.",
         }
     }

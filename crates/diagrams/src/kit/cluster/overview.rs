@@ -70,7 +70,11 @@ impl ClusterReport<'_> {
             // A history without an answer is linearizable, but that says nothing about the store.
             let is_tested = holds && failed < ended;
             let rest = if is_tested { ", but the history is still linearizable" } else { "" };
-            let sentence = format!("{failed} of {ended} requests {verb} refused{timeouts}{rest}.");
+            let requests = match ended {
+                1 => "The first request".to_owned(),
+                _ => format!("{failed} of {ended} requests"),
+            };
+            let sentence = format!("{requests} {verb} refused{timeouts}{rest}.");
             return Headline::of(&available, "Not available", sentence);
         }
         if !holds {
