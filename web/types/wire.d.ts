@@ -57,7 +57,11 @@ controls: Array<string>,
 /**
  * The number of leading `controls` that an embedded figure shows by default.
  */
-choices: number, specs: Array<Parameter>,
+choices: number,
+/**
+ * The id of the menu whose entries open their own examples.
+ */
+subject?: string, specs: Array<Parameter>,
 /**
  * The name of one playhead step. It is absent if the playhead counts virtual time.
  */
@@ -74,6 +78,10 @@ hint: string,
  * The drag gesture the picture supports.
  */
 gesture?: Gesture, views: Array<View>,
+/**
+ * True if the sliders have curves. The last view is then "Many runs".
+ */
+curves: boolean,
 /**
  * True if runs have a client history.
  */
@@ -315,6 +323,147 @@ verdict?: string, };
 export type Tone = "holds" | "violated" | "waiting" | "measured";
 
 /**
+ * The reason why a setting has changed the lesson of a run.
+ */
+export type Explanation = {
+/**
+ * One or two sentences that name the cause, with the run's numbers.
+ */
+cause: string,
+/**
+ * The change of settings that removes the cause, if there is one.
+ */
+cure?: Cure, };
+
+/**
+ * A change of settings that the result offers to the reader.
+ */
+export type Cure = {
+/**
+ * The text of the button, such as "Raise the election timeout".
+ */
+label: string,
+/**
+ * The id of each parameter, with its new value in link syntax.
+ */
+settings: Array<[string, string]>, };
+
+/**
+ * The effects of a reader's change of a setting.
+ */
+export type Adjustment = {
+/**
+ * The problem with the value, if there is one.
+ */
+warning?: Issue,
+/**
+ * The new time of the playhead, if the change has moved it.
+ */
+moment?: number, };
+
+/**
+ * The curves of a figure, as a page shows them.
+ */
+export type CurvesView = {
+/**
+ * The start of the sentence that gives the measure at the present settings.
+ */
+lead: string,
+/**
+ * The rest of that sentence, which is also the legend. It is empty until the sample is complete.
+ */
+clauses: Array<Clause>,
+/**
+ * True if the runs are too long to sample, so that no curves will come.
+ */
+unavailable: boolean,
+/**
+ * The chart of each slider.
+ */
+tracks: Array<Track>, };
+
+/**
+ * The value of one quantity in words, with the quantity's legend symbol.
+ */
+export type Clause = {
+/**
+ * The text, such as "35 % of requests fail".
+ */
+text: string,
+/**
+ * The part of the text that is the value, such as "35 %". It is empty if there is no value.
+ */
+value: string,
+/**
+ * The name of the colour's CSS custom property.
+ */
+colour: string,
+/**
+ * True if the quantity is drawn as an area. Otherwise it is a line.
+ */
+filled: boolean, };
+
+/**
+ * The chart of one slider.
+ */
+export type Track = {
+/**
+ * The id of the slider's parameter.
+ */
+id: string,
+/**
+ * The progress of the curve.
+ */
+progress: Progress,
+/**
+ * The curve in one sentence. It is empty until the curve is final.
+ */
+gist: string,
+/**
+ * One layer for each quantity.
+ */
+shapes: Array<Layer>, };
+
+/**
+ * The progress of a curve.
+ */
+export type Progress = "pending" | "coarse" | "final";
+
+/**
+ * One quantity on a track.
+ */
+export type Layer = {
+/**
+ * An SVG path in a square of 100 by 100. It has gaps where the sample has no value.
+ */
+path: string,
+/**
+ * The name of the colour's CSS custom property.
+ */
+colour: string,
+/**
+ * True for an area, and false for a line.
+ */
+filled: boolean, };
+
+/**
+ * One sampled run: the link of its settings, its seed and, once it is computed, its values.
+ */
+export type SampledRun = {
+/**
+ * The link of the settings, without the seed.
+ */
+link: string,
+/**
+ * The seed, from 1 to [`RUNS`].
+ */
+seed: number,
+/**
+ * The measured values.
+ */
+values: Array<number | null>, };
+
+/**
  * The drag gesture that a picture supports. See [`Figure::gesture_action`].
  */
 export type Gesture = "idle" | "loop" | "drag" | "pan";
@@ -387,7 +536,7 @@ direct: boolean, };
 /**
  * A reader's action, which changes either the run or the view of it.
  */
-export type Action = { "kind": "intervene", "code": string } | { "kind": "set", "code": string } | { "kind": "look", "code": string } | { "kind": "seek", "code": string } | { "kind": "open", "code": string } | { "kind": "example", "code": string };
+export type Action = { "kind": "intervene", "code": string } | { "kind": "set", "code": string } | { "kind": "look", "code": string } | { "kind": "seek", "code": string } | { "kind": "open", "code": string } | { "kind": "example", "code": string } | { "kind": "sample", "code": string };
 
 /**
  * The kind of data that a paste box reads. The page turns the data into link keys, so a diagram
@@ -408,6 +557,14 @@ export type Report = {
  * The main result.
  */
 headline: Headline,
+/**
+ * The reason why a setting has changed the lesson, if one has.
+ */
+explanation?: Explanation,
+/**
+ * A sentence that says so if the figure shows a sampled run in place of the reader's own.
+ */
+note?: string,
 /**
  * The verdicts.
  */

@@ -4,18 +4,19 @@
 //! opens the link, drives the run and applies the reader's actions.
 
 mod script;
+mod settings;
 mod sliders;
 
 use self::script::{Sampled, Script};
 use self::sliders::Sliders;
 use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
 use crate::curves::{Curves, draw_chart};
-use crate::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
+use crate::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use crate::entry::{Clock, Entry};
 #[cfg(feature = "files")]
 use crate::export::{HistoryEvent, TraceEvent};
 use crate::highlight::highlight;
-use crate::link_inputs::{describe_time, removal_warning, valid_inputs};
+use crate::link_inputs::{describe_time, valid_inputs};
 use crate::names::Names;
 use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
 use crate::run::{InputOf, Notation, Run};
@@ -195,63 +196,6 @@ impl<D: Diagram> LiveFigure<D> {
         (self.named, self.bounded, self.complete) = (false, false, false);
         self.is_checked = false;
         self.shared = None;
-    }
-
-    /// Runs anew with other parameters; the playhead is to be where it was. With other interventions, `ev`, it
-    /// is another run, to be seen from its beginning.
-    ///
-    /// Returns a warning if the new parameters rule out an intervention, which is then removed.
-    fn rerun(&mut self, params: D::Params, ev: Option<String>) -> Option<Warning> {
-        let before = std::mem::replace(&mut self.params, params);
-        self.shared = None;
-        self.sliders.invalidate();
-        let keeps = D::preserved_on_change(&before, &self.params);
-        if keeps == Preserved::Run && ev.is_none() {
-            self.look();
-            return None;
-        }
-        let old = if ev.is_none() { self.run.inputs().len() } else { 0 };
-        let (now, ev) = if keeps == Preserved::Nothing || ev.is_some() {
-            (Time::ZERO, ev.unwrap_or_default())
-        } else {
-            let ev = D::notation(&before).write_all(self.run.inputs());
-            (self.wanted.unwrap_or_else(|| self.run.now()), ev)
-        };
-        // Processes that are gone take their interventions with them.
-        let inputs = valid_inputs::<D>(&self.params, &ev, &mut Vec::new());
-        let removed = old.saturating_sub(inputs.len());
-        D::rebuild_run(
-            RunPlan { params: &self.params, inputs, events: self.events },
-            &mut self.run,
-        );
-        self.unsay();
-        self.diagram.on_new_run(&self.params);
-        self.look();
-        self.want(self.run.known_end().map_or(now, |end| now.min(end)));
-        removal_warning(removed)
-    }
-
-    /// Returns the parameters after a change, and the first warning about that change.
-    fn changed(before: &D::Params, pairs: &[(String, String)]) -> (D::Params, Option<Warning>) {
-        let mut params = before.clone();
-        let mut wrong = None;
-        for (id, text) in pairs {
-            wrong = wrong.or(params.set_text(id, text).err());
-        }
-        D::propagate_change(before, &mut params);
-        let settled = D::normalize(&mut params);
-        let unsettled_before = D::normalize(&mut before.clone());
-        let new = settled.into_iter().find(|issue| !unsettled_before.contains(issue));
-        (params, wrong.or(new))
-    }
-
-    /// Sets some parameters, in one go, and the interventions if they are given. What is wrong with one keeps no
-    /// other from being set.
-    fn change(&mut self, pairs: &[(String, String)], ev: Option<String>) -> Result<(), Warning> {
-        let (params, warning) = Self::changed(&self.params, pairs);
-        let changed = params != self.params || ev.is_some();
-        let removed = if changed { self.rerun(params, ev) } else { None };
-        warning.or(removed).map_or(Ok(()), Err)
     }
 
     fn intervene(&mut self, code: &str) -> Result<(), String> {

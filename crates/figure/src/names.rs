@@ -14,7 +14,7 @@ pub const LENGTH_MAX: usize = 16;
 /// compares this list with the diagrams' texts.
 const AFTER_ARTICLE: &str = "badge,better,Byzantine,call,chain,client,coin,committed entry,crash,decision,\
     deleted value,design,finite,leader,lease,lifetime,live,majority,mode,network,new,newer,partition,\
-    paused replica,possible,process,quorum,read,recent,replica,request,response,limit,round trip,\
+    paused replica,possible,process,quorum,read,recent,replica,request,response,round trip,\
     router,run,server,short,store,stored write,strong,superseded,token,tombstone,vote,weak,write";
 
 /// The names, as pairs of an id and its name.

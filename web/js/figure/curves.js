@@ -166,7 +166,7 @@ function showTrack({ chart, gist, range }, track) {
   text(gist, track?.gist ?? "");
   range.title = track?.gist ?? "";
   if (track?.progress === "pending") return;
-  const paths = (track?.layers ?? []).map(({ path, colour, filled }) => {
+  const paths = (track?.shapes ?? []).map(({ path, colour, filled }) => {
     const el = s("path", { d: path, class: filled ? "filled" : "" });
     el.style.setProperty("color", `var(--${colour})`);
     return el;

@@ -44,6 +44,7 @@ fn a_run_has_stable_fields() {
             "link",
             "permalink",
             "readout",
+            "result",
             "table",
             "until",
             "verdicts"

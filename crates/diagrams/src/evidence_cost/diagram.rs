@@ -53,6 +53,7 @@ impl ClusterDiagram for EvidenceCost {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Lock;
+    const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Lock> {
         design(params)
@@ -76,10 +77,6 @@ impl ClusterDiagram for EvidenceCost {
         _: &ClusterReport<'_>,
     ) -> Option<Explanation> {
         measure::explanation(params, &self.costs)
-    }
-
-    fn partition_label(_: &Params, _: String) -> Option<String> {
-        None
     }
 
     /// The kind of evidence and the prices change what is shown, and not the run.

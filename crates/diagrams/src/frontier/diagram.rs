@@ -45,6 +45,7 @@ impl ClusterDiagram for Frontier {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = AnyStore;
+    const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
         let (set, sites) = (&params.set, params.told.sites());
@@ -103,11 +104,6 @@ impl ClusterDiagram for Frontier {
     ) -> Option<Explanation> {
         let designs = self.designs.get(params);
         Rank::of(params, &designs).explanation(params, &designs)
-    }
-
-    /// A partition affects only the main run, which the chart does not show.
-    fn partition_label(_: &Params, _: String) -> Option<String> {
-        None
     }
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {

@@ -178,8 +178,8 @@ impl<'a> Rank<'a> {
                 explained(cause, "Raise the request timeout", settings)
             }
             Self::Behind(_, better) if !better.linearizable => {
-                let cause = "Your store is not linearizable, so it competes with all designs. A \
-                             limit for linearizable stores does not bind the better one.";
+                let cause = "Your store is not linearizable, so it competes with all designs. \
+                             Limits for linearizable stores do not bind the better one.";
                 Some(Explanation { cause: cause.to_owned(), cure: None })
             }
             Self::Undecided if set.runs < MANY_RUNS => {

@@ -126,6 +126,7 @@ impl ClusterDiagram for Guarantees {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Services;
+    const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Services> {
         let (server, set) = (Graph::of(params).services, &params.set);
@@ -154,10 +155,6 @@ impl ClusterDiagram for Guarantees {
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         sample::make_steady(params.set.replicas, params, inputs);
         params.set.length = params.set.length.max(Self::config(params).begin + SAMPLED_TRAFFIC);
-    }
-
-    fn partition_label(_: &Params, _: String) -> Option<String> {
-        None
     }
 
     fn on_checked(&mut self, params: &Params, known: Option<&ClusterReport<'_>>) {

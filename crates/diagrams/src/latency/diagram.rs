@@ -168,14 +168,6 @@ impl ClusterDiagram for Latency {
         measure::explanation(params, run, known)
     }
 
-    fn partition_label(params: &Params, _: String) -> Option<String> {
-        let sites = params.told.sites();
-        Some(match sites.home(sites.from).index() > sites.servers.len() / 2 {
-            true => format!("Partition {} from the majority", sites.own_region_name()),
-            false => "Partition the network".to_owned(),
-        })
-    }
-
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         // The clock uncertainty affects only the auxiliary run of transactions.
         let mut same = after.clone();

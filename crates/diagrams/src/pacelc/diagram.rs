@@ -89,10 +89,6 @@ impl ClusterDiagram for Pacelc {
         *params.set = params.set.with_prices_of(&shown.set);
     }
 
-    fn partition_label(_: &Params, _: String) -> Option<String> {
-        Some("Partition the network".to_owned())
-    }
-
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let run = |params: &Params| params.set.without_prices();
         let placed = |params: &Params| params.told.sites().clone();

@@ -46,7 +46,7 @@ pub struct Track {
     /// The curve in one sentence. It is empty until the curve is final.
     pub gist: String,
     /// One layer for each quantity.
-    pub layers: Vec<Layer>,
+    pub shapes: Vec<Layer>,
 }
 
 /// The progress of a curve.
@@ -102,12 +102,12 @@ impl Curves {
     fn track(&self, curve: &SliderCurve) -> Track {
         let (id, progress) = (curve.spec.id, self.progress(curve));
         if progress == Progress::Pending {
-            return Track { id, progress, gist: String::new(), layers: Vec::new() };
+            return Track { id, progress, gist: String::new(), shapes: Vec::new() };
         }
         let gist = if progress == Progress::Final { self.gist(curve) } else { String::new() };
         let count = self.plan.measure.series.len();
-        let layers = (0..count).map(|series| self.layer(curve, series)).collect();
-        Track { id, progress, gist, layers }
+        let shapes = (0..count).map(|series| self.layer(curve, series)).collect();
+        Track { id, progress, gist, shapes }
     }
 
     /// Returns the value at the top of a track. Quantities with the same unit share it.

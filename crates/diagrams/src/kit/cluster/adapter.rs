@@ -32,6 +32,8 @@ pub trait ClusterDiagram: Default + 'static {
     type Params: Parameters;
     /// The store that the diagram runs.
     type Store: ObservableStore;
+    /// True if the main picture draws the servers, so that the figure's buttons may name them.
+    const DRAWS_SERVERS: bool = true;
 
     /// Returns the configuration of the run.
     fn config(params: &Self::Params) -> ClusterConfig<'_, Self::Store>;
@@ -180,13 +182,6 @@ pub trait ClusterDiagram: Default + 'static {
     fn menu(&self, params: &Self::Params, target: &Target) -> Vec<MenuItem> {
         let _ = (params, target);
         Vec::new()
-    }
-
-    /// Returns the label of the button that partitions a minority, or `None` for no button. The
-    /// `usual` label names replicas by their letters, which the main picture must then show.
-    fn partition_label(params: &Self::Params, usual: String) -> Option<String> {
-        let _ = params;
-        Some(usual)
     }
 
     /// Returns the commands for a server, which follow the shared actions in its menu.
@@ -392,8 +387,9 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut choices = self.own.menu(at.params, target);
         choices.extend(self.watch.menu(at.run, target));
-        let relabel = |usual| C::partition_label(at.params, usual);
-        super::menu::relabel_partition(&mut choices, target, Self::notation(at.params), relabel);
+        if !C::DRAWS_SERVERS {
+            super::menu::hide_partition(&mut choices, target, Self::notation(at.params));
+        }
         if let Some(commands) = C::server_commands(at.run, target) {
             choices.extend(commands);
         }

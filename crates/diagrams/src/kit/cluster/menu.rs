@@ -34,23 +34,12 @@ fn minority_partition(servers: u8) -> Intervention {
     Intervention::Part(vec![(servers / 2 + 1..servers).map(NodeId).collect()])
 }
 
-/// Replaces the label of the button that partitions a minority. If `relabel` returns `None`, the
-/// action has no button, but an embedding page can still select it.
-pub fn relabel_partition(
-    choices: &mut Vec<MenuItem>,
-    target: &Target,
-    names: NodeNames,
-    relabel: impl FnOnce(String) -> Option<String>,
-) {
-    let usual = menu::offer(names, &minority_partition(names.servers));
-    match (relabel(usual.label.clone()), target.as_str()) {
-        (Some(label), "") => {
-            if let Some(choice) = choices.iter_mut().find(|choice| **choice == usual) {
-                choice.label = label;
-            }
-        }
-        (None, "") => choices.retain(|choice| *choice != usual),
-        (None, "more-actions") => choices.push(usual),
+/// Removes the button that partitions a minority. An embedding page can still select that action.
+pub fn hide_partition(choices: &mut Vec<MenuItem>, target: &Target, names: NodeNames) {
+    let partition = menu::offer(names, &minority_partition(names.servers));
+    match target.as_str() {
+        "" => choices.retain(|choice| *choice != partition),
+        "more-actions" => choices.push(partition),
         _ => {}
     }
 }
