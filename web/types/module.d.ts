@@ -92,9 +92,29 @@ export class Player {
      */
     act(kind: string, code: string): wire.Issue | undefined;
     /**
+     * Stores the values of a sampled run, with NaN for a missing value.
+     */
+    add_sampled_run(link: string, seed: number, values: Float64Array): void;
+    /**
+     * Sets a parameter as a reader's control does. See [`Figure::adjust`].
+     */
+    adjust(id: string, text: string): wire.Adjustment;
+    /**
+     * Chooses the sliders that have curves.
+     */
+    choose_curves(ids: string[]): void;
+    /**
      * Returns the time up to which the run is computed.
      */
     computed(): number;
+    /**
+     * Replaces the run that stands in for a script if it is not typical. Returns true if it did.
+     */
+    confirm_typical_run(): boolean;
+    /**
+     * Returns the curves of the sliders, as far as their runs are computed.
+     */
+    curves(): wire.CurvesView | undefined;
     /**
      * Returns a full description of a target.
      */
@@ -107,6 +127,14 @@ export class Player {
      * Returns the end time of the run.
      */
     end(): number;
+    /**
+     * Chooses the slider whose curve the view "Many runs" shows.
+     */
+    enlarge_curve(id: string): void;
+    /**
+     * Returns the id of the slider whose curve the view "Many runs" shows.
+     */
+    enlarged_curve(): string | undefined;
     /**
      * Returns the number of events computed so far.
      */
@@ -207,6 +235,10 @@ export class Player {
      */
     sample(context: CanvasRenderingContext2D, index: number, ratio: number, dark: boolean): void;
     /**
+     * Computes sampled runs of this diagram, usually in a worker. Each link has one seed.
+     */
+    sample_runs(links: string[], seeds: Uint32Array): wire.SampledRun[];
+    /**
      * Returns the event log lines since the previous call, oldest first. After a forward step, the
      * lines also cover routine events.
      */
@@ -235,6 +267,10 @@ export class Player {
      * Moves the playhead by one event.
      */
     step(forward: boolean): void;
+    /**
+     * Takes up to `count` of the runs that the curves still need.
+     */
+    take_pending_runs(count: number): wire.SampledRun[];
     /**
      * Returns the content of the picture as a table.
      */
