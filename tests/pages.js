@@ -71,7 +71,7 @@
     return times;
   };
 
-  /** Moves the last slider to a fifth of its range, and returns the times to the coarse and to the final curves. */
+  /** Moves the last slider to two fifths of its range, and returns the times to the coarse and to the final curves. */
   const curveTimes = async () => {
     await settled();
     const until = async (test) => {
@@ -79,7 +79,7 @@
       return performance.now();
     };
     const slider = visible("[type=range]").at(-1);
-    slider.value = Number(slider.min) + 0.2 * (slider.max - slider.min);
+    slider.value = Number(slider.min) + 0.4 * (slider.max - slider.min);
     const start = performance.now();
     slider.dispatchEvent(new Event("input", { bubbles: true }));
     await until((all) => all.includes("pending"));

@@ -35,7 +35,7 @@ fn sees_native_texts(reader: &Reader, link: &str, id: &str) {
     let [sentence, gist] = native_texts(link, id);
     let script = format!(
         "const range = document.querySelector('[data-see=\"control:{id}\"] [type=range]');
-         const gist = document.getElementById(range.getAttribute('aria-describedby').split(' ')[0]);
+         const gist = document.getElementById(range.getAttribute('aria-describedby').split(' ').at(-1));
          return document.querySelector('.estimate').textContent === {} && gist.textContent === {}",
         serde_json::json!(sentence),
         serde_json::json!(gist),

@@ -55,8 +55,10 @@ export class Curves {
     const chart = s("svg", { class: "curve", viewBox: "0 0 100 100", preserveAspectRatio: "none", "aria-hidden": "true" });
     const gist = h("span.hide", { id: `${rowId}-curve` });
     range.before(chart, gist);
-    range.setAttribute("aria-describedby", `${gist.id} ${range.getAttribute("aria-describedby")}`);
+    range.setAttribute("aria-describedby", `${range.getAttribute("aria-describedby")} ${gist.id}`);
     for (const type of ["focusin", "input", "change"]) el.addEventListener(type, () => this.#activate(id));
+    // The new run is computed in the next frame, and should not have to share the processors.
+    range.addEventListener("input", () => this.#postponeSampling(RESUME_DELAY));
     return { id, el, range, chart, gist };
   }
 
@@ -89,12 +91,17 @@ export class Curves {
     const isFirst = !this.#known.player;
     const isDragged = player === this.#known.player && this.#figure.controls.lastChanged === this.#active;
     this.#known = { player, settings };
-    this.#sampler.suspend();
     // A slider's own value does not affect its curve.
     for (const { id, chart } of this.#sliders) if (!(isDragged && id === this.#active)) chart.dataset.progress = "pending";
     this.#figure.panel.estimate.dataset.progress = "pending";
+    this.#postponeSampling(isFirst ? 0 : RESUME_DELAY);
+  }
+
+  /** @param {number} delay the time until sampling resumes, in milliseconds */
+  #postponeSampling(delay) {
+    this.#sampler.suspend();
     clearTimeout(this.#resumeTimer);
-    this.#resumeTimer = setTimeout(() => this.#resume(), isFirst ? 0 : RESUME_DELAY);
+    this.#resumeTimer = setTimeout(() => this.#resume(), delay);
   }
 
   async #resume() {

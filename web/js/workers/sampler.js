@@ -8,7 +8,7 @@ import { clamp } from "../figure/dom.js";
 
 const WORKERS_MAX = 4;
 /** The intended duration of a batch, in milliseconds. After a change, a worker is free again within about this time. */
-const BATCH_DURATION = 25;
+const BATCH_DURATION = 8;
 /** The time after which idle workers end, in milliseconds. */
 const IDLE_DURATION = 20_000;
 

@@ -24,7 +24,7 @@ type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;
 
 /// The number of lifetimes over which messages are counted.
 const LIFETIMES: u64 = 2;
-/// The number of runs that are averaged for one measurement. Each has one crash.
+/// The number of runs that are averaged if the time to detect a crash depends on the seed.
 const CRASHES: u32 = 4;
 /// The largest number of renewal intervals before the count starts.
 const WARM_UP_MAX: u64 = 100;
@@ -49,8 +49,13 @@ impl Schedule {
         // A process that starts late can be suspected during the first lifetime.
         let from = first + warm_up + interval * params.renewals + interval / 2;
         let counted = interval * (LIFETIMES * params.renewals);
-        // SWIM needs up to two intervals per process to probe the subject, and then spreads the news.
-        let end = from + counted + interval * (params.renewals + params.replicas * 3) + warm_up;
+        let spreading = match params.kind {
+            // SWIM needs up to two intervals per process to probe the subject, and then spreads the news.
+            EvidenceKind::Swim => params.replicas * 3,
+            EvidenceKind::Ring => params.replicas + 2,
+            _ => 2,
+        };
+        let end = from + counted + interval * (params.renewals + spreading) + warm_up * 2;
         Self { from, crash: from + counted, end }
     }
 
@@ -175,14 +180,15 @@ pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
 /// lifetime in `params`. The time is `None` if a crash was not detected.
 pub fn measure(params: &Params, kind: EvidenceKind) -> (f64, Option<Time>) {
     let (mut params, mut rate, mut dead) = (params.clone(), 0.0, Some(Time::ZERO));
-    params.network.loss = Ratio::ZERO;
-    for seed in 1..=CRASHES {
+    (params.kind, params.network.loss) = (kind, Ratio::ZERO);
+    let runs = if matches!(kind, EvidenceKind::Swim | EvidenceKind::Ring) { CRASHES } else { 1 };
+    for seed in 1..=runs {
         params.seed = seed.into();
         let result = simulate(&params, kind).result(kind);
         rate += result.0;
         dead = dead.zip(result.1).map(|(sum, time)| sum + time);
     }
-    (rate / f64::from(CRASHES), dead.map(|sum| sum / u64::from(CRASHES)))
+    (rate / f64::from(runs), dead.map(|sum| sum / u64::from(runs)))
 }
 
 fn simulate(params: &Params, kind: EvidenceKind) -> Meter {

@@ -37,7 +37,10 @@ pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
         return;
     }
     let measure = &curves.plan.measure;
-    let title = format!("{}, {RUNS} runs at each value", measure.conditions);
+    let title = match measure.is_random {
+        true => format!("{}, {RUNS} runs at each value", measure.conditions),
+        false => format!("{}, for any seed", measure.conditions),
+    };
     let area =
         write(scene, area, &title, TextStyle::new(if is_small { 14.0 } else { 16.0 }).bold());
     let note = match (curves.progress(curve), scene.print || is_small) {
