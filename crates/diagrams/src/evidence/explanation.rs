@@ -25,7 +25,7 @@ pub fn explanation(
         return of_failures(params, run, report);
     }
     let effect = format!(
-        "Nobody holds the lease for {} of these {}.",
+        "For {} of these {}, no replica knows that it holds a valid lease.",
         duration(vacant.as_us()),
         duration(report.now.as_us())
     );

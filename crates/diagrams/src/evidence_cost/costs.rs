@@ -50,7 +50,7 @@ pub struct Cost {
 /// The reason why a measurement is not [usable](Cost::usable).
 pub const UNUSABLE: &str = "unusable: timeout shorter than a round trip";
 
-/// Rounds to two significant digits, which is all that a few short runs support. Also returns
+/// Rounds to two significant digits, which is all that a run with one crash supports. Also returns
 /// the number of decimal places that show these digits.
 pub fn rounded(value: f64) -> (f64, u32) {
     if value <= 0.0 {
@@ -143,7 +143,7 @@ pub fn lifetimes(params: &Params) -> Vec<Time> {
     lives
 }
 
-/// A cache of measurements. Each takes a few short runs, so the main picture and the metrics measure
+/// A cache of measurements. Each takes one short run, so the main picture and the metrics measure
 /// on demand. The other measurements are made in the background.
 #[derive(Default)]
 pub struct Costs(RefCell<Measurements>);

@@ -2,7 +2,7 @@
 //!
 //! All kinds follow the same [`Schedule`]. Their messages are counted over a whole number of
 //! renewal intervals, and the monitored process then crashes halfway between two renewals. The
-//! runs lose no messages and have fixed seeds, so that a cost depends only on the settings.
+//! runs lose no messages and have a fixed seed, so that a cost depends only on the settings.
 
 use super::diagram::design;
 use super::params::{EvidenceKind, Params};
@@ -24,8 +24,6 @@ type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;
 
 /// The number of lifetimes over which messages are counted.
 const LIFETIMES: u64 = 2;
-/// The number of runs that are averaged if the time to detect a crash depends on the seed.
-const CRASHES: u32 = 4;
 /// The largest number of renewal intervals before the count starts.
 const WARM_UP_MAX: u64 = 100;
 
@@ -176,19 +174,12 @@ pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
     }
 }
 
-/// Returns the mean message rate and the mean time to detect a crash, for a kind of evidence at the
-/// lifetime in `params`. The time is `None` if a crash was not detected.
+/// Returns the message rate and the time to detect a crash, for a kind of evidence at the lifetime
+/// in `params`. The time is `None` if the crash was not detected.
 pub fn measure(params: &Params, kind: EvidenceKind) -> (f64, Option<Time>) {
-    let (mut params, mut rate, mut dead) = (params.clone(), 0.0, Some(Time::ZERO));
-    (params.kind, params.network.loss) = (kind, Ratio::ZERO);
-    let runs = if matches!(kind, EvidenceKind::Swim | EvidenceKind::Ring) { CRASHES } else { 1 };
-    for seed in 1..=runs {
-        params.seed = seed.into();
-        let result = simulate(&params, kind).result(kind);
-        rate += result.0;
-        dead = dead.zip(result.1).map(|(sum, time)| sum + time);
-    }
-    (rate / f64::from(runs), dead.map(|sum| sum / u64::from(runs)))
+    let mut params = Params { kind, seed: Params::default().seed, ..params.clone() };
+    params.network.loss = Ratio::ZERO;
+    simulate(&params, kind).result(kind)
 }
 
 fn simulate(params: &Params, kind: EvidenceKind) -> Meter {
