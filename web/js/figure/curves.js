@@ -13,6 +13,11 @@ const RESUME_DELAY = 90;
 const REDRAW_DELAY = 60;
 
 /**
+ * The row of a control. Only a slider has a `range`.
+ * @typedef {{ spec: { id: string }, id: string, el: HTMLElement, range?: HTMLElement }} Row
+ */
+
+/**
  * A slider's row, and the elements that its curve adds to that row.
  * @typedef {{ id: string, el: HTMLElement, range: HTMLElement, chart: SVGSVGElement, gist: HTMLElement }} Slider
  */
@@ -39,7 +44,8 @@ export class Curves {
   constructor(figure) {
     this.#figure = figure;
     this.#sampler = new Sampler(figure, () => this.#redrawSoon());
-    this.#sliders = figure.controls.rows.filter((row) => row.range).map((row) => this.#slider(row));
+    const rows = /** @type {Row[]} */ (/** @type {unknown} */ (figure.controls.rows));
+    this.#sliders = rows.filter((row) => row.range).map((row) => this.#slider(row));
     const { signal } = figure.until;
     const sizes = new ResizeObserver(() => this.#findShown());
     for (const { range } of this.#sliders) sizes.observe(range);
@@ -48,7 +54,7 @@ export class Curves {
   }
 
   /**
-   * @param {{ spec: { id: string }, id: string, el: HTMLElement, range?: HTMLElement }} row
+   * @param {Row} row
    * @returns {Slider}
    */
   #slider({ spec: { id }, id: rowId, el, range = el }) {

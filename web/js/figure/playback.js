@@ -99,7 +99,8 @@ export class Playback {
 
   /** Like `moment`, but a run that ends too early does not lower it. The next run can then show that time again. */
   get intendedMoment() {
-    return this.#shortened?.end === this.moment ? this.#shortened.target : this.moment;
+    const shortened = this.#shortened;
+    return shortened && shortened.end === this.moment ? shortened.target : this.moment;
   }
 
   /** The time that the link names, or null if it names none or the playhead has left that time. */
