@@ -27,7 +27,7 @@ fn a_small_figure_shows_what_its_page_asks_for_and_no_more() {
                 .every(el => /^part/i.test(el.textContent))";
     assert_eq!(of_figure(&browser, acts), json!(true));
     let high = of_figure(&browser, "figure.offsetHeight").as_u64().expect("a height");
-    assert!(high <= 510, "{high} pixels are no small figure");
+    assert!(high <= 480, "{high} pixels are no small figure");
 
     // Before the partition begins, the action that the page names is offered.
     of_figure(&browser, "figure.seek(0).then(() => true)");
