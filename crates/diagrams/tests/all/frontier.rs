@@ -75,6 +75,8 @@ fn the_network_sliders_apply_to_the_measured_designs() {
     let design = |query: &str| own_design(&format!("frontier?net=continents&runs=1&{query}"));
     let write = |query| metric(&design(query), "own-write");
     assert!((write("scale=200") / write("") - 2.0).abs() < 0.25);
+    let worldwide = |query| metric(&own_design(&format!("frontier?runs=1&{query}")), "own-write");
+    assert!((worldwide("scale=200") / worldwide("") - 2.0).abs() < 0.1);
     assert_lower_bound(&design("loss=20%"), "1");
 }
 
