@@ -247,7 +247,7 @@ impl Browser {
     /// Clicks the centre of the first element that matches `css`.
     pub fn click(&self, css: &str) {
         self.wait_for_scrolling();
-        self.ask(self.find(css).click(), css);
+        self.click_element(&self.find(css), css);
     }
 
     /// Clicks the control whose accessible name equals `words`, or else starts with `words`. If a
@@ -275,7 +275,7 @@ impl Browser {
         let element = Element::from_element_id(self.client.clone(), id.into());
         // The script above may have scrolled the page.
         self.wait_for_scrolling();
-        self.ask(element.click(), words);
+        self.click_element(&element, words);
     }
 
     /// Types into the first element that matches `css`.

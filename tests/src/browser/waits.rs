@@ -1,6 +1,8 @@
 //! Waits for conditions and for frames. No test waits for a duration, which a slow machine exceeds.
 
 use super::Browser;
+use fantoccini::elements::Element;
+use fantoccini::error::{CmdError, ErrorStatus};
 use serde_json::{Value, json};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -73,6 +75,22 @@ impl Browser {
     /// Panics on timeout. `what` describes the condition in the message.
     pub fn wait_until(&self, what: &str, mut condition: impl FnMut() -> bool) {
         assert!(poll(|| condition().then_some(())).is_some(), "waited in vain for {what}");
+    }
+
+    /// Clicks an element. The driver locates the element first and clicks a moment later, so it
+    /// refuses the click if the page has moved in between. A covered element is refused every time.
+    pub(super) fn click_element(&self, element: &Element, what: &str) {
+        for _ in 0..2 {
+            match self.session.runtime.block_on(element.click()) {
+                Err(CmdError::Standard(refusal))
+                    if refusal.error == ErrorStatus::ElementClickIntercepted =>
+                {
+                    self.wait_for_frames();
+                }
+                result => return result.unwrap_or_else(|error| panic!("{what}: {error}")),
+            }
+        }
+        self.ask(element.click(), what);
     }
 
     /// Waits for ten animation frames. Call it before asserting that something has not happened.

@@ -8,6 +8,8 @@ use suite::site;
 
 /// Opens the panel of a page and waits until it knows what can be varied.
 fn opens_the_panel(reader: &Reader) {
+    // A playing run adds rows to "All checks", which is above the panel on a phone.
+    reader.pauses();
     reader.press_named("Sweep over many runs");
     reader.sees(".sweep .count", "runs");
 }
