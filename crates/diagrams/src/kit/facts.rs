@@ -70,7 +70,9 @@ pub fn raft(note: &raft::Note) -> Option<Fact> {
         Note::StartedPreVote { term } => Fact::new("pre-vote").with("term", term),
         Note::StartedElection { term } => Fact::new("candidate").with("term", term),
         Note::BecameLeader { term } => Fact::new("leader").with("term", term),
-        Note::SteppedDown { .. } | Note::Admin(AdminNote::LeaderRemoved) => Fact::new("step-down"),
+        Note::SteppedDown { .. } | Note::Deposed { .. } | Note::Admin(AdminNote::LeaderRemoved) => {
+            Fact::new("step-down")
+        }
         Note::Truncated { .. } => Fact::new("truncate"),
         Note::Admin(AdminNote::Started(request)) => change("change-start", *request),
         Note::Admin(AdminNote::Refused(request, _)) => change("change-refused", *request),

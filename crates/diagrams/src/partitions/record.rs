@@ -104,7 +104,7 @@ impl ProcessEventKind {
         match note {
             raft::Note::StartedElection { term } => Some(Self::Stood(term)),
             raft::Note::BecameLeader { term } => Some(Self::Led(term)),
-            raft::Note::SteppedDown { .. } => Some(Self::SteppedDown),
+            raft::Note::SteppedDown { .. } | raft::Note::Deposed { .. } => Some(Self::SteppedDown),
             _ => None,
         }
     }

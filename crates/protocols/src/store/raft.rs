@@ -445,8 +445,11 @@ impl<S: StateMachine> Raft<S> {
         msg: Message<S>,
         out: &mut RaftEffects<S>,
     ) {
-        if msg.term().is_some_and(|term| term > state.disk.term) {
-            self.become_follower(state, msg.term().unwrap_or_default(), out);
+        if let Some(term) = msg.term().filter(|term| *term > state.disk.term) {
+            if state.role == Role::Leader {
+                out.note(Note::Deposed { by: from, term });
+            }
+            self.become_follower(state, term, out);
         }
         debug_assert!(msg.term().is_none_or(|term| term <= state.disk.term), "it is adopted");
         match msg {

@@ -47,7 +47,9 @@ impl Elections {
                     leader = None;
                     crashed = Some(moment.at);
                 }
-                EventKind::SteppedDown if leader == Some(moment.node) => leader = None,
+                EventKind::SteppedDown | EventKind::Deposed(..) if leader == Some(moment.node) => {
+                    leader = None
+                }
                 _ => {}
             }
         }

@@ -111,6 +111,8 @@ pub enum EventKind {
     Led(u32),
     /// The leader stepped down.
     SteppedDown,
+    /// The leader stepped down, because this server has this higher term.
+    Deposed(NodeId, u32),
     /// The server answered a read with several siblings.
     Siblings(OpId, [Value; 4]),
     /// A link was cut or healed.

@@ -83,6 +83,9 @@ pub fn describe_event(names: NodeNames, node: NodeId, what: &EventKind) -> Strin
         EventKind::Stood(term) => format!("{name} starts an election for term {term}"),
         EventKind::Led(term) => format!("{name} leads term {term}"),
         EventKind::SteppedDown => format!("{name} steps down"),
+        EventKind::Deposed(by, term) => {
+            format!("{name} steps down, because {} has a higher term ({term})", names.name(*by))
+        }
         EventKind::Siblings(..) => format!("{name} returns conflicting values"),
         EventKind::Entered(mode, heard) => {
             let heard = list(names, *heard);
@@ -112,6 +115,34 @@ pub fn message<S: ObservableStore>(msg: &Msg<S>) -> String {
         WireMessage::Request(_, what, _) => op(*what),
         WireMessage::Response(_, what, _) => outcome(*what),
         WireMessage::Peer(peer) => S::describe_message(peer),
+    }
+}
+
+/// Returns the words that a message carries in a picture: `write x = 3`.
+pub fn message_label<S: ObservableStore>(msg: &Msg<S>) -> String {
+    match msg {
+        WireMessage::Request(_, what, _) => request_label(*what),
+        WireMessage::Response(_, what, _) => outcome_label(*what),
+        WireMessage::Peer(peer) => S::message_label(peer),
+    }
+}
+
+/// Returns the words of a request in a picture: `read x` or `write x = 3`.
+pub fn request_label(op: Op) -> String {
+    match op {
+        Op::Read(name) => format!("read {}", key(name)),
+        Op::Write(name, value) => format!("write {}", assignment(name, value)),
+    }
+}
+
+/// Returns the words of a response in a picture: `done` or `value 3`.
+pub fn outcome_label(outcome: Outcome) -> String {
+    match outcome {
+        Outcome::Written => "done".to_owned(),
+        Outcome::Read(0, _) => "empty".to_owned(),
+        Outcome::Read(value, _) => format!("value {value}"),
+        Outcome::Refused => "refused".to_owned(),
+        Outcome::Unknown => "no answer".to_owned(),
     }
 }
 

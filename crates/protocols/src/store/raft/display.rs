@@ -107,6 +107,9 @@ impl Display for Note {
             Self::SteppedDown { term } => {
                 write!(f, "hears no majority and gives up leading term {term}")
             }
+            Self::Deposed { by, term } => {
+                write!(f, "steps down, because {by} has a higher term ({term})")
+            }
             Self::Committed { index } => write!(f, "commits up to {index}"),
             Self::Truncated { from } => write!(f, "throws its entries from {from} on away"),
             Self::SentSnapshot { to, index } => write!(f, "sends {to} its state up to {index}"),

@@ -45,6 +45,13 @@ pub enum Note {
         /// The term.
         term: Term,
     },
+    /// The leader stepped down because a message carried a higher term.
+    Deposed {
+        /// The sender of the message.
+        by: NodeId,
+        /// The higher term.
+        term: Term,
+    },
     /// The leader advanced its commit index.
     Committed {
         /// The highest committed index.

@@ -191,6 +191,7 @@ impl ObservableStore for Raft {
             Note::SteppedDown { .. } | Note::Admin(AdminNote::LeaderRemoved) => {
                 EventKind::SteppedDown
             }
+            Note::Deposed { by, term } => EventKind::Deposed(*by, *term),
             Note::Admin(note) => EventKind::Said(note.to_string()),
             Note::StartedPreVote { term } => {
                 EventKind::Said(format!("starts a pre-vote for term {term}"))
@@ -250,6 +251,7 @@ impl ObservableStore for Raft {
                 }
             },
             Message::Appended { matched, .. } => format!("log matches up to entry {matched}"),
+            Message::Rejected { term, prev: 0, .. } => format!("refused: term {term} has begun"),
             Message::Rejected { prev, .. } => format!("log differs at entry {prev}"),
             Message::InstallSnapshot { snapshot, .. } => {
                 format!("snapshot up to entry {}", snapshot.index)
