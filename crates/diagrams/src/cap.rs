@@ -19,10 +19,10 @@ pub static ENTRY: Entry = Entry {
     hint: "Click a client to read or write, a replica to crash it, or a link to cut it.",
     controls: &["mode", "lat", "loss", "crash"],
     views: &[
-        View { id: "cluster", label: "Cluster" },
-        View { id: "lanes", label: "Messages" },
-        View { id: "history", label: "Client history" },
-        View { id: "compare", label: "CP vs AP" },
+        View::new("cluster", "Cluster"),
+        View::new("lanes", "Messages"),
+        View::new("history", "Client history"),
+        View::new("compare", "CP vs AP"),
     ],
     ..cluster::entry::<diagram::Cap>("cap", 3)
 };

@@ -57,12 +57,12 @@ const CHARTS: &[Chart] = &[Chart {
 }];
 
 const VIEWS: &[View] = &[
-    View { id: "lifecycle", label: "Timeline" },
-    View { id: "evidence", label: "All leases" },
-    View { id: "life", label: "State counts" },
-    View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "Client history" },
+    View::new("lifecycle", "Timeline"),
+    View::new("evidence", "All leases"),
+    View::new("life", "State counts"),
+    View::new("cluster", "Cluster"),
+    View::new("lanes", "Messages"),
+    View::new("history", "Client history"),
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

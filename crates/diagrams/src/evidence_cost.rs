@@ -43,13 +43,13 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "trade-off", label: "Yearly cost" },
-    View { id: "cost", label: "Message rate" },
-    View { id: "dead", label: "Downtime" },
-    View { id: "systems", label: "Real systems" },
-    View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "Client history" },
+    View::new("trade-off", "Yearly cost"),
+    View::new("cost", "Message rate"),
+    View::new("dead", "Downtime"),
+    View::new("systems", "Real systems"),
+    View::new("cluster", "Cluster"),
+    View::new("lanes", "Messages"),
+    View::new("history", "Client history"),
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

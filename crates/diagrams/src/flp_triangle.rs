@@ -45,7 +45,7 @@ pub static ENTRY: Entry = Entry {
     subject: Some("give"),
     hint: "Choose an edge of the triangle, or click a property to give it up.",
     legend: &legend::LEGEND,
-    views: &[View { id: "triangle", label: "Triangle" }, View { id: "run", label: "Messages" }],
+    views: &[View::new("triangle", "Triangle"), View::new("run", "Messages")],
     models: &[
         "wait-all",
         "wait-one",

@@ -55,11 +55,11 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "designs", label: "Frontier" },
-    View { id: "map", label: "Map" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "Client history" },
-    View { id: "products", label: "All designs" },
+    View::new("designs", "Frontier"),
+    View::new("map", "Map"),
+    View::new("lanes", "Messages"),
+    View::new("history", "Client history"),
+    View::new("products", "All designs"),
 ];
 
 const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =

@@ -54,12 +54,12 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "guarantees", label: "Guarantees" },
-    View { id: "chain", label: "Editor" },
-    View { id: "vector", label: "Table" },
-    View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "Client history" },
+    View::new("guarantees", "Guarantees"),
+    View::new("chain", "Editor"),
+    View::new("vector", "Table"),
+    View::new("cluster", "Cluster"),
+    View::new("lanes", "Messages"),
+    View::new("history", "Client history"),
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

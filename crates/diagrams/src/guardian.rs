@@ -50,12 +50,12 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "comparison", label: "Comparison" },
-    View { id: "chain", label: "Chain" },
-    View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "Client history" },
-    View { id: "twin", label: "Other run" },
+    View::new("comparison", "Comparison"),
+    View::new("chain", "Chain"),
+    View::new("cluster", "Cluster"),
+    View::new("lanes", "Messages"),
+    View::new("history", "Client history"),
+    View::new("twin", "Other run"),
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

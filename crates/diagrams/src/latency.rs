@@ -50,11 +50,11 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "curve", label: "Trade-off" },
-    View { id: "costs", label: "All levels" },
-    View { id: "map", label: "Map" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "History" },
+    View::new("curve", "Trade-off"),
+    View::new("costs", "All levels"),
+    View::new("map", "Map"),
+    View::new("lanes", "Messages"),
+    View::new("history", "History"),
 ];
 
 const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =

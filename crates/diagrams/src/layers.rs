@@ -62,7 +62,7 @@ pub static ENTRY: Entry = Entry {
     clock: Clock::Steps("step"),
     claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
-    views: &[View { id: "path", label: "Overview" }, View { id: "map", label: "Full map" }],
+    views: &[View::new("path", "Overview"), View::new("map", "Full map")],
     legend: &SIGNS,
     ..Entry::of::<diagram::Layers>("layers", 14)
 };

@@ -77,13 +77,13 @@ const CHARTS: &[Chart] = &[Chart {
 }];
 
 const VIEWS: &[View] = &[
-    View { id: "states", label: "Modes" },
-    View { id: "modes", label: "Timeline" },
-    View { id: "promises", label: "Promises" },
-    View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "Client history" },
-    View { id: "board", label: "Heartbeats" },
+    View::new("states", "Modes"),
+    View::new("modes", "Timeline"),
+    View::new("promises", "Promises"),
+    View::new("cluster", "Cluster"),
+    View::new("lanes", "Messages"),
+    View::new("history", "Client history"),
+    View::new("board", "Heartbeats"),
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

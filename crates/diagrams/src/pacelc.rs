@@ -54,12 +54,12 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View { id: "tree", label: "Decision tree" },
-    View { id: "costs", label: "Yearly cost" },
-    View { id: "map", label: "Map" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "History" },
-    View { id: "cluster", label: "Cluster" },
+    View::new("tree", "Decision tree"),
+    View::new("costs", "Yearly cost"),
+    View::new("map", "Map"),
+    View::new("lanes", "Messages"),
+    View::new("history", "History"),
+    View::new("cluster", "Cluster"),
 ];
 
 /// The index of the cluster view in [`VIEWS`].

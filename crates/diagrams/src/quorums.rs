@@ -60,11 +60,11 @@ const CHARTS: &[Chart] = &[Chart {
 }];
 
 const VIEWS: &[View] = &[
-    View { id: "overlap", label: "Quorums" },
-    View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "Client history" },
-    View { id: "staleness", label: "Staleness" },
+    View::new("overlap", "Quorums"),
+    View::new("cluster", "Cluster"),
+    View::new("lanes", "Messages"),
+    View::new("history", "Client history"),
+    View::new("staleness", "Staleness"),
 ];
 
 static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =

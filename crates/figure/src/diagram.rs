@@ -8,7 +8,7 @@ use crate::export::{HistoryEvent, TraceEvent};
 use crate::report::{LogLine, Mark, MarkKind, Metric, TextAlternative, Verdict};
 use crate::run::{InputOf, Notation, Run};
 use crate::work_items::WorkItems;
-use crate::{Explanation, Fingerprint, Frame, Headline};
+use crate::{Cue, Explanation, Fingerprint, Frame, Headline, Reason};
 use machine::Time;
 use params::{Parameters, Warning};
 use scene::{Point, Scene, Target};
@@ -72,6 +72,13 @@ pub trait Diagram: Sized + 'static {
     fn check_intervention(params: &Self::Params, input: &InputOf<Self::Run>) -> Result<(), String> {
         let _ = (params, input);
         Ok(())
+    }
+
+    /// Returns true if the run's configuration depends on its interventions, so that the run must
+    /// be built again when they change.
+    fn depends_on_inputs(params: &Self::Params) -> bool {
+        let _ = params;
+        false
     }
 
     /// Returns how much of the run survives a change of parameters from `before` to `after`.
@@ -208,6 +215,17 @@ pub trait Diagram: Sized + 'static {
     /// the computed part, so that the explanation stays the same during playback.
     fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
         let _ = at;
+        None
+    }
+    /// Returns the sentences that narrate the run up to `at.now`, which is the end of the computed
+    /// part. They may be in any order.
+    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
+        let _ = at;
+        Vec::new()
+    }
+    /// Returns the plain answer to "Why?" about `headline`, which is the result at `at.now`.
+    fn reason(&self, at: RunAt<'_, Self>, headline: &Headline) -> Option<Reason> {
+        let _ = (at, headline);
         None
     }
     /// Returns the id of each task in the diagram's lesson, with true if the run has completed that

@@ -1,9 +1,9 @@
 //! The static description of a diagram: its title, parameters, views and legend.
 
-use crate::Figure;
 use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
 use crate::live::LiveFigure;
+use crate::{Figure, View};
 use check::analysis::statistics::Summary;
 use machine::NodeId;
 use params::{Kind, Link, Parameters, Spec, Warning};
@@ -52,6 +52,8 @@ pub struct Entry {
     pub clock: Clock,
     /// The views, in the order of their tabs. The first is the main picture.
     pub views: &'static [View],
+    /// The ids of views that earlier releases had, each with the id of the view that it now opens.
+    pub retired: &'static [(&'static str, &'static str)],
     /// True if clients use registers. Runs then have a history to export, and an imported history
     /// can be checked and drawn in the same way.
     pub history: bool,
@@ -99,6 +101,7 @@ impl Entry {
             legend: &[],
             clock: Clock::Time,
             views: &[],
+            retired: &[],
             history: false,
             causal: &["m", "n", "o"],
             hint: "Point at anything in the picture.",
@@ -130,6 +133,7 @@ impl Entry {
         if id == ALL_VIEWS {
             return Ok(None);
         }
+        let id = self.retired.iter().find(|(old, _)| *old == id).map_or(id, |(_, new)| new);
         self.tabs().position(|view| view.id == id).map(Some).ok_or_else(|| {
             let ids = self.view_ids().collect::<Vec<_>>().join(", ");
             let message = format!("The link names an unknown view. The views are: {ids}.");
@@ -137,7 +141,8 @@ impl Entry {
         })
     }
 
-    /// Returns every id that [`Entry::view_index`] accepts.
+    /// Returns the ids of the tabs, followed by `all`. [`Entry::view_index`] also accepts
+    /// [retired](Entry::retired) ids.
     pub fn view_ids(&self) -> impl Iterator<Item = &'static str> + Clone {
         self.tabs().map(|view| view.id).chain([ALL_VIEWS])
     }
@@ -177,7 +182,9 @@ impl Entry {
 const ALL_VIEWS: &str = "all";
 
 /// The view that enlarges a slider's curve.
-static MANY_RUNS: View = View { id: "runs", label: "Many runs" };
+static MANY_RUNS: View = View::new("runs", "Many runs")
+    .about("Each dot is one run with steady traffic, and the line is their mean. Click a dot to open that run.")
+    .timeless();
 
 /// A verdict's id and its label when it holds.
 pub type Claim = (&'static str, &'static str);
@@ -272,14 +279,4 @@ pub struct Curve {
     pub name: &'static str,
     /// True if the value comes from a closed-form formula, so that it is the same in every run.
     pub closed: bool,
-}
-
-/// One view of a run.
-#[derive(Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct View {
-    /// Stable id.
-    pub id: &'static str,
-    /// The text of the view's tab.
-    pub label: &'static str,
 }

@@ -17,9 +17,11 @@ mod link_inputs;
 pub mod live;
 pub mod metric;
 pub mod names;
+pub mod narration;
 pub mod report;
 pub mod run;
 pub mod target;
+mod view;
 pub mod wire;
 pub mod work_items;
 
@@ -36,8 +38,8 @@ use scene::{Point, Scene, Target};
 
 pub use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
 pub use crate::entry::{
-    Chart, Claim, Clock, Curve, Entry, Gesture, LegendSymbol, PasteBox, SAMPLE, View,
-    concat_legends, words,
+    Chart, Claim, Clock, Curve, Entry, Gesture, LegendSymbol, PasteBox, SAMPLE, concat_legends,
+    words,
 };
 #[cfg(feature = "files")]
 pub use crate::export::{
@@ -47,10 +49,12 @@ pub use crate::export::{
 pub use crate::fact::Fact;
 pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
+pub use crate::narration::{Cue, Narration, Reason};
 pub use crate::report::{
     LogLine, Mark, MarkKind, Metric, Report, TextAlternative, Verdict, VerdictStatus,
 };
 pub use crate::target::{CausalTarget, FocusTarget, RunTarget, Server, ServerPair};
+pub use crate::view::View;
 pub use crate::work_items::WorkItems;
 
 /// The size of a picture and the views that it shows.
@@ -166,8 +170,8 @@ pub trait Figure {
     /// Sets the targets to highlight in later scenes. Related targets are highlighted too.
     ///
     /// The target `sign:ID` selects everything drawn with that legend symbol. If any target has the
-    /// form `past:TARGET`, everything except those targets is dimmed. The form `focus:TARGET` does the
-    /// same more lightly, and draws no frame.
+    /// form `past:TARGET`, everything except those targets is dimmed. The form `focus:TARGET` gives
+    /// a target a halo, and leaves the rest as it is.
     fn set_highlights(&mut self, targets: Vec<Target>);
     /// Returns the actions that a reader can take on a target.
     fn menu(&self, target: &Target) -> Vec<MenuItem>;
@@ -182,6 +186,10 @@ pub trait Figure {
     fn draw(&mut self, frame: Frame, into: &mut Scene);
     /// Returns the verdicts, metrics and task progress at the playhead, and the timeline marks.
     fn report(&self) -> Report;
+    /// Returns the narration of the computed part of the run. It does not depend on the playhead.
+    fn narration(&self) -> Narration;
+    /// Returns the plain answer to "Why?" about the result at the playhead, if there is one.
+    fn reason(&self) -> Option<Reason>;
     /// Returns the event log lines since the previous call, oldest first. After a forward
     /// [`step`](Figure::step), the lines also cover routine events such as message arrivals.
     fn take_log_lines(&mut self) -> Vec<LogLine>;

@@ -21,7 +21,7 @@ use crate::names::Names;
 use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
 use crate::run::{InputOf, Notation, Run};
 use crate::work_items::WorkItems;
-use crate::{Figure, Fingerprint, Frame};
+use crate::{Figure, Fingerprint, Frame, Narration, Reason};
 use machine::Time;
 use params::{Link, Parameters, ShortHash, Warning};
 use scene::{Point, Scene, Target};
@@ -208,6 +208,7 @@ impl<D: Diagram> LiveFigure<D> {
         // What follows the intervention at once is told, where the playhead moves with it.
         self.said = self.said.min(now);
         self.run.intervene(input)?;
+        self.rebuild_for_inputs();
         self.forget_script();
         self.unsay();
         self.diagram.on_intervention();
@@ -386,6 +387,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn remove_intervention(&mut self, index: usize) {
         let now = self.wanted.unwrap_or_else(|| self.now());
         self.run.remove_input(index);
+        self.rebuild_for_inputs();
         self.forget_script();
         self.unsay();
         self.look();
@@ -446,6 +448,23 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             tasks: self.diagram.tasks(self.at()),
             marks: self.marks(),
         })
+    }
+
+    fn narration(&self) -> Narration {
+        let whole = RunAt { now: self.run.computed_until(), ..self.at() };
+        let mut cues = self.diagram.narrate(whole);
+        for cue in &mut cues {
+            self.names.apply(&mut cue.text);
+            self.names.apply(&mut cue.name);
+        }
+        Narration::new(cues, self.run.known_end().unwrap_or(whole.now))
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let at = self.at();
+        let (verdicts, metrics) = (self.diagram.verdicts(at), self.diagram.metrics(at));
+        let reason = self.diagram.reason(at, &self.diagram.headline(at, &verdicts, &metrics))?;
+        Some(Reason { text: self.names.applied(reason.text), ..reason })
     }
 
     fn take_log_lines(&mut self) -> Vec<LogLine> {

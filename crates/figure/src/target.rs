@@ -30,7 +30,7 @@ targets! {
 
     /// A highlight of a guided step.
     pub enum FocusTarget {
-        /// A target that the step's caption is about. The rest of the picture is dimmed.
+        /// A target that the step's caption is about. It gets a halo.
         Focus(Target) = "focus",
     }
 }

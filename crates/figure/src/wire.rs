@@ -80,6 +80,8 @@ pub struct Schema {
     #[cfg_attr(feature = "types", ts(optional))]
     gesture: Option<Gesture>,
     views: Vec<&'static View>,
+    /// The ids of former views, each with the id of the view that it opens.
+    retired: &'static [(&'static str, &'static str)],
     /// True if the sliders have curves. The last view is then "Many runs".
     curves: bool,
     /// True if runs have a client history.
@@ -113,6 +115,7 @@ impl Schema {
             hint: entry.hint,
             gesture: Some(entry.gesture).filter(|gesture| *gesture != Gesture::Idle),
             views: entry.tabs().collect(),
+            retired: entry.retired,
             curves: entry.sampler.is_some(),
             history: entry.history,
             models: entry.models,

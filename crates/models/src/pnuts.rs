@@ -79,6 +79,7 @@ pub fn model(given: &PnutsParams) -> Model {
         timeout: Time::s(1),
         attempts: 2,
         homes: vec![NodeId(1), NodeId(2)],
+        ordered_writes: Vec::new(),
     };
     let nodes = workload.processes();
     let among = NodeSet::first(SERVERS.into());

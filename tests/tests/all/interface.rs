@@ -24,7 +24,7 @@ fn link_keys_keep_their_defaults_and_values() {
             assert!(entry.texts.iter().any(|text| text.id == key), "{id} has lost the key {key}");
         }
         for view in words("views") {
-            assert!(entry.views.iter().any(|it| it.id == view), "{id} has lost the view {view}");
+            assert!(entry.view_index(Some(view)).is_ok(), "{id} has lost the view {view}");
         }
     }
 }

@@ -57,6 +57,7 @@ static NO_CLIENTS: Clients = Clients {
     pace: Pace::Rate,
     timeout: Time::s(1),
     tries: 1,
+    values: crate::kit::cluster::param_groups::Values::PerClient,
 };
 
 /// Seeds of the longer search that a page offers.

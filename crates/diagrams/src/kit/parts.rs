@@ -2,5 +2,6 @@
 
 pub mod label;
 pub mod menu;
+pub mod pill;
 pub mod symbols;
 pub mod text;

@@ -42,6 +42,18 @@ impl<D: Diagram> LiveFigure<D> {
         removal_warning(removed)
     }
 
+    /// Builds the run again after its interventions have changed, if its configuration depends on
+    /// them.
+    pub(super) fn rebuild_for_inputs(&mut self) {
+        if D::depends_on_inputs(&self.params) {
+            let (now, inputs) = (self.run.now(), self.run.inputs().to_vec());
+            let plan = RunPlan { params: &self.params, inputs, events: self.events };
+            D::rebuild_run(plan, &mut self.run);
+            self.diagram.on_new_run(&self.params);
+            self.want(now);
+        }
+    }
+
     /// Returns the parameters after a change, and the first warning about that change.
     pub(super) fn changed(
         before: &D::Params,

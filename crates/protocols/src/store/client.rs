@@ -310,6 +310,8 @@ pub struct Workload {
     /// The home replica of each client. Clients beyond the end of the list are spread evenly over
     /// the servers.
     pub homes: Vec<NodeId>,
+    /// The operations that write the values 1, 2, 3 and so on. Other writes get larger values.
+    pub ordered_writes: Vec<OpId>,
 }
 
 /// The rule for when a client starts its next operation. A client never has two operations in
@@ -385,6 +387,7 @@ impl Workload {
             timeout: Time::s(1),
             attempts: 3,
             homes: Vec::new(),
+            ordered_writes: Vec::new(),
         }
     }
 

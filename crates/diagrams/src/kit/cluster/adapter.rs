@@ -4,6 +4,7 @@
 use super::config::{ClusterConfig, Run};
 use super::legend::LEGEND;
 use super::monitor::{ClusterMonitor, VIEWS};
+use super::narration::Narrator;
 use super::report::{CONVERGED, ClusterReport};
 use super::sample;
 use super::store::ObservableStore;
@@ -13,8 +14,8 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Entry, Explanation, Frame, Gesture, Headline, LogLine, Mark, MenuItem, Metric,
-    TextAlternative, Verdict,
+    Action, Cue, Entry, Explanation, Frame, Gesture, Headline, LogLine, Mark, MenuItem, Metric,
+    Reason, TextAlternative, Verdict,
 };
 use machine::{NodeSet, Time};
 use params::{Parameters, Warning};
@@ -84,6 +85,28 @@ pub trait ClusterDiagram: Default + 'static {
         known: &ClusterReport<'_>,
     ) -> Option<Explanation> {
         super::explanation::of_failures(params, run, known)
+    }
+
+    /// Returns the sentences that narrate the run. See [`Diagram::narrate`].
+    fn narrate(
+        &self,
+        params: &Self::Params,
+        run: &Run<Self::Store>,
+        known: &ClusterReport<'_>,
+    ) -> Vec<Cue> {
+        let _ = params;
+        Narrator::new(run, known).all()
+    }
+
+    /// Returns the plain answer to "Why?". See [`Diagram::reason`].
+    fn reason(
+        &self,
+        params: &Self::Params,
+        known: &ClusterReport<'_>,
+        headline: &Headline,
+    ) -> Option<Reason> {
+        let _ = params;
+        known.reason(headline)
     }
 
     /// Returns the verdicts on the checked properties.
@@ -276,6 +299,18 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
         self.own.explanation(at.params, at.run, &self.known(at))
+    }
+
+    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
+        self.own.narrate(at.params, at.run, &self.known(at))
+    }
+
+    fn reason(&self, at: RunAt<'_, Self>, headline: &Headline) -> Option<Reason> {
+        self.own.reason(at.params, &self.known(at), headline)
+    }
+
+    fn depends_on_inputs(params: &C::Params) -> bool {
+        C::config(params).orders_values()
     }
 
     fn notation(params: &C::Params) -> NodeNames {

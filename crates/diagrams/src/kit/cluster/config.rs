@@ -1,12 +1,12 @@
 //! The configuration of a cluster, and the simulator runs that are built from it.
 
-use super::param_groups::{Clients, Faults, Network as Links, Pace, Partition, Shape};
+use super::param_groups::{Clients, Faults, Network as Links, Pace, Partition, Shape, Values};
 use super::record::RecordWriter;
 use super::store::{self, Cluster, ObservableStore, World};
 use super::trial::{HistoryRecorder, Trial};
 use figure::run::SimRun;
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{self, System, Workload};
+use protocols::store::client::{self, OpId, System, Workload};
 use sim::{
     Clock, Delay, Input, Intervention, Network, NodeNames, PlannedIntervention, RandomCrashes,
     Setup,
@@ -78,15 +78,40 @@ impl NetworkModel for Links {
 /// reader can zoom out.
 pub const TRAIL_WINDOWS: u64 = 4;
 
+/// Returns the ids of the writes among the interventions, in time order. A client numbers its
+/// requests from 1, and an odd code is a write.
+fn scripted_writes(servers: u64, inputs: &[Input]) -> Vec<OpId> {
+    let (mut requests, mut writes) = ([0; 256], Vec::new());
+    for input in inputs {
+        if let Intervention::Command { node: client, code } = input.what
+            && u64::from(client.0) >= servers
+        {
+            requests[client.index()] += 1;
+            if code % 2 == 1 {
+                writes.push(OpId { client, number: requests[client.index()] });
+            }
+        }
+    }
+    writes
+}
+
 impl<S: ObservableStore> ClusterConfig<'_, S> {
     /// Builds the run with the interventions `inputs` and a limit of `events` events.
     pub fn run(&self, inputs: Vec<Input>, events: u64) -> Run<S> {
         let servers = NodeSet::first(self.servers as usize);
         let writer = RecordWriter::new(self.server.clone(), servers);
         let mut setup = self.setup();
+        if self.orders_values() {
+            setup.machine.workload.ordered_writes = scripted_writes(self.servers, &inputs);
+        }
         setup.inputs = inputs;
         setup.limits.events = events;
         SimRun::new(setup, self.length, self.window() * TRAIL_WINDOWS, writer)
+    }
+
+    /// Returns true if the requested writes get the values 1, 2, 3 and so on.
+    pub fn orders_values(&self) -> bool {
+        self.clients.values == Values::Ordered && self.clients.pace == Pace::Manual
     }
 
     /// Builds an auxiliary run that lasts until `end` and records only the client history.
@@ -141,6 +166,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
             timeout: self.clients.timeout,
             attempts: self.clients.tries as u8,
             homes: self.network.homes(),
+            ordered_writes: Vec::new(),
         }
     }
 

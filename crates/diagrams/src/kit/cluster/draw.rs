@@ -44,6 +44,9 @@ pub struct ViewInput<'a> {
     pub zoomed: bool,
     /// The time before which the run has discarded its messages.
     pub messages_since: Time,
+    /// The function that returns the label of the message with an id. It searches the run, so call
+    /// it only for messages that get a label.
+    pub label: &'a dyn Fn(u32) -> String,
 }
 
 impl ViewInput<'_> {

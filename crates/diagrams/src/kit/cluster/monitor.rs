@@ -20,9 +20,9 @@ use sim::NodeNames;
 
 /// The views of a cluster: the ring of replicas, the space-time diagram and the client history.
 pub const VIEWS: &[View] = &[
-    View { id: "cluster", label: "Cluster" },
-    View { id: "lanes", label: "Messages" },
-    View { id: "history", label: "Client history" },
+    View::new("cluster", "Cluster"),
+    View::new("lanes", "Messages"),
+    View::new("history", "Client history"),
 ];
 
 /// A message that is in flight, delivered or lost.
@@ -373,7 +373,14 @@ impl ClusterMonitor {
             window: zoomed(run, zoom, self.snapshot.at),
             zoomed: (zoom - 1.0).abs() > f32::EPSILON,
             messages_since: self.snapshot.at.saturating_sub(run.trail().span()),
+            label: &|id| Self::message_label(run, id),
         })
+    }
+
+    /// Returns the words that the message with an id carries in a picture. The text is empty if the
+    /// run no longer keeps the message.
+    pub fn message_label<S: ObservableStore>(run: &Run<S>, id: u32) -> String {
+        message(run, id).map(|found| text::message_label::<S>(found.msg)).unwrap_or_default()
     }
 
     /// Returns the latest snapshot.

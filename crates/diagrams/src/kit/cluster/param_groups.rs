@@ -50,6 +50,16 @@ choice! {
     }
 }
 
+choice! {
+    /// The rule that chooses the values of writes.
+    pub enum Values {
+        /// A value follows from its client and from the number of that client's earlier requests.
+        PerClient "client" => "by client",
+        /// The writes that you request have the values 1, 2, 3 and so on. The workload must be manual.
+        Ordered "ordered" => "1, 2, 3 in order",
+    }
+}
+
 params! {
     /// The network between the replicas.
     pub struct Network {
@@ -99,5 +109,7 @@ params! {
         "timeout" timeout: Duration = ms(400), in ms(10)..=secs(10), link secs(60), log, label "request timeout";
         /// Number of attempts before the client gives up. The outcome of the operation is then unknown.
         "tries" tries: Count("tries") = 2, in 1..=5, link 20, label "attempts";
+        /// The rule that chooses the values of writes. No value is ever written twice.
+        "values" values: Choice(Values) = Values::PerClient, label "written values";
     }
 }

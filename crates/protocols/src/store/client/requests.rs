@@ -23,7 +23,9 @@ impl Workload {
     /// and never 0.
     fn fresh(&self, id: OpId) -> Value {
         let client = u32::from(id.client.0.saturating_sub(self.servers));
-        (id.number - 1) * u32::from(self.clients.max(1)) + client + 1
+        let unlisted = (id.number - 1) * u32::from(self.clients.max(1)) + client;
+        let listed = self.ordered_writes.iter().position(|write| *write == id);
+        listed.map_or(self.ordered_writes.len() as Value + unlisted, |index| index as Value) + 1
     }
 }
 

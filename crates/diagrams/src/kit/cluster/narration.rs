@@ -1,0 +1,282 @@
+//! The sentences that narrate a store's run: its faults, its elections and its requests.
+
+use super::analysis::{ClientOperation, connectivity_at};
+use super::config::Run;
+use super::record::{EventKind, RecordedEvent};
+use super::report::ClusterReport;
+use super::store::ObservableStore;
+use super::text;
+use crate::kit::parts::text::{capitalize, key, list};
+use figure::Cue;
+use figure::run::Run as _;
+use machine::{NodeId, Time};
+use protocols::store::client::{Op, Outcome, Pace};
+use sim::{Input, Intervention};
+
+/// The narrator of a store's run. A diagram uses [`Narrator::all`], or combines some of the parts
+/// with cues of its own.
+pub struct Narrator<'a> {
+    known: &'a ClusterReport<'a>,
+    inputs: &'a [Input],
+    /// True if every request is an intervention.
+    is_scripted: bool,
+}
+
+impl<'a> Narrator<'a> {
+    /// Creates the narrator of a run, given the report on its computed part.
+    pub fn new<S: ObservableStore>(run: &'a Run<S>, known: &'a ClusterReport<'a>) -> Self {
+        let is_scripted = run.setup().machine.workload.pace == Pace::Manual;
+        Self { known, inputs: run.inputs(), is_scripted }
+    }
+
+    /// Returns the complete narration.
+    pub fn all(&self) -> Vec<Cue> {
+        let parts = [self.faults(), self.elections(), self.notes(), self.requests()];
+        [self.introduction()].into_iter().chain(parts.into_iter().flatten()).collect()
+    }
+
+    /// Returns the cue for the start of the run.
+    pub fn introduction(&self) -> Cue {
+        let count = self.known.names.servers;
+        let servers =
+            if count == 1 { "One replica".to_owned() } else { format!("{count} replicas") };
+        let plural = |verb: &str| format!("{verb}{}", if count == 1 { "s" } else { "" });
+        let mut moments = self.known.record.moments.iter();
+        match moments.find(|moment| matches!(moment.what, EventKind::Led(_))) {
+            Some(first) => {
+                let text = format!("{servers} {} without a leader.", plural("start"));
+                Cue::new(Time::ZERO, text).until(first.at)
+            }
+            None if self.is_scripted => {
+                Cue::new(Time::ZERO, format!("{servers} {} for requests.", plural("wait")))
+            }
+            None => Cue::new(Time::ZERO, format!("{servers} {} steady requests.", plural("serve"))),
+        }
+    }
+
+    /// Returns the cues for partitions, heals, crashes, restarts and pauses.
+    pub fn faults(&self) -> Vec<Cue> {
+        let (record, mut cues) = (self.known.record, Vec::new());
+        for pair in record.wirings.windows(2) {
+            let (before, after) = (&pair[0], &pair[1]);
+            if (before.cut, &before.components) == (after.cut, &after.components) {
+                continue;
+            }
+            let text = capitalize(&text::describe_connectivity(self.known.names, after)) + ".";
+            let name = match (after.cut, after.components.len()) {
+                (false, _) => "healed",
+                (true, 1) => "link down",
+                (true, _) => "partition",
+            };
+            cues.push(Cue::new(after.at, text).named(name));
+        }
+        for &(healed, converged) in &record.healings {
+            let next = record.wirings.iter().find(|next| next.at > healed);
+            let end = next.map_or(self.known.now, |next| next.at);
+            cues.push(after_heal(healed, converged, end).outcome());
+        }
+        for moment in &record.moments {
+            let name = self.name(moment.node);
+            let (text, label) = match moment.what {
+                EventKind::Crashed if self.known.leader_before(moment.at) == Some(moment.node) => {
+                    (format!("Leader {name} crashes, so its heartbeats stop."), "crashes")
+                }
+                EventKind::Crashed => (format!("{name} crashes."), "crashes"),
+                EventKind::Restarted(false) => {
+                    (format!("{name} restarts from its disk."), "restarts")
+                }
+                EventKind::Restarted(true) => {
+                    (format!("{name} restarts with an empty disk."), "restarts")
+                }
+                EventKind::Paused => (format!("{name} pauses, and its messages wait."), "pauses"),
+                EventKind::Resumed => (format!("{name} resumes."), "resumes"),
+                _ => continue,
+            };
+            cues.push(Cue::new(moment.at, text).named(format!("{name} {label}")));
+        }
+        cues
+    }
+
+    /// Returns the cues for elections and for leaders that step down. A series of failed elections
+    /// has one cue.
+    pub fn elections(&self) -> Vec<Cue> {
+        let moments = &self.known.record.moments;
+        let (mut cues, mut is_series, mut has_led) = (Vec::new(), false, false);
+        for (index, moment) in moments.iter().enumerate() {
+            let (at, name) = (moment.at, self.name(moment.node));
+            match moment.what {
+                EventKind::Stood(term) if has_led && !is_series => {
+                    is_series = true;
+                    cues.push(self.candidacy(moment, term, &moments[index + 1..]));
+                }
+                EventKind::Led(term) => {
+                    (is_series, has_led) = (false, true);
+                    let text =
+                        format!("{name} wins a majority of the votes, and leads term {term}.");
+                    cues.push(Cue::new(at, text).named(format!("{name} elected")).outcome());
+                }
+                EventKind::Deposed(by, _) => {
+                    let text =
+                        format!("{name} steps down, because {} has a higher term.", self.name(by));
+                    cues.push(Cue::new(at, text).named(format!("{name} steps down")));
+                }
+                EventKind::SteppedDown => {
+                    let is_cut_off = !self.has_majority(moment.node, at);
+                    let cause =
+                        if is_cut_off { ", because it cannot reach a majority" } else { "" };
+                    let cue = Cue::new(at, format!("{name} steps down{cause}."));
+                    cues.push(cue.named(format!("{name} steps down")));
+                }
+                EventKind::Rewired | EventKind::Crashed => is_series = false,
+                _ => {}
+            }
+        }
+        cues
+    }
+
+    fn candidacy(&self, moment: &RecordedEvent, term: u32, later: &[RecordedEvent]) -> Cue {
+        let name = self.name(moment.node);
+        if !self.has_majority(moment.node, moment.at) {
+            let text =
+                format!("{name} hears no leader and asks for votes, but cannot reach a majority.");
+            return Cue::new(moment.at, text).optional();
+        }
+        let won = later.iter().find(|it| it.what == EventKind::Led(term));
+        let cue = Cue::new(moment.at, format!("{name} asks for votes to lead term {term}."));
+        cue.until(won.map_or(moment.at, |won| won.at)).optional()
+    }
+
+    /// Returns optional cues for the servers' other notable events. A repeated event has one cue.
+    pub fn notes(&self) -> Vec<Cue> {
+        const NOTES_MAX: usize = 12;
+        let mut cues: Vec<Cue> = Vec::new();
+        for moment in &self.known.record.moments {
+            if cues.len() < NOTES_MAX && matches!(moment.what, EventKind::Said(_)) {
+                let text = text::describe_event(self.known.names, moment.node, &moment.what) + ".";
+                if cues.iter().all(|cue| cue.text != text) {
+                    cues.push(Cue::new(moment.at, text).optional());
+                }
+            }
+        }
+        cues
+    }
+
+    /// Returns the cues for the requests that are interventions. Of the steady traffic, only the
+    /// first failure and the first stale read after each change of the network have a cue.
+    pub fn requests(&self) -> Vec<Cue> {
+        let violation = self.known.linearizability_violation();
+        let pair = violation.and_then(|found| found.ordered_pair(self.known.operations()));
+        let (mut cues, mut reported) = (Vec::new(), Vec::new());
+        for (index, operation) in self.known.operations().iter().enumerate() {
+            let is_witness = pair.is_some_and(|(_, later)| later == index);
+            if self.is_requested(operation) {
+                cues.extend(self.request(operation));
+            } else if is_witness || operation.stale.is_some() || has_failed(operation) {
+                let period = connectivity_at(self.known.record, operation.invoked).at;
+                let kind = (period, has_failed(operation));
+                if is_witness || !reported.contains(&kind) {
+                    reported.push(kind);
+                    cues.extend(self.response(operation));
+                }
+            }
+        }
+        cues
+    }
+
+    /// Returns true if a request comes from an intervention, and not from the steady traffic.
+    pub fn is_requested(&self, operation: &ClientOperation) -> bool {
+        let starts_it = |input: &Input| {
+            input.at == operation.invoked
+                && matches!(input.what, Intervention::Command { node, .. } if node == operation.id.client)
+        };
+        self.is_scripted || self.inputs.iter().any(starts_it)
+    }
+
+    /// Returns the cues for one request: its journey and, unless it is a successful write, its
+    /// response.
+    pub fn request(&self, operation: &ClientOperation) -> Vec<Cue> {
+        let (client, at) = (self.name(operation.id.client), operation.invoked);
+        let home = self.known.home(operation.id.client);
+        let until = operation.ended.unwrap_or(at);
+        let journey = match operation.op {
+            Op::Read(name) => {
+                Cue::new(at, format!("{client} asks {} for {}.", self.name(home), key(name)))
+            }
+            Op::Write(name, value) => {
+                let sides = &connectivity_at(self.known.record, at).components;
+                let own = sides.iter().find(|side| side.contains(home)).filter(|_| sides.len() > 1);
+                let leader = self
+                    .known
+                    .leader_before(at)
+                    .filter(|it| own.is_none_or(|own| own.contains(*it)));
+                let detail = match (leader, own) {
+                    (Some(leader), _) => {
+                        format!(". Leader {} needs copies on a majority", self.name(leader))
+                    }
+                    (None, Some(own)) => {
+                        format!(", which can reach only {}", list(self.known.names, *own))
+                    }
+                    (None, None) => String::new(),
+                };
+                Cue::new(at, format!("{client} writes {}{detail}.", text::assignment(name, value)))
+            }
+        };
+        match self.response(operation) {
+            Some(response) => vec![journey.until(until), response],
+            None => vec![journey.until(until).outcome()],
+        }
+    }
+
+    /// Returns the cue for the response to a request, with its cause. A successful write has none.
+    pub fn response(&self, operation: &ClientOperation) -> Option<Cue> {
+        let (client, at) = (self.name(operation.id.client), operation.ended?);
+        let verb = if let Op::Read(_) = operation.op { "read" } else { "write" };
+        let cause = self.known.cause(operation).map(|it| format!(", because {it}"));
+        let cause = cause.unwrap_or_default();
+        let (text, name) = match (operation.op, operation.outcome?) {
+            (Op::Read(name), Outcome::Read(value, _)) => {
+                let value = text::assignment(name, value);
+                if self.known.newer_value(operation).is_some() {
+                    (
+                        format!("{client} gets the old value {value}{cause}."),
+                        "stale read".to_owned(),
+                    )
+                } else {
+                    (format!("{client} gets {value}."), String::new())
+                }
+            }
+            (_, Outcome::Refused) => {
+                (format!("{client}'s {verb} is refused{cause}."), format!("{verb} refused"))
+            }
+            (_, Outcome::Unknown) => {
+                (format!("{client}'s {verb} times out{cause}."), format!("{verb} timed out"))
+            }
+            _ => return None,
+        };
+        Some(Cue::new(at, text).named(name).outcome())
+    }
+
+    /// Returns the name of a process as pictures show it: `B` or `Client 2`.
+    pub fn name(&self, node: NodeId) -> String {
+        self.known.name(node)
+    }
+
+    fn has_majority(&self, node: NodeId, at: Time) -> bool {
+        2 * self.known.side_of(node, at).len() > usize::from(self.known.names.servers)
+    }
+}
+
+fn has_failed(operation: &ClientOperation) -> bool {
+    matches!(operation.outcome, Some(Outcome::Refused | Outcome::Unknown))
+}
+
+/// Returns the cue for the result of a heal: the replicas' convergence, or the lack of it.
+fn after_heal(healed: Time, converged: Option<Time>, end: Time) -> Cue {
+    match converged {
+        Some(at) => Cue::new(at.max(healed), "The replicas have caught up, and agree again."),
+        None => {
+            let later = healed + Time::us(end.saturating_sub(healed).as_us() / 2);
+            Cue::new(later, "The replicas have not caught up since the heal.")
+        }
+    }
+}

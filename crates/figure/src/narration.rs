@@ -1,0 +1,263 @@
+//! The narration of a run, and the automatic speed that follows from it.
+//!
+//! A diagram derives [`Cue`]s from its run. Each cue's sentence is shown for as long as it takes to
+//! read, while the playhead crosses the events that it describes. The quiet time between two cues
+//! passes quickly.
+
+use machine::Time;
+use scene::Target;
+use serde::Serialize;
+
+/// The reading time of one character, which is about 270 words a minute.
+const MS_PER_CHARACTER: u32 = 38;
+/// The shortest time for which a sentence is shown.
+const SENTENCE_MS_MIN: u32 = 1_600;
+/// The time in which the playhead crosses a quiet stretch.
+const SKIP_MS: u32 = 300;
+/// The shortest playing time of a run. A run with few cues is slowed down to this time.
+const TOTAL_MS_MIN: u32 = 10_500;
+/// The playing time above which optional cues are left out.
+const TOTAL_MS_MAX: u32 = 20_000;
+/// The number of attempts to reach that time while some optional cues remain.
+const OPTIONAL_TRIES: usize = 16;
+/// The longest text that two simultaneous cues may form together. It fills the caption's two lines.
+const JOINED_MAX: usize = 150;
+/// The largest number of cues. A run with more keeps an even selection.
+const CUES_MAX: usize = 200;
+
+/// One sentence of a narration.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Cue {
+    /// The time from which the sentence is true.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub at: Time,
+    /// The end of the events that the sentence describes, such as the arrival of its messages.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub until: Time,
+    /// One or two short sentences in the present tense.
+    pub text: String,
+    /// The name of the moment on the playback bar, such as "read refused". Most cues have none.
+    pub name: String,
+    /// True if the cue ends a chain of events, so that playback after an action can pause here.
+    #[serde(skip)]
+    pub is_outcome: bool,
+    /// True if a long narration may leave the cue out.
+    #[serde(skip)]
+    pub is_optional: bool,
+}
+
+impl Cue {
+    /// Creates a cue for an instant.
+    pub fn new(at: Time, text: impl Into<String>) -> Self {
+        let (text, name) = (text.into(), String::new());
+        Self { at, until: at, text, name, is_outcome: false, is_optional: false }
+    }
+
+    /// Extends the cue, so that the playhead moves slowly until `until` while the sentence is read.
+    #[must_use]
+    pub fn until(self, until: Time) -> Self {
+        Self { until: until.max(self.at), ..self }
+    }
+
+    /// Names the moment on the playback bar, in one to three words.
+    #[must_use]
+    pub fn named(self, name: impl Into<String>) -> Self {
+        Self { name: name.into(), ..self }
+    }
+
+    /// Marks the cue as an [outcome](Self::is_outcome).
+    #[must_use]
+    pub fn outcome(self) -> Self {
+        Self { is_outcome: true, ..self }
+    }
+
+    /// Marks the cue as [optional](Self::is_optional).
+    #[must_use]
+    pub fn optional(self) -> Self {
+        Self { is_optional: true, ..self }
+    }
+
+    /// Returns the time that a reader needs for the sentence, in milliseconds.
+    #[must_use]
+    pub fn reading_ms(&self) -> u32 {
+        (self.text.chars().count() as u32 * MS_PER_CHARACTER).max(SENTENCE_MS_MIN)
+    }
+
+    /// Adds a cue of the same instant. If both texts do not fit, the later one remains.
+    fn absorb(&mut self, later: &mut Self) {
+        let fits = self.text.chars().count() + later.text.chars().count() < JOINED_MAX;
+        if fits && self.text != later.text {
+            self.text = format!("{} {}", self.text, later.text);
+        } else if self.is_optional || !later.is_optional {
+            self.text = std::mem::take(&mut later.text);
+        }
+        if !later.name.is_empty() {
+            self.name = std::mem::take(&mut later.name);
+        }
+        self.until = self.until.max(later.until);
+        self.is_outcome |= later.is_outcome;
+        self.is_optional &= later.is_optional;
+    }
+}
+
+/// The narration of the computed part of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Narration {
+    /// The cues, in strictly increasing order of time.
+    pub cues: Vec<Cue>,
+    /// Times in the run, each with the milliseconds after which automatic playback reaches it.
+    /// Both increase strictly, and the speed is constant between two entries.
+    #[cfg_attr(feature = "types", ts(type = "[number, number][]"))]
+    pub pace: Vec<(Time, u32)>,
+}
+
+impl Narration {
+    /// Orders a diagram's cues, and derives the pace of a run that ends at `end`.
+    #[must_use]
+    pub fn new(mut cues: Vec<Cue>, end: Time) -> Self {
+        cues.retain(|cue| cue.at <= end);
+        machine::sort_by_key(&mut cues, |cue| cue.at);
+        // A few optional cues go one at a time, from the last. Many go together.
+        for _ in 0..OPTIONAL_TRIES {
+            let narration = Self::paced(cues.clone(), end);
+            if narration.duration_ms() <= TOTAL_MS_MAX {
+                return narration;
+            }
+            let Some(last) = cues.iter().rposition(|cue| cue.is_optional) else { break };
+            cues.remove(last);
+        }
+        cues.retain(|cue| !cue.is_optional);
+        let stride = cues.len().div_ceil(CUES_MAX).max(1);
+        Self::paced(cues.into_iter().step_by(stride).collect(), end)
+    }
+
+    fn paced(mut cues: Vec<Cue>, end: Time) -> Self {
+        cues.dedup_by(|later, earlier| {
+            let is_simultaneous = later.at == earlier.at;
+            if is_simultaneous {
+                earlier.absorb(later);
+            }
+            is_simultaneous
+        });
+        let mut pace = vec![(Time::ZERO, 0)];
+        let mut reach = |time: Time, ms: u32| {
+            let (last, elapsed) = pace[pace.len() - 1];
+            if time > last {
+                pace.push((time, elapsed + ms));
+            }
+        };
+        for (index, cue) in cues.iter().enumerate() {
+            let next = cues.get(index + 1).map_or(end, |next| next.at);
+            reach(cue.at, SKIP_MS);
+            // Time creeps on during a sentence about an instant, so that the picture stays alive.
+            let creep = Time::us(((next - cue.at).as_us() / 4).min(end.as_us() / 100).max(1));
+            reach(cue.until.max(cue.at + creep).min(next), cue.reading_ms());
+        }
+        reach(end, SKIP_MS);
+        let total = u64::from(pace[pace.len() - 1].1.max(1));
+        if total < TOTAL_MS_MIN.into() {
+            for (_, ms) in &mut pace {
+                *ms = (u64::from(*ms) * u64::from(TOTAL_MS_MIN) / total) as u32;
+            }
+        }
+        Self { cues, pace }
+    }
+
+    /// Returns the playing time of the whole run at the automatic speed, in milliseconds.
+    #[must_use]
+    pub fn duration_ms(&self) -> u32 {
+        self.pace.last().map_or(0, |(_, ms)| *ms)
+    }
+
+    /// Returns the time that automatic playback shows after `ms` milliseconds.
+    #[must_use]
+    pub fn time_after(&self, ms: u32) -> Time {
+        let Some(&[(from, start), (to, stop)]) = self.pace.windows(2).find(|it| ms < it[1].1)
+        else {
+            return self.pace.last().map_or(Time::ZERO, |(time, _)| *time);
+        };
+        from + Time::us((to - from).as_us() * u64::from(ms - start) / u64::from(stop - start))
+    }
+
+    /// Returns the cue that describes the time `now`.
+    #[must_use]
+    pub fn cue_at(&self, now: Time) -> Option<&Cue> {
+        self.cues.iter().rfind(|cue| cue.at <= now)
+    }
+
+    /// Returns the time at which the effect of an action at `from` is visible. That is the first
+    /// later outcome, or else the end of the first cue from then on, or else a little later.
+    #[must_use]
+    pub fn consequence(&self, from: Time) -> Time {
+        let end = self.pace.last().map_or(from, |(time, _)| *time);
+        let mut later = self.cues.iter().filter(|cue| cue.at >= from && cue.until > from);
+        let cue = later.clone().find(|cue| cue.is_outcome).or_else(|| later.next());
+        let Some(cue) = cue else { return end.min(from + Time::us(end.as_us() / 10)) };
+        // The pause must show this cue's sentence, and not the next one.
+        let next = self.cues.iter().find(|next| next.at > cue.at);
+        next.map_or(cue.until, |next| cue.until.min(next.at - Time::us(1))).min(end)
+    }
+}
+
+/// The plain answer to "Why?" about a figure's result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reason {
+    /// Two plain sentences: the event that decided the result, and its cause.
+    pub text: String,
+    /// The objects in the main picture that the sentences are about.
+    pub targets: Vec<Target>,
+}
+
+impl Reason {
+    /// Creates an answer that highlights `targets`.
+    pub fn new(text: impl Into<String>, targets: Vec<Target>) -> Self {
+        Self { text: text.into(), targets }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cue(ms: u64, characters: usize) -> Cue {
+        Cue::new(Time::ms(ms), "a".repeat(characters))
+    }
+
+    #[test]
+    fn sentences_get_their_reading_time_and_quiet_stretches_are_skipped() {
+        let cues = vec![cue(40_000, 200).until(Time::ms(40_100)), cue(0, 100)];
+        let narration = Narration::new(cues, Time::s(60));
+        let pace = [(0, 0), (600, 3_800), (40_000, 4_100), (40_600, 11_700), (60_000, 12_000)];
+        assert_eq!(narration.pace, pace.map(|(time, ms)| (Time::ms(time), ms)));
+        assert_eq!(narration.time_after(1_900), Time::ms(300));
+        assert_eq!(narration.time_after(99_000), Time::s(60));
+    }
+
+    #[test]
+    fn a_short_narration_is_slowed_down_and_a_long_one_loses_its_optional_cues() {
+        assert_eq!(Narration::new(Vec::new(), Time::s(1)).duration_ms(), TOTAL_MS_MIN);
+        let count = |characters| {
+            let cues = vec![cue(0, characters), cue(10, characters).optional()];
+            Narration::new(cues, Time::s(1)).cues.len()
+        };
+        assert_eq!((count(100), count(300)), (2, 1));
+    }
+
+    #[test]
+    fn simultaneous_cues_are_joined() {
+        let at = Time::ms(5);
+        let cues = vec![Cue::new(at, "A crashes."), Cue::new(at, "B crashes.").named("crash")];
+        let joined = Cue::new(at, "A crashes. B crashes.").named("crash");
+        assert_eq!(Narration::new(cues, Time::s(1)).cues, [joined]);
+    }
+
+    #[test]
+    fn an_action_plays_to_the_next_outcome() {
+        let cues = vec![cue(100, 9).outcome(), cue(200, 9), cue(300, 9).outcome(), cue(400, 9)];
+        let narration = Narration::new(cues, Time::s(1));
+        let consequence = |ms| narration.consequence(Time::ms(ms));
+        assert_eq!([100, 300, 400, 950].map(consequence), [300, 400, 500, 1_000].map(Time::ms));
+    }
+}

@@ -1,0 +1,37 @@
+//! The description of one view of a diagram.
+
+use serde::Serialize;
+
+/// One view of a run.
+#[derive(Clone, Copy, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct View {
+    /// Stable id.
+    pub id: &'static str,
+    /// The text of the view's tab.
+    pub label: &'static str,
+    /// One or two sentences on how to read the view. They are the caption when its tab is opened.
+    pub about: &'static str,
+    /// True if the picture does not depend on the playhead, so that it has no playback bar.
+    pub timeless: bool,
+}
+
+impl View {
+    /// Creates a view that follows the playhead.
+    #[must_use]
+    pub const fn new(id: &'static str, label: &'static str) -> Self {
+        Self { id, label, about: "", timeless: false }
+    }
+
+    /// Sets the view's [description](Self::about).
+    #[must_use]
+    pub const fn about(self, about: &'static str) -> Self {
+        Self { about, ..self }
+    }
+
+    /// Marks the view as [timeless](Self::timeless).
+    #[must_use]
+    pub const fn timeless(self) -> Self {
+        Self { timeless: true, ..self }
+    }
+}
