@@ -21,6 +21,7 @@ mod latency;
 mod layers;
 mod layers_map;
 mod modes;
+mod motion;
 mod names;
 mod overload;
 mod pacelc;

@@ -31,7 +31,9 @@ impl<'a> Narrator<'a> {
 
     /// Returns the complete narration.
     pub fn all(&self) -> Vec<Cue> {
-        let parts = [self.faults(), self.elections(), self.notes(), self.requests()];
+        // Without leaders, the notes are only the failure detector's suspicions.
+        let notes = if self.known.has_leaders { self.notes() } else { Vec::new() };
+        let parts = [self.faults(), self.elections(), notes, self.requests()];
         [self.introduction()].into_iter().chain(parts.into_iter().flatten()).collect()
     }
 
@@ -113,7 +115,13 @@ impl<'a> Narrator<'a> {
                     (is_series, has_led) = (false, true);
                     let text =
                         format!("{name} wins a majority of the votes, and leads term {term}.");
-                    cues.push(Cue::new(at, text).named(format!("{name} elected")).outcome());
+                    let cue = Cue::new(at, text).named(format!("{name} elected"));
+                    // After a heal, the outcome is that the replicas catch up.
+                    let is_healing =
+                        self.known.record.healings.iter().any(|&(healed, converged)| {
+                            healed <= at && converged.is_some_and(|converged| at < converged)
+                        });
+                    cues.push(if is_healing { cue } else { cue.outcome() });
                 }
                 EventKind::Deposed(by, _) => {
                     let text =
@@ -210,13 +218,13 @@ impl<'a> Narrator<'a> {
                     .leader_before(at)
                     .filter(|it| own.is_none_or(|own| own.contains(*it)));
                 let detail = match (leader, own) {
-                    (Some(leader), _) => {
-                        format!(". Leader {} needs copies on a majority", self.name(leader))
-                    }
-                    (None, Some(own)) => {
+                    (_, Some(own)) => {
                         format!(", which can reach only {}", list(self.known.names, *own))
                     }
-                    (None, None) => String::new(),
+                    (Some(leader), None) => {
+                        format!(". Leader {} needs copies on a majority", self.name(leader))
+                    }
+                    (None, None) => format!(" through replica {}", self.name(home)),
                 };
                 Cue::new(at, format!("{client} writes {}{detail}.", text::assignment(name, value)))
             }
