@@ -15,7 +15,8 @@ pub fn highlight(scene: &mut Scene, lit: &[Target], related_to: &dyn Fn(&Target)
     }
     let focus = requests.iter().filter_map(|target| target.decode());
     let focus: Vec<Target> = focus.map(|FocusTarget::Focus(target)| target).collect();
-    scene.spotlight(|hit| focus.iter().any(|target| hit.matches(target)));
     let related: Vec<Target> = lit.iter().flat_map(related_to).collect();
-    scene.highlight(|hit| lit.iter().chain(&related).any(|target| hit.matches(target)));
+    scene.highlight(|hit| {
+        lit.iter().chain(&related).chain(&focus).any(|target| hit.matches(target))
+    });
 }

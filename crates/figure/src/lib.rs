@@ -171,7 +171,7 @@ pub trait Figure {
     ///
     /// The target `sign:ID` selects everything drawn with that legend symbol. If any target has the
     /// form `past:TARGET`, everything except those targets is dimmed. The form `focus:TARGET` gives
-    /// a target a halo, and leaves the rest as it is.
+    /// a target a frame, but not its related targets.
     fn set_highlights(&mut self, targets: Vec<Target>);
     /// Returns the actions that a reader can take on a target.
     fn menu(&self, target: &Target) -> Vec<MenuItem>;

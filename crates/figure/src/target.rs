@@ -30,7 +30,7 @@ targets! {
 
     /// A highlight of a guided step.
     pub enum FocusTarget {
-        /// A target that the step's caption is about. It gets a halo.
+        /// A target that the step's caption is about. Its related targets are not highlighted.
         Focus(Target) = "focus",
     }
 }

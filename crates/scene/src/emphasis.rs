@@ -1,6 +1,10 @@
 //! Directs the reader to parts of a finished scene, by framing them or by dimming the rest.
 
 use crate::item::{Hit, Item, Point, Rect, Scene, Style, Token};
+use crate::validate::text_box;
+
+/// The opacity of a frame that crosses text.
+const FAINT: u8 = 90;
 
 impl Scene {
     /// Dims everything except the hit regions that `kept` selects. A translucent overlay has a hole
@@ -18,25 +22,6 @@ impl Scene {
         self.items.append(&mut lines);
     }
 
-    /// Lightly dims everything except the surroundings of the hit regions that `kept` selects. Does
-    /// nothing if it selects no region.
-    pub fn spotlight(&mut self, kept: impl Fn(&Hit) -> bool) {
-        let mut holes: Vec<Rect> = Vec::new();
-        for hit in self.hits.iter().filter(|hit| kept(hit)) {
-            let ends = hit.line.into_iter().flat_map(|(from, to)| [from, to]);
-            let whole = ends.fold(hit.rect, |rect, end| rect.union(Rect::around(end, 4.0, 4.0)));
-            let mut hole = whole.inset(-5.0, -5.0);
-            // The overlap of two holes would be dimmed, so holes that overlap become one.
-            while let Some(index) = holes.iter().position(|other| other.overlaps(hole)) {
-                hole = hole.union(holes.swap_remove(index));
-            }
-            holes.push(hole);
-        }
-        if !holes.is_empty() {
-            self.veil(holes, 130);
-        }
-    }
-
     /// Covers the scene, except for `holes`, with the background colour at this opacity.
     fn veil(&mut self, mut holes: Vec<Rect>, alpha: u8) {
         // The veil's own outline winds the other way round.
@@ -52,7 +37,8 @@ impl Scene {
     /// Highlights the hit regions that `lit` selects.
     ///
     /// A line gets a stripe on each side, so that its own colour and dashes stay visible. Any other
-    /// region gets a frame, and adjacent regions share one frame.
+    /// region gets a frame, and adjacent regions share one frame. A frame that crosses text is
+    /// faint, so that the text stays readable.
     pub fn highlight(&mut self, lit: impl Fn(&Hit) -> bool) {
         let mut frames: Vec<Rect> = Vec::new();
         let mut items = Vec::new();
@@ -68,11 +54,25 @@ impl Scene {
                 items.push(Item::Line { from: from.offset(x, y), to: to.offset(x, y), style });
             }
         }
-        for style in [Style::stroke(Token::Yellow, 5.0).alpha(190), Style::stroke(Token::Ink, 1.25)]
+        let (faint, clear): (Vec<Rect>, Vec<Rect>) =
+            frames.into_iter().partition(|frame| self.has_text_across(*frame));
+        let halo = Style::stroke(Token::Yellow, 5.0);
+        let outline = Style::stroke(Token::Ink, 1.25);
+        for (frames, style) in
+            [(&faint, halo.alpha(FAINT)), (&clear, halo.alpha(190)), (&clear, outline)]
         {
             items.extend(frames.iter().map(|&rect| Item::Rect { rect, radius: 6.0, style }));
         }
         self.items.append(&mut items);
+    }
+
+    /// Returns true if a text lies partly inside and partly outside `frame`.
+    fn has_text_across(&self, frame: Rect) -> bool {
+        self.items.iter().any(|item| {
+            let Item::Text { at, text, font, anchor, .. } = item else { return false };
+            let place = text_box(*at, text, *font, *anchor);
+            frame.overlaps(place) && !frame.covers(place)
+        })
     }
 }
 
@@ -99,15 +99,15 @@ mod tests {
     use crate::Target;
 
     #[test]
-    fn a_spotlight_has_one_hole_for_overlapping_regions_and_needs_a_region() {
+    fn a_frame_that_crosses_text_is_faint_and_has_no_outline() {
         let mut scene = Scene::default();
-        for x in [10.0, 20.0, 200.0] {
-            scene.add_hit(Hit::new(Target::parse("node"), "A node", Rect::new(x, 9.0, 8.0, 8.0)));
-        }
-        scene.spotlight(|_| false);
-        assert_eq!(scene.items, []);
-        scene.spotlight(|_| true);
-        assert_eq!(scene.segments.len(), 3 * 4, "two holes and the outline");
+        scene.add_hit(Hit::new(Target::parse("node"), "A node", Rect::new(10.0, 10.0, 40.0, 40.0)));
+        scene.text(Point::new(40.0, 30.0), "Minority", crate::TextStyle::new(13.0));
+        scene.highlight(|_| true);
+        let [Item::Text { .. }, Item::Rect { style, .. }] = &scene.items[..] else {
+            panic!("{:?}", scene.items)
+        };
+        assert_eq!(*style, Style::stroke(Token::Yellow, 5.0).alpha(FAINT));
     }
 
     #[test]
