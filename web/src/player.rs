@@ -4,7 +4,7 @@
 use crate::js::{given, given_if};
 use figure::curves::SampledRun;
 use figure::wire;
-use figure::{Action, Entry, Figure, Frame, Report, SAMPLE};
+use figure::{Action, Entry, Figure, Frame, Narration, Report, SAMPLE};
 use machine::Time;
 use params::{Link, Warning};
 use scene::tokens::Theme;
@@ -60,6 +60,7 @@ pub struct Player {
 #[derive(Default)]
 struct LastSent {
     report: Option<Report>,
+    narration: Option<Narration>,
     hits: Option<Vec<Hit>>,
 }
 
@@ -385,6 +386,31 @@ impl Player {
             return JsValue::UNDEFINED;
         }
         given(self.told.report.insert(report))
+    }
+
+    /// Returns the narration of the computed part, or `undefined` if it has not changed.
+    #[wasm_bindgen(unchecked_return_type = "wire.Narration | undefined")]
+    pub fn narration(&mut self) -> JsValue {
+        let narration = self.figure.narration();
+        if self.told.narration.as_ref() == Some(&narration) {
+            return JsValue::UNDEFINED;
+        }
+        given(self.told.narration.insert(narration))
+    }
+
+    /// Returns the time at which the effect of an action at `from` is visible, according to the
+    /// narration that was last returned.
+    #[must_use]
+    pub fn consequence(&self, from: f64) -> f64 {
+        let from = Time::us(from.max(0.0) as u64);
+        from_time(self.told.narration.as_ref().map_or(from, |it| it.consequence(from)))
+    }
+
+    /// Returns the plain answer to "Why?" about the result at the playhead, if there is one.
+    #[must_use]
+    #[wasm_bindgen(unchecked_return_type = "wire.Reason | undefined")]
+    pub fn reason(&self) -> JsValue {
+        given_if(self.figure.reason().as_ref().map(wire::Reason::of).as_ref())
     }
 
     /// Returns the event log lines since the previous call, oldest first. After a forward step, the

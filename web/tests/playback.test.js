@@ -198,3 +198,37 @@ test("a run that ends early does not lower the intended moment, but a seek does"
   frame();
   assert.equal(playback.intendedMoment, SECOND);
 });
+
+/** Opens a run whose first second takes four seconds to watch, and whose rest takes one. */
+function paced() {
+  const all = opened({ autoplay: true });
+  all.playback.setSpeed(null);
+  all.playback.setPace([
+    [0, 0],
+    [SECOND, 4000],
+    [END, 5000],
+  ]);
+  return all;
+}
+
+test("the automatic speed follows the pace, and a fixed speed ignores it", () => {
+  const { playback, frame } = paced();
+  assert.deepEqual([frame(2000).time, frame(2500).time], [SECOND / 2, 5.5 * SECOND]);
+  playback.setSpeed(1);
+  assert.equal(frame(1000).time, 6.5 * SECOND);
+});
+
+test("playback pauses at a consequence, unless the reader has taken over", () => {
+  for (const takesOver of [false, true]) {
+    const { playback, frame } = paced();
+    playback.pauseAt(123_456);
+    if (takesOver) [1, 2].forEach(() => playback.toggle());
+    assert.deepEqual([frame(2000).time, playback.isPlaying], takesOver ? [SECOND / 2, true] : [123_456, false]);
+  }
+});
+
+test("a hurried stretch keeps the proportions of the pace", () => {
+  const { playback, frame } = paced();
+  playback.pauseAt(END, 1000);
+  assert.deepEqual([frame(400).time, frame(600).time], [SECOND / 2, END]);
+});

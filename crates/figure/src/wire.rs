@@ -213,6 +213,26 @@ pub fn values(figure: &dyn Figure) -> Vec<Value> {
     figure.entry().specs.iter().map(value).collect()
 }
 
+/// The plain answer to "Why?" about a figure's result.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Reason<'a> {
+    text: &'a str,
+    /// The targets to highlight.
+    targets: Vec<&'a str>,
+}
+
+impl<'a> Reason<'a> {
+    /// Converts a diagram's answer.
+    #[must_use]
+    pub fn of(reason: &'a crate::Reason) -> Self {
+        Self {
+            text: &reason.text,
+            targets: reason.targets.iter().map(scene::Target::as_str).collect(),
+        }
+    }
+}
+
 /// A hit region, with its rectangle in whole CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]

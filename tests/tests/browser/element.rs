@@ -31,7 +31,7 @@ fn handled_keys_do_not_reach_the_host() {
     };
     press(".play", &[key::RIGHT, '.', ',', key::SPACE, key::SPACE]);
     press(".track input", &[key::LEFT, key::HOME]);
-    press(".speed input", &[key::RIGHT]);
+    press(".speed select", &[key::RIGHT]);
     press("[role=tab]", &[key::RIGHT, key::LEFT]);
     holds(&browser, "shown('.hits [aria-label^=Replica]').length");
     press(".hits [aria-label^=Replica]", &[key::ENTER]);

@@ -93,8 +93,9 @@ fn the_picture_can_be_read_in_words() {
     reader.finds_nothing_wrong("with the table open");
     reader.goes_to(0.0);
     reader.sees(".alternative caption", "The cluster at 0");
-    // What happens is narrated, a line at a time.
-    reader.press_named("Play");
+    // A step reports the event that it has reached.
+    reader.goes_to(1.5);
+    reader.press_named("Step forward one event");
     reader.wait_for("a line", "return document.querySelector('.say').textContent.length > 5");
 }
 

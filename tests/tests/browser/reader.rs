@@ -60,9 +60,9 @@ impl Reader {
         self.opens_sections();
     }
 
-    /// Opens "More settings" and "All checks", so that every control and result is visible.
+    /// Opens "More settings", "All checks" and the folds below the figure, so that every control and result is visible.
     pub fn opens_sections(&self) {
-        let script = "for (const el of document.querySelectorAll('.section:not(.legend)')) \
+        let script = "for (const el of document.querySelectorAll('.section:not(.legend), .fold')) \
                         el.open = true";
         self.run(script, &[]);
     }

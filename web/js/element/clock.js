@@ -51,6 +51,6 @@ export function takeLead(figure) {
   leaders.set(name, figure);
   if (before === figure || !before?.playing) return;
   before.pause();
-  figure.playback.setSpeed(before.playback.speed);
+  figure.transport.setSpeed(before.playback.speed);
   figure.toggle();
 }

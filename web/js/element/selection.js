@@ -66,7 +66,7 @@ export class Selection {
     const figure = this.#figure;
     figure.results.update(0);
     const valid = {
-      view: [...figure.entry.views.map(({ id }) => id), "all"],
+      view: figure.stage.tabs.ids,
       params: figure.entry.specs.map(({ id }) => id),
       transport: ["full", "play", "none"],
       verdicts: figure.report.verdicts.map(({ id }) => id),
@@ -74,7 +74,7 @@ export class Selection {
     };
     const issues = Object.entries(valid).flatMap(([key, all]) =>
       (wordsOf(this.#host, key) ?? [])
-        .filter((word) => !all.includes(word))
+        .filter((word) => !all.includes(word) && !(key === "view" && figure.stage.tabs.retired.has(word)))
         .map((word) => ({ key, message: `unknown value "${word}"; the valid values are ${all.join(", ")}` })),
     );
     if (!issues.length) return;

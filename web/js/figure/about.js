@@ -2,7 +2,7 @@
 
 import { openAt } from "./menu.js";
 import { currentPanel, dark, h, mark, section, show } from "./shell.js";
-import { marks as marksOf, samples } from "./legend.js";
+import { samples } from "./legend.js";
 
 /** @import { Texts } from "../../types/page.d.ts" */
 
@@ -20,10 +20,10 @@ export async function about(figure) {
 
 /** Opens the view or the verdict that the address names, and keeps the open verdict in the address. */
 function remember(figure) {
-  const { stage, panel, entry } = figure;
+  const { stage, panel } = figure;
   const named = currentPanel();
   if (named === "present") figure.later("present");
-  const view = entry.views.findIndex(({ id }) => id === named);
+  const view = stage.tabs.indexOf(named) ?? -1;
   if (view >= 0) {
     stage.look(view);
     // From now on, the query names the view.
@@ -76,10 +76,9 @@ class Legend {
     if (!figure.player) return;
     if (!this.el.open) return;
     const signs = [...figure.call("signs")];
-    const marks = marksOf(figure);
-    const known = `${signs}/${marks.map((mark) => mark.textContent)}/${dark(figure.themed)}`;
+    const known = `${signs}/${dark(figure.themed)}`;
     if (known === this.known) return;
     this.known = known;
-    this.items.replaceChildren(...samples(figure, signs, this.signs), ...marks);
+    this.items.replaceChildren(...samples(figure, signs, this.signs));
   }
 }

@@ -17,7 +17,7 @@ export const search = (link) => (link.includes("?") ? link.slice(link.indexOf("?
 export function permalink(figure, here) {
   const link = figure.call("permalink", here);
   if (!here) return link;
-  return link + figure.stage.viewKeys() + (figure.asked ? `&why=${figure.asked.question}` : "");
+  return link + figure.stage.viewKeys() + (figure.asked?.question ? `&why=${figure.asked.question}` : "");
 }
 
 /**

@@ -46,7 +46,7 @@ export class Stage {
     this.loop = s("polyline", {});
     this.overlay = s("svg", { class: "loop", "aria-hidden": "true" }, this.loop);
     this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, this.tip);
-    this.tabs = new Tabs(figure.entry.views, (view) => this.look(view));
+    this.tabs = new Tabs(figure.entry, (view) => this.openTab(view));
     this.part = button("Draw a partition", () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
     this.part.hidden = figure.entry.gesture !== "loop";
@@ -108,10 +108,24 @@ export class Stage {
     this.look(this.tabs.indexOf(id) ?? 0);
   }
 
+  /** True if the picture does not depend on the playhead. */
+  get isTimeless() {
+    const { still, views } = this.figure.entry;
+    return still || Boolean(views[this.view]?.timeless);
+  }
+
+  /** @param {number} view the index of the view whose tab the reader has selected */
+  openTab(view) {
+    this.look(view);
+    if (this.isTimeless) this.figure.pause();
+    this.figure.guide.describeView();
+  }
+
   /** @param {number} view the index of the view to show */
   look(view) {
     this.point(null);
     this.view = view;
+    this.figure.transport.setTimeless(this.isTimeless);
     this.frame();
     this.figure.loop.reportSoon();
     this.onLook?.(view);

@@ -82,8 +82,13 @@ export function perform(figure, { kind, code }) {
   figure.notes?.edits.made(before, Boolean(issue));
   if (issue) figure.status(issue.message);
   else if (intervention && kind !== "sample") figure.status(`${figure.says(now)}: ${intervention.label}`);
+  if (figure.stage.isTimeless) return;
   // A run that counts steps plays the steps that the action has added.
-  if (figure.entry.clock && figure.call("end") > now) autoplay(figure);
+  if (figure.entry.clock) return void (figure.call("end") > now && autoplay(figure));
+  if (now >= figure.call("end")) return;
+  if (kind === "intervene") figure.narrator.playTo(() => figure.call("consequence", now));
+  // Settings that bring their own scenario have returned the playhead to the start.
+  else if (kind === "set" && now === 0 && /(^|&)ev=/.test(code)) figure.narrator.playTo(() => figure.call("representative_time"));
 }
 
 /**

@@ -10,6 +10,7 @@ import { Guide } from "./guide.js";
 import { Highlights } from "./highlights.js";
 import { Loop } from "./loop.js";
 import { later } from "./modules.js";
+import { Narrator } from "./narrator.js";
 import { Notice } from "./notice.js";
 import { Panel } from "./panel.js";
 import { Playback } from "./playback.js";
@@ -48,6 +49,7 @@ export class Figure extends EventTarget {
     isComputing: () => this.working,
   });
   voice = new Voice(this);
+  narrator = new Narrator(this);
   loop = new Loop(this);
   notice = new Notice();
   results = new Results(this);
@@ -59,7 +61,7 @@ export class Figure extends EventTarget {
   #plain = "";
   #openedPlain = "";
   #touched = false;
-  /** @type {import("../panels/why.js").Answer | null} */
+  /** @type {{ question: string, close: () => void } | null} `question` is empty if links do not record the answer */
   #asked = null;
   /** @type {import("./notes.js").Notes | null} */
   #notes = null;
@@ -98,8 +100,10 @@ export class Figure extends EventTarget {
     this.controls = new Controls(this);
     this.transport = new Transport(this);
     this.guide = new Guide(this);
-    this.transport.el.hidden = this.entry.still;
+    this.stage.area.append(this.narrator.subtitle);
+    this.stage.tabs.el.after(this.transport.nearPlay);
     this.stage.pin.append(this.guide.el);
+    if (page) this.voice.el.dataset.hint = this.entry.hint;
     /** The folded parts of the side panel. */
     this.sections = h("div.sections", {}, section("More settings", this.stage.tools, this.controls.more), this.panel.el);
     this.side = h("div.side", {}, this.panel.headline.el, this.panel.estimate, this.controls.el, this.stage.deeds, this.sections);
@@ -268,9 +272,11 @@ export class Figure extends EventTarget {
   #start(link) {
     this.#opened = link;
     const query = new URLSearchParams(link.split("?")[1]);
+    this.stage.restore(query);
+    this.narrator.release();
     this.playback.open({
       autoplay: this.call("plays"),
-      reducedMotion: this.still,
+      reducedMotion: this.still || this.stage.isTimeless,
       linkedTime: this.call("has_moment") ? Math.round(Number(query.get("t")) * 1e6) : null,
       explicit: query.has("play") || query.has("why"),
     });
@@ -279,7 +285,6 @@ export class Figure extends EventTarget {
     this.asked?.close();
     if (query.has("why")) this.later("why", query.get("why"));
     this.voice.hush();
-    this.stage.restore(query);
     this.controls.show(this.call("values"));
     this.notes?.showDeeds(this.call("interventions"));
     this.notice.showIssues(this.call("issues"), true);
@@ -349,7 +354,7 @@ export class Figure extends EventTarget {
   /** The link to this run; with the moment, also to the question that is answered. */
   link(moment) {
     const link = this.call("link", moment);
-    return link && moment && this.asked ? `${link}&why=${this.asked.question}` : link;
+    return link && moment && this.asked?.question ? `${link}&why=${this.asked.question}` : link;
   }
 
   /** The absolute address of a link. */
@@ -366,11 +371,13 @@ export class Figure extends EventTarget {
   // What a reader can do.
 
   toggle() {
+    this.#takeOver();
     this.playback.toggle();
     this.loop.followPlayback();
   }
 
   pause() {
+    this.narrator.release();
     this.playback.pause();
     this.loop.reportSoon();
   }
@@ -383,16 +390,24 @@ export class Figure extends EventTarget {
   }
 
   seek(time) {
+    this.#takeOver();
     this.playback.seek(clamp(time, 0, this.call("end")));
     this.loop.followPlayback();
   }
 
   step(forward) {
+    this.#takeOver();
     this.playback.beginStep();
     this.loop.reportSoon();
     this.call("step", forward);
-    this.voice.last = 0;
+    this.voice.reportStep();
     this.changed();
+  }
+
+  /** Records that the reader moves the playhead, so that the caption narrates it. */
+  #takeOver() {
+    this.narrator.release();
+    this.guide.startNarrating();
   }
 
   /** Sets a parameter; the issue there is with it, or null. The playhead stays where it is. */

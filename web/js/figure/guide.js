@@ -1,9 +1,10 @@
 // The caption under the picture, and the guide that leads through the steps of an example.
 
+import { Commentary } from "./commentary.js";
 import { button, h, show, text } from "./dom.js";
 
-/** The approximate time, in seconds, that playback takes from one step to the next. */
-const STEP_SECONDS = 2.5;
+/** The longest time that playback takes from one step to the next, in milliseconds. */
+const STEP_DURATION = 3500;
 
 /** The index of an example's opening moment. Its guided steps follow. */
 const OPENING = 0;
@@ -38,6 +39,7 @@ export class Guide {
   #storyFragment = "";
   /** The caption for a run whose settings have changed the lesson, or "". */
   #explanation = "";
+  #commentary = new Commentary();
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -82,7 +84,7 @@ export class Guide {
 
   /** True if playback is paused at a step. */
   get waits() {
-    return this.guiding && !this.figure.playing;
+    return this.guiding && !this.figure.playing && this.figure.moment >= (this.step?.at ?? 0);
   }
 
   /**
@@ -101,6 +103,7 @@ export class Guide {
     this.active = Boolean(exact);
     this.predictions = [];
     this.task = null;
+    this.#commentary.setSubject(this.figure.playing ? "playhead" : "run");
     if (exact && this.index === OPENING && !touched) playback.startPreview();
     if (this.example && !exact && playback.isDefaultMoment) this.goTo(OPENING, true);
     else this.render();
@@ -136,9 +139,36 @@ export class Guide {
     if (!this.step && !this.task) this.render();
   }
 
+  /** @param {string} sentence the narration at the playhead, which is shown while no step or task is */
+  narrate(sentence) {
+    const { figure } = this;
+    if (!this.#commentary.follow(figure, sentence) || this.guiding || this.task) return;
+    // The caption keeps its height, so that the controls below it stay in place.
+    if (this.#commentary.isNarrating) this.el.style.minHeight ||= `${this.el.offsetHeight}px`;
+    this.render();
+    // An embedded figure may hide its caption.
+    if (this.#commentary.isNarrating && !figure.page && !this.el.offsetParent) figure.voice.say(sentence);
+  }
+
+  /** Makes the caption narrate the playhead, because the reader has moved it. */
+  startNarrating() {
+    this.#commentary.setSubject("playhead");
+  }
+
+  /** Makes the caption describe the view whose tab the reader has opened. */
+  describeView() {
+    this.#commentary.setSubject("view");
+  }
+
+  /** Returns to the example's opening moment. */
+  showOpening() {
+    this.goTo(OPENING, true);
+  }
+
   /** Pauses the guide, because the reader has changed the run or asked for something else. */
   suspend() {
     this.active = false;
+    this.#commentary.setSubject("run");
     this.render();
   }
 
@@ -186,6 +216,8 @@ export class Guide {
     this.index = index;
     this.active = true;
     this.task = null;
+    this.#commentary.setSubject("run");
+    this.el.style.minHeight = "";
     this.render();
   }
 
@@ -197,16 +229,33 @@ export class Guide {
     const following = this.example?.steps[this.index + 1];
     if (!following) return this.example?.isStory ? this.start() : this.finish();
     if (figure.still || figure.playing || !this.following) return this.goTo(this.index + 1);
-    figure.stage.lookAt(following.view);
-    figure.highlights.set("guide", []);
-    figure.transport.setSpeed((following.at - step.at) / STEP_SECONDS / 1e6);
-    figure.toggle();
+    this.#playStep(this.index + 1, following);
+  }
+
+  /**
+   * Shows a step's sentence, and then plays the run up to the step's moment.
+   * @param {number} index
+   * @param {Step} step
+   */
+  #playStep(index, { view, at }) {
+    const { figure } = this;
+    figure.stage.lookAt(view);
+    if (figure.stage.isTimeless || figure.moment >= at) return this.goTo(index);
+    figure.playback.play();
+    figure.playback.pauseAt(at, STEP_DURATION);
+    figure.loop.followPlayback();
+    this.enter(index);
   }
 
   /** Starts the guide of the open example, or else of the diagram's first example. */
   start() {
     if (!this.example?.steps[OPENING + 1]) [this.example] = this.figure.examples;
-    this.goTo(OPENING + 1);
+    const first = this.example?.steps[OPENING + 1];
+    // A story opens on its first step, which must therefore be a still picture.
+    if (!first || this.example?.isStory || this.figure.still) return this.goTo(OPENING + 1);
+    this.active = false;
+    this.showMoment(first.link, 0);
+    this.#playStep(OPENING + 1, first);
   }
 
   /** @returns {Step | undefined} the next step, if playback of the current run reaches it */
@@ -232,9 +281,10 @@ export class Guide {
   followPlayhead(now) {
     const { index: before, example } = this;
     if (!this.guiding || !example) return;
-    while (this.following && this.following.at <= now) this.index++;
+    // A step's sentence describes the events that lead up to its moment.
+    while (this.following && example.steps[this.index].at < now) this.index++;
     /** @param {Step} earlier @param {Step} current */
-    const isEarlier = (earlier, current) => now < current.at && earlier.link === current.link && earlier.at < current.at;
+    const isEarlier = (earlier, current) => now < earlier.at && earlier.link === current.link && earlier.at < current.at;
     while (this.index > OPENING + 1 && isEarlier(example.steps[this.index - 1], example.steps[this.index])) this.index--;
     if (this.index === before) return;
     const reached = this.index;
@@ -311,7 +361,7 @@ export class Guide {
     const ending = isStory ? "Start again" : "Try it yourself";
     const label = index === last ? ending : index === OPENING ? "Start the guide" : "Next";
     this.fill({
-      words: caption,
+      words: (index === OPENING && this.#commentary.replacingOpening) || caption,
       asked: asking?.text,
       count: this.index === OPENING ? "" : `${this.index} of ${last}`,
       label: asking ? "" : label,
@@ -342,10 +392,11 @@ export class Guide {
   renderIdle() {
     const { examples, entry, caption } = this.figure;
     const label = this.index > OPENING ? "Resume the guide" : "Start the guide";
-    if (this.#explanation) this.fill({ words: this.#explanation, label });
-    else if (this.index > OPENING) this.fill({ words: `The guide is paused. ${entry.hint}`, label });
-    else if (!examples.length) this.fill({ words: caption || entry.hint, label, pending: true });
-    else this.fill({ words: entry.hint, label });
+    const paused = this.index > OPENING ? `The guide is paused. ${entry.hint}` : "";
+    // The opening's caption is known before the examples have arrived.
+    const early = examples.length ? "" : caption;
+    const words = this.#commentary.besides(this.#explanation || paused || early) || entry.hint;
+    this.fill({ words, label, pending: !examples.length && !this.#explanation });
   }
 
   /**
@@ -353,6 +404,8 @@ export class Guide {
    * @param {{ words: string, asked?: string, count?: string, label?: string, pending?: boolean }} texts
    */
   fill({ words, asked = "", count = "", label = "", pending = false }) {
+    // A screen reader hears the sentences of playback, but not those that a drag of the time slider passes.
+    this.words.ariaLive = this.figure.transport.range.matches(":active") ? "off" : "polite";
     text(this.words, words);
     text(this.asked, asked);
     text(this.count, count);

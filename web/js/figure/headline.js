@@ -13,9 +13,10 @@ export class HeadlineBox {
 
   /** @type {Cure | undefined} */
   #cure;
+  #hasReason = false;
 
   /**
-   * @param {(verdict: string) => void} explain opens the explanation of a verdict
+   * @param {(verdict: string | undefined) => void} explain explains the result, given the id of its verdict
    * @param {(cure: Cure) => void} apply changes the settings as a cure says
    */
   constructor(explain, apply) {
@@ -24,7 +25,7 @@ export class HeadlineBox {
     this.symbol = h("i", { "aria-hidden": "true" });
     this.title = h("b");
     this.sentence = h("span");
-    this.why = button("Why?", () => this.verdict && explain(this.verdict), null, "button.link");
+    this.why = button("Why?", () => explain(this.verdict), null, "button.link");
     this.why.hidden = true;
     this.el = h(
       "div.headline",
@@ -53,6 +54,12 @@ export class HeadlineBox {
     text(this.symbol, SYMBOLS[tone]);
     text(this.title, title);
     text(this.sentence, sentence);
-    show(this.why, Boolean(verdict));
+    this.offerReason(this.#hasReason);
+  }
+
+  /** @param {boolean} hasReason true if the result has a plain explanation, even without a verdict */
+  offerReason(hasReason) {
+    this.#hasReason = hasReason;
+    show(this.why, hasReason || Boolean(this.verdict));
   }
 }

@@ -59,6 +59,7 @@ export class Loop {
   restart() {
     this.#computing = true;
     this.#slice = SLICE;
+    this.#figure.narrator.invalidate();
     if (this.#workers === "idle" && this.#figure.call("share", new Float32Array(), 1)?.length) this.#startWorkers();
     this.#reported = 0;
     this.repaint();
@@ -133,7 +134,6 @@ export class Loop {
     if (due || !(playback.isPlaying || this.#computing)) this.#report((shared.told = time));
     if (playback.isPlaying || this.#computing || playback.isSeeking || this.#dirty) return this.wake();
     this.#last = 0;
-    if (figure.voice.unsaid) setTimeout(() => this.wake(), figure.voice.wait(time));
   }
 
   /** Computes ahead in a frame for what is left of so many milliseconds, in slices of two at most. */

@@ -35,7 +35,7 @@ export class Notes {
     this.kept = `bivalent-done-${figure.entry.id}`;
     this.deeds = h("ol.deeds");
     this.beside = h("a", {}, "Compare with the run without interventions");
-    this.mine = section("Your interventions", this.deeds, h("p", {}, this.beside));
+    this.mine = fold("Your interventions", this.deeds, h("p", {}, this.beside));
     this.mine.hidden = true;
     this.table = h("table");
     this.alternative = h(
@@ -45,9 +45,11 @@ export class Notes {
       h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "The picture as a table" }, this.table),
     );
     this.alternative.addEventListener("toggle", () => this.showAlternative());
-    this.first = h("div", {}, this.mine);
+    this.first = h("div");
     this.second = h("div");
-    this.el = h("div.notes", {}, this.first, this.second, this.alternative);
+    /** The buttons that open the page's tools. */
+    this.tools = h("section.presets");
+    this.el = h("div.notes", {}, this.first, this.second, this.mine, this.alternative);
     if (figure.entry.samples) figure.later("samples");
     /** @type {any} */
     const keyed = figure.page ? document : figure.root;
@@ -64,13 +66,13 @@ export class Notes {
     this.causal.push(...causal);
     const done = new Set((stored.get(this.kept) ?? "").split(" "));
     this.tasks = tasks.map((task) => this.task(task, done.has(task.id)));
-    this.first.prepend(this.makeTasks(), this.makeExamples());
-    this.second.prepend(section("Think about it", h("p.serif.question", {}, prompt)));
+    this.first.prepend(this.makeTasks());
+    this.second.prepend(this.makeExamples(), section("Think about it", h("p.serif.question", {}, prompt)));
     this.count();
     if (!this.figure.page) return;
     if (search) this.makeSearch(search);
-    this.first.append(new Feed(this.figure).el);
     this.addTexts(texts);
+    this.mine.after(new Feed(this.figure).el, fold("Tools: stories, sweeps and counterexamples", this.tools));
   }
 
   /** The choice that shows a target's causal past, if it has one: messages, operations, processes and verdicts do. */
@@ -209,17 +211,11 @@ export class Notes {
         h("p", {}, h("small", {}, "Correction: "), right),
         h("p.source", {}, source),
       );
-    const add = (title, items) => {
-      if (!items.length) return;
-      const el = section(title, h("ul", {}, ...items));
-      el.className = "errata";
-      this.alternative.before(el);
-    };
-    add("Common misconceptions", errata.map(erratum));
-    add(
-      "Simplifications",
-      simplified.map((words) => h("li.serif", {}, h("p", {}, words))),
-    );
+    const misconceptions = section("Common misconceptions", h("ul", {}, ...errata.map(erratum)));
+    const simplifications = fold("Simplifications", h("ul", {}, ...simplified.map((words) => h("li.serif", {}, h("p", {}, words)))));
+    for (const el of [misconceptions, simplifications]) el.classList.add("errata");
+    if (errata.length) this.mine.before(misconceptions);
+    if (simplified.length) this.alternative.before(simplifications);
   }
 
   /**
@@ -285,19 +281,19 @@ class Feed {
     this.lines = h("ol");
     this.all = h("input", { type: "checkbox", onchange: () => this.show() });
     this.none = h("p", {}, "No events yet. Play the run, or step through it.");
-    this.el = h(
-      "section.feed",
-      {},
-      h("h2", {}, "Event log"),
+    this.el = fold(
+      "Event log",
       h("label.check", {}, this.all, " Show routine events"),
       h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "Event log" }, this.none, this.lines),
     );
+    this.el.classList.add("feed");
+    this.el.addEventListener("toggle", () => this.show());
     figure.addEventListener("report", () => this.show());
-    this.show();
   }
 
   show() {
     const { figure } = this;
+    if (!this.el.open) return;
     const shown = figure.voice.feed.filter(({ minor }) => this.all.checked || !minor);
     // Where all that happened is minor, it is all there is to tell.
     const lines = (shown.length ? shown : figure.voice.feed).slice(-LINES).reverse();
@@ -322,3 +318,6 @@ class Feed {
 }
 
 const section = (title, ...content) => h("section", {}, h("h2", {}, title), ...content);
+
+/** @param {string} title @param {...Node} content @returns {HTMLDetailsElement} a part that is closed at first */
+const fold = (title, ...content) => h("details.fold", {}, h("summary", {}, title), ...content);

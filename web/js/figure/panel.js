@@ -3,6 +3,7 @@
 import { adjustParameter } from "./changes.js";
 import { button, h, list, reveal, section, show, text } from "./dom.js";
 import { HeadlineBox } from "./headline.js";
+import { explainResult } from "./reason.js";
 
 export const SIGNS = { holds: "✓", violated: "✕", unknown: "?" };
 /** A verdict is shown this much after it turned, in microseconds, so that what turned it is in sight. */
@@ -22,7 +23,7 @@ export class Panel {
     this.chips = h("div.chips", { role: "group", "aria-label": "Verdicts" });
     this.metrics = h("tbody");
     this.headline = new HeadlineBox(
-      (id) => this.openVerdict(id),
+      (id) => explainResult(figure, id),
       ({ settings }) => settings.forEach(([id, value]) => adjustParameter(figure, id, value)),
     );
     /** The measure of the sliders' curves at the present settings. `curves.js` fills it. */

@@ -2,6 +2,11 @@
 // the page or changes the run: loop.js calls `advance` in each frame and shows the result.
 // Times are virtual microseconds.
 
+import { Pace } from "./pace.js";
+
+/** The speed at which automatic playback starts while the pace is still unknown. */
+const PROVISIONAL_SPEED = 0.1;
+
 /**
  * A read-only view of the run.
  * @typedef {object} Run
@@ -60,7 +65,11 @@ export class Playback {
   #linkedTime = null;
   /** @type {{ target: number, end: number } | null} the last seek, if the run ended before its target */
   #shortened = null;
-  #speed = 0.1;
+  /** @type {number | null} */
+  #speed = null;
+  #pace = new Pace([]);
+  /** @type {{ time: number, duration: number } | null} the pause that ends this playing, and the longest time until then */
+  #pause = null;
 
   /** @param {Run} run */
   constructor(run) {
@@ -113,14 +122,28 @@ export class Playback {
     return this.#shownTime;
   }
 
-  /** Virtual seconds per second. */
+  /** Virtual seconds per second, or null for the automatic speed. */
   get speed() {
     return this.#speed;
   }
 
-  /** @param {number} speed virtual seconds per second */
+  /** @param {number | null} speed virtual seconds per second, or null for the automatic speed */
   setSpeed(speed) {
     this.#speed = speed;
+  }
+
+  /** @param {[number, number][]} points the pace of the run's narration, which the automatic speed follows */
+  setPace(points) {
+    this.#pace = new Pace(points);
+  }
+
+  /**
+   * Makes the current playing pause at a time. A pause or a seek cancels it.
+   * @param {number} time
+   * @param {number} [duration] the longest time until the pause at the automatic speed, in milliseconds
+   */
+  pauseAt(time, duration = Infinity) {
+    if (this.isPlaying) this.#pause = { time: Math.max(time, this.#position), duration };
   }
 
   /**
@@ -137,7 +160,7 @@ export class Playback {
     this.#awaited = isLinked ? "linked" : autoplay && reducedMotion ? "representative" : "nothing";
     this.#origin = isLinked || explicit ? "chosen" : "default";
     this.#linkedTime = linkedTime;
-    this.#target = this.#shownTime = this.#shortened = null;
+    this.#target = this.#shownTime = this.#shortened = this.#pause = null;
     this.#position = this.#run.now();
   }
 
@@ -148,6 +171,11 @@ export class Playback {
       return this.pause();
     }
     if (this.isPreview || this.moment >= this.#run.end()) this.seek(0);
+    this.play();
+  }
+
+  /** Plays from the current moment. */
+  play() {
     this.#markChosen();
     this.#position = this.moment;
     this.#motion = "playing";
@@ -155,6 +183,7 @@ export class Playback {
 
   pause() {
     this.#motion = "paused";
+    this.#pause = null;
   }
 
   /**
@@ -164,6 +193,7 @@ export class Playback {
   seek(time) {
     this.#awaited = "nothing";
     this.#origin = "chosen";
+    this.#pause = null;
     this.#position = this.#target = time;
   }
 
@@ -214,7 +244,8 @@ export class Playback {
   advance(elapsed, stop = null) {
     if (this.awaitsLinkedMoment && !this.#run.isComputing()) this.#awaited = "nothing";
     if (this.#target != null) return this.#approach(this.#target);
-    if (this.isPlaying && elapsed && !this.awaitsLinkedMoment) return this.#play(elapsed, stop ?? Infinity);
+    if (this.isPlaying && elapsed && !this.awaitsLinkedMoment)
+      return this.#play(elapsed, Math.min(stop ?? Infinity, this.#pause?.time ?? Infinity));
     return { time: this.#run.now(), cause: "run", stopped: false };
   }
 
@@ -236,14 +267,31 @@ export class Playback {
   /** @param {number} elapsed @param {number} stop @returns {Advance} */
   #play(elapsed, stop) {
     const computed = this.#run.computed();
-    this.#position = Math.min(this.#position + elapsed * 1000 * this.#speed, computed, stop);
+    const [from, to] = [this.#position, this.#positionAfter(elapsed)];
+    this.#position = Math.min(to, computed, stop);
     // Round times make short links. Slow playback needs finer ones to stay smooth.
-    const resolution = this.#speed >= 0.2 ? 1000 : this.#speed >= 0.02 ? 100 : 10;
-    const rounded = Math.min(Math.round(this.#position / resolution) * resolution, computed);
+    const speed = this.#speed ?? (to - from) / elapsed / 1000;
+    const resolution = speed >= 0.2 ? 1000 : speed >= 0.02 ? 100 : 10;
+    // A sentence starts where the automatic speed changes, so the rounding must stay on this side of that time.
+    const rounded =
+      this.#speed == null
+        ? Math.max(Math.floor(this.#position / resolution) * resolution, this.#pace.lastChange(this.#position), Math.floor(from))
+        : Math.min(Math.round(this.#position / resolution) * resolution, computed);
     const atStop = Math.max(this.#position, rounded) >= stop;
     const stopped = atStop || (!this.#run.isComputing() && this.#position >= this.#run.end());
     if (stopped) this.pause();
     return { time: atStop ? stop : rounded, cause: "play", stopped };
+  }
+
+  /** @param {number} elapsed the real time since the last frame, in milliseconds */
+  #positionAfter(elapsed) {
+    const [pace, pause] = [this.#pace, this.#pause];
+    if (this.#speed != null || !pace.covers(this.#position)) return this.#position + elapsed * 1000 * (this.#speed ?? PROVISIONAL_SPEED);
+    const watched = pace.elapsedAt(this.#position);
+    if (!pause) return pace.timeAfter(watched + elapsed);
+    const haste = Math.max(1, (pace.elapsedAt(pause.time) - watched) / Math.max(pause.duration, elapsed));
+    pause.duration -= elapsed;
+    return pause.duration > 0 ? pace.timeAfter(watched + elapsed * haste) : pause.time;
   }
 
   /** Records that the reader has taken over, so that no preview may move the playhead later. */

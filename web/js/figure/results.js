@@ -41,17 +41,17 @@ export class Results {
       panel.show(report);
       this.#report = report;
       this.#explain(report);
-      transport.showMarks(report.marks);
+      transport.moments.showPartitions(report.marks);
       figure.changed();
     }
     if (figure.touched) notes?.showTasks(this.#report.tasks);
-    transport.showComputed(figure.call("computed"));
+    transport.moments.showComputed(figure.call("computed"));
     const hits = figure.call("hits");
     if (hits) stage.showHits(hits);
     stage.showActs();
-    // A preview jumps over the events, so it does not narrate them.
-    if (figure.playback.isPreview) voice.say("", 0);
-    else voice.speak(time);
+    voice.hear();
+    figure.narrator.update(time);
+    if (!figure.playing) panel.headline.offerReason(Boolean(figure.call("reason")));
     if (!figure.playing) notes?.showAlternative();
     figure.dispatchEvent(new Event("report"));
     figure.addressBar?.follow();

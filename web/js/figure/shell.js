@@ -9,4 +9,3 @@ export * from "./fragment.js";
 export { later, module } from "./modules.js";
 export { SIGNS, WORDS } from "./panel.js";
 export { dark, themeButton } from "./theme.js";
-export { GLYPHS } from "./transport.js";

@@ -8,14 +8,16 @@ export const ALL_VIEWS = -1;
 /** The id of that layout in links and attributes. */
 const ALL_ID = "all";
 
-/** @import { View } from "../../types/page.d.ts" */
+/** @import { Schema } from "../../types/page.d.ts" */
 
 export class Tabs {
   /**
-   * @param {View[]} views
+   * @param {Pick<Schema, "views" | "retired">} diagram
    * @param {(view: number) => void} choose called with the index of the view that the reader selects
    */
-  constructor(views, choose) {
+  constructor({ views, retired }, choose) {
+    /** The ids of former views, with the ids of the views that they open. */
+    this.retired = new Map(retired);
     this.views = views;
     /** @param {string} label @param {number} view @returns {HTMLButtonElement & { view: number }} */
     const tab = (label, view) => Object.assign(h("button", { type: "button", role: "tab", onclick: () => choose(view) }, label), { view });
@@ -32,8 +34,13 @@ export class Tabs {
    */
   indexOf(id) {
     if (id === ALL_ID) return ALL_VIEWS;
-    const index = this.views.findIndex((view) => view.id === id);
+    const index = this.views.findIndex((view) => view.id === (this.retired.get(id ?? "") ?? id));
     return index < 0 ? undefined : index;
+  }
+
+  /** The ids of all tabs. */
+  get ids() {
+    return [...this.views.map(({ id }) => id), ALL_ID];
   }
 
   /** @param {number} view */

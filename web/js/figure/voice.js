@@ -1,10 +1,8 @@
-// What a figure says of its run: the feed of what has happened up to the playhead, and of it a line at a time.
+// A figure's event log up to the playhead, and its status line.
 
 import { h, text } from "./dom.js";
 
-/** Milliseconds a line stands at least. */
-const LINE = 2000;
-/** The lines of the feed that are kept. */
+/** The number of log lines that are kept. */
 const FEED = 400;
 
 /** @import { FeedLine } from "../../types/page.d.ts" */
@@ -12,10 +10,6 @@ const FEED = 400;
 export class Voice {
   /** @type {FeedLine[]} oldest first */
   feed = [];
-  /** @type {FeedLine | null} the last that is not said yet */
-  unsaid = null;
-  /** When the line that stands was said. */
-  last = 0;
 
   /** @param {import("./figure.js").Figure} figure */
   constructor(figure) {
@@ -23,45 +17,35 @@ export class Voice {
     this.el = h("p.say", { role: "status" });
   }
 
-  /** Takes what has happened since into the feed. */
+  /** Adds the lines since the last call to the log, and returns them. */
   hear() {
     const lines = this.figure.call("say") ?? [];
-    if (!lines.length) return;
-    this.feed = [...this.feed, ...lines].slice(-FEED);
-    this.unsaid = lines.findLast(({ minor }) => !minor) ?? lines.at(-1) ?? null;
+    if (lines.length) this.feed = [...this.feed, ...lines].slice(-FEED);
+    return lines;
   }
 
-  /** Says at a readable pace what has happened: of what came in between, the last that counts. */
-  speak(time) {
-    this.hear();
-    if (!this.unsaid || this.wait(time) > 0) return;
-    const { at, words } = this.unsaid;
-    this.say(this.figure.entry.clock ? words : `${this.figure.says(at)}: ${words}`, time);
+  /** Shows the event that a single step has reached. A notable event takes precedence over a routine one. */
+  reportStep() {
+    const added = this.hear();
+    this.back(this.figure.call("now"));
+    const lines = added.length ? added : this.feed;
+    const line = lines.findLast(({ minor }) => !minor) ?? lines.at(-1);
+    this.say(!line ? "" : this.figure.entry.clock ? line.words : `${this.figure.says(line.at)}: ${line.words}`);
   }
 
-  /** Milliseconds from a time until the next line may be said. */
-  wait(time) {
-    return this.last && this.last + LINE - time;
-  }
-
-  /** Says something now. */
-  say(words, time = performance.now()) {
-    this.unsaid = null;
-    this.last = time;
+  /** @param {string} words the new text of the status line */
+  say(words) {
     text(this.el, words);
   }
 
-  /** Goes back with the playhead to where less had happened. */
+  /** @param {number} to the time to which the playhead has gone back */
   back(to) {
     this.feed = this.feed.filter(({ at }) => at <= to);
-    this.unsaid = this.feed.findLast(({ minor }) => !minor) ?? this.feed.at(-1) ?? null;
-    this.last = 0;
-    text(this.el, "");
   }
 
-  /** Forgets what was told of another run. */
+  /** Forgets the log and the status of another run. */
   hush() {
     this.feed = [];
-    this.say("", 0);
+    this.say("");
   }
 }

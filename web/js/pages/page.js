@@ -1,6 +1,7 @@
 // A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
 
 import { button, currentPanel, Figure, h, later, module, same, stored, STORY, themeButton, trusted, withData } from "../figure/shell.js";
+import { playInLoop } from "./attract.js";
 import { site } from "../site/addresses.js";
 import { isSupportedBrowser } from "../site/support.js";
 
@@ -61,6 +62,7 @@ function followStoryLinks(figure) {
 /** Offers the panels that stand below a figure, and leads on from there. */
 function below(figure) {
   leadOn(figure);
+  if (!page) playInLoop(figure);
   if (page) offers(figure, "Make a story", "editor");
   if (page && figure.entry?.specs.some(({ kind }) => kind === "seed")) {
     offers(figure, "Sweep over many runs", "sweep");
@@ -91,9 +93,11 @@ function missing(error) {
 /** Offers a panel below the figure: that of the module `name`. */
 function offers(figure, label, name) {
   const open = button(label, () => figure.later(name, open));
-  figure.notes.second.append(h("section", {}, open));
+  figure.notes.tools.append(open);
   // A link may lead to a panel, and say what it is to do.
-  if (currentPanel().split("?")[0] === name) open.click();
+  if (currentPanel().split("?")[0] !== name) return;
+  open.closest("details").open = true;
+  open.click();
 }
 
 function controls(figure) {

@@ -5,8 +5,8 @@ import { button, h, stored } from "../figure/dom.js";
 import { later } from "../figure/modules.js";
 
 const STORAGE_KEY = "bivalent-predictions";
-/** The approximate time that a run takes to play. */
-const PLAYBACK_SECONDS = 8;
+/** The longest time that a run takes to play, in milliseconds. */
+const PLAYBACK_DURATION = 20_000;
 
 /** The reader's predictions, which map the id of a step to the index of the chosen answer. */
 export const predictions = {
@@ -102,9 +102,9 @@ class TourStep {
       if (!end || figure.call("computed") < end) return;
       figure.removeEventListener("report", computed);
       figure.addEventListener("report", ended);
-      figure.transport.setSpeed(end / 1e6 / PLAYBACK_SECONDS);
-      if (figure.still) figure.seek(end);
+      if (figure.still || figure.stage.isTimeless) figure.seek(end);
       else if (!figure.playing && figure.moment < end) figure.toggle();
+      figure.playback.pauseAt(end, PLAYBACK_DURATION);
       ended();
     };
     figure.addEventListener("report", computed);

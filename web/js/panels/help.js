@@ -1,6 +1,6 @@
 // The help: what the signs of the picture mean, and what keys do.
 
-import { marks as marksOf, samples } from "../figure/legend.js";
+import { samples } from "../figure/legend.js";
 import { acts } from "../figure/keys.js";
 import { openDialog } from "../figure/menu.js";
 import { h, stored } from "../figure/shell.js";
@@ -9,8 +9,7 @@ import { h, stored } from "../figure/shell.js";
 export async function help(figure) {
   const { legend: names } = await figure.texts;
   const signs = samples(figure, [...names.keys()], names);
-  const marks = marksOf(figure);
-  const legend = h("div.legend", {}, ...part("Symbols in the picture", signs), ...part("Marks above the time slider", marks));
+  const legend = h("div.legend", {}, ...part("Symbols in the picture", signs));
   const keyboard = [keyTable([...keys(figure), ["?", "Open this help"]]), keySwitch(figure)];
   return openDialog(document.body, "Legend and keyboard shortcuts", legend, ...keyboard);
 }
@@ -26,7 +25,7 @@ const keys = (figure) => [
   ["Home End", "Go to the start or the end of the run"],
   ["[ ]", "Play slower or faster"],
   ["Ctrl Z", "Undo a change made in the picture"],
-  [", .", "Go to the previous or next mark on the time slider"],
+  [", .", "Go to the previous or next named moment"],
   ...(figure.entry.clock
     ? []
     : [

@@ -83,7 +83,7 @@ export { openLinkedStory as story };
 function resolve(figure, step, warn) {
   const [address, hash = ""] = step.link.split(/(?=#)/);
   const [path, ...queries] = withData(address, hash).split("?");
-  const { id, views } = figure.entry;
+  const { id } = figure.entry;
   const diagram = path.split("/").findLast((part) => part && part !== "index.html") ?? id;
   if (diagram !== id) throw new Error(`a step opens the diagram "${diagram.slice(0, 40)}", but the figure shows "${id}"`);
   if (!linkedNames.has(figure)) linkedNames.set(figure, new URLSearchParams(figure.plain.split("?")[1]).get("names"));
@@ -93,7 +93,7 @@ function resolve(figure, step, warn) {
   const link = player.link(false);
   for (const { message } of player.issues()) warn(message);
   player.free();
-  const ids = [...views.map((view) => view.id), "all"];
-  if (step.view && !ids.includes(step.view)) warn(`The view is unknown. The views are: ${ids.join(", ")}.`);
+  const { tabs } = figure.stage;
+  if (step.view && tabs.indexOf(step.view) == null) warn(`The view is unknown. The views are: ${tabs.ids.join(", ")}.`);
   return { ...step, link };
 }

@@ -1,0 +1,66 @@
+// Chooses between the narration and the description of the view, for a caption that no guided step fills.
+
+/** @import { Figure } from "./figure.js" */
+
+/**
+ * The last thing that the reader has changed, which the caption should therefore be about.
+ * @typedef {"run" | "view" | "playhead"} Subject
+ */
+
+export class Commentary {
+  /** @type {Subject} */
+  #subject = "run";
+  #sentence = "";
+  #description = "";
+  #isTimeless = false;
+  #isMainView = true;
+  #hasLeftOpening = false;
+  /** The view and the subject that `follow` last saw. */
+  #known = "";
+
+  /** @param {Subject} subject */
+  setSubject(subject) {
+    this.#subject = subject;
+    if (subject !== "view") this.#hasLeftOpening = subject === "playhead";
+  }
+
+  /** True if the caption follows the playhead. */
+  get isNarrating() {
+    return this.#subject === "playhead" && !this.#isTimeless;
+  }
+
+  /** The text that replaces the caption of an example's opening, or "" if that caption still fits the picture. */
+  get replacingOpening() {
+    if (this.isNarrating) return this.#sentence;
+    if (this.#subject === "run") return "";
+    return this.#isMainView ? (this.#hasLeftOpening && !this.#isTimeless ? this.#sentence : "") : this.#description;
+  }
+
+  /**
+   * Returns the caption outside an example.
+   * @param {string} remark a remark on the reader's last change of the run, or ""
+   */
+  besides(remark) {
+    if (this.isNarrating) return this.#sentence || remark;
+    if (this.#subject === "view" && this.#description) return this.#description;
+    return remark || (this.#isTimeless ? this.#description : this.#sentence);
+  }
+
+  /**
+   * Reads the figure's state, and returns true if the caption may have to change.
+   * @param {Figure} figure
+   * @param {string} sentence the narration at the playhead
+   */
+  follow({ entry, stage, playing }, sentence) {
+    const isNew = sentence !== this.#sentence;
+    // During playback, a view's description gives way to the next sentence.
+    if (playing && isNew && this.#subject === "view") this.setSubject("playhead");
+    this.#sentence = sentence;
+    this.#description = entry.views[stage.view]?.about ?? "";
+    this.#isTimeless = stage.isTimeless;
+    this.#isMainView = stage.view === 0;
+    const before = this.#known;
+    this.#known = `${stage.view} ${this.#subject}`;
+    return isNew || this.#known !== before;
+  }
+}

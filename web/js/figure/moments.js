@@ -1,0 +1,133 @@
+// The named moments above the time slider, and the shading of the run's partitions.
+
+import { clamp, h, s, show, text } from "./dom.js";
+
+/** Half the width of the slider's thumb, by which the ends of the track are inset. */
+const INSET = 9;
+/** An upper estimate of a character's width in a name, which saves measuring the text. */
+const CHARACTER_WIDTH = 6.6;
+/** The distance between a name and its tick, in CSS pixels. */
+const GAP = 4;
+
+/** @import { Cue, Mark } from "../../types/page.d.ts" */
+
+export class Moments {
+  /** @type {Cue[]} */
+  #cues = [];
+  /** @type {Mark[]} */
+  #marks = [];
+  #computed = 0;
+  #end = 1;
+  /** The width of the track. Reading it from the element would force a layout during a frame. */
+  #width = 0;
+  #paths = { cuts: s("path", { class: "cuts" }), done: s("path", { class: "done" }), ticks: s("path", { class: "ticks" }) };
+  #names = s("g", {});
+  #tip = h("div.tip", { hidden: true });
+
+  /**
+   * @param {HTMLElement} track the element that holds the slider
+   * @param {(time: number) => string} format returns a time as text
+   */
+  constructor(track, format) {
+    track.prepend(s("svg", { class: "marks", "aria-hidden": "true" }, ...Object.values(this.#paths), this.#names));
+    track.append(this.#tip);
+    track.addEventListener("pointermove", ({ clientX }) => this.#hover(clientX - track.getBoundingClientRect().left, format));
+    new ResizeObserver(([{ contentRect }]) => {
+      this.#width = contentRect.width;
+      this.#draw();
+    }).observe(track);
+  }
+
+  /** The named moments, in order of time. */
+  get all() {
+    return this.#cues;
+  }
+
+  /** @param {Cue[]} cues the cues that have a name */
+  show(cues) {
+    this.#cues = cues;
+    this.#draw();
+  }
+
+  /** @param {Mark[]} marks */
+  showPartitions(marks) {
+    this.#marks = marks;
+    this.#drawPartitions();
+  }
+
+  /** @param {number} end the time at the right end of the track */
+  setEnd(end) {
+    this.#end = end;
+    this.#draw();
+  }
+
+  /** @param {number} computed the time up to which the run is computed */
+  showComputed(computed) {
+    if (this.#computed === computed) return;
+    this.#computed = computed;
+    this.#drawComputed();
+  }
+
+  /** @param {number} time */
+  #x(time) {
+    return Math.round(INSET + (clamp(time / this.#end, 0, 1) || 0) * (this.#width - 2 * INSET));
+  }
+
+  #draw() {
+    const ticks = this.#cues.map(({ at }) => this.#x(at));
+    const names = placeNames(ticks, this.#cues, this.#width);
+    this.#paths.ticks.setAttribute("d", ticks.map((x, index) => `M${x} 28V${names[index] == null ? 21 : 3}`).join(""));
+    const label = (/** @type {Cue} */ { name }, /** @type {number} */ index) => {
+      const x = names[index];
+      if (x == null) return [];
+      return s("text", { x, y: 14, "text-anchor": x < ticks[index] ? "end" : "start" }, new Text(name));
+    };
+    this.#names.replaceChildren(...this.#cues.flatMap(label));
+    this.#drawPartitions();
+    this.#drawComputed();
+  }
+
+  #drawComputed() {
+    this.#paths.done.setAttribute("d", `M${INSET} 28H${this.#x(this.#computed)}`);
+  }
+
+  #drawPartitions() {
+    const changes = this.#marks.filter(({ kind }) => kind === "cut" || kind === "heal");
+    const shades = changes.map(({ kind, at }, index) => {
+      const [from, to] = [this.#x(at), this.#x(changes[index + 1]?.at ?? this.#end)];
+      return kind === "cut" ? `M${from} 22H${to}v12H${from}z` : "";
+    });
+    this.#paths.cuts.setAttribute("d", shades.join(""));
+  }
+
+  /** @param {number} x @param {(time: number) => string} format */
+  #hover(x, format) {
+    const near = this.#cues.find(({ at }) => Math.abs(this.#x(at) - x) < 6);
+    show(this.#tip, Boolean(near));
+    if (near) text(this.#tip, `${format(near.at)}: ${near.name}`);
+    this.#tip.style.left = `${x}px`;
+  }
+}
+
+/**
+ * Returns the x coordinate at which each name is anchored, or null if it has no room. A name is right of its
+ * tick, unless it would reach the next tick or the end and has room on the left.
+ * @param {number[]} ticks
+ * @param {{ name: string }[]} cues
+ * @param {number} width
+ * @returns {(number | null)[]}
+ */
+export function placeNames(ticks, cues, width) {
+  let free = 0;
+  return ticks.map((tick, index) => {
+    const length = cues[index].name.length * CHARACTER_WIDTH + 2 * GAP;
+    const fitsLeft = tick - length >= free;
+    if (fitsLeft && tick + length > (ticks[index + 1] ?? width)) {
+      free = tick;
+      return tick - GAP;
+    }
+    if (tick < free || tick + length > width) return null;
+    free = tick + length;
+    return tick + GAP;
+  });
+}

@@ -1,0 +1,79 @@
+// The narration of a figure's run: the sentence at the playhead, and the pace and the pauses that follow from it.
+
+import { h, show, text } from "./dom.js";
+
+/** The shortest time for which a sentence is shown during playback, in milliseconds. */
+const SENTENCE_DURATION = 1500;
+
+/** @import { Cue } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+export class Narrator {
+  #figure;
+  /** @type {Cue[]} */
+  #cues = [];
+  /** True until the narration of the completely computed run is known. */
+  #isStale = true;
+  #sentence = "";
+  /** The time of the frame in which the sentence appeared. */
+  #since = 0;
+  /** @type {(() => number) | null} returns the time at which the effect of the reader's last action is visible */
+  #consequence = null;
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.#figure = figure;
+    /** The sentence over the picture of a small figure, which has no caption. */
+    this.subtitle = h("p.subtitle", { hidden: true });
+  }
+
+  /** Records that the run is new or has changed. */
+  invalidate() {
+    this.#isStale = true;
+  }
+
+  /**
+   * Plays until the effect of an action is visible. With reduced motion, the playhead goes there at once.
+   * @param {() => number} consequence returns that time, as far as the run is computed
+   */
+  playTo(consequence) {
+    const figure = this.#figure;
+    if (figure.playing) return;
+    if (!figure.still) figure.toggle();
+    this.#consequence = consequence;
+  }
+
+  /** Stops following an action, because the reader has taken over. */
+  release() {
+    this.#consequence = null;
+  }
+
+  /** @param {number} time the time of the current frame, in milliseconds */
+  update(time) {
+    const figure = this.#figure;
+    if (this.#isStale) this.#refresh();
+    const sentence = this.#cues.findLast(({ at }) => at <= figure.moment)?.text ?? "";
+    // The automatic speed gives each sentence its time, but a fixed speed may rush past it.
+    const isTooSoon = figure.playing && figure.playback.speed != null && time - this.#since < SENTENCE_DURATION;
+    if (sentence !== this.#sentence && !isTooSoon) {
+      [this.#sentence, this.#since] = [sentence, time];
+      text(this.subtitle, sentence);
+    }
+    show(this.subtitle, figure.playing && Boolean(this.#sentence));
+    figure.guide.narrate(this.#sentence);
+  }
+
+  #refresh() {
+    const figure = this.#figure;
+    this.#isStale = figure.working;
+    const narration = figure.call("narration");
+    if (narration) {
+      this.#cues = narration.cues;
+      figure.playback.setPace(narration.pace);
+      figure.transport.moments.show(narration.cues.filter(({ name }) => name));
+    }
+    if (!this.#consequence) return;
+    if (!figure.still) figure.playback.pauseAt(this.#consequence());
+    else if (!figure.working) figure.seek(this.#consequence());
+  }
+}

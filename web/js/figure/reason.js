@@ -1,0 +1,43 @@
+// The plain answer to "Why?" about a figure's result: two sentences and a highlight.
+
+import { button, h } from "./dom.js";
+
+/** @import { Figure } from "./figure.js" */
+
+/**
+ * Explains the result in place of the caption, until the reader closes the answer or moves the playhead.
+ * A result without a plain answer opens its formal check instead.
+ * @param {Figure} figure
+ * @param {string | undefined} verdict the id of the formal check behind the result
+ */
+export function explainResult(figure, verdict) {
+  figure.asked?.close();
+  figure.pause();
+  const reason = figure.call("reason");
+  if (!reason) return void (verdict && figure.panel.openVerdict(verdict));
+  const [opened, moment] = [new AbortController(), figure.moment];
+  const close = () => {
+    opened.abort();
+    if (el.matches(":focus-within")) figure.panel.headline.why.focus({ preventScroll: true });
+    el.remove();
+    figure.setAnswer(null);
+    figure.highlights.set("why", []);
+  };
+  const check = verdict ? button("Show the formal check", () => figure.panel.openVerdict(verdict)) : null;
+  const onkeydown = (/** @type {KeyboardEvent} */ { key }) => key === "Escape" && close();
+  const el = h(
+    "div.caption.causes.reason",
+    { role: "group", "aria-label": "Why?", tabIndex: -1, onkeydown },
+    h("p.serif", {}, reason.text),
+    h("div.steps", {}, check, button("Close", close)),
+  );
+  figure.stage.look(0);
+  figure.stage.pin.append(el);
+  figure.setAnswer({ question: "", close });
+  figure.highlights.set(
+    "why",
+    reason.targets.map((target) => `focus:${target}`),
+  );
+  figure.addEventListener("move", () => figure.moment !== moment && close(), opened);
+  el.focus({ preventScroll: true });
+}
