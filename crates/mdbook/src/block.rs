@@ -108,7 +108,7 @@ impl Block {
         let link = Link::parse(&self.link).0;
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram)?;
         let chosen = self.option("view").and_then(|option| option.ids().next());
-        entry.view_ids().find(|id| Some(*id) == chosen).map(str::to_owned).or(link.view)
+        chosen.filter(|id| entry.view_index(Some(id)).is_ok()).map(str::to_owned).or(link.view)
     }
 
     /// Returns the options that become attributes of the element.

@@ -163,6 +163,7 @@ impl Run {
         self.figure.seek(self.figure.end());
         let entry = self.figure.entry();
         let known: Vec<_> = match option.key {
+            "view" if option.ids().all(|id| entry.view_index(Some(id)).is_ok()) => return Ok(()),
             "view" => entry.view_ids().collect(),
             "params" => entry.specs.iter().map(|spec| spec.id).collect(),
             "transport" => vec!["full", "play", "none"],

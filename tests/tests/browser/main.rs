@@ -33,6 +33,7 @@ mod layers;
 mod layout;
 mod links;
 mod modes;
+mod motion;
 mod offline;
 mod old_browsers;
 mod pacelc;

@@ -33,7 +33,7 @@ export class Guide {
   hints = 0;
   /** @type {Task | null} the task that the reader has just completed */
   completed = null;
-  /** @type {((el: HTMLElement) => void) | null} called after the caption has changed */
+  /** @type {((el: HTMLElement) => void) | null} called after the caption has changed, unless it narrates */
   onWords = null;
   #isScripted = false;
   #storyFragment = "";
@@ -225,7 +225,8 @@ export class Guide {
   next() {
     const { figure, step } = this;
     if (this.task) return this.giveHint();
-    if (!step) return this.index > OPENING ? this.goTo(this.index) : this.start();
+    if (this.index === OPENING) return this.start();
+    if (!step) return this.goTo(this.index);
     const following = this.example?.steps[this.index + 1];
     if (!following) return this.example?.isStory ? this.start() : this.finish();
     if (figure.still || figure.playing || !this.following) return this.goTo(this.index + 1);
@@ -338,7 +339,7 @@ export class Guide {
       show(this.byline, Boolean(this.example?.byline));
       if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)"))
         this.el.querySelector(".steps button:not([hidden],[hidden] *)")?.focus({ preventScroll: true });
-      this.onWords?.(this.el);
+      if (this.guiding || !this.#commentary.isNarrating) this.onWords?.(this.el);
     });
     this.highlight(this.step?.highlight ?? []);
     this.figure.notes?.showOpen(this.active ? this.example : null);

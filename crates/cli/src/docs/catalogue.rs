@@ -20,6 +20,9 @@ fn diagram(entry: &Entry) -> String {
     let views: Vec<_> =
         entry.tabs().map(|view| format!("`{}` ({})", view.id, view.label)).collect();
     let _ = writeln!(out, "\n**Views:** {}.", views.join(", "));
+    for (old, new) in entry.retired {
+        let _ = writeln!(out, "The former view `{old}` opens `{new}`.");
+    }
     let verdicts: Vec<_> = verdicts::ids(entry).iter().map(|id| format!("`{id}`")).collect();
     let _ = writeln!(out, "\n**Verdicts:** {}.", verdicts.join(", "));
     let _ = write!(out, "\n**Parameters:**\n\n{}", params::reference(specs));
