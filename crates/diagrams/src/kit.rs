@@ -9,7 +9,8 @@
 //!
 //! The other parts are smaller:
 //!
-//! - `lanes` draws space-time diagrams, and [`history`] draws client histories.
+//! - `lanes` lays out lanes over a time axis. On such lanes, `sequence` draws messages, and
+//!   [`history`] draws client histories.
 //! - `parts` has common legend symbols, menu entries and text.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
@@ -33,6 +34,7 @@ pub(crate) mod one_of;
 pub(crate) mod parts;
 pub(crate) mod plot;
 pub(crate) mod replica_row;
+pub(crate) mod sequence;
 pub(crate) mod setups;
 pub(crate) mod target;
 

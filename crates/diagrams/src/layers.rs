@@ -15,7 +15,7 @@
 //!
 //! The workbench:
 //!
-//! - `protocol` combines the protocols into one state machine.
+//! - `protocol` combines the protocols into one state machine, and `labels` names their messages.
 //! - `normalize` corrects incompatible parameters. `setup` builds the simulation, and `schedule`
 //!   adds the network, the adversaries and the crashes.
 //! - `workbench` draws, checks and measures the run. `pbft_log` adds the checks for PBFT with
@@ -28,6 +28,7 @@ mod attacks;
 mod diagram;
 mod draw;
 mod focus;
+mod labels;
 mod navigation;
 mod normalize;
 mod params;

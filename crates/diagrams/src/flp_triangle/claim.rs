@@ -168,6 +168,11 @@ pub struct Claim {
 }
 
 impl Witness {
+    /// Returns true if the witness runs Ben-Or's protocol, with or without a random coin.
+    pub fn is_ben_or(self) -> bool {
+        matches!(self, Self::Coin | Self::Undecided | Self::Middle)
+    }
+
     /// Returns the witness for these parameters.
     ///
     /// If several assumptions are given up, the witness uses the one that demands least of the

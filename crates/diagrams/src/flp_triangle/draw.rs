@@ -8,10 +8,10 @@ mod votes;
 
 use super::claim::Witness;
 use super::params::{Params, Timing};
-use super::protocol::{Msg, Protocol};
+use super::protocol::Msg;
 use super::run::Run;
 use super::text;
-use crate::kit::agreement::{Lanes, ObservableConsensus as _};
+use crate::kit::agreement::Lanes;
 use crate::kit::lanes::MessageStyle;
 use figure::Frame;
 use machine::Time;
@@ -29,14 +29,7 @@ pub const MESSAGE: MessageStyle = MessageStyle {
 
 /// The style of a message that the adversary delays.
 pub const LATE: MessageStyle =
-    MessageStyle { sign: "late", line: Style::stroke(Token::Orange, 2.25), ..MESSAGE };
-
-/// The style of a heartbeat.
-pub const HEARTBEAT: MessageStyle = MessageStyle {
-    sign: "heartbeat",
-    line: Style { alpha: 110, ..Style::stroke(Token::Muted, 1.0).dotted() },
-    head: (Shape::Circle, 1.2, Style::fill(Token::Muted)),
-};
+    MessageStyle { sign: "late", line: Style::stroke(Token::Red, 2.0), ..MESSAGE };
 
 /// The style of a triangle edge that is not chosen.
 pub const EDGE: Style = Style::stroke(Token::Ink, 1.5);
@@ -112,13 +105,9 @@ impl Picture<'_> {
     fn draw_run(&self, area: Rect, scene: &mut Scene) {
         let (params, witness) = (self.params, Witness::of(self.params));
         let adversary = witness.is_adversarys();
-        let title =
-            if adversary { "Thick lines: messages that an adversary delays" } else { "Messages" };
-        let look = |msg: &Msg, takes: Time| match msg {
-            msg if Protocol::is_heartbeat(msg) => HEARTBEAT,
-            _ if adversary && takes > params.latency => LATE,
-            _ => MESSAGE,
-        };
+        let title = if adversary { "Red arrows: held back by the adversary" } else { "Messages" };
+        let look =
+            |_: &Msg, takes: Time| if adversary && takes > params.latency { LATE } else { MESSAGE };
         let partial = witness == Witness::AfterGst && params.timing == Timing::Partial;
         let gst = partial.then_some(params.gst);
         let story = text::story(params, self.run);
@@ -126,7 +115,7 @@ impl Picture<'_> {
             story,
             window: self.window,
             steps: false,
-            bands: None,
+            bands: witness.is_ben_or().then_some(1),
             title,
             look: &look,
             gst,

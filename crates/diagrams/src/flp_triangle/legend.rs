@@ -57,11 +57,6 @@ const OWN: &[LegendSymbol] = &[
         draw: |scene| draw::LATE.sample(scene),
     },
     LegendSymbol {
-        id: "heartbeat",
-        name: words("heartbeat"),
-        draw: |scene| draw::HEARTBEAT.sample(scene),
-    },
-    LegendSymbol {
         id: "value",
         name: words("value of a process"),
         draw: |scene| tag(scene, "value"),

@@ -39,6 +39,33 @@ impl ObservableConsensus for Protocol {
         }
     }
 
+    fn message_label(msg: &Msg) -> String {
+        match msg {
+            Msg::Naive(Input(value)) => format!("vote {value}"),
+            Msg::FloodSet(_) => {
+                let values = msg.to_string().replace(['{', '}'], "").replace(',', " and ");
+                format!("I know {values}")
+            }
+            Msg::BenOr(msg) => match msg.says {
+                Payload::Report(value) => format!("vote {value}"),
+                Payload::Proposal(Some(value)) => format!("propose {value}"),
+                Payload::Proposal(None) => "no proposal".to_owned(),
+                Payload::Ask => "coin?".to_owned(),
+                Payload::Coin(value) => format!("coin {value}"),
+            },
+            Msg::Paxos(msg) => match msg {
+                Message::Prepare(_) => "let me lead".to_owned(),
+                Message::Promise(..) => "promised".to_owned(),
+                Message::Accept(_, value) => format!("accept {value}"),
+                Message::Accepted(_, value) => format!("accepted {value}"),
+                Message::Nack(_) => "refused".to_owned(),
+                Message::Chosen(value) => format!("{value} is chosen"),
+                Message::Ask => "any decision?".to_owned(),
+                Message::Alive => "heartbeat".to_owned(),
+            },
+        }
+    }
+
     fn describe_state(state: &State) -> String {
         let State::BenOr(own) = state else { return state.to_string() };
         let [zeros, ones, none] = own.heard;

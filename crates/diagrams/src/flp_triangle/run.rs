@@ -44,7 +44,9 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
 pub fn shown(params: &Params, (run, zoom): (&Run, f32)) -> Time {
     let length = run.known_end().unwrap_or(params.length);
     let whole = longest_span(length, run.playhead().now()).as_us() as f32;
-    let wanted = (params.latency * 7).as_us() as f32 * zoom;
+    let wanted = (params.latency * if Witness::of(params).is_adversarys() { 4 } else { 7 }).as_us()
+        as f32
+        * zoom;
     Time::us(wanted.min(whole).max(1_000.0) as u64)
 }
 

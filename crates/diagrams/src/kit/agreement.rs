@@ -48,6 +48,9 @@ pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static
         msg.to_string()
     }
 
+    /// Returns the few words that label a message in a picture, such as `vote 1`.
+    fn message_label(msg: &Self::Msg) -> String;
+
     /// Describes the state of a process that has not decided.
     fn describe_state(state: &Self::State) -> String {
         state.to_string()

@@ -1,36 +1,18 @@
-//! Space-time diagrams: a horizontal lane for each process, with messages as slanted lines.
+//! The layout of horizontal lanes over a window of time, with their axis and playhead.
 
 use figure::RunTarget;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
-/// A message in a space-time diagram.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct MessageLine {
-    /// The message id.
-    pub id: u32,
-    /// The sender and the receiver.
-    pub ends: (NodeId, NodeId),
-    /// The send time.
-    pub sent: Time,
-    /// The time of arrival or loss, which may be in the future.
-    pub until: Time,
-    /// True if the message was or will be lost. Its line then ends about halfway to the receiver.
-    pub lost: bool,
-    /// The style of the line.
-    pub look: MessageStyle,
-}
-
-/// The style of one kind of message: its legend symbol, its line, and the head that marks its
-/// arrival.
+/// The style of one kind of message: its legend symbol, its line and its mark.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageStyle {
     /// The id of the legend symbol, as in [`scene::Hit::sign`].
     pub sign: &'static str,
     /// The style of the line.
     pub line: Style,
-    /// The shape, size and style of the head.
+    /// The shape, size and style of the mark that stands for the message on a link.
     pub head: (Shape, f32, Style),
 }
 
@@ -39,8 +21,15 @@ impl MessageStyle {
     pub fn sample(self, scene: &mut Scene) {
         let (from, to) = (Point::new(2.0, 4.0), Point::new(24.0, 13.0));
         scene.line(from, to, self.line);
+        self.draw_tip(scene, from, to);
         let (shape, size, style) = self.head;
-        scene.mark(to, shape, size, style);
+        scene.mark(from.lerp(to, 0.15), shape, size, style);
+    }
+
+    /// Draws the arrowhead of a message that travels from `from` to `tip`.
+    pub fn draw_tip(self, scene: &mut Scene, from: Point, tip: Point) {
+        let style = Style::fill(self.line.stroke.unwrap_or(Token::Ink)).alpha(self.line.alpha);
+        scene.arrow_head(from, tip, 3.0 + self.line.width / 2.0, style);
     }
 }
 
@@ -55,15 +44,8 @@ pub const HAIR: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) 
 /// The id of the legend symbol for a lost message.
 pub const LOST: &str = "lost";
 
-/// The line segment that is drawn for a message.
-struct Segment<'a> {
-    way: &'a MessageLine,
-    from: Point,
-    to: Point,
-}
-
-/// More lines would be a grey field: of more messages every so manieth is drawn.
-const LINES_MAX: usize = 1_000;
+/// The largest number of messages to draw. More would form a grey field, so they are sampled.
+const LINES_MAX: usize = 600;
 
 /// The layout of one space-time diagram.
 pub struct SpaceTime {
@@ -97,90 +79,7 @@ impl SpaceTime {
     pub fn draw_axis(&self, scene: &mut Scene, area: Rect) {
         let lanes = &self.lanes;
         let step = lanes.rect.w * 0.99e6 / (lanes.to_us - lanes.from_us).max(1) as f32;
-        draw_axis(scene, lanes, area, self.steps.then_some(step.max(30.0)));
-    }
-
-    /// Returns the start and end of a message's line, or `None` if the message is not drawn.
-    pub fn endpoints(&self, way: &MessageLine) -> Option<(Point, Point)> {
-        let start = self.position(way.ends.0, way.sent)?;
-        let end = self.position(way.ends.1, way.until)?;
-        // A lost message ends between two lanes, so that its cross is not taken for a crash.
-        let lanes = ((end.y - start.y).abs() / self.lanes.height()).round().max(1.0);
-        let share = ((lanes / 2.0).ceil() - 0.5) / lanes;
-        let middle = Point::new(end.x, start.lerp(end, share).y);
-        let drawn = way.id.is_multiple_of(self.every);
-        drawn.then_some((start, if way.lost { middle } else { end }))
-    }
-
-    /// Draws the messages, grouped by style. The line of a message in flight ends at the playhead.
-    pub fn draw_messages(&self, scene: &mut Scene, ended: &[MessageLine], flying: &[MessageLine]) {
-        let ended = ended.iter().filter_map(|way| self.drawn(way, 1.0));
-        let ended: Vec<Segment> = ended.collect();
-        let flying = flying.iter().filter_map(|way| self.drawn(way, self.progress(way)));
-        let flying: Vec<Segment> = flying.collect();
-        let mut looks: Vec<MessageStyle> = Vec::new();
-        for Segment { way, .. } in ended.iter().chain(&flying) {
-            if looks.iter().all(|look| look.sign != way.look.sign) {
-                looks.push(way.look);
-            }
-        }
-        for look in &looks {
-            for one in ended.iter().chain(&flying).filter(|one| one.way.look.sign == look.sign) {
-                scene.line(one.from, one.to, look.line);
-            }
-        }
-        for look in looks {
-            let (shape, size, style) = look.head;
-            for one in ended.iter().filter(|one| !one.way.lost && one.way.look.sign == look.sign) {
-                scene.mark(one.to, shape, size, style);
-            }
-        }
-        for one in ended.iter().filter(|one| one.way.lost) {
-            scene.mark(one.to, Shape::Cross, 3.0, Style::stroke(Token::Red, 1.5));
-        }
-        for one in ended.iter().chain(&flying) {
-            self.add_hit(scene, one);
-        }
-    }
-
-    fn drawn<'a>(&self, way: &'a MessageLine, part: f32) -> Option<Segment<'a>> {
-        let (from, to) = self.endpoints(way)?;
-        Some(Segment { way, from, to: from.lerp(to, part.min(1.0)) })
-    }
-
-    /// Returns the fraction of a message's delay that has elapsed at the playhead.
-    pub fn progress(&self, way: &MessageLine) -> f32 {
-        let whole = (way.until.as_us() - way.sent.as_us()).max(1) as f32;
-        (self.now.as_us().saturating_sub(way.sent.as_us())) as f32 / whole
-    }
-
-    /// The message as something to point at, as far as it is in sight.
-    fn add_hit(&self, scene: &mut Scene, one: &Segment<'_>) {
-        let (rect, way) = (self.lanes.rect, one.way);
-        if one.to.x < rect.x || one.from.x > rect.right() {
-            return;
-        }
-        let sign = if way.lost && way.until <= self.now { LOST } else { way.look.sign };
-        let from = if one.from.x < rect.x {
-            let span = (one.to.x - one.from.x).max(0.001);
-            one.from.lerp(one.to, (rect.x - one.from.x) / span)
-        } else {
-            one.from
-        };
-        let place = Rect::around(from.lerp(one.to, 0.5), 3.0, 3.0);
-        let hit = Hit::pointer_only(RunTarget::Message(way.id), "message", place).symbol(sign);
-        scene.add_hit(hit.along(from, one.to));
-    }
-
-    /// Draws a process's lane as a dotted line for a period in which it is down or paused.
-    pub fn draw_absence(&self, scene: &mut Scene, node: NodeId, (start, end): (Time, Time)) {
-        let (Some(a), Some(b)) = (self.position(node, start), self.position(node, end)) else {
-            return;
-        };
-        if a.x < b.x {
-            scene.line(a, b, Style::stroke(Token::Surface, 3.0));
-            scene.line(a, b, ABSENCE);
-        }
+        draw_axis(scene, lanes, area, self.steps.then_some(step.max(36.0)));
     }
 }
 
@@ -192,9 +91,9 @@ pub fn draw_axis(scene: &mut Scene, lanes: &Lanes, area: Rect, step: Option<f32>
         let number = tick.label.strip_suffix(" s").filter(|_| step.is_some());
         let at = Point::new(tick.x, lanes.rect.bottom());
         scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
-        if tick.x > area.x + 40.0 && tick.x < area.right() - 24.0 {
-            let style = TextStyle::new(11.0).middle().muted();
-            scene.text(at.offset(0.0, 16.0), number.unwrap_or(&tick.label), style);
+        if tick.x > area.x + 40.0 && tick.x < area.right() - 28.0 {
+            let style = TextStyle::new(13.0).middle().muted();
+            scene.text(at.offset(0.0, 17.0), number.unwrap_or(&tick.label), style);
         }
     }
 }

@@ -96,6 +96,10 @@ impl ObservableConsensus for Protocol {
         }
     }
 
+    fn message_label(msg: &Msg) -> String {
+        super::labels::message_label(msg)
+    }
+
     fn describe_message(msg: &Msg) -> String {
         match msg {
             Msg::Pbft(msg) => pbft(msg),

@@ -3,10 +3,10 @@
 use super::glyph;
 use super::lanes::{GST, UNBOUNDED};
 use crate::kit::lanes::HAIR;
-use crate::kit::lanes::{ABSENCE, PLAYHEAD};
+use crate::kit::lanes::PLAYHEAD;
 use crate::kit::parts::symbols::{self, MIDDLE};
 use figure::{LegendSymbol, SAMPLE, words};
-use scene::{Point, Rect, Scene, Shape, Style};
+use scene::{Point, Rect, Scene, Shape, Style, Token};
 
 /// The symbols in legend order. Each diagram adds symbols for its own kinds of message.
 pub const SIGNS: &[LegendSymbol] = &[
@@ -55,7 +55,7 @@ fn upright(scene: &mut Scene, style: Style) {
 }
 
 fn crashed(scene: &mut Scene) {
-    across(scene, ABSENCE);
+    scene.rect(Rect::around(MIDDLE, 12.0, 7.0), 4.0, Style::stroke(Token::Gray, 1.25).dashed());
     scene.mark(MIDDLE.offset(-8.0, 0.0), Shape::Cross, 5.0, glyph::CRASHED);
 }
 

@@ -40,6 +40,8 @@ pub struct ViewInput<'a> {
     pub picked: NodeSet,
     /// The length of the time window in the space-time and history views.
     pub window: Time,
+    /// The length of the time window in the sequence diagram, which is a few message delays.
+    pub message_window: Time,
     /// True if the reader has chosen the length of the window.
     pub zoomed: bool,
     /// The time before which the run has discarded its messages.

@@ -72,6 +72,12 @@ fn zoomed<S: ObservableStore>(run: &Run<S>, zoom: f32, now: Time) -> Time {
     Time::us(wanted.max(1_000))
 }
 
+/// Returns the zoom factor at which the arrows of the sequence diagram have a readable slant.
+fn message_zoom<S: ObservableStore>(run: &Run<S>) -> f32 {
+    let span = config::latency(run) * 13;
+    zoom_for_window(run, span).clamp(0.1, 1.0)
+}
+
 /// Returns the zoom factor at which the views of a run show `window` of time.
 pub fn zoom_for_window<S: ObservableStore>(run: &Run<S>, window: Time) -> f32 {
     let own = run.trail().span().as_us() / config::TRAIL_WINDOWS;
@@ -371,6 +377,7 @@ impl ClusterMonitor {
             names: names(run),
             picked: self.picked,
             window: zoomed(run, zoom, self.snapshot.at),
+            message_window: zoomed(run, zoom * message_zoom(run), self.snapshot.at),
             zoomed: (zoom - 1.0).abs() > f32::EPSILON,
             messages_since: self.snapshot.at.saturating_sub(run.trail().span()),
             label: &|id| Self::message_label(run, id),

@@ -1,183 +1,199 @@
-//! The space-time view of a cluster: a lane for each process, with messages as slanted lines.
+//! The view "Messages" of a cluster. It selects the lanes, messages and bands that `kit::sequence`
+//! draws.
 
-use super::{ViewInput, cut_shade, message_style};
+use super::history::bar_sign;
+use super::{ViewInput, message_style};
 use crate::kit::cluster::record::EventKind;
+use crate::kit::cluster::store::MessageKind;
 use crate::kit::cluster::text;
-use crate::kit::lanes::{self, HAIR, MessageLine, SpaceTime};
-use crate::kit::parts::label::is_free;
+use crate::kit::lanes::{self, SpaceTime};
+use crate::kit::parts::label::first_fit;
+use crate::kit::sequence::{Band, Message, Sequence, TEXT};
 use crate::kit::target::ClusterTarget;
+use figure::RunTarget;
 use machine::{NodeId, Time};
+use protocols::store::client::Outcome;
 use scene::layout::Lanes;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
-
-/// Draws the lanes into `area`.
-pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
-    let rect = Rect::new(area.x + 44.0, area.y + 38.0, area.w - 60.0, area.h - 62.0);
-    let plot = Plot::new(picture, rect);
-    match plot.lines.every {
-        1 => super::heading(scene, area, "MESSAGES"),
-        every => scene.heading(area, &format!("1 MESSAGE IN {every}")),
-    }
-    cut_shade(picture, scene, rect, |at: Time| plot.lines.lanes.x(at.as_us()));
-    plot.lines.draw_axis(scene, area);
-    lanes::limit_axis(scene, picture.messages_since);
-    plot.draw_names(scene);
-    scene.clip(Rect { x: rect.x - 3.0, w: rect.w + 6.0, ..rect }, |scene| {
-        plot.draw_messages(scene);
-        plot.draw_moments(scene);
-    });
-    lanes::playhead(scene, &plot.lines.lanes, plot.lines.now);
-}
+use scene::{Hit, Point, Rect, Scene, Style, Token};
 
 /// With more processes, clients have no lanes of their own.
 const LANES_MAX: usize = 16;
+/// The largest number of requests that get a band.
+const REQUESTS_MAX: usize = 200;
+/// The width of the lanes at which they show the whole of their default window.
+const FULL_WIDTH: f32 = 760.0;
 
-/// The input and layout for one drawing of the space-time view.
-struct Plot<'a> {
-    picture: &'a ViewInput<'a>,
-    lines: SpaceTime,
-    /// The process of each lane. Replicas are in order, and each client follows its home replica.
-    order: Vec<NodeId>,
+/// Draws the sequence diagram into `area`.
+pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
+    let top = if area.covers(scene.bounds()) { 24.0 } else { 46.0 };
+    let rect = Rect::new(area.x + 70.0, area.y + top, area.w - 82.0, area.h - top - 26.0);
+    super::heading(scene, area, "MESSAGES");
+    let (snapshot, order) = (picture.snapshot, lane_order(picture));
+    let mut lane_of = vec![None; snapshot.nodes.len()];
+    for (lane, node) in order.iter().enumerate() {
+        lane_of[node.index()] = Some(lane);
+    }
+    let (from, to) = window(picture, rect.w);
+    let visible = messages(picture).filter(|it| it.0.until >= from && it.0.sent <= to);
+    let (routine, shown): (Vec<_>, Vec<_>) = visible.partition(|(_, is_routine)| *is_routine);
+    let messages: Vec<Message> = shown.into_iter().map(|(message, _)| message).collect();
+    let lanes = Lanes { rect, count: order.len(), from_us: from.as_us(), to_us: to.as_us() };
+    let plot = SpaceTime::new(lanes, lane_of, snapshot.at, messages.len());
+    let mut bands = role_bands(picture, from);
+    bands.append(&mut request_bands(picture, (from, to)));
+    let sequence = Sequence { plot, messages, bands };
+
+    draw_partitions(picture, &lanes, scene);
+    sequence.plot.draw_axis(scene, area);
+    lanes::limit_axis(scene, picture.messages_since);
+    for (lane, &node) in order.iter().enumerate() {
+        let is_client = node.index() >= snapshot.servers;
+        let name =
+            if is_client { text::client(picture.names, node) } else { picture.names.name(node) };
+        let place = sequence.draw_lane(scene, (lane, area.x + 8.0, 56.0), &name, is_client);
+        let (label, sign) =
+            if is_client { (name, "client") } else { (format!("Replica {name}"), "replica") };
+        let target = super::target(picture.names, node);
+        scene.add_hit(Hit::pointer_only(target, label, place).symbol(sign));
+    }
+    sequence.draw_arrows_and_bands(scene);
+    sequence.draw_omissions(scene, routine.len());
+    // The band of a client's request already describes its two messages.
+    sequence.draw_labels(scene, Vec::new(), &|message| {
+        let is_internal = message.ends.0.max(message.ends.1).index() < snapshot.servers;
+        if is_internal { (picture.label)(message.id) } else { String::new() }
+    });
 }
 
-impl<'a> Plot<'a> {
-    fn new(picture: &'a ViewInput<'a>, rect: Rect) -> Self {
-        let snapshot = picture.snapshot;
-        let all = snapshot.nodes.len();
-        let shown = if all <= LANES_MAX { all } else { snapshot.servers };
-        let mut order = Vec::new();
-        for server in 0..snapshot.servers {
-            let home = NodeId(server as u8);
-            order.push(home);
-            let guests = (snapshot.servers..shown).filter(|&at| snapshot.nodes[at].home == home);
-            order.extend(guests.map(|at| NodeId(at as u8)));
-        }
-        let mut lane_of = vec![None; all];
-        for (lane, node) in order.iter().enumerate() {
-            lane_of[node.index()] = Some(lane);
-        }
-        let (from, to) = picture.span();
-        let (from_us, to_us) = (from.as_us(), to.as_us());
-        let lanes = Lanes { rect, count: order.len(), from_us, to_us };
-        let ended = snapshot.crossings.iter().filter(|crossing| crossing.ended >= from).count();
-        let messages = ended + snapshot.flights.len();
-        Self { picture, lines: SpaceTime::new(lanes, lane_of, snapshot.at, messages), order }
-    }
+/// Returns the process of each lane. Clients are above or below the replicas, whichever is closer
+/// to their home replica, so that the messages between replicas cross no client's lane.
+fn lane_order(picture: &ViewInput<'_>) -> Vec<NodeId> {
+    let (nodes, servers) = (&picture.snapshot.nodes, picture.snapshot.servers);
+    let shown = if nodes.len() <= LANES_MAX { nodes.len() } else { servers };
+    let (above, below): (Vec<usize>, Vec<usize>) =
+        (servers..shown).partition(|&client| nodes[client].home.index() < servers / 2);
+    above.into_iter().chain(0..servers).chain(below).map(|at| NodeId(at as u8)).collect()
+}
 
-    fn is_server(&self, node: NodeId) -> bool {
-        node.index() < self.picture.snapshot.servers
-    }
+/// Returns every message that the snapshot has, with a flag that is true for a routine message.
+fn messages<'a>(picture: &ViewInput<'a>) -> impl Iterator<Item = (Message, bool)> + 'a {
+    let snapshot = picture.snapshot;
+    let ended = snapshot.crossings.iter();
+    let ended = ended.map(|it| (it.id, it.ends, it.sent, it.ended, it.lost, it.kind));
+    let flying = snapshot.flights.iter();
+    let flying = flying.map(|it| (it.id, it.ends, it.sent, it.due, it.doomed, it.kind));
+    ended.chain(flying).map(|(id, ends, sent, until, lost, kind)| {
+        let is_routine = matches!(kind, MessageKind::Heartbeat | MessageKind::Gossip);
+        (Message { id, ends, sent, until, lost, look: message_style(kind) }, is_routine)
+    })
+}
 
-    fn draw_names(&self, scene: &mut Scene) {
-        let lanes = &self.lines.lanes;
-        let every = (14.0 / lanes.height()).ceil().max(1.0) as usize;
-        let rect = lanes.rect;
-        for (lane, &node) in self.order.iter().enumerate() {
-            let (y, server) = (lanes.y(lane), self.is_server(node));
-            let style = if server { HAIR } else { HAIR.dotted() };
-            scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), style);
-            let name = self.picture.names.name(node);
-            let what = if server { "Replica" } else { "Client" };
-            let place = Rect::around(Point::new(rect.x - 16.0, y), 14.0, lanes.height() / 2.0);
-            let target = super::target(self.picture.names, node);
-            let hit = Hit::pointer_only(target, format!("{what} {name}"), place);
-            scene.add_hit(hit.symbol(if server { "replica" } else { "client" }));
-            if lane.is_multiple_of(every) {
-                let lettering = TextStyle::new(if server { 13.0 } else { 11.0 }).middle();
-                let lettering = if server { lettering.bold() } else { lettering.muted() };
-                let at = Point::new(rect.x - 16.0, y);
-                scene.text_middle(at, name, lettering);
+/// Returns the visible period. It follows the playhead, but waits during a quiet stretch, so that
+/// the latest messages stay in view. A span that the reader has chosen always follows the playhead.
+fn window(picture: &ViewInput<'_>, width: f32) -> (Time, Time) {
+    let now = picture.snapshot.at;
+    if picture.zoomed {
+        return lanes::span(now, picture.message_window);
+    }
+    let share = (width / FULL_WIDTH).clamp(0.55, 1.0);
+    let span = Time::us((picture.message_window.as_us() as f32 * share) as u64);
+    let arrivals = messages(picture).filter(|(_, is_routine)| !is_routine).map(|it| it.0.until);
+    let (events, history) = (&picture.record.moments, &picture.record.history);
+    let event = events[..events.partition_point(|it| it.at <= now)].last().map(|it| it.at);
+    let request = history[..history.partition_point(|it| it.0 <= now)].last().map(|it| it.0);
+    let latest = arrivals.chain(event).chain(request).max();
+    let latest = latest.filter(|latest| latest.saturating_sub(span) >= picture.messages_since);
+    lanes::span(latest.map_or(now, |latest| now.min(latest + span / 5)), span)
+}
+
+/// Returns a band for each period since `from` in which a replica is a candidate or a leader, and
+/// in which a process is down or paused.
+fn role_bands(picture: &ViewInput<'_>, from: Time) -> Vec<Band> {
+    let now = picture.snapshot.at;
+    let mut open: Vec<Option<(Time, &EventKind)>> = vec![None; picture.snapshot.nodes.len()];
+    let (mut before_pause, mut bands) = (open.clone(), Vec::new());
+    for event in picture.record.moments.iter().take_while(|event| event.at <= now) {
+        let index = event.node.index();
+        let next = match event.what {
+            EventKind::Stood(_) | EventKind::Led(_) | EventKind::Crashed => Some(&event.what),
+            EventKind::Paused => {
+                before_pause[index] = open[index];
+                Some(&event.what)
             }
-        }
-    }
-
-    fn draw_messages(&self, scene: &mut Scene) {
-        let snapshot = self.picture.snapshot;
-        let from = self.picture.span().0;
-        let shown = snapshot.crossings.iter().filter(|crossing| crossing.ended >= from);
-        let ended = shown.map(|crossing| MessageLine {
-            id: crossing.id,
-            ends: crossing.ends,
-            sent: crossing.sent,
-            until: crossing.ended,
-            lost: crossing.lost,
-            look: message_style(crossing.kind),
-        });
-        let flying = snapshot.flights.iter().map(|flight| MessageLine {
-            id: flight.id,
-            ends: flight.ends,
-            sent: flight.sent,
-            until: flight.due,
-            lost: flight.doomed,
-            look: message_style(flight.kind),
-        });
-        let (ended, flying): (Vec<MessageLine>, Vec<MessageLine>) =
-            (ended.collect(), flying.collect());
-        self.lines.draw_messages(scene, &ended, &flying);
-    }
-
-    /// Crashes, restarts and elections, on their lanes.
-    fn draw_moments(&self, scene: &mut Scene) {
-        let (from, _) = self.picture.span();
-        let (moments, now) = (&self.picture.record.moments, self.picture.snapshot.at);
-        let until = moments.partition_point(|moment| moment.at <= now);
-        let mut down: Vec<(NodeId, Time)> = Vec::new();
-        for moment in &moments[..until] {
-            let node = moment.node;
-            match moment.what {
-                EventKind::Crashed | EventKind::Paused => {
-                    down.retain(|(other, _)| *other != node);
-                    down.push((node, moment.at));
-                }
-                EventKind::Restarted(_) | EventKind::Resumed => {
-                    if let Some(index) = down.iter().position(|(other, _)| *other == node) {
-                        let (_, start) = down.swap_remove(index);
-                        self.lines.draw_absence(scene, node, (start.max(from), moment.at));
-                    }
-                }
-                _ => {}
-            }
-            if moment.at >= from {
-                self.draw_moment(scene, node, moment.at, &moment.what);
-            }
-        }
-        for (node, start) in down {
-            self.lines.draw_absence(scene, node, (start.max(from), now));
-        }
-    }
-
-    fn draw_moment(&self, scene: &mut Scene, node: NodeId, at: Time, what: &EventKind) {
-        let Some(at) =
-            self.lines.position(node, at).filter(|at| at.x <= self.lines.lanes.rect.right())
-        else {
-            return;
+            EventKind::Resumed => before_pause[index].take().map(|(_, role)| role),
+            EventKind::SteppedDown | EventKind::Deposed(..) | EventKind::Restarted(_) => None,
+            _ => continue,
         };
-        let add = |sign, scene: &mut Scene| {
-            let label = text::describe_event(self.picture.names, node, what);
-            let hit = Hit::pointer_only(ClusterTarget::Event, label, Rect::around(at, 7.0, 7.0));
-            scene.add_hit(hit.symbol(sign));
-        };
-        match what {
-            EventKind::Led(term) => {
-                let ring = Style::stroke(Token::Ink, 1.5).filled(Token::Surface);
-                scene.mark(at, Shape::Circle, 5.5, ring);
-                scene.mark(at, Shape::Circle, 2.5, Style::fill(Token::Ink));
-                let label = format!("leads term {term}");
-                let dy = if at.y < self.lines.lanes.rect.y + 18.0 { 14.0 } else { -6.0 };
-                let (from, lettering) = (at.offset(8.0, dy), TextStyle::new(11.0));
-                let width = metrics::text_width(&label, lettering.font);
-                let paper = Rect::new(from.x - 2.0, from.y - 10.0, width + 4.0, 13.0);
-                if self.lines.lanes.rect.covers(paper) && is_free(scene, paper) {
-                    scene.rect(paper, 2.0, Style::fill(Token::Surface).alpha(220));
-                    scene.text(from, label, lettering);
-                }
-                add("leader", scene);
-            }
-            EventKind::Crashed => {
-                scene.mark(at, Shape::Cross, 5.0, Style::stroke(Token::Gray, 2.0));
-                add("crashed", scene);
-            }
-            _ => {}
+        let ended = std::mem::replace(&mut open[index], next.map(|role| (event.at, role)));
+        if let Some((start, role)) = ended.filter(|_| event.at >= from) {
+            bands.push(role_band(picture, event.node, (start, event.at), role));
         }
+    }
+    for (index, open) in open.into_iter().enumerate() {
+        let node = NodeId(index as u8);
+        bands.extend(open.map(|(start, role)| role_band(picture, node, (start, now), role)));
+    }
+    bands
+}
+
+fn role_band(picture: &ViewInput<'_>, node: NodeId, span: (Time, Time), role: &EventKind) -> Band {
+    let (sign, term, outline) = match *role {
+        EventKind::Led(term) => ("leader", Some(term), Style::stroke(Token::Blue, 1.25)),
+        EventKind::Stood(term) => ("candidate", Some(term), Style::stroke(Token::Orange, 1.25)),
+        EventKind::Paused => ("paused", None, Style::stroke(Token::Gray, 1.25)),
+        _ => ("crashed", None, Style::stroke(Token::Gray, 1.25).dashed()),
+    };
+    let long = term.map(|term| format!("{sign} in term {term}"));
+    let texts = long.into_iter().chain([sign.to_owned()]).collect();
+    let label = text::describe_event(picture.names, node, role);
+    let hit = Hit::pointer_only(ClusterTarget::Event, label, Rect::default()).symbol(sign);
+    Band { node, period: span, texts, outline, hit }
+}
+
+/// Returns a band for each request in the window, from its invocation to its response.
+fn request_bands(picture: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band> {
+    let (all, now) = (picture.judgement.operations(), picture.snapshot.at);
+    let begun = all[..all.partition_point(|op| op.invoked <= to.min(now))].iter().enumerate();
+    let latest = begun.rev().take(REQUESTS_MAX);
+    let bands = latest.filter(|(_, op)| op.ended.is_none_or(|at| at >= from)).map(|(index, op)| {
+        let (outcome, texts) = (op.ended_by(now), text::operation_labels(op, now));
+        let outline = match outcome {
+            None => Style::stroke(Token::Cyan, 1.25).dashed(),
+            Some(Outcome::Refused | Outcome::Unknown) => Style::stroke(Token::Red, 2.0),
+            Some(_) if op.stale.is_some() => Style::stroke(Token::Red, 2.0),
+            Some(_) => Style::stroke(Token::Cyan, 1.25),
+        };
+        let hit = Hit::pointer_only(RunTarget::Operation(index), &texts[0], Rect::default());
+        let hit = hit.symbol(bar_sign(op.op, outcome, false));
+        let period = (op.invoked, op.ended.map_or(now, |at| at.min(now)));
+        Band { node: op.id.client, period, texts: texts.into(), outline, hit }
+    });
+    bands.collect()
+}
+
+/// Shades each period of partition, and names the replicas that it cuts off.
+fn draw_partitions(picture: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
+    let (changes, now, rect) = (&picture.record.wirings, picture.snapshot.at, lanes.rect);
+    for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.cut) {
+        let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
+        let left = lanes.x(change.at.as_us()).max(rect.x);
+        let right = lanes.x(end.as_us()).min(rect.right());
+        if left >= right {
+            continue;
+        }
+        let shade = Rect { x: left, w: right - left, ..rect };
+        scene.rect(shade, 0.0, Style::fill(Token::Red).alpha(14));
+        let cut_off = change.components.iter().skip(1).flat_map(|side| side.iter());
+        let names: Vec<String> = cut_off.map(|node| picture.names.name(node)).collect();
+        let long = match names.len() {
+            1..=3 => format!("partition: {} cut off", names.join(", ")),
+            _ => String::new(),
+        };
+        let above = Rect::new(rect.x, rect.y - 20.0, rect.w, 20.0);
+        let (at, style) = (Point::new(left + 2.0, rect.y - 9.0), TEXT.bold().token(Token::Red));
+        let place = first_fit(scene, above, at, &[&long, "partition"], style);
+        let label = "The network is partitioned during this period.";
+        let place = place.unwrap_or(Rect { h: 3.0, ..shade });
+        scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, place).symbol("cut"));
     }
 }

@@ -1,0 +1,286 @@
+//! The sequence diagram of a run, shared by the stores and the consensus protocols. Each process has
+//! a named lane. Bands on a lane show its roles and requests, and messages are labelled arrows.
+
+use super::lanes::{self, HAIR, LOST, MessageStyle, SpaceTime};
+use super::parts::label::first_fit;
+use super::parts::pill::pill;
+use super::parts::symbols;
+use figure::RunTarget;
+use machine::{NodeId, Time};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+
+/// The style of the diagram's text.
+pub const TEXT: TextStyle = TextStyle::new(13.0);
+
+/// The number of latest messages that may get a label. Finding a label can be slow.
+const LABELLED_MAX: usize = 64;
+/// The area of the lanes, in square pixels, that each label needs for the arrows to stay visible.
+const AREA_PER_LABEL: f32 = 11_000.0;
+/// The distance within which a label also stands for equal messages from or to the same process.
+const REPEAT_DISTANCE: f32 = 40.0;
+
+/// A message in a sequence diagram.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Message {
+    /// The message id.
+    pub id: u32,
+    /// The sender and the receiver.
+    pub ends: (NodeId, NodeId),
+    /// The send time.
+    pub sent: Time,
+    /// The time of arrival or loss, which may be in the future.
+    pub until: Time,
+    /// True if the message was or will be lost. Its arrow then stops short of the receiver.
+    pub lost: bool,
+    /// The style of the arrow.
+    pub look: MessageStyle,
+}
+
+/// A period in which a process has a role or waits for a request.
+pub struct Band {
+    /// The process.
+    pub node: NodeId,
+    /// The start and the end of the period.
+    pub period: (Time, Time),
+    /// The wordings of the label, longest first.
+    pub texts: Vec<String>,
+    /// The outline, whose colour also tints the band.
+    pub outline: Style,
+    /// The band's hit region. The diagram sets its rectangle.
+    pub hit: Hit,
+}
+
+/// The geometry of a message.
+#[derive(Clone, Copy)]
+struct Arrow<'a> {
+    message: &'a Message,
+    from: Point,
+    to: Point,
+    /// The end of the part that the message has travelled by the playhead.
+    tip: Point,
+}
+
+/// One drawing of a sequence diagram.
+pub struct Sequence {
+    /// The lanes and their time window.
+    pub plot: SpaceTime,
+    /// The messages in the window, apart from routine messages.
+    pub messages: Vec<Message>,
+    /// The bands, in order of their start on each lane.
+    pub bands: Vec<Band>,
+}
+
+impl Sequence {
+    /// Draws a lane's line, and its name in a box of `width` from `left`. Returns the box.
+    pub fn draw_lane(
+        &self,
+        scene: &mut Scene,
+        (lane, left, width): (usize, f32, f32),
+        name: &str,
+        is_client: bool,
+    ) -> Rect {
+        let lanes = &self.plot.lanes;
+        let (y, half) = (lanes.y(lane), (lanes.height() / 2.0 - 1.0).clamp(0.5, 13.0));
+        let line = if is_client { HAIR.dotted() } else { HAIR };
+        scene.line(Point::new(lanes.rect.x, y), Point::new(lanes.rect.right(), y), line);
+        let place = Rect::new(left, y - half, width, 2.0 * half);
+        if half >= 9.0 {
+            let outline = Style::stroke(Token::Ink, if is_client { 1.0 } else { 1.5 });
+            scene.rect(place, if is_client { 4.0 } else { half }, outline);
+        }
+        if lane.is_multiple_of((15.0 / lanes.height()).ceil().max(1.0) as usize) {
+            let style = if is_client { TEXT } else { TEXT.bold() };
+            scene.text_middle(place.center(), name, style.middle());
+        }
+        place
+    }
+
+    /// Draws the playhead, the arrows and the bands.
+    pub fn draw_arrows_and_bands(&self, scene: &mut Scene) {
+        let (lanes, rect) = (&self.plot.lanes, self.plot.lanes.rect);
+        if self.plot.now.as_us() <= lanes.to_us {
+            lanes::playhead(scene, lanes, self.plot.now);
+        }
+        let arrows = self.arrows();
+        scene.clip(Rect { x: rect.x - 3.0, w: rect.w + 6.0, ..rect }, |scene| {
+            for arrow in &arrows {
+                scene.line(arrow.from, arrow.tip, arrow.message.look.line);
+            }
+            for arrow in &arrows {
+                if self.has_been_lost(arrow.message) {
+                    symbols::lost_at(arrow.tip, scene);
+                } else if arrow.from.distance(arrow.tip) > 6.0 {
+                    arrow.message.look.draw_tip(scene, arrow.from, arrow.tip);
+                }
+            }
+        });
+        self.draw_bands(scene);
+        for arrow in &arrows {
+            self.add_hit(scene, arrow);
+        }
+    }
+
+    /// Labels the latest messages, once for each broadcast. `label` returns the words of a message,
+    /// or an empty text if it needs none. Labels avoid all earlier text and the rectangles `taken`.
+    pub fn draw_labels(
+        &self,
+        scene: &mut Scene,
+        mut taken: Vec<Rect>,
+        label: &dyn Fn(&Message) -> String,
+    ) {
+        let (rect, mut arrows) = (self.plot.lanes.rect, self.arrows());
+        machine::sort_by_key(&mut arrows, |arrow| arrow.message.id);
+        let arrows = &arrows[arrows.len().saturating_sub(LABELLED_MAX)..];
+        let mut labelled: Vec<(&Arrow<'_>, String)> = Vec::new();
+        // In a crowded picture, the newest messages have the first choice of a place.
+        let room = (rect.w * rect.h / AREA_PER_LABEL) as usize + 2;
+        let is_crowded = arrows.len() > 2 * room;
+        for index in 0..arrows.len() {
+            let arrow = &arrows[if is_crowded { arrows.len() - 1 - index } else { index }];
+            let text = label(arrow.message);
+            let repeats = labelled.iter().any(|(other, its)| *its == text && arrow.is_near(other));
+            if text.is_empty() || repeats {
+                continue;
+            }
+            let half = metrics::text_width(&text, TEXT.bold().font) / 2.0 + 9.0;
+            let token = arrow.message.look.line.stroke.unwrap_or(Token::Ink);
+            let drawn = self.label_positions(arrow, arrows).into_iter().find_map(|at| {
+                let at = Point::new(at.x.min(rect.right() - half).max(rect.x + half), at.y);
+                let place = Rect::around(at, half, 11.0);
+                let is_free = rect.covers(place) && !taken.iter().any(|it| it.overlaps(place));
+                is_free.then(|| pill(scene, at, &text, token, false)).flatten()
+            });
+            if let Some(place) = drawn {
+                taken.push(place.inset(-3.0, -1.0));
+                let hit = Hit::pointer_only(RunTarget::Message(arrow.message.id), &text, place);
+                scene.add_hit(hit.symbol(arrow.message.look.sign));
+                labelled.push((arrow, text));
+            }
+            if labelled.len() == room {
+                break;
+            }
+        }
+    }
+
+    /// Notes above the lanes how many messages are not drawn. `routine` counts the heartbeats and
+    /// similar messages in the window.
+    pub fn draw_omissions(&self, scene: &mut Scene, routine: usize) {
+        let (long, short) = match (self.plot.every, routine) {
+            (1, 0) => return,
+            (1, 1) => ("1 routine message is hidden".to_owned(), "1 hidden".to_owned()),
+            (1, n) => (format!("{n} routine messages are hidden"), format!("{n} hidden")),
+            (n, _) => (format!("1 message in {n} is drawn"), format!("1 in {n} drawn")),
+        };
+        let rect = self.plot.lanes.rect;
+        let at = Point::new(rect.right(), rect.y - 9.0);
+        first_fit(scene, scene.bounds(), at, &[&long, &short], TEXT.muted().end());
+    }
+
+    fn has_been_lost(&self, message: &Message) -> bool {
+        message.lost && message.until <= self.plot.now
+    }
+
+    /// Returns the visible part of a band.
+    fn band_rect(&self, band: &Band) -> Option<Rect> {
+        let (lanes, (start, end)) = (&self.plot.lanes, band.period);
+        let at = self.plot.position(band.node, start)?;
+        let (left, right) = (at.x.max(lanes.rect.x), lanes.x(end.as_us()).min(lanes.rect.right()));
+        let half = (lanes.height() * 0.25).clamp(1.0, 11.0);
+        (left <= right).then(|| Rect::new(left, at.y - half, (right - left).max(2.0), 2.0 * half))
+    }
+
+    fn draw_bands(&self, scene: &mut Scene) {
+        let placed = self.bands.iter().filter_map(|band| Some((band, self.band_rect(band)?)));
+        let placed: Vec<(&Band, Rect)> = placed.collect();
+        for &(band, rect) in &placed {
+            let (radius, token) = (4.0_f32.min(rect.w / 2.0), band.outline.stroke);
+            scene.rect(rect, radius, Style::fill(Token::Surface));
+            scene.rect(rect, radius, Style::fill(token.unwrap_or(Token::Gray)).alpha(28));
+            scene.rect(rect, radius, band.outline);
+            scene.add_hit(Hit { rect, ..band.hit.clone() });
+        }
+        for &(band, rect) in placed.iter().filter(|(_, rect)| rect.h >= 13.0) {
+            let fits = |text: &&String| metrics::text_width(text, TEXT.font) + 4.0 <= rect.w;
+            let width = metrics::text_width(&band.texts[0], TEXT.font) + 8.0;
+            let before = Rect { x: rect.x - width - 1.0, w: width, ..rect };
+            let has_room = self.plot.lanes.rect.covers(before)
+                && placed.iter().all(|(_, other)| !other.overlaps(before));
+            // The full wording goes before a short band, if the lane is empty there.
+            let (text, at) = match band.texts.iter().find(fits) {
+                Some(text) if *text == band.texts[0] || !has_room => (text, rect.center()),
+                None if !has_room => continue,
+                _ => {
+                    scene.rect(before, 0.0, Style::fill(Token::Surface).alpha(230));
+                    (&band.texts[0], before.center())
+                }
+            };
+            first_fit(scene, scene.bounds(), at, &[text], TEXT.middle());
+        }
+    }
+
+    fn arrows(&self) -> Vec<Arrow<'_>> {
+        let bands: Vec<Rect> = self.bands.iter().filter_map(|it| self.band_rect(it)).collect();
+        // An arrow starts and ends at the edge of a band, which would otherwise hide its tip.
+        let outside = |at: Point, direction: f32| {
+            let band = bands.iter().find(|band| band.inset(-1.0, 0.0).contains(at));
+            at.offset(0.0, band.map_or(0.0, |band| direction * band.h / 2.0))
+        };
+        let sampled = self.messages.iter().filter(|it| it.id.is_multiple_of(self.plot.every));
+        let arrows = sampled.filter_map(|message| {
+            let from = self.plot.position(message.ends.0, message.sent)?;
+            let to = self.plot.position(message.ends.1, message.until)?;
+            let down = (to.y - from.y).signum();
+            // A lost message ends between two lanes, so that its cross is not taken for a crash.
+            let short = to.offset(0.0, -down * self.plot.lanes.height() * 0.36);
+            let to = if message.lost { short } else { outside(to, -down) };
+            let from = outside(from, down);
+            let delay = (message.until - message.sent).as_us().max(1) as f32;
+            let elapsed = self.plot.now.saturating_sub(message.sent).as_us() as f32;
+            let share = if message.until <= self.plot.now { 1.0 } else { elapsed / delay };
+            Some(Arrow { message, from, to, tip: from.lerp(to, share) })
+        });
+        arrows.collect()
+    }
+
+    /// Returns the points between two lanes that an arrow has passed. Points that lie on another
+    /// sender's arrow come last, because a label there could belong to either.
+    fn label_positions(&self, arrow: &Arrow<'_>, all: &[Arrow<'_>]) -> Vec<Point> {
+        let (lanes, rise) = (&self.plot.lanes, arrow.to.y - arrow.from.y);
+        let offsets: &[f32] = if lanes.height() >= 80.0 { &[0.3, 0.7] } else { &[0.5] };
+        let heights = (0..lanes.count)
+            .flat_map(|lane| offsets.iter().map(move |it| lanes.y(lane) + lanes.height() * it));
+        let passed = heights.filter(|y| (y - arrow.from.y) * (arrow.tip.y - y) > 0.0);
+        let points = passed.map(|y| arrow.from.lerp(arrow.to, (y - arrow.from.y) / rise));
+        let covers_cross = |at: &Point| arrow.message.lost && at.distance(arrow.to) < 16.0;
+        let mut points: Vec<Point> =
+            points.filter(|at| at.x >= lanes.rect.x && !covers_cross(at)).collect();
+        machine::sort_by_key(&mut points, |at| {
+            let mut others = all.iter().filter(|it| it.message.ends.0 != arrow.message.ends.0);
+            let is_shared = others.any(|other| at.distance_to_line(other.from, other.to) < 6.0);
+            (is_shared, at.distance(arrow.from) as u32)
+        });
+        points
+    }
+
+    /// Adds a hit region for the visible part of an arrow.
+    fn add_hit(&self, scene: &mut Scene, arrow: &Arrow<'_>) {
+        let (rect, Arrow { message, from, tip, .. }) = (self.plot.lanes.rect, *arrow);
+        if tip.x < rect.x || from.x > rect.right() {
+            return;
+        }
+        let sign = if self.has_been_lost(message) { LOST } else { message.look.sign };
+        let from = from.lerp(tip, (rect.x - from.x).max(0.0) / (tip.x - from.x).max(0.001));
+        let place = Rect::around(from.lerp(tip, 0.5), 3.0, 3.0);
+        let hit = Hit::pointer_only(RunTarget::Message(message.id), "message", place);
+        scene.add_hit(hit.symbol(sign).along(from, tip));
+    }
+}
+
+impl Arrow<'_> {
+    /// Returns true if both arrows belong to one broadcast, or to the replies to one broadcast.
+    fn is_near(&self, other: &Self) -> bool {
+        let (own, its) = (self.message.ends, other.message.ends);
+        let is_reply = own.1 == its.1 && self.message.sent != other.message.sent;
+        (own.0 == its.0 || is_reply) && (self.from.x - other.from.x).abs() < REPEAT_DISTANCE
+    }
+}
