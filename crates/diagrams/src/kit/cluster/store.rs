@@ -112,9 +112,7 @@ pub trait ObservableStore: Server + 'static {
     fn describe_message(peer: &Self::Peer) -> String;
     /// Returns the words that a message between servers carries in a picture, such as
     /// `append x = 3` or `Vote for me (term 4)`.
-    fn message_label(peer: &Self::Peer) -> String {
-        Self::describe_message(peer)
-    }
+    fn message_label(peer: &Self::Peer) -> String;
     /// Returns the client operation that a message serves, if it serves exactly one.
     fn operation(peer: &Self::Peer) -> Option<OpId> {
         let _ = peer;

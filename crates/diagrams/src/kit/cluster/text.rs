@@ -135,12 +135,16 @@ pub fn request_label(op: Op) -> String {
     }
 }
 
+/// Returns the words of a message that reports a value: `value 3` or `empty`.
+pub fn value_label(value: Value) -> String {
+    if value == 0 { "empty".to_owned() } else { format!("value {value}") }
+}
+
 /// Returns the words of a response in a picture: `done` or `value 3`.
 pub fn outcome_label(outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => "done".to_owned(),
-        Outcome::Read(0, _) => "empty".to_owned(),
-        Outcome::Read(value, _) => format!("value {value}"),
+        Outcome::Read(value, _) => value_label(value),
         Outcome::Refused => "refused".to_owned(),
         Outcome::Unknown => "no answer".to_owned(),
     }

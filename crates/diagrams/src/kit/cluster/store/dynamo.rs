@@ -217,6 +217,25 @@ impl ObservableStore for Dynamo {
         }
     }
 
+    fn message_label(peer: &PeerMessage) -> String {
+        let value = |key: &Key, versions: &Versions| text::assignment(*key, versions.read().0);
+        match peer {
+            PeerMessage::Put { key, versions, owner: None, .. } => {
+                format!("store {}", value(key, versions))
+            }
+            PeerMessage::Put { key, versions, owner: Some(owner), .. } => {
+                format!("keep {} for {owner}", value(key, versions))
+            }
+            PeerMessage::PutAck { .. } | PeerMessage::HandoffAck { .. } => "stored".to_owned(),
+            PeerMessage::Get { key, .. } => format!("read {}", text::key(*key)),
+            PeerMessage::Got { versions, .. } => text::value_label(versions.read().0),
+            PeerMessage::Repair { key, versions } => format!("repair {}", value(key, versions)),
+            PeerMessage::Handoff { key, versions } => format!("hand off {}", value(key, versions)),
+            PeerMessage::Compare(_) => "compare values".to_owned(),
+            PeerMessage::Exchange { .. } => "exchange values".to_owned(),
+        }
+    }
+
     fn describe_message(peer: &PeerMessage) -> String {
         let value = |key: &Key, versions: &Versions| text::register(*key, versions.read().0);
         match peer {

@@ -162,6 +162,12 @@ macro_rules! watched {
                 }
             }
 
+            fn message_label(peer: &Self::Peer) -> String {
+                match peer {
+                    $($name::$side(it) => $mine::message_label(it),)+
+                }
+            }
+
             fn describe_message(peer: &Self::Peer) -> String {
                 match peer {
                     $($name::$side(it) => $mine::describe_message(it),)+

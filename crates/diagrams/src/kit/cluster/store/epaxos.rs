@@ -100,6 +100,25 @@ impl ObservableStore for EPaxos {
         }
     }
 
+    fn message_label(peer: &PeerMessage) -> String {
+        let key = peer.id().key;
+        match peer {
+            PeerMessage::PreAccept(_, Command { write: Some(value), .. }, _) => {
+                format!("propose {}", text::assignment(key, *value))
+            }
+            PeerMessage::PreAccept(..) => format!("propose to read {}", text::key(key)),
+            PeerMessage::PreAcceptOk(..) => "dependencies".to_owned(),
+            PeerMessage::Accept(..) => "accept this order".to_owned(),
+            PeerMessage::AcceptOk(..) => "accepted".to_owned(),
+            PeerMessage::Commit(..) => "commit".to_owned(),
+            PeerMessage::Recover(..) => "recover a command".to_owned(),
+            PeerMessage::RecoverOk(..) => "its status".to_owned(),
+            PeerMessage::Validate(..) => "Any conflicts?".to_owned(),
+            PeerMessage::ValidateOk(..) => "known conflicts".to_owned(),
+            PeerMessage::Waiting(..) => "waiting".to_owned(),
+        }
+    }
+
     fn describe_message(peer: &PeerMessage) -> String {
         let name = match peer {
             PeerMessage::PreAccept(..) => "PreAccept",

@@ -137,6 +137,25 @@ impl ObservableStore for IsrLog {
         }
     }
 
+    fn message_label(peer: &Message) -> String {
+        match peer {
+            Message::Heartbeat(Heartbeat { proposal: Some(_), .. }) => {
+                "change the in-sync set".to_owned()
+            }
+            Message::Heartbeat(_) => "heartbeat".to_owned(),
+            Message::Metadata { metadata, .. } => format!("epoch {}", metadata.epoch),
+            Message::Fetch(_) => "fetch".to_owned(),
+            Message::Entries { entries, .. } => match entries.as_slice() {
+                [] => "nothing new".to_owned(),
+                [only] => format!("append {}", text::assignment(only.key, only.value)),
+                entries => format!("append {} entries", entries.len()),
+            },
+            Message::Diverged { .. } => "truncate your log".to_owned(),
+            Message::Forward(_, op) => text::request_label(*op),
+            Message::Relay(_, outcome) => text::outcome_label(*outcome),
+        }
+    }
+
     fn describe_message(peer: &Message) -> String {
         match peer {
             Message::Forward(_, op) => format!("{} for a client", text::op(*op)),

@@ -84,6 +84,14 @@ impl ObservableStore for LazyReplication {
         if peer.compares { MessageKind::Gossip } else { MessageKind::Append }
     }
 
+    fn message_label(peer: &PeerMessage) -> String {
+        match &peer.entries[..] {
+            _ if peer.compares => "compare values".to_owned(),
+            [only] => format!("store {}", text::assignment(only.key, only.value)),
+            entries => format!("store {} values", entries.len()),
+        }
+    }
+
     fn describe_message(peer: &PeerMessage) -> String {
         let one = |entry: &protocols::store::lazy::Entry| text::register(entry.key, entry.value);
         let all = peer.entries.iter().map(one).collect::<Vec<_>>().join(", ");

@@ -110,6 +110,16 @@ impl ObservableStore for Levels {
         }
     }
 
+    fn message_label(peer: &PeerMessage) -> String {
+        match peer {
+            PeerMessage::Raft(message) => Raft::message_label(message),
+            PeerMessage::Read(_, key) => format!("read {}", text::key(*key)),
+            PeerMessage::Outcome(_, outcome, _) => text::outcome_label(*outcome),
+            PeerMessage::HowFar(_) => "What is committed?".to_owned(),
+            PeerMessage::SoFar(_, index) => format!("up to entry {index}"),
+        }
+    }
+
     fn describe_message(peer: &PeerMessage) -> String {
         match peer {
             PeerMessage::Raft(message) => Raft::describe_message(message),

@@ -191,6 +191,26 @@ impl ObservableStore for Lock {
         }
     }
 
+    fn message_label(peer: &PeerMessage) -> String {
+        match peer {
+            PeerMessage::Ask(_) => "request the lock".to_owned(),
+            PeerMessage::Grant(epoch, _) => format!("granted (token {epoch})"),
+            PeerMessage::Deny(..) => "denied".to_owned(),
+            PeerMessage::Recall(_) => "release the lock".to_owned(),
+            PeerMessage::Return(_) => "released".to_owned(),
+            PeerMessage::Load(epoch) => format!("read all (token {epoch})"),
+            PeerMessage::Loaded(..) => "all values".to_owned(),
+            PeerMessage::Act(epoch, _, Some((key, value))) => {
+                format!("write {} (token {epoch})", text::assignment(*key, *value))
+            }
+            PeerMessage::Act(epoch, ..) => format!("check token {epoch}"),
+            PeerMessage::Done(..) => "done".to_owned(),
+            PeerMessage::Fenced(..) => "refused: old token".to_owned(),
+            PeerMessage::Forward(_, op) => text::request_label(*op),
+            PeerMessage::Outcome(_, outcome) => text::outcome_label(*outcome),
+        }
+    }
+
     fn describe_message(peer: &PeerMessage) -> String {
         match peer {
             PeerMessage::Ask(_) => "request the lock".to_owned(),

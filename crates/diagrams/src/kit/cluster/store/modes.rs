@@ -119,6 +119,13 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
         }
     }
 
+    fn message_label(peer: &Self::Peer) -> String {
+        match peer {
+            modes::PeerMessage::Here => "heartbeat".to_owned(),
+            modes::PeerMessage::Store(peer) => S::message_label(peer),
+        }
+    }
+
     fn describe_message(peer: &Self::Peer) -> String {
         match peer {
             modes::PeerMessage::Here => "heartbeat".to_owned(),

@@ -85,6 +85,15 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
         }
     }
 
+    fn message_label(peer: &Message) -> String {
+        match peer {
+            Message::PrePrepare(value) => format!("propose {value}"),
+            Message::ViewChange(view, _) => format!("change to view {view}"),
+            Message::NewView(view, value, _) => format!("propose {value} (view {view})"),
+            Message::Prepare(..) | Message::Commit(..) | Message::Decided(_) => peer.to_string(),
+        }
+    }
+
     fn describe_message(peer: &Message) -> String {
         peer.to_string()
     }

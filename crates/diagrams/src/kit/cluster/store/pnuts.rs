@@ -91,6 +91,17 @@ impl ObservableStore for Pnuts {
         }
     }
 
+    fn message_label(peer: &PeerMessage) -> String {
+        match peer {
+            PeerMessage::Update(key, record) => {
+                format!("store {}", text::assignment(*key, record.value))
+            }
+            PeerMessage::Versions(_) => "compare versions".to_owned(),
+            PeerMessage::Forward { op, .. } => text::request_label(*op),
+            PeerMessage::Outcome(_, outcome, _) => text::outcome_label(*outcome),
+        }
+    }
+
     fn describe_message(peer: &PeerMessage) -> String {
         match peer {
             PeerMessage::Update(key, record) => {

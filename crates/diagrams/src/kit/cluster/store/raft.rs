@@ -228,6 +228,32 @@ impl ObservableStore for Raft {
         }
     }
 
+    fn message_label(peer: &Message) -> String {
+        let answer = |granted: &bool| if *granted { "Yes" } else { "No" };
+        match peer {
+            Message::RequestVote(ballot) => format!("Vote for me (term {})", ballot.term),
+            Message::Vote { granted, term } => format!("{} (term {term})", answer(granted)),
+            Message::RequestPreVote(_) => "Would you vote for me?".to_owned(),
+            Message::PreVote { granted, .. } => format!("{} (pre-vote)", answer(granted)),
+            Message::Append(append) => match append.entries.as_slice() {
+                [] => "heartbeat".to_owned(),
+                [Entry { command: Some(it), .. }] => {
+                    format!("append {}", text::assignment(it.key, it.value))
+                }
+                [Entry { change: Some(change), .. }] => change.to_string(),
+                [_] => format!("I lead term {}", append.term),
+                entries => format!("append {} entries", entries.len()),
+            },
+            Message::Appended { .. } => "stored".to_owned(),
+            Message::Rejected { term, prev: 0, .. } => format!("No (term {term})"),
+            Message::Rejected { .. } => "my log differs".to_owned(),
+            Message::InstallSnapshot { .. } => "snapshot".to_owned(),
+            Message::Forward(_, op) => text::request_label(*op),
+            Message::Relay(_, outcome) => text::outcome_label(*outcome),
+            Message::TimeoutNow { .. } => "Start an election".to_owned(),
+        }
+    }
+
     fn describe_message(peer: &Message) -> String {
         match peer {
             Message::RequestVote(ballot) => format!("request a vote in term {}", ballot.term),

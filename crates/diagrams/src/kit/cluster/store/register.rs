@@ -147,6 +147,17 @@ impl ObservableStore for Abd {
         }
     }
 
+    fn message_label(peer: &PeerMessage) -> String {
+        match peer {
+            PeerMessage::Query { key, .. } => format!("read {}", text::key(*key)),
+            PeerMessage::Answer { copy, .. } => text::value_label(copy.value),
+            PeerMessage::Store { key, copy, .. } => {
+                format!("store {}", text::assignment(*key, copy.value))
+            }
+            PeerMessage::Stored { .. } => "stored".to_owned(),
+        }
+    }
+
     fn describe_message(peer: &PeerMessage) -> String {
         match peer {
             PeerMessage::Query { key, .. } => format!("query {}", text::key(*key)),

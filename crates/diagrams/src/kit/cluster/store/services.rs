@@ -159,6 +159,10 @@ impl ObservableStore for Services {
         Levels::operation(&peer.msg).map(operation_id)
     }
 
+    fn message_label(peer: &PeerMessage) -> String {
+        Levels::message_label(&peer.msg)
+    }
+
     fn describe_message(peer: &PeerMessage) -> String {
         Levels::describe_message(&peer.msg)
             + ["", " (second store)", " (third store)"][usize::from(peer.store)]
