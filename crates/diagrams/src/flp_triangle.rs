@@ -12,6 +12,7 @@
 //! - `measure` defines the sliders' curves, and explains how a slider changes the outcome.
 //! - `report` produces verdicts, metrics, task results and timeline marks from the record that
 //!   `kit::agreement` keeps of the run.
+//! - `narration` narrates the run, and answers "Why?".
 //! - `draw` draws the triangle and the run, and `legend` lists the symbols.
 //! - `target` provides tooltips. `text` and `text_alternative` describe the run as text.
 //! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
@@ -19,6 +20,7 @@
 mod claim;
 mod crashes;
 mod measure;
+mod narration;
 mod params;
 mod protocol;
 
@@ -39,13 +41,13 @@ use figure::{Entry, Gesture, View, words};
 pub static ENTRY: Entry = Entry {
     title: "FLP: the limit of consensus",
     purpose: words(
-        "If one process may crash, no deterministic consensus protocol is both safe and live in an asynchronous network.",
+        "Fischer, Lynch and Paterson (FLP) proved that if one process may crash and delays have no limit, no deterministic protocol always reaches agreement.",
     ),
     controls: &["give", "lat", "loss", "crashes"],
     subject: Some("give"),
     hint: "Choose an edge of the triangle, or click a property to give it up.",
     legend: &legend::LEGEND,
-    views: &[View::new("triangle", "Triangle"), View::new("run", "Messages")],
+    views: &[View::new("triangle", "Triangle"), View::new("run", "Messages").about("Time runs from left to right, and each arrow is a message. At the left edge is the value with which each process starts.")],
     models: &[
         "wait-all",
         "wait-one",

@@ -21,7 +21,8 @@
 //! - `workbench` draws, checks and measures the run. `pbft_log` adds the checks for PBFT with
 //!   several requests, and `attacks` measures many attacks on the longest chain.
 //!
-//! For both, `params` declares the parameters, `run` holds either kind of run, and `diagram`
+//! For both, `narration` narrates the run and answers "Why?".
+//! `params` declares the parameters, `run` holds either kind of run, and `diagram`
 //! implements the `Diagram` trait.
 
 mod attacks;
@@ -29,6 +30,7 @@ mod diagram;
 mod draw;
 mod focus;
 mod labels;
+mod narration;
 mod navigation;
 mod normalize;
 mod params;
@@ -63,7 +65,7 @@ pub static ENTRY: Entry = Entry {
     clock: Clock::Steps("step"),
     claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
-    views: &[View::new("path", "Overview"), View::new("map", "Full map")],
+    views: &[View::new("path", "Overview"), View::new("map", "Full map").about("Read from left to right: a limit, its design patterns, their protocols. Your assumptions rule out the dashed boxes.").timeless()],
     legend: &SIGNS,
     ..Entry::of::<diagram::Layers>("layers", 14)
 };

@@ -15,8 +15,8 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::{
-    Action, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric, RunTarget,
-    TextAlternative, Verdict,
+    Action, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric, Reason,
+    RunTarget, TextAlternative, Verdict,
 };
 use machine::{NodeId, Time};
 use params::{Parameters, Warning};
@@ -185,6 +185,14 @@ impl Diagram for Triangle {
 
     fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], _: &[Metric]) -> Headline {
         known(at).headline(verdicts)
+    }
+
+    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
+        known(at).narrate()
+    }
+
+    fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
+        Some(known(at).reason())
     }
 
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {

@@ -2,9 +2,9 @@
 
 mod example_run;
 pub mod glyph;
+mod inboxes;
 mod round;
 mod triangle;
-mod votes;
 
 use super::claim::Witness;
 use super::params::{Params, Timing};
@@ -88,16 +88,22 @@ impl Picture<'_> {
         if all.w >= 640.0 && all.h >= 280.0 {
             let (left, right) = all
                 .inset(14.0, 12.0)
-                .split_left((all.w * if all.w < 800.0 { 0.61 } else { 0.65 }).round());
+                .split_left((all.w * if all.w < 800.0 { 0.55 } else { 0.54 }).round());
             let layout = triangle::draw(self, Rect { w: left.w - 12.0, ..left }, scene);
             scene.line(Point::new(right.x, right.y), Point::new(right.x, right.bottom()), rule);
             example_run::draw(self, right.split_left(14.0).1, scene);
             return layout;
         }
-        let (top, bottom) = all.inset(4.0, 2.0).split_top((all.h - 62.0).max(60.0));
+        let has_inboxes = self.params.processes as usize == inboxes::PROCESSES && all.h >= 310.0;
+        let below = if has_inboxes { 116.0 } else { 62.0 };
+        let (top, bottom) = all.inset(4.0, 2.0).split_top((all.h - below).max(60.0));
         let layout = triangle::draw(self, Rect { h: top.h - 5.0, ..top }, scene);
         scene.line(Point::new(bottom.x, bottom.y), Point::new(bottom.right(), bottom.y), rule);
-        example_run::draw_summary(self, bottom, scene);
+        if has_inboxes {
+            example_run::draw_compact(self, bottom, scene);
+        } else {
+            example_run::draw_summary(self, bottom, scene);
+        }
         layout
     }
 
@@ -113,7 +119,7 @@ impl Picture<'_> {
         let story = text::story(params, self.run);
         Lanes {
             story,
-            window: self.window,
+            window: if area.w < 500.0 { self.window * 2 / 3 } else { self.window },
             steps: false,
             bands: witness.is_ben_or().then_some(1),
             title,

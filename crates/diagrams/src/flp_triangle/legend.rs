@@ -48,7 +48,7 @@ const OWN: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "message",
-        name: words("message: R(round, value) is a report, P a proposal, ⊥ no value"),
+        name: words("message"),
         draw: |scene| draw::MESSAGE.sample(scene),
     },
     LegendSymbol {
@@ -65,6 +65,11 @@ const OWN: &[LegendSymbol] = &[
         id: "decision",
         name: words("final decision of a process"),
         draw: |scene| tag(scene, "decision"),
+    },
+    LegendSymbol {
+        id: "band",
+        name: words("round"),
+        draw: |scene| scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 0.0, agreement::glyph::BAND),
     },
     LegendSymbol { id: "crash", name: words("crash"), draw: |scene| tag(scene, "crash") },
 ];

@@ -48,8 +48,8 @@ impl ObservableConsensus for Protocol {
             }
             Msg::BenOr(msg) => match msg.says {
                 Payload::Report(value) => format!("vote {value}"),
-                Payload::Proposal(Some(value)) => format!("propose {value}"),
-                Payload::Proposal(None) => "no proposal".to_owned(),
+                Payload::Proposal(Some(value)) => format!("majority: {value}"),
+                Payload::Proposal(None) => "no majority".to_owned(),
                 Payload::Ask => "coin?".to_owned(),
                 Payload::Coin(value) => format!("coin {value}"),
             },
@@ -62,6 +62,26 @@ impl ObservableConsensus for Protocol {
                 Message::Chosen(value) => format!("{value} is chosen"),
                 Message::Ask => "any decision?".to_owned(),
                 Message::Alive => "heartbeat".to_owned(),
+            },
+        }
+    }
+
+    fn message_purpose(msg: &Msg) -> &'static str {
+        match msg {
+            Msg::Naive(_) | Msg::FloodSet(_) => "to all the others",
+            Msg::BenOr(msg) => match msg.says {
+                Payload::Proposal(Some(_)) => "because more than half of the votes were equal",
+                Payload::Proposal(None) => "because the votes that it heard were split",
+                _ => "to all the others",
+            },
+            Msg::Paxos(msg) => match msg {
+                Message::Prepare(_) => "because it believes that it is the leader",
+                Message::Promise(..) => "and will ignore all earlier leaders",
+                Message::Accept(..) => "because a majority has promised to follow it",
+                Message::Accepted(..) => "because it has promised no later leader",
+                Message::Nack(_) => "because it has promised a later leader",
+                Message::Chosen(_) => "because a majority has accepted that value",
+                Message::Ask | Message::Alive => "to stay up to date",
             },
         }
     }

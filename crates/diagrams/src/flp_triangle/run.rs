@@ -180,7 +180,7 @@ fn hold(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
 
 /// Returns the process whose vote the adversary delays on its way to `receiver`. `votes` tells
 /// whether a process votes for a value in this round.
-pub fn delayed_vote(
+fn delayed_vote(
     nodes: usize,
     receiver: NodeId,
     votes: &dyn Fn(NodeId, Bit) -> bool,

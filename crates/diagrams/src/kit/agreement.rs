@@ -2,9 +2,10 @@
 //!
 //! A diagram combines its protocols into one machine with `one_of!` and implements
 //! [`ObservableConsensus`] for it. The module `record` records the decisions of each process,
-//! `narrator` describes the run in text and links related objects, and `lanes` draws a space-time
-//! diagram.
+//! `narrator` describes the run in text and links related objects, `cues` narrates it, and
+//! `lanes` draws its sequence diagram.
 
+mod cues;
 pub mod glyph;
 mod lanes;
 mod legend;
@@ -50,6 +51,9 @@ pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static
 
     /// Returns the few words that label a message in a picture, such as `vote 1`.
     fn message_label(msg: &Self::Msg) -> String;
+
+    /// Returns the purpose of a message, as the end of a sentence such as `B sends “vote 1” ...`.
+    fn message_purpose(msg: &Self::Msg) -> &'static str;
 
     /// Describes the state of a process that has not decided.
     fn describe_state(state: &Self::State) -> String {

@@ -16,8 +16,8 @@ pub const TEXT: TextStyle = TextStyle::new(13.0);
 const LABELLED_MAX: usize = 64;
 /// The area of the lanes, in square pixels, that each label needs for the arrows to stay visible.
 const AREA_PER_LABEL: f32 = 11_000.0;
-/// The distance within which a label also stands for equal messages from or to the same process.
-const REPEAT_DISTANCE: f32 = 40.0;
+/// The distance within which a label also stands for equal messages.
+const REPEAT_DISTANCE: f32 = 45.0;
 
 /// A message in a sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -130,6 +130,8 @@ impl Sequence {
     ) {
         let (rect, mut arrows) = (self.plot.lanes.rect, self.arrows());
         machine::sort_by_key(&mut arrows, |arrow| arrow.message.id);
+        let crosses = arrows.iter().filter(|arrow| self.has_been_lost(arrow.message));
+        taken.extend(crosses.map(|arrow| Rect::around(arrow.to, 4.0, 3.0)));
         let arrows = &arrows[arrows.len().saturating_sub(LABELLED_MAX)..];
         let mut labelled: Vec<(&Arrow<'_>, String)> = Vec::new();
         // In a crowded picture, the newest messages have the first choice of a place.
@@ -138,7 +140,8 @@ impl Sequence {
         for index in 0..arrows.len() {
             let arrow = &arrows[if is_crowded { arrows.len() - 1 - index } else { index }];
             let text = label(arrow.message);
-            let repeats = labelled.iter().any(|(other, its)| *its == text && arrow.is_near(other));
+            let repeats =
+                labelled.iter().any(|(other, its)| *its == text && self.is_near(arrow, other));
             if text.is_empty() || repeats {
                 continue;
             }
@@ -174,6 +177,13 @@ impl Sequence {
         let rect = self.plot.lanes.rect;
         let at = Point::new(rect.right(), rect.y - 9.0);
         first_fit(scene, scene.bounds(), at, &[&long, &short], TEXT.muted().end());
+    }
+
+    /// Returns true if one label can stand for two equal messages, which leave at about the same
+    /// time. Among few processes, each sender has its own label.
+    fn is_near(&self, one: &Arrow<'_>, other: &Arrow<'_>) -> bool {
+        let is_shared = self.plot.lanes.count > 3 || one.message.ends.0 == other.message.ends.0;
+        is_shared && (one.from.x - other.from.x).abs() < REPEAT_DISTANCE
     }
 
     fn has_been_lost(&self, message: &Message) -> bool {
@@ -242,21 +252,19 @@ impl Sequence {
         arrows.collect()
     }
 
-    /// Returns the points between two lanes that an arrow has passed. Points that lie on another
-    /// sender's arrow come last, because a label there could belong to either.
+    /// Returns the points between two lanes that an arrow has passed. Points that lie on the arrow of
+    /// another broadcast come last, because a label there could belong to either.
     fn label_positions(&self, arrow: &Arrow<'_>, all: &[Arrow<'_>]) -> Vec<Point> {
         let (lanes, rise) = (&self.plot.lanes, arrow.to.y - arrow.from.y);
-        let offsets: &[f32] = if lanes.height() >= 80.0 { &[0.3, 0.7] } else { &[0.5] };
+        let offsets: &[f32] = if lanes.height() >= 80.0 { &[0.25, 0.5, 0.75] } else { &[0.5] };
         let heights = (0..lanes.count)
             .flat_map(|lane| offsets.iter().map(move |it| lanes.y(lane) + lanes.height() * it));
         let passed = heights.filter(|y| (y - arrow.from.y) * (arrow.tip.y - y) > 0.0);
         let points = passed.map(|y| arrow.from.lerp(arrow.to, (y - arrow.from.y) / rise));
-        let covers_cross = |at: &Point| arrow.message.lost && at.distance(arrow.to) < 16.0;
-        let mut points: Vec<Point> =
-            points.filter(|at| at.x >= lanes.rect.x && !covers_cross(at)).collect();
+        let mut points: Vec<Point> = points.filter(|at| at.x >= lanes.rect.x).collect();
         machine::sort_by_key(&mut points, |at| {
-            let mut others = all.iter().filter(|it| it.message.ends.0 != arrow.message.ends.0);
-            let is_shared = others.any(|other| at.distance_to_line(other.from, other.to) < 6.0);
+            let mut others = all.iter().filter(|it| it.from.distance(arrow.from) > 1.0);
+            let is_shared = others.any(|other| at.distance_to_line(other.from, other.to) < 12.0);
             (is_shared, at.distance(arrow.from) as u32)
         });
         points
@@ -273,14 +281,5 @@ impl Sequence {
         let place = Rect::around(from.lerp(tip, 0.5), 3.0, 3.0);
         let hit = Hit::pointer_only(RunTarget::Message(message.id), "message", place);
         scene.add_hit(hit.symbol(sign).along(from, tip));
-    }
-}
-
-impl Arrow<'_> {
-    /// Returns true if both arrows belong to one broadcast, or to the replies to one broadcast.
-    fn is_near(&self, other: &Self) -> bool {
-        let (own, its) = (self.message.ends, other.message.ends);
-        let is_reply = own.1 == its.1 && self.message.sent != other.message.sent;
-        (own.0 == its.0 || is_reply) && (self.from.x - other.from.x).abs() < REPEAT_DISTANCE
     }
 }

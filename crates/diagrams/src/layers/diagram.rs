@@ -5,6 +5,7 @@ use super::ENTRY;
 use super::attacks::AttackTrials;
 use super::draw::MapView;
 use super::focus::Settings;
+use super::narration::{map_reason, route_cues};
 use super::navigation::{Navigation, results};
 use super::normalize::settle;
 use super::params::Subject;
@@ -21,8 +22,8 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::work_items::WorkItems;
 use figure::{
-    Claim, Entry, Frame, Headline, LogLine, MenuItem, Metric, TextAlternative, Verdict,
-    VerdictStatus,
+    Claim, Cue, Entry, Frame, Headline, LogLine, MenuItem, Metric, Reason, TextAlternative,
+    Verdict, VerdictStatus,
 };
 use machine::Time;
 use params::Warning;
@@ -219,6 +220,20 @@ impl Diagram for Layers {
         match seen(at) {
             CurrentView::Map(_) => Path::new(at.params).headline(at.params),
             CurrentView::Bench(bench) => bench.headline(verdicts, metrics),
+        }
+    }
+
+    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
+        match seen(at) {
+            CurrentView::Map(map) => route_cues(at.params, map.way),
+            CurrentView::Bench(bench) => bench.narrate(),
+        }
+    }
+
+    fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
+        match seen(at) {
+            CurrentView::Map(_) => Some(map_reason(at.params)),
+            CurrentView::Bench(bench) => bench.reason(),
         }
     }
 

@@ -70,7 +70,7 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
     LegendSymbol {
         id: "liar",
-        name: words("Byzantine node"),
+        name: words("Byzantine node, which may send false messages"),
         draw: |s| glyph::byzantine(s, MIDDLE, 5.0),
     },
     LegendSymbol {
@@ -197,7 +197,7 @@ pub struct MapView<'a> {
 }
 
 impl MapView<'_> {
-    /// Draws the full map. A small frame lists the layer `tab`, or else the route's current layer.
+    /// Draws the full map. A small frame lists the layer `tab`, or else that of the route's start.
     pub fn draw(&self, all: Rect, tab: Option<usize>, scene: &mut Scene) {
         let (all, least) = (all.inset(10.0, 4.0), HEAD + ROW * ROWS as f32);
         let selected = self.params.told.place().is_some();
@@ -208,7 +208,7 @@ impl MapView<'_> {
             return self.draw_card(scene, foot.split_top(4.0).1, false);
         }
         let (head, body) = all.split_top(34.0);
-        let layer = tab.unwrap_or(self.way.at(self.now).layer as usize);
+        let layer = tab.unwrap_or(self.way.places[0].layer as usize);
         if scene.print {
             scene.text_middle(head.center(), TITLES[layer], TextStyle::new(13.0).bold().middle());
         } else {
@@ -240,19 +240,17 @@ impl MapView<'_> {
         all.into_iter().for_each(|(place, cell)| self.draw_place(scene, place, cell));
     }
 
-    /// Returns true if the route has reached this node.
-    fn is_passed(&self, place: &MapNode) -> bool {
-        let passed = (self.now.as_us() / Time::s(1).as_us()) as usize + 1;
-        self.way.places.iter().take(passed).any(|one| one.id == place.id)
+    fn is_on_route(&self, place: &MapNode) -> bool {
+        self.way.places.iter().any(|one| one.id == place.id)
     }
 
     /// Draws the edges, emphasizing the route. Edges to nodes right of `wall` pass between rows.
     fn draw_edges(&self, scene: &mut Scene, cells: &[(&MapNode, Rect)], wall: f32) {
-        let here = self.way.at(self.now).id;
+        let here = self.way.places[0].id;
         for (index, one) in EDGES.iter().enumerate() {
             let ((from, start), (to, end)) = (cells[one.ends.0], cells[one.ends.1]);
             let lit =
-                from.id == here || to.id == here || self.is_passed(from) && self.is_passed(to);
+                from.id == here || to.id == here || self.is_on_route(from) && self.is_on_route(to);
             let (a, door) = (
                 Point::new(start.right() - 3.0, start.center().y),
                 Point::new(end.x + 3.0, end.center().y),
@@ -269,7 +267,7 @@ impl MapView<'_> {
                     door,
                 );
             }
-            path.draw(edge(one.relation).alpha(if lit { 255 } else { 48 }));
+            path.draw(edge(one.relation).alpha(if lit { 255 } else { 20 }));
             let hit = Hit::pointer_only(
                 LayersTarget::Edge(index),
                 one.sentence(),
@@ -282,7 +280,7 @@ impl MapView<'_> {
     fn draw_place(&self, scene: &mut Scene, place: &MapNode, cell: Rect) {
         let (possible, rect) =
             (applies(self.params, place), cell.inset(3.0, (cell.h * 0.085).min(6.0)));
-        let (here, focus) = (self.way.at(self.now).id == place.id, &self.params.told);
+        let (here, focus) = (self.way.places[0].id == place.id, &self.params.told);
         if focus.finds(place) {
             scene.rect(rect, 4.0, Style::fill(Token::Orange).alpha(70));
         }
@@ -290,15 +288,23 @@ impl MapView<'_> {
         if here {
             scene.rect(rect, 4.0, Style::stroke(Token::Ink, 2.0));
         }
-        let lettering = TextStyle::new(if rect.w < 146.0 { 11.0 } else { 12.0 });
+        let lettering = TextStyle::new(if rect.w < 125.0 {
+            11.0
+        } else if rect.w < 146.0 {
+            12.0
+        } else {
+            13.0
+        });
+        let is_long = text_width(place.name, lettering.font) > rect.w - 11.0;
+        let lettering = if is_long { SMALL } else { lettering };
         let lettering = if possible { lettering } else { lettering.muted() };
         let mut lines = wrap(place.name, lettering.font, rect.w - 11.0);
-        if 13.0 * lines.len() as f32 > rect.h {
+        if 14.0 * lines.len() as f32 > rect.h + 2.0 {
             lines = vec![ellipsize(place.name, lettering.font, rect.w - 11.0)];
         }
-        let top = rect.center().y - (lines.len() as f32 - 1.0) * 6.5;
+        let top = rect.center().y - (lines.len() as f32 - 1.0) * 7.0;
         for (line, text) in lines.into_iter().enumerate() {
-            scene.text_middle(Point::new(rect.x + 9.0, top + 13.0 * line as f32), text, lettering);
+            scene.text_middle(Point::new(rect.x + 9.0, top + 14.0 * line as f32), text, lettering);
         }
         if place.layer == Layer::Truth {
             self.draw_model(

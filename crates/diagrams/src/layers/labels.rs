@@ -1,4 +1,4 @@
-//! The short labels of the messages in the workbench's sequence diagram.
+//! The words for the workbench's messages: their labels in the picture, and their purposes.
 
 use super::protocol::Msg;
 use protocols::byzantine::common_coin::Payload;
@@ -51,4 +51,46 @@ fn broadcast(msg: &reliable_broadcast::Message) -> String {
     };
     // In agreement by local coins, 2 stands for no value.
     if value < 2 { format!("{verb} {value}") } else { format!("{verb} no value") }
+}
+
+/// Returns the purpose of a message, as the end of a sentence such as `B sends “vote 1” ...`.
+pub fn message_purpose(msg: &Msg) -> &'static str {
+    const PROPOSES: &str = "as the leader, and asks the others to accept that value";
+    const COMPLAINS: &str = "to ask for a new leader, because the last one achieved no decision";
+    let broadcast = |msg: &reliable_broadcast::Message| match msg {
+        reliable_broadcast::Message::Initial(_) => "to start a broadcast",
+        reliable_broadcast::Message::Echo(_) => "to tell the others what the sender told it",
+        reliable_broadcast::Message::Ready(_) => "because enough processes vouch for that value",
+    };
+    match msg {
+        Msg::Pbft(msg) => match msg {
+            pbft::Message::PrePrepare(_) => PROPOSES,
+            pbft::Message::Prepare(..) => "so that all can compare what the leader told them",
+            pbft::Message::Commit(..) => "to claim that a quorum has prepared that value",
+            pbft::Message::ViewChange(..) => COMPLAINS,
+            pbft::Message::NewView(..) => "as the new leader",
+            pbft::Message::Decided(_) => "to help a process that has fallen behind",
+        },
+        Msg::HotStuff(msg) => match msg {
+            hotstuff::Message::NewView(..) => "to the leader of that view",
+            hotstuff::Message::Propose(..) => PROPOSES,
+            hotstuff::Message::Vote(..) => "only to the leader, which collects the votes",
+            hotstuff::Message::Certified(_) => "with the collected votes as proof",
+        },
+        Msg::Broadcast(msg) => broadcast(msg),
+        Msg::Local(msg) => broadcast(&msg.says),
+        Msg::Coin(msg) | Msg::Rabin(msg) => match msg.says {
+            Payload::Estimate(_) => "to announce the value that it prefers",
+            Payload::Candidate(_) => "to name a value that has enough support",
+            Payload::Confirm(_) => "to commit itself before the coin is known",
+            Payload::Share => "so that all can compute the same random coin",
+        },
+        Msg::Log(_) => "to order the requests",
+        Msg::Flood(_) => "to spread the smallest value that it knows",
+        Msg::Chain(_) => "so that the others build on its newest block",
+        Msg::Close(_) => "so that all can move closer to each other",
+        Msg::Data(_) | Msg::Operations(_) => "for another replica to merge with its own",
+        Msg::Gossip(_) => "to a random peer",
+        Msg::Bank(_) => "to another branch of the bank",
+    }
 }

@@ -211,7 +211,7 @@ params! {
             label "node crashes", when ("show", "map"), group "Assumptions";
         /// Some processes may behave arbitrarily, for example by sending conflicting messages.
         "lie" liars_about: Switch = false,
-            label "Byzantine nodes", when ("show", "map"), group "Assumptions";
+            label "lying (Byzantine) nodes", when ("show", "map"), group "Assumptions";
         /// Messages can be signed, and signatures cannot be forged.
         "sign" signatures: Switch = false,
             label "signatures", when ("show", "map"), group "Assumptions";

@@ -100,6 +100,10 @@ impl ObservableConsensus for Protocol {
         super::labels::message_label(msg)
     }
 
+    fn message_purpose(msg: &Msg) -> &'static str {
+        super::labels::message_purpose(msg)
+    }
+
     fn describe_message(msg: &Msg) -> String {
         match msg {
             Msg::Pbft(msg) => pbft(msg),

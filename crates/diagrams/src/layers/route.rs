@@ -47,6 +47,9 @@ pub fn applies(params: &Settings, place: &MapNode) -> bool {
     missing(params, place).is_empty()
 }
 
+/// The time by which the narration of a node begins before the node's own step.
+pub const LEAD: Time = Time::ms(800);
+
 /// A route through the map, with a playhead that advances one node per step.
 pub struct Route {
     /// The nodes in order: the truth, the designs that cope with it, and their implementations.
@@ -75,10 +78,9 @@ impl Route {
         Self { places, now: Time::ZERO }
     }
 
-    /// Returns the node at the playhead.
-    pub fn at(&self, now: Time) -> &'static MapNode {
-        let step = (now.as_us() / Time::s(1).as_us()) as usize;
-        self.places[step.min(self.places.len() - 1)]
+    /// Returns the index of the node that is narrated at `now`.
+    pub fn step_at(&self, now: Time) -> usize {
+        (((now + LEAD).as_us() / Time::s(1).as_us()) as usize).min(self.places.len() - 1)
     }
 
     /// The places that were reached between two moments.

@@ -332,14 +332,26 @@ fn every_view_is_drawn_at_every_moment_and_width() {
 }
 
 #[test]
-fn the_table_of_votes_shows_the_majorities_that_the_processes_heard() {
+fn the_main_picture_shows_the_held_vote_and_the_majorities_that_the_processes_heard() {
     let mut figure = opened("?len=200ms");
-    let mut scene = Scene::default();
-    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
-    let drawn: Vec<bool> = (scene.items.iter())
+    let mut main_picture = |ms, (width, height)| {
+        let mut scene = Scene::default();
+        figure.seek(Time::ms(ms));
+        figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+        scene
+    };
+    for size in crate::first_screen::SIZES {
+        // The vote from A to B travels, waits at the barrier, and arrives after the round's phase.
+        let [sent, stopped, waiting, released] = [2, 11, 19, 28].map(|ms| {
+            let hits = main_picture(ms, size).hits;
+            hits.iter().find(|hit| hit.target.as_str() == "m:1").expect("the vote").rect.center().x
+        });
+        assert!(sent < stopped && (stopped - waiting).abs() < 0.01 && waiting < released);
+    }
+    let drawn: Vec<bool> = (main_picture(25, (902.0, 460.0)).items.iter())
         .filter_map(|item| match item {
-            scene::Item::Text { text, .. } if text == "majority" => Some(true),
-            scene::Item::Text { text, .. } if text == "no majority" => Some(false),
+            scene::Item::Text { text, .. } if text.ends_with(": a majority") => Some(true),
+            scene::Item::Text { text, .. } if text.ends_with(": no majority") => Some(false),
             _ => None,
         })
         .collect();
@@ -350,6 +362,18 @@ fn the_table_of_votes_shows_the_majorities_that_the_processes_heard() {
         proposal.contains("which a majority reported")
     };
     assert_eq!(drawn, [7, 11, 9].map(proposes));
+}
+
+#[test]
+fn the_narration_stops_describing_the_adversary_once_a_process_crashes() {
+    let texts = |link| {
+        let cues = opened(link).narration().cues.into_iter();
+        cues.map(|cue| cue.text).collect::<Vec<_>>().join(" ")
+    };
+    assert!(texts("flp-triangle").ends_with("can repeat this forever."));
+    let crashed = texts("flp-triangle?ev=xC@0.025");
+    assert!(crashed.contains("C crashes") && !crashed.contains("forever"), "{crashed}");
+    assert!(crashed.contains("Every running process has now finished"), "{crashed}");
 }
 
 #[test]

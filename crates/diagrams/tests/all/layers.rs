@@ -280,7 +280,11 @@ fn two_messages_that_cross_each_keep_their_own_label() {
     // D's 0 to C crosses C's 1 to D halfway between the two lowest lanes.
     let (Page(mut figure), mut scene) = (page("show=flood&rounds=1&early=off"), Scene::default());
     figure.draw(Frame { width: 700.0, height: 360.0, view: Some(0), zoom: 1.0 }, &mut scene);
-    let is_label = |item: &&scene::Item| matches!(item, scene::Item::Text { text, token: scene::Token::Muted, .. } if text == "0");
-    // The axis has a 0 too.
-    assert_eq!(scene.items.iter().filter(is_label).count(), 3 + 1);
+    // Each broadcast has one label, which lies on an arrow of a process that sent that value.
+    for (text, is_from_d) in [("smallest 0", true), ("smallest 1", false)] {
+        let labels: Vec<_> = scene.hits.iter().filter(|hit| hit.label == text).collect();
+        let [label] = labels[..] else { panic!("{text} has {} labels", labels.len()) };
+        let message = figure.describe(&label.target).expect("a message");
+        assert_eq!(message.starts_with("D to "), is_from_d, "{message}");
+    }
 }

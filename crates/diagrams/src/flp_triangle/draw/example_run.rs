@@ -1,9 +1,8 @@
-//! The example run next to the triangle: a row for each process, with its value in each round and
-//! its status. Where there is no room for it, one row shows the current state of each process.
+//! The example run next to the triangle. Three processes are drawn with their messages in motion.
+//! More processes get a table of their values in each round, or one row if there is little room.
 
 use super::round::{self, History};
-use super::votes::Votes;
-use super::{Picture, write_lines};
+use super::{Picture, inboxes, write_lines};
 use crate::flp_triangle::claim::Witness;
 use crate::flp_triangle::report::ReportInput;
 use crate::flp_triangle::text;
@@ -12,9 +11,9 @@ use figure::RunTarget;
 use machine::{NodeId, NodeSet};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
-/// The reason why the adversary can prevent a decision.
-const REASON: &str = "No process waits for all votes, as one voter may have crashed. A decision \
-                      needs two processes that hear a majority.";
+/// The rule of the protocol that the adversary keeps from deciding.
+const RULE: &str =
+    "To decide, two processes must each hear a majority: two equal votes of the three.";
 
 /// The width of the ellipsis that stands for the rounds that are left out.
 const ELLIPSIS: f32 = 20.0;
@@ -32,7 +31,7 @@ pub fn draw_tag(scene: &mut Scene, rect: Rect, symbol: &str) {
 
 /// Returns the status of a process that has decided or crashed: a long text, a short text, the
 /// legend symbol and the colour of the text.
-fn outcome(history: &History) -> Option<(String, String, &'static str, Token)> {
+pub fn outcome(history: &History) -> Option<(String, String, &'static str, Token)> {
     match history.decision {
         Some(bit) => Some((format!("decides {bit}"), bit.to_string(), "decision", Token::Night)),
         None if history.crashed => {
@@ -73,14 +72,47 @@ pub fn draw_summary(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     write_lines(scene, at, &report(picture).annotation(), bold.middle(), area.w);
 }
 
-/// Draws the rows of the processes between an explanation and the run's outcome.
+/// Draws the messages in motion under one line of text, for a narrow picture.
+pub fn draw_compact(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+    let (top, rows) = area.split_top(24.0);
+    let (report, style) = (report(picture), TextStyle::new(13.0).bold().middle());
+    let is_open = picture.run.record().record.decisions(report.now).next().is_none();
+    let heading = if is_open { inboxes::heading(picture) } else { report.annotation() };
+    let is_held = is_open && Witness::of(picture.params).is_adversarys();
+    let long = if is_held { format!("{heading} (red: held back)") } else { String::new() };
+    first_fit(scene, top, top.center(), &[&long, &heading], style);
+    inboxes::draw(picture, rows, scene);
+}
+
+/// Draws the example run into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+    if picture.params.processes as usize != inboxes::PROCESSES {
+        return draw_table(picture, area, scene);
+    }
+    let (witness, report) = (Witness::of(picture.params), report(picture));
+    let is_large = area.h > 380.0;
+    let size = if is_large { 15.0 } else { 13.0 };
+    let (plain, middle) = (TextStyle::new(size).middle(), area.center().x);
+    let has_rule = matches!(witness, Witness::Middle | Witness::Undecided);
+    let note = report.outside_model().unwrap_or(if has_rule { RULE } else { witness.method() });
+    let title = format!("Example: {}", witness.protocol_name());
+    let y = write_lines(scene, Point::new(middle, area.y + 9.0), &title, plain.bold(), area.w);
+    write_lines(scene, Point::new(middle, y + 1.0), note, plain, area.w);
+    let y = y + size * if is_large { 3.6 } else { 3.1 };
+    scene.text_middle(Point::new(middle, y), inboxes::heading(picture), plain.bold().muted());
+    let rows = Rect { y: y + size * 0.8, h: area.bottom() - y - size * 2.6, ..area };
+    inboxes::draw(picture, rows, scene);
+    let style = if report.repeats() { plain.bold().token(Token::Red) } else { plain.bold() };
+    let at = Point::new(middle, rows.bottom() + size);
+    first_fit(scene, scene.bounds(), at, &[&report.annotation()], style);
+}
+
+/// Draws the rows of the processes between an explanation and the run's outcome.
+fn draw_table(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (witness, report) = (Witness::of(picture.params), report(picture));
     let size = if area.w > 250.0 && area.h > 380.0 { 15.0 } else { 13.0 };
     let (plain, middle) = (TextStyle::new(size).middle(), area.center().x);
-    let split = matches!(witness, Witness::Middle | Witness::Undecided)
-        && picture.run.record().record.decisions(report.now).next().is_none();
-    let note = report.outside_model().unwrap_or(if split { REASON } else { witness.method() });
+    let note = report.outside_model().unwrap_or(witness.method());
     let count = picture.params.processes as f32;
     let lines = metrics::wrap(note, plain.font, area.w.max(40.0)).len() as f32;
     let fixed = (lines + 1.0) * (size + 4.0) + size * 8.4;
@@ -90,10 +122,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let y = write_lines(scene, top, &title, plain.bold(), area.w);
     let y = write_lines(scene, Point::new(middle, y + 4.0), note, plain, area.w);
     let rows = Rect { y: y + size * 3.4, h: height, ..area };
-    match Votes::of(picture).filter(|_| split && rows.w >= size * 9.4 + 75.0) {
-        Some(votes) => votes.draw(picture, rows, size, scene),
-        None => draw_rows(picture, rows, size, scene),
-    }
+    draw_rows(picture, rows, size, scene);
     let style = if report.repeats() { plain.bold().token(Token::Red) } else { plain.bold() };
     let at = Point::new(middle, rows.bottom() + size * 1.6);
     write_lines(scene, at, &report.annotation(), style, area.w);

@@ -21,8 +21,7 @@ pub struct History {
 pub fn shown(picture: &Picture<'_>) -> Option<u32> {
     let (record, now) = (&picture.run.record().record, picture.run.playhead().now());
     let until = record.last_decision_time(now).unwrap_or(now);
-    matches!(Witness::of(picture.params), Witness::Coin | Witness::Undecided | Witness::Middle)
-        .then(|| record.rounds(until).unwrap_or(1).max(2) - 1)
+    Witness::of(picture.params).is_ben_or().then(|| record.rounds(until).unwrap_or(1).max(2) - 1)
 }
 
 /// Returns the history of `node`.

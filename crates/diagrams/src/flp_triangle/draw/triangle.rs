@@ -10,6 +10,9 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 /// The greatest distance from which a dragged knob snaps to a position.
 const REACH: f32 = 56.0;
 
+/// The height below which the triangle leaves out its explanations.
+const FLAT: f32 = 240.0;
+
 /// The positions of the knob and of its possible destinations, as last drawn.
 #[derive(Clone, Default)]
 pub struct TriangleLayout {
@@ -66,7 +69,7 @@ impl TriangleLayout {
 
 /// Draws the triangle into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLayout {
-    let large = area.w >= 470.0 && area.h >= 380.0;
+    let large = area.w >= 460.0 && area.h >= 380.0;
     let (half_box, size) = match large {
         true if area.w >= 540.0 => ((80.0, 27.0), 15.0),
         true => ((78.0, 26.0), 14.0),
@@ -75,7 +78,9 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     let top = Point::new(area.center().x, area.y + half_box.1 + 2.0);
     let below = if large { 82.0 } else { 62.0 } + if area.h >= 290.0 { 18.0 } else { 0.0 };
     let height = (area.bottom() - below - top.y).max(40.0);
-    let half = (area.w / 2.0 - half_box.0 - 2.0).min(height * 0.9).max(20.0);
+    let half = (area.w / 2.0 - half_box.0 - 2.0)
+        .min(height * if area.h < FLAT { 1.1 } else { 0.9 })
+        .max(20.0);
     let corners = [top, top.offset(-half, height), top.offset(half, height)];
     let drawing = Drawing { params: picture.params, corners, area, half_box, size, large };
     let centre = top.offset(0.0, height * 2.0 / 3.0);
@@ -134,6 +139,7 @@ impl Drawing<'_> {
             "never wrong, but may never decide",
             "all agree, if delays have a limit",
         ][corner];
+        let outcome = if self.area.h >= FLAT { outcome } else { "" };
         let (plain, gap) = (TextStyle::new(self.size), if self.large { 26.0 } else { 20.0 });
         let side = self.area.right() - self.corners[0].lerp(self.corners[2], 0.5).x - gap + 4.0;
         if corner == 0 {
@@ -172,7 +178,9 @@ impl Drawing<'_> {
         let (size, gap) = if self.large { (20.0, 34.0) } else { (14.0, 23.0) };
         let style = TextStyle::new(size).bold().middle().token(token);
         scene.text_middle(at.offset(0.0, -gap), title, style);
-        scene.text_middle(at.offset(0.0, gap), detail, TextStyle::new(self.size).middle());
+        if self.area.h >= FLAT {
+            scene.text_middle(at.offset(0.0, gap), detail, TextStyle::new(self.size).middle());
+        }
         let rect = Rect::around(at, 56.0, gap + 10.0);
         let label = format!("{title} {detail}");
         scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, label, rect).symbol(symbol));

@@ -6,7 +6,7 @@ use figure::run::SimRun;
 use figure::{Claim, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
-use sim::{Observer, Recorder, SimEvent, World};
+use sim::{InFlightMessage, Observer, Recorder, SimEvent, World};
 
 /// The validity property: every decided value was proposed.
 pub const VALID: Claim = ("validity", "validity");
@@ -26,6 +26,8 @@ pub struct Record {
     pub liars: NodeSet,
     /// The events at all processes.
     pub moments: Vec<RecordedEvent>,
+    /// The first message with each purpose.
+    pub first_messages: Vec<FirstMessage>,
     /// The arrival time and the delay of each delivered message, except heartbeats.
     pub arrivals: Vec<(Time, Time)>,
     /// The send time of each message from an honest process, with the running total of signatures.
@@ -34,6 +36,21 @@ pub struct Record {
     /// The first time that all processes began a round in the same states as the previous round,
     /// apart from the round number.
     pub returned: Option<Recurrence>,
+}
+
+/// The first message of a run that has a certain purpose.
+#[derive(Clone, Debug)]
+pub struct FirstMessage {
+    /// The send time.
+    pub sent: Time,
+    /// The time of arrival or loss.
+    pub due: Time,
+    /// The sender.
+    pub sender: NodeId,
+    /// The message's label in a picture.
+    pub label: String,
+    /// The purpose, from [`ObservableConsensus::message_purpose`].
+    pub purpose: &'static str,
 }
 
 /// The return of a run to an earlier state.
@@ -218,6 +235,20 @@ impl<P: ObservableConsensus> RecordWriter<P> {
         Self { counted: Some(protocol), ..self }
     }
 
+    fn record_sent(&mut self, sent: Time, flight: &InFlightMessage<P::Msg>) {
+        let (firsts, purpose) = (&mut self.record.first_messages, P::message_purpose(&flight.msg));
+        if !P::is_heartbeat(&flight.msg) && firsts.iter().all(|first| first.purpose != purpose) {
+            let (due, sender, label) = (flight.due, flight.from, P::message_label(&flight.msg));
+            firsts.push(FirstMessage { sent, due, sender, label, purpose });
+        }
+        if let Some(protocol) = &self.counted
+            && !self.record.liars.contains(flight.from)
+        {
+            let before = self.record.sent.last().map_or(0, |last| last.1);
+            self.record.sent.push((sent, before + u64::from(protocol.signatures(&flight.msg))));
+        }
+    }
+
     fn moment(&mut self, at: Time, node: NodeId, what: EventKind) {
         self.record.moments.push(RecordedEvent { at, node, what });
     }
@@ -229,11 +260,7 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
             SimEvent::Noted(node, note) => self.moment(at, *node, EventKind::Noted(**note)),
             SimEvent::Crashed(node) => self.moment(at, *node, EventKind::Crashed),
             SimEvent::Restarted(node, _) => self.moment(at, *node, EventKind::Restarted),
-            SimEvent::Sent(flight) if !self.record.liars.contains(flight.from) => {
-                let Some(protocol) = &self.counted else { return };
-                let before = self.record.sent.last().map_or(0, |last| last.1);
-                self.record.sent.push((at, before + u64::from(protocol.signatures(&flight.msg))));
-            }
+            SimEvent::Sent(flight) => self.record_sent(at, flight),
             SimEvent::Arrived(flight) if !P::is_heartbeat(&flight.msg) => {
                 self.record.arrivals.push((at, at - flight.sent));
             }
@@ -264,7 +291,7 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
 /// A position in the record, to which the writer can be rewound.
 #[derive(Clone)]
 pub struct RecordPosition {
-    lengths: [usize; 3],
+    lengths: [usize; 4],
     returned: Option<Recurrence>,
     pending: WriterState,
 }
@@ -274,12 +301,13 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
 
     fn position(&self) -> RecordPosition {
         let r = &self.record;
-        let lengths = [r.moments.len(), r.arrivals.len(), r.sent.len()];
+        let lengths = [r.moments.len(), r.arrivals.len(), r.sent.len(), r.first_messages.len()];
         RecordPosition { lengths, returned: r.returned, pending: self.pending.clone() }
     }
 
     fn rewind_to(&mut self, page: &RecordPosition) {
-        let [moments, arrivals, sent] = page.lengths;
+        let [moments, arrivals, sent, first_messages] = page.lengths;
+        self.record.first_messages.truncate(first_messages);
         self.record.sent.truncate(sent);
         self.record.moments.truncate(moments);
         self.record.arrivals.truncate(arrivals);

@@ -74,7 +74,7 @@ fn zoomed<S: ObservableStore>(run: &Run<S>, zoom: f32, now: Time) -> Time {
 
 /// Returns the zoom factor at which the arrows of the sequence diagram have a readable slant.
 fn message_zoom<S: ObservableStore>(run: &Run<S>) -> f32 {
-    let span = config::latency(run) * 13;
+    let span = config::latency(run) * 14;
     zoom_for_window(run, span).clamp(0.1, 1.0)
 }
 

@@ -9,6 +9,7 @@ use crate::layers::summary::{known_use, summary, title};
 use crate::layers::target::LayersTarget;
 use chapter::layers::{EDGES, Edge, Layer, MapNode, Relation};
 use figure::run::Run as _;
+use machine::Time;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
@@ -301,7 +302,8 @@ impl MapView<'_> {
         scene.rect(rect, 8.0, if possible { outline } else { RULED_OUT });
         // The playhead marks one node after another, until the route is complete.
         let walking = self.way.known_end().is_some_and(|end| self.now < end);
-        let current = walking && self.way.at(self.now).id == node.id;
+        let step = self.way.step_at(self.now);
+        let current = walking && self.way.places[step].id == node.id;
         let focus = &self.params.told;
         if current || focus.finds(node) || focus.place().is_some_and(|it| it.id == node.id) {
             scene.rect(
@@ -325,6 +327,10 @@ impl MapView<'_> {
         let details = &details[usize::from(!possible && node.layer != Layer::Truth)..];
         let ink = if possible { Token::Ink } else { Token::Muted };
         layout.write(scene, rect, (&title(node), ink), details);
+        // During playback, a node is pale until the narration reaches it.
+        if self.now > Time::ZERO && self.way.places[step + 1..].iter().any(|it| it.id == node.id) {
+            scene.rect(rect.inset(-1.0, -1.0), 8.0, Style::fill(Token::Surface).alpha(140));
+        }
         let label = format!("{}: {}", node.name, node.words);
         let symbol = if possible { SYMBOLS[layer] } else { "gone" };
         scene.add_hit(Hit::new(LayersTarget::Place(node.id), label, rect).symbol(symbol));

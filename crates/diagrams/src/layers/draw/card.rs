@@ -1,4 +1,4 @@
-//! The card for the current node: its assumptions, statement, source and links.
+//! The card for the selected node or the chosen limit: its assumptions, statement, source and links.
 
 use super::{MapView, ROW, button, chip, chip_width};
 use crate::layers::route::{applies, assumptions};
@@ -36,7 +36,7 @@ impl FlowLayout {
 impl MapView<'_> {
     /// Draws the card of the current node. If it is shown `alone`, its edges become buttons.
     pub(super) fn draw_card(&self, scene: &mut Scene, area: Rect, alone: bool) {
-        let (place, area) = (self.way.at(self.now), area.inset(3.0, 0.0));
+        let (place, area) = (self.way.places[0], area.inset(3.0, 0.0));
         let mut flow = FlowLayout { area, last: Rect { h: 0.0, ..area } };
         let (plain, gone) = (
             TextStyle::new(13.0),

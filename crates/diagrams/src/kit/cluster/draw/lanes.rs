@@ -33,8 +33,9 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     for (lane, node) in order.iter().enumerate() {
         lane_of[node.index()] = Some(lane);
     }
-    let (from, to) = window(picture, rect.w);
-    let visible = messages(picture).filter(|it| it.0.until >= from && it.0.sent <= to);
+    let all = messages(picture);
+    let (from, to) = window(picture, &all, rect.w);
+    let visible = all.into_iter().filter(|it| it.0.until >= from && it.0.sent <= to);
     let (routine, shown): (Vec<_>, Vec<_>) = visible.partition(|(_, is_routine)| *is_routine);
     let messages: Vec<Message> = shown.into_iter().map(|(message, _)| message).collect();
     let lanes = Lanes { rect, count: order.len(), from_us: from.as_us(), to_us: to.as_us() };
@@ -75,29 +76,37 @@ fn lane_order(picture: &ViewInput<'_>) -> Vec<NodeId> {
     above.into_iter().chain(0..servers).chain(below).map(|at| NodeId(at as u8)).collect()
 }
 
-/// Returns every message that the snapshot has, with a flag that is true for a routine message.
-fn messages<'a>(picture: &ViewInput<'a>) -> impl Iterator<Item = (Message, bool)> + 'a {
+/// Returns every message that the snapshot has, with a flag that is true for a routine message:
+/// a heartbeat, gossip, or the acknowledgement of a heartbeat.
+fn messages(picture: &ViewInput<'_>) -> Vec<(Message, bool)> {
     let snapshot = picture.snapshot;
+    let answers_heartbeat = |(from, to): (NodeId, NodeId), sent: Time| {
+        let first = snapshot.crossings.partition_point(|it| it.ended < sent);
+        let mut arrivals = snapshot.crossings[first..].iter().take_while(|it| it.ended == sent);
+        arrivals.any(|it| it.kind == MessageKind::Heartbeat && it.ends == (to, from))
+    };
     let ended = snapshot.crossings.iter();
     let ended = ended.map(|it| (it.id, it.ends, it.sent, it.ended, it.lost, it.kind));
     let flying = snapshot.flights.iter();
     let flying = flying.map(|it| (it.id, it.ends, it.sent, it.due, it.doomed, it.kind));
-    ended.chain(flying).map(|(id, ends, sent, until, lost, kind)| {
-        let is_routine = matches!(kind, MessageKind::Heartbeat | MessageKind::Gossip);
+    let all = ended.chain(flying).map(|(id, ends, sent, until, lost, kind)| {
+        let is_routine = matches!(kind, MessageKind::Heartbeat | MessageKind::Gossip)
+            || kind == MessageKind::Ack && answers_heartbeat(ends, sent);
         (Message { id, ends, sent, until, lost, look: message_style(kind) }, is_routine)
-    })
+    });
+    all.collect()
 }
 
 /// Returns the visible period. It follows the playhead, but waits during a quiet stretch, so that
 /// the latest messages stay in view. A span that the reader has chosen always follows the playhead.
-fn window(picture: &ViewInput<'_>, width: f32) -> (Time, Time) {
+fn window(picture: &ViewInput<'_>, messages: &[(Message, bool)], width: f32) -> (Time, Time) {
     let now = picture.snapshot.at;
     if picture.zoomed {
         return lanes::span(now, picture.message_window);
     }
     let share = (width / FULL_WIDTH).clamp(0.55, 1.0);
     let span = Time::us((picture.message_window.as_us() as f32 * share) as u64);
-    let arrivals = messages(picture).filter(|(_, is_routine)| !is_routine).map(|it| it.0.until);
+    let arrivals = messages.iter().filter(|(_, is_routine)| !is_routine).map(|it| it.0.until);
     let (events, history) = (&picture.record.moments, &picture.record.history);
     let event = events[..events.partition_point(|it| it.at <= now)].last().map(|it| it.at);
     let request = history[..history.partition_point(|it| it.0 <= now)].last().map(|it| it.0);

@@ -1,0 +1,210 @@
+//! Draws the messages of three processes in motion. Each row has one process in the middle, and the
+//! messages from the other two travel towards it. The adversary stops a message at a barrier.
+
+use super::example_run::{draw_tag, outcome, process_hit};
+use super::{Picture, round};
+use crate::flp_triangle::claim::Witness;
+use crate::flp_triangle::protocol::{Msg, Protocol, State};
+use crate::kit::agreement::ObservableConsensus as _;
+use crate::kit::lanes::{HAIR, LOST};
+use crate::kit::parts::label::first_fit;
+use crate::kit::parts::{pill::pill, symbols};
+use figure::RunTarget;
+use machine::{NodeId, NodeSet, Time};
+use protocols::consensus::ben_or::{self, Payload, Phase};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use sim::InFlightMessage;
+
+/// The number of processes that the rows show.
+pub const PROCESSES: usize = 3;
+
+const TEXT: TextStyle = TextStyle::new(13.0).middle();
+/// The height from which a row has room for notes above its links and a status below them.
+const TALL_ROW: f32 = 58.0;
+/// The length from which a link has room for the full label of a report.
+const LONG_LINK: f32 = 140.0;
+
+/// The link from one sender to the process in the middle of a row.
+struct Link {
+    from: Point,
+    to: Point,
+    has_notes: bool,
+}
+
+impl Link {
+    /// Returns the middle of a label of this half width that has covered `share` of the link.
+    fn point(&self, share: f32, half: f32) -> Point {
+        let half = half.min(self.from.distance(self.to) / 2.0);
+        self.from.toward(self.to, half).lerp(self.to.toward(self.from, half), share)
+    }
+}
+
+/// Returns the current round and its phase in words, or the protocol's method if it has no rounds.
+pub fn heading(picture: &Picture<'_>) -> String {
+    let mut states = NodeSet::first(PROCESSES).iter().filter_map(|it| ben_or_state(picture, it));
+    match states.find(|state| state.decided.is_none()) {
+        Some(state) if state.phase == Phase::Report => format!("Round {}: the votes", state.round),
+        Some(state) => format!("Round {}: who heard a majority?", state.round),
+        None => "Messages to each process".to_owned(),
+    }
+}
+
+/// Draws a row for each process into `area`.
+pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+    let pitch = area.h / PROCESSES as f32;
+    let is_tall = pitch >= TALL_ROW;
+    for receiver in NodeSet::first(PROCESSES).iter() {
+        let row = Rect { y: area.y + pitch * receiver.index() as f32, h: pitch, ..area };
+        if is_tall {
+            scene.rect(row.inset(0.0, 2.0), 8.0, Style::fill(Token::Gray).alpha(16));
+        }
+        let middle = row.center().offset(0.0, if is_tall { -3.0 } else { 0.0 });
+        let half = if is_tall { 16.0 } else { 58.0_f32.min(row.w / 4.0) };
+        let place = Rect::around(middle, half, (pitch * 0.42).min(16.0).min(half));
+        draw_process(picture, receiver, (place, row), scene);
+        let senders = NodeSet::first(PROCESSES).iter().filter(|sender| *sender != receiver);
+        for (sender, side) in senders.zip([-1.0, 1.0]) {
+            let name = middle.offset(side * (row.w / 2.0 - 11.0), 0.0);
+            scene.text_middle(name, sender.to_string(), TEXT.bold().muted());
+            let (from, to) = (name.offset(-side * 9.0, 0.0), middle.offset(side * half, 0.0));
+            scene.line(from, to, HAIR);
+            scene.arrow_head(from, to, 3.5, Style::fill(Token::Muted));
+            let link = Link { from, to: to.offset(side * 7.0, 0.0), has_notes: is_tall };
+            draw_messages(picture, (sender, receiver), &link, scene);
+        }
+    }
+}
+
+fn ben_or_state<'a>(picture: &Picture<'a>, node: NodeId) -> Option<&'a ben_or::State> {
+    match picture.run.playhead().state(node)? {
+        State::BenOr(state) => Some(state),
+        _ => None,
+    }
+}
+
+/// Draws a process in `place`, with its status inside it or, in a tall row, below it.
+fn draw_process(
+    picture: &Picture<'_>,
+    node: NodeId,
+    (place, row): (Rect, Rect),
+    scene: &mut Scene,
+) {
+    let history = round::history(picture, node);
+    let value = history.values.last().copied().unwrap_or_default();
+    let (mut symbol, mut ink) = ("value", Token::Ink);
+    let (long, short) = match (outcome(&history), ben_or_state(picture, node)) {
+        (Some((text, _, sign, token)), _) => {
+            (symbol, ink) = (sign, token);
+            (text.clone(), text)
+        }
+        (_, Some(state)) if state.phase == Phase::Report => {
+            (format!("votes {value}, and waits for one more vote"), format!("votes {value}"))
+        }
+        (_, Some(state)) if state.heard[2] == 0 => {
+            (format!("heard {value} and {value}: a majority"), format!("heard {value} and {value}"))
+        }
+        (_, Some(_)) => ("heard 1 and 0: no majority".to_owned(), "heard 1 and 0".to_owned()),
+        _ => (format!("starts with {value}, and is undecided"), format!("has {value}")),
+    };
+    draw_tag(scene, place, symbol);
+    let [long, short] = [long, short].map(|status| format!("{node} {status}"));
+    if row.h >= TALL_ROW {
+        let name = TextStyle::new(16.0).bold().middle().token(ink);
+        scene.text_middle(place.center(), node.to_string(), name);
+        let below = Point::new(place.center().x, place.bottom() + (row.h * 0.15).min(13.0));
+        let style = if symbol == "value" { TEXT } else { TEXT.bold() };
+        first_fit(scene, row, below, &[&long, &short], style);
+    } else {
+        first_fit(scene, place, place.center(), &[&short, &node.to_string()], TEXT.token(ink));
+    }
+    scene.add_hit(process_hit(picture, node, place).symbol(symbol));
+}
+
+/// Draws the messages on one link, newest first, so that the newest has room for its label.
+fn draw_messages(picture: &Picture<'_>, ends: (NodeId, NodeId), link: &Link, scene: &mut Scene) {
+    let world = picture.run.playhead();
+    let mut flights: Vec<&InFlightMessage<Msg>> = (world.in_flight_messages())
+        .filter(|it| (it.from, it.to) == ends && !Protocol::is_heartbeat(&it.msg))
+        .collect();
+    machine::sort_by_key(&mut flights, |flight| std::cmp::Reverse(flight.id.0));
+    for flight in flights {
+        draw_message(picture, flight, link, scene);
+    }
+    let since = world.now().saturating_sub(picture.params.latency / 2);
+    let mut ended = picture.run.trail().messages();
+    let lost = ended.find(|it| it.ended > since && (it.from, it.to) == ends && it.lost.is_some());
+    if let Some(lost) = lost {
+        let at = link.point(if lost.lost == Some(sim::LossReason::Down) { 1.0 } else { 0.5 }, 4.0);
+        symbols::lost_at(at, scene);
+        let place = Rect::around(at, 6.0, 6.0);
+        scene.add_hit(Hit::pointer_only(RunTarget::Message(lost.id.0), LOST, place).symbol(LOST));
+    }
+}
+
+fn draw_message(
+    picture: &Picture<'_>,
+    flight: &InFlightMessage<Msg>,
+    link: &Link,
+    scene: &mut Scene,
+) {
+    let (latency, delay) = (picture.params.latency, flight.due - flight.sent);
+    let elapsed = picture.run.playhead().now().saturating_sub(flight.sent);
+    let share = |part: Time, whole: Time| part.as_us() as f32 / whole.as_us().max(1) as f32;
+    let is_held = Witness::of(picture.params).is_adversarys() && delay > latency;
+    let is_released = is_held && elapsed >= latency;
+    // A held message waits halfway until its receiver has gone on without it.
+    let covered = match (is_held, is_released) {
+        (_, true) => 0.5 + share(elapsed - latency, delay - latency) / 2.0,
+        (true, _) => share(elapsed, latency).min(0.5),
+        _ => share(elapsed, delay) * if flight.doomed.is_some() { 0.5 } else { 1.0 },
+    };
+    let label = match &flight.msg {
+        Msg::BenOr(msg) if link.from.distance(link.to) < LONG_LINK => match msg.says {
+            Payload::Proposal(Some(_)) => "yes".to_owned(),
+            Payload::Proposal(None) => "no".to_owned(),
+            _ => Protocol::message_label(&flight.msg),
+        },
+        msg => Protocol::message_label(msg),
+    };
+    let half = metrics::text_width(&label, TEXT.bold().font) / 2.0 + 8.0;
+    let is_waiting = is_held && !is_released;
+    let is_deciding = is_waiting && is_deciding_vote(picture, flight);
+    if is_waiting {
+        draw_barrier(link, half, is_deciding, scene);
+    }
+    let token = if is_held { Token::Red } else { Token::Blue };
+    let labelled = (!is_released)
+        .then(|| pill(scene, link.point(covered, half), &label, token, is_deciding || !is_held));
+    let place = labelled.flatten().unwrap_or_else(|| {
+        let at = link.point(covered, 0.0);
+        scene.circle(at, 4.0, Style::fill(token).alpha(150));
+        Rect::around(at, 6.0, 6.0)
+    });
+    let hit = Hit::pointer_only(RunTarget::Message(flight.id.0), label, place);
+    scene.add_hit(hit.symbol(if is_held { "late" } else { "message" }));
+}
+
+/// Returns true if a vote equals its receiver's own vote, so that the two would be a majority.
+fn is_deciding_vote(picture: &Picture<'_>, flight: &InFlightMessage<Msg>) -> bool {
+    let (Msg::BenOr(msg), Some(state)) = (&flight.msg, ben_or_state(picture, flight.to)) else {
+        return false;
+    };
+    ben_or::stage(msg) == (state.round, state.phase) && msg.says == Payload::Report(state.value)
+}
+
+/// Draws the adversary's barrier just in front of a label of this half width that waits halfway.
+fn draw_barrier(link: &Link, half: f32, is_deciding: bool, scene: &mut Scene) {
+    let middle = link.point(0.5, half);
+    let at = middle.toward(link.to, half + 3.0);
+    scene.line(at.offset(0.0, -12.0), at.offset(0.0, 12.0), Style::stroke(Token::Red, 4.0));
+    if link.has_notes {
+        let style = TEXT.token(Token::Red);
+        let (texts, style): (&[&str], _) = if is_deciding {
+            (&["deciding vote held back", "deciding vote held"], style.bold())
+        } else {
+            (&["held back"], style)
+        };
+        let room = Rect::around(middle, link.from.distance(link.to) / 2.0 + 18.0, 40.0);
+        first_fit(scene, room, middle.offset(0.0, -20.0), texts, style);
+    }
+}

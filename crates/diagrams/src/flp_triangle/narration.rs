@@ -1,0 +1,111 @@
+//! Narrates a run of the triangle, and answers "Why?" about its result.
+
+use super::claim::Witness;
+use super::report::ReportInput;
+use super::target::TriangleTarget;
+use super::text;
+use crate::kit::agreement::EventKind;
+use figure::run::Run as _;
+use figure::{Cue, Reason, RunTarget};
+use machine::{NodeSet, Ratio, Time};
+use scene::Target;
+
+impl ReportInput<'_> {
+    /// Returns the cues of the run up to `self.now`.
+    pub fn narrate(&self) -> Vec<Cue> {
+        let (witness, latency) = (Witness::of(self.params), self.params.latency);
+        let story = text::story(self.params, self.run);
+        let opening = format!("{} processes must agree on 0 or 1.", self.params.processes);
+        let mut cues = vec![Cue::new(Time::ZERO, format!("{opening} {}", rule(witness)))];
+        cues[0].until = latency / 2;
+        let undisturbed = self.undisturbed_until();
+        let has_adversary = matches!(witness, Witness::Middle | Witness::Undecided);
+        if has_adversary && undisturbed > latency {
+            cues.extend(self.adversary_cues().into_iter().filter(|cue| cue.at < undisturbed));
+        } else if !has_adversary {
+            cues.extend(story.message_cues(self.now).into_iter().filter(|it| it.at > Time::ZERO));
+        }
+        let partial = self.params.timing == super::params::Timing::Partial;
+        if witness == Witness::AfterGst && partial && self.params.gst > Time::ZERO {
+            let text = format!("From now on, every message arrives within {}.", text::ms(latency));
+            cues.push(Cue::new(self.params.gst, text).named("delays bounded"));
+        }
+        let from = if has_adversary { undisturbed } else { Time::ZERO };
+        cues.extend(story.event_cues(self.now).into_iter().filter(|cue| cue.at >= from));
+        cues
+    }
+
+    /// Returns the time up to which only the adversary has affected the run.
+    fn undisturbed_until(&self) -> Time {
+        if self.params.loss != Ratio::ZERO {
+            return Time::ZERO;
+        }
+        let events = self.run.record().record.moments.iter();
+        let crashes = events.filter(|it| it.what == EventKind::Crashed).map(|it| it.at);
+        crashes.chain(self.run.inputs().iter().map(|it| it.at)).min().unwrap_or(Time::MAX)
+    }
+
+    /// Narrates the adversary's rounds. Each of a round's two phases takes one latency.
+    fn adversary_cues(&self) -> Vec<Cue> {
+        let latency = self.params.latency;
+        let held = "An adversary holds back A's vote, which would give B a majority. B cannot wait \
+                    for it, because A might have crashed.";
+        let alone = "Only A has heard a majority. One process is not enough, so none decides.";
+        let mut cues = vec![
+            Cue::new(latency / 2, held).until(latency).named("vote held back"),
+            Cue::new(latency, alone).until(latency * 2),
+        ];
+        if let Some(returned) = self.run.record().record.returned {
+            let again = format!(
+                "Round {} starts with the same votes, and the adversary holds back the same ones.",
+                returned.rounds.1
+            );
+            let later = returned.at + latency * 2;
+            cues.push(Cue::new(returned.at, again).until(later).named("same votes"));
+            let forever =
+                "Every message arrives in the end, yet the adversary can repeat this forever.";
+            cues.push(Cue::new(later, forever).until(later + latency * 6).named("no decision"));
+        }
+        cues
+    }
+
+    /// Explains the result at `self.now`.
+    pub fn reason(&self) -> Reason {
+        let (witness, record) = (Witness::of(self.params), &self.run.record().record);
+        let processes = NodeSet::first(self.params.processes as usize).iter();
+        let mut targets: Vec<Target> =
+            processes.map(|node| RunTarget::Process(&node.to_string()).into()).collect();
+        let has_decided = record.last_decision_time(self.now).is_some();
+        let text = if self.repeats() {
+            let flights = self.run.playhead().in_flight_messages();
+            let held = flights.filter(|it| it.due - it.sent > self.params.latency);
+            targets.extend(held.map(|it| Target::from(RunTarget::Message(it.id.0))));
+            "In every round, the adversary holds back the vote that would give B a majority. B must \
+             go on without it, because a slow process looks exactly like a crashed one."
+                .to_owned()
+        } else if let Some(note) = self.outside_model().filter(|_| !has_decided) {
+            format!("{note}. A process may then wait for a message that never comes.")
+        } else {
+            targets.push(TriangleTarget::Knob.into());
+            format!("{}. {}", self.annotation(), rule(witness))
+        };
+        Reason::new(text, targets)
+    }
+}
+
+/// Returns the rule by which a witness's processes decide, in one sentence.
+fn rule(witness: Witness) -> &'static str {
+    match witness {
+        Witness::Middle | Witness::Undecided => "To decide, two of them must each hear a majority.",
+        Witness::Coin => "They vote in rounds, and toss coins whenever a round finds no majority.",
+        Witness::AfterGst => {
+            "In Paxos, timeouts choose a leader, which needs a majority's support."
+        }
+        Witness::Rounds => "They exchange all known values twice, and decide the smallest.",
+        Witness::WaitAll => "Each waits for every vote, and decides the smallest.",
+        Witness::WaitOne => {
+            "Each waits for only one other vote, and decides the smaller of the two."
+        }
+        Witness::AlwaysZero => "Each ignores the votes, and decides 0.",
+    }
+}

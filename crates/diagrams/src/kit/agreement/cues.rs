@@ -1,0 +1,75 @@
+//! The cues that narrate any consensus run: its kinds of message, its rounds, crashes and decisions.
+
+use super::{EventKind, Narrator, ObservableConsensus};
+use figure::Cue;
+use machine::{NodeId, Time};
+use protocols::consensus::{Bit, Note};
+
+/// The number of new rounds that are narrated.
+const ROUNDS_MAX: usize = 3;
+/// The number of crashes and restarts that are narrated.
+const FAULTS_MAX: usize = 6;
+
+impl<P: ObservableConsensus> Narrator<'_, P> {
+    /// Returns a cue for the first message of each kind up to `now`, with the message's purpose.
+    pub fn message_cues(self, now: Time) -> Vec<Cue> {
+        let firsts = self.record().first_messages.iter().filter(|first| first.sent <= now);
+        let cues = firsts.map(|first| {
+            let text = format!("{} sends “{}” {}.", first.sender, first.label, first.purpose);
+            Cue::new(first.sent, text).until(first.due)
+        });
+        cues.collect()
+    }
+
+    /// Returns the cues for the crashes, restarts, first rounds and decisions up to `now`.
+    pub fn event_cues(self, now: Time) -> Vec<Cue> {
+        let record = self.record();
+        let events = record.events_until(record.end_time().map_or(now, |end| end.min(now)));
+        let (mut faults, mut rounds, mut latest) = (Vec::new(), Vec::new(), 0);
+        for event in events.iter().filter(|event| !record.liars.contains(event.node)) {
+            let (at, node) = (event.at, event.node);
+            match event.what {
+                EventKind::Crashed if faults.len() < FAULTS_MAX => {
+                    let text = format!("{node} crashes, and sends nothing more.");
+                    faults.push(Cue::new(at, text).named("crash"));
+                }
+                EventKind::Restarted if faults.len() < FAULTS_MAX => {
+                    faults.push(Cue::new(at, format!("{node} restarts.")));
+                }
+                EventKind::Noted(Note::Began(round)) if round > latest => {
+                    latest = round;
+                    let is_open = record.decisions(at).next().is_none();
+                    if at > Time::ZERO && rounds.len() < ROUNDS_MAX && is_open {
+                        let name = format!("{} {round}", self.step);
+                        let text = format!("No process has finished, and {node} begins {name}.");
+                        rounds.push(Cue::new(at, text).named(name).optional());
+                    }
+                }
+                _ => {}
+            }
+        }
+        [faults, rounds, self.decision_cues(now)].concat()
+    }
+
+    /// Narrates the first decision, the first that contradicts it, and the last decision.
+    fn decision_cues(self, now: Time) -> Vec<Cue> {
+        let record = self.record();
+        let describe = |node: NodeId, value: Bit| {
+            self.describe_event(node, &EventKind::Noted(Note::Decided(value)))
+        };
+        let Some((at, first, value)) = record.decisions(now).next() else { return Vec::new() };
+        let mut cues =
+            vec![Cue::new(at, format!("{}.", describe(first, value))).named("first done")];
+        let other = record.decisions(now).find(|(.., other)| self.valued && *other != value);
+        if let Some((at, node, other)) = other {
+            let text = format!("{}, which differs from {first}'s {value}.", describe(node, other));
+            cues.push(Cue::new(at, text).named("different values").outcome());
+        } else if let Some(at) = record.last_decision_time(now) {
+            let who = if record.liars.is_empty() { "running" } else { "honest" };
+            let with = if self.valued { format!(" with the value {value}") } else { String::new() };
+            let text = format!("Every {who} process has now finished{with}.");
+            cues.push(Cue::new(at, text).named("all done").outcome());
+        }
+        cues
+    }
+}

@@ -1,0 +1,125 @@
+//! Narrates the route through the map and the runs of the workbench, and answers "Why?" for both.
+
+use super::focus::Settings;
+use super::path::Path;
+use super::route::{LEAD, Route, applies, assumptions, missing};
+use super::summary::{summary, title};
+use super::target::LayersTarget;
+use super::workbench::Workbench;
+use chapter::layers::{EDGES, Layer, MapNode};
+use figure::{Cue, Reason, RunTarget, VerdictStatus};
+use machine::{NodeSet, Time};
+use scene::Target;
+
+/// The number of nodes of a route that are always narrated.
+const ESSENTIAL: usize = 6;
+
+/// Returns a cue for each node of a route.
+pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
+    let cues = route.places.iter().enumerate().map(|(step, node)| {
+        let (until, before) = (Time::s(step as u64), &route.places[..step]);
+        let text = match route.parent(step) {
+            _ if node.layer == Layer::Truth && !applies(params, node) => cause(params, node),
+            _ if node.layer == Layer::Truth => format!("{} {}", cause(params, node), summary(node)),
+            Some(pattern) if node.layer == Layer::Running => {
+                format!("{} uses “{}”. {}.", title(node), pattern.name, summary(node))
+            }
+            _ if before.len() > 1 => format!("Another way: {}. {}.", node.name, summary(node)),
+            _ if node.layer == Layer::Design => {
+                format!("One way to cope: {}. {}.", node.name, summary(node))
+            }
+            _ => format!("{}. {}.", title(node), summary(node)),
+        };
+        let is_first = before.iter().all(|other| other.layer != node.layer);
+        let name =
+            if is_first { ["limit", "patterns", "protocols"][node.layer as usize] } else { "" };
+        let cue = Cue::new(until.saturating_sub(LEAD), text).named(name);
+        let cue = cue.until(until.max(Time::s(1) - LEAD));
+        if step < ESSENTIAL { cue } else { cue.optional() }
+    });
+    cues.collect()
+}
+
+/// States in one sentence why a limit applies or does not apply.
+fn cause(params: &Settings, limit: &MapNode) -> String {
+    let made: Vec<&str> = assumptions(params, limit).iter().map(|it| it.0).collect();
+    match missing(params, limit).first() {
+        Some(lack) => format!("This limit does not apply, because you do not assume {lack}."),
+        None if made.is_empty() => "This limit always applies.".to_owned(),
+        None => format!("You assume {}.", made.join(", ")),
+    }
+}
+
+/// Explains why the chosen limit applies or does not, and what follows for its protocols.
+pub fn map_reason(params: &Settings) -> Reason {
+    let path = Path::new(params);
+    let mut targets: Vec<Target> = vec![LayersTarget::Place(path.limit.id).into()];
+    let needs = assumptions(params, path.limit);
+    targets.extend(needs.iter().map(|it| Target::from(LayersTarget::Assumption(it.0))));
+    let second = match path.implementations.iter().find(|node| !applies(params, node)) {
+        Some(node) => {
+            targets.push(LayersTarget::Place(node.id).into());
+            let lacks = missing(params, node).join(" and ");
+            format!("{} cannot be used, because it needs {lacks}.", title(node))
+        }
+        None if applies(params, path.limit) => summary(path.limit).to_owned(),
+        None => "Its protocols can still be used.".to_owned(),
+    };
+    let first = match cause(params, path.limit) {
+        text if needs.is_empty() || !applies(params, path.limit) => text,
+        text => format!("{}, so this limit applies.", text.trim_end_matches('.')),
+    };
+    Reason::new(format!("{first} {second}"), targets)
+}
+
+impl Route {
+    /// Returns the earlier node of the route that leads to the node at `step`.
+    fn parent(&self, step: usize) -> Option<&'static MapNode> {
+        let leads = |from: &&MapNode| {
+            EDGES.iter().any(|it| (it.from().id, it.to().id) == (from.id, self.places[step].id))
+        };
+        self.places[..step].iter().copied().find(leads)
+    }
+}
+
+impl Workbench<'_> {
+    /// Returns the cues of the run up to `self.now`.
+    pub fn narrate(self) -> Vec<Cue> {
+        let (story, count) = (self.story(), self.params.processes);
+        let liars = story.record().liars;
+        let faulty = match (liars.iter().next(), liars.len()) {
+            (None, _) => String::new(),
+            (Some(node), 1) => format!(" {node} is Byzantine: it may break the rules."),
+            (_, many) => format!(" {many} are Byzantine: they may break the rules."),
+        };
+        let opening = Cue::new(Time::ZERO, format!("{count} processes take part.{faulty}"));
+        let mut cues = vec![opening];
+        for mut cue in story.message_cues(self.now) {
+            // The opening sentence is read while the first messages start on their way.
+            if cue.at == Time::ZERO {
+                cue.at = cue.until / 3;
+            }
+            cues.push(cue);
+        }
+        cues.append(&mut story.event_cues(self.now));
+        cues
+    }
+
+    /// Explains the result by the verdict that decides it, and by the faults of the run.
+    pub fn reason(self) -> Option<Reason> {
+        let (verdicts, record) = (self.verdicts(), self.story().record());
+        let violated = verdicts.iter().find(|it| it.standing == VerdictStatus::Violated);
+        let first = violated.or(verdicts.first())?.why.split_inclusive(". ").next()?.trim_end();
+        let all = NodeSet::first(record.proposals.len());
+        let faults = match (record.liars.len(), record.down_at(self.now).len()) {
+            (0, 0) => "No process is faulty.".to_owned(),
+            (0, down) => format!("Crashes have stopped {down} of the {} processes.", all.len()),
+            (liars, _) => {
+                format!("Byzantine nodes make up {liars} of the {} processes.", all.len())
+            }
+        };
+        let shown = if record.liars.is_empty() { all } else { record.liars };
+        let targets = shown.iter().map(|node| RunTarget::Process(&node.to_string()).into());
+        Some(Reason::new(format!("{first} {faults}"), targets.collect()))
+    }
+}
