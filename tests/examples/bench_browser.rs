@@ -64,6 +64,7 @@ fn sweeping() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}hol/", site::url()));
     browser.wait_for("a figure", "return document.querySelector('.chip') !== null");
+    browser.press_named("Tools");
     browser.press_named("Sweep over many runs");
     let said = |words: &str| {
         let script = "return document.querySelector('.sweep .count')?.textContent.includes";

@@ -69,6 +69,7 @@ impl Visit {
         ];
         for (name, css) in panels {
             self.open("cap/", ".alternative");
+            self.reader.opens_sections();
             self.press(name, css);
         }
         self.open("cap/", ".alternative");

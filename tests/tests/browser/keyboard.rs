@@ -36,6 +36,8 @@ fn keys_alone_cut_the_network_and_follow_what_it_does() {
     reader.press(key::DOWN);
     reader.press(key::ENTER);
     assert_eq!(reader.deeds(), ["pause E"]);
+    // The action has started playback.
+    reader.goes_to(0.0);
 
     // The scrubber moves by a fiftieth of the run; keys of the figure part and heal.
     tabs_to(&reader, "Time in the run");
@@ -45,10 +47,12 @@ fn keys_alone_cut_the_network_and_follow_what_it_does() {
     reader.sees(".time", "0.560 s");
     reader.press('p');
     assert_eq!(reader.deeds(), ["pause E", "partition D and E from the others"]);
+    reader.goes_to(0.56);
     reader.press('h');
     assert_eq!(reader.deeds()[2], "heal the partition");
 
-    // Marks and speed.
+    // Named moments and speed.
+    reader.pauses();
     reader.press('.');
     reader.press(key::HOME);
     reader.sees(".time", "0.000 s");

@@ -72,14 +72,6 @@ fn a_tab_describes_itself_and_a_timeless_one_has_no_bar() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_retired_view_opens_its_successor() {
-    let reader = Reader::at_a_desk("quorums/?t=1&view=history");
-    reader.sees("[role=tab][aria-selected=true]", "Cluster");
-    assert!(!reader.is_shown(".notice"));
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_guided_step_shows_its_sentence_before_it_plays() {
     let reader = at_the_opening(false, "cap/");
     let first = &lessons::of("cap").first_example().steps()[0];

@@ -132,6 +132,7 @@ fn a_panel_that_could_not_be_loaded_is_tried_again() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}cap/?t=1", host.url));
     browser.wait_for("a figure", LIVE);
+    browser.press_named("Tools");
     browser.press_named("Sweep over many runs");
     browser.wait_for(
         "the reason",
