@@ -20,15 +20,9 @@ pub static ENTRY: Entry = Entry {
     controls: &["mode", "lat", "loss", "crash"],
     views: &[
         View::new("cluster", "Cluster"),
-        View::new("lanes", "Messages").about(
-            "Time runs to the right. Each arrow is a message, and a cross marks where a message was lost.",
-        ),
-        View::new("logs", "Logs").about(
-            "Each row is a replica. The CP store keeps a log of writes, and the AP store keeps only the latest values.",
-        ),
-        View::new("compare", "CP vs AP")
-            .about("Both stores receive the same requests and suffer the same faults."),
+        View::new("lanes", "Messages"),
+        View::new("history", "Client history"),
+        View::new("compare", "CP vs AP"),
     ],
-    retired: &[("history", "cluster")],
     ..cluster::entry::<diagram::Cap>("cap", 3)
 };
