@@ -20,9 +20,9 @@ pub static ENTRY: Entry = Entry {
     controls: &["mode", "lat", "loss", "crash"],
     views: &[
         View::new("cluster", "Cluster"),
-        View::new("lanes", "Messages"),
-        View::new("history", "Client history"),
-        View::new("compare", "CP vs AP"),
+        View::new("lanes", "Messages").about("Each process has a line, and time runs from left to right. An arrow is a message, and a cross marks a lost one."),
+        View::new("history", "Client history").about("Each bar is one request of a client, from its start to its answer."),
+        View::new("compare", "CP vs AP").about("The consistent store and the available store face the same requests and the same faults."),
     ],
     ..cluster::entry::<diagram::Cap>("cap", 3)
 };

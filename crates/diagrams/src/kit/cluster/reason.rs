@@ -124,7 +124,7 @@ impl ClusterReport<'_> {
                 let is_read =
                     |it: &ClientOperation| matches!(it.ended_by(self.now), Some(Outcome::Read(..)));
                 let text = "Every read so far returned the value of the latest finished write, or of \
-                            a write in progress. A single copy of the data could have given the same answers.";
+                            a write in progress. One copy of the data could have given the same answers.";
                 Some(Reason::new(text, self.operation_targets(all.iter().rposition(is_read)?)))
             }
             _ => None,
