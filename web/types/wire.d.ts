@@ -79,6 +79,10 @@ hint: string,
  */
 gesture?: Gesture, views: Array<View>,
 /**
+ * The ids of former views, each with the id of the view that it opens.
+ */
+retired: Array<[string, string]>,
+/**
  * True if the sliders have curves. The last view is then "Many runs".
  */
 curves: boolean,
@@ -323,6 +327,50 @@ verdict?: string, };
 export type Tone = "holds" | "violated" | "waiting" | "measured";
 
 /**
+ * The narration of the computed part of a run.
+ */
+export type Narration = {
+/**
+ * The cues, in strictly increasing order of time.
+ */
+cues: Array<Cue>,
+/**
+ * Times in the run, each with the milliseconds after which automatic playback reaches it.
+ * Both increase strictly, and the speed is constant between two entries.
+ */
+pace: [number, number][], };
+
+/**
+ * One sentence of a narration.
+ */
+export type Cue = {
+/**
+ * The time from which the sentence is true.
+ */
+at: number,
+/**
+ * The end of the events that the sentence describes, such as the arrival of its messages.
+ */
+until: number,
+/**
+ * One or two short sentences in the present tense.
+ */
+text: string,
+/**
+ * The name of the moment on the playback bar, such as "read refused". Most cues have none.
+ */
+name: string, };
+
+/**
+ * The plain answer to "Why?" about a figure's result.
+ */
+export type Reason = { text: string,
+/**
+ * The targets to highlight.
+ */
+targets: Array<string>, };
+
+/**
  * The reason why a setting has changed the lesson of a run.
  */
 export type Explanation = {
@@ -479,7 +527,15 @@ id: string,
 /**
  * The text of the view's tab.
  */
-label: string, };
+label: string,
+/**
+ * One or two sentences on how to read the view. They are the caption when its tab is opened.
+ */
+about: string,
+/**
+ * True if the picture does not depend on the playhead, so that it has no playback bar.
+ */
+timeless: boolean, };
 
 /**
  * The value of a parameter in three forms: raw, in link syntax, and for display.
