@@ -112,6 +112,11 @@ export class Player {
      */
     confirm_typical_run(): boolean;
     /**
+     * Returns the time at which the effect of an action at `from` is visible, according to the
+     * narration that was last returned.
+     */
+    consequence(from: number): number;
+    /**
      * Returns the curves of the sliders, as far as their runs are computed.
      */
     curves(): wire.CurvesView | undefined;
@@ -195,6 +200,10 @@ export class Player {
      */
     menu(target: string): wire.Choice[];
     /**
+     * Returns the narration of the computed part, or `undefined` if it has not changed.
+     */
+    narration(): wire.Narration | undefined;
+    /**
      * Opens a link.
      *
      * # Errors
@@ -217,6 +226,10 @@ export class Player {
      * Returns true if the link asks for playback to start at once.
      */
     plays(): boolean;
+    /**
+     * Returns the plain answer to "Why?" about the result at the playhead, if there is one.
+     */
+    reason(): wire.Reason | undefined;
     /**
      * Returns the report at the playhead, or `undefined` if it has not changed.
      */
