@@ -1,26 +1,20 @@
-//! Lays out the other views, and outlines a read quorum and a write quorum in the cluster view.
+//! Lays out the views other than the main picture, and defines the legend.
 
 use super::diagram::Register;
 use super::params::QuorumKind;
-use super::selection::{self, ShownQuorum};
 use super::staleness::Staleness;
-use super::target::QuorumTarget;
-use crate::kit::cluster::{ClientOperation, DrawContext, process_name};
-use crate::kit::parts::symbols::MIDDLE;
-use crate::kit::parts::text::register;
+use crate::kit::cluster::DrawContext;
+use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
 use figure::{Frame, LegendSymbol, words};
-use machine::NodeSet;
-use protocols::quorum::QuorumPair;
-use protocols::store::client::{Op, Outcome};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+use scene::{Point, Rect, Scene, Style, Token};
 
 /// The outline of a read quorum.
 pub const READ: Style = Style::stroke(Token::Blue, 2.0).dashed();
 /// The outline of a write quorum.
 pub const WRITE: Style = Style::stroke(Token::Orange, 2.0);
 
-/// With more replicas than this, each member of a quorum has its own outline.
-const OUTLINED_MAX: usize = 6;
+/// The index of the staleness chart, which follows the cluster, the messages and the history.
+const STALENESS: usize = 3;
 
 /// The legend symbols that only this diagram uses.
 pub const SIGNS: &[LegendSymbol] = &[
@@ -37,25 +31,17 @@ pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "shared",
         name: words("replicas in both quorums"),
-        draw: |scene| verdict(scene, MIDDLE, true),
+        draw: |scene| check_or_cross(scene, MIDDLE, true),
     },
     LegendSymbol {
         id: "missed",
         name: words("no replica in common"),
-        draw: |scene| verdict(scene, MIDDLE, false),
+        draw: |scene| check_or_cross(scene, MIDDLE, false),
     },
 ];
 
 fn sample(scene: &mut Scene, style: Style) {
     scene.rect(Rect::around(MIDDLE, 11.0, 6.0), 6.0, style);
-}
-
-fn verdict(scene: &mut Scene, at: Point, meets: bool) {
-    if meets {
-        scene.mark(at, Shape::Check, 4.5, Style::stroke(Token::Green, 2.0));
-    } else {
-        scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
-    }
 }
 
 /// The data that the views draw.
@@ -72,6 +58,7 @@ impl Picture<'_> {
         let all = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(all, 0.0, Style::fill(Token::Surface));
         match frame.view {
+            Some(3) => self.draw_view(STALENESS, all, frame.zoom, scene),
             Some(view) => self.draw_view(view.saturating_sub(1), all, frame.zoom, scene),
             None => {
                 let (left, right) = all.split_left((all.w * 0.45).round());
@@ -98,113 +85,9 @@ impl Picture<'_> {
     }
 
     fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
-        if view == 3 {
+        if view == STALENESS {
             return self.staleness.draw(&self.stage.params.set, area, scene);
         }
         self.stage.watch.draw_view(self.stage.run, (view, area, zoom), scene);
-        if view == 0 {
-            self.draw_quorums(area, scene);
-        }
     }
-
-    /// Returns the two quorums to outline, with the name of each.
-    fn quorums(&self) -> Option<(QuorumPair, [String; 2])> {
-        let DrawContext { run, watch, .. } = &self.stage;
-        let known = watch.report(run, run.playhead().now());
-        let mut quorums = selection::used(&self.stage, known.operations());
-        if quorums[0].is_none() {
-            quorums = selection::example(&self.stage);
-        }
-        let name = |quorum: ShownQuorum<'_>, kind: &str| match quorum.operation {
-            Some(it) => format!("{}, {}:", process_name(run, it.id.client), text_of(it, kind)),
-            None => format!("a {kind} quorum:"),
-        };
-        let (read, write) = (quorums[0]?, quorums[1]?);
-        let pair = QuorumPair { read: read.members, write: write.members };
-        Some((pair, [name(read, "read"), name(write, "write")]))
-    }
-
-    fn draw_quorums(&self, area: Rect, scene: &mut Scene) {
-        let Some((meeting, [read, write])) = self.quorums() else { return };
-        let (places, radius) = self.stage.watch.ring();
-        for (quorum, style, beyond) in [(meeting.read, READ, 4.0), (meeting.write, WRITE, 8.0)] {
-            let at: Vec<Point> = quorum.iter().map(|node| places[node.index()]).collect();
-            // One outline around many replicas would cross the others.
-            let groups = at.chunks(if places.len() > OUTLINED_MAX { 1 } else { at.len() });
-            groups.for_each(|group| outline(scene, group, radius + beyond, style));
-        }
-        let names =
-            |set: NodeSet| set.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ");
-        let shared = meeting.intersection();
-        let (sign, common) = if shared.is_empty() {
-            ("missed", "no replica in common".to_owned())
-        } else {
-            ("shared", format!("{} in common", names(shared)))
-        };
-        let lines = [
-            ("read-quorum", format!("{read} {}", names(meeting.read))),
-            ("write-quorum", format!("{write} {}", names(meeting.write))),
-            (sign, common),
-        ];
-        let mut at = Point::new(area.x + 16.0, area.y + 46.0);
-        for (sign, text) in lines {
-            draw_line(scene, at, sign, text);
-            at.y += 17.0;
-        }
-    }
-}
-
-/// Formats an operation with its value: `write x=7`.
-fn text_of(asked: &ClientOperation, verb: &str) -> String {
-    let value = match (asked.op, asked.outcome) {
-        (Op::Write(_, value), _) | (_, Some(Outcome::Read(value, _))) => value,
-        _ => 0,
-    };
-    format!("{verb} {}", register(asked.op.key(), value))
-}
-
-/// Draws a legend symbol and its caption.
-fn draw_line(scene: &mut Scene, at: Point, sign: &'static str, text: String) {
-    let mark = at.offset(7.0, -4.0);
-    match sign {
-        "shared" | "missed" => verdict(scene, mark, sign == "shared"),
-        _ => {
-            let style = if sign == "read-quorum" { READ } else { WRITE };
-            scene.rect(Rect::around(mark, 7.0, 5.0), 5.0, style);
-        }
-    }
-    let verbing = TextStyle::new(12.0);
-    let width = metrics::text_width(&text, verbing.font);
-    let place = Rect::new(at.x, at.y - 12.0, width + 20.0, 16.0);
-    scene.add_hit(Hit::pointer_only(QuorumTarget::Caption(sign), text.clone(), place).symbol(sign));
-    scene.text(at.offset(20.0, 0.0), text, verbing);
-}
-
-/// Draws an outline at distance `reach` around points that lie in order on a ring.
-fn outline(scene: &mut Scene, places: &[Point], reach: f32, style: Style) {
-    let [first, others @ ..] = places else { return };
-    if others.is_empty() {
-        return scene.circle(*first, reach, style);
-    }
-    // One pixel outwards from the edge that leads from a place to the next.
-    let out = |at: usize| {
-        let (from, to) = (places[at], places[(at + 1) % places.len()]);
-        let length = from.distance(to).max(1e-3);
-        Point::new((to.y - from.y) / length, (from.x - to.x) / length)
-    };
-    let (sin, cos) = scene::sin_cos(15_f32.to_radians());
-    let mut line = Vec::new();
-    for (at, place) in places.iter().enumerate() {
-        let (mut way, end) = (out((at + places.len() - 1) % places.len()), out(at));
-        // At most half a turn from one edge's direction to the next.
-        for _ in 0..12 {
-            line.push(place.offset(way.x * reach, way.y * reach));
-            if way.x * end.x + way.y * end.y > cos {
-                break;
-            }
-            way = Point::new(way.x * cos - way.y * sin, way.x * sin + way.y * cos);
-        }
-        line.push(place.offset(end.x * reach, end.y * reach));
-    }
-    scene.path().polyline(line).close().draw(style);
 }
