@@ -48,7 +48,7 @@ impl Elections {
                     crashed = Some(moment.at);
                 }
                 EventKind::SteppedDown | EventKind::Deposed(..) if leader == Some(moment.node) => {
-                    leader = None
+                    leader = None;
                 }
                 _ => {}
             }
