@@ -14,6 +14,8 @@ fn whoever_opens_a_copied_link_sees_the_same_run_to_its_last_message() {
     sender.does_to("Replica D", "Crash D");
     sender.goes_to(1.2);
     sender.press_named("Partition D and E from the others");
+    // The action has started playback.
+    sender.goes_to(1.2);
 
     // The clipboard is there for the asking.
     drop(sender.clipboard());
