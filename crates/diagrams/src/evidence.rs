@@ -43,7 +43,7 @@ pub static ENTRY: Entry = Entry {
     claims: &[diagram::IN_TIME],
     views: VIEWS,
     retired: &[("life", "evidence"), ("history", "cluster")],
-    legend: &SIGNS,
+    legend: &FULL_LEGEND,
     start: WITH_PAUSE.start,
     sampler: WITH_PAUSE.sampler,
     ..cluster::entry::<diagram::Evidence>("evidence", 5)
@@ -68,5 +68,5 @@ const VIEWS: &[View] = &[
     cluster::VIEWS[1],
 ];
 
-static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
+static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
     concat_legends(LEGEND, draw::SIGNS);

@@ -38,7 +38,7 @@ pub struct Evidence {
 }
 
 /// The largest excess of actual over assumed drift that completes the task about drift.
-const EDGE_PPM: u32 = 1_000;
+const DRIFT_EXCESS_MAX_PPM: u32 = 1_000;
 
 fn store(params: &Params) -> Store {
     let replicas = params.replicas as u8;
@@ -70,11 +70,12 @@ fn store(params: &Params) -> Store {
 }
 
 /// Returns the configuration of the run.
-fn design(params: &Params) -> ClusterConfig<'_, Store> {
+fn cluster_config(params: &Params) -> ClusterConfig<'_, Store> {
     let drift = params.drift.as_ppm().cast_signed();
+    // The worst case: a holder's clock runs slow, and the clock that grants its lease runs fast.
     let holders = if params.checks == Validator::Leader { 1 } else { params.replicas };
     let clock =
-        |at| Clock { rate_ppm: if at < holders { -drift } else { drift }, ..Clock::default() };
+        |node| Clock { rate_ppm: if node < holders { -drift } else { drift }, ..Clock::default() };
     let clocks = (0..=params.replicas).map(clock).collect();
     ClusterConfig {
         server: store(params),
@@ -95,7 +96,7 @@ impl ClusterDiagram for Evidence {
     type Store = Store;
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
-        design(params)
+        cluster_config(params)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
@@ -106,9 +107,9 @@ impl ClusterDiagram for Evidence {
         &self,
         params: &Params,
         run: &Run<Store>,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
     ) -> Option<figure::Explanation> {
-        super::explanation::explanation(params, run, known)
+        super::explanation::explanation(params, run, report)
     }
 
     fn sync_to_playhead(&mut self, run: &Run<Store>) {
@@ -116,8 +117,8 @@ impl ClusterDiagram for Evidence {
         self.ledger = run.record().record.evidence_at(self.now);
     }
 
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        Picture { stage, ledger: &self.ledger, now: self.now }.draw(frame, into);
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        Picture { stage: context, ledger: &self.ledger, now: self.now }.draw(frame, scene);
     }
 
     fn describe(
@@ -130,7 +131,7 @@ impl ClusterDiagram for Evidence {
             EvidenceTarget::Lease(id) => (id < self.ledger.evidence.len())
                 .then(|| text::evidence(&self.ledger, id, self.now)),
             EvidenceTarget::Act(id) => {
-                self.ledger.acts.get(id).map(|acted| text::judged(&self.ledger, acted))
+                self.ledger.acts.get(id).map(|action| text::judged(&self.ledger, action))
             }
             _ => None,
         }
@@ -140,7 +141,7 @@ impl ClusterDiagram for Evidence {
         match target.decode() {
             Some(EvidenceTarget::Act(id)) => {
                 let act = self.ledger.acts.get(id);
-                act.map(|acted| (acted.at, "Go to this action")).into_iter().collect()
+                act.map(|action| (action.at, "Go to this action")).into_iter().collect()
             }
             Some(EvidenceTarget::Lease(id)) => {
                 self.ledger.evidence.get(id).map_or_else(Vec::new, |lease| {
@@ -153,103 +154,107 @@ impl ClusterDiagram for Evidence {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        let (names, service) = (design(params).names(), NodeId(params.replicas as u8));
+        let (names, service) = (cluster_config(params).names(), NodeId(params.replicas as u8));
         let Some(RunTarget::Process(name)) = target.decode() else { return Vec::new() };
         let Some(node) = process_named(names, name) else { return Vec::new() };
         let pace = |percent| Intervention::Pace { node, percent };
-        let clock = [50, 200, 100].into_iter().filter(|_| node <= service).map(pace);
-        let recall = Intervention::Command { node, code: 0 };
-        let recalls = node == service && !params.is_raft();
-        let all = clock.chain(recalls.then_some(recall));
-        all.map(|what| offer(names, &what)).collect()
+        let clock_changes = [50, 200, 100].into_iter().filter(|_| node <= service).map(pace);
+        let revoke = Intervention::Command { node, code: 0 };
+        let can_revoke = node == service && !params.is_raft();
+        let all = clock_changes.chain(can_revoke.then_some(revoke));
+        all.map(|intervention| offer(names, &intervention)).collect()
     }
 
-    fn related_targets(&self, known: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
-        let asked =
-            |of| known.operations().iter().position(|one| (one.id.client, one.id.number) == of);
+    fn related_targets(&self, report: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
+        let operation_index = |request| {
+            report.operations().iter().position(|op| (op.id.client, op.id.number) == request)
+        };
         let acts = self.ledger.acts.iter().enumerate();
         match (target.decode(), target.decode()) {
             (Some(EvidenceTarget::Act(id)), _) => {
-                let Some(acted) = self.ledger.acts.get(id) else { return Vec::new() };
-                let of =
-                    acted.act.of.and_then(asked).map(|index| RunTarget::Operation(index).into());
-                of.into_iter().chain([EvidenceTarget::Lease(acted.on).into()]).collect()
+                let Some(action) = self.ledger.acts.get(id) else { return Vec::new() };
+                let request = action
+                    .act
+                    .of
+                    .and_then(operation_index)
+                    .map(|index| RunTarget::Operation(index).into());
+                request.into_iter().chain([EvidenceTarget::Lease(action.on).into()]).collect()
             }
             (Some(EvidenceTarget::Lease(id)), _) => acts
-                .filter(|(_, acted)| acted.on == id)
-                .map(|(at, _)| EvidenceTarget::Act(at).into())
+                .filter(|(_, action)| action.on == id)
+                .map(|(index, _)| EvidenceTarget::Act(index).into())
                 .collect(),
             (_, Some(RunTarget::Operation(id))) => acts
-                .filter(|(_, acted)| acted.act.of.and_then(asked) == Some(id))
-                .map(|(at, _)| EvidenceTarget::Act(at).into())
+                .filter(|(_, action)| action.act.of.and_then(operation_index) == Some(id))
+                .map(|(index, _)| EvidenceTarget::Act(index).into())
                 .collect(),
             _ => Vec::new(),
         }
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Store>, known: &ClusterReport<'_>) -> Vec<Cue> {
-        narration::narrate(params, run, known)
+    fn narrate(&self, params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
+        narration::narrate(params, run, report)
     }
 
     fn reason(
         &self,
         _params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         _headline: &Headline,
     ) -> Option<Reason> {
-        narration::reason(known)
+        narration::reason(report)
     }
 
-    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
-        let ledger = known.evidence();
-        let mut verdicts = vec![in_time(&ledger), known.linearizability()];
+    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+        let ledger = report.evidence();
+        let mut verdicts = vec![expiry_verdict(&ledger), report.linearizability()];
         if params.checks == Validator::Majority {
-            verdicts.extend(known.invariants().find(|one| one.id == "election-safety"));
+            verdicts.extend(report.invariants().find(|verdict| verdict.id == "election-safety"));
         } else {
-            verdicts.push(one_holder(&ledger));
-            verdicts.extend((!params.is_raft()).then(|| ascending(&ledger)));
+            verdicts.push(single_holder_verdict(&ledger));
+            verdicts.extend((!params.is_raft()).then(|| token_order_verdict(&ledger)));
         }
-        verdicts.push(known.availability());
+        verdicts.push(report.availability());
         verdicts
     }
 
-    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
-        let ledger = known.evidence();
+    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+        let ledger = report.evidence();
         if params.checks == Validator::Majority {
-            return under_majority(&ledger, known);
+            return majority_metrics(&ledger, report);
         }
-        let mut readout = of_leases(&ledger, known);
-        readout.extend(waits(known));
-        readout
+        let mut metrics = lease_metrics(&ledger, report);
+        metrics.extend(median_latencies(report));
+        metrics
     }
 
     fn headline(
         &self,
         _params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        super::headline::headline(known)
+        super::headline::headline(report)
     }
 
-    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let ledger = known.evidence();
+    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let ledger = report.evidence();
         let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());
-        let close = (1..=EDGE_PPM).contains(&excess);
-        let written = ledger.acts.iter().find(|acted| acted.act.kind == ActionKind::Write);
+        let is_small_excess = (1..=DRIFT_EXCESS_MAX_PPM).contains(&excess);
+        let first_write = ledger.acts.iter().find(|action| action.act.kind == ActionKind::Write);
         // A deposed leader kept leading until it learned of the later term.
-        let late = ledger.reliance_time(None, known.now).1 > Time::ZERO;
-        let deposed = known.has_crash_or_pause() && late && params.checks == Validator::Majority;
-        let mut reads = ledger.acts.iter().filter(|acted| acted.act.kind == ActionKind::Read);
+        let late = ledger.reliance_time(None, report.now).1 > Time::ZERO;
+        let deposed = report.has_crash_or_pause() && late && params.checks == Validator::Majority;
+        let mut reads = ledger.acts.iter().filter(|action| action.act.kind == ActionKind::Read);
         vec![
             ("two", ledger.both.is_some()),
             (
                 "harmless",
-                (!ledger.refused.is_empty() || deposed) && !known.violates_linearizability(),
+                (!ledger.refused.is_empty() || deposed) && !report.violates_linearizability(),
             ),
-            ("drift", close && ledger.both.is_some() && !known.has_crash_or_pause()),
-            ("lasting", written.is_some_and(|first| reads.any(|read| read.on > first.on))),
+            ("drift", is_small_excess && ledger.both.is_some() && !report.has_crash_or_pause()),
+            ("lasting", first_write.is_some_and(|first| reads.any(|read| read.on > first.on))),
         ]
     }
 
@@ -259,40 +264,40 @@ impl ClusterDiagram for Evidence {
 }
 
 /// Returns the median latencies of reads and writes.
-fn waits(known: &ClusterReport<'_>) -> [Metric; 2] {
+fn median_latencies(report: &ClusterReport<'_>) -> [Metric; 2] {
     [("read", "median read latency", true), ("write", "median write latency", false)].map(
         |(id, label, reads)| {
-            let waits = known.latencies(|_, op| matches!(op, Op::Read(_)) == reads);
-            Metric::ms(id, label, percentile(&waits, Ratio::percent(50)).map(us)).decimals(1)
+            let latencies = report.latencies(|_, op| matches!(op, Op::Read(_)) == reads);
+            Metric::ms(id, label, percentile(&latencies, Ratio::percent(50)).map(us)).decimals(1)
         },
     )
 }
 
 /// Returns the metrics of a run with a majority check.
-fn under_majority(ledger: &Ledger, known: &ClusterReport<'_>) -> Vec<Metric> {
+fn majority_metrics(ledger: &Ledger, report: &ClusterReport<'_>) -> Vec<Metric> {
     let count = |id, label, count: usize| Metric::count(id, label, count as u64);
-    let trusted = known.longest_detection_time(&ledger.doubts);
-    let (_, late) = ledger.reliance_time(None, known.now);
+    let detection_time = report.longest_detection_time(&ledger.doubts);
+    let (_, late) = ledger.reliance_time(None, report.now);
     let first = [
-        Metric::ms("trusted", "longest detection time", trusted.map(us)),
+        Metric::ms("trusted", "longest detection time", detection_time.map(us)),
         Metric::ms("nobody", "longest time without a leader", Some(us(ledger.nobody))),
         Metric::ms("deposed", "time as a deposed leader", Some(us(late))),
         count("terms", "leaders elected", ledger.evidence.len()),
         count("certified", "entries stored by a majority", ledger.count(ActionKind::Write)),
     ];
-    first.into_iter().chain(waits(known)).collect()
+    first.into_iter().chain(median_latencies(report)).collect()
 }
 
 /// Returns the metrics of a run with leases.
-fn of_leases(ledger: &Ledger, known: &ClusterReport<'_>) -> Vec<Metric> {
+fn lease_metrics(ledger: &Ledger, report: &ClusterReport<'_>) -> Vec<Metric> {
     let count = |id, label, count: usize| Metric::count(id, label, count as u64);
-    let (good, dead) = ledger.reliance_time(None, known.now);
-    let rate = ledger.renewals.len() as f64 / known.now.as_s_f64();
+    let (valid, expired) = ledger.reliance_time(None, report.now);
+    let rate = ledger.renewals.len() as f64 / report.now.as_s_f64();
     vec![
         count("late", "actions on an expired lease", ledger.late_actions().count())
             .note(format!("of {}", ledger.acts.len())),
-        Metric::ms("dead", "time on expired leases", Some(us(dead))),
-        Metric::s("good", "time on valid leases", Some(good)).decimals(2),
+        Metric::ms("dead", "time on expired leases", Some(us(expired))),
+        Metric::s("good", "time on valid leases", Some(valid)).decimals(2),
         Metric::ms("nobody", "longest time without a holder", Some(us(ledger.nobody))),
         count("leases", "leases granted", ledger.evidence.len()),
         Metric::new("renewals", "renewals", Some(rate)).decimals(1).unit("/s"),
@@ -302,30 +307,31 @@ fn of_leases(ledger: &Ledger, known: &ClusterReport<'_>) -> Vec<Metric> {
     ]
 }
 
-/// A verdict that holds until something is found.
-fn unless(
-    (id, holds, fallen): (&'static str, &str, &str),
-    good: &str,
-    found: Option<(Time, String)>,
+/// Returns a verdict that holds unless there is a `violation`, given as its time and explanation.
+fn safety_verdict(
+    (id, holds_label, violated_label): (&'static str, &str, &str),
+    why_holds: &str,
+    violation: Option<(Time, String)>,
 ) -> Verdict {
-    let (label, standing, why, since) = match found {
-        Some((at, why)) => (fallen, VerdictStatus::Violated, why, Some(at)),
-        None => (holds, VerdictStatus::Holds, good.to_owned(), None),
+    let (label, status, why, since) = match violation {
+        Some((at, why)) => (violated_label, VerdictStatus::Violated, why, Some(at)),
+        None => (holds_label, VerdictStatus::Holds, why_holds.to_owned(), None),
     };
-    Verdict::new(id, label, standing, why).since(since)
+    Verdict::new(id, label, status, why).since(since)
 }
 
-fn in_time(ledger: &Ledger) -> Verdict {
-    let found = ledger.late_actions().next().map(|acted| (acted.at, text::judged(ledger, acted)));
-    let good = "Every action took effect while its evidence was valid in real time, which no \
+fn expiry_verdict(ledger: &Ledger) -> Verdict {
+    let violation =
+        ledger.late_actions().next().map(|action| (action.at, text::judged(ledger, action)));
+    let why_holds = "Every action took effect while its evidence was valid in real time, which no \
                 process can observe. Leases expire, but the votes and acknowledgements of a \
                 majority do not.";
-    unless((IN_TIME.0, IN_TIME.1, "action on an expired lease"), good, found)
+    safety_verdict((IN_TIME.0, IN_TIME.1, "action on an expired lease"), why_holds, violation)
         .waiting_unless(!ledger.acts.is_empty(), "No replica has acted on a lease or a vote yet.")
 }
 
-fn one_holder(ledger: &Ledger) -> Verdict {
-    let found = ledger.both.map(|(at, [old, new])| {
+fn single_holder_verdict(ledger: &Ledger) -> Verdict {
+    let violation = ledger.both.map(|(at, [old, new])| {
         (
             at,
             format!(
@@ -338,21 +344,29 @@ fn one_holder(ledger: &Ledger) -> Verdict {
             ),
         )
     });
-    let good = "Two replicas never relied on a lease at the same real time.";
-    unless(("one-holder", "one holder at a time", "two holders at once"), good, found)
-        .waiting_unless(!ledger.relied.is_empty(), "No replica has relied on a lease yet.")
+    let why_holds = "Two replicas never relied on a lease at the same real time.";
+    safety_verdict(
+        ("one-holder", "one holder at a time", "two holders at once"),
+        why_holds,
+        violation,
+    )
+    .waiting_unless(!ledger.relied.is_empty(), "No replica has relied on a lease yet.")
 }
 
-fn ascending(ledger: &Ledger) -> Verdict {
-    let found = ledger.backwards.map(|(at, [high, low])| {
+fn token_order_verdict(ledger: &Ledger) -> Verdict {
+    let violation = ledger.backwards.map(|(at, [high, low])| {
         (at, format!("The storage accepted token {low} after it had accepted token {high}."))
     });
-    let good = "The storage never accepted a lower token after a higher one.";
-    let mut served = ledger.acts.iter().filter(|acted| acted.act.shared).map(|acted| acted.on);
-    let tested = served.next().is_some_and(|first| served.any(|on| on != first));
-    unless(("ascending", "tokens never decrease", "an old token was accepted"), good, found)
-        .waiting_unless(
-            tested || !ledger.refused.is_empty(),
-            "The storage has not seen two tokens yet.",
-        )
+    let why_holds = "The storage never accepted a lower token after a higher one.";
+    let mut served = ledger.acts.iter().filter(|action| action.act.shared).map(|action| action.on);
+    let tested = served.next().is_some_and(|first| served.any(|lease| lease != first));
+    safety_verdict(
+        ("ascending", "tokens never decrease", "an old token was accepted"),
+        why_holds,
+        violation,
+    )
+    .waiting_unless(
+        tested || !ledger.refused.is_empty(),
+        "The storage has not seen two tokens yet.",
+    )
 }

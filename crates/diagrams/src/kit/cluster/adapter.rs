@@ -82,9 +82,9 @@ pub trait ClusterDiagram: Default + 'static {
         &self,
         params: &Self::Params,
         run: &Run<Self::Store>,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
     ) -> Option<Explanation> {
-        super::explanation::of_failures(params, run, known)
+        super::explanation::of_failures(params, run, report)
     }
 
     /// Returns the sentences that narrate the run. See [`Diagram::narrate`].
@@ -92,47 +92,51 @@ pub trait ClusterDiagram: Default + 'static {
         &self,
         params: &Self::Params,
         run: &Run<Self::Store>,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
     ) -> Vec<Cue> {
         let _ = params;
-        Narrator::new(run, known).all()
+        Narrator::new(run, report).all()
     }
 
     /// Returns the plain answer to "Why?". See [`Diagram::reason`].
     fn reason(
         &self,
         params: &Self::Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         headline: &Headline,
     ) -> Option<Reason> {
         let _ = params;
-        known.reason(headline)
+        report.reason(headline)
     }
 
     /// Returns the verdicts on the checked properties.
-    fn verdicts(&self, params: &Self::Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, params: &Self::Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
         let _ = params;
-        known.verdicts()
+        report.verdicts()
     }
 
     /// Returns the metrics.
-    fn metrics(&self, params: &Self::Params, known: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, params: &Self::Params, report: &ClusterReport<'_>) -> Vec<Metric> {
         let _ = params;
-        known.metrics()
+        report.metrics()
     }
 
     /// Returns the main result, given the diagram's verdicts and metrics.
     fn headline(
         &self,
         params: &Self::Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         verdicts: &[Verdict],
         metrics: &[Metric],
     ) -> Headline;
 
     /// Returns the id of each task in the lesson, with true if the run has completed that task.
-    fn tasks(&self, params: &Self::Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let _ = (params, known);
+    fn tasks(
+        &self,
+        params: &Self::Params,
+        report: &ClusterReport<'_>,
+    ) -> Vec<(&'static str, bool)> {
+        let _ = (params, report);
         Vec::new()
     }
 
@@ -155,8 +159,8 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Receives the report on the whole run once checking has finished, and `None` until then.
-    fn on_checked(&mut self, params: &Self::Params, known: Option<&ClusterReport<'_>>) {
-        let _ = (params, known);
+    fn on_checked(&mut self, params: &Self::Params, report: Option<&ClusterReport<'_>>) {
+        let _ = (params, report);
     }
 
     /// Advances the auxiliary runs, and returns true if work remains.
@@ -173,8 +177,8 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Draws the views that `frame` requests.
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        stage.watch.draw(stage.run, frame, into);
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        context.watch.draw(context.run, frame, scene);
     }
 
     /// Returns the full description of one of the diagram's own targets.
@@ -189,8 +193,8 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Returns the targets to highlight together with one of the diagram's own targets.
-    fn related_targets(&self, known: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
-        let _ = (known, target);
+    fn related_targets(&self, report: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
+        let _ = (report, target);
         Vec::new()
     }
 
@@ -214,8 +218,8 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Describes an intervention: `crash A`.
-    fn intervention_label(names: NodeNames, what: &Intervention) -> String {
-        text::intervention(names, what)
+    fn intervention_label(names: NodeNames, intervention: &Intervention) -> String {
+        text::intervention(names, intervention)
     }
 
     /// Returns the action for a loop drawn around the replicas `inside`. With `None`, the loop
@@ -246,27 +250,28 @@ pub struct DrawContext<'a, C: ClusterDiagram> {
     /// The run.
     pub run: &'a Run<C::Store>,
     /// The monitor, which holds the state at the playhead and draws the shared views.
+    // RENAME watch monitor
     pub watch: &'a mut ClusterMonitor,
 }
 
 /// Returns a catalogue entry with the views, legend, gesture and properties that all diagrams of a
 /// store share. See [`Entry::of`].
 pub const fn entry<C: ClusterDiagram>(id: &'static str, number: u8) -> Entry {
-    let plain = Entry::of::<ClusterAdapter<C>>(id, number);
-    let plain = Entry { history: true, gesture: Gesture::Loop, claims: &[CONVERGED], ..plain };
-    Entry { views: VIEWS, legend: LEGEND, ..plain }
+    let base = Entry::of::<ClusterAdapter<C>>(id, number);
+    let base = Entry { history: true, gesture: Gesture::Loop, claims: &[CONVERGED], ..base };
+    Entry { views: VIEWS, legend: LEGEND, ..base }
 }
 
 /// The adapter that implements [`Diagram`] for a [`ClusterDiagram`], by adding the shared views,
 /// menus, gestures and text.
 pub struct ClusterAdapter<C> {
-    watch: ClusterMonitor,
-    own: C,
+    monitor: ClusterMonitor,
+    diagram: C,
 }
 
 impl<C: ClusterDiagram> ClusterAdapter<C> {
-    fn known<'a>(&'a self, at: RunAt<'a, Self>) -> ClusterReport<'a> {
-        self.watch.report(at.run, at.now)
+    fn report<'a>(&'a self, at: RunAt<'a, Self>) -> ClusterReport<'a> {
+        self.monitor.report(at.run, at.now)
     }
 }
 
@@ -294,19 +299,19 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn request_results(&self, at: RunAt<'_, Self>) -> Vec<u64> {
-        sample::request_results(&self.known(at))
+        sample::request_results(&self.report(at))
     }
 
     fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        self.own.explanation(at.params, at.run, &self.known(at))
+        self.diagram.explanation(at.params, at.run, &self.report(at))
     }
 
     fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        self.own.narrate(at.params, at.run, &self.known(at))
+        self.diagram.narrate(at.params, at.run, &self.report(at))
     }
 
     fn reason(&self, at: RunAt<'_, Self>, headline: &Headline) -> Option<Reason> {
-        self.own.reason(at.params, &self.known(at), headline)
+        self.diagram.reason(at.params, &self.report(at), headline)
     }
 
     fn depends_on_inputs(params: &C::Params) -> bool {
@@ -322,12 +327,12 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn new(params: &C::Params) -> Self {
-        Self { watch: ClusterMonitor::new(C::config(params).servers), own: C::default() }
+        Self { monitor: ClusterMonitor::new(C::config(params).servers), diagram: C::default() }
     }
 
     fn fingerprint(_params: &C::Params, run: &Run<C::Store>) -> Fingerprint {
         let history = run.record().record.history.iter();
-        run.message_fingerprint().with(history.map(|&(at, note)| (at, observed(note))))
+        run.message_fingerprint().with(history.map(|&(at, note)| (at, fingerprint_event(note))))
     }
 
     fn normalize(params: &mut C::Params) -> Vec<Warning> {
@@ -340,10 +345,10 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn check_intervention(params: &C::Params, input: &Input) -> Result<(), String> {
         let Intervention::Command { node, code } = input.what else { return Ok(()) };
-        let design = C::config(params);
-        let takes =
-            u64::from(node.0) >= design.servers || design.server.accepts_command(node, code);
-        takes
+        let config = C::config(params);
+        let is_accepted =
+            u64::from(node.0) >= config.servers || config.server.accepts_command(node, code);
+        is_accepted
             .then_some(())
             .ok_or_else(|| format!("The server {node} does not accept request {code}."))
     }
@@ -358,36 +363,36 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         _run: &mut Run<C::Store>,
         events: u32,
     ) -> bool {
-        self.own.work_auxiliary(params, events)
+        self.diagram.work_auxiliary(params, events)
     }
 
     fn work_items(&mut self, params: &C::Params) -> Option<&mut dyn WorkItems> {
-        self.own.work_items(params)
+        self.diagram.work_items(params)
     }
 
     fn on_new_run(&mut self, params: &C::Params) {
-        self.watch = ClusterMonitor::new(C::config(params).servers);
-        self.own.on_new_run();
+        self.monitor = ClusterMonitor::new(C::config(params).servers);
+        self.diagram.on_new_run();
     }
 
     fn sync_to_playhead(&mut self, _params: &C::Params, run: &mut Run<C::Store>) {
-        self.watch.sync_to_playhead(run);
-        self.own.sync_to_playhead(run);
+        self.monitor.sync_to_playhead(run);
+        self.diagram.sync_to_playhead(run);
     }
 
     fn check_run(&mut self, at: RunAt<'_, Self>, complete: bool) -> bool {
-        let more = self.watch.check_run(at.run, complete);
-        let known = (complete && !more).then(|| self.watch.report(at.run, Time::MAX));
-        self.own.on_checked(at.params, known.as_ref());
-        more
+        let has_work = self.monitor.check_run(at.run, complete);
+        let report = (complete && !has_work).then(|| self.monitor.report(at.run, Time::MAX));
+        self.diagram.on_checked(at.params, report.as_ref());
+        has_work
     }
 
     fn change_view(&mut self, run: &mut Run<C::Store>, code: &str) -> Result<(), String> {
-        self.watch.pick(run, code)
+        self.monitor.change_selection(run, code)
     }
 
     fn on_intervention(&mut self) {
-        self.watch.clear_selection();
+        self.monitor.clear_selection();
     }
 
     fn intervention_label(params: &C::Params, input: &Input) -> String {
@@ -395,94 +400,94 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        self.watch.log_lines(at.run, between)
+        self.monitor.log_lines(at.run, between)
     }
 
     fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        self.watch.detail_log_lines(at.run, between)
+        self.monitor.detail_log_lines(at.run, between)
     }
 
     fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        let own = self.own.describe(at.params, at.run, target);
-        own.or_else(|| self.watch.describe(at.run, target))
+        let description = self.diagram.describe(at.params, at.run, target);
+        description.or_else(|| self.monitor.describe(at.run, target))
     }
 
     fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        let mut related = self.own.related_targets(&self.known(at), target);
-        related.extend(self.watch.related_targets(at.run, target));
+        let mut related = self.diagram.related_targets(&self.report(at), target);
+        related.extend(self.monitor.related_targets(at.run, target));
         related
     }
 
     fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        let mut moments = self.own.time_jumps(target);
-        moments.extend(self.watch.time_jumps(at.run, target));
-        moments
+        let mut jumps = self.diagram.time_jumps(target);
+        jumps.extend(self.monitor.time_jumps(at.run, target));
+        jumps
     }
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        let mut choices = self.own.menu(at.params, target);
-        choices.extend(self.watch.menu(at.run, target));
+        let mut items = self.diagram.menu(at.params, target);
+        items.extend(self.monitor.menu(at.run, target));
         if !C::DRAWS_SERVERS {
-            super::menu::hide_partition(&mut choices, target, Self::notation(at.params));
+            super::menu::hide_partition(&mut items, target, Self::notation(at.params));
         }
         if let Some(commands) = C::server_commands(at.run, target) {
-            choices.extend(commands);
+            items.extend(commands);
         }
-        choices
+        items
     }
 
     fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
-        if let Some(dragged) = self.own.drag_action(at.params, trail) {
+        if let Some(dragged) = self.diagram.drag_action(at.params, trail) {
             return Some(dragged);
         }
-        let inside = self.watch.servers_inside(trail);
-        let own = self.own.loop_action(at.params, inside).filter(|_| !inside.is_empty());
-        own.or_else(|| self.watch.gesture_action(at.run, trail))
+        let inside = self.monitor.servers_inside(trail);
+        let action = self.diagram.loop_action(at.params, inside).filter(|_| !inside.is_empty());
+        action.or_else(|| self.monitor.gesture_action(at.run, trail))
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        let stage = DrawContext { params: at.params, run: at.run, watch: &mut self.watch };
-        self.own.draw(stage, frame, into);
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
+        let context = DrawContext { params: at.params, run: at.run, watch: &mut self.monitor };
+        self.diagram.draw(context, frame, scene);
     }
 
     fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
-        self.own.verdicts(at.params, &self.known(at))
+        self.diagram.verdicts(at.params, &self.report(at))
     }
 
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
-        self.own.metrics(at.params, &self.known(at))
+        self.diagram.metrics(at.params, &self.report(at))
     }
 
     fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
-        self.own.headline(at.params, &self.known(at), verdicts, metrics)
+        self.diagram.headline(at.params, &self.report(at), verdicts, metrics)
     }
 
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
-        self.own.tasks(at.params, &self.known(at))
+        self.diagram.tasks(at.params, &self.report(at))
     }
 
     fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        self.known(at).marks()
+        self.report(at).marks()
     }
 
     fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
-        let own = self.own.text_alternative(at.params);
-        own.unwrap_or_else(|| self.watch.text_alternative(at.run))
+        let table = self.diagram.text_alternative(at.params);
+        table.unwrap_or_else(|| self.monitor.text_alternative(at.run))
     }
 
     #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
-        super::monitor::trace(at.run, each);
+    fn trace(&self, at: RunAt<'_, Self>, emit: &mut dyn FnMut(&figure::TraceEvent)) {
+        super::monitor::trace(at.run, emit);
     }
 
     #[cfg(feature = "files")]
     fn history(&self, at: RunAt<'_, Self>) -> Vec<figure::HistoryEvent> {
-        self.watch.history(at.run)
+        self.monitor.history(at.run)
     }
 }
 
 /// Converts a client's note to the event that a fingerprint covers.
-fn observed(note: ClientNote) -> ObservedEvent {
+fn fingerprint_event(note: ClientNote) -> ObservedEvent {
     match note {
         ClientNote::Invoked(id, Op::Read(key)) => {
             ObservedEvent::ReadInvoked { client: id.client, key }

@@ -25,6 +25,7 @@ pub struct ClientOperation {
     pub outcome: Option<Outcome>,
     /// True if the request or its response was lost between client and server. Such a loss does not
     /// count against the store.
+    // RENAME astray lost_in_network
     pub astray: bool,
     /// The staleness of the value that a read returned, if a newer write had been acknowledged.
     pub stale: Option<ReadStaleness>,
@@ -46,6 +47,7 @@ impl ClientOperation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PropertyViolation {
     /// The time at which the run first violated the property.
+    // RENAME turned_at violated_at
     pub turned_at: Time,
     /// The operations of the witness, as indices into [`HistoryAnalysis::operations`].
     pub ops: Vec<u32>,
@@ -81,18 +83,23 @@ pub struct PartitionSide {
 /// The analysis of a client history, which is updated while the run is simulated.
 #[derive(Default)]
 pub struct HistoryAnalysis {
-    check: RegisterChecker,
-    asked: Vec<ClientOperation>,
-    /// The number of history events consumed, and the record's rewrite count when they were read.
-    taken: (usize, u32),
-    contradiction: Option<PropertyViolation>,
+    checker: RegisterChecker,
+    operations: Vec<ClientOperation>,
+    /// The number of history events consumed.
+    consumed: usize,
+    /// The record's rewind count when those events were consumed.
+    rewinds: u32,
+    /// The first violation of linearizability.
+    violation: Option<PropertyViolation>,
+    /// The linearization point of each operation.
     points: Vec<Option<Time>>,
-    settled: bool,
+    /// True if the results cover every consumed event.
+    is_up_to_date: bool,
     /// The number of servers.
     servers: u32,
 }
 
-/// Steps of search between two looks at the budget.
+/// The number of search steps in one call of [`HistoryAnalysis::work`].
 const SEARCH_STEPS: u64 = 4_000;
 
 impl HistoryAnalysis {
@@ -104,38 +111,40 @@ impl HistoryAnalysis {
     /// Consumes the newly recorded events and does a bounded amount of checking. Returns true if
     /// work remains. Until the record is `complete`, the results are updated only occasionally.
     pub fn work(&mut self, record: &Record, complete: bool) -> bool {
-        if self.taken.1 != record.rewrites {
-            *self = Self { taken: (0, record.rewrites), ..Self::new(self.servers) };
+        if self.rewinds != record.rewinds {
+            *self = Self { rewinds: record.rewinds, ..Self::new(self.servers) };
         }
-        let fresh = &record.history[self.taken.0..];
-        if !fresh.is_empty() {
-            self.settled = false;
+        let new_events = &record.history[self.consumed..];
+        if !new_events.is_empty() {
+            self.is_up_to_date = false;
         }
-        for (place, (at, note)) in (self.taken.0 as u32..).zip(fresh) {
-            self.take(*at, *note, record);
+        for (index, (at, note)) in (self.consumed as u32..).zip(new_events) {
+            self.consume(*at, *note, record);
             if let ClientNote::Returned(id, _) = note
-                && record.astray.binary_search(&place).is_ok()
-                && let Some(asked) = self.asked.iter_mut().rfind(|asked| asked.id == *id)
+                && record.astray.binary_search(&index).is_ok()
+                && let Some(operation) =
+                    self.operations.iter_mut().rfind(|operation| operation.id == *id)
             {
-                asked.astray = true;
+                operation.astray = true;
             }
         }
-        self.taken.0 = record.history.len();
-        if self.settled {
+        self.consumed = record.history.len();
+        if self.is_up_to_date {
             return false;
         }
+        // Collecting the results takes a pass over all operations, so wait until they have doubled.
         let due = 2 * self.points.len() + 32;
-        if self.check.advance(SEARCH_STEPS) == Progress::Done
-            && (complete || self.asked.len() >= due)
+        if self.checker.advance(SEARCH_STEPS) == Progress::Done
+            && (complete || self.operations.len() >= due)
         {
-            self.settle();
+            self.collect_results();
         }
-        !self.settled
+        !self.is_up_to_date
     }
 
     /// Returns all operations so far, in order of invocation.
     pub fn operations(&self) -> &[ClientOperation] {
-        &self.asked
+        &self.operations
     }
 
     /// Returns the outcome as it was checked. For a read that returned several siblings, this has
@@ -143,8 +152,8 @@ impl HistoryAnalysis {
     pub fn checked_outcome(&self, id: OpId, outcome: Outcome) -> Outcome {
         match outcome {
             Outcome::Read(_, siblings) if siblings > 1 => {
-                let asked = self.asked.iter().rev().find(|asked| asked.id == id);
-                asked.and_then(|asked| asked.outcome).unwrap_or(outcome)
+                let operation = self.operations.iter().rev().find(|operation| operation.id == id);
+                operation.and_then(|operation| operation.outcome).unwrap_or(outcome)
             }
             _ => outcome,
         }
@@ -157,58 +166,59 @@ impl HistoryAnalysis {
 
     /// Returns the time up to which the history has been checked.
     pub fn checked_until(&self) -> Time {
-        if self.settled { Time::MAX } else { self.check.checked_until() }
+        if self.is_up_to_date { Time::MAX } else { self.checker.checked_until() }
     }
 
     /// Returns the limit that ended the search for some key, if the budget was exhausted.
     pub fn limit(&self) -> Option<machine::Limit> {
-        self.check.limit().filter(|_| self.settled)
+        self.checker.limit().filter(|_| self.is_up_to_date)
     }
 
     /// Returns the linearizability violation, if one was found and had occurred by `now`.
     pub fn violation_at(&self, now: Time) -> Option<&PropertyViolation> {
-        self.contradiction.as_ref().filter(|found| found.turned_at <= now)
+        self.violation.as_ref().filter(|violation| violation.turned_at <= now)
     }
 
     /// Returns a violation of a session guarantee in the whole recorded history, if there is one.
     pub fn guarantee_violation(&self, guarantee: Guarantee) -> Option<PropertyViolation> {
         let history = self.history();
-        let Verdict::Violated(found) = SessionChecker::new(history.ops()).check(guarantee) else {
+        let Verdict::Violated(witness) = SessionChecker::new(history.ops()).check(guarantee) else {
             return None;
         };
-        Some(self.explain(found))
+        Some(self.explain(witness))
     }
 
     /// Adds an explanation to a witness that was found in [`HistoryAnalysis::history`].
-    pub fn explain(&self, found: check::Witness) -> PropertyViolation {
-        let in_words = |op: &u32| {
-            let op = self.check.op(*op);
-            self.in_words(op.key as Key, op)
+    pub fn explain(&self, witness: check::Witness) -> PropertyViolation {
+        let describe = |op: &u32| {
+            let op = self.checker.op(*op);
+            self.describe(op.key as Key, op)
         };
-        let why = found.ops.iter().map(in_words).collect::<Vec<_>>().join(", then ");
-        PropertyViolation { turned_at: found.turned_at, ops: found.ops, why }
+        let why = witness.ops.iter().map(describe).collect::<Vec<_>>().join(", then ");
+        PropertyViolation { turned_at: witness.turned_at, ops: witness.ops, why }
     }
 
     /// Returns all operations as one history, in the order of [`HistoryAnalysis::operations`].
     pub fn history(&self) -> History<RegisterOp> {
-        let asked = self.asked.iter().enumerate();
-        let ends = asked.clone().filter_map(|(op, asked)| Some((asked.ended?, false, op)));
-        let begins = asked.map(|(op, asked)| (asked.invoked, true, op));
+        let operations = self.operations.iter().enumerate();
+        let ends = operations.clone().filter_map(|(index, op)| Some((op.ended?, false, index)));
+        let begins = operations.map(|(index, op)| (op.invoked, true, index));
+        // At equal times, returns (false) sort before invocations (true).
         let mut events: Vec<(Time, bool, usize)> = ends.chain(begins).collect();
         machine::sort(&mut events);
         let mut history = History::default();
-        for (at, begins, index) in events {
-            let (asked, op) = (&self.asked[index], index as u32);
-            let (key, written) = match asked.op {
+        for (at, is_invocation, index) in events {
+            let (operation, op) = (&self.operations[index], index as u32);
+            let (key, written) = match operation.op {
                 Op::Read(key) => (key, None),
                 Op::Write(key, value) => (key, Some(RegisterOp::Write(value))),
             };
-            if begins {
-                let what = written.unwrap_or(RegisterOp::Read(0));
-                history.invoke(at, asked.id.client.0.into(), key.into(), what);
+            if is_invocation {
+                let register_op = written.unwrap_or(RegisterOp::Read(0));
+                history.invoke(at, operation.id.client.0.into(), key.into(), register_op);
                 continue;
             }
-            match (written, asked.outcome) {
+            match (written, operation.outcome) {
                 (Some(write), Some(Outcome::Written)) => history.ok(op, at, write),
                 (_, Some(Outcome::Read(value, _))) => history.ok(op, at, RegisterOp::Read(value)),
                 (_, Some(Outcome::Refused)) => history.fail(op, at),
@@ -220,12 +230,12 @@ impl HistoryAnalysis {
 
     /// Returns true if `value` is a stale value of the first register. It is stale if a write that
     /// began after `value` was acknowledged had itself been acknowledged by `now`.
-    pub fn behind(&self, value: Value, now: Time) -> bool {
-        let until = self.asked.partition_point(|asked| asked.invoked <= now);
-        let asked = self.asked[..until].iter().rev();
-        // From the youngest write back to the value's own, which is rarely far.
+    pub fn is_stale(&self, value: Value, now: Time) -> bool {
+        let until = self.operations.partition_point(|operation| operation.invoked <= now);
+        let newest_first = self.operations[..until].iter().rev();
+        // Search backwards, because the write of `value` is usually recent.
         let mut newest = Time::ZERO;
-        for write in asked.filter(|asked| matches!(asked.op, Op::Write(0, _))) {
+        for write in newest_first.filter(|operation| matches!(operation.op, Op::Write(0, _))) {
             if write.op == Op::Write(0, value) {
                 return write.answered_by(now) && write.ended.is_some_and(|ended| ended < newest);
             }
@@ -245,54 +255,54 @@ impl HistoryAnalysis {
         voters: NodeSet,
         now: Time,
     ) -> Vec<PartitionSide> {
-        let wiring = connectivity_at(record, now);
-        if !wiring.cut {
+        let connectivity = connectivity_at(record, now);
+        if !connectivity.cut {
             return Vec::new();
         }
-        let tallies: Vec<Tally> = wiring
+        let tallies: Vec<Tally> = connectivity
             .components
             .iter()
-            .map(|side| self.tally(homes, *side, (wiring.at, Time::MAX), now))
+            .map(|side| self.tally(homes, *side, (connectivity.at, Time::MAX), now))
             .collect();
-        let anywhere = |of: fn(&Tally) -> u32| tallies.iter().any(|tally| of(tally) > 0);
-        let (refused, stale) = (anywhere(|t| t.refused), anywhere(|t| t.stale));
+        let anywhere = |count: fn(&Tally) -> u32| tallies.iter().any(|tally| count(tally) > 0);
+        let (refused, stale) = (anywhere(|tally| tally.refused), anywhere(|tally| tally.stale));
         let consistent = self.violation_at(now).is_none();
-        let zone = |(side, tally): (&NodeSet, &Tally)| {
+        let describe_side = |(side, tally): (&NodeSet, &Tally)| {
             let majority = 2 * side.intersection(voters).len() > voters.len();
-            let (token, title) = tally.name((refused, stale), consistent, majority);
-            let waiting = match tally.waiting {
+            let (token, title) = tally.classify((refused, stale), consistent, majority);
+            let pending = match tally.pending {
                 0 => String::new(),
-                waiting => format!(", {waiting} pending"),
+                pending => format!(", {pending} pending"),
             };
             let share = format!("{}/{}", tally.answered, tally.ended());
-            let details = [format!("{share} answered{waiting}"), share + &waiting];
+            let details = [format!("{share} answered{pending}"), share + &pending];
             PartitionSide { side: *side, token, title: title.to_owned(), details }
         };
-        wiring.components.iter().zip(&tallies).map(zone).collect()
+        connectivity.components.iter().zip(&tallies).map(describe_side).collect()
     }
 
     /// Counts the operations that clients with a home replica in `side` invoked in the period
     /// `during`, by their outcome at `now`.
     pub fn tally(&self, homes: &[NodeId], side: NodeSet, during: (Time, Time), now: Time) -> Tally {
         let mut tally = Tally::default();
-        for asked in &self.asked {
-            let here = side.contains(homes[asked.id.client.index()]);
-            if here && asked.invoked >= during.0 && asked.invoked < during.1 {
-                tally.count(asked, now);
+        for operation in &self.operations {
+            let is_on_side = side.contains(homes[operation.id.client.index()]);
+            if is_on_side && operation.invoked >= during.0 && operation.invoked < during.1 {
+                tally.count(operation, now);
             }
         }
         tally
     }
 
-    fn take(&mut self, at: Time, note: ClientNote, record: &Record) {
+    fn consume(&mut self, at: Time, note: ClientNote, record: &Record) {
         match note {
             ClientNote::Invoked(id, op) => {
-                let (key, what) = match op {
+                let (key, register_op) = match op {
                     Op::Read(key) => (key, RegisterOp::Read(0)),
                     Op::Write(key, value) => (key, RegisterOp::Write(value)),
                 };
-                self.check.invoke(at, id.client.0.into(), key.into(), what);
-                self.asked.push(ClientOperation {
+                self.checker.invoke(at, id.client.0.into(), key.into(), register_op);
+                self.operations.push(ClientOperation {
                     id,
                     op,
                     invoked: at,
@@ -303,83 +313,85 @@ impl HistoryAnalysis {
                 });
             }
             ClientNote::Returned(id, Outcome::Read(value, siblings)) if siblings > 1 => {
-                let value = self.newest_of(id, value, record);
-                self.take_return(at, id, Outcome::Read(value, siblings));
+                let value = self.newest_sibling(id, value, record);
+                self.consume_return(at, id, Outcome::Read(value, siblings));
             }
-            ClientNote::Returned(id, outcome) => self.take_return(at, id, outcome),
+            ClientNote::Returned(id, outcome) => self.consume_return(at, id, outcome),
         }
     }
 
-    /// A read that returned several values has seen them all: it is judged by the one whose write
-    /// began last, and not by the one that the client happens to keep.
-    fn newest_of(&self, id: OpId, kept: Value, record: &Record) -> Value {
+    /// Returns the sibling whose write began last. A read that returned several values has seen
+    /// them all, so it is checked against that sibling and not the one that the client `kept`.
+    fn newest_sibling(&self, id: OpId, kept: Value, record: &Record) -> Value {
         let Some((_, values)) = record.siblings.iter().rev().find(|(op, _)| *op == id) else {
             return kept;
         };
-        let written = |asked: &&ClientOperation| matches!(asked.op, Op::Write(_, value) if values.contains(&value));
-        match self.asked.iter().rev().find(written).map(|asked| asked.op) {
-            Some(Op::Write(_, value)) => value,
-            _ => kept,
-        }
+        let written_sibling = |operation: &ClientOperation| match operation.op {
+            Op::Write(_, value) if values.contains(&value) => Some(value),
+            _ => None,
+        };
+        self.operations.iter().rev().find_map(written_sibling).unwrap_or(kept)
     }
 
-    fn take_return(&mut self, at: Time, id: OpId, outcome: Outcome) {
-        let Some(index) = self.asked.iter().rposition(|asked| asked.id == id) else { return };
-        let asked = &mut self.asked[index];
-        (asked.ended, asked.outcome) = (Some(at), Some(outcome));
+    fn consume_return(&mut self, at: Time, id: OpId, outcome: Outcome) {
+        let Some(index) = self.operations.iter().rposition(|operation| operation.id == id) else {
+            return;
+        };
+        let operation = &mut self.operations[index];
+        (operation.ended, operation.outcome) = (Some(at), Some(outcome));
         let op = index as u32;
-        match (asked.op, outcome) {
+        match (operation.op, outcome) {
             (Op::Write(_key, value), Outcome::Written) => {
-                self.check.ok(op, at, RegisterOp::Write(value));
+                self.checker.ok(op, at, RegisterOp::Write(value));
             }
             (Op::Read(_key), Outcome::Read(value, _)) => {
-                self.check.ok(op, at, RegisterOp::Read(value));
+                self.checker.ok(op, at, RegisterOp::Read(value));
             }
-            (_, Outcome::Refused) => self.check.fail(op, at),
-            _ => self.check.info(op, at),
+            (_, Outcome::Refused) => self.checker.fail(op, at),
+            _ => self.checker.info(op, at),
         }
     }
 
     /// Describes an operation with its client and start time: `c1's read x=4 (1.20 s)`.
-    fn in_words(&self, key: Key, op: &HistoryOp<RegisterOp>) -> String {
-        let what = match op.what {
+    fn describe(&self, key: Key, op: &HistoryOp<RegisterOp>) -> String {
+        let request = match op.what {
             RegisterOp::Write(value) => text::request(Op::Write(key, value)),
             RegisterOp::Read(value) => format!("read {}", text::register(key, value)),
             RegisterOp::Cas(..) => text::request(Op::Read(key)),
         };
         let client = op.process + 1 - self.servers;
-        format!("c{client}'s {what} ({} s)", number::seconds(op.invoked.as_us(), 2))
+        format!("c{client}'s {request} ({} s)", number::seconds(op.invoked.as_us(), 2))
     }
 
-    /// Writes down what the search has found.
-    fn settle(&mut self) {
-        self.settled = true;
-        let first = self.check.violations().into_iter().next();
-        self.contradiction = first.map(|violation| {
+    /// Stores the checker's first violation and linearization points, and marks the stale reads.
+    fn collect_results(&mut self) {
+        self.is_up_to_date = true;
+        let first = self.checker.violations().into_iter().next();
+        self.violation = first.map(|violation| {
             let ops: Vec<&HistoryOp<RegisterOp>> =
-                violation.witness.ops.iter().map(|&op| self.check.op(op)).collect();
+                violation.witness.ops.iter().map(|&op| self.checker.op(op)).collect();
             let key = violation.key as Key;
-            let why = check::history::witness::explain(&ops, &|op| self.in_words(key, op));
+            let why = check::history::witness::explain(&ops, &|op| self.describe(key, op));
             PropertyViolation {
                 turned_at: violation.witness.turned_at,
                 ops: violation.witness.ops,
                 why,
             }
         });
-        self.points = vec![None; self.asked.len()];
-        for point in self.check.points() {
+        self.points = vec![None; self.operations.len()];
+        for point in self.checker.points() {
             self.points[point.op as usize] = Some(point.at);
         }
-        let ops = (0..self.asked.len()).map(|op| self.check.op(op as u32));
+        let ops = (0..self.operations.len()).map(|op| self.checker.op(op as u32));
         for stale in staleness(ops).into_iter().filter(|stale| stale.versions > 0) {
-            self.asked[stale.read].stale = Some(stale);
+            self.operations[stale.read].stale = Some(stale);
         }
     }
 }
 
 /// Returns the connectivity at `now`.
 pub fn connectivity_at(record: &Record, now: Time) -> &Connectivity {
-    let index = record.wirings.partition_point(|wiring| wiring.at <= now);
+    let index = record.wirings.partition_point(|connectivity| connectivity.at <= now);
     &record.wirings[index.max(1) - 1]
 }
 
@@ -397,26 +409,27 @@ pub struct Tally {
     /// Operations that reached a server but timed out at the client.
     pub unanswered: u32,
     /// Operations whose request or response was lost between client and server.
+    // RENAME astray lost_in_network
     pub astray: u32,
     /// Operations that have not ended.
-    pub waiting: u32,
+    pub pending: u32,
     /// Reads that returned a stale value.
     pub stale: u32,
 }
 
 impl Tally {
     /// Counts one operation by its outcome at `now`.
-    pub fn count(&mut self, asked: &ClientOperation, now: Time) {
-        match asked.ended_by(now) {
-            None => self.waiting += u32::from(asked.invoked <= now),
+    pub fn count(&mut self, operation: &ClientOperation, now: Time) {
+        match operation.ended_by(now) {
+            None => self.pending += u32::from(operation.invoked <= now),
             Some(Outcome::Refused) => self.refused += 1,
-            Some(Outcome::Unknown) if asked.astray => self.astray += 1,
+            Some(Outcome::Unknown) if operation.astray => self.astray += 1,
             Some(Outcome::Unknown) => self.unanswered += 1,
             Some(outcome) => {
                 self.answered += 1;
                 self.writes += u32::from(outcome == Outcome::Written);
                 self.reads += u32::from(outcome != Outcome::Written);
-                self.stale += u32::from(asked.stale.is_some());
+                self.stale += u32::from(operation.stale.is_some());
             }
         }
     }
@@ -430,7 +443,7 @@ impl Tally {
             refused: self.refused + other.refused,
             unanswered: self.unanswered + other.unanswered,
             astray: self.astray + other.astray,
-            waiting: self.waiting + other.waiting,
+            pending: self.pending + other.pending,
             stale: self.stale + other.stale,
         }
     }
@@ -443,7 +456,7 @@ impl Tally {
     /// Classifies one side of a partition by its counts. `refused` and `stale` are true if any side
     /// refused a request or returned a stale value. `consistent` is true if the whole history is
     /// linearizable so far, and `majority` if this side has most of the voters.
-    fn name(
+    fn classify(
         &self,
         (refused, stale): (bool, bool),
         consistent: bool,
@@ -459,7 +472,7 @@ impl Tally {
             (true, false) if self.answered > failed => (Some(Token::Blue), "CP: refuses some"),
             (true, false) => (Some(Token::Blue), "CP: refuses"),
             (false, true) => (Some(Token::Green), "AP: stale reads"),
-            (false, false) if self.answered == 0 && self.waiting > 0 => {
+            (false, false) if self.answered == 0 && self.pending > 0 => {
                 (None, "waiting for an answer")
             }
             (false, false) if self.answered == 0 => (None, "no requests yet"),

@@ -65,11 +65,11 @@ impl NetworkModel for Links {
             Shape::Exponential => Delay::Exponential { floor, mean: typical },
             Shape::LogNormal => Delay::LogNormal { floor, median: typical, sigma_milli: 1_000 },
         };
-        let near = Delay::Fixed((latency / 10).max(Time::us(1)));
-        let all = servers + clients;
-        let is_near = |link: usize| link / all >= servers || link % all >= servers;
-        let kinds = (0..all * all).map(|link| u8::from(is_near(link))).collect();
-        let delays = vec![delay, near];
+        let client_delay = Delay::Fixed((latency / 10).max(Time::us(1)));
+        let nodes = servers + clients;
+        let is_client_link = |link: usize| link / nodes >= servers || link % nodes >= servers;
+        let kinds = (0..nodes * nodes).map(|link| u8::from(is_client_link(link))).collect();
+        let delays = vec![delay, client_delay];
         Network { delays, kinds, loss, duplication, unstable: None, fault_windows: Vec::new() }
     }
 }
@@ -125,41 +125,46 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         let workload = self.workload();
         let (servers, nodes) = (workload.servers, workload.processes());
         let network = self.network.network(servers.into(), workload.clients.into());
-        let between = |a: NodeId, b: NodeId| {
-            let ways = [(a, b), (b, a)].map(|(from, to)| network.delay(from, to, nodes).typical());
-            if a == b { Time::ZERO } else { ways[0] + ways[1] }
+        let round_trip = |a: NodeId, b: NodeId| {
+            let delays =
+                [(a, b), (b, a)].map(|(from, to)| network.delay(from, to, nodes).typical());
+            if a == b { Time::ZERO } else { delays[0] + delays[1] }
         };
-        let of = |client: u8| {
+        let client_round_trips = |client: u8| {
             let home = workload.home(NodeId(client));
-            let replicas = (0..servers).map(|server| between(home, NodeId(server)));
-            (between(NodeId(client), home), replicas.collect())
+            let replicas = (0..servers).map(|server| round_trip(home, NodeId(server)));
+            (round_trip(NodeId(client), home), replicas.collect())
         };
-        (servers..nodes as u8).map(of).collect()
+        (servers..nodes as u8).map(client_round_trips).collect()
     }
 
     /// Returns the names of the processes.
     pub fn names(&self) -> NodeNames {
-        names_of(self.servers, self.clients.count)
+        node_names(self.servers, self.clients.count)
     }
 
-    /// How much time the lanes show at first: a handful of round trips, fewer where there are many lanes.
+    /// Returns the default time window: a few round trips, and fewer if there are many lanes.
     fn window(&self) -> Time {
         let latencies = (160 / self.servers).clamp(3, 18);
-        // What is done by hand is done slowly.
-        let least = if self.clients.pace == Pace::Manual { Time::ms(1_200) } else { Time::ms(50) };
-        (self.network.latency() * latencies).max(least).min(Time::s(20))
+        // Manual requests are far apart, so they need a longer window.
+        let shortest =
+            if self.clients.pace == Pace::Manual { Time::ms(1_200) } else { Time::ms(50) };
+        (self.network.latency() * latencies).max(shortest).min(Time::s(20))
     }
 
     fn workload(&self) -> Workload {
-        let mean = 1_000_000_000 / self.clients.rate.max(1);
+        // The rate is in thousandths of an operation per second.
+        let mean_interval_us = 1_000_000_000 / self.clients.rate.max(1);
         Workload {
             servers: self.servers as u8,
             clients: self.clients.count as u8,
             keys: self.clients.keys as u8,
             read_share: self.clients.reads,
             pace: match self.clients.pace {
-                Pace::Rate => client::Pace::Rate { interval: Time::us(mean) },
-                Pace::Closed => client::Pace::Closed { think: Time::ZERO..=Time::us(mean * 2) },
+                Pace::Rate => client::Pace::Rate { interval: Time::us(mean_interval_us) },
+                Pace::Closed => {
+                    client::Pace::Closed { think: Time::ZERO..=Time::us(mean_interval_us * 2) }
+                }
                 Pace::Manual => client::Pace::Manual,
             },
             begin: self.begin,
@@ -178,10 +183,10 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         let home = |node: u8| {
             if node < workload.servers { NodeId(node) } else { workload.home(NodeId(node)) }
         };
-        let places = (0..nodes as u8).map(home).collect();
+        let homes = (0..nodes as u8).map(home).collect();
         let server = self.server.clone();
         let mut setup = Setup::new(System { server, workload }, nodes, self.seed, network);
-        (setup.places, setup.crashes, setup.plan) = (places, self.crashes(), self.plan());
+        (setup.places, setup.crashes, setup.plan) = (homes, self.crashes(), self.plan());
         setup.clocks.clone_from(&self.clocks);
         setup
     }
@@ -190,6 +195,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         let Faults { crashes, down, .. } = *self.faults;
         (crashes > 0).then(|| RandomCrashes {
             among: NodeSet::first(self.servers as usize),
+            // The rate is in thousandths of a crash per minute.
             every: Time::us(60_000_000_000 / crashes),
             down: down..=down,
         })
@@ -202,14 +208,14 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         }
         let heal =
             PlannedIntervention { at: cut_at + cut_for, what: |_, _| vec![Intervention::Heal] };
-        vec![PlannedIntervention { at: cut_at, what: cut(partition) }, heal]
+        vec![PlannedIntervention { at: cut_at, what: partition_plan(partition) }, heal]
     }
 }
 
 /// Returns the names of a run's processes.
 pub fn names<S: ObservableStore>(run: &Run<S>) -> NodeNames {
     let workload = &run.setup().machine.workload;
-    names_of(workload.servers.into(), workload.clients.into())
+    node_names(workload.servers.into(), workload.clients.into())
 }
 
 /// Returns the name of one process of a run.
@@ -217,8 +223,7 @@ pub fn process_name<S: ObservableStore>(run: &Run<S>, node: NodeId) -> String {
     names(run).name(node)
 }
 
-/// How so many servers and clients are called.
-fn names_of(servers: u64, clients: u64) -> NodeNames {
+fn node_names(servers: u64, clients: u64) -> NodeNames {
     NodeNames { servers: servers as u8, nodes: (servers + clients) as u8 }
 }
 
@@ -229,13 +234,13 @@ pub fn latency<S: ObservableStore>(run: &Run<S>) -> Time {
 
 type PartitionPlan<S> = fn(&World<S>, &Setup<Cluster<S>>) -> Vec<Intervention>;
 
-/// The servers from `first` on.
+/// Returns the servers whose ids are at least `first`.
 fn servers_from<S: ObservableStore>(setup: &Setup<Cluster<S>>, first: u8) -> NodeSet {
     (first..setup.machine.workload.servers).map(NodeId).collect()
 }
 
-/// What a preset cuts.
-fn cut<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> {
+/// Returns the function that chooses a scheduled partition's interventions when it starts.
+fn partition_plan<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> {
     match partition {
         Partition::None => |_, _| Vec::new(),
         Partition::Minority => |_, setup| {
@@ -251,7 +256,7 @@ fn cut<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> {
             vec![Intervention::Part(groups)]
         },
         Partition::Leader => |world, setup| {
-            let leader = setup.machine.server.leader(&|at| store::server(world, at));
+            let leader = setup.machine.server.leader(&|node| store::server(world, node));
             let leader = leader.unwrap_or(NodeId(0));
             vec![Intervention::Part(vec![[leader].into_iter().collect()])]
         },

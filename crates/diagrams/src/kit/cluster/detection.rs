@@ -11,9 +11,9 @@ impl ClusterReport<'_> {
     /// Returns the servers' mode changes up to `now`, in time order. Each change includes the set
     /// of servers that the server had recently heard from.
     pub fn mode_changes(&self) -> impl Iterator<Item = (Time, NodeId, Mode, NodeSet)> {
-        let moments = self.record.moments.iter().take_while(|one| one.at <= self.now);
-        moments.filter_map(|one| match one.what {
-            EventKind::Entered(mode, heard) => Some((one.at, one.node, mode, heard)),
+        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
+        events.filter_map(|event| match event.what {
+            EventKind::Entered(mode, heard) => Some((event.at, event.node, mode, heard)),
             _ => None,
         })
     }
@@ -21,19 +21,19 @@ impl ClusterReport<'_> {
     /// Returns the mode changes of the services in front of the servers up to `now`, in time order.
     /// Each change includes the index of the service.
     pub fn service_mode_changes(&self) -> impl Iterator<Item = (Time, NodeId, u8, Mode)> {
-        let moments = self.record.moments.iter().take_while(|one| one.at <= self.now);
-        moments.filter_map(|one| match one.what {
-            EventKind::Called(at, mode) => Some((one.at, one.node, at, mode)),
+        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
+        events.filter_map(|event| match event.what {
+            EventKind::Called(service, mode) => Some((event.at, event.node, service, mode)),
             _ => None,
         })
     }
 
     /// Returns the number of calls up to `now` that had the given outcome.
-    pub fn count_calls(&self, fate: CallOutcome) -> u64 {
-        let moments = self.record.moments.iter().take_while(|one| one.at <= self.now);
-        moments
+    pub fn count_calls(&self, outcome: CallOutcome) -> u64 {
+        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
+        events
             .filter(
-                |one| matches!(&one.what, EventKind::Tended(words) if words == fate.description()),
+                |event| matches!(&event.what, EventKind::Tended(text) if text == outcome.description()),
             )
             .count() as u64
     }
@@ -41,21 +41,21 @@ impl ClusterReport<'_> {
     /// Returns the times up to `now` at which reachability changed, in order. A change is a
     /// partition, a heal, a crash or a restart.
     pub fn reachability_changes(&self) -> impl Iterator<Item = Time> {
-        let turned = |what: &EventKind| {
-            matches!(what, EventKind::Rewired | EventKind::Crashed | EventKind::Restarted(_))
+        let changes_reachability = |kind: &EventKind| {
+            matches!(kind, EventKind::Rewired | EventKind::Crashed | EventKind::Restarted(_))
         };
-        let moments = self.record.moments.iter().take_while(|one| one.at <= self.now);
-        moments.filter(move |one| turned(&one.what)).map(|one| one.at)
+        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
+        events.filter(move |event| changes_reachability(&event.what)).map(|event| event.at)
     }
 
     /// Returns the servers that `server` can reach at time `at`, including itself. The set is empty
     /// if `server` is down.
     pub fn reachable_servers(&self, server: NodeId, at: Time) -> NodeSet {
         let mut up = NodeSet::first(self.servers());
-        for moment in self.record.moments.iter().take_while(|one| one.at <= at) {
-            match moment.what {
-                EventKind::Crashed => up.remove(moment.node),
-                EventKind::Restarted(_) => _ = up.insert(moment.node),
+        for event in self.record.moments.iter().take_while(|event| event.at <= at) {
+            match event.what {
+                EventKind::Crashed => up.remove(event.node),
+                EventKind::Restarted(_) => _ = up.insert(event.node),
                 _ => {}
             }
         }
@@ -69,17 +69,17 @@ impl ClusterReport<'_> {
     }
 
     /// Returns the longest time from a leader's crash or pause until another server suspected the
-    /// leader. `doubted` lists the time of each suspicion and the server that raised it.
-    pub fn longest_detection_time(&self, doubted: &[(Time, NodeId)]) -> Option<Time> {
+    /// leader. `suspicions` lists the time of each suspicion and the server that raised it.
+    pub fn longest_detection_time(&self, suspicions: &[(Time, NodeId)]) -> Option<Time> {
         let mut leader = None;
         let mut longest = None;
-        for moment in self.record.moments.iter().take_while(|one| one.at <= self.now) {
-            match moment.what {
-                EventKind::Led(_) => leader = Some(moment.node),
-                EventKind::Crashed | EventKind::Paused if leader == Some(moment.node) => {
-                    let doubt =
-                        doubted.iter().find(|(at, by)| *at > moment.at && *by != moment.node);
-                    longest = longest.max(doubt.map(|(at, _)| *at - moment.at));
+        for event in self.record.moments.iter().take_while(|event| event.at <= self.now) {
+            match event.what {
+                EventKind::Led(_) => leader = Some(event.node),
+                EventKind::Crashed | EventKind::Paused if leader == Some(event.node) => {
+                    let suspicion =
+                        suspicions.iter().find(|(at, by)| *at > event.at && *by != event.node);
+                    longest = longest.max(suspicion.map(|(at, _)| *at - event.at));
                 }
                 _ => {}
             }

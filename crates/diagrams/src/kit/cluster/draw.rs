@@ -25,6 +25,9 @@ pub use entries::draw_log_sample;
 pub use server::draw_server;
 pub use zones::Layout;
 
+/// The width below which a view uses its compact layout.
+const NARROW_WIDTH: f32 = 560.0;
+
 /// The data that the views draw.
 pub struct ViewInput<'a> {
     /// The state at the playhead.
@@ -32,13 +35,13 @@ pub struct ViewInput<'a> {
     /// The record of the whole run.
     pub record: &'a Record,
     /// The results of checking the history.
-    pub judgement: &'a HistoryAnalysis,
+    pub analysis: &'a HistoryAnalysis,
     /// The sides of the current partition. The list is empty if there is no partition.
-    pub zones: &'a [PartitionSide],
+    pub sides: &'a [PartitionSide],
     /// The names of the processes.
     pub names: NodeNames,
     /// The replicas that the reader has selected.
-    pub picked: NodeSet,
+    pub selected: NodeSet,
     /// The length of the time window in the space-time and history views.
     pub window: Time,
     /// The length of the time window in the sequence diagram, which is a few message delays.
@@ -58,10 +61,10 @@ impl ViewInput<'_> {
     pub fn draw_view(&self, view: usize, area: Rect, scene: &mut Scene) -> Option<Layout> {
         match view {
             1 => lanes::draw(self, area, scene),
-            2 => strip::draw_alone(self, titled(scene, area, "CLIENT HISTORY"), scene),
-            3 => logs::draw(self, titled(scene, area, "LOGS"), scene),
+            2 => strip::draw_alone(self, draw_title(scene, area, "CLIENT HISTORY"), scene),
+            3 => logs::draw(self, draw_title(scene, area, "LOGS"), scene),
             _ => {
-                let mut body = titled(scene, area, "CLUSTER");
+                let mut body = draw_title(scene, area, "CLUSTER");
                 let clients = self.snapshot.nodes.len() - self.snapshot.servers;
                 if area.covers(scene.bounds()) && clients > 0 {
                     let (top, bottom) = body.split_top(body.h - strip::height(clients, body.h));
@@ -76,25 +79,27 @@ impl ViewInput<'_> {
 
     /// Draws the views that `frame` requests. Returns the layout if the cluster was drawn.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<Layout> {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         match frame.view {
-            Some(view) => self.draw_view(view, all, scene),
-            None => self.draw_side_by_side(all, scene),
+            Some(view) => self.draw_view(view, canvas, scene),
+            None => self.draw_side_by_side(canvas, scene),
         }
     }
 
-    fn draw_side_by_side(&self, all: Rect, scene: &mut Scene) -> Option<Layout> {
-        let (left, right) = all.split_left((all.w * 0.5).round());
+    fn draw_side_by_side(&self, canvas: Rect, scene: &mut Scene) -> Option<Layout> {
+        let (left, right) = canvas.split_left((canvas.w * 0.5).round());
         let rows = self.snapshot.nodes.len() - self.snapshot.servers;
-        let history_height = (76.0 + 44.0 * rows as f32).max(all.h * 0.3).min(all.h * 0.5);
-        let (top, bottom) = right.split_top((all.h - history_height).round());
+        let (history_margins, row_height) = (76.0, 44.0);
+        let history_height =
+            (history_margins + row_height * rows as f32).max(canvas.h * 0.3).min(canvas.h * 0.5);
+        let (top, bottom) = right.split_top((canvas.h - history_height).round());
         let layout = self.draw_view(0, left, scene);
         self.draw_view(1, top, scene);
         self.draw_view(2, bottom, scene);
         let hairline = Style::stroke(Token::Line, 1.25);
-        scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), all.h), hairline);
-        scene.line(Point::new(left.right(), bottom.y), Point::new(all.w, bottom.y), hairline);
+        scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), canvas.h), hairline);
+        scene.line(Point::new(left.right(), bottom.y), Point::new(canvas.w, bottom.y), hairline);
         layout
     }
 
@@ -104,7 +109,7 @@ impl ViewInput<'_> {
     }
 }
 
-/// The mark of a kind of message: shape, size and style.
+/// Returns the shape, size and style of the mark for a kind of message.
 fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
     let hollow = |token| Style::stroke(token, 1.5).filled(Token::Surface);
     match kind {
@@ -122,8 +127,9 @@ fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
 
 /// Returns the style of a kind of message in the space-time diagram.
 ///
-/// Client messages are cyan, replication is blue, and heartbeats and gossip are pale. Requests are solid lines, and
-/// responses are dashed. The head of the line is the message's symbol in the cluster view.
+/// Client messages are cyan, replication is blue, and heartbeats and gossip are pale. Requests are
+/// solid lines, and responses are dashed. The head of the line is the message's symbol in the
+/// cluster view.
 pub fn message_style(kind: MessageKind) -> MessageStyle {
     let (shape, size, style) = glyph(kind);
     let line = match kind {
@@ -137,11 +143,11 @@ pub fn message_style(kind: MessageKind) -> MessageStyle {
             Style::stroke(Token::Muted, 1.0).alpha(110).dotted()
         }
     };
-    MessageStyle { sign: sign(kind), line, head: (shape, size * 0.6, style) }
+    MessageStyle { sign: message_symbol(kind), line, head: (shape, size * 0.6, style) }
 }
 
-/// The sign of a kind of message in the legend.
-fn sign(kind: MessageKind) -> &'static str {
+/// Returns the id of the legend symbol for a kind of message.
+fn message_symbol(kind: MessageKind) -> &'static str {
     match kind {
         MessageKind::Read => "read",
         MessageKind::Write => "write",
@@ -159,23 +165,26 @@ fn sign(kind: MessageKind) -> &'static str {
 pub fn draw_partition_mark(scene: &mut Scene, at: Point) {
     let red = |width| Style::stroke(Token::Red, width);
     scene.line(at.offset(0.0, -7.0), at.offset(0.0, 7.0), red(2.0));
+    // Three diagonal strokes hatch the line.
     for down in [-4.0, 0.0, 4.0] {
         scene.line(at.offset(-4.0, down + 3.0), at.offset(4.0, down - 3.0), red(1.0));
     }
 }
 
-/// Draws a countdown ring that runs out clockwise. `left` is the remaining fraction.
-pub fn countdown(scene: &mut Scene, at: Point, radius: f32, left: f32) {
-    let steps = (24.0 * left) as u32 + 1;
+/// Draws a countdown ring that runs out clockwise. `remaining` is the remaining fraction.
+pub fn countdown(scene: &mut Scene, at: Point, radius: f32, remaining: f32) {
+    const SEGMENTS_PER_TURN: f32 = 24.0;
+    let steps = (SEGMENTS_PER_TURN * remaining) as u32 + 1;
     let point = |step: u32| {
-        let (sin, cos) = scene::sin_cos(-std::f32::consts::TAU * left * step as f32 / steps as f32);
+        let (sin, cos) =
+            scene::sin_cos(-std::f32::consts::TAU * remaining * step as f32 / steps as f32);
         at.offset(sin * radius, -cos * radius)
     };
     scene.path().polyline((0..=steps).map(point)).draw(Style::stroke(Token::Orange, 2.5));
 }
 
-/// What a replica is drawn as.
-fn state_sign(node: &ProcessView) -> &'static str {
+/// Returns the id of the legend symbol for a replica's status and role.
+fn state_symbol(node: &ProcessView) -> &'static str {
     match (node.up, node.face.role) {
         (ProcessStatus::Crashed, _) => "crashed",
         (ProcessStatus::Paused, _) => "paused",
@@ -186,20 +195,22 @@ fn state_sign(node: &ProcessView) -> &'static str {
 }
 
 /// Draws the heading of a view, unless the view is alone in the scene and so has a tab.
-fn heading(scene: &mut Scene, area: Rect, text: &str) {
+fn draw_heading(scene: &mut Scene, area: Rect, text: &str) {
     if !area.covers(scene.bounds()) {
         scene.heading(area, text);
     }
 }
 
 /// Draws the heading of a view, and returns the part of `area` that is left for its picture.
-fn titled(scene: &mut Scene, area: Rect, text: &str) -> Rect {
-    heading(scene, area, text);
-    let top = if area.covers(scene.bounds()) { 0.0 } else { 26.0_f32.min(area.h) };
-    area.split_top(top).1.inset(if area.w < 560.0 { 8.0 } else { 20.0 }, 8.0)
+fn draw_title(scene: &mut Scene, area: Rect, text: &str) -> Rect {
+    const HEADING_HEIGHT: f32 = 26.0;
+    draw_heading(scene, area, text);
+    let top = if area.covers(scene.bounds()) { 0.0 } else { HEADING_HEIGHT.min(area.h) };
+    let (margin_x, margin_y) = (if area.w < NARROW_WIDTH { 8.0 } else { 20.0 }, 8.0);
+    area.split_top(top).1.inset(margin_x, margin_y)
 }
 
-/// A process as a target of clicks: `n:A`.
+/// Returns the target of a process: `n:A`.
 fn target(names: NodeNames, node: NodeId) -> Target {
     RunTarget::Process(&names.name(node)).into()
 }

@@ -3,18 +3,22 @@
 use super::record::{EventKind, Record};
 use machine::Time;
 
+/// The flags of a term.
+const HAD_CANDIDATE: u8 = 1;
+const HAD_LEADER: u8 = 2;
+
 /// The election statistics of a run up to some time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Elections {
     /// The number of times that a server became a candidate.
-    pub stood: u64,
+    pub candidacies: u64,
     /// The number of elections won.
     pub won: u64,
     /// The number of terms that had a candidate.
     pub terms: u64,
     /// The number of terms that ended without a leader, because of a split vote or a missing
     /// majority.
-    pub fruitless: u64,
+    pub failed_terms: u64,
     /// The total time from each leader's crash to the next election that was won.
     pub leaderless: Time,
     /// The number of leader crashes that `leaderless` covers.
@@ -24,44 +28,44 @@ pub struct Elections {
 impl Elections {
     /// Computes the statistics of a run up to `now`.
     pub fn of(record: &Record, now: Time) -> Self {
-        let mut found = Self::default();
-        // By term: 1 if somebody stood for it, 2 if somebody won it.
+        let mut statistics = Self::default();
         let mut terms = Vec::new();
         let (mut leader, mut crashed) = (None, None);
-        for moment in record.moments.iter().take_while(|moment| moment.at <= now) {
-            match moment.what {
+        for event in record.moments.iter().take_while(|event| event.at <= now) {
+            match event.what {
                 EventKind::Stood(term) => {
-                    found.stood += 1;
-                    *of_term(&mut terms, term) |= 1;
+                    statistics.candidacies += 1;
+                    *term_flags(&mut terms, term) |= HAD_CANDIDATE;
                 }
                 EventKind::Led(term) => {
-                    found.won += 1;
-                    *of_term(&mut terms, term) |= 2;
-                    leader = Some(moment.node);
+                    statistics.won += 1;
+                    *term_flags(&mut terms, term) |= HAD_LEADER;
+                    leader = Some(event.node);
                     if let Some(at) = crashed.take() {
-                        found.leaderless += moment.at - at;
-                        found.crashes += 1;
+                        statistics.leaderless += event.at - at;
+                        statistics.crashes += 1;
                     }
                 }
-                EventKind::Crashed if leader == Some(moment.node) => {
+                EventKind::Crashed if leader == Some(event.node) => {
                     leader = None;
-                    crashed = Some(moment.at);
+                    crashed = Some(event.at);
                 }
-                EventKind::SteppedDown | EventKind::Deposed(..) if leader == Some(moment.node) => {
+                EventKind::SteppedDown | EventKind::Deposed(..) if leader == Some(event.node) => {
                     leader = None;
                 }
                 _ => {}
             }
         }
-        found.terms = terms.iter().filter(|term| **term > 0).count() as u64;
+        statistics.terms = terms.iter().filter(|term| **term > 0).count() as u64;
         // The last term may yet be won.
-        let over = terms.iter().rev().skip(1);
-        found.fruitless = over.filter(|term| **term == 1).count() as u64;
-        found
+        let finished = terms.iter().rev().skip(1);
+        statistics.failed_terms = finished.filter(|flags| **flags == HAD_CANDIDATE).count() as u64;
+        statistics
     }
 }
 
-fn of_term(terms: &mut Vec<u8>, term: u32) -> &mut u8 {
+/// Returns the flags of `term`, extending the list if necessary.
+fn term_flags(terms: &mut Vec<u8>, term: u32) -> &mut u8 {
     let index = term as usize;
     while terms.len() <= index {
         terms.push(0);
@@ -75,14 +79,14 @@ mod tests {
     use super::*;
     use machine::NodeId;
 
-    /// What happened at so many milliseconds to server `node`.
-    fn record(moments: &[(u64, u8, EventKind)]) -> Record {
-        let moment = |(at, node, what): &(u64, u8, EventKind)| RecordedEvent {
+    /// Builds a record from events given as (time in milliseconds, server, kind).
+    fn record(events: &[(u64, u8, EventKind)]) -> Record {
+        let event = |(at, node, kind): &(u64, u8, EventKind)| RecordedEvent {
             at: Time::ms(*at),
             node: NodeId(*node),
-            what: what.clone(),
+            what: kind.clone(),
         };
-        Record { moments: moments.iter().map(moment).collect(), ..Record::default() }
+        Record { moments: events.iter().map(event).collect(), ..Record::default() }
     }
 
     #[test]
@@ -95,13 +99,13 @@ mod tests {
             (900, 4, EventKind::Stood(3)),
         ]);
         let all = Elections::of(&run, Time::s(1));
-        assert_eq!((all.stood, all.won, all.terms, all.fruitless), (4, 1, 3, 1));
+        assert_eq!((all.candidacies, all.won, all.terms, all.failed_terms), (4, 1, 3, 1));
         let early = Elections::of(&run, Time::ms(200));
-        assert_eq!((early.stood, early.fruitless), (2, 0), "term 1 is not over yet");
+        assert_eq!((early.candidacies, early.failed_terms), (2, 0), "term 1 is not over yet");
     }
 
     #[test]
-    fn only_the_crash_of_a_leader_leaves_none() {
+    fn leaderless_time_counts_only_leader_crashes() {
         let run = record(&[
             (100, 0, EventKind::Led(1)),
             (200, 1, EventKind::Crashed),
@@ -113,6 +117,10 @@ mod tests {
             (900, 1, EventKind::Crashed),
         ]);
         let all = Elections::of(&run, Time::s(1));
-        assert_eq!((all.leaderless, all.crashes), (Time::ms(250), 1), "the last has no end yet");
+        assert_eq!(
+            (all.leaderless, all.crashes),
+            (Time::ms(250), 1),
+            "no election has followed the last crash"
+        );
     }
 }

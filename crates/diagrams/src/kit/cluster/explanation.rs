@@ -35,7 +35,7 @@ struct Failures {
 
 impl Failures {
     fn of(report: &ClusterReport<'_>) -> Self {
-        let (absences, wirings) = (report.record.absences(report.now), &report.record.wirings);
+        let (outages, changes) = (report.record.absences(report.now), &report.record.wirings);
         let mut failures = Self::default();
         for request in report.operations() {
             let (Some(outcome), Some(ended)) = (request.ended_by(report.now), request.ended) else {
@@ -46,16 +46,18 @@ impl Failures {
                 continue;
             }
             let ClientOperation { invoked, id, .. } = *request;
-            let mut absent =
-                absences.iter().filter(|(_, span, _)| span.0 <= ended && span.1 >= invoked);
-            let first = wirings.partition_point(|it| it.at <= invoked).saturating_sub(1);
-            let was_cut = wirings[first..].iter().any(|it| it.cut && it.at <= ended);
+            let mut overlapping =
+                outages.iter().filter(|(_, span, _)| span.0 <= ended && span.1 >= invoked);
+            let first = changes.partition_point(|change| change.at <= invoked).saturating_sub(1);
+            let was_partitioned =
+                changes[first..].iter().any(|change| change.cut && change.at <= ended);
             failures.all += 1;
             failures.timeouts += usize::from(outcome == Outcome::Unknown);
-            failures.without_fault += usize::from(!was_cut && absent.clone().next().is_none());
+            failures.without_fault +=
+                usize::from(!was_partitioned && overlapping.clone().next().is_none());
             let home = report.home(id.client);
             failures.at_crashed_replica +=
-                usize::from(absent.any(|(node, _, is_down)| *node == home && *is_down));
+                usize::from(overlapping.any(|(node, _, is_down)| *node == home && *is_down));
         }
         failures
     }
@@ -77,13 +79,19 @@ fn setting<P: Parameters>(params: &P, key: &str) -> Option<(&'static Spec, u64)>
     Some((&P::SPECS[index], params.get(index)))
 }
 
-/// Returns the setting that raises a duration to `least`, rounded up, unless it is long enough.
-pub fn raised(params: &impl Parameters, key: &str, least: Time) -> Option<(&'static str, String)> {
-    let (spec, _) = setting(params, key).filter(|(_, value)| *value < least.as_us())?;
-    Some((spec.id, spec.text(spec.clamp(least.as_us().next_multiple_of(100_000)))))
+/// Returns the setting that raises a duration to `minimum`, rounded up, unless it is long enough.
+// RENAME raised raise_duration
+pub fn raised(
+    params: &impl Parameters,
+    key: &str,
+    minimum: Time,
+) -> Option<(&'static str, String)> {
+    let (spec, _) = setting(params, key).filter(|(_, value)| *value < minimum.as_us())?;
+    Some((spec.id, spec.text(spec.clamp(minimum.as_us().next_multiple_of(100_000)))))
 }
 
-/// Returns the main reason for the failed requests of a run, unless its planned faults are.
+/// Explains the main cause of a run's failed requests, unless that cause is a planned fault.
+// RENAME of_failures explain_failures
 pub fn of_failures<S: ObservableStore>(
     params: &impl Parameters,
     run: &Run<S>,
@@ -95,7 +103,7 @@ pub fn of_failures<S: ObservableStore>(
     if failures.all == 0 {
         return None;
     }
-    if let Some(explanation) = slow_votes(params, round_trip, report) {
+    if let Some(explanation) = explain_slow_votes(params, round_trip, report) {
         return Some(explanation);
     }
     // A request needs up to four round trips. With loss, only a clear excess counts as the cause.
@@ -109,7 +117,7 @@ pub fn of_failures<S: ObservableStore>(
             duration(timeout.as_us()),
             failures.clause(failures.all, "fail"),
         );
-        let settings = longer_waits(params, round_trip, Time::ZERO);
+        let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
         return Some(Explanation { cause, cure: cure("Raise the request timeout", settings) });
     }
     if let Some((spec, loss)) = loss.filter(|_| failures.timeouts > 0) {
@@ -122,7 +130,7 @@ pub fn of_failures<S: ObservableStore>(
         let settings = attempts.map(|(spec, _)| (spec.id, spec.text(MANY_ATTEMPTS)));
         return Some(Explanation { cause, cure: cure("Allow more attempts", settings) });
     }
-    crashes(params, &failures)
+    explain_crashes(params, &failures)
 }
 
 /// Returns a cure, unless it would change no setting.
@@ -136,7 +144,7 @@ pub fn cure(
 
 /// Returns the settings that let clients wait long enough, in a run that leaves them time for
 /// several requests after `start`.
-fn longer_waits(
+fn longer_timeout_settings(
     params: &impl Parameters,
     round_trip: Time,
     start: Time,
@@ -147,14 +155,14 @@ fn longer_waits(
 }
 
 /// Explains elections that fail because a vote takes longer than the election timeout.
-fn slow_votes(
+fn explain_slow_votes(
     params: &impl Parameters,
     round_trip: Time,
     report: &ClusterReport<'_>,
 ) -> Option<Explanation> {
     let shortest = Time::us(setting(params, "et")?.1);
     let elections = Elections::of(report.record, report.now);
-    if round_trip < shortest || elections.fruitless <= elections.won {
+    if round_trip < shortest || elections.failed_terms <= elections.won {
         return None;
     }
     let cause = format!(
@@ -168,13 +176,13 @@ fn slow_votes(
     );
     let election_timeout = round_trip * 3;
     // Clients start after three election timeouts.
-    let waits = longer_waits(params, round_trip, election_timeout * 3);
+    let waits = longer_timeout_settings(params, round_trip, election_timeout * 3);
     let settings = raised(params, "et", election_timeout).into_iter().chain(waits);
     Some(Explanation { cause, cure: cure("Raise the election timeout", settings) })
 }
 
 /// Explains requests that fail because random crashes have hit their replicas.
-fn crashes(params: &impl Parameters, failures: &Failures) -> Option<Explanation> {
+fn explain_crashes(params: &impl Parameters, failures: &Failures) -> Option<Explanation> {
     setting(params, "crash").filter(|(_, rate)| *rate > 0 && failures.at_crashed_replica > 0)?;
     let cause = format!(
         "Each client talks to one replica, so {} because that replica has crashed.",

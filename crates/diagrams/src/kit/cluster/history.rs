@@ -11,29 +11,30 @@ use std::collections::BTreeMap;
 
 /// Returns the invocations and returns in time order. Clients are numbered from 0, by subtracting
 /// `servers` from their process ids.
-pub fn history(record: &Record, asked: &[ClientOperation], servers: u32) -> Vec<HistoryEvent> {
-    let by_id: BTreeMap<_, _> = asked.iter().rev().map(|asked| (asked.id, asked)).collect();
+pub fn history(record: &Record, operations: &[ClientOperation], servers: u32) -> Vec<HistoryEvent> {
+    let by_id: BTreeMap<_, _> = operations.iter().rev().map(|op| (op.id, op)).collect();
     let event = |(at, note): &(Time, ClientNote)| {
         let (ClientNote::Invoked(id, _) | ClientNote::Returned(id, _)) = note;
-        let asked = by_id.get(id)?;
-        let returned = matches!(note, ClientNote::Returned(..)).then_some(asked.outcome).flatten();
-        Some(happened(*at, asked, returned, servers))
+        let operation = by_id.get(id)?;
+        let returned =
+            matches!(note, ClientNote::Returned(..)).then_some(operation.outcome).flatten();
+        Some(history_event(*at, operation, returned, servers))
     };
     record.history.iter().filter_map(event).collect()
 }
 
-/// The beginning of an operation, or how it ended.
-fn happened(
+/// Returns the event for an operation's return, or for its invocation if `outcome` is `None`.
+fn history_event(
     at: Time,
-    asked: &ClientOperation,
+    operation: &ClientOperation,
     outcome: Option<Outcome>,
     servers: u32,
 ) -> HistoryEvent {
-    let (f, key, written) = match asked.op {
+    let (access, key, written) = match operation.op {
         Op::Read(key) => (Access::Read, key, None),
         Op::Write(key, value) => (Access::Write, key, Some(value)),
     };
-    let (told, value) = match outcome {
+    let (kind, value) = match outcome {
         None => (HistoryEventKind::Invoke, written),
         Some(Outcome::Written) => (HistoryEventKind::Ok, written),
         Some(Outcome::Read(value, _)) => {
@@ -42,6 +43,6 @@ fn happened(
         Some(Outcome::Refused) => (HistoryEventKind::Fail, written),
         Some(Outcome::Unknown) => (HistoryEventKind::Info, written),
     };
-    let process = u32::from(asked.id.client.0) - servers;
-    HistoryEvent { at, process, told, f, key: text::key(key), value }
+    let process = u32::from(operation.id.client.0) - servers;
+    HistoryEvent { at, process, told: kind, f: access, key: text::key(key), value }
 }

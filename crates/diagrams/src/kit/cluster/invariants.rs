@@ -1,4 +1,4 @@
-//! The verdicts on a store's invariants, and the events that put each invariant to the test.
+//! The verdicts on a store's invariants. A verdict waits until the run has exercised its invariant.
 
 use super::record::EventKind;
 use super::report::{ClusterReport, NO_WRITE};
@@ -12,7 +12,7 @@ use protocols::store::register::invariants::NOTHING_FORGED;
 impl ClusterReport<'_> {
     /// Returns a verdict for each of the store's invariants.
     pub fn invariants(&self) -> impl Iterator<Item = Verdict> {
-        self.rules.iter().map(|rule| self.invariant(rule))
+        self.invariants.iter().map(|invariant| self.invariant_verdict(invariant))
     }
 
     /// Returns the same verdicts, but with Raft's four log invariants merged into one.
@@ -26,45 +26,48 @@ impl ClusterReport<'_> {
     }
 
     fn is_raft(&self) -> bool {
-        self.rules.first().is_some_and(|rule| rule.id == ELECTION_SAFETY.id)
+        self.invariants.first().is_some_and(|invariant| invariant.id == ELECTION_SAFETY.id)
     }
 
-    fn invariant(&self, rule: &InvariantInfo) -> Verdict {
-        let id = rule.id;
+    fn invariant_verdict(&self, invariant: &InvariantInfo) -> Verdict {
+        let id = invariant.id;
         let is_election = id == ELECTION_SAFETY.id;
-        let found =
-            self.record.broken.iter().find(|(at, broken)| broken.id == id && *at <= self.now);
-        if let Some((at, broken)) = found {
+        let found = self
+            .record
+            .violations
+            .iter()
+            .find(|(at, violation)| violation.id == id && *at <= self.now);
+        if let Some((at, violation)) = found {
             let label = if is_election {
                 "two leaders in a term".to_owned()
             } else {
-                format!("violated: {}", rule.name)
+                format!("violated: {}", invariant.name)
             };
-            let why = format!("{} {}.", rule.sentence, broken.why);
+            let why = format!("{} {}.", invariant.sentence, violation.why);
             return Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(*at));
         }
         let holds = |label| {
-            let why = format!("{} Checked after every step.", rule.sentence);
+            let why = format!("{} Checked after every step.", invariant.sentence);
             Verdict::new(id, label, VerdictStatus::Holds, why)
         };
         if is_election && let Some(rivals) = self.rival_leaders() {
             let why = format!("{rivals} Raft forbids two leaders only in the same term.");
             return holds("two leaders, in different terms").waiting_unless(false, &why);
         }
-        let (tested, missing) = self.test_of(id);
-        holds(if is_election { "one leader per term" } else { rule.name })
-            .waiting_unless(tested, &format!("{} {missing}", rule.sentence))
+        let (exercised, missing) = self.is_exercised(id);
+        holds(if is_election { "one leader per term" } else { invariant.name })
+            .waiting_unless(exercised, &format!("{} {missing}", invariant.sentence))
     }
 
-    /// Returns true if the run has tested the invariant `id` by `now`, with a sentence that names
-    /// the missing event for the case that it has not.
-    fn test_of(&self, id: &str) -> (bool, &'static str) {
+    /// Returns true if the run has exercised the invariant `id` by `now`. The accompanying sentence
+    /// names the event that is missing otherwise.
+    fn is_exercised(&self, id: &str) -> (bool, &'static str) {
         if self.is_raft() {
-            let elected = self.events().any(|(_, what)| matches!(what, EventKind::Led(_)));
+            let elected = self.events().any(|(_, kind)| matches!(kind, EventKind::Led(_)));
             (elected, "No leader has been elected yet.")
         } else if id == "agreement" {
             let decided = self.events().any(
-                |(_, what)| matches!(what, EventKind::Said(text) if text.starts_with("decides")),
+                |(_, kind)| matches!(kind, EventKind::Said(text) if text.starts_with("decides")),
             );
             (decided, "No replica has decided yet.")
         } else if id == NOTHING_FORGED.id {
@@ -78,8 +81,8 @@ impl ClusterReport<'_> {
 
     /// Merges the verdicts on Raft's log invariants: the first violation, or else one summary.
     fn log_safety(&self, logs: &[Verdict]) -> Verdict {
-        if let Some(broken) = logs.iter().find(|log| log.standing == VerdictStatus::Violated) {
-            return broken.clone();
+        if let Some(violation) = logs.iter().find(|log| log.standing == VerdictStatus::Violated) {
+            return violation.clone();
         }
         let names: Vec<&str> = logs.iter().map(|log| log.label.as_str()).collect();
         let why = format!(
@@ -95,15 +98,15 @@ impl ClusterReport<'_> {
             );
             return verdict.waiting_unless(false, &why);
         }
-        let (tested, missing) = self.test_of(verdict.id);
-        verdict.waiting_unless(tested, missing)
+        let (exercised, missing) = self.is_exercised(verdict.id);
+        verdict.waiting_unless(exercised, missing)
     }
 
     /// Names two servers that both act as leader at `now`, if there are two.
     fn rival_leaders(&self) -> Option<String> {
         let mut leaders: Vec<(NodeId, u32)> = Vec::new();
-        for (node, what) in self.events() {
-            if let EventKind::Led(term) = what
+        for (node, kind) in self.events() {
+            if let EventKind::Led(term) = kind
                 && self.leaders.contains(node)
             {
                 leaders.retain(|(leader, _)| *leader != node);

@@ -12,19 +12,18 @@ use sim::{Intervention, MsgId, NodeNames};
 
 /// Returns the actions for a process (`n:A`), a link (`l:AB`), a message (`m:4711`) or the whole
 /// network (the empty target). Other targets have no actions.
-pub fn choices<S: ObservableStore>(
+pub fn items_for<S: ObservableStore>(
     run: &Run<S>,
-    picked: NodeSet,
+    selected: NodeSet,
     target: &Target,
 ) -> Vec<MenuItem> {
-    let menu = Menu { run, names: config::names(run), picked };
+    let menu = Menu { run, names: config::names(run), selected };
     match target.decode() {
-        Some(RunTarget::Process(name)) => {
-            menu::process_named(menu.names, name).map_or_else(Vec::new, |node| menu.of_node(node))
-        }
-        Some(RunTarget::Link(pair)) => menu.all(&menu::of_link(run.playhead(), menu.names, pair)),
-        Some(RunTarget::Message(id)) => menu.of_message(MsgId(id)),
-        None if target.is_empty() => menu.of_network(),
+        Some(RunTarget::Process(name)) => menu::process_named(menu.names, name)
+            .map_or_else(Vec::new, |node| menu.process_items(node)),
+        Some(RunTarget::Link(pair)) => menu.items(&menu::of_link(run.playhead(), menu.names, pair)),
+        Some(RunTarget::Message(id)) => menu.message_items(MsgId(id)),
+        None if target.is_empty() => menu.network_items(),
         _ => Vec::new(),
     }
 }
@@ -35,11 +34,11 @@ fn minority_partition(servers: u8) -> Intervention {
 }
 
 /// Removes the button that partitions a minority. An embedding page can still select that action.
-pub fn hide_partition(choices: &mut Vec<MenuItem>, target: &Target, names: NodeNames) {
+pub fn hide_partition(items: &mut Vec<MenuItem>, target: &Target, names: NodeNames) {
     let partition = menu::offer(names, &minority_partition(names.servers));
     match target.as_str() {
-        "" => choices.retain(|choice| *choice != partition),
-        "more-actions" => choices.push(partition),
+        "" => items.retain(|choice| *choice != partition),
+        "more-actions" => items.push(partition),
         _ => {}
     }
 }
@@ -47,43 +46,43 @@ pub fn hide_partition(choices: &mut Vec<MenuItem>, target: &Target, names: NodeN
 struct Menu<'a, S: ObservableStore> {
     run: &'a Run<S>,
     names: NodeNames,
-    picked: NodeSet,
+    selected: NodeSet,
 }
 
 impl<S: ObservableStore> Menu<'_, S> {
-    fn does(&self, what: &Intervention) -> MenuItem {
-        menu::offer(self.names, what)
+    fn item(&self, intervention: &Intervention) -> MenuItem {
+        menu::offer(self.names, intervention)
     }
 
-    fn all(&self, whats: &[Intervention]) -> Vec<MenuItem> {
-        whats.iter().map(|what| self.does(what)).collect()
+    fn items(&self, interventions: &[Intervention]) -> Vec<MenuItem> {
+        interventions.iter().map(|intervention| self.item(intervention)).collect()
     }
 
     fn servers(&self) -> u8 {
         self.run.setup().machine.workload.servers
     }
 
-    fn of_node(&self, node: NodeId) -> Vec<MenuItem> {
+    fn process_items(&self, node: NodeId) -> Vec<MenuItem> {
         if node.0 >= self.servers() {
-            return self.of_client(node);
+            return self.client_items(node);
         }
-        let mut choices = self.all(&menu::of_process(self.run.playhead(), node));
-        choices.push(self.does(&Intervention::Part(vec![[node].into_iter().collect()])));
+        let mut items = self.items(&menu::of_process(self.run.playhead(), node));
+        items.push(self.item(&Intervention::Part(vec![[node].into_iter().collect()])));
         let name = self.names.name(node);
-        let pick = Action::Look(format!("pick:{name}"));
-        let words = if self.picked.contains(node) { "Deselect" } else { "Select" };
-        choices.push(MenuItem::in_menu(pick, format!("{words} {name}")));
-        choices.extend(self.of_picked());
+        let toggle = Action::Look(format!("pick:{name}"));
+        let verb = if self.selected.contains(node) { "Deselect" } else { "Select" };
+        items.push(MenuItem::in_menu(toggle, format!("{verb} {name}")));
+        items.extend(self.partition_selection_item());
         if self.run.playhead().blocked_links().any() {
-            choices.push(self.does(&Intervention::Heal));
+            items.push(self.item(&Intervention::Heal));
         }
-        choices
+        items
     }
 
-    fn of_picked(&self) -> Option<MenuItem> {
+    fn partition_selection_item(&self) -> Option<MenuItem> {
         let all = NodeSet::first(self.servers().into());
-        let some = self.picked.len() > 1 && self.picked != all;
-        some.then(|| self.does(&Intervention::Part(vec![self.picked])))
+        let is_group = self.selected.len() > 1 && self.selected != all;
+        is_group.then(|| self.item(&Intervention::Part(vec![self.selected])))
     }
 
     /// Returns true if the servers are split into several sides.
@@ -92,19 +91,23 @@ impl<S: ObservableStore> Menu<'_, S> {
         self.run.playhead().blocked_links().components(servers).len() > 1
     }
 
-    fn of_client(&self, node: NodeId) -> Vec<MenuItem> {
+    fn client_items(&self, node: NodeId) -> Vec<MenuItem> {
         let keys = self.run.setup().machine.workload.keys.min(3) as Key;
-        let ask = |code| self.does(&Intervention::Command { node, code });
-        (0..keys).flat_map(|key| [u32::from(key) * 2, u32::from(key) * 2 + 1]).map(ask).collect()
+        let request = |code| self.item(&Intervention::Command { node, code });
+        // The code `2 * key` reads a key, and the next code writes it.
+        (0..keys)
+            .flat_map(|key| [u32::from(key) * 2, u32::from(key) * 2 + 1])
+            .map(request)
+            .collect()
     }
 
-    fn of_message(&self, id: MsgId) -> Vec<MenuItem> {
+    fn message_items(&self, id: MsgId) -> Vec<MenuItem> {
         if !self.run.playhead().in_flight_messages().any(|flight| flight.id == id) {
             return Vec::new();
         }
         // The label shows whole milliseconds.
         let by = Time::ms((config::latency(self.run) * 5).as_us().div_ceil(1_000));
-        self.all(&[
+        self.items(&[
             Intervention::Drop(id),
             Intervention::Delay { id, by },
             Intervention::Deliver(id),
@@ -113,18 +116,18 @@ impl<S: ObservableStore> Menu<'_, S> {
 
     /// Returns at most two actions: partition the selected group or a minority, heal the partition,
     /// and clear the selection.
-    fn of_network(&self) -> Vec<MenuItem> {
-        let mut choices: Vec<MenuItem> = self.of_picked().into_iter().collect();
-        if choices.is_empty() && !self.is_partitioned() {
-            choices.push(self.does(&minority_partition(self.servers())));
+    fn network_items(&self) -> Vec<MenuItem> {
+        let mut items: Vec<MenuItem> = self.partition_selection_item().into_iter().collect();
+        if items.is_empty() && !self.is_partitioned() {
+            items.push(self.item(&minority_partition(self.servers())));
         }
         if self.run.playhead().blocked_links().any() {
-            choices.push(self.does(&Intervention::Heal));
+            items.push(self.item(&Intervention::Heal));
         }
-        if !self.picked.is_empty() && choices.len() < 2 {
+        if !self.selected.is_empty() && items.len() < 2 {
             let clear = Action::Look("clear".to_owned());
-            choices.push(MenuItem::in_menu(clear, "Clear the selection"));
+            items.push(MenuItem::in_menu(clear, "Clear the selection"));
         }
-        choices
+        items
     }
 }

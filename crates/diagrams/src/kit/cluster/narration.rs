@@ -16,7 +16,7 @@ use sim::{Input, Intervention};
 /// The narrator of a store's run. A diagram uses [`Narrator::all`], or combines some of the parts
 /// with cues of its own.
 pub struct Narrator<'a> {
-    known: &'a ClusterReport<'a>,
+    report: &'a ClusterReport<'a>,
     inputs: &'a [Input],
     /// True if every request is an intervention.
     is_scripted: bool,
@@ -24,27 +24,27 @@ pub struct Narrator<'a> {
 
 impl<'a> Narrator<'a> {
     /// Creates the narrator of a run, given the report on its computed part.
-    pub fn new<S: ObservableStore>(run: &'a Run<S>, known: &'a ClusterReport<'a>) -> Self {
+    pub fn new<S: ObservableStore>(run: &'a Run<S>, report: &'a ClusterReport<'a>) -> Self {
         let is_scripted = run.setup().machine.workload.pace == Pace::Manual;
-        Self { known, inputs: run.inputs(), is_scripted }
+        Self { report, inputs: run.inputs(), is_scripted }
     }
 
     /// Returns the complete narration.
     pub fn all(&self) -> Vec<Cue> {
         // Without leaders, the notes are only the failure detector's suspicions.
-        let notes = if self.known.has_leaders { self.notes() } else { Vec::new() };
+        let notes = if self.report.has_leaders { self.notes() } else { Vec::new() };
         let parts = [self.faults(), self.elections(), notes, self.requests()];
         [self.introduction()].into_iter().chain(parts.into_iter().flatten()).collect()
     }
 
     /// Returns the cue for the start of the run.
     pub fn introduction(&self) -> Cue {
-        let count = self.known.names.servers;
+        let count = self.report.names.servers;
         let servers =
             if count == 1 { "One replica".to_owned() } else { format!("{count} replicas") };
         let plural = |verb: &str| format!("{verb}{}", if count == 1 { "s" } else { "" });
-        let mut moments = self.known.record.moments.iter();
-        match moments.find(|moment| matches!(moment.what, EventKind::Led(_))) {
+        let mut events = self.report.record.moments.iter();
+        match events.find(|event| matches!(event.what, EventKind::Led(_))) {
             Some(first) => {
                 let text = format!("{servers} {} without a leader.", plural("start"));
                 Cue::new(Time::ZERO, text).until(first.at)
@@ -58,13 +58,13 @@ impl<'a> Narrator<'a> {
 
     /// Returns the cues for partitions, heals, crashes, restarts and pauses.
     pub fn faults(&self) -> Vec<Cue> {
-        let (record, mut cues) = (self.known.record, Vec::new());
+        let (record, mut cues) = (self.report.record, Vec::new());
         for pair in record.wirings.windows(2) {
             let (before, after) = (&pair[0], &pair[1]);
             if (before.cut, &before.components) == (after.cut, &after.components) {
                 continue;
             }
-            let text = capitalize(&text::describe_connectivity(self.known.names, after)) + ".";
+            let text = capitalize(&text::describe_connectivity(self.report.names, after)) + ".";
             let name = match (after.cut, after.components.len()) {
                 (false, _) => "healed",
                 (true, 1) => "link down",
@@ -74,13 +74,13 @@ impl<'a> Narrator<'a> {
         }
         for &(healed, converged) in &record.healings {
             let next = record.wirings.iter().find(|next| next.at > healed);
-            let end = next.map_or(self.known.now, |next| next.at);
+            let end = next.map_or(self.report.now, |next| next.at);
             cues.push(after_heal(healed, converged, end).outcome());
         }
-        for moment in &record.moments {
-            let name = self.name(moment.node);
-            let (text, label) = match moment.what {
-                EventKind::Crashed if self.known.leader_before(moment.at) == Some(moment.node) => {
+        for event in &record.moments {
+            let name = self.name(event.node);
+            let (text, label) = match event.what {
+                EventKind::Crashed if self.report.leader_before(event.at) == Some(event.node) => {
                     (format!("Leader {name} crashes, so its heartbeats stop."), "crashes")
                 }
                 EventKind::Crashed => (format!("{name} crashes."), "crashes"),
@@ -94,7 +94,7 @@ impl<'a> Narrator<'a> {
                 EventKind::Resumed => (format!("{name} resumes."), "resumes"),
                 _ => continue,
             };
-            cues.push(Cue::new(moment.at, text).named(format!("{name} {label}")));
+            cues.push(Cue::new(event.at, text).named(format!("{name} {label}")));
         }
         cues
     }
@@ -102,23 +102,23 @@ impl<'a> Narrator<'a> {
     /// Returns the cues for elections and for leaders that step down. A series of failed elections
     /// has one cue.
     pub fn elections(&self) -> Vec<Cue> {
-        let moments = &self.known.record.moments;
-        let (mut cues, mut is_series, mut has_led) = (Vec::new(), false, false);
-        for (index, moment) in moments.iter().enumerate() {
-            let (at, name) = (moment.at, self.name(moment.node));
-            match moment.what {
-                EventKind::Stood(term) if has_led && !is_series => {
-                    is_series = true;
-                    cues.push(self.candidacy(moment, term, &moments[index + 1..]));
+        let events = &self.report.record.moments;
+        let (mut cues, mut in_election_series, mut had_leader) = (Vec::new(), false, false);
+        for (index, event) in events.iter().enumerate() {
+            let (at, name) = (event.at, self.name(event.node));
+            match event.what {
+                EventKind::Stood(term) if had_leader && !in_election_series => {
+                    in_election_series = true;
+                    cues.push(self.candidacy(event, term, &events[index + 1..]));
                 }
                 EventKind::Led(term) => {
-                    (is_series, has_led) = (false, true);
+                    (in_election_series, had_leader) = (false, true);
                     let text =
                         format!("{name} wins a majority of the votes, and leads term {term}.");
                     let cue = Cue::new(at, text).named(format!("{name} elected"));
                     // After a heal, the outcome is that the replicas catch up.
                     let is_healing =
-                        self.known.record.healings.iter().any(|&(healed, converged)| {
+                        self.report.record.healings.iter().any(|&(healed, converged)| {
                             healed <= at && converged.is_some_and(|converged| at < converged)
                         });
                     cues.push(if is_healing { cue } else { cue.outcome() });
@@ -129,40 +129,40 @@ impl<'a> Narrator<'a> {
                     cues.push(Cue::new(at, text).named(format!("{name} steps down")));
                 }
                 EventKind::SteppedDown => {
-                    let is_cut_off = !self.has_majority(moment.node, at);
+                    let is_cut_off = !self.has_majority(event.node, at);
                     let cause =
                         if is_cut_off { ", because it cannot reach a majority" } else { "" };
                     let cue = Cue::new(at, format!("{name} steps down{cause}."));
                     cues.push(cue.named(format!("{name} steps down")));
                 }
-                EventKind::Rewired | EventKind::Crashed => is_series = false,
+                EventKind::Rewired | EventKind::Crashed => in_election_series = false,
                 _ => {}
             }
         }
         cues
     }
 
-    fn candidacy(&self, moment: &RecordedEvent, term: u32, later: &[RecordedEvent]) -> Cue {
-        let name = self.name(moment.node);
-        if !self.has_majority(moment.node, moment.at) {
+    fn candidacy(&self, event: &RecordedEvent, term: u32, later: &[RecordedEvent]) -> Cue {
+        let name = self.name(event.node);
+        if !self.has_majority(event.node, event.at) {
             let text =
                 format!("{name} hears no leader and asks for votes, but cannot reach a majority.");
-            return Cue::new(moment.at, text).optional();
+            return Cue::new(event.at, text).optional();
         }
         let won = later.iter().find(|it| it.what == EventKind::Led(term));
-        let cue = Cue::new(moment.at, format!("{name} asks for votes to lead term {term}."));
-        cue.until(won.map_or(moment.at, |won| won.at)).optional()
+        let cue = Cue::new(event.at, format!("{name} asks for votes to lead term {term}."));
+        cue.until(won.map_or(event.at, |won| won.at)).optional()
     }
 
     /// Returns optional cues for the servers' other notable events. A repeated event has one cue.
     pub fn notes(&self) -> Vec<Cue> {
         const NOTES_MAX: usize = 12;
         let mut cues: Vec<Cue> = Vec::new();
-        for moment in &self.known.record.moments {
-            if cues.len() < NOTES_MAX && matches!(moment.what, EventKind::Said(_)) {
-                let text = text::describe_event(self.known.names, moment.node, &moment.what) + ".";
+        for event in &self.report.record.moments {
+            if cues.len() < NOTES_MAX && matches!(event.what, EventKind::Said(_)) {
+                let text = text::describe_event(self.report.names, event.node, &event.what) + ".";
                 if cues.iter().all(|cue| cue.text != text) {
-                    cues.push(Cue::new(moment.at, text).optional());
+                    cues.push(Cue::new(event.at, text).optional());
                 }
             }
         }
@@ -172,15 +172,15 @@ impl<'a> Narrator<'a> {
     /// Returns the cues for the requests that are interventions. Of the steady traffic, only the
     /// first failure and the first stale read after each change of the network have a cue.
     pub fn requests(&self) -> Vec<Cue> {
-        let violation = self.known.linearizability_violation();
-        let pair = violation.and_then(|found| found.ordered_pair(self.known.operations()));
+        let violation = self.report.linearizability_violation();
+        let pair = violation.and_then(|found| found.ordered_pair(self.report.operations()));
         let (mut cues, mut reported) = (Vec::new(), Vec::new());
-        for (index, operation) in self.known.operations().iter().enumerate() {
+        for (index, operation) in self.report.operations().iter().enumerate() {
             let is_witness = pair.is_some_and(|(_, later)| later == index);
             if self.is_requested(operation) {
                 cues.extend(self.request(operation));
             } else if is_witness || operation.stale.is_some() || has_failed(operation) {
-                let period = connectivity_at(self.known.record, operation.invoked).at;
+                let period = connectivity_at(self.report.record, operation.invoked).at;
                 let kind = (period, has_failed(operation));
                 if is_witness || !reported.contains(&kind) {
                     reported.push(kind);
@@ -193,33 +193,34 @@ impl<'a> Narrator<'a> {
 
     /// Returns true if a request comes from an intervention, and not from the steady traffic.
     pub fn is_requested(&self, operation: &ClientOperation) -> bool {
-        let starts_it = |input: &Input| {
+        let invokes_operation = |input: &Input| {
             input.at == operation.invoked
                 && matches!(input.what, Intervention::Command { node, .. } if node == operation.id.client)
         };
-        self.is_scripted || self.inputs.iter().any(starts_it)
+        self.is_scripted || self.inputs.iter().any(invokes_operation)
     }
 
-    /// Returns the cues for one request: its journey and, unless it is a successful write, its
+    /// Returns the cues for one request: its invocation and, unless it is a successful write, its
     /// response.
     pub fn request(&self, operation: &ClientOperation) -> Vec<Cue> {
         let (client, at) = (self.name(operation.id.client), operation.invoked);
-        let home = self.known.home(operation.id.client);
+        let home = self.report.home(operation.id.client);
         let until = operation.ended.unwrap_or(at);
-        let journey = match operation.op {
+        let invocation = match operation.op {
             Op::Read(name) => {
                 Cue::new(at, format!("{client} asks {} for {}.", self.name(home), key(name)))
             }
             Op::Write(name, value) => {
-                let sides = &connectivity_at(self.known.record, at).components;
-                let own = sides.iter().find(|side| side.contains(home)).filter(|_| sides.len() > 1);
+                let sides = &connectivity_at(self.report.record, at).components;
+                let home_side =
+                    sides.iter().find(|side| side.contains(home)).filter(|_| sides.len() > 1);
                 let leader = self
-                    .known
+                    .report
                     .leader_before(at)
-                    .filter(|it| own.is_none_or(|own| own.contains(*it)));
-                let detail = match (leader, own) {
-                    (_, Some(own)) => {
-                        format!(", which can reach only {}", list(self.known.names, *own))
+                    .filter(|it| home_side.is_none_or(|home_side| home_side.contains(*it)));
+                let detail = match (leader, home_side) {
+                    (_, Some(home_side)) => {
+                        format!(", which can reach only {}", list(self.report.names, *home_side))
                     }
                     (Some(leader), None) => {
                         format!(". Leader {} needs copies on a majority", self.name(leader))
@@ -230,8 +231,8 @@ impl<'a> Narrator<'a> {
             }
         };
         match self.response(operation) {
-            Some(response) => vec![journey.until(until), response],
-            None => vec![journey.until(until).outcome()],
+            Some(response) => vec![invocation.until(until), response],
+            None => vec![invocation.until(until).outcome()],
         }
     }
 
@@ -239,12 +240,12 @@ impl<'a> Narrator<'a> {
     pub fn response(&self, operation: &ClientOperation) -> Option<Cue> {
         let (client, at) = (self.name(operation.id.client), operation.ended?);
         let verb = if let Op::Read(_) = operation.op { "read" } else { "write" };
-        let cause = self.known.cause(operation).map(|it| format!(", because {it}"));
+        let cause = self.report.cause(operation).map(|it| format!(", because {it}"));
         let cause = cause.unwrap_or_default();
         let (text, name) = match (operation.op, operation.outcome?) {
             (Op::Read(name), Outcome::Read(value, _)) => {
                 let value = text::assignment(name, value);
-                if self.known.newer_value(operation).is_some() {
+                if self.report.newer_value(operation).is_some() {
                     (
                         format!("{client} gets the old value {value}{cause}."),
                         "stale read".to_owned(),
@@ -266,11 +267,11 @@ impl<'a> Narrator<'a> {
 
     /// Returns the name of a process as pictures show it: `B` or `Client 2`.
     pub fn name(&self, node: NodeId) -> String {
-        self.known.name(node)
+        self.report.name(node)
     }
 
     fn has_majority(&self, node: NodeId, at: Time) -> bool {
-        2 * self.known.side_of(node, at).len() > usize::from(self.known.names.servers)
+        2 * self.report.side_of(node, at).len() > usize::from(self.report.names.servers)
     }
 }
 

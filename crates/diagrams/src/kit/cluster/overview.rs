@@ -20,7 +20,8 @@ impl ClusterMonitor {
         tint: Token,
         scene: &mut Scene,
     ) {
-        self.layout = self.picture(run, 1.0, |it| large_cluster::draw(it, area, tint, scene));
+        self.layout =
+            self.with_view_input(run, 1.0, |input| large_cluster::draw(input, area, tint, scene));
     }
 
     /// Draws the labelled client history into `area`, with a time axis. The first violation of
@@ -31,7 +32,7 @@ impl ClusterMonitor {
         (area, zoom): (Rect, f32),
         scene: &mut Scene,
     ) {
-        self.picture(run, zoom, |it| strip::draw(it, area, scene));
+        self.with_view_input(run, zoom, |input| strip::draw(input, area, scene));
     }
 
     /// Splits `area` into an upper part and a lower part that is as high as the history strip.
@@ -92,14 +93,14 @@ impl ClusterReport<'_> {
 
     /// Describes the violation of linearizability in one sentence, if there is one.
     fn violation_sentence(&self) -> Option<String> {
-        let (violation, all) = (self.linearizability_violation()?, self.operations());
+        let (violation, operations) = (self.linearizability_violation()?, self.operations());
         let stale_read = || {
-            let (earlier, later) = violation.ordered_pair(all)?;
-            let (earlier, later) = (&all[earlier], &all[later]);
+            let (earlier, later) = violation.ordered_pair(operations)?;
+            let (earlier, later) = (&operations[earlier], &operations[later]);
             let (Op::Read(key), Outcome::Read(value, _)) = (later.op, later.outcome?) else {
                 return None;
             };
-            let (what, newer) = match (earlier.op, earlier.outcome?) {
+            let (subject, newer) = match (earlier.op, earlier.outcome?) {
                 (Op::Write(_, newer), _) => ("the write", newer),
                 (_, Outcome::Read(newer, _)) => ("a read of", newer),
                 _ => return None,
@@ -108,7 +109,7 @@ impl ClusterReport<'_> {
             let client = text::client(self.names, later.id.client);
             let (old, new) = (text::assignment(key, value), text::assignment(key, newer));
             (value != newer).then(|| {
-                format!("{client} read {old}, although {what} {new} had finished {gap} earlier.")
+                format!("{client} read {old}, although {subject} {new} had finished {gap} earlier.")
             })
         };
         Some(stale_read().unwrap_or_else(|| {

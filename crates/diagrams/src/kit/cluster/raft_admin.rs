@@ -19,7 +19,7 @@ pub fn menu<S: ObservableStore>(
     let RunTarget::Process(name) = target.decode()? else { return None };
     let (names, store, world) = (config::names(run), &run.setup().machine.server, run.playhead());
     let node = menu::process_named(names, name)?;
-    let leader = store.leader(&|at| server(world, at))?;
+    let leader = store.leader(&|id| server(world, id))?;
     let actions: &[AdminAction] = match raft(server(world, leader)?)?.members().of(node) {
         Membership::NonMember => &[AdminAction::AddLearner],
         Membership::Learner => &[AdminAction::Promote, AdminAction::Remove],
@@ -31,21 +31,21 @@ pub fn menu<S: ObservableStore>(
         let request = AdminRequest { action, server: node };
         let code = request.code();
         if AdminRequest::from_code(code) == Some(request) && store.accepts_command(leader, code) {
-            let what = Intervention::Command { node: leader, code };
-            let label = text::capitalize(&label(names, &what));
-            items.push(MenuItem::in_menu(Action::Intervene(names.write(&what)), label));
+            let intervention = Intervention::Command { node: leader, code };
+            let label = text::capitalize(&label(names, &intervention));
+            items.push(MenuItem::in_menu(Action::Intervene(names.write(&intervention)), label));
         }
     }
     Some(items)
 }
 
 /// Describes an intervention, which may be a request to a Raft server: `ask A to remove D`.
-pub fn label(names: NodeNames, what: &Intervention) -> String {
-    if let Intervention::Command { node, code } = *what
+pub fn label(names: NodeNames, intervention: &Intervention) -> String {
+    if let Intervention::Command { node, code } = *intervention
         && node.0 < names.servers
         && let Some(request) = AdminRequest::from_code(code)
     {
         return format!("ask {node} to {request}");
     }
-    text::intervention(names, what)
+    text::intervention(names, intervention)
 }

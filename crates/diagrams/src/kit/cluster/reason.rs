@@ -34,11 +34,11 @@ impl ClusterReport<'_> {
     /// Returns the most recently elected leader, unless it had crashed or stepped down before `at`.
     pub fn leader_before(&self, at: Time) -> Option<NodeId> {
         let mut leader = None;
-        for moment in self.record.moments.iter().take_while(|moment| moment.at < at) {
-            match moment.what {
-                EventKind::Led(_) => leader = Some(moment.node),
+        for event in self.record.moments.iter().take_while(|event| event.at < at) {
+            match event.what {
+                EventKind::Led(_) => leader = Some(event.node),
                 EventKind::Crashed | EventKind::SteppedDown | EventKind::Deposed(..) => {
-                    leader = leader.filter(|leader| *leader != moment.node);
+                    leader = leader.filter(|leader| *leader != event.node);
                 }
                 _ => {}
             }
@@ -50,16 +50,18 @@ impl ClusterReport<'_> {
     /// `read` began, if the read returned an old value.
     pub fn newer_value(&self, read: &ClientOperation) -> Option<(usize, Value)> {
         let (Op::Read(key), Outcome::Read(old, _)) = (read.op, read.outcome?) else { return None };
-        let all = self.operations();
-        let pair = self.linearizability_violation().and_then(|found| found.ordered_pair(all));
+        let operations = self.operations();
+        let pair = self
+            .linearizability_violation()
+            .and_then(|violation| violation.ordered_pair(operations));
         let witness =
-            pair.filter(|(_, later)| all[*later].id == read.id).map(|(earlier, _)| earlier);
+            pair.filter(|(_, later)| operations[*later].id == read.id).map(|(earlier, _)| earlier);
         let is_newer = |other: &ClientOperation| {
             other.answered_by(read.invoked)
                 && matches!(other.op, Op::Write(name, value) if name == key && value != old)
         };
-        let index = read.stale.and_then(|_| all.iter().rposition(is_newer)).or(witness)?;
-        match (all[index].op, all[index].outcome?) {
+        let index = read.stale.and_then(|_| operations.iter().rposition(is_newer)).or(witness)?;
+        match (operations[index].op, operations[index].outcome?) {
             (Op::Write(_, value), _) | (_, Outcome::Read(value, _)) => {
                 (value != old).then_some((index, value))
             }
@@ -74,8 +76,8 @@ impl ClusterReport<'_> {
         if let (Op::Read(key), Some((index, value))) = (operation.op, self.newer_value(operation)) {
             let (newer, value) = (&self.operations()[index], text::assignment(key, value));
             let source = self.home(newer.id.client);
-            let is_apart = |at| !self.side_of(home, at).contains(source);
-            return Some(if is_apart(newer.invoked) && is_apart(at) {
+            let is_separated = |at| !self.side_of(home, at).contains(source);
+            return Some(if is_separated(newer.invoked) && is_separated(at) {
                 format!("{value} could not cross the partition")
             } else {
                 format!("its answer came from a copy without {value}")
@@ -102,30 +104,32 @@ impl ClusterReport<'_> {
                 (false, _) => Some(format!("its side of the partition has only {names}")),
             }
         } else {
-            let is_vacant = self.has_leaders && self.leader_before(at).is_none();
-            is_vacant.then(|| "there is no leader".to_owned())
+            let is_leaderless = self.has_leaders && self.leader_before(at).is_none();
+            is_leaderless.then(|| "there is no leader".to_owned())
         }
     }
 
     /// Returns the plain answer to "Why?" about a result on linearizability or availability.
     pub fn reason(&self, headline: &Headline) -> Option<Reason> {
-        let all = self.operations();
+        let operations = self.operations();
         match (headline.verdict?, headline.tone) {
-            ("linearizable", Tone::Violated) => {
-                self.stale_read_reason(self.linearizability_violation()?.ordered_pair(all)?.1)
-            }
+            ("linearizable", Tone::Violated) => self
+                .stale_read_reason(self.linearizability_violation()?.ordered_pair(operations)?.1),
             ("available", Tone::Violated) => {
-                let has_failed = |it: &ClientOperation| {
-                    !it.astray && it.ended_by(self.now).is_some() && !it.answered_by(self.now)
+                let has_failed = |op: &ClientOperation| {
+                    !op.astray && op.ended_by(self.now).is_some() && !op.answered_by(self.now)
                 };
-                self.failure_reason(all.iter().rposition(has_failed)?)
+                self.failure_reason(operations.iter().rposition(has_failed)?)
             }
             ("linearizable", Tone::Holds) => {
                 let is_read =
-                    |it: &ClientOperation| matches!(it.ended_by(self.now), Some(Outcome::Read(..)));
+                    |op: &ClientOperation| matches!(op.ended_by(self.now), Some(Outcome::Read(..)));
                 let text = "Every read so far returned the value of the latest finished write, or of \
                             a write in progress. One copy of the data could have given the same answers.";
-                Some(Reason::new(text, self.operation_targets(all.iter().rposition(is_read)?)))
+                Some(Reason::new(
+                    text,
+                    self.operation_targets(operations.iter().rposition(is_read)?),
+                ))
             }
             _ => None,
         }

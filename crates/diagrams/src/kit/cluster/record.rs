@@ -15,22 +15,27 @@ pub struct Record {
     /// The clients' invocations and returns.
     pub history: Vec<(Time, ClientNote)>,
     /// All other events, such as crashes and elections.
+    // RENAME moments events
     pub moments: Vec<RecordedEvent>,
     /// The events about leases and votes, if the store has any.
     pub evidence: Vec<(Time, Event)>,
     /// The initial connectivity and each change to it.
+    // RENAME wirings connectivity_changes
     pub wirings: Vec<Connectivity>,
     /// The time of each heal, and the time at which all replicas had converged afterwards.
+    // RENAME healings heals
     pub healings: Vec<(Time, Option<Time>)>,
     /// The acknowledged writes that no replica holds any more, with the time of each loss.
+    // RENAME lost lost_writes
     pub lost: Vec<(Time, OpId, Value)>,
     /// The indices in `history` at which a client gave up although no server owed it a response.
     /// The request or its response was lost in the network.
+    // RENAME astray lost_in_network
     pub astray: Vec<u32>,
     /// The first violation of each invariant.
-    pub broken: Vec<(Time, InvariantViolation)>,
+    pub violations: Vec<(Time, InvariantViolation)>,
     /// The number of times that the record was rewound.
-    pub rewrites: u32,
+    pub rewinds: u32,
 }
 
 impl Record {
@@ -41,25 +46,27 @@ impl Record {
 
     /// Returns the periods in which a process was paused or down, truncated at `now`. The flag is
     /// true if the process was down.
+    // RENAME absences outages
     pub fn absences(&self, now: Time) -> Vec<(NodeId, (Time, Time), bool)> {
-        let mut absences: Vec<(NodeId, (Time, Time), bool)> = Vec::new();
-        for moment in self.moments.iter().take_while(|moment| moment.at <= now) {
-            let open = absences.iter_mut().rev().find(|one| one.0 == moment.node && one.1.1 == now);
-            match moment.what {
+        let mut outages: Vec<(NodeId, (Time, Time), bool)> = Vec::new();
+        for event in self.moments.iter().take_while(|event| event.at <= now) {
+            let open =
+                outages.iter_mut().rfind(|(node, (_, end), _)| *node == event.node && *end == now);
+            match event.what {
                 EventKind::Crashed
                 | EventKind::Paused
                 | EventKind::Restarted(_)
                 | EventKind::Resumed => {
-                    open.into_iter().for_each(|one| one.1.1 = moment.at);
+                    open.into_iter().for_each(|(_, (_, end), _)| *end = event.at);
                 }
                 _ => {}
             }
-            if let EventKind::Crashed | EventKind::Paused = moment.what {
-                let is_down = moment.what == EventKind::Crashed;
-                absences.push((moment.node, (moment.at, now), is_down));
+            if let EventKind::Crashed | EventKind::Paused = event.what {
+                let is_down = event.what == EventKind::Crashed;
+                outages.push((event.node, (event.at, now), is_down));
             }
         }
-        absences
+        outages
     }
 }
 
@@ -78,6 +85,7 @@ pub struct Connectivity {
     /// The time from which this connectivity applies.
     pub at: Time,
     /// True if any link is cut.
+    // RENAME cut is_partitioned
     pub cut: bool,
     /// The groups of servers that can reach each other, largest first.
     pub components: Vec<NodeSet>,
@@ -91,6 +99,7 @@ pub struct RecordedEvent {
     /// The process at which the event happened.
     pub node: NodeId,
     /// The kind of event.
+    // RENAME what kind
     pub what: EventKind,
 }
 
@@ -106,8 +115,10 @@ pub enum EventKind {
     /// The process resumed.
     Resumed,
     /// The server became a candidate in this term.
+    // RENAME Stood StartedElection
     Stood(u32),
     /// The server won the election of this term.
+    // RENAME Led BecameLeader
     Led(u32),
     /// The leader stepped down.
     SteppedDown,
@@ -116,15 +127,20 @@ pub enum EventKind {
     /// The server answered a read with several siblings.
     Siblings(OpId, [Value; 4]),
     /// A link was cut or healed.
+    // RENAME Rewired ConnectivityChanged
     Rewired,
     /// The server changed its mode, based on the set of servers that it had recently heard from.
+    // RENAME Entered ModeChanged
     Entered(Mode, NodeSet),
     /// The service with this index in front of the server changed its mode, based on the outcomes
     /// of its calls.
+    // RENAME Called ServiceModeChanged
     Called(u8, Mode),
     /// An event that is only described in the event log.
+    // RENAME Said Notable
     Said(String),
     /// A routine event, such as a read repair. It is a minor line in the event log.
+    // RENAME Tended Routine
     Tended(String),
 }
 
@@ -141,13 +157,14 @@ pub struct RecordWriter<S: ObservableStore> {
     pub record: Record,
     store: S,
     servers: NodeSet,
-    pending: WriterState<S>,
+    state: WriterState<S>,
 }
 
 /// The state that the writer keeps between steps.
 #[derive(Clone)]
 struct WriterState<S: ObservableStore> {
     ghost: S::Ghost,
+    /// The convergence goal of the latest heal, until the replicas reach it.
     goal: Option<S::Goal>,
     /// The writes that are waiting for a response, at most one for each client.
     writes: Vec<Write>,
@@ -157,7 +174,7 @@ struct WriterState<S: ObservableStore> {
     owed: Vec<OpId>,
     /// The time of a heal for which the convergence goal has not been computed yet.
     healed: Option<Time>,
-    checked: Time,
+    last_check: Time,
 }
 
 /// An acknowledged write that also represents its client's earlier writes to the same key. It was
@@ -168,61 +185,65 @@ struct AcknowledgedWrite {
     /// The operation number of the earliest write that this one represents.
     since: u32,
     /// True if the client has written the key again.
-    is_old: bool,
+    is_superseded: bool,
 }
 
 impl AcknowledgedWrite {
-    fn is_of(&self, id: OpId, key: Key) -> bool {
-        self.write.0.client == id.client && self.write.1 == key
+    fn has_client_and_key(&self, id: OpId, key: Key) -> bool {
+        let (write_id, write_key, _) = self.write;
+        write_id.client == id.client && write_key == key
     }
 }
 
-/// How often it is asked whether a write was lost and whether all have caught up.
-const CHECK_EVERY: Time = Time::ms(5);
+/// The interval between the checks for convergence and for lost writes.
+const CHECK_INTERVAL: Time = Time::ms(5);
 
 impl<S: ObservableStore> RecordWriter<S> {
     /// Creates a writer with an empty record for a run of `store` on `servers`.
     pub fn new(store: S, servers: NodeSet) -> Self {
-        let pending = WriterState {
+        let state = WriterState {
             ghost: store.ghost(),
             goal: None,
             writes: Vec::new(),
             acknowledged: Vec::new(),
             owed: Vec::new(),
             healed: None,
-            checked: Time::ZERO,
+            last_check: Time::ZERO,
         };
         let first = Connectivity { at: Time::ZERO, cut: false, components: vec![servers] };
         let record = Record { wirings: vec![first], ..Record::default() };
-        Self { record, store, servers, pending }
+        Self { record, store, servers, state }
     }
 
-    fn moment(&mut self, at: Time, node: NodeId, what: EventKind) {
-        self.record.moments.push(RecordedEvent { at, node, what });
+    fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
+        self.record.moments.push(RecordedEvent { at, node, what: kind });
     }
 
-    fn heard(&mut self, at: Time, note: ClientNote) {
+    fn record_client_note(&mut self, at: Time, note: ClientNote) {
         self.record.history.push((at, note));
-        let pending = &mut self.pending;
+        let state = &mut self.state;
         match note {
-            ClientNote::Invoked(id, Op::Write(key, value)) => pending.writes.push((id, key, value)),
+            ClientNote::Invoked(id, Op::Write(key, value)) => state.writes.push((id, key, value)),
             ClientNote::Returned(id, outcome) => {
-                if outcome == Outcome::Unknown && !pending.owed.contains(&id) {
+                if outcome == Outcome::Unknown && !state.owed.contains(&id) {
                     self.record.astray.push(self.record.history.len() as u32 - 1);
                 }
                 // A client never has two requests at a time.
-                pending.owed.retain(|owed| owed.client != id.client);
-                let Some(index) = pending.writes.iter().position(|write| write.0 == id) else {
+                state.owed.retain(|owed| owed.client != id.client);
+                let Some(index) = state.writes.iter().position(|write| write.0 == id) else {
                     return;
                 };
-                let write = pending.writes.swap_remove(index);
+                let write = state.writes.swap_remove(index);
                 if outcome == Outcome::Written {
-                    let old = pending.acknowledged.iter_mut().filter(|old| old.is_of(id, write.1));
-                    old.for_each(|old| old.is_old = true);
-                    pending.acknowledged.push(AcknowledgedWrite {
+                    let old = state
+                        .acknowledged
+                        .iter_mut()
+                        .filter(|old| old.has_client_and_key(id, write.1));
+                    old.for_each(|old| old.is_superseded = true);
+                    state.acknowledged.push(AcknowledgedWrite {
                         write,
                         since: id.number,
-                        is_old: false,
+                        is_superseded: false,
                     });
                 }
             }
@@ -230,9 +251,9 @@ impl<S: ObservableStore> RecordWriter<S> {
         }
     }
 
-    /// What a message between a client and a server says of who owes an answer.
-    fn passed(&mut self, msg: &store::Msg<S>) {
-        let owed = &mut self.pending.owed;
+    /// Updates the owed responses when a request reaches a server or a server sends a response.
+    fn track_owed_response(&mut self, msg: &store::Msg<S>) {
+        let owed = &mut self.state.owed;
         match msg {
             WireMessage::Request(id, ..) if !owed.contains(id) => owed.push(*id),
             WireMessage::Response(id, Outcome::Written | Outcome::Read(..), _) => {
@@ -242,114 +263,123 @@ impl<S: ObservableStore> RecordWriter<S> {
         }
     }
 
-    fn rewired(&mut self, at: Time, cuts: &sim::BlockedLinks) {
-        let mut components = cuts.components(self.servers);
+    fn record_connectivity(&mut self, at: Time, blocked: &sim::BlockedLinks) {
+        let mut components = blocked.components(self.servers);
         machine::sort_by_key(&mut components, |component| std::cmp::Reverse(component.len()));
-        let was_cut = self.record.wirings.last().is_some_and(|wiring| wiring.cut);
-        let cut = cuts.any();
-        self.pending.healed = (was_cut && !cut).then_some(at);
-        if self.pending.healed.is_some() {
+        let was_partitioned =
+            self.record.wirings.last().is_some_and(|connectivity| connectivity.cut);
+        let is_partitioned = blocked.any();
+        self.state.healed = (was_partitioned && !is_partitioned).then_some(at);
+        if self.state.healed.is_some() {
             self.record.healings.push((at, None));
         }
-        if cut {
-            self.pending.goal = None;
+        if is_partitioned {
+            self.state.goal = None;
         }
-        self.record.wirings.push(Connectivity { at, cut, components });
-        self.moment(at, NodeId(0), EventKind::Rewired);
+        self.record.wirings.push(Connectivity { at, cut: is_partitioned, components });
+        self.record_event(at, NodeId(0), EventKind::Rewired);
     }
 
-    /// Looks for lost writes, and whether all have caught up since the network was healed.
-    fn check(&mut self, world: &World<S>) {
+    /// Checks that the replicas have converged since the last heal, and looks for lost writes.
+    fn check_convergence_and_durability(&mut self, world: &World<S>) {
         let now = world.now();
-        self.pending.checked = now;
-        if self.pending.healed.take().is_some() {
-            self.pending.goal = Some(self.store.convergence_goal(&|at| store::server(world, at)));
+        self.state.last_check = now;
+        if self.state.healed.take().is_some() {
+            self.state.goal = Some(self.store.convergence_goal(&|node| store::server(world, node)));
         }
-        let goal = self.pending.goal.take();
+        let goal = self.state.goal.take();
         if let Some(goal) = goal {
-            if self.store.has_converged(&goal, &|at| store::server(world, at)) {
-                if let Some(last) = self.record.healings.last_mut() {
-                    last.1 = Some(now);
+            if self.store.has_converged(&goal, &|node| store::server(world, node)) {
+                if let Some((_, converged)) = self.record.healings.last_mut() {
+                    *converged = Some(now);
                 }
             } else {
-                self.pending.goal = Some(goal);
+                self.state.goal = Some(goal);
             }
         }
-        self.look_for_lost(world);
+        self.detect_lost_writes(world);
     }
 
-    fn look_for_lost(&mut self, world: &World<S>) {
-        let (servers, ghost) = (self.servers, &self.pending.ghost);
+    /// Records each acknowledged write that no server holds any more.
+    fn detect_lost_writes(&mut self, world: &World<S>) {
+        let (servers, ghost) = (self.servers, &self.state.ghost);
         let held = |writes: &[Write]| {
-            let by = |node| {
-                writes.iter().all(|&it| store::holds::<S>(ghost, world.process_state(node), it))
+            let holds_all = |node| {
+                writes
+                    .iter()
+                    .all(|&write| store::holds_write::<S>(ghost, world.process_state(node), write))
             };
-            servers.iter().any(by)
+            servers.iter().any(holds_all)
         };
-        let acknowledged = &mut self.pending.acknowledged;
-        hand_over(acknowledged, &held);
-        let mut at = 0;
-        while let Some(&AcknowledgedWrite { write, since, .. }) = acknowledged.get(at) {
+        let acknowledged = &mut self.state.acknowledged;
+        merge_superseded(acknowledged, &held);
+        let mut index = 0;
+        while let Some(&AcknowledgedWrite { write, since, .. }) = acknowledged.get(index) {
             if held(&[write]) {
-                at += 1;
+                index += 1;
                 continue;
             }
-            acknowledged.remove(at);
-            self.record.lost.push((world.now(), write.0, write.2));
+            acknowledged.remove(index);
+            let mut record_loss =
+                |(id, _, value): Write| self.record.lost.push((world.now(), id, value));
+            record_loss(write);
+            // The earlier writes that this one represented may be lost too. The newest one that is
+            // still held takes its place.
             let mut before = written_before(&self.record.history, write, since);
-            let still = before.by_ref().find(|&earlier| {
+            let newest_held = before.by_ref().find(|&earlier| {
                 let is_held = held(&[earlier]);
                 if !is_held {
-                    self.record.lost.push((world.now(), earlier.0, earlier.2));
+                    record_loss(earlier);
                 }
                 is_held
             });
-            if let Some(write) = still {
-                acknowledged.insert(at, AcknowledgedWrite { write, since, is_old: true });
-                at += 1;
+            if let Some(write) = newest_held {
+                acknowledged.insert(index, AcknowledgedWrite { write, since, is_superseded: true });
+                index += 1;
             }
         }
     }
 }
 
-/// Has the next write of its client stand for each that is old, once some server holds both.
-fn hand_over(acknowledged: &mut Vec<AcknowledgedWrite>, held: &dyn Fn(&[Write]) -> bool) {
-    let mut at = 0;
-    while let Some(&old) = acknowledged.get(at) {
+/// Merges each superseded write into its client's next write to the key, once a server holds both.
+fn merge_superseded(acknowledged: &mut Vec<AcknowledgedWrite>, held: &dyn Fn(&[Write]) -> bool) {
+    let mut index = 0;
+    while let Some(&old) = acknowledged.get(index) {
         let (id, key, _) = old.write;
-        let mut next = acknowledged[at + 1..].iter_mut().filter(|_| old.is_old);
-        match next.find(|new| new.is_of(id, key)) {
+        let mut next = acknowledged[index + 1..].iter_mut().filter(|_| old.is_superseded);
+        match next.find(|new| new.has_client_and_key(id, key)) {
             Some(next) if held(&[old.write, next.write]) => {
                 next.since = old.since;
-                acknowledged.remove(at);
+                acknowledged.remove(index);
             }
-            _ => at += 1,
+            _ => index += 1,
         }
     }
 }
 
-/// The acknowledged writes of a client to a key before one of them, from the number `since` on, the last
-/// first.
+/// Returns a client's acknowledged writes to `key` that precede the write `before`, newest first,
+/// back to the operation number `since`.
 fn written_before(
     history: &[(Time, ClientNote)],
     (before, key, _): Write,
     since: u32,
 ) -> impl Iterator<Item = Write> {
-    let of_client = history.iter().rev().filter_map(move |(_, note)| match note {
+    // Going backwards, an acknowledgement (`None`) comes just before its invocation (`Some`).
+    let client_notes = history.iter().rev().filter_map(move |(_, note)| match note {
         ClientNote::Invoked(id, op) if id.client == before.client => Some((*id, Some(*op))),
         ClientNote::Returned(id, Outcome::Written) if id.client == before.client => {
             Some((*id, None))
         }
         _ => None,
     });
-    let earlier = of_client.skip_while(move |(id, _)| id.number >= before.number);
+    let earlier = client_notes.skip_while(move |(id, _)| id.number >= before.number);
     let mut acknowledged = None;
     earlier.take_while(move |(id, _)| id.number >= since).filter_map(move |(id, op)| match op {
         None => {
             acknowledged = Some(id);
             None
         }
-        Some(Op::Write(of, value)) if of == key && acknowledged == Some(id) => {
+        Some(Op::Write(written_key, value)) if written_key == key && acknowledged == Some(id) => {
             Some((id, key, value))
         }
         Some(_) => None,
@@ -357,16 +387,16 @@ fn written_before(
 }
 
 impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<S>>) {
-        match what {
-            SimEvent::Noted(_, Note::Client(note)) => self.heard(at, *note),
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        match event {
+            SimEvent::Noted(_, Note::Client(note)) => self.record_client_note(at, *note),
             SimEvent::Noted(node, Note::Server(note)) => {
                 self.record.evidence.extend(S::evidence(*node, note).map(|event| (at, event)));
                 match S::event_kind(note) {
                     Some(EventKind::Siblings(op, values)) => {
                         self.record.siblings.push((op, values));
                     }
-                    Some(what) => self.moment(at, *node, what),
+                    Some(kind) => self.record_event(at, *node, kind),
                     None => {}
                 }
             }
@@ -374,19 +404,19 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
                 if !self.record.evidence.is_empty() {
                     self.record.evidence.push((at, Event::Resigned(*node)));
                 }
-                self.moment(at, *node, EventKind::Crashed);
+                self.record_event(at, *node, EventKind::Crashed);
             }
             SimEvent::Restarted(node, wiped) => {
-                self.moment(at, *node, EventKind::Restarted(*wiped));
+                self.record_event(at, *node, EventKind::Restarted(*wiped));
             }
-            SimEvent::Paused(node) => self.moment(at, *node, EventKind::Paused),
-            SimEvent::Resumed(node) => self.moment(at, *node, EventKind::Resumed),
-            SimEvent::Rewired(cuts) => self.rewired(at, cuts),
+            SimEvent::Paused(node) => self.record_event(at, *node, EventKind::Paused),
+            SimEvent::Resumed(node) => self.record_event(at, *node, EventKind::Resumed),
+            SimEvent::Rewired(blocked) => self.record_connectivity(at, blocked),
             SimEvent::Sent(flight) if matches!(flight.msg, WireMessage::Response(..)) => {
-                self.passed(&flight.msg);
+                self.track_owed_response(&flight.msg);
             }
             SimEvent::Arrived(flight) if matches!(flight.msg, WireMessage::Request(..)) => {
-                self.passed(&flight.msg);
+                self.track_owed_response(&flight.msg);
             }
             SimEvent::Missed(_)
             | SimEvent::Sent(_)
@@ -397,18 +427,18 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
     }
 
     fn on_step(&mut self, world: &World<S>, node: NodeId) {
-        let servers = |at| store::server(world, at);
-        for broken in self.store.check_invariants(&mut self.pending.ghost, &servers, node) {
-            if self.record.broken.iter().all(|(_, before)| before.id != broken.id) {
-                self.record.broken.push((world.now(), broken));
+        let servers = |id| store::server(world, id);
+        for violation in self.store.check_invariants(&mut self.state.ghost, &servers, node) {
+            if self.record.violations.iter().all(|(_, before)| before.id != violation.id) {
+                self.record.violations.push((world.now(), violation));
             }
         }
         let crashed = matches!(world.process_state(node), ProcessState::Down(_));
-        if world.now() >= self.pending.checked + CHECK_EVERY
+        if world.now() >= self.state.last_check + CHECK_INTERVAL
             || crashed
-            || self.pending.healed.is_some()
+            || self.state.healed.is_some()
         {
-            self.check(world);
+            self.check_convergence_and_durability(world);
         }
     }
 }
@@ -418,11 +448,12 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
 #[derive(Clone)]
 pub struct RecordPosition<S: ObservableStore> {
     lengths: [usize; 9],
-    open_healing: bool,
-    pending: WriterState<S>,
+    is_converging: bool,
+    state: WriterState<S>,
 }
 
-/// Invocations and returns in a record: with the judge's own notes about 200 MB.
+/// The largest number of invocations and returns in a record. Together with the checker's data,
+/// they take about 200 MB.
 pub const HISTORY_MAX: usize = 1_000_000;
 
 impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
@@ -433,41 +464,51 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
     }
 
     fn position(&self) -> RecordPosition<S> {
-        let r = &self.record;
+        let record = &self.record;
         RecordPosition {
             lengths: [
-                r.history.len(),
-                r.moments.len(),
-                r.wirings.len(),
-                r.healings.len(),
-                r.lost.len(),
-                r.broken.len(),
-                r.siblings.len(),
-                r.astray.len(),
-                r.evidence.len(),
+                record.history.len(),
+                record.moments.len(),
+                record.wirings.len(),
+                record.healings.len(),
+                record.lost.len(),
+                record.violations.len(),
+                record.siblings.len(),
+                record.astray.len(),
+                record.evidence.len(),
             ],
-            open_healing: r.healings.last().is_some_and(|(_, done)| done.is_none()),
-            pending: self.pending.clone(),
+            is_converging: record.healings.last().is_some_and(|(_, converged)| converged.is_none()),
+            state: self.state.clone(),
         }
     }
 
-    fn rewind_to(&mut self, page: &RecordPosition<S>) {
-        let r = &mut self.record;
-        let [history, moments, wirings, healings, lost, broken, siblings, astray, evidence] =
-            page.lengths;
-        r.history.truncate(history);
-        r.moments.truncate(moments);
-        r.wirings.truncate(wirings);
-        r.healings.truncate(healings);
-        r.lost.truncate(lost);
-        r.broken.truncate(broken);
-        r.siblings.truncate(siblings);
-        r.astray.truncate(astray);
-        r.evidence.truncate(evidence);
-        if let Some(last) = r.healings.last_mut().filter(|_| page.open_healing) {
-            last.1 = None;
+    fn rewind_to(&mut self, position: &RecordPosition<S>) {
+        let record = &mut self.record;
+        let [
+            history,
+            events,
+            changes,
+            heals,
+            lost,
+            violations,
+            siblings,
+            lost_in_network,
+            evidence,
+        ] = position.lengths;
+        record.history.truncate(history);
+        record.moments.truncate(events);
+        record.wirings.truncate(changes);
+        record.healings.truncate(heals);
+        record.lost.truncate(lost);
+        record.violations.truncate(violations);
+        record.siblings.truncate(siblings);
+        record.astray.truncate(lost_in_network);
+        record.evidence.truncate(evidence);
+        if let Some((_, converged)) = record.healings.last_mut().filter(|_| position.is_converging)
+        {
+            *converged = None;
         }
-        r.rewrites += 1;
-        self.pending = page.pending.clone();
+        record.rewinds += 1;
+        self.state = position.state.clone();
     }
 }

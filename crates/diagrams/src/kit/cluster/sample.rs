@@ -102,7 +102,7 @@ fn finished(history: &History<RegisterOp>) -> u64 {
 
 /// Returns a number for the result of each request that has finished.
 pub(super) fn request_results(report: &ClusterReport<'_>) -> Vec<u64> {
-    let results = report.operations().iter().filter_map(|it| it.ended_by(report.now));
+    let results = report.operations().iter().filter_map(|op| op.ended_by(report.now));
     let number = |outcome| match outcome {
         Outcome::Written => 0,
         Outcome::Refused | Outcome::Unknown => 1,
@@ -131,8 +131,8 @@ impl RequestRecorder {
 }
 
 impl<S: ObservableStore> Observer<Cluster<S>> for RequestRecorder {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<S>>) {
-        let SimEvent::Noted(_, note) = *what else { return };
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        let SimEvent::Noted(_, note) = *event else { return };
         match note {
             Note::Server(note) => self.siblings.extend(S::siblings(note)),
             &Note::Client(ClientNote::Returned(id, Outcome::Read(value, count))) if count > 1 => {

@@ -7,22 +7,23 @@ use crate::kit::batch::{AuxiliaryRun, Batch};
 /// A batch of runs, with the keys of the finished runs and of those that were not linearizable.
 pub struct ViolationSearch<K, S: ObservableStore> {
     batch: Batch<K, Cluster<S>, HistoryRecorder>,
-    tried: Vec<K>,
-    found: Vec<K>,
+    finished: Vec<K>,
+    violating: Vec<K>,
 }
 
 impl<K: Copy, S: ObservableStore> ViolationSearch<K, S> {
     /// Creates a search without starting any run.
+    // RENAME of new
     pub fn of(runs: impl IntoIterator<Item = Trial<K, S>>) -> Self {
-        Self { batch: Batch::new(runs), tried: Vec::new(), found: Vec::new() }
+        Self { batch: Batch::new(runs), finished: Vec::new(), violating: Vec::new() }
     }
 
     /// Simulates at most `events` events, and checks the current run if it ends. Returns true if
     /// runs remain.
     pub fn work(&mut self, events: u32) -> bool {
         if let Some(AuxiliaryRun { key, record, .. }) = self.batch.work(events) {
-            self.found.extend(record.violation_time().map(|_| key));
-            self.tried.push(key);
+            self.violating.extend(record.violation_time().map(|_| key));
+            self.finished.push(key);
         }
         self.batch.remaining() > 0
     }
@@ -32,10 +33,10 @@ impl<K: Copy, S: ObservableStore> ViolationSearch<K, S> {
         self.batch.remaining() == 0
     }
 
-    /// Counts the finished runs that `chosen` selects. Returns the number that were not
+    /// Counts the finished runs that `filter` selects. Returns the number that were not
     /// linearizable, and the total.
-    pub fn violation_counts(&self, chosen: impl Fn(K) -> bool) -> (u64, u64) {
-        let wrong = self.found.iter().filter(|key| chosen(**key)).count();
-        (wrong as u64, self.tried.iter().filter(|key| chosen(**key)).count() as u64)
+    pub fn violation_counts(&self, filter: impl Fn(K) -> bool) -> (u64, u64) {
+        let violations = self.violating.iter().filter(|key| filter(**key)).count();
+        (violations as u64, self.finished.iter().filter(|key| filter(**key)).count() as u64)
     }
 }

@@ -18,10 +18,13 @@ pub struct Snapshot {
     /// All processes.
     pub nodes: Vec<ProcessView>,
     /// The links that are cut.
+    // RENAME cuts blocked_links
     pub cuts: BlockedLinks,
     /// The messages in flight, in no particular order.
+    // RENAME flights in_flight
     pub flights: Vec<InFlightView>,
     /// The messages that were recently delivered or lost, in the order of their ends.
+    // RENAME crossings ended_messages
     pub crossings: Vec<EndedMessage>,
 }
 
@@ -41,13 +44,13 @@ impl Default for Snapshot {
 
 impl Snapshot {
     /// Copies the state at the run's playhead into this snapshot.
-    pub fn take<S: ObservableStore>(&mut self, run: &Run<S>) {
+    pub fn update<S: ObservableStore>(&mut self, run: &Run<S>) {
         let world = run.playhead();
         self.at = world.now();
         self.servers = usize::from(run.setup().machine.workload.servers);
         self.has_logs = run.setup().machine.server.has_logs();
         self.nodes.clear();
-        self.nodes.extend(NodeSet::first(world.size()).iter().map(|id| node(run, id)));
+        self.nodes.extend(NodeSet::first(world.size()).iter().map(|id| process_view(run, id)));
         self.cuts.clone_from(world.blocked_links());
         self.flights.clear();
         self.flights.extend(world.in_flight_messages().map(|flight| InFlightView {
@@ -59,13 +62,13 @@ impl Snapshot {
             kind: store::kind::<S>(&flight.msg),
         }));
         self.crossings.clear();
-        self.crossings.extend(run.trail().messages().map(|crossing| EndedMessage {
-            id: crossing.id.0,
-            ends: (crossing.from, crossing.to),
-            sent: crossing.sent,
-            ended: crossing.ended,
-            lost: crossing.lost.is_some(),
-            kind: store::kind::<S>(&crossing.msg),
+        self.crossings.extend(run.trail().messages().map(|message| EndedMessage {
+            id: message.id.0,
+            ends: (message.from, message.to),
+            sent: message.sent,
+            ended: message.ended,
+            lost: message.lost.is_some(),
+            kind: store::kind::<S>(&message.msg),
         }));
     }
 
@@ -75,9 +78,12 @@ impl Snapshot {
         match kind {
             MessageKind::Heartbeat | MessageKind::Gossip => true,
             MessageKind::Ack => {
-                let later = &self.crossings[self.crossings.partition_point(|it| it.ended < sent)..];
-                let mut causes = later.iter().take_while(|it| it.ended == sent);
-                causes.any(|it| it.ends == (to, from) && it.kind == MessageKind::Heartbeat)
+                let later = &self.crossings
+                    [self.crossings.partition_point(|message| message.ended < sent)..];
+                let mut causes = later.iter().take_while(|message| message.ended == sent);
+                causes.any(|message| {
+                    message.ends == (to, from) && message.kind == MessageKind::Heartbeat
+                })
             }
             _ => false,
         }
@@ -113,17 +119,19 @@ pub enum ProcessStatus {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProcessView {
     /// The status of the process.
+    // RENAME up status
     pub up: ProcessStatus,
     /// A server's role, value and version.
+    // RENAME face server
     pub face: ServerView,
     /// The end of a server's log.
     pub log: Option<LogView>,
     /// The concurrent values that a server holds, if the store keeps them.
     pub siblings: Vec<Value>,
     /// The time left on a server's election timer, as a fraction of the longest election timeout.
-    pub alarm: Option<f32>,
+    pub election_timer: Option<f32>,
     /// The operation that a client is waiting for.
-    pub asks: Option<Op>,
+    pub pending_op: Option<Op>,
     /// The home replica of a client. A server is its own home.
     pub home: NodeId,
 }
@@ -140,17 +148,18 @@ pub struct InFlightView {
     /// The time at which the message will arrive, or be lost halfway.
     pub due: Time,
     /// True if the message will be lost.
+    // RENAME doomed will_be_lost
     pub doomed: bool,
     /// The kind of message.
     pub kind: MessageKind,
 }
 
 impl InFlightView {
-    /// Returns the fraction of its way that the message has covered at `now`.
+    /// Returns the fraction of its path that the message has covered at `now`.
     pub fn progress(&self, now: Time) -> f32 {
         let delay = self.due.saturating_sub(self.sent).as_us().max(1) as f32;
-        let part = now.saturating_sub(self.sent).as_us() as f32 / delay;
-        part * if self.doomed { 0.5 } else { 1.0 }
+        let elapsed = now.saturating_sub(self.sent).as_us() as f32 / delay;
+        elapsed * if self.doomed { 0.5 } else { 1.0 }
     }
 }
 
@@ -173,35 +182,38 @@ pub struct EndedMessage {
 
 /// Returns the servers that act as leader at the run's playhead.
 pub fn leaders<S: ObservableStore>(run: &Run<S>) -> NodeSet {
-    let leads = |id: &NodeId| {
+    let is_leader = |id: &NodeId| {
         let state = store::server(run.playhead(), *id);
         state.is_some_and(|state| S::server_view(state).role == Role::Leader)
     };
-    NodeSet::first(run.setup().machine.workload.servers.into()).iter().filter(leads).collect()
+    NodeSet::first(run.setup().machine.workload.servers.into()).iter().filter(is_leader).collect()
 }
 
-fn node<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
+fn process_view<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
     let world = run.playhead();
-    let up = match world.process_state(id) {
+    let status = match world.process_state(id) {
         ProcessState::Down(_) => ProcessStatus::Crashed,
         ProcessState::Up(_) if world.paused(id) => ProcessStatus::Paused,
         ProcessState::Up(_) => ProcessStatus::Running,
     };
-    let (mut face, mut log, mut asks) = (ServerView::default(), None, None);
+    let (mut server, mut log, mut pending_op) = (ServerView::default(), None, None);
     let mut siblings = Vec::new();
     match world.state(id) {
         Some(Process::Server(state)) => {
-            (face, log) = (S::server_view(state), run.setup().machine.server.log_view(state));
+            (server, log) = (S::server_view(state), run.setup().machine.server.log_view(state));
             siblings = S::sibling_values(state);
         }
-        Some(Process::Client(client)) => asks = client.pending().map(|(op, _)| op),
+        Some(Process::Client(client)) => pending_op = client.pending().map(|(op, _)| op),
         None => {}
     }
-    let waits = matches!(face.role, Role::Follower | Role::Candidate);
-    let alarm =
-        run.setup().machine.server.election_timer().filter(|_| waits).and_then(|(timer, most)| {
-            let left = world.timer(id, Timer::Server(timer))?.saturating_sub(world.now());
-            Some((left.as_us() as f32 / most.as_us().max(1) as f32).min(1.0))
-        });
-    ProcessView { up, face, log, siblings, alarm, asks, home: run.setup().places[id.index()] }
+    let has_timer = matches!(server.role, Role::Follower | Role::Candidate);
+    let election_timer =
+        run.setup().machine.server.election_timer().filter(|_| has_timer).and_then(
+            |(timer, longest)| {
+                let left = world.timer(id, Timer::Server(timer))?.saturating_sub(world.now());
+                Some((left.as_us() as f32 / longest.as_us().max(1) as f32).min(1.0))
+            },
+        );
+    let home = run.setup().places[id.index()];
+    ProcessView { up: status, face: server, log, siblings, election_timer, pending_op, home }
 }

@@ -57,7 +57,7 @@ pub trait ObservableStore: Server + 'static {
     fn has_converged(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool;
     /// Returns true if a server still holds `write`, or a later write that was made with knowledge
     /// of it.
-    fn holds_write(ghost: &Self::Ghost, kept: ServerData<'_, Self>, write: Write) -> bool;
+    fn holds_write(ghost: &Self::Ghost, data: ServerData<'_, Self>, write: Write) -> bool;
 
     /// Returns true if the servers elect leaders.
     fn has_leaders(&self) -> bool {
@@ -115,15 +115,15 @@ pub trait ObservableStore: Server + 'static {
         None
     }
     /// Returns the kind of a message between servers.
-    fn message_kind(peer: &Self::Peer) -> MessageKind;
+    fn message_kind(message: &Self::Peer) -> MessageKind;
     /// Describes a message between servers in a few words.
-    fn describe_message(peer: &Self::Peer) -> String;
-    /// Returns the words that a message between servers carries in a picture, such as
+    fn describe_message(message: &Self::Peer) -> String;
+    /// Returns the label of a message between servers in a picture, such as
     /// `append x = 3` or `Vote for me (term 4)`.
-    fn message_label(peer: &Self::Peer) -> String;
+    fn message_label(message: &Self::Peer) -> String;
     /// Returns the client operation that a message serves, if it serves exactly one.
-    fn operation(peer: &Self::Peer) -> Option<OpId> {
-        let _ = peer;
+    fn operation(message: &Self::Peer) -> Option<OpId> {
+        let _ = message;
         None
     }
 }
@@ -161,8 +161,10 @@ pub enum MessageKind {
     /// A client's write, or a write to a replica.
     Write,
     /// The response to a read or a write.
+    // RENAME Answer Response
     Answer,
     /// A request for a vote, or a similar query.
+    // RENAME Ask Query
     Ask,
     /// A vote or a refusal.
     Vote,
@@ -182,6 +184,7 @@ pub struct ServerView {
     /// The server's role.
     pub role: Role,
     /// True if the server holds a copy of the first register.
+    // RENAME holds has_value
     pub holds: bool,
     /// The value of the first register, or 0 if it was never written.
     pub value: Value,
@@ -190,8 +193,9 @@ pub struct ServerView {
     /// The version of the value, in the protocol's own notation.
     pub version: String,
     /// An explanation of that notation.
-    pub about: &'static str,
+    pub version_help: &'static str,
     /// The function of a server that is not a replica, such as "lock service". Empty for a replica.
+    // RENAME apart special_role
     pub apart: &'static str,
 }
 
@@ -264,9 +268,9 @@ pub type World<S> = sim::World<Cluster<S>>;
 /// A message in a cluster.
 pub type Msg<S> = <Cluster<S> as Machine>::Msg;
 
-/// Returns the state of server `at`, if it is up.
-pub fn server<S: Server>(world: &World<S>, at: NodeId) -> Option<&S::State> {
-    match world.state(at) {
+/// Returns the state of server `node`, if it is up.
+pub fn server<S: Server>(world: &World<S>, node: NodeId) -> Option<&S::State> {
+    match world.state(node) {
         Some(Process::Server(state)) => Some(state),
         _ => None,
     }
@@ -274,12 +278,12 @@ pub fn server<S: Server>(world: &World<S>, at: NodeId) -> Option<&S::State> {
 
 /// Returns true if a server, up or down, still holds `write` or a later write that was made with
 /// knowledge of it.
-pub fn holds<S: ObservableStore>(
+pub fn holds_write<S: ObservableStore>(
     ghost: &S::Ghost,
-    life: &ProcessState<Cluster<S>>,
+    process: &ProcessState<Cluster<S>>,
     write: Write,
 ) -> bool {
-    match life {
+    match process {
         ProcessState::Up(Process::Server(state)) => {
             S::holds_write(ghost, ServerData::Up(state), write)
         }
@@ -296,6 +300,6 @@ pub fn kind<S: ObservableStore>(msg: &Msg<S>) -> MessageKind {
         WireMessage::Request(_, Op::Read(_), _) => MessageKind::Read,
         WireMessage::Request(_, Op::Write(..), _) => MessageKind::Write,
         WireMessage::Response(..) => MessageKind::Answer,
-        WireMessage::Peer(peer) => S::message_kind(peer),
+        WireMessage::Peer(message) => S::message_kind(message),
     }
 }

@@ -22,7 +22,7 @@ pub fn assignment(name: Key, value: Value) -> String {
     format!("{} = {}", key(name), value_or(value, "empty"))
 }
 
-/// Formats an operation in words: `read x` or `write x=7`.
+/// Formats an operation as text: `read x` or `write x=7`.
 pub fn request(op: Op) -> String {
     match op {
         Op::Read(name) => format!("read {}", key(name)),
@@ -31,13 +31,13 @@ pub fn request(op: Op) -> String {
 }
 
 /// Returns three labels for an operation and its outcome at `now`, longest first.
-pub fn operation_labels(asked: &ClientOperation, now: Time) -> [String; 3] {
-    let verb = if let Op::Read(_) = asked.op { "read" } else { "write" };
+pub fn operation_labels(operation: &ClientOperation, now: Time) -> [String; 3] {
+    let verb = if let Op::Read(_) = operation.op { "read" } else { "write" };
     let failed = |word: &str| [format!("{verb} {word}"), word.to_owned(), String::new()];
-    match (asked.op, asked.ended_by(now)) {
+    match (operation.op, operation.ended_by(now)) {
         (_, Some(Outcome::Refused)) => failed("refused"),
         (_, Some(Outcome::Unknown)) => failed("timed out"),
-        (Op::Read(name), Some(Outcome::Read(value, _))) if asked.stale.is_some() => {
+        (Op::Read(name), Some(Outcome::Read(value, _))) if operation.stale.is_some() => {
             let value = assignment(name, value);
             [format!("stale read: {value}"), format!("stale: {value}"), "stale".to_owned()]
         }
@@ -74,9 +74,9 @@ pub fn describe_response(client: &str, outcome: Outcome) -> String {
 }
 
 /// Describes an event at `node`.
-pub fn describe_event(names: NodeNames, node: NodeId, what: &EventKind) -> String {
+pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> String {
     let name = names.name(node);
-    match what {
+    match kind {
         EventKind::Crashed => format!("{name} crashes"),
         EventKind::Restarted(false) => format!("{name} restarts from its disk"),
         EventKind::Restarted(true) => format!("{name} restarts without its disk"),
@@ -89,22 +89,22 @@ pub fn describe_event(names: NodeNames, node: NodeId, what: &EventKind) -> Strin
             format!("{name} steps down, because {} has a higher term ({term})", names.name(*by))
         }
         EventKind::Siblings(..) => format!("{name} returns conflicting values"),
-        EventKind::Entered(mode, heard) => {
-            let heard = list(names, *heard);
-            let does = match mode {
+        EventKind::Entered(mode, reachable) => {
+            let reachable = list(names, *reachable);
+            let behaviour = match mode {
                 Mode::Target => "operates normally",
                 Mode::Minority => "assumes that it is in a minority",
                 Mode::Recovery => "starts recovery",
             };
-            format!("{name} {does}: it hears from {heard}")
+            format!("{name} {behaviour}: it hears from {reachable}")
         }
-        EventKind::Called(at, mode) => {
-            let does = match mode {
+        EventKind::Called(service, mode) => {
+            let behaviour = match mode {
                 Mode::Target => "resumes its calls",
                 Mode::Minority => "stops its calls",
                 Mode::Recovery => "makes trial calls",
             };
-            format!("service {} in front of {name} {does}", at + 1)
+            format!("service {} in front of {name} {behaviour}", service + 1)
         }
         EventKind::Rewired => "a link fails or heals".to_owned(),
         EventKind::Said(text) | EventKind::Tended(text) => format!("{name} {text}"),
@@ -114,22 +114,22 @@ pub fn describe_event(names: NodeNames, node: NodeId, what: &EventKind) -> Strin
 /// Describes a message in a few words.
 pub fn message<S: ObservableStore>(msg: &Msg<S>) -> String {
     match msg {
-        WireMessage::Request(_, what, _) => op(*what),
-        WireMessage::Response(_, what, _) => outcome(*what),
+        WireMessage::Request(_, request, _) => op(*request),
+        WireMessage::Response(_, result, _) => outcome(*result),
         WireMessage::Peer(peer) => S::describe_message(peer),
     }
 }
 
-/// Returns the words that a message carries in a picture: `write x = 3`.
+/// Returns the label of a message in a picture: `write x = 3`.
 pub fn message_label<S: ObservableStore>(msg: &Msg<S>) -> String {
     match msg {
-        WireMessage::Request(_, what, _) => request_label(*what),
-        WireMessage::Response(_, what, _) => outcome_label(*what),
+        WireMessage::Request(_, request, _) => request_label(*request),
+        WireMessage::Response(_, result, _) => outcome_label(*result),
         WireMessage::Peer(peer) => S::message_label(peer),
     }
 }
 
-/// Returns the words of a request in a picture: `read x` or `write x = 3`.
+/// Returns the label of a request in a picture: `read x` or `write x = 3`.
 pub fn request_label(op: Op) -> String {
     match op {
         Op::Read(name) => format!("read {}", key(name)),
@@ -137,13 +137,13 @@ pub fn request_label(op: Op) -> String {
     }
 }
 
-/// Returns the words of a message that reports a value: `value 3` or `empty`.
+/// Returns the label of a message that reports a value: `value 3` or `empty`.
 pub fn value_label(value: Value) -> String {
     let text = value_or(value, "empty");
     if value == 0 { text } else { format!("value {text}") }
 }
 
-/// Returns the words of a response in a picture: `done` or `value 3`.
+/// Returns the label of a response in a picture: `done` or `value 3`.
 pub fn outcome_label(outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => "done".to_owned(),
@@ -187,34 +187,38 @@ pub fn outcome(outcome: Outcome) -> String {
 }
 
 /// Describes the connectivity: `a partition separates D and E from A, B and C`.
-pub fn describe_connectivity(names: NodeNames, wiring: &Connectivity) -> String {
-    if !wiring.cut {
+pub fn describe_connectivity(names: NodeNames, connectivity: &Connectivity) -> String {
+    if !connectivity.cut {
         return "the partition heals".to_owned();
     }
-    if wiring.components.len() < 2 {
+    if connectivity.components.len() < 2 {
         return "some links are down".to_owned();
     }
-    let sides = wiring.components.iter().rev().map(|side| list(names, *side));
+    let sides = connectivity.components.iter().rev().map(|side| list(names, *side));
     let sides: Vec<String> = sides.collect();
     format!("a partition separates {}", sides.join(" from "))
 }
 
 /// Describes an operation and its outcome as of `now`.
-pub fn describe_operation(client: &str, asked: &ClientOperation, now: Time) -> String {
-    let at = |time: Time| number::seconds(time.as_us(), 3);
-    let verb = match asked.op {
+pub fn describe_operation(client: &str, operation: &ClientOperation, now: Time) -> String {
+    let seconds = |time: Time| number::seconds(time.as_us(), 3);
+    let verb = match operation.op {
         Op::Read(name) => format!("reads {}", key(name)),
         Op::Write(name, value) => format!("writes {}", register(name, value)),
     };
-    let begun = at(asked.invoked);
-    let Some((ended, came)) = asked.ended.zip(asked.ended_by(now)) else {
+    let begun = seconds(operation.invoked);
+    let Some((ended, result)) = operation.ended.zip(operation.ended_by(now)) else {
         return format!("{client} {verb}: waiting since {begun} s.");
     };
-    let took = number::duration((ended - asked.invoked).as_us());
-    let old = if asked.stale.is_some() { " A newer value had been acknowledged." } else { "" };
-    let came = match came {
+    let latency = number::duration((ended - operation.invoked).as_us());
+    let stale_note =
+        if operation.stale.is_some() { " A newer value had been acknowledged." } else { "" };
+    let result = match result {
         Outcome::Written => "acknowledged".to_owned(),
         other => outcome(other),
     };
-    format!("{client} {verb}: {came}, from {begun} s to {} s ({took}).{old}", at(ended))
+    format!(
+        "{client} {verb}: {result}, from {begun} s to {} s ({latency}).{stale_note}",
+        seconds(ended)
+    )
 }

@@ -13,30 +13,30 @@ use sim::NodeNames;
 /// servers that it can reach.
 pub fn text_alternative(
     snapshot: &Snapshot,
-    judgement: &HistoryAnalysis,
+    analysis: &HistoryAnalysis,
     record: &Record,
     names: NodeNames,
 ) -> TextAlternative {
     let components = &connectivity_at(record, snapshot.at).components;
     let row = |(index, node): (usize, &ProcessView)| {
         let id = NodeId(index as u8);
-        let reaches =
+        let reachable =
             components.iter().find(|component| component.contains(node.home)).map(|side| {
                 let others = side.iter().filter(|other| *other != id);
                 others.map(|other| names.name(other)).collect::<Vec<_>>().join(" ")
             });
-        let behind = node.face.holds && judgement.behind(node.face.value, snapshot.at);
+        let is_stale = node.face.holds && analysis.is_stale(node.face.value, snapshot.at);
         vec![
             names.name(id),
-            part(index < snapshot.servers, node).to_owned(),
+            role_name(index < snapshot.servers, node).to_owned(),
             if node.face.holds {
                 text::register(0, node.face.value)
             } else {
-                node.asks.map_or_else(|| "nothing".to_owned(), text::request)
+                node.pending_op.map_or_else(|| "nothing".to_owned(), text::request)
             },
             node.face.version.clone(),
-            if behind { "stale" } else { "" }.to_owned(),
-            reaches.unwrap_or_default(),
+            if is_stale { "stale" } else { "" }.to_owned(),
+            reachable.unwrap_or_default(),
         ]
     };
     TextAlternative {
@@ -49,11 +49,11 @@ pub fn text_alternative(
 }
 
 /// Returns the word for a process's role, or for its status if it is not running.
-pub fn part(server: bool, node: &ProcessView) -> &'static str {
+pub fn role_name(is_server: bool, node: &ProcessView) -> &'static str {
     match (node.up, node.face.role) {
         (ProcessStatus::Crashed, _) => "crashed",
         (ProcessStatus::Paused, _) => "paused",
-        (ProcessStatus::Running, _) if !server => "client",
+        (ProcessStatus::Running, _) if !is_server => "client",
         (ProcessStatus::Running, Role::Peer) => "replica",
         (ProcessStatus::Running, Role::Follower) => "follower",
         (ProcessStatus::Running, Role::Candidate) => "candidate",

@@ -19,46 +19,48 @@ pub struct HistoryRecorder {
     /// The history, in which each client is one process.
     pub history: History<RegisterOp>,
     /// The pending operation of each client, with its index in the history.
-    open: Vec<(OpId, Op, u32)>,
+    pending: Vec<(OpId, Op, u32)>,
 }
 
 impl HistoryRecorder {
     /// Returns the time at which the history stopped being linearizable, if it did.
     pub fn violation_time(self) -> Option<Time> {
-        let mut judge = LinearizabilityChecker::from_history(Register::default(), self.history);
-        while judge.advance(u64::MAX) == Progress::Working {}
-        judge.violations().first().map(|found| found.witness.turned_at)
+        let mut checker = LinearizabilityChecker::from_history(Register::default(), self.history);
+        while checker.advance(u64::MAX) == Progress::Working {}
+        checker.violations().first().map(|violation| violation.witness.turned_at)
     }
 
-    /// Returns the latencies of the successful operations that `chosen` selects, in ascending
+    /// Returns the latencies of the successful operations that `filter` selects, in ascending
     /// order.
-    pub fn latencies(&self, chosen: impl Fn(&HistoryOp<RegisterOp>) -> bool) -> Vec<Time> {
-        let answered = self.history.ops().iter().filter(|op| op.end == OpStatus::Ok && chosen(op));
-        let took = answered.filter_map(|op| op.ended.map(|ended| ended - op.invoked));
-        took.collect::<BinaryHeap<Time>>().into_sorted_vec()
+    pub fn latencies(&self, filter: impl Fn(&HistoryOp<RegisterOp>) -> bool) -> Vec<Time> {
+        let answered = self.history.ops().iter().filter(|op| op.end == OpStatus::Ok && filter(op));
+        let latencies = answered.filter_map(|op| op.ended.map(|ended| ended - op.invoked));
+        latencies.collect::<BinaryHeap<Time>>().into_sorted_vec()
     }
 
     /// Treats `id` and `op` as a retry of the client's pending operation. Returns false if the
     /// client has no pending operation.
     pub fn retry_as(&mut self, id: OpId, op: Op) -> bool {
-        let open = self.open.iter_mut().find(|open| open.0.client == id.client);
-        open.map(|open| (open.0, open.1) = (id, op)).is_some()
+        let pending = self.pending.iter_mut().find(|(old_id, ..)| old_id.client == id.client);
+        pending.map(|(old_id, old_op, _)| (*old_id, *old_op) = (id, op)).is_some()
     }
 
     /// Records a client's invocation or return.
     pub fn record_note(&mut self, at: Time, note: ClientNote) {
         match note {
             ClientNote::Invoked(id, op) => {
-                let (key, what) = match op {
+                let (key, register_op) = match op {
                     Op::Read(key) => (key, RegisterOp::Read(0)),
                     Op::Write(key, value) => (key, RegisterOp::Write(value)),
                 };
-                let number = self.history.invoke(at, id.client.0.into(), key.into(), what);
-                self.open.push((id, op, number));
+                let number = self.history.invoke(at, id.client.0.into(), key.into(), register_op);
+                self.pending.push((id, op, number));
             }
             ClientNote::Returned(id, outcome) => {
-                let Some(index) = self.open.iter().position(|open| open.0 == id) else { return };
-                let (_, op, number) = self.open.swap_remove(index);
+                let Some(index) = self.pending.iter().position(|(other, ..)| *other == id) else {
+                    return;
+                };
+                let (_, op, number) = self.pending.swap_remove(index);
                 match (op, outcome) {
                     (Op::Write(_, value), Outcome::Written) => {
                         self.history.ok(number, at, RegisterOp::Write(value));
@@ -75,8 +77,8 @@ impl HistoryRecorder {
 }
 
 impl<S: ObservableStore> Observer<Cluster<S>> for HistoryRecorder {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<S>>) {
-        if let SimEvent::Noted(_, Note::Client(note)) = what {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        if let SimEvent::Noted(_, Note::Client(note)) = event {
             self.record_note(at, *note);
         }
     }

@@ -6,16 +6,15 @@ use crate::kit::parts::symbols::MIDDLE;
 use scene::{Rect, Scene, Style, Token};
 use sim::NodeNames;
 
+const CORNER_RADIUS: f32 = 3.0;
+
 /// Draws the box of an entry, which is filled if the entry is committed and dashed otherwise.
 pub fn draw_entry_box(scene: &mut Scene, rect: Rect, token: Token, committed: bool) {
     let outline = Style::stroke(token, 1.25);
-    scene.rect(
-        rect,
-        3.0,
-        if committed { outline } else { outline.dashed() }.filled(Token::Surface),
-    );
+    let outline = if committed { outline } else { outline.dashed() };
+    scene.rect(rect, CORNER_RADIUS, outline.filled(Token::Surface));
     if committed {
-        scene.rect(rect, 3.0, Style::fill(token).alpha(44));
+        scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(44));
     }
 }
 

@@ -1,5 +1,5 @@
 //! Divides the replicas into groups that no partition of the run splits, so that each replica can
-//! keep its place when a partition starts or heals.
+//! keep its position when a partition starts or heals.
 
 use crate::kit::cluster::record::Connectivity;
 use machine::{NodeSet, Time};
@@ -26,7 +26,7 @@ pub fn groups(changes: &[Connectivity], now: Time) -> Vec<NodeSet> {
     // Groups that share a side of some partition should be neighbours.
     let rotated = |by: usize| [&groups[by..], &groups[..by]].concat();
     let boundaries = |order: &Vec<NodeSet>| {
-        let count = |it: &Connectivity| order.chunk_by(|a, b| it.joins(*a, *b)).count();
+        let count = |change: &Connectivity| order.chunk_by(|a, b| change.joins(*a, *b)).count();
         changes[period.clone()].iter().map(count).sum::<usize>()
     };
     (0..groups.len().min(GROUPS_MAX)).map(rotated).min_by_key(boundaries).unwrap_or_default()

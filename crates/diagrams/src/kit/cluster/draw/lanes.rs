@@ -1,7 +1,7 @@
 //! The view "Messages" of a cluster. It selects the lanes, messages and bands that `kit::sequence`
 //! draws.
 
-use super::strip::bar_sign;
+use super::strip::bar_symbol;
 use super::{ViewInput, message_style};
 use crate::kit::cluster::record::EventKind;
 use crate::kit::cluster::text;
@@ -21,69 +21,82 @@ const LANES_MAX: usize = 16;
 const REQUESTS_MAX: usize = 200;
 /// The width of the lanes at which they show the whole of their default window.
 const FULL_WIDTH: f32 = 760.0;
+/// The share of the default window that even the narrowest lanes show.
+const WINDOW_SHARE_MIN: f32 = 0.55;
+/// The margin left of the lanes, and the margins on both sides together.
+const MARGIN_LEFT: f32 = 70.0;
+const MARGINS: f32 = MARGIN_LEFT + 12.0;
+/// The position and the width of a lane's name within the left margin.
+const NAME_INDENT: f32 = 8.0;
+const NAME_WIDTH: f32 = 56.0;
+const AXIS_HEIGHT: f32 = 26.0;
+/// The height of the row above the lanes that labels the partitions.
+const LABEL_HEIGHT: f32 = 20.0;
 
 /// Draws the sequence diagram into `area`.
-pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
-    let top = if area.covers(scene.bounds()) { 24.0 } else { 46.0 };
-    let rect = Rect::new(area.x + 70.0, area.y + top, area.w - 82.0, area.h - top - 26.0);
-    super::heading(scene, area, "MESSAGES");
-    let (snapshot, order) = (picture.snapshot, lane_order(picture));
+pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
+    let margin_top = if area.covers(scene.bounds()) { 24.0 } else { 46.0 };
+    let height = area.h - margin_top - AXIS_HEIGHT;
+    let rect = Rect::new(area.x + MARGIN_LEFT, area.y + margin_top, area.w - MARGINS, height);
+    super::draw_heading(scene, area, "MESSAGES");
+    let (snapshot, order) = (input.snapshot, lane_order(input));
     let mut lane_of = vec![None; snapshot.nodes.len()];
     for (lane, node) in order.iter().enumerate() {
         lane_of[node.index()] = Some(lane);
     }
-    let all = messages(picture);
-    let (from, to) = window(picture, &all, rect.w);
-    let visible = all.into_iter().filter(|it| it.0.until >= from && it.0.sent <= to);
+    let all = messages(input);
+    let (from, to) = window(input, &all, rect.w);
+    let visible =
+        all.into_iter().filter(|(message, _)| message.until >= from && message.sent <= to);
     let (routine, shown): (Vec<_>, Vec<_>) = visible.partition(|(_, is_routine)| *is_routine);
     let messages: Vec<Message> = shown.into_iter().map(|(message, _)| message).collect();
     let lanes = Lanes { rect, count: order.len(), from_us: from.as_us(), to_us: to.as_us() };
     let plot = SpaceTime::new(lanes, lane_of, snapshot.at, messages.len());
-    let mut bands = role_bands(picture, from);
-    bands.append(&mut request_bands(picture, (from, to)));
+    let mut bands = role_bands(input, from);
+    bands.append(&mut request_bands(input, (from, to)));
     let sequence = Sequence { plot, messages, bands };
 
-    draw_partitions(picture, &lanes, scene);
+    draw_partitions(input, &lanes, scene);
     sequence.plot.draw_axis(scene, area);
-    lanes::limit_axis(scene, picture.messages_since);
+    lanes::limit_axis(scene, input.messages_since);
     for (lane, &node) in order.iter().enumerate() {
         let is_client = node.index() >= snapshot.servers;
-        let name =
-            if is_client { text::client(picture.names, node) } else { picture.names.name(node) };
-        let place = sequence.draw_lane(scene, (lane, area.x + 8.0, 56.0), &name, is_client);
-        let (label, sign) =
+        let name = if is_client { text::client(input.names, node) } else { input.names.name(node) };
+        let bounds =
+            sequence.draw_lane(scene, (lane, area.x + NAME_INDENT, NAME_WIDTH), &name, is_client);
+        let (label, symbol) =
             if is_client { (name, "client") } else { (format!("Replica {name}"), "replica") };
-        let target = super::target(picture.names, node);
-        scene.add_hit(Hit::pointer_only(target, label, place).symbol(sign));
+        let target = super::target(input.names, node);
+        scene.add_hit(Hit::pointer_only(target, label, bounds).symbol(symbol));
     }
     sequence.draw_arrows_and_bands(scene);
     sequence.draw_omissions(scene, routine.len());
     // The band of a client's request already describes its two messages.
     sequence.draw_labels(scene, Vec::new(), &|message| {
         let is_internal = message.ends.0.max(message.ends.1).index() < snapshot.servers;
-        if is_internal { (picture.label)(message.id) } else { String::new() }
+        if is_internal { (input.label)(message.id) } else { String::new() }
     });
 }
 
 /// Returns the process of each lane. Clients are above or below the replicas, whichever is closer
 /// to their home replica, so that the messages between replicas cross no client's lane.
-fn lane_order(picture: &ViewInput<'_>) -> Vec<NodeId> {
-    let (nodes, servers) = (&picture.snapshot.nodes, picture.snapshot.servers);
+fn lane_order(input: &ViewInput<'_>) -> Vec<NodeId> {
+    let (nodes, servers) = (&input.snapshot.nodes, input.snapshot.servers);
     let shown = if nodes.len() <= LANES_MAX { nodes.len() } else { servers };
     let (above, below): (Vec<usize>, Vec<usize>) =
         (servers..shown).partition(|&client| nodes[client].home.index() < servers / 2);
-    above.into_iter().chain(0..servers).chain(below).map(|at| NodeId(at as u8)).collect()
+    above.into_iter().chain(0..servers).chain(below).map(|index| NodeId(index as u8)).collect()
 }
 
 /// Returns every message that the snapshot has, with a flag that is true for a routine message:
 /// a heartbeat, gossip, or the acknowledgement of a heartbeat.
-fn messages(picture: &ViewInput<'_>) -> Vec<(Message, bool)> {
-    let snapshot = picture.snapshot;
+fn messages(input: &ViewInput<'_>) -> Vec<(Message, bool)> {
+    let snapshot = input.snapshot;
     let ended = snapshot.crossings.iter();
     let ended = ended.map(|it| (it.id, it.ends, it.sent, it.ended, it.lost, it.kind));
-    let flying = snapshot.flights.iter();
-    let flying = flying.map(|it| (it.id, it.ends, it.sent, it.due, it.doomed, it.kind));
-    let all = ended.chain(flying).map(|(id, ends, sent, until, lost, kind)| {
+    let in_flight = snapshot.flights.iter();
+    let in_flight = in_flight.map(|it| (it.id, it.ends, it.sent, it.due, it.doomed, it.kind));
+    let all = ended.chain(in_flight).map(|(id, ends, sent, until, lost, kind)| {
         let is_routine = snapshot.is_routine(kind, ends, sent);
         (Message { id, ends, sent, until, lost, look: message_style(kind) }, is_routine)
     });
@@ -92,29 +105,33 @@ fn messages(picture: &ViewInput<'_>) -> Vec<(Message, bool)> {
 
 /// Returns the visible period. It follows the playhead, but waits during a quiet stretch, so that
 /// the latest messages stay in view. A span that the reader has chosen always follows the playhead.
-fn window(picture: &ViewInput<'_>, messages: &[(Message, bool)], width: f32) -> (Time, Time) {
-    let now = picture.snapshot.at;
-    if picture.zoomed {
-        return lanes::span(now, picture.message_window);
+fn window(input: &ViewInput<'_>, messages: &[(Message, bool)], width: f32) -> (Time, Time) {
+    let now = input.snapshot.at;
+    if input.zoomed {
+        return lanes::span(now, input.message_window);
     }
-    let share = (width / FULL_WIDTH).clamp(0.55, 1.0);
-    let span = Time::us((picture.message_window.as_us() as f32 * share) as u64);
-    let arrivals = messages.iter().filter(|(_, is_routine)| !is_routine).map(|it| it.0.until);
-    let (events, history) = (&picture.record.moments, &picture.record.history);
-    let event = events[..events.partition_point(|it| it.at <= now)].last().map(|it| it.at);
-    let request = history[..history.partition_point(|it| it.0 <= now)].last().map(|it| it.0);
+    let share = (width / FULL_WIDTH).clamp(WINDOW_SHARE_MIN, 1.0);
+    let span = Time::us((input.message_window.as_us() as f32 * share) as u64);
+    let arrivals =
+        messages.iter().filter(|(_, is_routine)| !is_routine).map(|(message, _)| message.until);
+    let (events, history) = (&input.record.moments, &input.record.history);
+    let event =
+        events[..events.partition_point(|event| event.at <= now)].last().map(|event| event.at);
+    let request =
+        history[..history.partition_point(|(at, _)| *at <= now)].last().map(|(at, _)| *at);
     let latest = arrivals.chain(event).chain(request).max();
-    let latest = latest.filter(|latest| latest.saturating_sub(span) >= picture.messages_since);
+    let latest = latest.filter(|latest| latest.saturating_sub(span) >= input.messages_since);
     lanes::span(latest.map_or(now, |latest| now.min(latest + span / 5)), span)
 }
 
 /// Returns a band for each period since `from` in which a replica is a candidate or a leader, and
 /// in which a process is down or paused.
-fn role_bands(picture: &ViewInput<'_>, from: Time) -> Vec<Band> {
-    let now = picture.snapshot.at;
-    let mut open: Vec<Option<(Time, &EventKind)>> = vec![None; picture.snapshot.nodes.len()];
+fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
+    let now = input.snapshot.at;
+    // For each process, the start of its unfinished band and the event that gave it that role.
+    let mut open: Vec<Option<(Time, &EventKind)>> = vec![None; input.snapshot.nodes.len()];
     let (mut before_pause, mut bands) = (open.clone(), Vec::new());
-    for event in picture.record.moments.iter().take_while(|event| event.at <= now) {
+    for event in input.record.moments.iter().take_while(|event| event.at <= now) {
         let index = event.node.index();
         let next = match event.what {
             EventKind::Stood(_) | EventKind::Led(_) | EventKind::Crashed => Some(&event.what),
@@ -127,16 +144,17 @@ fn role_bands(picture: &ViewInput<'_>, from: Time) -> Vec<Band> {
             _ => continue,
         };
         for (node, period) in open.iter_mut().enumerate() {
-            let ended = period.take_if(|it| node == index || ends_election(&event.what, it.1));
+            let ended =
+                period.take_if(|(_, role)| node == index || ends_election(&event.what, role));
             if let Some((start, role)) = ended.filter(|_| event.at >= from) {
-                bands.push(role_band(picture, NodeId(node as u8), (start, event.at), role));
+                bands.push(role_band(input, NodeId(node as u8), (start, event.at), role));
             }
         }
         open[index] = next.map(|role| (event.at, role));
     }
     for (index, open) in open.into_iter().enumerate() {
         let node = NodeId(index as u8);
-        bands.extend(open.map(|(start, role)| role_band(picture, node, (start, now), role)));
+        bands.extend(open.map(|(start, role)| role_band(input, node, (start, now), role)));
     }
     bands
 }
@@ -151,23 +169,23 @@ fn ends_election(event: &EventKind, role: &EventKind) -> bool {
     }
 }
 
-fn role_band(picture: &ViewInput<'_>, node: NodeId, span: (Time, Time), role: &EventKind) -> Band {
-    let (sign, term, outline) = match *role {
+fn role_band(input: &ViewInput<'_>, node: NodeId, span: (Time, Time), role: &EventKind) -> Band {
+    let (symbol, term, outline) = match *role {
         EventKind::Led(term) => ("leader", Some(term), Style::stroke(Token::Blue, 1.25)),
         EventKind::Stood(term) => ("candidate", Some(term), Style::stroke(Token::Orange, 1.25)),
         EventKind::Paused => ("paused", None, Style::stroke(Token::Gray, 1.25)),
         _ => ("crashed", None, Style::stroke(Token::Gray, 1.25).dashed()),
     };
-    let long = term.map(|term| format!("{sign} in term {term}"));
-    let texts = long.into_iter().chain([sign.to_owned()]).collect();
-    let label = text::describe_event(picture.names, node, role);
-    let hit = Hit::pointer_only(ClusterTarget::Event, label, Rect::default()).symbol(sign);
+    let long = term.map(|term| format!("{symbol} in term {term}"));
+    let texts = long.into_iter().chain([symbol.to_owned()]).collect();
+    let label = text::describe_event(input.names, node, role);
+    let hit = Hit::pointer_only(ClusterTarget::Event, label, Rect::default()).symbol(symbol);
     Band { node, period: span, texts, outline, hit }
 }
 
 /// Returns a band for each request in the window, from its invocation to its response.
-fn request_bands(picture: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band> {
-    let (all, now) = (picture.judgement.operations(), picture.snapshot.at);
+fn request_bands(input: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band> {
+    let (all, now) = (input.analysis.operations(), input.snapshot.at);
     let begun = all[..all.partition_point(|op| op.invoked <= to.min(now))].iter().enumerate();
     let latest = begun.rev().take(REQUESTS_MAX);
     let bands = latest.filter(|(_, op)| op.ended.is_none_or(|at| at >= from)).map(|(index, op)| {
@@ -179,7 +197,7 @@ fn request_bands(picture: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band>
             Some(_) => Style::stroke(Token::Cyan, 1.25),
         };
         let hit = Hit::pointer_only(RunTarget::Operation(index), &texts[0], Rect::default());
-        let hit = hit.symbol(bar_sign(op.op, outcome, false));
+        let hit = hit.symbol(bar_symbol(op.op, outcome, false));
         let period = (op.invoked, op.ended.map_or(now, |at| at.min(now)));
         Band { node: op.id.client, period, texts: texts.into(), outline, hit }
     });
@@ -187,8 +205,8 @@ fn request_bands(picture: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band>
 }
 
 /// Shades each period of partition, and names the replicas that it cuts off.
-fn draw_partitions(picture: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
-    let (changes, now, rect) = (&picture.record.wirings, picture.snapshot.at, lanes.rect);
+fn draw_partitions(input: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
+    let (changes, now, rect) = (&input.record.wirings, input.snapshot.at, lanes.rect);
     for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.cut) {
         let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
         let left = lanes.x(change.at.as_us()).max(rect.x);
@@ -199,16 +217,16 @@ fn draw_partitions(picture: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
         let shade = Rect { x: left, w: right - left, ..rect };
         scene.rect(shade, 0.0, Style::fill(Token::Red).alpha(14));
         let cut_off = change.components.iter().skip(1).flat_map(|side| side.iter());
-        let names: Vec<String> = cut_off.map(|node| picture.names.name(node)).collect();
+        let names: Vec<String> = cut_off.map(|node| input.names.name(node)).collect();
         let long = match names.len() {
             1..=3 => format!("partition: {} cut off", names.join(", ")),
             _ => String::new(),
         };
-        let above = Rect::new(rect.x, rect.y - 20.0, rect.w, 20.0);
+        let above = Rect::new(rect.x, rect.y - LABEL_HEIGHT, rect.w, LABEL_HEIGHT);
         let (at, style) = (Point::new(left + 2.0, rect.y - 9.0), TEXT.bold().token(Token::Red));
-        let place = first_fit(scene, above, at, &[&long, "partition"], style);
+        let bounds = first_fit(scene, above, at, &[&long, "partition"], style);
         let label = "The network is partitioned during this period.";
-        let place = place.unwrap_or(Rect { h: 3.0, ..shade });
-        scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, place).symbol("cut"));
+        let bounds = bounds.unwrap_or(Rect { h: 3.0, ..shade });
+        scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, bounds).symbol("cut"));
     }
 }

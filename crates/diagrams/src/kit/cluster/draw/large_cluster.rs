@@ -14,7 +14,7 @@ use protocols::store::client::Outcome;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The height of the row under the zones, which holds the label of the partition.
-const FOOT_HEIGHT: f32 = 20.0;
+const FOOTER_HEIGHT: f32 = 20.0;
 
 /// The largest number of replicas for which every working link is drawn.
 const LINKED_MAX: usize = 9;
@@ -22,19 +22,28 @@ const LINKED_MAX: usize = 9;
 /// The largest number of failed links that are drawn in a larger cluster.
 const FAILED_MAX: usize = 60;
 
+/// The height of one segment of a partition's jagged line.
+const TOOTH_HEIGHT: f32 = 18.0;
+
+/// The amplitude of the jagged line, as a share of the gap between two zones.
+const TOOTH_SWING: f32 = 0.18;
+
+/// The position of a link's hit area, as a share of the link's length.
+const LINK_HIT_SHARE: f32 = 0.42;
+
 /// The input and the layout of one drawing of the cluster.
 pub(super) struct LargeCluster<'a> {
-    pub picture: &'a ViewInput<'a>,
+    pub input: &'a ViewInput<'a>,
     pub layout: ZoneLayout,
     pub area: Rect,
 }
 
 /// Draws the cluster into `area`, with its zones in the colour `tint`, and returns its layout.
-pub fn draw(picture: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene) -> Layout {
-    let (body, foot) = area.split_top((area.h - FOOT_HEIGHT).max(0.0));
-    let layout = ZoneLayout::new(picture, body);
-    let view = LargeCluster { picture, layout, area };
-    let snapshot = picture.snapshot;
+pub fn draw(input: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene) -> Layout {
+    let (body, footer) = area.split_top((area.h - FOOTER_HEIGHT).max(0.0));
+    let layout = ZoneLayout::new(input, body);
+    let view = LargeCluster { input, layout, area };
+    let snapshot = input.snapshot;
     view.draw_zones(scene, tint);
     view.draw_links(scene);
     for client in snapshot.servers..snapshot.nodes.len() {
@@ -45,30 +54,31 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene)
     view.draw_replicas(scene);
     view.draw_losses(scene, &losses);
     view.draw_flights(scene, &flights);
-    Layout { places: view.layout.places, radius: view.layout.radius, foot }
+    Layout { positions: view.layout.positions, radius: view.layout.radius, footer }
 }
 
 impl LargeCluster<'_> {
     /// Returns the centre of a process.
-    pub fn place(&self, node: NodeId) -> Point {
-        self.layout.places[node.index()]
+    pub fn position(&self, node: NodeId) -> Point {
+        self.layout.positions[node.index()]
     }
 
     /// Returns true if `rect` lies in the picture and covers no text, no client and no replica
     /// other than `owner`.
     pub fn has_room(&self, scene: &Scene, rect: Rect, owner: Option<NodeId>) -> bool {
-        let is_clear = |id| Some(id) == owner || rect.distance(self.place(id)) > self.layout.radius;
+        let is_clear =
+            |id| Some(id) == owner || rect.distance(self.position(id)) > self.layout.radius;
         self.area.covers(rect)
-            && self.picture.snapshot.all_servers().iter().all(is_clear)
+            && self.input.snapshot.all_servers().iter().all(is_clear)
             && !self.layout.clients.iter().any(|client| client.overlaps(rect))
             && is_free(scene, rect.inset(0.0, 2.0))
     }
 
     fn draw_zones(&self, scene: &mut Scene, tint: Token) {
-        let (zones, servers) = (&self.layout.zones, self.picture.snapshot.servers);
-        let voters = self.picture.snapshot.voters();
+        let (zones, servers) = (&self.layout.zones, self.input.snapshot.servers);
+        let voters = self.input.snapshot.voters();
         let noun = if voters.len() == servers { "replicas" } else { "voters" };
-        let sides = self.picture.zones;
+        let sides = self.input.sides;
         for (rect, members) in zones {
             let index = sides.iter().position(|it| !it.side.intersection(*members).is_empty());
             let side = index.map_or(*members, |index| sides[index].side);
@@ -76,7 +86,7 @@ impl LargeCluster<'_> {
             scene.rect(*rect, 8.0, Style::fill(tint).alpha(alpha));
             let count = side.intersection(voters).len();
             let name = match (2 * count).cmp(&voters.len()) {
-                _ if !self.picture.snapshot.cuts.any() => "No partition",
+                _ if !self.input.snapshot.cuts.any() => "No partition",
                 _ if zones.len() == 1 => "Partial partition",
                 std::cmp::Ordering::Greater => "Majority",
                 std::cmp::Ordering::Equal => "Half",
@@ -88,13 +98,14 @@ impl LargeCluster<'_> {
             } else {
                 format!("{name}: {count} of {} {noun}", voters.len())
             };
-            let at = Point::new(rect.x + 11.0, rect.y + TITLE_HEIGHT / 2.0 + 2.0);
+            let title_indent = 11.0;
+            let at = Point::new(rect.x + title_indent, rect.y + TITLE_HEIGHT / 2.0 + 2.0);
             let style = TextStyle::new(14.0).muted();
-            if let Some(place) = first_fit(scene, rect.inset(5.0, 0.0), at, &[&title, name], style)
+            if let Some(bounds) = first_fit(scene, rect.inset(5.0, 0.0), at, &[&title, name], style)
                 && let Some(index) = index
             {
                 let label = format!("{title}. Requests: {}.", sides[index].details[0]);
-                let hit = Hit::pointer_only(ClusterTarget::Side(index), label, place);
+                let hit = Hit::pointer_only(ClusterTarget::Side(index), label, bounds);
                 scene.add_hit(hit.symbol("side"));
             }
         }
@@ -103,35 +114,37 @@ impl LargeCluster<'_> {
 
     /// Draws the boundary between two zones.
     fn draw_partition(&self, scene: &mut Scene, left: (Rect, NodeSet), right: (Rect, NodeSet)) {
-        let gap = Rect { x: left.0.right(), w: right.0.x - left.0.right(), ..left.0 };
-        let (x, teeth) = (gap.center().x, (gap.h / 18.0).max(2.0) as u16);
+        let ((left, left_members), (right, right_members)) = (left, right);
+        let gap = Rect { x: left.right(), w: right.x - left.right(), ..left };
+        let (x, teeth) = (gap.center().x, (gap.h / TOOTH_HEIGHT).max(2.0) as u16);
         let tooth = |index: u16| {
-            let swing = gap.w * if index.is_multiple_of(2) { -0.18 } else { 0.18 };
+            let swing = gap.w * if index.is_multiple_of(2) { -TOOTH_SWING } else { TOOTH_SWING };
             Point::new(x + swing, gap.y + gap.h * f32::from(index) / f32::from(teeth))
         };
-        let pairs = left.1.iter().flat_map(|a| right.1.iter().map(move |b| (a, b)));
-        let nearest = pairs.min_by_key(|(a, b)| self.place(*a).distance(self.place(*b)) as u32);
+        let pairs = left_members.iter().flat_map(|a| right_members.iter().map(move |b| (a, b)));
+        let nearest =
+            pairs.min_by_key(|(a, b)| self.position(*a).distance(self.position(*b)) as u32);
         let Some((a, b)) = nearest else { return };
         scene.path().polyline((0..=teeth).map(tooth)).draw(Style::stroke(Token::Red, 2.5));
-        let cuts = &self.picture.snapshot.cuts;
-        let both = cuts.is_blocked(a, b) && cuts.is_blocked(b, a);
-        let (name, label) = if both {
+        let links = &self.input.snapshot.cuts;
+        let is_two_way = links.is_blocked(a, b) && links.is_blocked(b, a);
+        let (name, label) = if is_two_way {
             ("partition", "Messages between the sides of the partition are lost.")
         } else {
             ("one-way partition", "Messages cross the partition in one direction only.")
         };
-        let at = Point::new(x, gap.bottom() + FOOT_HEIGHT / 2.0 + 1.0);
+        let at = Point::new(x, gap.bottom() + FOOTER_HEIGHT / 2.0 + 1.0);
         let style = TextStyle::new(14.0).bold().middle().token(Token::Red);
         let text = first_fit(scene, self.area, at, &[name], style);
-        for place in text.into_iter().chain([gap]) {
-            scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, place).symbol("cut"));
+        for bounds in text.into_iter().chain([gap]) {
+            scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, bounds).symbol("cut"));
         }
     }
 
     /// Draws every link of a small cluster. In a large one, it draws only the failed links that no
     /// boundary explains.
     fn draw_links(&self, scene: &mut Scene) {
-        let (snapshot, zones) = (self.picture.snapshot, &self.layout.zones);
+        let (snapshot, zones) = (self.input.snapshot, &self.layout.zones);
         let pairs = |set: NodeSet| {
             set.iter().flat_map(move |a| set.iter().filter(move |b| a < *b).map(move |b| (a, b)))
         };
@@ -142,18 +155,18 @@ impl LargeCluster<'_> {
             }
         } else if snapshot.cuts.any() {
             let all = zones.iter().flat_map(|(_, side)| pairs(*side));
-            let cuts = &snapshot.cuts;
-            let failed = all.filter(|&(a, b)| cuts.is_blocked(a, b) || cuts.is_blocked(b, a));
+            let links = &snapshot.cuts;
+            let failed = all.filter(|&(a, b)| links.is_blocked(a, b) || links.is_blocked(b, a));
             failed.take(FAILED_MAX).for_each(|(a, b)| self.draw_link(scene, a, b, true));
         }
     }
 
     /// Draws a link. A failed link is dashed, and has a cross if it lies `within` one zone.
     fn draw_link(&self, scene: &mut Scene, a: NodeId, b: NodeId, within: bool) {
-        let (cuts, names) = (&self.picture.snapshot.cuts, self.picture.names);
-        let from = self.place(a).toward(self.place(b), self.layout.radius);
-        let to = self.place(b).toward(self.place(a), self.layout.radius);
-        let symbol = match (cuts.is_blocked(a, b), cuts.is_blocked(b, a)) {
+        let (links, names) = (&self.input.snapshot.cuts, self.input.names);
+        let from = self.position(a).toward(self.position(b), self.layout.radius);
+        let to = self.position(b).toward(self.position(a), self.layout.radius);
+        let symbol = match (links.is_blocked(a, b), links.is_blocked(b, a)) {
             (false, false) => {
                 scene.line(from, to, HAIR);
                 "link"
@@ -174,17 +187,17 @@ impl LargeCluster<'_> {
             }
         };
         let label = format!("Link {} to {}", names.name(a), names.name(b));
-        let rect = Rect::around(from.lerp(to, 0.42), 6.0, 6.0);
+        let rect = Rect::around(from.lerp(to, LINK_HIT_SHARE), 6.0, 6.0);
         let hit = Hit::new(RunTarget::Link(ServerPair(a, b)), label, rect).along(from, to);
-        let focusable = self.picture.picked.contains(a) != self.picture.picked.contains(b);
+        let focusable = self.input.selected.contains(a) != self.input.selected.contains(b);
         scene.add_hit(Hit { focusable, ..hit.symbol(symbol) });
     }
 
     /// Draws a client with its latest operation, which is red if it was stale or has failed.
     fn draw_client(&self, scene: &mut Scene, id: NodeId) {
-        let ViewInput { snapshot, judgement, names, .. } = self.picture;
+        let ViewInput { snapshot, analysis, names, .. } = self.input;
         let rect = self.layout.clients[id.index() - snapshot.servers];
-        let all = judgement.operations();
+        let all = analysis.operations();
         let begun = &all[..all.partition_point(|op| op.invoked <= snapshot.at)];
         let latest = begun.iter().rfind(|op| op.id.client == id);
         let failed = latest.is_some_and(|op| match op.ended_by(snapshot.at) {
@@ -195,18 +208,19 @@ impl LargeCluster<'_> {
         let token = if failed { Token::Red } else { Token::Ink };
         let home = snapshot.nodes[id.index()].home;
         let line = if failed { Style::stroke(token, 2.5) } else { HAIR };
-        scene.line(rect.nearest(self.place(home)), self.place(home), line);
+        scene.line(rect.nearest(self.position(home)), self.position(home), line);
         let (name, short) = (text::client(*names, id), names.name(id));
         let result = latest.map(|op| text::operation_labels(op, snapshot.at)).unwrap_or_default();
-        let size = if rect.h >= 42.0 && rect.w >= 110.0 { 14.0 } else { 13.0 };
+        let is_large_box = rect.h >= 42.0 && rect.w >= 110.0;
+        let size = if is_large_box { 14.0 } else { 13.0 };
         let lines: [(&[&str], TextStyle); 2] = [
             (&[&name, &short], TextStyle::new(size).bold()),
             (&result.each_ref().map(String::as_str), TextStyle::new(size).token(token)),
         ];
         let style = Style::stroke(token, 1.5).filled(Token::Surface);
         labelled_box(scene, rect, style, &lines[..=usize::from(latest.is_some())]);
-        let doing = if latest.is_some() { &result[0] } else { "idle" };
-        let label = format!("Client {short}, connected to {}, {doing}", names.name(home));
+        let activity = if latest.is_some() { &result[0] } else { "idle" };
+        let label = format!("Client {short}, connected to {}, {activity}", names.name(home));
         scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
     }
 }

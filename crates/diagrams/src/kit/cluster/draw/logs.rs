@@ -2,7 +2,7 @@
 //! or, if the store has no logs, the writes whose values a replica may store.
 
 use super::entries::{describe_log, draw_entry_box, entry_labels};
-use super::{ViewInput, server, state_sign, target};
+use super::{NARROW_WIDTH, ViewInput, server, state_symbol, target};
 use crate::kit::cluster::record::EventKind;
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::kit::cluster::store::{LogView, Role};
@@ -16,13 +16,27 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
 
-/// The heights of the column heads and of the key, and the smallest height of a row.
-const HEAD_HEIGHT: f32 = 38.0;
+/// The heights of the column headers and of the key, and the range of a row's height.
+const HEADER_HEIGHT: f32 = 38.0;
 const KEY_HEIGHT: f32 = 26.0;
 const ROW_MIN: f32 = 22.0;
+const ROW_MAX: f32 = 84.0;
+
+/// The width of the cells' area below which nothing is drawn.
+const GRID_WIDTH_MIN: f32 = 40.0;
+const CELL_MARGIN: f32 = 3.0;
+const CELL_HEIGHT_MAX: f32 = 44.0;
+
+/// The distances from the cells to the remarks, and to the middle of the key.
+const REMARK_GAP: f32 = 12.0;
+const KEY_OFFSET: f32 = 16.0;
+
+/// The distance between two lines of text, and the height of a box that can hold both.
+const LINE_HEIGHT: f32 = 16.0;
+const TWO_LINES_HEIGHT: f32 = 33.0;
 
 struct Table<'a> {
-    picture: &'a ViewInput<'a>,
+    input: &'a ViewInput<'a>,
     area: Rect,
     /// The area of the cells. The names are to its left, and the remarks to its right.
     grid: Rect,
@@ -33,11 +47,13 @@ struct Table<'a> {
 }
 
 /// Draws the view into `area`.
-pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
-    let snapshot = picture.snapshot;
-    let (names, remarks) = if area.w < 560.0 { (98.0, 0.0) } else { (160.0, 170.0) };
-    let (width, height) = (area.w - names - remarks, area.h - HEAD_HEIGHT - KEY_HEIGHT);
-    if width < 40.0 || height < ROW_MIN {
+pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
+    let snapshot = input.snapshot;
+    let (names_width, remarks_width) =
+        if area.w < NARROW_WIDTH { (98.0, 0.0) } else { (160.0, 170.0) };
+    let (width, height) =
+        (area.w - names_width - remarks_width, area.h - HEADER_HEIGHT - KEY_HEIGHT);
+    if width < GRID_WIDTH_MIN || height < ROW_MIN {
         return;
     }
     let is_replica = |id: &NodeId| {
@@ -47,22 +63,27 @@ pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let mut rows: Vec<NodeId> = snapshot.all_servers().iter().filter(is_replica).collect();
     let total = rows.len();
     rows.truncate((height / ROW_MIN) as usize);
-    let row_height = (height / rows.len().max(1) as f32).min(84.0);
-    let grid =
-        Rect::new(area.x + names, area.y + HEAD_HEIGHT, width, row_height * rows.len() as f32);
+    let row_height = (height / rows.len().max(1) as f32).min(ROW_MAX);
+    let grid = Rect::new(
+        area.x + names_width,
+        area.y + HEADER_HEIGHT,
+        width,
+        row_height * rows.len() as f32,
+    );
     // Short runs get wide columns. The count depends on the whole run, so it never changes.
-    let writes = picture.judgement.operations().iter().filter(|it| matches!(it.op, Op::Write(..)));
-    let narrowest = if snapshot.has_logs { 58.0 } else { 78.0 };
-    let most = ((width / narrowest) as usize).clamp(1, LogView::ENTRIES_MAX as usize);
-    let elections = picture.record.moments.iter().filter(|it| matches!(it.what, EventKind::Led(_)));
-    let columns = (writes.take(most).count() + elections.take(most).count()).max(3);
-    let columns = (columns + usize::from(snapshot.has_logs)).min(most);
-    let table = Table { picture, area, grid, rows, row_height, columns };
+    let writes = input.analysis.operations().iter().filter(|it| matches!(it.op, Op::Write(..)));
+    let column_width_min = if snapshot.has_logs { 58.0 } else { 78.0 };
+    let columns_max = ((width / column_width_min) as usize).clamp(1, LogView::ENTRIES_MAX as usize);
+    let elections = input.record.moments.iter().filter(|it| matches!(it.what, EventKind::Led(_)));
+    let columns = (writes.take(columns_max).count() + elections.take(columns_max).count()).max(3);
+    let columns = (columns + usize::from(snapshot.has_logs)).min(columns_max);
+    let table = Table { input, area, grid, rows, row_height, columns };
     (0..table.rows.len()).for_each(|row| table.draw_name(scene, row));
     let key = if snapshot.has_logs { table.draw_logs(scene) } else { table.draw_versions(scene) };
     if table.rows.len() < total {
         let text = format!("{} more replicas are not shown.", total - table.rows.len());
-        first_fit(scene, area, Point::new(area.x, grid.bottom() + 16.0), &[&text], SMALL.muted());
+        let at = Point::new(area.x, grid.bottom() + KEY_OFFSET);
+        first_fit(scene, area, at, &[&text], SMALL.muted());
     } else {
         table.draw_key(scene, key);
     }
@@ -73,7 +94,7 @@ type Key = &'static [(&'static str, Token, bool)];
 
 impl Table<'_> {
     fn node(&self, row: usize) -> &ProcessView {
-        &self.picture.snapshot.nodes[self.rows[row].index()]
+        &self.input.snapshot.nodes[self.rows[row].index()]
     }
 
     fn row(&self, row: usize) -> Rect {
@@ -83,18 +104,20 @@ impl Table<'_> {
     fn cell(&self, row: usize, column: usize) -> Rect {
         let width = self.grid.w / self.columns as f32;
         let x = self.grid.x + width * (column as f32 + 0.5);
-        let half = (self.row_height / 2.0 - 3.0).min(22.0);
-        Rect::around(Point::new(x, self.row(row).center().y), width / 2.0 - 3.0, half)
+        let half_height = (self.row_height / 2.0 - CELL_MARGIN).min(CELL_HEIGHT_MAX / 2.0);
+        let center = Point::new(x, self.row(row).center().y);
+        Rect::around(center, width / 2.0 - CELL_MARGIN, half_height)
     }
 
     /// Writes two lines around `at`, or only the first if `rect` is low. Each line lists its
     /// wordings, longest first.
-    fn write(scene: &mut Scene, rect: Rect, at: Point, lines: [(&[&str], TextStyle); 2]) {
-        let has_second = rect.h >= 33.0 && lines[1].0.iter().any(|text| !text.is_empty());
-        let step = if has_second { 8.0 } else { 0.0 };
-        first_fit(scene, rect, at.offset(0.0, -step), lines[0].0, lines[0].1);
+    fn draw_lines(scene: &mut Scene, rect: Rect, at: Point, lines: [(&[&str], TextStyle); 2]) {
+        let [(first, first_style), (second, second_style)] = lines;
+        let has_second = rect.h >= TWO_LINES_HEIGHT && second.iter().any(|text| !text.is_empty());
+        let shift = if has_second { LINE_HEIGHT / 2.0 } else { 0.0 };
+        first_fit(scene, rect, at.offset(0.0, -shift), first, first_style);
         if has_second {
-            first_fit(scene, rect, at.offset(0.0, step), lines[1].0, lines[1].1);
+            first_fit(scene, rect, at.offset(0.0, shift), second, second_style);
         }
     }
 
@@ -102,76 +125,82 @@ impl Table<'_> {
     fn draw_name(&self, scene: &mut Scene, row: usize) {
         let (id, node, rect) = (self.rows[row], self.node(row), self.row(row));
         scene.line(Point::new(rect.x, rect.y), Point::new(rect.right(), rect.y), HAIR.alpha(60));
-        let radius =
-            (self.row_height / 2.0 - 2.0).min(if self.area.w < 560.0 { 12.0 } else { 17.0 });
+        let radius_max = if self.area.w < NARROW_WIDTH { 12.0 } else { 17.0 };
+        let radius = (self.row_height / 2.0 - 2.0).min(radius_max);
         let at = Point::new(rect.x + radius + 2.0, rect.center().y);
-        let width = if node.face.role == Role::Leader { 3.0 } else { 1.5 };
-        scene.circle(at, radius, Style::stroke(Token::Ink, width).filled(Token::Surface));
-        first_fit(scene, rect, at, &[&self.picture.names.name(id)], SMALL.bold().middle());
-        let role = match state_sign(node) {
+        let stroke_width = if node.face.role == Role::Leader { 3.0 } else { 1.5 };
+        scene.circle(at, radius, Style::stroke(Token::Ink, stroke_width).filled(Token::Surface));
+        first_fit(scene, rect, at, &[&self.input.names.name(id)], SMALL.bold().middle());
+        let role = match state_symbol(node) {
             "replica" if !node.face.apart.is_empty() => node.face.apart,
             "replica" if node.log.is_some() => "follower",
             role => role,
         };
         let term = node.log.as_ref().map(|log| format!("{} {}", log.term_name, log.term));
-        let sides = self.picture.zones;
+        let sides = self.input.sides;
         let is_cut_off = sides.len() > 1 && !sides[0].side.contains(id);
         let short =
             term.clone().unwrap_or_else(|| if is_cut_off { "cut off" } else { "" }.to_owned());
         let long = term.filter(|_| is_cut_off).map(|term| term + ", cut off").unwrap_or_default();
         let style = if is_cut_off { SMALL.token(Token::Red) } else { SMALL.muted() };
-        let place = Rect { w: self.grid.x - rect.x, ..rect };
+        let bounds = Rect { w: self.grid.x - rect.x, ..rect };
         let lines: [(&[&str], TextStyle); 2] = [(&[role], SMALL), (&[&long, &short], style)];
-        Self::write(scene, place, at.offset(radius + 7.0, 0.0), lines);
-        let hit = Hit::new(target(self.picture.names, id), server::label(self.picture, id), place);
-        scene.add_hit(hit.symbol(state_sign(node)));
+        Self::draw_lines(scene, bounds, at.offset(radius + 7.0, 0.0), lines);
+        let hit = Hit::new(target(self.input.names, id), server::label(self.input, id), bounds);
+        scene.add_hit(hit.symbol(state_symbol(node)));
     }
 
-    /// Writes the head of a column.
-    fn draw_head(&self, scene: &mut Scene, column: usize, lines: [(&[&str], TextStyle); 2]) {
-        let rect = Rect { y: self.area.y, h: HEAD_HEIGHT, ..self.cell(0, column) }.inset(-2.0, 0.0);
-        Self::write(scene, rect, rect.center(), lines);
+    /// Writes the header of a column.
+    fn draw_header(&self, scene: &mut Scene, column: usize, lines: [(&[&str], TextStyle); 2]) {
+        let rect =
+            Rect { y: self.area.y, h: HEADER_HEIGHT, ..self.cell(0, column) }.inset(-2.0, 0.0);
+        Self::draw_lines(scene, rect, rect.center(), lines);
     }
 
     /// Writes a remark to the right of a row's cells.
     fn draw_remark(&self, scene: &mut Scene, row: usize, lines: [(&[&str], TextStyle); 2]) {
         let rect = self.row(row);
-        Self::write(scene, rect, Point::new(self.grid.right() + 12.0, rect.center().y), lines);
+        Self::draw_lines(
+            scene,
+            rect,
+            Point::new(self.grid.right() + REMARK_GAP, rect.center().y),
+            lines,
+        );
     }
 
     /// Writes a text in place of a row's cells.
-    fn draw_absence(&self, scene: &mut Scene, row: usize, texts: &[&str]) {
+    fn draw_placeholder(&self, scene: &mut Scene, row: usize, texts: &[&str]) {
         let at = Point::new(self.grid.x + 6.0, self.row(row).center().y);
         let texts = if self.node(row).up == ProcessStatus::Crashed { &["down"] } else { texts };
         first_fit(scene, self.grid, at, texts, SMALL.muted());
     }
 
     fn draw_key(&self, scene: &mut Scene, key: Key) {
-        let mut at = Point::new(self.area.x + 10.0, self.grid.bottom() + 16.0);
+        let (indent, text_offset, item_spacing) = (10.0, 14.0, 36.0);
+        let mut at = Point::new(self.area.x + indent, self.grid.bottom() + KEY_OFFSET);
         for &(meaning, token, filled) in key {
-            if first_fit(scene, self.area, at.offset(14.0, 0.0), &[meaning], SMALL.muted())
-                .is_some()
-            {
+            let text_at = at.offset(text_offset, 0.0);
+            if first_fit(scene, self.area, text_at, &[meaning], SMALL.muted()).is_some() {
                 draw_entry_box(scene, Rect::around(at, 9.0, 6.0), token, filled);
             }
-            at.x += metrics::text_width(meaning, SMALL.font) + 36.0;
+            at.x += metrics::text_width(meaning, SMALL.font) + item_spacing;
         }
     }
 
     fn draw_logs(&self, scene: &mut Scene) -> Key {
-        let nodes = &self.picture.snapshot.nodes;
+        let nodes = &self.input.snapshot.nodes;
         let last = nodes.iter().filter_map(|node| Some(node.log.as_ref()?.last)).max().unwrap_or(0);
         let first = last.saturating_sub(self.columns as u32) + 1;
         for (column, index) in (first..).take(self.columns).enumerate() {
             let texts = [&*format!("entry {index}"), &*index.to_string()];
-            self.draw_head(scene, column, [(&texts, SMALL.muted().middle()), (&[], SMALL)]);
+            self.draw_header(scene, column, [(&texts, SMALL.muted().middle()), (&[], SMALL)]);
         }
         let leaders = nodes.iter().filter(|node| node.face.role == Role::Leader);
         let leader = leaders.filter_map(|node| node.log.as_ref()).max_by_key(|log| log.term);
         for row in 0..self.rows.len() {
             match &self.node(row).log {
                 Some(log) => self.draw_log(scene, (row, first), log, leader),
-                None => self.draw_absence(scene, row, &[]),
+                None => self.draw_placeholder(scene, row, &[]),
             }
         }
         &[
@@ -192,25 +221,27 @@ impl Table<'_> {
     ) {
         if log.last < first {
             let text = format!("ends at entry {}", log.last);
-            self.draw_absence(scene, row, &[if log.last == 0 { "empty" } else { &text }]);
+            self.draw_placeholder(scene, row, &[if log.last == 0 { "empty" } else { &text }]);
         }
         for entry in log.entries.iter().filter(|entry| entry.index >= first) {
             let conflicts = leader.is_some_and(|leader| {
-                let theirs = leader.entries.iter().find(|it| it.index == entry.index);
+                let leader_entry = leader.entries.iter().find(|it| it.index == entry.index);
                 let is_surplus = entry.index > leader.last && entry.term < leader.term;
-                log.term <= leader.term && theirs.map_or(is_surplus, |it| it.term != entry.term)
+                log.term <= leader.term
+                    && leader_entry.map_or(is_surplus, |it| it.term != entry.term)
             });
             let rect = self.cell(row, (entry.index - first) as usize);
             let token = if conflicts { Token::Red } else { Token::Blue };
             draw_entry_box(scene, rect, token, entry.index <= log.commit);
-            let [long, short] = entry_labels(self.picture.names, entry.content);
+            let [long, short] = entry_labels(self.input.names, entry.content);
             let term = format!("{} {}", log.term_name, entry.term);
             let lines: [(&[&str], TextStyle); 2] =
                 [(&[&long, &short], SMALL.bold().middle()), (&[&term], SMALL.middle())];
-            Self::write(scene, rect, rect.center(), lines);
+            Self::draw_lines(scene, rect, rect.center(), lines);
             let label = format!("Entry {}, {term}: {long}. {}", entry.index, describe_log(log));
             scene.add_hit(Hit::pointer_only(ClusterTarget::Log, label, rect).symbol("log"));
             if entry.index == log.commit {
+                // A bar after the entry marks the commit index.
                 let top = Point::new(rect.right() + 3.0, rect.y - 2.0);
                 scene.line(top, top.offset(0.0, rect.h + 4.0), Style::stroke(Token::Ink, 2.5));
             }
@@ -229,18 +260,18 @@ impl Table<'_> {
 
     /// Describes the last time that a replica removed entries from its log.
     fn latest_truncation(&self, id: NodeId) -> Option<String> {
-        let events = &self.picture.record.moments;
-        let past = &events[..events.partition_point(|it| it.at <= self.picture.snapshot.at)];
-        let event = past.iter().rfind(|it| {
-            it.node == id
-                && matches!(&it.what, EventKind::Said(text) if text.starts_with("truncates"))
+        let events = &self.input.record.moments;
+        let past = &events[..events.partition_point(|event| event.at <= self.input.snapshot.at)];
+        let event = past.iter().rfind(|event| {
+            event.node == id
+                && matches!(&event.what, EventKind::Said(text) if text.starts_with("truncates"))
         })?;
         Some(format!("truncated at {} s", number::seconds(event.at.as_us(), 2)))
     }
 
     /// Draws a column for each of the latest writes, with a cell for each replica that stores it.
     fn draw_versions(&self, scene: &mut Scene) -> Key {
-        let (all, now) = (self.picture.judgement.operations(), self.picture.snapshot.at);
+        let (all, now) = (self.input.analysis.operations(), self.input.snapshot.at);
         let begun = all[..all.partition_point(|op| op.invoked <= now)].iter().rev();
         let writes = begun.filter_map(|it| match it.op {
             Op::Write(0, value) => Some((value, it.ended_by(now))),
@@ -259,7 +290,7 @@ impl Table<'_> {
             let long = format!("write {short}");
             let lines: [(&[&str], TextStyle); 2] =
                 [(&[&long, &short], SMALL.bold().middle()), (&[state], SMALL.muted().middle())];
-            self.draw_head(scene, column, lines);
+            self.draw_header(scene, column, lines);
         }
         let values: Vec<Value> = writes.iter().map(|(value, _)| *value).collect();
         (0..self.rows.len()).for_each(|row| self.draw_stored(scene, row, &values));
@@ -268,16 +299,16 @@ impl Table<'_> {
 
     /// Draws the values that a replica stores, in the columns of their writes.
     fn draw_stored(&self, scene: &mut Scene, row: usize, values: &[Value]) {
-        let (node, now) = (self.node(row), self.picture.snapshot.at);
-        let face = &node.face;
+        let (node, now) = (self.node(row), self.input.snapshot.at);
+        let server = &node.face;
         let is_stored =
-            |value: &Value| face.holds && *value == face.value || node.siblings.contains(value);
-        let is_stale = face.holds && self.picture.judgement.behind(face.value, now);
+            |value: &Value| server.holds && *value == server.value || node.siblings.contains(value);
+        let is_stale = server.holds && self.input.analysis.is_stale(server.value, now);
         let token = if is_stale { Token::Red } else { Token::Blue };
         for (column, value) in values.iter().enumerate().filter(|(_, value)| is_stored(value)) {
-            let (rect, words) = (self.cell(row, column), text::assignment(0, *value));
+            let (rect, text) = (self.cell(row, column), text::assignment(0, *value));
             draw_entry_box(scene, rect, token, true);
-            let note = if face.siblings > 1 {
+            let note = if server.siblings > 1 {
                 "concurrent"
             } else if is_stale {
                 "stale"
@@ -285,23 +316,25 @@ impl Table<'_> {
                 ""
             };
             let lines: [(&[&str], TextStyle); 2] =
-                [(&[&words], SMALL.bold().middle()), (&[note], SMALL.middle())];
-            Self::write(scene, rect, rect.center(), lines);
-            let hit = Hit::pointer_only(ClusterTarget::Value, format!("{words}: stored"), rect);
+                [(&[&text], SMALL.bold().middle()), (&[note], SMALL.middle())];
+            Self::draw_lines(scene, rect, rect.center(), lines);
+            let hit = Hit::pointer_only(ClusterTarget::Value, format!("{text}: stored"), rect);
             scene.add_hit(hit.symbol("version"));
         }
         if !values.iter().any(is_stored) {
-            let older = format!("older value: {}", text::assignment(0, face.value));
-            let text = if face.value == 0 { text::value_or(0, "no value") } else { older };
-            self.draw_absence(scene, row, &[&text]);
+            let older = format!("older value: {}", text::assignment(0, server.value));
+            let text = if server.value == 0 { text::value_or(0, "no value") } else { older };
+            self.draw_placeholder(scene, row, &[&text]);
         }
-        let at = Point::new(self.grid.right() + 12.0, self.row(row).center().y);
-        let texts = [&*format!("version {}", face.version), &face.version];
-        let texts = &texts[usize::from(!face.version.starts_with('\u{27e8}'))..];
-        if let Some(place) = first_fit(scene, self.area, at, texts, SMALL.muted()) {
-            let label = format!("{}: {}", face.version, face.about);
-            scene
-                .add_hit(Hit::pointer_only(ClusterTarget::Version, label, place).symbol("version"));
+        let at = Point::new(self.grid.right() + REMARK_GAP, self.row(row).center().y);
+        let texts = [&*format!("version {}", server.version), &server.version];
+        // Only a version in angle brackets needs the word "version" before it.
+        let texts = &texts[usize::from(!server.version.starts_with('\u{27e8}'))..];
+        if let Some(bounds) = first_fit(scene, self.area, at, texts, SMALL.muted()) {
+            let label = format!("{}: {}", server.version, server.version_help);
+            scene.add_hit(
+                Hit::pointer_only(ClusterTarget::Version, label, bounds).symbol("version"),
+            );
         }
     }
 }

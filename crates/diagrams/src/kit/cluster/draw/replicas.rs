@@ -4,7 +4,7 @@
 use super::entries::{describe_log, draw_entry_box, entry_labels};
 use super::large_cluster::LargeCluster;
 use super::zones::LOG_HEIGHT;
-use super::{ViewInput, countdown, server, state_sign, target};
+use super::{ViewInput, countdown, server, state_symbol, target};
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::kit::cluster::store::{EntryContent, Role};
 use crate::kit::cluster::text;
@@ -15,9 +15,9 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
 
-/// The widths of an entry and of the word before a log.
+/// The widths of an entry and of the caption "log" before the entries.
 const ENTRY_WIDTH: f32 = 50.0;
-const WORD_WIDTH: f32 = 24.0;
+const CAPTION_WIDTH: f32 = 24.0;
 
 /// The share of the longest election timeout below which a timer is about to expire.
 const EXPIRING: f32 = 0.25;
@@ -25,10 +25,30 @@ const EXPIRING: f32 = 0.25;
 /// The smallest radius of a replica that has tags and notes.
 const ANNOTATED_MIN: f32 = 13.0;
 
+/// The smallest radii at which a replica shows its value, and its tag shows its term.
+const VALUE_RADIUS_MIN: f32 = 19.0;
+const TERM_RADIUS_MIN: f32 = 22.0;
+
+/// The distances from a replica's rim to its timer, its selection ring and its note.
+const TIMER_GAP: f32 = 5.0;
+const SELECTION_GAP: f32 = 9.0;
+const NOTE_GAP: f32 = 10.0;
+
+const ENTRY_HEIGHT: f32 = 21.0;
+const NOTE_LINE_HEIGHT: f32 = 16.0;
+const TAG_HEIGHT: f32 = 17.0;
+const TAG_PADDING: f32 = 6.0;
+
+/// The smallest vertical distance between the centres of a replica and its tag.
+const TAG_OFFSET_MIN: f32 = 25.0;
+
+/// The number of steps at which a link is sampled to see if it crosses a note.
+const LINK_SAMPLES: u8 = 12;
+
 impl LargeCluster<'_> {
     /// Draws all replicas. Their annotations follow in order of importance, while there is room.
     pub fn draw_replicas(&self, scene: &mut Scene) {
-        let all = self.picture.snapshot.all_servers();
+        let all = self.input.snapshot.all_servers();
         all.iter().for_each(|id| self.draw_replica(scene, id));
         if self.layout.radius < ANNOTATED_MIN {
             return;
@@ -43,15 +63,17 @@ impl LargeCluster<'_> {
         }
         running().for_each(|id| self.draw_quorum(scene, id));
         let note = ["election timer", "is running out"];
-        let waits = |node: &ProcessView| {
-            node.face.role == Role::Follower && node.alarm.is_some_and(|left| left < 0.5)
+        let is_timing_out = |node: &ProcessView| {
+            node.face.role == Role::Follower
+                && node.election_timer.is_some_and(|remaining| remaining < 0.5)
         };
-        let mut followers = timers.iter().filter(|id| waits(self.node(**id)));
+        let mut followers = timers.iter().filter(|id| is_timing_out(self.node(**id)));
+        // Only the first follower that has room gets the note.
         followers.any(|id| self.draw_note(scene, *id, note, Token::Orange));
     }
 
     fn node(&self, id: NodeId) -> &ProcessView {
-        &self.picture.snapshot.nodes[id.index()]
+        &self.input.snapshot.nodes[id.index()]
     }
 
     fn group_area(&self, id: NodeId) -> Rect {
@@ -60,13 +82,14 @@ impl LargeCluster<'_> {
     }
 
     fn is_stale(&self, id: NodeId) -> bool {
-        let face = &self.node(id).face;
-        face.holds && self.picture.judgement.behind(face.value, self.picture.snapshot.at)
+        let server = &self.node(id).face;
+        server.holds && self.input.analysis.is_stale(server.value, self.input.snapshot.at)
     }
 
     /// Returns -1 if a replica's log belongs above it, and 1 if it belongs below.
     fn log_side(&self, id: NodeId) -> f32 {
-        if self.layout.has_logs && self.place(id).y < self.area.center().y - 12.0 {
+        let tolerance = 12.0;
+        if self.layout.has_logs && self.position(id).y < self.area.center().y - tolerance {
             -1.0
         } else {
             1.0
@@ -74,8 +97,8 @@ impl LargeCluster<'_> {
     }
 
     fn draw_replica(&self, scene: &mut Scene, id: NodeId) {
-        let ViewInput { names, picked, .. } = self.picture;
-        let (at, radius, node) = (self.place(id), self.layout.radius, self.node(id));
+        let ViewInput { names, selected, .. } = self.input;
+        let (at, radius, node) = (self.position(id), self.layout.radius, self.node(id));
         let crashed = node.up == ProcessStatus::Crashed;
         let outline = match node.face.role {
             _ if crashed => Style::stroke(Token::Gray, 1.5).dashed(),
@@ -84,16 +107,16 @@ impl LargeCluster<'_> {
             _ => Style::stroke(Token::Ink, 1.75),
         };
         scene.circle(at, radius, outline.filled(Token::Surface));
-        if picked.contains(id) {
-            scene.circle(at, radius + 9.0, Style::stroke(Token::Cyan, 2.0).dashed());
+        if selected.contains(id) {
+            scene.circle(at, radius + SELECTION_GAP, Style::stroke(Token::Cyan, 2.0).dashed());
         }
         let rect = Rect::around(at, radius, radius);
-        let size = (radius * 0.48).clamp(13.0, 16.0);
-        let style = TextStyle::new(size).middle();
-        let has_value = node.face.holds && radius >= 19.0;
-        let step = if has_value { size * 0.56 } else { 0.0 };
+        let font_size = (radius * 0.48).clamp(13.0, 16.0);
+        let style = TextStyle::new(font_size).middle();
+        let has_value = node.face.holds && radius >= VALUE_RADIUS_MIN;
+        let shift = if has_value { font_size * 0.56 } else { 0.0 };
         let bold = style.bold().token(if crashed { Token::Gray } else { Token::Ink });
-        first_fit(scene, rect, at.offset(0.0, -step), &[&names.name(id)], bold);
+        first_fit(scene, rect, at.offset(0.0, -shift), &[&names.name(id)], bold);
         if has_value {
             let style = if self.is_stale(id) { style.token(Token::Red) } else { style };
             let value = node.face.value;
@@ -104,25 +127,29 @@ impl LargeCluster<'_> {
             ];
             let texts =
                 if value == 0 { [texts[2].as_str(), "", ""] } else { texts.map(String::as_str) };
-            first_fit(scene, rect.inset(radius * 0.1, 0.0), at.offset(0.0, step), &texts, style);
+            first_fit(scene, rect.inset(radius * 0.1, 0.0), at.offset(0.0, shift), &texts, style);
         }
-        let hit = Hit::new(target(*names, id), server::label(self.picture, id), rect);
-        scene.add_hit(hit.symbol(state_sign(node)));
+        let hit = Hit::new(target(*names, id), server::label(self.input, id), rect);
+        scene.add_hit(hit.symbol(state_symbol(node)));
     }
 
     /// Draws a replica's election timer if it is about to expire, or if no leader can reset it.
     /// Returns true if it was drawn.
     fn draw_timer(&self, scene: &mut Scene, id: NodeId) -> bool {
-        let snapshot = self.picture.snapshot;
-        let resets = |other: NodeId| {
+        let snapshot = self.input.snapshot;
+        let can_reset = |other: NodeId| {
             let node = self.node(other);
             (node.up, node.face.role) == (ProcessStatus::Running, Role::Leader)
                 && !snapshot.cuts.is_blocked(other, id)
         };
-        let matters = |left: &f32| *left < EXPIRING || !snapshot.all_servers().iter().any(resets);
-        let Some(left) = self.node(id).alarm.filter(matters) else { return false };
-        let (at, reach) = (self.place(id), self.layout.radius + 5.0);
-        countdown(scene, at, reach, left);
+        let is_relevant = |remaining: &f32| {
+            *remaining < EXPIRING || !snapshot.all_servers().iter().any(can_reset)
+        };
+        let Some(remaining) = self.node(id).election_timer.filter(is_relevant) else {
+            return false;
+        };
+        let (at, reach) = (self.position(id), self.layout.radius + TIMER_GAP);
+        countdown(scene, at, reach, remaining);
         let label = "Election timer: the replica starts an election unless a leader resets it.";
         let top = Rect::around(at.offset(0.0, -reach), 4.0, 3.0);
         scene.add_hit(Hit::pointer_only(ClusterTarget::Timer, label, top).symbol("timer"));
@@ -132,33 +159,33 @@ impl LargeCluster<'_> {
     /// Tags a replica that is down, has a special role, or stores a stale value.
     fn draw_role(&self, scene: &mut Scene, id: NodeId) {
         let (node, side) = (self.node(id), -self.log_side(id));
-        let face = &node.face;
-        let (word, token) = match (node.up, face.role) {
+        let server = &node.face;
+        let (word, token) = match (node.up, server.role) {
             (ProcessStatus::Crashed, _) => ("crashed", Token::Muted),
             (ProcessStatus::Paused, _) => ("paused", Token::Muted),
-            _ if !face.apart.is_empty() => (face.apart, Token::Ink),
+            _ if !server.apart.is_empty() => (server.apart, Token::Ink),
             (_, Role::Leader) if node.log.is_none() => ("holder", Token::Ink),
             (_, Role::Leader) => ("leader", Token::Ink),
             (_, Role::Candidate) => ("candidate", Token::Ink),
             _ if self.is_stale(id) => ("stale", Token::Red),
-            _ if !face.holds && !face.version.is_empty() => (&*face.version, Token::Ink),
+            _ if !server.holds && !server.version.is_empty() => (&*server.version, Token::Ink),
             _ => return,
         };
         let term = node.log.as_ref().map(|log| format!("{} {}", log.term_name, log.term));
         let long = matches!(word, "holder" | "leader" | "candidate")
-            .then(|| format!("{word}, {}", term.as_ref().unwrap_or(&face.version)));
-        let long = long.filter(|_| self.layout.radius >= 22.0);
+            .then(|| format!("{word}, {}", term.as_ref().unwrap_or(&server.version)));
+        let long = long.filter(|_| self.layout.radius >= TERM_RADIUS_MIN);
         let mut texts = long.as_deref().into_iter().chain([word]);
         let Some(rect) = texts.find_map(|text| self.draw_tag(scene, (id, side), text, token))
         else {
             return;
         };
         // The tag belongs to the replica, so that a highlight includes it.
-        let (label, sign) = match word {
+        let (label, symbol) = match word {
             "stale" => ("A newer value has been acknowledged to a client.".to_owned(), "behind"),
-            _ => (server::label(self.picture, id), state_sign(node)),
+            _ => (server::label(self.input, id), state_symbol(node)),
         };
-        scene.add_hit(Hit::pointer_only(target(self.picture.names, id), label, rect).symbol(sign));
+        scene.add_hit(Hit::pointer_only(target(self.input.names, id), label, rect).symbol(symbol));
     }
 
     /// Draws the latest entries of a replica's log, except the empty ones. Returns false if there
@@ -166,12 +193,12 @@ impl LargeCluster<'_> {
     fn draw_log(&self, scene: &mut Scene, id: NodeId) -> bool {
         let Some(log) = &self.node(id).log else { return false };
         let reach = self.layout.radius + LOG_HEIGHT - 11.0;
-        let at = self.place(id).offset(0.0, self.log_side(id) * reach);
+        let at = self.position(id).offset(0.0, self.log_side(id) * reach);
         let bounds = self.group_area(id).inset(3.0, 0.0);
         let row = |slots: usize| {
-            let half = f32::midpoint(WORD_WIDTH, ENTRY_WIDTH * slots as f32);
-            let x = at.x.min(bounds.right() - half).max(bounds.x + half);
-            (slots, Rect::around(Point::new(x, at.y), half, 10.5))
+            let half_width = f32::midpoint(CAPTION_WIDTH, ENTRY_WIDTH * slots as f32);
+            let x = at.x.min(bounds.right() - half_width).max(bounds.x + half_width);
+            (slots, Rect::around(Point::new(x, at.y), half_width, ENTRY_HEIGHT / 2.0))
         };
         let mut rows = [3, 2, 1].into_iter().map(row).filter(|(_, row)| row.w <= bounds.w);
         let Some((slots, row)) = rows.find(|(_, row)| self.has_room(scene, *row, Some(id))) else {
@@ -184,27 +211,28 @@ impl LargeCluster<'_> {
             return true;
         }
         // One entry is centred on the replica, and further entries extend the log to the right.
-        let width = WORD_WIDTH + ENTRY_WIDTH * count as f32;
-        let x = (at.x - ENTRY_WIDTH / 2.0 - WORD_WIDTH).min(row.right() - width).max(row.x);
+        let width = CAPTION_WIDTH + ENTRY_WIDTH * count as f32;
+        let x = (at.x - ENTRY_WIDTH / 2.0 - CAPTION_WIDTH).min(row.right() - width).max(row.x);
         scene.text_middle(Point::new(x, at.y), "log", SMALL.muted());
         for (slot, entry) in writes.skip(skipped).enumerate() {
-            let x = x + WORD_WIDTH + ENTRY_WIDTH * slot as f32;
+            let x = x + CAPTION_WIDTH + ENTRY_WIDTH * slot as f32;
             let rect = Rect { x, w: ENTRY_WIDTH - 2.0, ..row };
             draw_entry_box(scene, rect, Token::Blue, entry.index <= log.commit);
-            let [long, short] = entry_labels(self.picture.names, entry.content);
+            let [long, short] = entry_labels(self.input.names, entry.content);
             first_fit(scene, rect, rect.center(), &[&long, &short], SMALL.middle());
         }
-        let place = Rect { x, w: width, ..row };
-        scene
-            .add_hit(Hit::pointer_only(ClusterTarget::Log, describe_log(log), place).symbol("log"));
+        let hit_area = Rect { x, w: width, ..row };
+        scene.add_hit(
+            Hit::pointer_only(ClusterTarget::Log, describe_log(log), hit_area).symbol("log"),
+        );
         true
     }
 
     /// Tags a replica with the log entries that it cannot commit, because its side of a partition
     /// has no majority.
     fn draw_uncommitted(&self, scene: &mut Scene, id: NodeId) {
-        let (node, voters) = (self.node(id), self.picture.snapshot.voters());
-        let mut sides = self.picture.zones.iter().map(|zone| zone.side);
+        let (node, voters) = (self.node(id), self.input.snapshot.voters());
+        let mut sides = self.input.sides.iter().map(|zone| zone.side);
         if let Some(log) = &node.log
             && log.last > log.commit
             && sides.any(|side| {
@@ -213,8 +241,8 @@ impl LargeCluster<'_> {
         {
             let text = format!("{} uncommitted", log.last - log.commit);
             if let Some(rect) = self.draw_tag(scene, (id, self.log_side(id)), &text, Token::Red) {
-                let hit = Hit::pointer_only(target(self.picture.names, id), text, rect);
-                scene.add_hit(hit.symbol(state_sign(node)));
+                let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
+                scene.add_hit(hit.symbol(state_symbol(node)));
             }
         }
     }
@@ -239,34 +267,40 @@ impl LargeCluster<'_> {
     /// Returns false if there is no room.
     fn draw_note(&self, scene: &mut Scene, id: NodeId, lines: [&str; 2], token: Token) -> bool {
         let style = SMALL.token(token).middle();
-        let half = lines.map(|line| metrics::text_width(line, style.bold().font) / 2.0);
-        let (at, half) = (self.place(id), half[0].max(half[1]));
-        let (across, down) =
-            (self.layout.radius + 10.0 + half, self.layout.radius + LOG_HEIGHT + 18.0);
+        let [first, second] = lines.map(|line| metrics::text_width(line, style.bold().font) / 2.0);
+        let (at, half_width) = (self.position(id), first.max(second));
+        // The note goes left or right of the replica, at three heights, or else beyond its log.
+        let across = self.layout.radius + NOTE_GAP + half_width;
+        let down = self.layout.radius + LOG_HEIGHT + (NOTE_LINE_HEIGHT + 2.0);
         let outward = if at.y < self.area.center().y { -1.0 } else { 1.0 };
         let offsets = [1.0, 0.0, -1.0].into_iter().flat_map(|rise| {
             [across, -across].map(|x| (x, rise * outward * self.layout.radius * 0.7))
         });
         let offsets = offsets.chain([(0.0, down), (0.0, -down)]);
-        let places = offsets.map(|(x, y)| Rect::around(at.offset(x, y), half, 16.0));
-        let Some((zone, members)) = self.layout.zones.iter().find(|it| it.1.contains(id)) else {
+        let candidates =
+            offsets.map(|(x, y)| Rect::around(at.offset(x, y), half_width, NOTE_LINE_HEIGHT));
+        let mut zones = self.layout.zones.iter();
+        let Some((zone, members)) = zones.find(|(_, members)| members.contains(id)) else {
             return false;
         };
-        let snapshot = self.picture.snapshot;
+        let snapshot = self.input.snapshot;
         let clients = (snapshot.servers..snapshot.nodes.len()).map(|client| NodeId(client as u8));
         let linked = members.iter().chain(clients.filter(|client| self.node(*client).home == id));
-        let ends: Vec<Point> = linked.filter(|it| *it != id).map(|it| self.place(it)).collect();
+        let ends: Vec<Point> =
+            linked.filter(|other| *other != id).map(|other| self.position(other)).collect();
         let crossings = |rect: &Rect| {
             let crosses = |end: &&Point| {
-                (1..12_u8).any(|step| rect.contains(at.lerp(**end, f32::from(step) / 12.0)))
+                let sample = |step| at.lerp(**end, f32::from(step) / f32::from(LINK_SAMPLES));
+                (1..LINK_SAMPLES).any(|step| rect.contains(sample(step)))
             };
             ends.iter().filter(crosses).count()
         };
-        let free = places.filter(|rect| zone.covers(*rect) && self.has_room(scene, *rect, None));
+        let free =
+            candidates.filter(|rect| zone.covers(*rect) && self.has_room(scene, *rect, None));
         let Some(rect) = free.min_by_key(crossings) else { return false };
-        scene.text_middle(rect.center().offset(0.0, -8.0), lines[0], style);
-        let stressed = if token == Token::Orange { style } else { style.bold() };
-        scene.text_middle(rect.center().offset(0.0, 8.0), lines[1], stressed);
+        scene.text_middle(rect.center().offset(0.0, -NOTE_LINE_HEIGHT / 2.0), lines[0], style);
+        let emphasis = if token == Token::Orange { style } else { style.bold() };
+        scene.text_middle(rect.center().offset(0.0, NOTE_LINE_HEIGHT / 2.0), lines[1], emphasis);
         true
     }
 
@@ -279,13 +313,15 @@ impl LargeCluster<'_> {
         word: &str,
         token: Token,
     ) -> Option<Rect> {
-        let (half, reach) = (metrics::text_width(word, SMALL.font) / 2.0 + 6.0, self.layout.radius);
-        let (down, across) = (side * (reach + 4.0).max(25.0), reach + half - 2.0);
+        let half_width = metrics::text_width(word, SMALL.font) / 2.0 + TAG_PADDING;
+        let (at, radius) = (self.position(id), self.layout.radius);
+        let (down, across) = (side * (radius + 4.0).max(TAG_OFFSET_MIN), radius + half_width - 2.0);
         let offsets = [(0.0, down), (across, 0.0), (-across, 0.0), (0.0, -down)];
-        let places = offsets.map(|(x, y)| Rect::around(self.place(id).offset(x, y), half, 8.5));
+        let candidates =
+            offsets.map(|(x, y)| Rect::around(at.offset(x, y), half_width, TAG_HEIGHT / 2.0));
         let bounds = self.group_area(id).inset(-4.0, -4.0);
         let fits = |rect: &Rect| bounds.covers(*rect) && self.has_room(scene, *rect, Some(id));
-        let rect = places.into_iter().find(fits)?;
+        let rect = candidates.into_iter().find(fits)?;
         let style = Style::stroke(token, 1.0).filled(Token::Surface);
         labelled_box(scene, rect, style, &[(&[word], SMALL.token(token))]);
         Some(rect)

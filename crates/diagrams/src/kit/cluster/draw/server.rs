@@ -1,6 +1,6 @@
 //! The symbol of a replica, which is used on the ring and on the world map.
 
-use super::{ViewInput, state_sign, target};
+use super::{ViewInput, state_symbol, target};
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::kit::cluster::store::Role;
 use crate::kit::cluster::text;
@@ -8,33 +8,42 @@ use crate::kit::parts::label::first_fit;
 use machine::NodeId;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
+/// The distances from a replica's rim to the rings that mark its role and its selection.
+const ROLE_GAP: f32 = 4.0;
+const SELECTION_GAP: f32 = 8.0;
+
+/// The smallest radius at which a replica shows its name.
+const NAME_RADIUS_MIN: f32 = 9.0;
+
+/// Half the size of the smallest hit area.
+const HIT_REACH_MIN: f32 = 9.0;
+
 /// Draws a replica with its name and role at the given position.
 pub fn draw_server(
-    picture: &ViewInput<'_>,
+    input: &ViewInput<'_>,
     scene: &mut Scene,
     (at, radius): (Point, f32),
     id: NodeId,
 ) {
-    let node = &picture.snapshot.nodes[id.index()];
-    let ink =
-        Style::stroke(Token::Ink, if radius > 12.0 { 1.75 } else { 1.25 }).filled(Token::Surface);
+    let node = &input.snapshot.nodes[id.index()];
+    let stroke_width = if radius > 12.0 { 1.75 } else { 1.25 };
     let body = if node.up == ProcessStatus::Crashed {
         Style::stroke(Token::Gray, 1.5).dashed().filled(Token::Surface)
     } else {
-        ink
+        Style::stroke(Token::Ink, stroke_width).filled(Token::Surface)
     };
     scene.circle(at, radius, body);
     match node.face.role {
-        Role::Leader => scene.circle(at, radius + 4.0, Style::stroke(Token::Ink, 1.75)),
+        Role::Leader => scene.circle(at, radius + ROLE_GAP, Style::stroke(Token::Ink, 1.75)),
         Role::Candidate => {
-            scene.circle(at, radius + 4.0, Style::stroke(Token::Ink, 1.5).dashed());
+            scene.circle(at, radius + ROLE_GAP, Style::stroke(Token::Ink, 1.5).dashed());
         }
         Role::Peer | Role::Follower => {}
     }
-    if picture.picked.contains(id) {
-        scene.circle(at, radius + 8.0, Style::stroke(Token::Cyan, 2.0).dashed());
+    if input.selected.contains(id) {
+        scene.circle(at, radius + SELECTION_GAP, Style::stroke(Token::Cyan, 2.0).dashed());
     }
-    let name = picture.names.name(id);
+    let name = input.names.name(id);
     match node.up {
         ProcessStatus::Crashed => {
             scene.mark(at, Shape::Cross, radius * 0.62, Style::stroke(Token::Gray, 2.0));
@@ -47,33 +56,33 @@ pub fn draw_server(
         ),
         ProcessStatus::Running => {}
     }
-    if radius >= 9.0 {
-        let size = (radius * 0.7).clamp(13.0, 16.0);
+    if radius >= NAME_RADIUS_MIN {
+        let font_size = (radius * 0.7).clamp(13.0, 16.0);
         let dy = if node.up == ProcessStatus::Paused { radius * 0.25 } else { 0.0 };
-        let lettering = TextStyle::new(size).bold().middle();
-        let lettering = if node.up == ProcessStatus::Crashed {
-            lettering.token(Token::Gray)
+        let text_style = TextStyle::new(font_size).bold().middle();
+        let text_style = if node.up == ProcessStatus::Crashed {
+            text_style.token(Token::Gray)
         } else {
-            lettering
+            text_style
         };
-        first_fit(scene, scene.bounds(), at.offset(0.0, dy), &[&name], lettering);
+        first_fit(scene, scene.bounds(), at.offset(0.0, dy), &[&name], text_style);
     }
-    let place = Rect::around(at, radius.max(9.0), radius.max(9.0));
-    let hit = Hit::new(target(picture.names, id), label(picture, id), place);
-    scene.add_hit(hit.symbol(state_sign(node)));
+    let bounds = Rect::around(at, radius.max(HIT_REACH_MIN), radius.max(HIT_REACH_MIN));
+    let hit = Hit::new(target(input.names, id), label(input, id), bounds);
+    scene.add_hit(hit.symbol(state_symbol(node)));
 }
 
 /// Returns the accessible name of a replica.
-pub fn label(picture: &ViewInput<'_>, id: NodeId) -> String {
-    let (name, node) = (picture.names.name(id), &picture.snapshot.nodes[id.index()]);
+pub fn label(input: &ViewInput<'_>, id: NodeId) -> String {
+    let (name, node) = (input.names.name(id), &input.snapshot.nodes[id.index()]);
     match node.face.apart {
-        "" => format!("Replica {name}, {}", state_words(node)),
-        what => format!("{name}, the {what}"),
+        "" => format!("Replica {name}, {}", describe_state(node)),
+        special_role => format!("{name}, the {special_role}"),
     }
 }
 
 /// Describes a replica's status, role and value.
-fn state_words(node: &ProcessView) -> String {
+fn describe_state(node: &ProcessView) -> String {
     match (node.up, node.face.role) {
         (ProcessStatus::Crashed, _) => "crashed".to_owned(),
         (ProcessStatus::Paused, _) => "paused".to_owned(),

@@ -18,6 +18,28 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 const NOTE_HEIGHT: f32 = 20.0;
 const AXIS_HEIGHT: f32 = 22.0;
 
+/// The width of the clients' names, left of the lanes.
+const NAMES_WIDTH: f32 = 58.0;
+
+/// The width that the default window allows for one operation with its label.
+const OPERATION_WIDTH: f32 = 150.0;
+
+/// The height of a bar as a share of its lane, and the limits of a bar's size.
+const BAR_HEIGHT_SHARE: f32 = 0.76;
+const BAR_HEIGHT_MAX: f32 = 28.0;
+const BAR_WIDTH_MIN: f32 = 4.0;
+
+/// The distances from a label outside its bar to that bar, and to the neighbouring bar.
+const LABEL_GAP: f32 = 5.0;
+const NEIGHBOUR_GAP: f32 = 8.0;
+
+/// The bar height and the strip width below which labels use the smaller font.
+const LOW_BAR_HEIGHT: f32 = 26.0;
+const NARROW_STRIP_WIDTH: f32 = 500.0;
+
+/// The smallest height of a lane in which the annotation fits above its arrow.
+const ANNOTATED_LANE_MIN: f32 = 36.0;
+
 /// The largest number of operations that are drawn.
 const BARS_MAX: usize = 300;
 
@@ -26,12 +48,12 @@ const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// Returns the height that the strip needs for `clients` clients in a picture `total` pixels high.
 pub fn height(clients: usize, total: f32) -> f32 {
-    let lane = (total * 0.088).clamp(26.0, 42.0);
-    (NOTE_HEIGHT + AXIS_HEIGHT + lane * clients as f32).min(total * 0.45)
+    let (lane_height, height_max) = ((total * 0.088).clamp(26.0, 42.0), total * 0.45);
+    (NOTE_HEIGHT + AXIS_HEIGHT + lane_height * clients as f32).min(height_max)
 }
 
 struct Strip<'a> {
-    picture: &'a ViewInput<'a>,
+    input: &'a ViewInput<'a>,
     area: Rect,
     lanes: Lanes,
     /// The two operations of the violation whose order is annotated, by index.
@@ -39,17 +61,17 @@ struct Strip<'a> {
 }
 
 /// Draws the strip into `area`.
-pub fn draw(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
-    draw_strip(picture, area, scene);
+pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
+    draw_strip(input, area, scene);
 }
 
 /// Draws the strip as a view of its own, which also marks the linearization points.
-pub fn draw_alone(picture: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
-    draw_strip(picture, area, scene).draw_points(scene);
+pub fn draw_alone(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
+    draw_strip(input, area, scene).draw_points(scene);
 }
 
 /// Returns the legend symbol of an operation's bar.
-pub fn bar_sign(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static str {
+pub fn bar_symbol(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static str {
     match (op, outcome) {
         _ if witness => "witness",
         (_, None) => "open",
@@ -60,16 +82,18 @@ pub fn bar_sign(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static str
     }
 }
 
-fn draw_strip<'a>(picture: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> Strip<'a> {
-    let snapshot = picture.snapshot;
+fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> Strip<'a> {
+    let snapshot = input.snapshot;
     let count = snapshot.nodes.len() - snapshot.servers;
-    let below = area.split_top(NOTE_HEIGHT).1;
-    let rect = below.split_top((below.h - AXIS_HEIGHT).max(0.0)).0.split_left(58.0).1;
-    let (from, to) = window(picture, (rect.w / 150.0).max(2.0) as usize * count.min(3));
+    let (_, below_note) = area.split_top(NOTE_HEIGHT);
+    let (above_axis, _) = below_note.split_top((below_note.h - AXIS_HEIGHT).max(0.0));
+    let (_, rect) = above_axis.split_left(NAMES_WIDTH);
+    let operations_per_lane = (rect.w / OPERATION_WIDTH).max(2.0) as usize;
+    let (from, to) = window(input, operations_per_lane * count.min(3));
     let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
-    let violation = picture.judgement.violation_at(snapshot.at);
-    let pair = violation.and_then(|it| it.ordered_pair(picture.judgement.operations()));
-    let strip = Strip { picture, area, lanes, pair };
+    let violation = input.analysis.violation_at(snapshot.at);
+    let pair = violation.and_then(|violation| violation.ordered_pair(input.analysis.operations()));
+    let strip = Strip { input, area, lanes, pair };
     strip.draw_lanes(scene);
     let band = strip.draw_partitions(scene);
     if (from..=to).contains(&snapshot.at) {
@@ -86,29 +110,35 @@ fn draw_strip<'a>(picture: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> 
 
 /// Returns the visible period, whose length is the same throughout the run.
 ///
-/// If the run has at most `room` operations, the period holds them all and never moves. Otherwise
-/// it holds about `room` operations and follows the playhead, but stops before it would lose the
-/// violation. A span that the reader has chosen takes precedence.
-fn window(picture: &ViewInput<'_>, room: usize) -> (Time, Time) {
-    if picture.zoomed {
-        return picture.span();
+/// If the run has at most `capacity` operations, the period holds them all and never moves.
+/// Otherwise it holds about `capacity` operations and follows the playhead, but stops before it
+/// would lose the violation. A span that the reader has chosen takes precedence.
+fn window(input: &ViewInput<'_>, capacity: usize) -> (Time, Time) {
+    if input.zoomed {
+        return input.span();
     }
-    let (all, now) = (picture.judgement.operations(), picture.snapshot.at);
-    let (Some(first), Some(last)) = (all.first(), all.last()) else { return picture.span() };
-    let latest = all.iter().rev().take(room.max(1));
+    let (operations, now) = (input.analysis.operations(), input.snapshot.at);
+    let (Some(first), Some(last)) = (operations.first(), operations.last()) else {
+        return input.span();
+    };
+    let latest = operations.iter().rev().take(capacity.max(1));
     let end = latest.filter_map(|op| op.ended).fold(last.invoked, Time::max);
     let whole = end.saturating_sub(first.invoked);
-    let (mut from, mut span) = (first.invoked, whole.max(picture.window / 2));
-    if all.len() > room {
-        let violation = picture
-            .judgement
-            .violation_at(Time::MAX)
-            .and_then(|it| Some((all.get(*it.ops.iter().min()? as usize)?.invoked, it.turned_at)));
+    let (mut from, mut span) = (first.invoked, whole.max(input.window / 2));
+    if operations.len() > capacity {
+        let violation = input.analysis.violation_at(Time::MAX).and_then(|violation| {
+            Some((
+                operations.get(*violation.ops.iter().min()? as usize)?.invoked,
+                violation.turned_at,
+            ))
+        });
         let needed = violation.map_or(Time::ZERO, |(start, end)| end.saturating_sub(start));
-        span = (whole * room as u64 / all.len() as u64).max(needed).max(picture.window / 2);
+        span =
+            (whole * capacity as u64 / operations.len() as u64).max(needed).max(input.window / 2);
         from = now.saturating_sub(span).max(from);
         from = violation.map_or(from, |(start, _)| from.min(start));
     }
+    // Leave a margin at both ends.
     let from = from.saturating_sub(span / 25);
     (from, from + span + span / 8)
 }
@@ -119,40 +149,42 @@ impl Strip<'_> {
     }
 
     fn lane(&self, op: &ClientOperation) -> usize {
-        op.id.client.index() - self.picture.snapshot.servers
+        op.id.client.index() - self.input.snapshot.servers
     }
 
     fn bar(&self, op: &ClientOperation) -> Rect {
-        let now = self.picture.snapshot.at;
+        let now = self.input.snapshot.at;
         let (left, right) = (self.x(op.invoked), self.x(op.ended.map_or(now, |at| at.min(now))));
-        let height = (self.lanes.height() * 0.76).min(28.0);
-        Rect::new(left, self.lanes.y(self.lane(op)) - height / 2.0, (right - left).max(4.0), height)
+        let height = (self.lanes.height() * BAR_HEIGHT_SHARE).min(BAR_HEIGHT_MAX);
+        let width = (right - left).max(BAR_WIDTH_MIN);
+        Rect::new(left, self.lanes.y(self.lane(op)) - height / 2.0, width, height)
     }
 
     fn draw_lanes(&self, scene: &mut Scene) {
-        let (rect, servers) = (self.lanes.rect, self.picture.snapshot.servers);
+        let (rect, servers) = (self.lanes.rect, self.input.snapshot.servers);
         for lane in 0..self.lanes.count {
             let y = self.lanes.y(lane);
-            let name = text::client(self.picture.names, NodeId((servers + lane) as u8));
+            let name = text::client(self.input.names, NodeId((servers + lane) as u8));
             first_fit(scene, self.area, Point::new(self.area.x, y), &[&name], SMALL.muted());
             let y = y + self.lanes.height() / 2.0;
             let style = if lane + 1 == self.lanes.count { HAIR } else { HAIR.alpha(45) };
             scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), style);
         }
-        let y = rect.bottom() + 13.0;
-        first_fit(scene, self.area, Point::new(self.area.x, y), &["Time"], SMALL.muted());
+        let label_y = rect.bottom() + 13.0;
+        first_fit(scene, self.area, Point::new(self.area.x, label_y), &["Time"], SMALL.muted());
         scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
-        for tick in self.lanes.ticks(48.0_f32.max(rect.w / 11.0)) {
+        let (tick_spacing, tick_length) = (48.0_f32.max(rect.w / 11.0), 4.0);
+        for tick in self.lanes.ticks(tick_spacing) {
             let at = Point::new(tick.x, rect.bottom());
-            scene.line(at, at.offset(0.0, 4.0), HAIR);
+            scene.line(at, at.offset(0.0, tick_length), HAIR);
             let style = SMALL.muted().middle();
-            first_fit(scene, self.area, Point::new(tick.x, y), &[&tick.label], style);
+            first_fit(scene, self.area, Point::new(tick.x, label_y), &[&tick.label], style);
         }
     }
 
     /// Shades the periods of partition, and returns the last shaded rectangle.
     fn draw_partitions(&self, scene: &mut Scene) -> Option<Rect> {
-        let (changes, now) = (&self.picture.record.wirings, self.picture.snapshot.at);
+        let (changes, now) = (&self.input.record.wirings, self.input.snapshot.at);
         let mut last = None;
         for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.cut) {
             let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
@@ -173,10 +205,10 @@ impl Strip<'_> {
     /// Draws an arrow from the operation that finished first to the one that contradicts it.
     fn draw_order(&self, scene: &mut Scene) {
         let Some((earlier, later)) = self.pair else { return };
-        let all = self.picture.judgement.operations();
-        let (first, second) = (&all[earlier], &all[later]);
-        let end = Time::us(self.lanes.to_us).min(self.picture.snapshot.at);
-        let mut after = all[earlier + 1..].iter().take_while(|op| op.invoked <= end);
+        let operations = self.input.analysis.operations();
+        let (first, second) = (&operations[earlier], &operations[later]);
+        let end = Time::us(self.lanes.to_us).min(self.input.snapshot.at);
+        let mut after = operations[earlier + 1..].iter().take_while(|op| op.invoked <= end);
         let lane_is_empty = after.all(|op| op.id.client != first.id.client);
         // The arrow may follow the lane if no bar and no label is in its way.
         let (bar, [_, label, _]) = (self.bar(first), text::operation_labels(first, end));
@@ -186,31 +218,35 @@ impl Strip<'_> {
         let gap = second.invoked.saturating_sub(first.ended.unwrap_or(second.invoked));
         let gap = number::duration(gap.as_us());
         let noun = |op: &ClientOperation| if let Op::Read(_) = op.op { "read" } else { "write" };
-        let (one, other) = (noun(first), noun(second));
-        let other = if one == other { format!("next {other}") } else { other.to_owned() };
-        let long = format!("the {one} finished {gap} before the {other} began");
-        let short = format!("finished before the {other} began");
-        let style = TextStyle::new(if self.area.w < 500.0 { 13.0 } else { 14.0 }).token(Token::Red);
+        let (first_noun, second_noun) = (noun(first), noun(second));
+        let second_noun = if first_noun == second_noun {
+            format!("next {second_noun}")
+        } else {
+            second_noun.to_owned()
+        };
+        let long = format!("the {first_noun} finished {gap} before the {second_noun} began");
+        let short = format!("finished before the {second_noun} began");
+        let style = if self.area.w < NARROW_STRIP_WIDTH { SMALL } else { LABEL }.token(Token::Red);
         let width = metrics::text_width(&long, style.font);
         let on_arrow = Point::new(bar.right() + 12.0, bend.y - 11.0);
         let x = (bar.right() + width).min(self.area.right() - 1.0);
         let above = Point::new(x, self.area.y + NOTE_HEIGHT / 2.0);
-        let has_room = direct && tip.y > bend.y && self.lanes.height() >= 36.0;
-        let place = has_room.then(|| first_fit(scene, self.area, on_arrow, &[&long], style));
-        let place = place.flatten();
-        if let Some(place) =
-            place.or_else(|| first_fit(scene, self.area, above, &[&long, &short], style.end()))
+        let has_room = direct && tip.y > bend.y && self.lanes.height() >= ANNOTATED_LANE_MIN;
+        let bounds = has_room.then(|| first_fit(scene, self.area, on_arrow, &[&long], style));
+        let bounds = bounds.flatten();
+        if let Some(bounds) =
+            bounds.or_else(|| first_fit(scene, self.area, above, &[&long, &short], style.end()))
         {
-            let hit = Hit::pointer_only(HistoryTarget::Explanation, long, place);
+            let hit = Hit::pointer_only(HistoryTarget::Explanation, long, bounds);
             scene.add_hit(hit.symbol("witness"));
         }
     }
 
     /// Marks the time at which each visible operation may have taken effect.
     fn draw_points(&self, scene: &mut Scene) {
-        let judgement = self.picture.judgement;
-        let end = Time::us(self.lanes.to_us).min(self.picture.snapshot.at);
-        let points = judgement.operations().iter().zip(judgement.points());
+        let analysis = self.input.analysis;
+        let end = Time::us(self.lanes.to_us).min(self.input.snapshot.at);
+        let points = analysis.operations().iter().zip(analysis.points());
         let visible = points.filter_map(|(op, at)| {
             Some((op, at.filter(|at| (Time::us(self.lanes.from_us)..=end).contains(at))?))
         });
@@ -218,18 +254,20 @@ impl Strip<'_> {
             let (x, bar) = (self.x(at), self.bar(op));
             draw_linearization_point(scene, x, bar);
             let label = "The operation may have taken effect at this time.";
-            let place = Rect::new(x - 3.0, bar.bottom(), 6.0, 7.0);
-            let hit = Hit::pointer_only(HistoryTarget::LinearizationPoint, label, place);
+            let bounds = Rect::new(x - 3.0, bar.bottom(), 6.0, 7.0);
+            let hit = Hit::pointer_only(HistoryTarget::LinearizationPoint, label, bounds);
             scene.add_hit(hit.symbol("point"));
         }
     }
 
     fn draw_bars(&self, scene: &mut Scene) {
-        let (all, now) = (self.picture.judgement.operations(), self.picture.snapshot.at);
+        let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
         let (from, to) = (Time::us(self.lanes.from_us), Time::us(self.lanes.to_us).min(now));
-        let begun = all[..all.partition_point(|op| op.invoked <= to)].iter().enumerate();
+        let begun =
+            operations[..operations.partition_point(|op| op.invoked <= to)].iter().enumerate();
         let visible = begun.filter(|(_, op)| op.ended.is_none_or(|ended| ended > from));
-        let witness = self.picture.judgement.violation_at(now).map_or(&[][..], |it| &it.ops);
+        let witness =
+            self.input.analysis.violation_at(now).map_or(&[][..], |violation| &violation.ops);
         let mut free_from = vec![self.lanes.rect.x; self.lanes.count];
         for (count, (index, op)) in visible.enumerate() {
             let in_witness = witness.contains(&(index as u32));
@@ -241,34 +279,35 @@ impl Strip<'_> {
                 || outcome.is_some() && op.stale.is_some()
                 || self.pair.map_or(in_witness, |(_, later)| later == index);
             let token = if failed { Token::Red } else { Token::Ink };
-            let stressed = failed || self.pair.is_some_and(|(earlier, _)| earlier == index);
-            let outline = Style::stroke(token, if stressed { 2.0 } else { 1.0 });
+            let is_emphasized = failed || self.pair.is_some_and(|(earlier, _)| earlier == index);
+            let outline = Style::stroke(token, if is_emphasized { 2.0 } else { 1.0 });
             let outline = if outcome.is_none() { outline.dashed() } else { outline };
             scene.rect(rect, 5.0_f32.min(rect.w / 2.0), outline.filled(Token::Surface));
             let labels = text::operation_labels(op, now);
             let texts = labels.each_ref().map(String::as_str);
-            let style = if rect.h < 26.0 { SMALL } else { LABEL }.token(token);
+            let style = if rect.h < LOW_BAR_HEIGHT { SMALL } else { LABEL }.token(token);
             let style = if failed { style.bold() } else { style };
             // A label that is too wide for its bar goes before the bar, or else after it.
-            let left = std::mem::replace(&mut free_from[self.lane(op)], rect.right() + 8.0);
-            let next = all[index + 1..].iter().find(|next| next.id.client == op.id.client);
+            let left =
+                std::mem::replace(&mut free_from[self.lane(op)], rect.right() + NEIGHBOUR_GAP);
+            let next = operations[index + 1..].iter().find(|next| next.id.client == op.id.client);
             let right = self.x(next.map_or(to, |next| next.invoked.min(to)));
             let middle = rect.center();
             let before = Rect { x: left, w: rect.x - left, ..rect };
-            let after = Rect { x: rect.right(), w: right - rect.right() - 8.0, ..rect };
+            let after = Rect { x: rect.right(), w: right - rect.right() - NEIGHBOUR_GAP, ..rect };
             let inside = rect.inset(3.0, 0.0);
-            let places = [
+            let candidates = [
                 (inside, middle, &texts[..2], style.middle()),
-                (before, Point::new(rect.x - 5.0, middle.y), &texts[..2], style.end()),
-                (after, Point::new(rect.right() + 5.0, middle.y), &texts[..2], style),
+                (before, Point::new(rect.x - LABEL_GAP, middle.y), &texts[..2], style.end()),
+                (after, Point::new(rect.right() + LABEL_GAP, middle.y), &texts[..2], style),
                 (inside, middle, &texts[2..], style.middle()),
             ];
-            let label = places
+            let label = candidates
                 .into_iter()
                 .find_map(|(bounds, at, texts, style)| first_fit(scene, bounds, at, texts, style));
-            let place = label.map_or(rect, |label| label.union(rect));
-            let hit = Hit::pointer_only(RunTarget::Operation(index), texts[0], place);
-            scene.add_hit(hit.symbol(bar_sign(op.op, outcome, in_witness)));
+            let bounds = label.map_or(rect, |label| label.union(rect));
+            let hit = Hit::pointer_only(RunTarget::Operation(index), texts[0], bounds);
+            scene.add_hit(hit.symbol(bar_symbol(op.op, outcome, in_witness)));
         }
     }
 }

@@ -1,8 +1,8 @@
 //! The layout of the cluster. Each group of replicas is a ring with its clients, and the
 //! neighbouring groups on one side of a partition form a zone.
 
-use super::ViewInput;
 use super::groups::groups;
+use super::{NARROW_WIDTH, ViewInput};
 use crate::kit::cluster::analysis::connectivity_at;
 use machine::{NodeId, NodeSet};
 use scene::{Point, Rect};
@@ -11,7 +11,8 @@ use std::f32::consts::{FRAC_PI_2, FRAC_PI_4, PI, TAU};
 /// The height of the row that holds a zone's title.
 pub const TITLE_HEIGHT: f32 = 28.0;
 
-/// The largest radius of a replica.
+/// The smallest and the largest radius of a replica.
+const RADIUS_MIN: u8 = 3;
 const RADIUS_MAX: u8 = 36;
 
 /// The largest radius of a replica that has its log beside it.
@@ -20,19 +21,41 @@ const RADIUS_WITH_LOG_MAX: u8 = 31;
 /// The height of the row beside a replica that holds its log.
 pub const LOG_HEIGHT: f32 = 30.0;
 
+/// The limits within which logs are drawn: the height of the area, the number of servers and the
+/// size of a group.
+const LOGS_HEIGHT_MIN: f32 = 250.0;
+const LOGS_SERVERS_MAX: usize = 7;
+const LOGS_GROUP_MAX: usize = 5;
+
+/// A group's width is proportional to its number of replicas plus this number.
+const GROUP_BASE_UNITS: f32 = 3.0;
+
+/// The largest size of the slot that holds a client's box.
+const SLOT_WIDTH_MAX: f32 = 132.0;
+const SLOT_HEIGHT_MAX: f32 = 52.0;
+
+/// The largest share of a group's length that its clients may take.
+const CLIENTS_SHARE_MAX: f32 = 0.45;
+
+/// The ratio of width to height above which a group's clients are beside its ring.
+const WIDE_ASPECT: f32 = 1.05;
+
+/// The smallest distance between the centres of neighbouring replicas, in radii.
+const SPACING_MIN: f32 = 2.4;
+
 /// The positions of the processes in the most recently drawn cluster view.
 #[derive(Clone, Debug, Default)]
 pub struct Layout {
-    pub(super) places: Vec<Point>,
+    pub(super) positions: Vec<Point>,
     pub(super) radius: f32,
     /// The row under the zones, which is free except for the label of a partition.
-    pub foot: Rect,
+    pub footer: Rect,
 }
 
 impl Layout {
     /// Returns the positions of the servers and the radius of a server's circle.
     pub fn ring(&self, servers: usize) -> (&[Point], f32) {
-        (&self.places[..servers.min(self.places.len())], self.radius)
+        (&self.positions[..servers.min(self.positions.len())], self.radius)
     }
 
     /// Returns the servers inside a closed curve, by the even-odd rule.
@@ -44,7 +67,7 @@ impl Layout {
             let edges = curve.iter().zip(curve.iter().cycle().skip(1));
             edges.filter(|(a, b)| crosses(at, **a, **b)).count() % 2 == 1
         };
-        let servers = self.places.iter().take(servers).enumerate();
+        let servers = self.positions.iter().take(servers).enumerate();
         servers.filter(|(_, at)| within(**at)).map(|(node, _)| NodeId(node as u8)).collect()
     }
 }
@@ -56,7 +79,7 @@ pub struct ZoneLayout {
     /// The groups from left to right. Unlike the zones, they do not change with the connectivity.
     pub groups: Vec<(Rect, NodeSet)>,
     /// The centre of each process.
-    pub places: Vec<Point>,
+    pub positions: Vec<Point>,
     /// The box of each client.
     pub clients: Vec<Rect>,
     /// The radius of a replica.
@@ -79,24 +102,25 @@ struct Ring {
 
 impl ZoneLayout {
     /// Lays out the cluster in `area`.
-    pub fn new(picture: &ViewInput<'_>, area: Rect) -> Self {
-        let snapshot = picture.snapshot;
-        let groups = groups(&picture.record.wirings, snapshot.at);
+    pub fn new(input: &ViewInput<'_>, area: Rect) -> Self {
+        let snapshot = input.snapshot;
+        let groups = groups(&input.record.wirings, snapshot.at);
         let count = groups.len() as f32;
         let gap = (area.w * 0.06).min(30.0).min(area.w / (3.0 * count));
-        let unit = (area.w - gap * (count - 1.0)) / (snapshot.servers as f32 + 3.0 * count);
+        let units = snapshot.servers as f32 + GROUP_BASE_UNITS * count;
+        let unit = (area.w - gap * (count - 1.0)) / units;
         let has_logs = snapshot.has_logs
-            && area.h >= 250.0
-            && area.w >= 560.0
-            && snapshot.servers <= 7
-            && groups.iter().all(|group| group.len() <= 5);
-        let connectivity = connectivity_at(picture.record, snapshot.at);
+            && area.h >= LOGS_HEIGHT_MIN
+            && area.w >= NARROW_WIDTH
+            && snapshot.servers <= LOGS_SERVERS_MAX
+            && groups.iter().all(|group| group.len() <= LOGS_GROUP_MAX);
+        let connectivity = connectivity_at(input.record, snapshot.at);
         let (mut zones, mut rings, mut x) = (Vec::<(Rect, NodeSet)>::new(), Vec::new(), area.x);
         let mut columns = Vec::new();
         for group in groups {
-            let rect = Rect { x, w: unit * (group.len() as f32 + 3.0), ..area };
+            let rect = Rect { x, w: unit * (group.len() as f32 + GROUP_BASE_UNITS), ..area };
             let margin = if has_logs { LOG_HEIGHT - 4.0 } else { 0.0 };
-            rings.push(Ring::new(picture, (rect, margin), group, zones.is_empty()));
+            rings.push(Ring::new(input, (rect, margin), group, zones.is_empty()));
             match zones.last_mut() {
                 Some((zone, members)) if connectivity.joins(*members, group) => {
                     (*zone, *members) = (zone.union(rect), members.union(group));
@@ -108,42 +132,46 @@ impl ZoneLayout {
         }
         let fits = |radius: &f32| rings.iter().all(|ring| ring.has_room(*radius));
         let largest = if has_logs { RADIUS_WITH_LOG_MAX } else { RADIUS_MAX };
-        let radius = (3..=largest).rev().map(f32::from).find(fits).unwrap_or(3.0);
-        let places = vec![area.center(); snapshot.nodes.len()];
+        let mut radii = (RADIUS_MIN..=largest).rev().map(f32::from);
+        let radius = radii.find(fits).unwrap_or(f32::from(RADIUS_MIN));
+        let positions = vec![area.center(); snapshot.nodes.len()];
         let clients = vec![area; snapshot.nodes.len() - snapshot.servers];
-        let mut layout = Self { zones, groups: columns, places, clients, radius, has_logs };
+        let mut layout = Self { zones, groups: columns, positions, clients, radius, has_logs };
         for ring in &rings {
-            for (node, at) in ring.places(radius) {
-                layout.places[node.index()] = at;
+            for (node, at) in ring.positions(radius) {
+                layout.positions[node.index()] = at;
             }
             for (strip, clients) in &ring.margins {
-                layout.place_clients(picture, *strip, clients, ring.wide);
+                layout.place_clients(input, *strip, clients, ring.wide);
             }
         }
         layout
     }
 
     /// Places clients along a strip, each as near to its home replica as the others allow.
-    fn place_clients(&mut self, picture: &ViewInput<'_>, strip: Rect, all: &[usize], wide: bool) {
-        let snapshot = picture.snapshot;
+    fn place_clients(&mut self, input: &ViewInput<'_>, strip: Rect, clients: &[usize], wide: bool) {
+        let snapshot = input.snapshot;
         let home = |client: &usize| {
-            let at = self.places[snapshot.nodes[*client].home.index()];
+            let at = self.positions[snapshot.nodes[*client].home.index()];
             ((if wide { at.y } else { at.x }) as i32, *client)
         };
-        let mut homes: Vec<(i32, usize)> = all.iter().map(home).collect();
+        let mut homes: Vec<(i32, usize)> = clients.iter().map(home).collect();
         machine::sort(&mut homes);
-        let (mut start, end, most) =
-            if wide { (strip.y, strip.bottom(), 52.0) } else { (strip.x, strip.right(), 132.0) };
-        let slot = ((end - start) / all.len().max(1) as f32).min(most);
+        let (mut start, end, slot_max) = if wide {
+            (strip.y, strip.bottom(), SLOT_HEIGHT_MAX)
+        } else {
+            (strip.x, strip.right(), SLOT_WIDTH_MAX)
+        };
+        let slot = ((end - start) / clients.len().max(1) as f32).min(slot_max);
         for (index, (home, client)) in homes.into_iter().enumerate() {
-            let latest = end - slot * (all.len() - index) as f32;
-            start = (home as f32 - slot / 2.0).max(start).min(latest);
+            let start_max = end - slot * (clients.len() - index) as f32;
+            start = (home as f32 - slot / 2.0).max(start).min(start_max);
             let rect = if wide {
                 Rect { y: start, h: slot, ..strip }.inset(0.0, slot * 0.06)
             } else {
                 Rect { x: start, w: slot, ..strip }.inset(2.0, 0.0)
             };
-            self.places[client] = rect.center();
+            self.positions[client] = rect.center();
             self.clients[client - snapshot.servers] = rect;
             start += slot;
         }
@@ -156,20 +184,24 @@ impl Ring {
     /// The ring is turned so that the first client's home replica faces that
     /// client, which is at the bottom of a narrow zone and at the outer edge of a wide one.
     fn new(
-        picture: &ViewInput<'_>,
+        input: &ViewInput<'_>,
         (zone, margin): (Rect, f32),
         side: NodeSet,
         leftmost: bool,
     ) -> Self {
-        let nodes = &picture.snapshot.nodes;
-        let clients = (picture.snapshot.servers..nodes.len())
+        let nodes = &input.snapshot.nodes;
+        let clients = (input.snapshot.servers..nodes.len())
             .filter(|client| side.contains(nodes[*client].home));
-        let inner = zone.split_top(TITLE_HEIGHT).1.inset((zone.w * 0.04).min(22.0), 7.0);
-        let wide = zone.w > 1.05 * zone.h;
+        let (padding_x, padding_y) = ((zone.w * 0.04).min(22.0), 7.0);
+        let inner = zone.split_top(TITLE_HEIGHT).1.inset(padding_x, padding_y);
+        let wide = zone.w > WIDE_ASPECT * zone.h;
         let first_home = clients.clone().next().map(|client| nodes[client].home);
         let first = side.iter().position(|node| Some(node) == first_home).unwrap_or(0);
+        let stacked_pair_height = if wide { 70.0 } else { 150.0 };
+        // The angle of the first home replica, clockwise from the right. Four replicas form an
+        // upright square, and two are side by side only if there is no room to stack them.
         let facing = match (wide, side.len()) {
-            (_, 2) if inner.h < if wide { 70.0 } else { 150.0 } => PI * f32::from(leftmost),
+            (_, 2) if inner.h < stacked_pair_height => PI * f32::from(leftmost),
             (false, 4) => FRAC_PI_2 + FRAC_PI_4,
             (true, 4) => PI * f32::from(leftmost) + FRAC_PI_4,
             (false, _) | (true, 2) => FRAC_PI_2,
@@ -181,22 +213,26 @@ impl Ring {
             (node, Point::new(cos, sin))
         };
         let members: Vec<(NodeId, Point)> = side.iter().enumerate().map(member).collect();
-        let mut groups = [Vec::new(), Vec::new()];
+        // Each client joins the strip nearer to its home. Ties go to the outer or the lower strip.
+        let mut strip_clients = [Vec::new(), Vec::new()];
         for client in clients {
             let home = members.iter().find(|(node, _)| *node == nodes[client].home);
-            let out = home.map_or(Point::new(0.0, 0.0), |(_, out)| *out);
+            let direction = home.map_or(Point::new(0.0, 0.0), |(_, direction)| *direction);
             let bias = if leftmost { 0.01 } else { -0.01 };
-            groups[usize::from(if wide { out.x > bias } else { out.y > -0.01 })].push(client);
+            strip_clients[usize::from(if wide { direction.x > bias } else { direction.y > -0.01 })]
+                .push(client);
         }
+        // The length that the ring and the strips share, a strip's size, and its gap to the ring.
         let (length, size, gap) = if wide {
             (inner.w, (inner.w * 0.36).clamp(76.0, 118.0), (inner.w * 0.08).min(60.0))
         } else {
             (inner.h, 38.0_f32, (inner.h * 0.07).min(20.0))
         };
-        let used = groups.iter().filter(|group| !group.is_empty()).count() as f32;
-        let size = size.min(length * 0.45 / used.max(1.0));
-        let [before, after] =
-            groups.each_ref().map(|group| if group.is_empty() { 0.0 } else { size + gap });
+        let used = strip_clients.iter().filter(|clients| !clients.is_empty()).count() as f32;
+        let size = size.min(length * CLIENTS_SHARE_MAX / used.max(1.0));
+        let [before, after] = strip_clients
+            .each_ref()
+            .map(|clients| if clients.is_empty() { 0.0 } else { size + gap });
         // A ring that is much wider than high is hard to read, so the spare width stays outside.
         let aspect = if side.len() > 3 { 1.9 } else { 1.3 };
         let spare = if wide { (length - before - after - inner.h * aspect).max(0.0) } else { 0.0 };
@@ -208,29 +244,31 @@ impl Ring {
                 Rect { y: inner.y + start, h: size, ..inner }
             }
         };
-        let ([first, second], length) = (groups, length - spare);
+        let ([first, second], length) = (strip_clients, length - spare);
         let margins = [(part(0.0, size), first), (part(length - size, size), second)];
         let area = part(before, length - before - after).inset(0.0, margin);
         Self { area, members, margins, wide }
     }
 
     /// Returns the centres of the replicas, stretched to fill the ring's area.
-    fn places(&self, radius: f32) -> Vec<(NodeId, Point)> {
+    fn positions(&self, radius: f32) -> Vec<(NodeId, Point)> {
         let area = self.area.inset(radius + 2.0, radius + 4.0);
+        // The dots have a small size, so that the hull's width and height are never zero.
         let dots = self.members.iter().map(|(_, at)| Rect::around(*at, 0.01, 0.01));
         let hull = dots.reduce(Rect::union).unwrap_or(area);
-        let place = |(node, at): &(NodeId, Point)| {
+        let stretch = |(node, at): &(NodeId, Point)| {
             let (x, y) = ((at.x - hull.x) / hull.w, (at.y - hull.y) / hull.h);
             (*node, Point::new(area.x + x * area.w, area.y + y * area.h))
         };
-        self.members.iter().map(place).collect()
+        self.members.iter().map(stretch).collect()
     }
 
     /// Returns true if replicas of this radius fit into the area with a gap between neighbours.
     fn has_room(&self, radius: f32) -> bool {
-        let places = self.places(radius);
-        let mut pairs = places.iter().zip(places.iter().cycle().skip(1));
+        let positions = self.positions(radius);
+        let mut pairs = positions.iter().zip(positions.iter().cycle().skip(1));
         2.0 * radius <= self.area.w.min(self.area.h)
-            && pairs.all(|(a, b)| a.0 == b.0 || a.1.distance(b.1) >= 2.4 * radius)
+            && pairs
+                .all(|((a, at), (b, next))| a == b || at.distance(*next) >= SPACING_MIN * radius)
     }
 }

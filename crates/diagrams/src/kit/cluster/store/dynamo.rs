@@ -16,13 +16,14 @@ use protocols::store::dynamo::{
 /// write replaced on the server that created it.
 #[derive(Clone, Default)]
 pub struct Lineage {
-    born: Vec<WriteOrigin>,
+    /// The latest writes, oldest first.
+    origins: Vec<WriteOrigin>,
     /// The sorted values of those writes. With `dots`, they identify a new write without a linear
     /// search.
     values: Vec<Value>,
     dots: VersionVector,
     /// The dots that identify two writes, because a server lost its disk and restarted its counter.
-    twins: Vec<(Key, Dot)>,
+    reused_dots: Vec<(Key, Dot)>,
     /// The value that each server last held for each key.
     last: Vec<(NodeId, Key, Value)>,
     /// True if the server that is being observed creates [ordered](WriteOrigin::is_ordered) writes.
@@ -40,14 +41,16 @@ struct WriteOrigin {
     is_ordered: bool,
 }
 
-/// Writes remembered; what is older is not called lost.
-const BORN_MAX: usize = 1024;
+/// The number of writes that are remembered. An older write is never reported as lost.
+const ORIGINS_MAX: usize = 1024;
 
 impl Lineage {
-    /// Looks at what a server has met after a step: a value seen for the first time was made there.
-    fn look(&mut self, at: NodeId, key: Key, versions: &Versions) {
+    /// Records a server's versions of a key after a step. A value that appears for the first time
+    /// was created on that server.
+    fn observe(&mut self, node: NodeId, key: Key, versions: &Versions) {
         let (value, _) = versions.read();
-        let entry = self.last.iter().position(|(node, of, _)| (*node, *of) == (at, key));
+        let entry =
+            self.last.iter().position(|&(server, held_key, _)| (server, held_key) == (node, key));
         let replaced = entry.map_or(0, |index| self.last[index].2);
         if replaced == value {
             return;
@@ -58,67 +61,69 @@ impl Lineage {
         }
         match entry {
             Some(index) => self.last[index].2 = value,
-            None => self.last.push((at, key, value)),
+            None => self.last.push((node, key, value)),
         }
     }
 
     fn add(&mut self, new: WriteOrigin) {
-        let Err(place) = self.values.binary_search(&new.value) else { return };
-        self.values.insert(place, new.value);
-        if self.born.len() >= BORN_MAX
-            && let Ok(oldest) = self.values.binary_search(&self.born.remove(0).value)
+        let Err(index) = self.values.binary_search(&new.value) else { return };
+        self.values.insert(index, new.value);
+        if self.origins.len() >= ORIGINS_MAX
+            && let Ok(oldest) = self.values.binary_search(&self.origins.remove(0).value)
         {
             self.values.remove(oldest);
         }
-        let name = (new.key, new.dot);
-        if self.dots.covers(new.dot) && self.born.iter().any(|born| (born.key, born.dot) == name) {
-            self.twins.push(name);
+        let version = (new.key, new.dot);
+        if self.dots.covers(new.dot)
+            && self.origins.iter().any(|origin| (origin.key, origin.dot) == version)
+        {
+            self.reused_dots.push(version);
         }
         self.dots.add(new.dot);
-        self.born.push(new);
+        self.origins.push(new);
     }
 
-    fn born(&self, value: Value) -> Option<WriteOrigin> {
-        self.born.iter().rev().find(|born| born.value == value).copied()
+    fn origin(&self, value: Value) -> Option<WriteOrigin> {
+        self.origins.iter().rev().find(|origin| origin.value == value).copied()
     }
 
     /// Returns true if the disk still holds the write, or a later write that was made with
     /// knowledge of it.
-    pub fn held(&self, disk: &Disk, (_, key, value): Write) -> bool {
-        let Some(write) = self.born(value) else { return true };
+    pub fn is_on_disk(&self, disk: &Disk, (_, key, value): Write) -> bool {
+        let Some(write) = self.origin(value) else { return true };
         let overwrites = |later: &WriteOrigin| {
             later.is_ordered && later.key == key && later.dot.stamp() > write.dot.stamp()
         };
-        disk.stored_versions(key).any(|versions| self.kept(versions, write))
-            || write.is_ordered && self.born.iter().rev().any(overwrites)
+        disk.stored_versions(key).any(|versions| self.is_in_versions(versions, write))
+            || write.is_ordered && self.origins.iter().rev().any(overwrites)
     }
 
-    /// Whether `versions` hold the write, or one that was made knowing it.
-    fn kept(&self, versions: &Versions, write: WriteOrigin) -> bool {
+    /// Returns true if `versions` hold the write, or a later write made with knowledge of it.
+    fn is_in_versions(&self, versions: &Versions, write: WriteOrigin) -> bool {
         let live = || versions.siblings().iter().map(|sibling| sibling.value);
         if live().any(|value| value == write.value) {
             return true;
         }
-        // Where a dot names two writes, a context proves nothing.
-        let is_twin = || self.twins.contains(&(write.key, write.dot));
-        versions.context().covers(write.dot) && !is_twin()
+        // If a dot identifies two writes, a context that covers the dot proves nothing.
+        let is_reused = || self.reused_dots.contains(&(write.key, write.dot));
+        versions.context().covers(write.dot) && !is_reused()
             || versions.context().dots().is_empty()
                 && live().any(|value| self.descends(value, write.value))
     }
 
-    /// Whether `value` was written over `ancestor`, or over one that was, and so on.
+    /// Returns true if `value` replaced `ancestor`, directly or through a chain of writes.
     fn descends(&self, mut value: Value, ancestor: Value) -> bool {
-        let Some(oldest) = self.born.iter().rposition(|born| born.value == ancestor) else {
+        let Some(oldest) = self.origins.iter().rposition(|origin| origin.value == ancestor) else {
             return true;
         };
-        // Whatever is written over was born before.
-        let mut later = &self.born[oldest + 1..];
-        while let Some(at) = later.iter().rposition(|born| born.value == value) {
-            value = later[at].replaced;
+        // A replaced value is older than its replacement, so the search only moves backwards.
+        let mut later = &self.origins[oldest + 1..];
+        while let Some(index) = later.iter().rposition(|origin| origin.value == value) {
+            value = later[index].replaced;
             if value == ancestor {
                 return true;
             }
-            later = &later[..at];
+            later = &later[..index];
         }
         false
     }
@@ -137,10 +142,10 @@ impl ObservableStore for Dynamo {
         Lineage::default()
     }
 
-    fn holds_write(ghost: &Lineage, kept: ServerData<'_, Self>, write: Write) -> bool {
-        match kept {
-            ServerData::Up(state) => ghost.held(state.disk(), write),
-            ServerData::Down(disk) => ghost.held(disk, write),
+    fn holds_write(ghost: &Lineage, data: ServerData<'_, Self>, write: Write) -> bool {
+        match data {
+            ServerData::Up(state) => ghost.is_on_disk(state.disk(), write),
+            ServerData::Down(disk) => ghost.is_on_disk(disk, write),
         }
     }
 
@@ -160,26 +165,26 @@ impl ObservableStore for Dynamo {
             && !self.sloppy
             && self.r + self.w > self.n
             && (self.completion != Completion::Downgrading || state.suspected().is_empty());
-        // After a lost disk it no longer knows what it held.
-        ghost.last.retain(|(of, key, _)| *of != node || state.known_versions(*key).is_some());
+        // A server that has lost its disk no longer knows the values that it held.
+        ghost.last.retain(|(other, key, _)| *other != node || state.known_versions(*key).is_some());
         for (key, versions) in state.all_known_versions() {
-            let mut same =
+            let mut duplicates =
                 state.all_known_versions().filter(|(other, _)| *other == key).skip(1).peekable();
-            if same.peek().is_none() {
-                ghost.look(node, key, versions);
+            if duplicates.peek().is_none() {
+                ghost.observe(node, key, versions);
                 continue;
             }
             let mut joined = versions.clone();
-            same.for_each(|(_, more)| _ = joined.join(more, self.conflict));
-            ghost.look(node, key, &joined);
+            duplicates.for_each(|(_, more)| _ = joined.join(more, self.conflict));
+            ghost.observe(node, key, &joined);
         }
         Vec::new()
     }
 
     fn server_view(state: &State) -> ServerView {
         let hint = state.hints().iter().find(|hint| hint.key == 0);
-        let kept = state.versions(0).or(hint.map(|hint| &hint.versions));
-        let Some(versions) = kept else { return ServerView::default() };
+        let stored = state.versions(0).or(hint.map(|hint| &hint.versions));
+        let Some(versions) = stored else { return ServerView::default() };
         let (value, siblings) = versions.read();
         let mut version = match versions.siblings() {
             [last] if versions.context().dots().is_empty() => last.dot.to_string(),
@@ -188,20 +193,28 @@ impl ObservableStore for Dynamo {
         if !version.is_empty() {
             version = format!("\u{27e8}{version}\u{27e9}");
         }
-        let mut about = "the coordinator of this write, and its write counter or timestamp";
+        let mut version_help = "the coordinator of this write, and its write counter or timestamp";
         if let (None, Some(hint)) = (state.versions(0), hint) {
             version = format!("hint for {}", hint.owner);
-            about = "this value is kept until that replica can be reached";
+            version_help = "this value is kept until that replica can be reached";
         }
-        ServerView { role: Role::Peer, holds: true, value, siblings, version, about, apart: "" }
+        ServerView {
+            role: Role::Peer,
+            holds: true,
+            value,
+            siblings,
+            version,
+            version_help,
+            apart: "",
+        }
     }
 
     fn sibling_values(state: &State) -> Vec<Value> {
         state.versions(0).iter().flat_map(|it| it.siblings()).map(|it| it.value).collect()
     }
 
-    fn message_kind(peer: &PeerMessage) -> MessageKind {
-        match peer {
+    fn message_kind(message: &PeerMessage) -> MessageKind {
+        match message {
             PeerMessage::Get { .. } => MessageKind::Read,
             PeerMessage::Put { .. } => MessageKind::Write,
             PeerMessage::Got { .. } | PeerMessage::PutAck { .. } => MessageKind::Answer,
@@ -211,8 +224,8 @@ impl ObservableStore for Dynamo {
         }
     }
 
-    fn operation(peer: &PeerMessage) -> Option<OpId> {
-        match peer {
+    fn operation(message: &PeerMessage) -> Option<OpId> {
+        match message {
             PeerMessage::Put { op, .. }
             | PeerMessage::PutAck { op, .. }
             | PeerMessage::Get { op, .. }
@@ -221,9 +234,9 @@ impl ObservableStore for Dynamo {
         }
     }
 
-    fn message_label(peer: &PeerMessage) -> String {
+    fn message_label(message: &PeerMessage) -> String {
         let value = |key: &Key, versions: &Versions| text::assignment(*key, versions.read().0);
-        match peer {
+        match message {
             PeerMessage::Put { key, versions, owner: None, .. } => {
                 format!("store {}", value(key, versions))
             }
@@ -240,9 +253,9 @@ impl ObservableStore for Dynamo {
         }
     }
 
-    fn describe_message(peer: &PeerMessage) -> String {
+    fn describe_message(message: &PeerMessage) -> String {
         let value = |key: &Key, versions: &Versions| text::register(*key, versions.read().0);
-        match peer {
+        match message {
             PeerMessage::Put { key, versions, owner: None, .. } => {
                 format!("put {}", value(key, versions))
             }
@@ -284,8 +297,8 @@ impl ObservableStore for Dynamo {
             Note::HintRefused { owner, .. } => format!("has no room for a hint for {owner}"),
             Note::HandedOff { owner, key } => format!("hands off {} to {owner}", text::key(*key)),
             Note::AntiEntropySynced { partner, keys } => {
-                let s = if *keys == 1 { "" } else { "s" };
-                format!("synchronizes {keys} key{s} with {partner}, using Merkle trees")
+                let plural = if *keys == 1 { "" } else { "s" };
+                format!("synchronizes {keys} key{plural} with {partner}, using Merkle trees")
             }
             Note::CounterLost { key, .. } => {
                 format!("has lost its disk and reused version numbers of {}", text::key(*key))
@@ -303,10 +316,10 @@ impl ObservableStore for Dynamo {
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Goal {
         let mut goals: Vec<(Key, Versions)> = Vec::new();
-        for at in NodeSet::first(self.servers.into()).iter() {
-            let Some(state) = servers(at) else { continue };
+        for node in NodeSet::first(self.servers.into()).iter() {
+            let Some(state) = servers(node) else { continue };
             for (key, versions) in state.disk().all_stored_versions() {
-                match goals.iter_mut().find(|(of, _)| *of == key) {
+                match goals.iter_mut().find(|(other, _)| *other == key) {
                     Some((_, joined)) => _ = joined.join(versions, self.conflict),
                     None => goals.push((key, versions.clone())),
                 }
@@ -318,12 +331,12 @@ impl ObservableStore for Dynamo {
     fn has_converged(&self, goal: &Goal, servers: &Servers<'_, Self>) -> bool {
         let newest =
             |versions: &Versions| versions.siblings().iter().map(|last| last.dot.stamp()).max();
-        goal.0.iter().all(|(key, wanted)| {
+        goal.0.iter().all(|(key, target)| {
             self.owners(*key).filter_map(servers).all(|state| {
                 let Some(versions) = state.versions(*key) else { return false };
                 match self.conflict {
-                    ConflictResolution::Siblings => versions.context().descends(wanted.context()),
-                    ConflictResolution::LastWriterWins => newest(versions) >= newest(wanted),
+                    ConflictResolution::Siblings => versions.context().descends(target.context()),
+                    ConflictResolution::LastWriterWins => newest(versions) >= newest(target),
                 }
             })
         })

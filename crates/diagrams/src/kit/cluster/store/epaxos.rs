@@ -45,8 +45,8 @@ impl ObservableStore for EPaxos {
     }
 
     /// A server never discards a command, so it holds a write exactly if its log contains it.
-    fn holds_write((): &(), kept: ServerData<'_, Self>, (op, key, value): Write) -> bool {
-        let log = match kept {
+    fn holds_write((): &(), data: ServerData<'_, Self>, (op, key, value): Write) -> bool {
+        let log = match data {
             ServerData::Up(state) => state.log(),
             ServerData::Down(disk) => disk,
         };
@@ -59,13 +59,15 @@ impl ObservableStore for EPaxos {
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        let said = |words: &str| EventKind::Said(words.to_owned());
-        let routine = |words: &str| EventKind::Tended(words.to_owned());
+        let notable = |text: &str| EventKind::Said(text.to_owned());
+        let routine = |text: &str| EventKind::Tended(text.to_owned());
         Some(match note {
             Note::Committed { fast: true, .. } => routine("commits a command on the fast path"),
             Note::Committed { fast: false, .. } => routine("commits a command on the slow path"),
             Note::Recovers(_) => routine("starts to recover an unfinished command"),
-            Note::ProposesAnew(_) => said("proposes a command again, because recovery aborted it"),
+            Note::ProposesAnew(_) => {
+                notable("proposes a command again, because recovery aborted it")
+            }
         })
     }
 
@@ -75,8 +77,8 @@ impl ObservableStore for EPaxos {
         Some(figure::Fact::new("commit").with("path", if *fast { "fast" } else { "slow" }))
     }
 
-    fn message_kind(peer: &PeerMessage) -> MessageKind {
-        match peer {
+    fn message_kind(message: &PeerMessage) -> MessageKind {
+        match message {
             PeerMessage::PreAccept(..) | PeerMessage::Accept(..) | PeerMessage::Commit(..) => {
                 MessageKind::Append
             }
@@ -88,8 +90,8 @@ impl ObservableStore for EPaxos {
         }
     }
 
-    fn operation(peer: &PeerMessage) -> Option<OpId> {
-        match peer {
+    fn operation(message: &PeerMessage) -> Option<OpId> {
+        match message {
             PeerMessage::PreAccept(_, command, _) | PeerMessage::Validate(_, _, command, _) => {
                 Some(command.op)
             }
@@ -100,9 +102,9 @@ impl ObservableStore for EPaxos {
         }
     }
 
-    fn message_label(peer: &PeerMessage) -> String {
-        let key = peer.id().key;
-        match peer {
+    fn message_label(message: &PeerMessage) -> String {
+        let key = message.id().key;
+        match message {
             PeerMessage::PreAccept(_, Command { write: Some(value), .. }, _) => {
                 format!("propose {}", text::assignment(key, *value))
             }
@@ -119,8 +121,8 @@ impl ObservableStore for EPaxos {
         }
     }
 
-    fn describe_message(peer: &PeerMessage) -> String {
-        let name = match peer {
+    fn describe_message(message: &PeerMessage) -> String {
+        let name = match message {
             PeerMessage::PreAccept(..) => "PreAccept",
             PeerMessage::PreAcceptOk(..) => "PreAcceptOK",
             PeerMessage::Accept(..) => "Accept",
@@ -132,7 +134,7 @@ impl ObservableStore for EPaxos {
             PeerMessage::ValidateOk(..) => "ValidateOK",
             PeerMessage::Waiting(..) => "Waiting",
         };
-        let CommandId { key, number, server } = peer.id();
+        let CommandId { key, number, server } = message.id();
         format!("{name} for command {server}{number} on {}", text::key(key))
     }
 }

@@ -61,11 +61,13 @@ impl ObservableStore for IsrLog {
         let Some(leader) = self.leader(servers).and_then(servers) else { return false };
         let (log, goal) = (&leader.disk.log, leader.disk.high_watermark.min(*goal));
         let mut replicas = self.replicas().iter().filter_map(servers);
-        replicas.all(|it| log.has_prefix(it.disk.log.end()) && it.disk.high_watermark >= goal)
+        replicas.all(|replica| {
+            log.has_prefix(replica.disk.log.end()) && replica.disk.high_watermark >= goal
+        })
     }
 
-    fn holds_write(inherited: &InheritedLog, kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
-        let (ServerData::Up(State { disk, .. }) | ServerData::Down(disk)) = kept;
+    fn holds_write(inherited: &InheritedLog, data: ServerData<'_, Self>, (id, ..): Write) -> bool {
+        let (ServerData::Up(State { disk, .. }) | ServerData::Down(disk)) = data;
         disk.log.find(id).is_some_and(|entry| inherited.keeps(entry))
     }
 
@@ -79,7 +81,7 @@ impl ObservableStore for IsrLog {
         if state.is_controller {
             return ServerView {
                 version: "controller".to_owned(),
-                about: "it records the in-sync set and elects the leader",
+                version_help: "it records the in-sync set and elects the leader",
                 apart: "controller",
                 ..ServerView::default()
             };
@@ -91,7 +93,7 @@ impl ObservableStore for IsrLog {
             value: disk.log.value(0, disk.high_watermark),
             siblings: 1,
             version: format!("epoch {}, #{}", disk.metadata.epoch, disk.high_watermark),
-            about: "the leader epoch, and the number of committed entries (the high watermark)",
+            version_help: "the leader epoch, and the number of committed entries (the high watermark)",
             apart: "",
         }
     }
@@ -104,10 +106,10 @@ impl ObservableStore for IsrLog {
         let (disk, last) = (&state.disk, state.disk.log.end().offset);
         let skipped = last.saturating_sub(LogView::ENTRIES_MAX);
         let latest = disk.log.entries()[skipped as usize..].iter().zip(skipped + 1..);
-        let entries = latest.map(|(it, index)| LogEntry {
+        let entries = latest.map(|(entry, index)| LogEntry {
             index,
-            term: it.epoch,
-            content: EntryContent::Write(it.key, it.value),
+            term: entry.epoch,
+            content: EntryContent::Write(entry.key, entry.value),
         });
         (!state.is_controller).then(|| LogView {
             term_name: "epoch",
@@ -133,8 +135,8 @@ impl ObservableStore for IsrLog {
         crate::kit::facts::isr(note)
     }
 
-    fn message_kind(peer: &Message) -> MessageKind {
-        match peer {
+    fn message_kind(message: &Message) -> MessageKind {
+        match message {
             Message::Heartbeat(Heartbeat { proposal: Some(_), .. }) => MessageKind::Ask,
             Message::Entries { entries, .. } if !entries.is_empty() => MessageKind::Append,
             Message::Heartbeat(_) | Message::Metadata { .. } | Message::Entries { .. } => {
@@ -148,16 +150,16 @@ impl ObservableStore for IsrLog {
         }
     }
 
-    fn operation(peer: &Message) -> Option<OpId> {
-        match peer {
+    fn operation(message: &Message) -> Option<OpId> {
+        match message {
             Message::Forward(id, _) | Message::Relay(id, _) => Some(*id),
             Message::Entries { entries, .. } if entries.len() == 1 => Some(entries[0].id),
             _ => None,
         }
     }
 
-    fn message_label(peer: &Message) -> String {
-        match peer {
+    fn message_label(message: &Message) -> String {
+        match message {
             Message::Heartbeat(Heartbeat { proposal: Some(_), .. }) => {
                 "change the in-sync set".to_owned()
             }
@@ -175,11 +177,11 @@ impl ObservableStore for IsrLog {
         }
     }
 
-    fn describe_message(peer: &Message) -> String {
-        match peer {
+    fn describe_message(message: &Message) -> String {
+        match message {
             Message::Forward(_, op) => format!("{} for a client", text::op(*op)),
             Message::Relay(_, outcome) => text::outcome(*outcome),
-            _ => peer.to_string(),
+            _ => message.to_string(),
         }
     }
 }

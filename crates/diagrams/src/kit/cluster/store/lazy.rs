@@ -11,7 +11,7 @@ use protocols::store::lazy::invariants::{CAUSES_FIRST, Ghost, LATER_WINS, NEVER_
 use protocols::store::lazy::{LazyReplication, Note, PeerMessage, Stamp, State};
 use scene::number;
 
-static RULES: [InvariantInfo; 3] = [
+static INVARIANTS: [InvariantInfo; 3] = [
     InvariantInfo::of(&CAUSES_FIRST),
     InvariantInfo::of(&LATER_WINS),
     InvariantInfo::of(&NEVER_BACK),
@@ -23,7 +23,7 @@ impl ObservableStore for LazyReplication {
     type Goal = Vec<(Key, Stamp)>;
 
     fn invariants(&self) -> &'static [InvariantInfo] {
-        &RULES
+        &INVARIANTS
     }
 
     fn ghost(&self) -> Ghost {
@@ -37,21 +37,21 @@ impl ObservableStore for LazyReplication {
         node: NodeId,
     ) -> Vec<InvariantViolation> {
         let Some(state) = servers(node) else { return Vec::new() };
-        let fallen = ghost.observe(self, (node, state)).into_iter();
-        fallen.map(|(id, why)| InvariantViolation { id, why }).collect()
+        let violations = ghost.observe(self, (node, state)).into_iter();
+        violations.map(|(id, why)| InvariantViolation { id, why }).collect()
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Vec<(Key, Stamp)> {
-        let all = NodeSet::first(self.servers.into()).iter().filter_map(servers);
-        all.flat_map(State::entries).map(|entry| (entry.key, entry.stamp)).collect()
+        let running = NodeSet::first(self.servers.into()).iter().filter_map(servers);
+        running.flat_map(State::entries).map(|entry| (entry.key, entry.stamp)).collect()
     }
 
     fn has_converged(&self, goal: &Vec<(Key, Stamp)>, servers: &Servers<'_, Self>) -> bool {
         let has = |state: &State, (key, stamp): &(Key, Stamp)| {
             state.entry(*key).is_some_and(|entry| entry.stamp >= *stamp)
         };
-        let mut all = NodeSet::first(self.servers.into()).iter().filter_map(servers);
-        all.all(|state| goal.iter().all(|one| has(state, one)))
+        let mut running = NodeSet::first(self.servers.into()).iter().filter_map(servers);
+        running.all(|state| goal.iter().all(|version| has(state, version)))
     }
 
     /// Always returns true. A later timestamp replaces a write by design, and the invariants check
@@ -66,9 +66,17 @@ impl ObservableStore for LazyReplication {
         };
         let version =
             format!("{} s, {}", number::seconds(entry.stamp.time.as_us(), 2), entry.stamp.writer);
-        let about = "the timestamp of the write; the later write wins";
+        let version_help = "the timestamp of the write; the later write wins";
         let value = entry.value;
-        ServerView { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
+        ServerView {
+            role: Role::Peer,
+            holds: true,
+            value,
+            siblings: 1,
+            version,
+            version_help,
+            apart: "",
+        }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
@@ -80,21 +88,22 @@ impl ObservableStore for LazyReplication {
         Some(figure::Fact::new("delete").with("key", text::key(*note)))
     }
 
-    fn message_kind(peer: &PeerMessage) -> MessageKind {
-        if peer.compares { MessageKind::Gossip } else { MessageKind::Append }
+    fn message_kind(message: &PeerMessage) -> MessageKind {
+        if message.compares { MessageKind::Gossip } else { MessageKind::Append }
     }
 
-    fn message_label(peer: &PeerMessage) -> String {
-        match &peer.entries[..] {
-            _ if peer.compares => "compare values".to_owned(),
+    fn message_label(message: &PeerMessage) -> String {
+        match &message.entries[..] {
+            _ if message.compares => "compare values".to_owned(),
             [only] => format!("store {}", text::assignment(only.key, only.value)),
             entries => format!("store {} values", entries.len()),
         }
     }
 
-    fn describe_message(peer: &PeerMessage) -> String {
-        let one = |entry: &protocols::store::lazy::Entry| text::register(entry.key, entry.value);
-        let all = peer.entries.iter().map(one).collect::<Vec<_>>().join(", ");
-        if peer.compares { all + "; requests a comparison" } else { all }
+    fn describe_message(message: &PeerMessage) -> String {
+        let describe =
+            |entry: &protocols::store::lazy::Entry| text::register(entry.key, entry.value);
+        let values = message.entries.iter().map(describe).collect::<Vec<_>>().join(", ");
+        if message.compares { values + "; requests a comparison" } else { values }
     }
 }

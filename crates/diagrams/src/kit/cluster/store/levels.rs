@@ -12,10 +12,10 @@ use protocols::store::levels::{Levels, PeerMessage, State};
 use protocols::store::raft::LeaseNote;
 use protocols::store::raft::{self, Note, Raft};
 
-/// Raft's part of the servers.
+/// Narrows a [`Servers`] function to the Raft state of each server.
 macro_rules! raft {
     ($servers:expr) => {
-        &|at| $servers(at).map(State::raft)
+        &|node| $servers(node).map(State::raft)
     };
 }
 
@@ -48,8 +48,8 @@ impl ObservableStore for Levels {
         self.raft.has_converged(goal, raft!(servers))
     }
 
-    fn holds_write(ghost: &Self::Ghost, kept: ServerData<'_, Self>, write: Write) -> bool {
-        match kept {
+    fn holds_write(ghost: &Self::Ghost, data: ServerData<'_, Self>, write: Write) -> bool {
+        match data {
             ServerData::Up(state) => Raft::holds_write(ghost, ServerData::Up(state.raft()), write),
             ServerData::Down(disk) => {
                 Raft::holds_write(ghost, ServerData::Down(disk.raft()), write)
@@ -87,8 +87,11 @@ impl ObservableStore for Levels {
             LeaseNote::Renewed(term) => Event::Renewed(term),
             LeaseNote::Stops(term) => Event::Stops(term),
             LeaseNote::Read(term, id) => {
-                let of = Some((id.client, id.number));
-                Event::Acted(term, Action { kind: evidence::ActionKind::Read, of, shared: false })
+                let operation = Some((id.client, id.number));
+                Event::Acted(
+                    term,
+                    Action { kind: evidence::ActionKind::Read, of: operation, shared: false },
+                )
             }
         })
     }
@@ -102,24 +105,24 @@ impl ObservableStore for Levels {
         crate::kit::facts::raft(note)
     }
 
-    fn message_kind(peer: &PeerMessage) -> MessageKind {
-        match peer {
+    fn message_kind(message: &PeerMessage) -> MessageKind {
+        match message {
             PeerMessage::Raft(message) => Raft::message_kind(message),
             PeerMessage::Read(..) | PeerMessage::HowFar(_) => MessageKind::Read,
             PeerMessage::Outcome(..) | PeerMessage::SoFar(..) => MessageKind::Answer,
         }
     }
 
-    fn operation(peer: &PeerMessage) -> Option<OpId> {
-        match peer {
+    fn operation(message: &PeerMessage) -> Option<OpId> {
+        match message {
             PeerMessage::Raft(message) => Raft::operation(message),
             PeerMessage::Read(id, _) | PeerMessage::Outcome(id, ..) => Some(*id),
             PeerMessage::HowFar(_) | PeerMessage::SoFar(..) => None,
         }
     }
 
-    fn message_label(peer: &PeerMessage) -> String {
-        match peer {
+    fn message_label(message: &PeerMessage) -> String {
+        match message {
             PeerMessage::Raft(message) => Raft::message_label(message),
             PeerMessage::Read(_, key) => format!("read {}", text::key(*key)),
             PeerMessage::Outcome(_, outcome, _) => text::outcome_label(*outcome),
@@ -128,8 +131,8 @@ impl ObservableStore for Levels {
         }
     }
 
-    fn describe_message(peer: &PeerMessage) -> String {
-        match peer {
+    fn describe_message(message: &PeerMessage) -> String {
+        match message {
             PeerMessage::Raft(message) => Raft::describe_message(message),
             PeerMessage::Read(_, key) => format!("read {} for a client", text::key(*key)),
             PeerMessage::Outcome(_, Outcome::Written, _) => "written".to_owned(),

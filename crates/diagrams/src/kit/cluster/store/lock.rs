@@ -11,9 +11,9 @@ use machine::{NodeId, NodeSet};
 use protocols::store::client::{Op, OpId, Outcome};
 use protocols::store::lock::{Disk, HolderAction, Lock, Note, PeerMessage, State};
 
-/// An act, as its judge wants it.
-fn judged(act: HolderAction) -> (evidence::ActionKind, Option<OpId>) {
-    match act {
+/// Returns the evidence checker's kind for a holder's action, and the operation that it serves.
+fn classify_action(action: HolderAction) -> (evidence::ActionKind, Option<OpId>) {
+    match action {
         HolderAction::Load => (evidence::ActionKind::Load, None),
         HolderAction::Read(id) => (evidence::ActionKind::Read, Some(id)),
         HolderAction::Write(id) => (evidence::ActionKind::Write, Some(id)),
@@ -43,8 +43,8 @@ impl ObservableStore for Lock {
     }
 
     /// Returns true if the storage has executed the write, even if it was overwritten later.
-    fn holds_write((): &(), kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
-        match kept {
+    fn holds_write((): &(), data: ServerData<'_, Self>, (id, ..): Write) -> bool {
+        match data {
             ServerData::Up(State::Storage(storage)) | ServerData::Down(Disk::Storage(storage)) => {
                 storage.has_executed(id)
             }
@@ -60,8 +60,8 @@ impl ObservableStore for Lock {
         });
         holder.or_else(|| {
             let mut replicas = NodeSet::first(self.replicas.into()).iter();
-            replicas.find(|at| {
-                servers(*at).is_some_and(|state| Self::server_view(state).role == Role::Leader)
+            replicas.find(|node| {
+                servers(*node).is_some_and(|state| Self::server_view(state).role == Role::Leader)
             })
         })
     }
@@ -71,39 +71,38 @@ impl ObservableStore for Lock {
             State::Replica(replica) => {
                 let lease = replica.lease();
                 let role = if lease.is_some() { Role::Leader } else { Role::Follower };
-                let copy = replica.versioned_value(0);
+                let cached = replica.versioned_value(0);
                 let version =
                     lease.map_or_else(String::new, |lease| format!("token {}", lease.epoch));
-                let value = copy.unwrap_or_default().value;
-                let about = "the fencing token of its lease on the lock";
+                let value = cached.unwrap_or_default().value;
+                let version_help = "the fencing token of its lease on the lock";
                 ServerView {
                     role,
-                    holds: copy.is_some(),
+                    holds: cached.is_some(),
                     value,
                     siblings: 1,
                     version,
-                    about,
+                    version_help,
                     apart: "",
                 }
             }
             State::Service(_) => ServerView {
                 version: "lock".to_owned(),
-                about: "it grants the lock as a lease",
+                version_help: "it grants the lock as a lease",
                 apart: "lock service",
                 ..ServerView::default()
             },
             State::Storage(storage) => {
                 let (value, version) = (storage.versioned_value(0).value, "storage".to_owned());
-                let about = "it stores the data, and checks tokens only if fencing is on";
-                let apart = "storage";
+                let version_help = "it stores the data, and checks tokens only if fencing is on";
                 ServerView {
                     role: Role::Peer,
                     holds: true,
                     value,
                     siblings: 1,
                     version,
-                    about,
-                    apart,
+                    version_help,
+                    apart: "storage",
                 }
             }
         }
@@ -135,9 +134,9 @@ impl ObservableStore for Lock {
             Note::Relies(epoch) => Event::Relies(epoch),
             Note::Stops(epoch) => Event::Stops(epoch),
             Note::Acted { epoch, act, alone } => {
-                let (kind, of) = judged(act);
-                let of = of.map(|id| (id.client, id.number));
-                Event::Acted(epoch, evidence::Action { kind, of, shared: !alone })
+                let (kind, operation) = classify_action(act);
+                let operation = operation.map(|id| (id.client, id.number));
+                Event::Acted(epoch, evidence::Action { kind, of: operation, shared: !alone })
             }
             Note::Fenced(epoch, _) => Event::Refused(epoch),
         })
@@ -161,8 +160,8 @@ impl ObservableStore for Lock {
         crate::kit::facts::lock(note)
     }
 
-    fn message_kind(peer: &PeerMessage) -> MessageKind {
-        match peer {
+    fn message_kind(message: &PeerMessage) -> MessageKind {
+        match message {
             PeerMessage::Ask(_) => MessageKind::Heartbeat,
             PeerMessage::Grant(..) | PeerMessage::Deny(..) | PeerMessage::Return(_) => {
                 MessageKind::Vote
@@ -180,8 +179,8 @@ impl ObservableStore for Lock {
         }
     }
 
-    fn operation(peer: &PeerMessage) -> Option<OpId> {
-        match peer {
+    fn operation(message: &PeerMessage) -> Option<OpId> {
+        match message {
             PeerMessage::Act(_, id, _)
             | PeerMessage::Done(id, _)
             | PeerMessage::Fenced(id, _)
@@ -191,8 +190,8 @@ impl ObservableStore for Lock {
         }
     }
 
-    fn message_label(peer: &PeerMessage) -> String {
-        match peer {
+    fn message_label(message: &PeerMessage) -> String {
+        match message {
             PeerMessage::Ask(_) => "request the lock".to_owned(),
             PeerMessage::Grant(epoch, _) => format!("granted (token {epoch})"),
             PeerMessage::Deny(..) => "denied".to_owned(),
@@ -211,8 +210,8 @@ impl ObservableStore for Lock {
         }
     }
 
-    fn describe_message(peer: &PeerMessage) -> String {
-        match peer {
+    fn describe_message(message: &PeerMessage) -> String {
+        match message {
             PeerMessage::Ask(_) => "request the lock".to_owned(),
             PeerMessage::Grant(epoch, _) => format!("lock granted with token {epoch}"),
             PeerMessage::Deny(holder, _) => format!("denied: {holder} holds the lock"),

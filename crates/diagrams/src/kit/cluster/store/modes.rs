@@ -27,19 +27,19 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
-        self.store.check_invariants(ghost, &|at| servers(at).map(modes::State::store), node)
+        self.store.check_invariants(ghost, &|id| servers(id).map(modes::State::store), node)
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> S::Goal {
-        self.store.convergence_goal(&|at| servers(at).map(modes::State::store))
+        self.store.convergence_goal(&|node| servers(node).map(modes::State::store))
     }
 
     fn has_converged(&self, goal: &S::Goal, servers: &Servers<'_, Self>) -> bool {
-        self.store.has_converged(goal, &|at| servers(at).map(modes::State::store))
+        self.store.has_converged(goal, &|node| servers(node).map(modes::State::store))
     }
 
-    fn holds_write(ghost: &S::Ghost, kept: ServerData<'_, Self>, write: Write) -> bool {
-        match kept {
+    fn holds_write(ghost: &S::Ghost, data: ServerData<'_, Self>, write: Write) -> bool {
+        match data {
             ServerData::Up(state) => S::holds_write(ghost, ServerData::Up(state.store()), write),
             ServerData::Down(disk) => S::holds_write(ghost, ServerData::Down(disk.store()), write),
         }
@@ -50,7 +50,7 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
     }
 
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
-        self.store.leader(&|at| servers(at).map(modes::State::store))
+        self.store.leader(&|node| servers(node).map(modes::State::store))
     }
 
     fn discards_concurrent_writes(&self) -> bool {
@@ -58,7 +58,7 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
     }
 
     fn election_timer(&self) -> Option<(Self::Timer, Time)> {
-        self.store.election_timer().map(|(timer, most)| (modes::Timer::Store(timer), most))
+        self.store.election_timer().map(|(timer, longest)| (modes::Timer::Store(timer), longest))
     }
 
     fn has_logs(&self) -> bool {
@@ -85,8 +85,8 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
     }
 
     fn describe_state(state: &Self::State) -> String {
-        let (mode, heard) = (state.mode().name(), state.reachable());
-        let mode = format!("Its mode is {mode}: it hears from {heard}.");
+        let (mode, reachable) = (state.mode().name(), state.reachable());
+        let mode = format!("Its mode is {mode}: it hears from {reachable}.");
         [mode, S::describe_state(state.store())].join(" ")
     }
 
@@ -97,9 +97,11 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
     fn event_kind(note: &Self::Note) -> Option<EventKind> {
         match note {
             modes::Note::Store(note) => S::event_kind(note),
-            modes::Note::Entered(mode, heard) => Some(EventKind::Entered(*mode, *heard)),
-            modes::Note::Gated(fate) => Some(EventKind::Tended(fate.description().to_owned())),
-            modes::Note::Called(at, mode) => Some(EventKind::Called(*at, *mode)),
+            modes::Note::Entered(mode, reachable) => Some(EventKind::Entered(*mode, *reachable)),
+            modes::Note::Gated(outcome) => {
+                Some(EventKind::Tended(outcome.description().to_owned()))
+            }
+            modes::Note::Called(service, mode) => Some(EventKind::Called(*service, *mode)),
         }
     }
 
@@ -108,36 +110,36 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
         match note {
             modes::Note::Store(note) => S::fact(note),
             modes::Note::Entered(mode, _) => Some(crate::kit::facts::mode(*mode)),
-            modes::Note::Called(at, mode) => Some(crate::kit::facts::breaker(*at, *mode)),
+            modes::Note::Called(service, mode) => Some(crate::kit::facts::breaker(*service, *mode)),
             modes::Note::Gated(_) => None,
         }
     }
 
-    fn message_kind(peer: &Self::Peer) -> MessageKind {
-        match peer {
+    fn message_kind(message: &Self::Peer) -> MessageKind {
+        match message {
             modes::PeerMessage::Here => MessageKind::Heartbeat,
-            modes::PeerMessage::Store(peer) => S::message_kind(peer),
+            modes::PeerMessage::Store(message) => S::message_kind(message),
         }
     }
 
-    fn operation(peer: &Self::Peer) -> Option<OpId> {
-        match peer {
+    fn operation(message: &Self::Peer) -> Option<OpId> {
+        match message {
             modes::PeerMessage::Here => None,
-            modes::PeerMessage::Store(peer) => S::operation(peer),
+            modes::PeerMessage::Store(message) => S::operation(message),
         }
     }
 
-    fn message_label(peer: &Self::Peer) -> String {
-        match peer {
+    fn message_label(message: &Self::Peer) -> String {
+        match message {
             modes::PeerMessage::Here => "heartbeat".to_owned(),
-            modes::PeerMessage::Store(peer) => S::message_label(peer),
+            modes::PeerMessage::Store(message) => S::message_label(message),
         }
     }
 
-    fn describe_message(peer: &Self::Peer) -> String {
-        match peer {
+    fn describe_message(message: &Self::Peer) -> String {
+        match message {
             modes::PeerMessage::Here => "heartbeat".to_owned(),
-            modes::PeerMessage::Store(peer) => S::describe_message(peer),
+            modes::PeerMessage::Store(message) => S::describe_message(message),
         }
     }
 }

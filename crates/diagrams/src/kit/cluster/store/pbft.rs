@@ -10,7 +10,7 @@ use protocols::byzantine::{ByzantineProtocol, ByzantineSystem, MessageClaim};
 use protocols::consensus::{Bit, Consensus, Note};
 use protocols::store::consensus_server::ConsensusServer;
 
-static RULES: [InvariantInfo; 1] = [InvariantInfo {
+static INVARIANTS: [InvariantInfo; 1] = [InvariantInfo {
     id: "agreement",
     name: "Agreement",
     sentence: "No two honest replicas decide differently.",
@@ -22,7 +22,7 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
     type Goal = ();
 
     fn invariants(&self) -> &'static [InvariantInfo] {
-        &RULES
+        &INVARIANTS
     }
 
     fn ghost(&self) -> Self::Ghost {
@@ -42,7 +42,7 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
             return Vec::new();
         }
         vec![InvariantViolation {
-            id: RULES[0].id,
+            id: INVARIANTS[0].id,
             why: format!("{other} decided {decided}, {node} decided {value}"),
         }]
     }
@@ -61,7 +61,11 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
     fn server_view(state: &State) -> ServerView {
         let version = ["undecided", "decided 0", "decided 1"];
         let version = version[Pbft::decision(state).map_or(0, |value| usize::from(value) + 1)];
-        ServerView { version: version.to_owned(), about: "its decision", ..ServerView::default() }
+        ServerView {
+            version: version.to_owned(),
+            version_help: "its decision",
+            ..ServerView::default()
+        }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
@@ -77,24 +81,24 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
         crate::kit::facts::consensus(*note)
     }
 
-    fn message_kind(peer: &Message) -> MessageKind {
-        match Pbft::claim(peer) {
+    fn message_kind(message: &Message) -> MessageKind {
+        match Pbft::claim(message) {
             MessageClaim::Proposal(_) => MessageKind::Append,
             MessageClaim::Vote(_) => MessageKind::Vote,
             _ => MessageKind::Ask,
         }
     }
 
-    fn message_label(peer: &Message) -> String {
-        match peer {
+    fn message_label(message: &Message) -> String {
+        match message {
             Message::PrePrepare(value) => format!("propose {value}"),
             Message::ViewChange(view, _) => format!("change to view {view}"),
             Message::NewView(view, value, _) => format!("propose {value} (view {view})"),
-            Message::Prepare(..) | Message::Commit(..) | Message::Decided(_) => peer.to_string(),
+            Message::Prepare(..) | Message::Commit(..) | Message::Decided(_) => message.to_string(),
         }
     }
 
-    fn describe_message(peer: &Message) -> String {
-        peer.to_string()
+    fn describe_message(message: &Message) -> String {
+        message.to_string()
     }
 }

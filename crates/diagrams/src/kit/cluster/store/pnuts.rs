@@ -12,10 +12,10 @@ use protocols::store::pnuts::{Disk, Note, PeerMessage, Pnuts, State, Version};
 /// The version of each record that all replicas must reach.
 type Versions = Vec<(Key, Version)>;
 
-/// Records that are looked at.
+/// The number of keys that the convergence check covers.
 const KEYS: Key = 64;
 
-/// The version that a disk has of a record.
+/// Returns the version of a record on a disk, or 0 if the disk lacks the record.
 fn version(disk: &Disk, key: Key) -> Version {
     disk.record(key).map_or(0, |record| record.version)
 }
@@ -36,20 +36,20 @@ impl ObservableStore for Pnuts {
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Versions {
-        let all = || NodeSet::first(self.servers.into()).iter().filter_map(servers);
-        let newest = |key| all().map(|state| version(state.disk(), key)).max().unwrap_or(0);
+        let running = || NodeSet::first(self.servers.into()).iter().filter_map(servers);
+        let newest = |key| running().map(|state| version(state.disk(), key)).max().unwrap_or(0);
         (0..KEYS).map(|key| (key, newest(key))).filter(|(_, version)| *version > 0).collect()
     }
 
     fn has_converged(&self, goal: &Versions, servers: &Servers<'_, Self>) -> bool {
-        let mut all = NodeSet::first(self.servers.into()).iter().filter_map(servers);
-        all.all(|state| goal.iter().all(|(key, wanted)| version(state.disk(), *key) >= *wanted))
+        let mut running = NodeSet::first(self.servers.into()).iter().filter_map(servers);
+        running.all(|state| goal.iter().all(|(key, target)| version(state.disk(), *key) >= *target))
     }
 
     /// Returns true if the record includes the write. The record's master orders all writes, so
     /// every later version was written with knowledge of it.
-    fn holds_write((): &(), kept: ServerData<'_, Self>, (id, key, _): Write) -> bool {
-        let disk = match kept {
+    fn holds_write((): &(), data: ServerData<'_, Self>, (id, key, _): Write) -> bool {
+        let disk = match data {
             ServerData::Up(state) => state.disk(),
             ServerData::Down(disk) => disk,
         };
@@ -59,9 +59,17 @@ impl ObservableStore for Pnuts {
     fn server_view(state: &State) -> ServerView {
         let Some(record) = state.disk().record(0) else { return ServerView::default() };
         let version = format!("version {} of {}", record.version, record.master);
-        let (value, about) =
+        let (value, version_help) =
             (record.value, "the version number, which the record's master assigns");
-        ServerView { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
+        ServerView {
+            role: Role::Peer,
+            holds: true,
+            value,
+            siblings: 1,
+            version,
+            version_help,
+            apart: "",
+        }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
@@ -74,8 +82,8 @@ impl ObservableStore for Pnuts {
         }
     }
 
-    fn message_kind(peer: &PeerMessage) -> MessageKind {
-        match peer {
+    fn message_kind(message: &PeerMessage) -> MessageKind {
+        match message {
             PeerMessage::Update(..) => MessageKind::Append,
             PeerMessage::Versions(_) => MessageKind::Gossip,
             PeerMessage::Forward { op: Op::Read(_), .. } => MessageKind::Read,
@@ -84,15 +92,15 @@ impl ObservableStore for Pnuts {
         }
     }
 
-    fn operation(peer: &PeerMessage) -> Option<OpId> {
-        match peer {
+    fn operation(message: &PeerMessage) -> Option<OpId> {
+        match message {
             PeerMessage::Forward { id, .. } | PeerMessage::Outcome(id, ..) => Some(*id),
             _ => None,
         }
     }
 
-    fn message_label(peer: &PeerMessage) -> String {
-        match peer {
+    fn message_label(message: &PeerMessage) -> String {
+        match message {
             PeerMessage::Update(key, record) => {
                 format!("store {}", text::assignment(*key, record.value))
             }
@@ -102,8 +110,8 @@ impl ObservableStore for Pnuts {
         }
     }
 
-    fn describe_message(peer: &PeerMessage) -> String {
-        match peer {
+    fn describe_message(message: &PeerMessage) -> String {
+        match message {
             PeerMessage::Update(key, record) => {
                 format!("update {}, version {}", text::register(*key, record.value), record.version)
             }

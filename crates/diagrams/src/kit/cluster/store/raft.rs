@@ -14,19 +14,22 @@ use protocols::store::raft::{
 };
 
 /// The servers and their count, adapted to the interface that Raft's invariants use.
-struct RaftServers<'a, 'b>(&'a Servers<'b, Raft>, u8);
+struct RaftServers<'a, 'b> {
+    servers: &'a Servers<'b, Raft>,
+    count: u8,
+}
 
 impl invariants::Servers for RaftServers<'_, '_> {
     fn count(&self) -> u8 {
-        self.1
+        self.count
     }
 
-    fn get(&self, at: NodeId) -> Option<&State> {
-        self.0(at)
+    fn get(&self, node: NodeId) -> Option<&State> {
+        (self.servers)(node)
     }
 }
 
-const RULES: [InvariantInfo; 5] = [
+const INVARIANTS: [InvariantInfo; 5] = [
     InvariantInfo::of(&invariants::ELECTION_SAFETY),
     InvariantInfo::of(&invariants::LEADER_APPEND_ONLY),
     InvariantInfo::of(&invariants::LOG_MATCHING),
@@ -34,10 +37,13 @@ const RULES: [InvariantInfo; 5] = [
     InvariantInfo::of(&invariants::STATE_MACHINE_SAFETY),
 ];
 
-/// Those that are up.
-fn all<'a>(store: &Raft, servers: &Servers<'a, Raft>) -> impl Iterator<Item = (NodeId, &'a State)> {
-    let at = |node| Some((node, servers(node)?));
-    NodeSet::first(store.servers.into()).iter().filter_map(at)
+/// Returns the id and the state of each server that is up.
+fn running_servers<'a>(
+    store: &Raft,
+    servers: &Servers<'a, Raft>,
+) -> impl Iterator<Item = (NodeId, &'a State)> {
+    let with_state = |node| Some((node, servers(node)?));
+    NodeSet::first(store.servers.into()).iter().filter_map(with_state)
 }
 
 impl ObservableStore for Raft {
@@ -45,7 +51,7 @@ impl ObservableStore for Raft {
     type Goal = raft::Index;
 
     fn invariants(&self) -> &'static [InvariantInfo] {
-        &RULES
+        &INVARIANTS
     }
 
     fn ghost(&self) -> Ghost {
@@ -61,27 +67,27 @@ impl ObservableStore for Raft {
         if node.0 >= self.servers {
             return Vec::new();
         }
-        let fallen = ghost.observe_at(node, &RaftServers(servers, self.servers));
-        fallen
+        let violations = ghost.observe_at(node, &RaftServers { servers, count: self.servers });
+        violations
             .into_iter()
-            .map(|it| InvariantViolation { id: it.invariant.id, why: it.why })
+            .map(|violation| InvariantViolation { id: violation.invariant.id, why: violation.why })
             .collect()
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> raft::Index {
-        all(self, servers).map(|(_, state)| state.commit_index()).max().unwrap_or(0)
+        running_servers(self, servers).map(|(_, state)| state.commit_index()).max().unwrap_or(0)
     }
 
     fn has_converged(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
         // A server that is no longer a member receives no entries.
-        let latest = all(self, servers).max_by_key(|(_, state)| state.commit_index());
+        let latest = running_servers(self, servers).max_by_key(|(_, state)| state.commit_index());
         let members = latest.map(|(_, state)| state.members()).unwrap_or_default();
-        all(self, servers)
-            .all(|(at, state)| state.commit_index() >= *goal || !members.is_member(at))
+        running_servers(self, servers)
+            .all(|(node, state)| state.commit_index() >= *goal || !members.is_member(node))
     }
 
-    fn holds_write(_: &Ghost, kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
-        match kept {
+    fn holds_write(_: &Ghost, data: ServerData<'_, Self>, (id, ..): Write) -> bool {
+        match data {
             ServerData::Up(state) => state.disk().contains_command(id),
             ServerData::Down(disk) => disk.contains_command(id),
         }
@@ -92,8 +98,9 @@ impl ObservableStore for Raft {
     }
 
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
-        let leads = all(self, servers).filter(|(_, state)| state.role() == raft::Role::Leader);
-        leads.max_by_key(|(_, state)| state.term()).map(|(node, _)| node)
+        let leaders =
+            running_servers(self, servers).filter(|(_, state)| state.role() == raft::Role::Leader);
+        leaders.max_by_key(|(_, state)| state.term()).map(|(node, _)| node)
     }
 
     fn server_view(state: &State) -> ServerView {
@@ -103,20 +110,31 @@ impl ObservableStore for Raft {
             raft::Role::Leader => Role::Leader,
         };
         let (term, commit) = (state.term(), state.commit_index());
-        let apart = match state.membership() {
+        let special_role = match state.membership() {
             Membership::Learner if role != Role::Leader => "learner",
             Membership::NonMember if role != Role::Leader => "non-member",
             _ => "",
         };
-        let version =
-            if apart.is_empty() { format!("term {term}, #{commit}") } else { apart.to_owned() };
-        let about = if apart.is_empty() {
+        let version = if special_role.is_empty() {
+            format!("term {term}, #{commit}")
+        } else {
+            special_role.to_owned()
+        };
+        let version_help = if special_role.is_empty() {
             "the current term and the number of committed log entries, including the empty entry that each new leader adds"
         } else {
             "it counts toward no quorum"
         };
         let value = state.value(0);
-        ServerView { role, holds: true, value, siblings: 1, version, about, apart }
+        ServerView {
+            role,
+            holds: true,
+            value,
+            siblings: 1,
+            version,
+            version_help,
+            apart: special_role,
+        }
     }
 
     fn election_timer(&self) -> Option<(raft::Timer, Time)> {
@@ -155,32 +173,34 @@ impl ObservableStore for Raft {
             || format!("No vote in term {term}."),
             |node| format!("In term {term} it voted for {node}."),
         );
-        let each = |of: &dyn Fn((NodeId, raft::Index, raft::Index)) -> (NodeId, raft::Index)| {
-            let words = state.progress().map(of).map(|(node, index)| format!("{node} {index}"));
-            words.collect::<Vec<_>>().join(", ")
-        };
-        let mut out = format!("Log of {last} entries, {commit} committed. {vote}");
+        let list_progress =
+            |select: &dyn Fn((NodeId, raft::Index, raft::Index)) -> (NodeId, raft::Index)| {
+                let items =
+                    state.progress().map(select).map(|(node, index)| format!("{node} {index}"));
+                items.collect::<Vec<_>>().join(", ")
+            };
+        let mut text = format!("Log of {last} entries, {commit} committed. {vote}");
         if state.members() != Members::default() {
-            out += " Non-voters in its latest configuration:";
+            text += " Non-voters in its latest configuration:";
             for node in (0..raft::ADMINISTERED_MAX).map(NodeId) {
                 if !state.members().is_voter(node) {
-                    out += &format!(" {node}");
+                    text += &format!(" {node}");
                 }
             }
-            out.push('.');
+            text.push('.');
         }
         if state.role() == raft::Role::Leader {
-            let matched = each(&|(node, matched, _)| (node, matched));
-            let next = each(&|(node, _, next)| (node, next));
-            out += &format!(
+            let matched = list_progress(&|(node, matched, _)| (node, matched));
+            let next = list_progress(&|(node, _, next)| (node, next));
+            text += &format!(
                 " Last replicated entry (matchIndex): {matched}. Next entry to send (nextIndex): {next}."
             );
         }
-        out
+        text
     }
 
-    fn message_kind(peer: &Message) -> MessageKind {
-        match peer {
+    fn message_kind(message: &Message) -> MessageKind {
+        match message {
             Message::RequestVote(_) | Message::RequestPreVote(_) | Message::TimeoutNow { .. } => {
                 MessageKind::Ask
             }
@@ -239,8 +259,8 @@ impl ObservableStore for Raft {
         crate::kit::facts::raft(note)
     }
 
-    fn operation(peer: &Message) -> Option<OpId> {
-        match peer {
+    fn operation(message: &Message) -> Option<OpId> {
+        match message {
             Message::Forward(id, _) | Message::Relay(id, _) => Some(*id),
             Message::Append(append) => match append.entries.as_slice() {
                 [only] => only.command.map(|command| command.id),
@@ -250,17 +270,17 @@ impl ObservableStore for Raft {
         }
     }
 
-    fn message_label(peer: &Message) -> String {
+    fn message_label(message: &Message) -> String {
         let answer = |granted: &bool| if *granted { "Yes" } else { "No" };
-        match peer {
+        match message {
             Message::RequestVote(ballot) => format!("Vote for me (term {})", ballot.term),
             Message::Vote { granted, term } => format!("{} (term {term})", answer(granted)),
             Message::RequestPreVote(_) => "Would you vote for me?".to_owned(),
             Message::PreVote { granted, .. } => format!("{} (pre-vote)", answer(granted)),
             Message::Append(append) => match append.entries.as_slice() {
                 [] => "heartbeat".to_owned(),
-                [Entry { command: Some(it), .. }] => {
-                    format!("append {}", text::assignment(it.key, it.value))
+                [Entry { command: Some(command), .. }] => {
+                    format!("append {}", text::assignment(command.key, command.value))
                 }
                 [Entry { change: Some(change), .. }] => change.to_string(),
                 [_] => format!("I lead term {}", append.term),
@@ -276,8 +296,8 @@ impl ObservableStore for Raft {
         }
     }
 
-    fn describe_message(peer: &Message) -> String {
-        match peer {
+    fn describe_message(message: &Message) -> String {
+        match message {
             Message::RequestVote(ballot) => format!("request a vote in term {}", ballot.term),
             Message::Vote { granted: true, term } => format!("vote granted in term {term}"),
             Message::RequestPreVote(ballot) => {
@@ -292,7 +312,7 @@ impl ObservableStore for Raft {
                 entries => {
                     let write = |entry: &Entry| match entry.change {
                         Some(change) => Some(change.to_string()),
-                        None => entry.command.map(|it| register(it.key, it.value)),
+                        None => entry.command.map(|command| register(command.key, command.value)),
                     };
                     let writes: Vec<_> = entries.iter().filter_map(write).collect();
                     format!("append from entry {}: {}", append.prev + 1, writes.join(", "))
@@ -304,8 +324,8 @@ impl ObservableStore for Raft {
             Message::InstallSnapshot { snapshot, .. } => {
                 format!("snapshot up to entry {}", snapshot.index)
             }
-            Message::Forward(_, what) => format!("{} for a client", text::op(*what)),
-            Message::Relay(_, came) => text::outcome(*came),
+            Message::Forward(_, op) => format!("{} for a client", text::op(*op)),
+            Message::Relay(_, outcome) => text::outcome(*outcome),
             Message::TimeoutNow { .. } => "start an election now".to_owned(),
         }
     }

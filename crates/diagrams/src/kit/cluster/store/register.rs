@@ -12,33 +12,33 @@ use protocols::store::register::{Abd, Note, PeerMessage, State, VersionedValue};
 
 const CHECKED: [&Invariant; 2] = [&ANSWERS_ARE_STORED, &NOTHING_FORGED];
 
-static RULES: [InvariantInfo; 2] = [InvariantInfo::of(CHECKED[0]), InvariantInfo::of(CHECKED[1])];
+static INVARIANTS: [InvariantInfo; 2] =
+    [InvariantInfo::of(CHECKED[0]), InvariantInfo::of(CHECKED[1])];
 
-/// What has happened where an invariant fell.
-fn why(fallen: &Invariant) -> &'static str {
-    if fallen.id == NOTHING_FORGED.id {
+fn describe_violation(invariant: &Invariant) -> &'static str {
+    if invariant.id == NOTHING_FORGED.id {
         "A replica accepted a value forged by Byzantine nodes"
     } else {
         "A read returned a value that too few replicas hold"
     }
 }
 
-/// Copies remembered; an older write is not called lost.
-const COPIES_MAX: usize = 256;
+/// The number of versions that are remembered. An older write is never reported as lost.
+const VERSIONS_MAX: usize = 256;
 
-/// The servers, as the invariants want to see them.
-fn all<'a>(abd: &Abd, servers: &Servers<'a, Abd>) -> Vec<Option<&'a State>> {
+/// Returns the state of each server, or `None` if it is down, in the form that the invariants take.
+fn server_states<'a>(abd: &Abd, servers: &Servers<'a, Abd>) -> Vec<Option<&'a State>> {
     NodeSet::first(abd.servers.into()).iter().map(servers).collect()
 }
 
-/// The newest copies of a moment, by key.
+/// Returns the newest value of each key among the running servers.
 fn newest(abd: &Abd, servers: &Servers<'_, Abd>) -> Vec<(Key, VersionedValue)> {
     let mut newest: Vec<(Key, VersionedValue)> = Vec::new();
-    for state in all(abd, servers).into_iter().flatten() {
-        for (key, copy) in state.keys().map(|key| (key, state.versioned_value(key))) {
-            match newest.iter_mut().find(|(of, _)| *of == key) {
-                Some((_, known)) => *known = copy.max(*known),
-                None => newest.push((key, copy)),
+    for state in server_states(abd, servers).into_iter().flatten() {
+        for (key, stored) in state.keys().map(|key| (key, state.versioned_value(key))) {
+            match newest.iter_mut().find(|(other, _)| *other == key) {
+                Some((_, seen)) => *seen = stored.max(*seen),
+                None => newest.push((key, stored)),
             }
         }
     }
@@ -51,7 +51,7 @@ impl ObservableStore for Abd {
     type Goal = Vec<(Key, VersionedValue)>;
 
     fn invariants(&self) -> &'static [InvariantInfo] {
-        &RULES
+        &INVARIANTS
     }
 
     fn ghost(&self) -> Vec<(Key, VersionedValue)> {
@@ -65,32 +65,35 @@ impl ObservableStore for Abd {
         node: NodeId,
     ) -> Vec<InvariantViolation> {
         let Some(state) = servers(node) else { return Vec::new() };
-        for copy in state.keys().map(|key| (key, state.versioned_value(key))) {
-            if !ghost.iter().rev().any(|known| *known == copy) {
-                if ghost.len() == COPIES_MAX {
+        for stored in state.keys().map(|key| (key, state.versioned_value(key))) {
+            if !ghost.iter().rev().any(|seen| *seen == stored) {
+                if ghost.len() == VERSIONS_MAX {
                     ghost.remove(0);
                 }
-                ghost.push(copy);
+                ghost.push(stored);
             }
         }
-        let servers = all(self, servers);
-        let broken = |it: &&&Invariant| (it.falls)(self, &servers).is_some();
-        let said = |it: &&Invariant| InvariantViolation { id: it.id, why: why(it).to_owned() };
-        CHECKED.iter().filter(broken).map(said).collect()
+        let servers = server_states(self, servers);
+        let is_violated = |invariant: &&&Invariant| (invariant.falls)(self, &servers).is_some();
+        let violation = |invariant: &&Invariant| InvariantViolation {
+            id: invariant.id,
+            why: describe_violation(invariant).to_owned(),
+        };
+        CHECKED.iter().filter(is_violated).map(violation).collect()
     }
 
     fn holds_write(
         ghost: &Vec<(Key, VersionedValue)>,
-        kept: ServerData<'_, Self>,
+        data: ServerData<'_, Self>,
         (_, key, value): Write,
     ) -> bool {
-        let written = ghost.iter().find(|(of, copy)| (*of, copy.value) == (key, value));
+        let written = ghost.iter().find(|(other, stored)| (*other, stored.value) == (key, value));
         let Some((_, written)) = written else { return true };
-        let copy = match kept {
+        let stored = match data {
             ServerData::Up(state) => state.versioned_value(key),
             ServerData::Down(disk) => disk.versioned_value(key),
         };
-        copy.version >= written.version
+        stored.version >= written.version
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Vec<(Key, VersionedValue)> {
@@ -103,20 +106,28 @@ impl ObservableStore for Abd {
         servers: &Servers<'_, Self>,
     ) -> bool {
         let has =
-            |state: &State| goal.iter().all(|(key, copy)| state.versioned_value(*key) >= *copy);
-        all(self, servers).into_iter().flatten().all(has)
+            |state: &State| goal.iter().all(|(key, stored)| state.versioned_value(*key) >= *stored);
+        server_states(self, servers).into_iter().flatten().all(has)
     }
 
     fn server_view(state: &State) -> ServerView {
-        let copy = state.versioned_value(0);
-        let version = if copy == VersionedValue::default() {
+        let stored = state.versioned_value(0);
+        let version = if stored == VersionedValue::default() {
             String::new()
         } else {
-            copy.version.to_string()
+            stored.version.to_string()
         };
-        let (value, about) =
-            (copy.value, "the sequence number and the writer; the higher version is newer");
-        ServerView { role: Role::Peer, holds: true, value, siblings: 1, version, about, apart: "" }
+        let (value, version_help) =
+            (stored.value, "the sequence number and the writer; the higher version is newer");
+        ServerView {
+            role: Role::Peer,
+            holds: true,
+            value,
+            siblings: 1,
+            version,
+            version_help,
+            apart: "",
+        }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
@@ -129,8 +140,8 @@ impl ObservableStore for Abd {
         }))
     }
 
-    fn message_kind(peer: &PeerMessage) -> MessageKind {
-        match peer {
+    fn message_kind(message: &PeerMessage) -> MessageKind {
+        match message {
             PeerMessage::Query { .. } => MessageKind::Ask,
             PeerMessage::Answer { .. } => MessageKind::Vote,
             PeerMessage::Store { .. } => MessageKind::Append,
@@ -138,8 +149,8 @@ impl ObservableStore for Abd {
         }
     }
 
-    fn operation(peer: &PeerMessage) -> Option<OpId> {
-        match peer {
+    fn operation(message: &PeerMessage) -> Option<OpId> {
+        match message {
             PeerMessage::Query { op, .. }
             | PeerMessage::Answer { op, .. }
             | PeerMessage::Store { op, .. }
@@ -147,8 +158,8 @@ impl ObservableStore for Abd {
         }
     }
 
-    fn message_label(peer: &PeerMessage) -> String {
-        match peer {
+    fn message_label(message: &PeerMessage) -> String {
+        match message {
             PeerMessage::Query { key, .. } => format!("read {}", text::key(*key)),
             PeerMessage::Answer { copy, .. } => text::value_label(copy.value),
             PeerMessage::Store { key, copy, .. } => {
@@ -158,8 +169,8 @@ impl ObservableStore for Abd {
         }
     }
 
-    fn describe_message(peer: &PeerMessage) -> String {
-        match peer {
+    fn describe_message(message: &PeerMessage) -> String {
+        match message {
             PeerMessage::Query { key, .. } => format!("query {}", text::key(*key)),
             PeerMessage::Answer { copy, .. } => format!("has {}", text::value(copy.value)),
             PeerMessage::Store { key, copy, .. } => {

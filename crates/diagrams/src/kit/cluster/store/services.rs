@@ -14,10 +14,10 @@ use protocols::store::services::{
     KEYS, Note, PeerMessage, STORES_MAX, Services, State, idempotency_key, operation_id,
 };
 
-/// One store's part of the servers.
+/// Narrows a [`Servers`] function to each server's state for the store with this index.
 macro_rules! store {
     ($servers:expr, $index:expr) => {
-        &|at| $servers(at).map(|state| state.store($index))
+        &|node| $servers(node).map(|state| state.store($index))
     };
 }
 
@@ -32,8 +32,9 @@ pub struct Ghost {
 }
 
 impl Ghost {
-    /// Reads newly committed entries; returns a write that was executed under a second key.
-    fn repeated(&mut self, raft: &raft::State) -> Option<Op> {
+    /// Reads the newly committed entries. Returns a write that was executed again under another
+    /// idempotency key, if there is one.
+    fn find_duplicate_write(&mut self, raft: &raft::State) -> Option<Op> {
         let mut repeated = None;
         while self.read < raft.commit_index() {
             self.read += 1;
@@ -70,33 +71,35 @@ impl ObservableStore for Services {
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
-        let (mut broken, state) = (Vec::new(), servers(node));
+        let (mut violations, state) = (Vec::new(), servers(node));
         for (index, store) in self.stores.iter().enumerate() {
             let ghost = &mut ghost[index];
-            broken.append(&mut store.check_invariants(
+            violations.append(&mut store.check_invariants(
                 &mut ghost.raft,
                 store!(servers, index),
                 node,
             ));
-            if let Some(op) = state.and_then(|state| ghost.repeated(state.store(index).raft())) {
-                broken.push(InvariantViolation {
+            if let Some(op) =
+                state.and_then(|state| ghost.find_duplicate_write(state.store(index).raft()))
+            {
+                violations.push(InvariantViolation {
                     id: "idempotence",
                     why: text::op(op) + " was executed twice",
                 });
             }
         }
         if state.and_then(State::anonymous).is_some() {
-            broken.push(InvariantViolation {
+            violations.push(InvariantViolation {
                 id: "auth",
                 why: "a store received a call without the client's identity".to_owned(),
             });
         }
-        broken
+        violations
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Self::Goal {
-        std::array::from_fn(|at| {
-            self.stores.get(at).map_or(0, |it| it.convergence_goal(store!(servers, at)))
+        std::array::from_fn(|index| {
+            self.stores.get(index).map_or(0, |store| store.convergence_goal(store!(servers, index)))
         })
     }
 
@@ -104,12 +107,12 @@ impl ObservableStore for Services {
         self.stores
             .iter()
             .enumerate()
-            .all(|(at, it)| it.has_converged(&goal[at], store!(servers, at)))
+            .all(|(index, store)| store.has_converged(&goal[index], store!(servers, index)))
     }
 
-    fn holds_write(_: &Self::Ghost, kept: ServerData<'_, Self>, (id, ..): Write) -> bool {
-        // Most writes have the first idempotency key, so every store is searched for that key first.
-        (0..KEYS).map(|key| idempotency_key(id, key)).any(|id| match kept {
+    fn holds_write(_: &Self::Ghost, data: ServerData<'_, Self>, (id, ..): Write) -> bool {
+        // Most writes have the first idempotency key, so all stores are searched for it first.
+        (0..KEYS).map(|key| idempotency_key(id, key)).any(|id| match data {
             ServerData::Up(state) => {
                 state.stores().any(|store| store.raft().disk().contains_command(id))
             }
@@ -143,12 +146,12 @@ impl ObservableStore for Services {
         Some(match note {
             Note::Store(0, note) => return Levels::event_kind(note),
             Note::Store(..) => return None,
-            Note::Hit(at) => EventKind::Tended(format!("answers from cache {}", at + 1)),
-            Note::Failed(at) => {
-                EventKind::Tended(format!("receives an error from service {}", at + 1))
+            Note::Hit(index) => EventKind::Tended(format!("answers from cache {}", index + 1)),
+            Note::Failed(index) => {
+                EventKind::Tended(format!("receives an error from service {}", index + 1))
             }
-            Note::Degraded(at) => {
-                EventKind::Said(format!("answers from cache {}: degraded, may be stale", at + 1))
+            Note::Degraded(index) => {
+                EventKind::Said(format!("answers from cache {}: degraded, may be stale", index + 1))
             }
         })
     }
@@ -159,20 +162,20 @@ impl ObservableStore for Services {
         Levels::fact(note)
     }
 
-    fn message_kind(peer: &PeerMessage) -> MessageKind {
-        Levels::message_kind(&peer.msg)
+    fn message_kind(message: &PeerMessage) -> MessageKind {
+        Levels::message_kind(&message.msg)
     }
 
-    fn operation(peer: &PeerMessage) -> Option<OpId> {
-        Levels::operation(&peer.msg).map(operation_id)
+    fn operation(message: &PeerMessage) -> Option<OpId> {
+        Levels::operation(&message.msg).map(operation_id)
     }
 
-    fn message_label(peer: &PeerMessage) -> String {
-        Levels::message_label(&peer.msg)
+    fn message_label(message: &PeerMessage) -> String {
+        Levels::message_label(&message.msg)
     }
 
-    fn describe_message(peer: &PeerMessage) -> String {
-        Levels::describe_message(&peer.msg)
-            + ["", " (second store)", " (third store)"][usize::from(peer.store)]
+    fn describe_message(message: &PeerMessage) -> String {
+        Levels::describe_message(&message.msg)
+            + ["", " (second store)", " (third store)"][usize::from(message.store)]
     }
 }
