@@ -32,6 +32,7 @@ mod reason;
 mod report;
 
 mod adapter;
+mod diagram;
 mod draw;
 mod legend;
 mod menu;
@@ -41,10 +42,11 @@ pub mod raft_admin;
 pub(crate) mod text;
 mod text_alternative;
 
-pub use adapter::{ClusterAdapter, ClusterDiagram, DrawContext, entry};
+pub use adapter::{ClusterAdapter, entry};
 pub use analysis::HistoryAnalysis;
 pub use analysis::{ClientOperation, PropertyViolation};
 pub use config::{ClusterConfig, NetworkModel, Run, process_name};
+pub use diagram::{ClusterDiagram, DrawContext};
 pub use draw::{draw_partition_mark, message_style};
 pub use legend::LEGEND;
 pub use narration::Narrator;

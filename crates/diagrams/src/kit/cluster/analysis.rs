@@ -1,14 +1,18 @@
 //! Incremental analysis of a run's client history: linearizability, staleness and availability.
 
+mod tally;
+
 use super::record::{Connectivity, Record};
 use super::text;
 use check::history::session::{Guarantee, SessionChecker, Verdict};
 use check::history::staleness::{ReadStaleness, staleness};
 use check::{History, Op as HistoryOp, RegisterChecker, RegisterOp};
 use machine::Progress;
-use machine::{NodeId, NodeSet, Time};
+use machine::Time;
 use protocols::store::client::{ClientNote, Key, Op, OpId, Outcome, Value};
-use scene::{Token, number};
+use scene::number;
+
+pub use tally::{PartitionSide, Tally};
 
 /// One operation, as its client observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,19 +69,6 @@ impl PropertyViolation {
         let before = answered.filter(|op| *op != later && all[*op].answered_by(all[later].invoked));
         Some((before.max_by_key(|op| all[*op].ended)?, later))
     }
-}
-
-/// One side of a partition, with the behaviour measured on it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PartitionSide {
-    /// The replicas on this side.
-    pub side: NodeSet,
-    /// The chapter's colour for the side's behaviour, once that behaviour has been observed.
-    pub token: Option<Token>,
-    /// A summary of the behaviour, such as `CP: refuses`.
-    pub title: String,
-    /// The count of answered requests, in a long and a short form.
-    pub details: [String; 2],
 }
 
 /// The analysis of a client history, which is updated while the run is simulated.
@@ -246,54 +237,6 @@ impl HistoryAnalysis {
         newest > Time::ZERO
     }
 
-    /// Returns the sides of the partition at `now`, largest first. Each side is classified by the
-    /// responses that its clients have received since the connectivity last changed.
-    pub fn sides_at(
-        &self,
-        record: &Record,
-        homes: &[NodeId],
-        voters: NodeSet,
-        now: Time,
-    ) -> Vec<PartitionSide> {
-        let connectivity = connectivity_at(record, now);
-        if !connectivity.cut {
-            return Vec::new();
-        }
-        let tallies: Vec<Tally> = connectivity
-            .components
-            .iter()
-            .map(|side| self.tally(homes, *side, (connectivity.at, Time::MAX), now))
-            .collect();
-        let anywhere = |count: fn(&Tally) -> u32| tallies.iter().any(|tally| count(tally) > 0);
-        let (refused, stale) = (anywhere(|tally| tally.refused), anywhere(|tally| tally.stale));
-        let consistent = self.violation_at(now).is_none();
-        let describe_side = |(side, tally): (&NodeSet, &Tally)| {
-            let majority = 2 * side.intersection(voters).len() > voters.len();
-            let (token, title) = tally.classify((refused, stale), consistent, majority);
-            let pending = match tally.pending {
-                0 => String::new(),
-                pending => format!(", {pending} pending"),
-            };
-            let share = format!("{}/{}", tally.answered, tally.ended());
-            let details = [format!("{share} answered{pending}"), share + &pending];
-            PartitionSide { side: *side, token, title: title.to_owned(), details }
-        };
-        connectivity.components.iter().zip(&tallies).map(describe_side).collect()
-    }
-
-    /// Counts the operations that clients with a home replica in `side` invoked in the period
-    /// `during`, by their outcome at `now`.
-    pub fn tally(&self, homes: &[NodeId], side: NodeSet, during: (Time, Time), now: Time) -> Tally {
-        let mut tally = Tally::default();
-        for operation in &self.operations {
-            let is_on_side = side.contains(homes[operation.id.client.index()]);
-            if is_on_side && operation.invoked >= during.0 && operation.invoked < during.1 {
-                tally.count(operation, now);
-            }
-        }
-        tally
-    }
-
     fn consume(&mut self, at: Time, note: ClientNote, record: &Record) {
         match note {
             ClientNote::Invoked(id, op) => {
@@ -393,95 +336,4 @@ impl HistoryAnalysis {
 pub fn connectivity_at(record: &Record, now: Time) -> &Connectivity {
     let index = record.wirings.partition_point(|connectivity| connectivity.at <= now);
     &record.wirings[index.max(1) - 1]
-}
-
-/// Counts of operations by outcome.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Tally {
-    /// Successful reads.
-    pub reads: u32,
-    /// Successful writes.
-    pub writes: u32,
-    /// Successful reads and writes together.
-    pub answered: u32,
-    /// Refused operations.
-    pub refused: u32,
-    /// Operations that reached a server but timed out at the client.
-    pub unanswered: u32,
-    /// Operations whose request or response was lost between client and server.
-    // RENAME astray lost_in_network
-    pub astray: u32,
-    /// Operations that have not ended.
-    pub pending: u32,
-    /// Reads that returned a stale value.
-    pub stale: u32,
-}
-
-impl Tally {
-    /// Counts one operation by its outcome at `now`.
-    pub fn count(&mut self, operation: &ClientOperation, now: Time) {
-        match operation.ended_by(now) {
-            None => self.pending += u32::from(operation.invoked <= now),
-            Some(Outcome::Refused) => self.refused += 1,
-            Some(Outcome::Unknown) if operation.astray => self.astray += 1,
-            Some(Outcome::Unknown) => self.unanswered += 1,
-            Some(outcome) => {
-                self.answered += 1;
-                self.writes += u32::from(outcome == Outcome::Written);
-                self.reads += u32::from(outcome != Outcome::Written);
-                self.stale += u32::from(operation.stale.is_some());
-            }
-        }
-    }
-
-    /// Returns the sum of two tallies.
-    pub fn plus(self, other: &Self) -> Self {
-        Self {
-            reads: self.reads + other.reads,
-            writes: self.writes + other.writes,
-            answered: self.answered + other.answered,
-            refused: self.refused + other.refused,
-            unanswered: self.unanswered + other.unanswered,
-            astray: self.astray + other.astray,
-            pending: self.pending + other.pending,
-            stale: self.stale + other.stale,
-        }
-    }
-
-    /// Returns the number of ended operations, except those lost between client and server.
-    pub fn ended(&self) -> u32 {
-        self.answered + self.refused + self.unanswered
-    }
-
-    /// Classifies one side of a partition by its counts. `refused` and `stale` are true if any side
-    /// refused a request or returned a stale value. `consistent` is true if the whole history is
-    /// linearizable so far, and `majority` if this side has most of the voters.
-    fn classify(
-        &self,
-        (refused, stale): (bool, bool),
-        consistent: bool,
-        majority: bool,
-    ) -> (Option<Token>, &'static str) {
-        let failed = self.refused + self.unanswered;
-        match (failed > 0, self.stale > 0) {
-            (true, true) => (Some(Token::Gray), "neither: refusals and stale reads"),
-            (true, false) if !consistent => (Some(Token::Gray), "neither: some refusals"),
-            (true, false) if self.refused == 0 && self.answered > failed => {
-                (None, "some requests time out")
-            }
-            (true, false) if self.answered > failed => (Some(Token::Blue), "CP: refuses some"),
-            (true, false) => (Some(Token::Blue), "CP: refuses"),
-            (false, true) => (Some(Token::Green), "AP: stale reads"),
-            (false, false) if self.answered == 0 && self.pending > 0 => {
-                (None, "waiting for an answer")
-            }
-            (false, false) if self.answered == 0 => (None, "no requests yet"),
-            (false, false) if stale => (Some(Token::Green), "AP: answers"),
-            (false, false) if refused && consistent && majority => {
-                (Some(Token::Blue), "CP: serves (has a majority)")
-            }
-            (false, false) if refused && consistent => (Some(Token::Blue), "CP: serves"),
-            (false, false) => (None, "answers"),
-        }
-    }
 }

@@ -1,0 +1,252 @@
+//! The trait that a diagram of one replicated store implements.
+
+use super::config::{ClusterConfig, Run};
+use super::monitor::ClusterMonitor;
+use super::narration::Narrator;
+use super::report::ClusterReport;
+use super::sample;
+use super::store::ObservableStore;
+use crate::kit::parts::text;
+use figure::curves::{Measure, Sample};
+#[cfg(doc)]
+use figure::diagram::Diagram;
+use figure::diagram::{Preserved, TimeJump};
+use figure::work_items::WorkItems;
+use figure::{
+    Action, Cue, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason, TextAlternative,
+    Verdict,
+};
+use machine::NodeSet;
+use params::{Parameters, Warning};
+use scene::{Point, Scene, Target};
+use sim::{Input, Intervention, NodeNames};
+
+/// The parts that are specific to one diagram of a replicated store. The implementing value holds
+/// the diagram's own measurements, such as the results of auxiliary runs.
+pub trait ClusterDiagram: Default + 'static {
+    /// The diagram's entry in the catalogue.
+    const ENTRY: &'static Entry;
+    /// The diagram's parameters.
+    type Params: Parameters;
+    /// The store that the diagram runs.
+    type Store: ObservableStore;
+    /// True if the main picture draws the servers, so that the figure's buttons may name them.
+    const DRAWS_SERVERS: bool = true;
+
+    /// Returns the configuration of the run.
+    fn config(params: &Self::Params) -> ClusterConfig<'_, Self::Store>;
+
+    /// Adjusts parameters that conflict with each other, and returns a warning for each change.
+    fn normalize(params: &mut Self::Params) -> Vec<Warning> {
+        let _ = params;
+        Vec::new()
+    }
+
+    /// Updates the parameters that follow from a reader's change.
+    /// See [`Diagram::propagate_change`].
+    fn propagate_change(before: &Self::Params, after: &mut Self::Params) {
+        let _ = (before, after);
+    }
+
+    /// Returns the quantities on the sliders' curves. See [`Diagram::MEASURE`].
+    fn measure(params: &Self::Params) -> Measure {
+        let _ = params;
+        sample::request_measure()
+    }
+
+    /// Turns a scenario into the one that is sampled. See [`Diagram::make_steady`].
+    fn make_steady(params: &mut Self::Params, inputs: &mut Vec<Input>) {
+        sample::make_steady(Self::config(params).servers, params, inputs);
+    }
+
+    /// Computes a sampled run. See [`Diagram::sample`].
+    fn sample(params: &Self::Params, inputs: Vec<Input>, events: u64) -> Sample {
+        let history = sample::history(&Self::config(params), inputs, events);
+        history.map_or_else(Sample::new, |history| sample::request_shares(&history))
+    }
+
+    /// Prepares a sampled run to be shown. See [`Diagram::prepare_sampled_run`].
+    fn prepare_sampled_run(
+        shown: &Self::Params,
+        params: &mut Self::Params,
+        inputs: &mut Vec<Input>,
+    ) {
+        let _ = (shown, params, inputs);
+    }
+
+    /// Returns the reason why a setting has changed the lesson. See [`Diagram::explanation`].
+    fn explanation(
+        &self,
+        params: &Self::Params,
+        run: &Run<Self::Store>,
+        report: &ClusterReport<'_>,
+    ) -> Option<Explanation> {
+        super::explanation::of_failures(params, run, report)
+    }
+
+    /// Returns the sentences that narrate the run. See [`Diagram::narrate`].
+    fn narrate(
+        &self,
+        params: &Self::Params,
+        run: &Run<Self::Store>,
+        report: &ClusterReport<'_>,
+    ) -> Vec<Cue> {
+        let _ = params;
+        Narrator::new(run, report).all()
+    }
+
+    /// Returns the plain answer to "Why?". See [`Diagram::reason`].
+    fn reason(
+        &self,
+        params: &Self::Params,
+        report: &ClusterReport<'_>,
+        headline: &Headline,
+    ) -> Option<Reason> {
+        let _ = params;
+        report.reason(headline)
+    }
+
+    /// Returns the verdicts on the checked properties.
+    fn verdicts(&self, params: &Self::Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+        let _ = params;
+        report.verdicts()
+    }
+
+    /// Returns the metrics.
+    fn metrics(&self, params: &Self::Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+        let _ = params;
+        report.metrics()
+    }
+
+    /// Returns the main result, given the diagram's verdicts and metrics.
+    fn headline(
+        &self,
+        params: &Self::Params,
+        report: &ClusterReport<'_>,
+        verdicts: &[Verdict],
+        metrics: &[Metric],
+    ) -> Headline;
+
+    /// Returns the id of each task in the lesson, with true if the run has completed that task.
+    fn tasks(
+        &self,
+        params: &Self::Params,
+        report: &ClusterReport<'_>,
+    ) -> Vec<(&'static str, bool)> {
+        let _ = (params, report);
+        Vec::new()
+    }
+
+    /// Returns the part of the run that survives a parameter change.
+    /// See [`Diagram::preserved_on_change`].
+    fn preserved_on_change(before: &Self::Params, after: &Self::Params) -> Preserved {
+        let _ = (before, after);
+        Preserved::Inputs
+    }
+
+    /// Resets the diagram's own state when a new run begins.
+    fn on_new_run(&mut self) {
+        *self = Self::default();
+    }
+
+    /// Updates the diagram's own state after the playhead has moved or the run before it has
+    /// changed.
+    fn sync_to_playhead(&mut self, run: &Run<Self::Store>) {
+        let _ = run;
+    }
+
+    /// Receives the report on the whole run once checking has finished, and `None` until then.
+    fn on_checked(&mut self, params: &Self::Params, report: Option<&ClusterReport<'_>>) {
+        let _ = (params, report);
+    }
+
+    /// Advances the auxiliary runs, and returns true if work remains.
+    /// See [`Diagram::work_auxiliary`].
+    fn work_auxiliary(&mut self, params: &Self::Params, events: u32) -> bool {
+        let _ = (params, events);
+        false
+    }
+
+    /// Returns the auxiliary work that can be done elsewhere. See [`Diagram::work_items`].
+    fn work_items(&mut self, params: &Self::Params) -> Option<&mut dyn WorkItems> {
+        let _ = params;
+        None
+    }
+
+    /// Draws the views that `frame` requests.
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        context.watch.draw(context.run, frame, scene);
+    }
+
+    /// Returns the full description of one of the diagram's own targets.
+    fn describe(
+        &self,
+        params: &Self::Params,
+        run: &Run<Self::Store>,
+        target: &Target,
+    ) -> Option<String> {
+        let _ = (params, run, target);
+        None
+    }
+
+    /// Returns the targets to highlight together with one of the diagram's own targets.
+    fn related_targets(&self, report: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
+        let _ = (report, target);
+        Vec::new()
+    }
+
+    /// Returns the times associated with one of the diagram's own targets. See
+    /// [`Diagram::time_jumps`].
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
+        let _ = target;
+        Vec::new()
+    }
+
+    /// Returns the actions for one of the diagram's own targets.
+    fn menu(&self, params: &Self::Params, target: &Target) -> Vec<MenuItem> {
+        let _ = (params, target);
+        Vec::new()
+    }
+
+    /// Returns the commands for a server, which follow the shared actions in its menu.
+    fn server_commands(run: &Run<Self::Store>, target: &Target) -> Option<Vec<MenuItem>> {
+        let _ = (run, target);
+        None
+    }
+
+    /// Describes an intervention: `crash A`.
+    fn intervention_label(names: NodeNames, intervention: &Intervention) -> String {
+        text::intervention(names, intervention)
+    }
+
+    /// Returns the action for a loop drawn around the replicas `inside`. With `None`, the loop
+    /// partitions the network.
+    fn loop_action(&self, params: &Self::Params, inside: NodeSet) -> Option<Action> {
+        let _ = (params, inside);
+        None
+    }
+
+    /// Returns the action for dragging one of the diagram's own objects along `trail`. For a trail
+    /// of one point, the result shows whether a draggable object is at that point.
+    fn drag_action(&self, params: &Self::Params, trail: &[Point]) -> Option<Action> {
+        let _ = (params, trail);
+        None
+    }
+
+    /// Returns the text alternative, if the diagram shows more than the cluster.
+    fn text_alternative(&self, params: &Self::Params) -> Option<TextAlternative> {
+        let _ = params;
+        None
+    }
+}
+
+/// The input for drawing a diagram of a replicated store.
+pub struct DrawContext<'a, C: ClusterDiagram> {
+    /// The diagram's parameters.
+    pub params: &'a C::Params,
+    /// The run.
+    pub run: &'a Run<C::Store>,
+    /// The monitor, which holds the state at the playhead and draws the shared views.
+    // RENAME watch monitor
+    pub watch: &'a mut ClusterMonitor,
+}

@@ -1,0 +1,86 @@
+//! The lines of a cluster's event log.
+
+use super::ClusterMonitor;
+use crate::kit::cluster::analysis::connectivity_at;
+use crate::kit::cluster::config::{Run, names};
+use crate::kit::cluster::record::{EventKind, Record, RecordedEvent};
+use crate::kit::cluster::store::ObservableStore;
+use crate::kit::cluster::text;
+use figure::LogLine;
+use machine::Time;
+use protocols::store::client::{ClientNote, Pace};
+use sim::NodeNames;
+
+/// The largest number of events that are logged for one period. The latest ones are kept.
+const LOG_EVENTS_MAX: usize = 1_000;
+
+/// Returns the latest events after `from`, up to and including `to`. `events` is in time order.
+fn latest<T>(events: &[T], time_of: impl Fn(&T) -> Time, (from, to): (Time, Time)) -> &[T] {
+    let first = events.partition_point(|event| time_of(event) <= from);
+    let last = events.partition_point(|event| time_of(event) <= to);
+    &events[first.max(last.saturating_sub(LOG_EVENTS_MAX)).min(last)..last]
+}
+
+/// Describes an event. For a change of connectivity, the details come from the record.
+fn describe_event(names: NodeNames, record: &Record, event: &RecordedEvent) -> String {
+    match event.what {
+        EventKind::Rewired => text::describe_connectivity(names, connectivity_at(record, event.at)),
+        _ => text::describe_event(names, event.node, &event.what),
+    }
+}
+
+impl ClusterMonitor {
+    /// Returns the log lines for the events and responses after `from`, up to and including `to`.
+    pub fn log_lines<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        (from, to): (Time, Time),
+    ) -> Vec<LogLine> {
+        let (names, record) = (names(run), &run.record().record);
+        let events = latest(&record.moments, |event| event.at, (from, to)).iter();
+        let mut lines: Vec<LogLine> = events
+            .map(|event| LogLine {
+                minor: event.what.is_minor(),
+                ..LogLine::new(event.at, describe_event(names, record, event))
+            })
+            .collect();
+        // Scripted requests are the subject of the run, so their lines are not minor.
+        let is_scripted = matches!(run.setup().machine.workload.pace, Pace::Manual);
+        for (at, note) in latest(&record.history, |(at, _)| *at, (from, to)) {
+            if let ClientNote::Returned(id, outcome) = note {
+                let outcome = self.analysis.checked_outcome(*id, *outcome);
+                let text = text::describe_response(&names.name(id.client), outcome);
+                lines.push(LogLine { minor: !is_scripted, ..LogLine::new(*at, text) });
+            }
+        }
+        lines
+    }
+
+    /// Returns a log line for each message delivered or lost after `from`, up to and including
+    /// `to`.
+    pub fn detail_log_lines<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        (from, to): (Time, Time),
+    ) -> Vec<LogLine> {
+        let names = names(run);
+        let ended =
+            run.trail().messages().filter(|message| message.ended > from && message.ended <= to);
+        ended
+            .map(|message| {
+                let (sender, receiver) = (names.name(message.from), names.name(message.to));
+                let content = text::message::<S>(&message.msg);
+                let text = match message.lost {
+                    None => format!("{receiver} receives {content} from {sender}"),
+                    Some(reason) => {
+                        format!(
+                            "{content} from {sender} to {receiver} is lost: {}",
+                            text::loss(reason)
+                        )
+                    }
+                };
+                LogLine::minor(message.ended, text)
+            })
+            .collect()
+    }
+}

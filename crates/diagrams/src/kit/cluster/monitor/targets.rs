@@ -1,0 +1,200 @@
+//! The details of the server, message or operation that a reader points at: its description, its
+//! related targets and its times.
+
+use super::ClusterMonitor;
+use crate::kit::cluster::analysis::ClientOperation;
+use crate::kit::cluster::config::{Run, names};
+use crate::kit::cluster::snapshot::EndedMessage;
+use crate::kit::cluster::store::{Msg, ObservableStore};
+use crate::kit::cluster::text;
+use figure::RunTarget;
+use figure::diagram::{TimeJump, message_jumps};
+use machine::{NodeId, Time};
+use protocols::store::client::WireMessage;
+use scene::{Target, number};
+use sim::NodeNames;
+
+/// The largest number of messages in a critical path.
+const CRITICAL_PATH_MAX: usize = 32;
+
+/// A message that is in flight, delivered or lost.
+struct MessageView<'a, S: ObservableStore> {
+    id: u32,
+    /// The sender and the receiver.
+    ends: (NodeId, NodeId),
+    /// The send time, and the time of arrival or loss.
+    times: (Time, Time),
+    /// One of `due`, `arrived` and `lost`.
+    status: &'static str,
+    msg: &'a Msg<S>,
+}
+
+impl<S: ObservableStore> MessageView<'_, S> {
+    fn describe(&self, names: NodeNames) -> String {
+        let (from, to) = (names.name(self.ends.0), names.name(self.ends.1));
+        let (sent, until) = (self.times.0.as_us(), self.times.1.as_us());
+        let (sent, until) = (number::seconds(sent, 3), number::seconds(until, 3));
+        let content = text::message::<S>(self.msg);
+        format!(
+            "{from} to {to}, #{}: {content}. Sent {sent} s, {} {until} s.",
+            self.id, self.status
+        )
+    }
+}
+
+/// Finds a message by its id, if it is in flight or was recently delivered or lost.
+fn find_message<S: ObservableStore>(run: &Run<S>, id: u32) -> Option<MessageView<'_, S>> {
+    let flight =
+        run.playhead().in_flight_messages().find(|message| message.id.0 == id).map(|message| {
+            MessageView {
+                id,
+                ends: (message.from, message.to),
+                times: (message.sent, message.due),
+                status: "due",
+                msg: &message.msg,
+            }
+        });
+    flight.or_else(|| {
+        let message = run.trail().messages().find(|message| message.id.0 == id)?;
+        let status = if message.lost.is_some() { "lost" } else { "arrived" };
+        let times = (message.sent, message.ended);
+        Some(MessageView { id, ends: (message.from, message.to), times, status, msg: &message.msg })
+    })
+}
+
+impl ClusterMonitor {
+    /// Returns the full description of a server, a message or an operation.
+    pub fn describe<S: ObservableStore>(&self, run: &Run<S>, target: &Target) -> Option<String> {
+        let names = names(run);
+        match target.decode()? {
+            RunTarget::Process(name) => {
+                self.describe_server(run, crate::kit::parts::menu::process_named(names, name)?)
+            }
+            RunTarget::Message(id) => find_message(run, id).map(|message| {
+                let op_id = text::operation::<S>(message.msg);
+                let operation = self
+                    .analysis
+                    .operations()
+                    .iter()
+                    .rfind(|operation| Some(operation.id) == op_id);
+                let purpose = operation.map_or_else(String::new, |operation| {
+                    format!(
+                        " For {}'s {}.",
+                        names.name(operation.id.client),
+                        text::request(operation.op)
+                    )
+                });
+                message.describe(names) + &purpose
+            }),
+            RunTarget::Operation(index) => {
+                let operation = self.analysis.operations().get(index)?;
+                Some(text::describe_operation(
+                    &names.name(operation.id.client),
+                    operation,
+                    self.snapshot.at,
+                ))
+            }
+            _ => None,
+        }
+    }
+
+    /// Describes a server's role and state.
+    fn describe_server<S: ObservableStore>(&self, run: &Run<S>, id: NodeId) -> Option<String> {
+        let state = crate::kit::cluster::store::server::<S>(run.playhead(), id)?;
+        let role = crate::kit::cluster::text_alternative::role_name(
+            true,
+            &self.snapshot.nodes[id.index()],
+        );
+        let detail = S::describe_state(state);
+        let name = names(run).name(id);
+        (!detail.is_empty()).then(|| match self.snapshot.nodes[id.index()].face.apart {
+            "" => format!("Replica {name}, {role}. {detail}"),
+            special_role => format!("{name}, the {special_role}. {detail}"),
+        })
+    }
+
+    /// Returns the label of a message in a picture. The label is empty if the run no longer keeps
+    /// the message.
+    pub fn message_label<S: ObservableStore>(run: &Run<S>, id: u32) -> String {
+        find_message(run, id)
+            .map(|message| text::message_label::<S>(message.msg))
+            .unwrap_or_default()
+    }
+
+    /// Returns the operation that a message serves, or the messages of an operation.
+    pub fn related_targets<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        target: &Target,
+    ) -> Vec<Target> {
+        let operations = self.analysis.operations();
+        match target.decode() {
+            Some(RunTarget::Message(id)) => {
+                let op_id =
+                    find_message(run, id).and_then(|message| text::operation::<S>(message.msg));
+                let index = op_id.and_then(|op_id| operations.iter().position(|op| op.id == op_id));
+                index.map(|index| RunTarget::Operation(index).into()).into_iter().collect()
+            }
+            Some(RunTarget::Operation(index)) => {
+                let Some(op_id) = operations.get(index).map(|op| op.id) else { return Vec::new() };
+                let in_flight =
+                    run.playhead().in_flight_messages().map(|message| (message.id, &message.msg));
+                let ended = run.trail().messages().map(|message| (message.id, &message.msg));
+                let related = in_flight
+                    .chain(ended)
+                    .filter(|(_, msg)| text::operation::<S>(msg) == Some(op_id));
+                related.map(|(id, _)| RunTarget::Message(id.0).into()).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the times that the reader can jump to: an operation's invocation and return, or a
+    /// message's sending and its arrival or loss.
+    pub fn time_jumps<S: ObservableStore>(&self, run: &Run<S>, target: &Target) -> Vec<TimeJump> {
+        if let Some(operation) = self.operation_of(target) {
+            let returned = operation.ended.map(|ended| (ended, "Go to its response"));
+            return [(operation.invoked, "Go to its request")]
+                .into_iter()
+                .chain(returned)
+                .collect();
+        }
+        let Some(RunTarget::Message(id)) = target.decode() else { return Vec::new() };
+        find_message(run, id).map_or_else(Vec::new, |message| message_jumps(message.times))
+    }
+
+    /// Returns the operation that a target refers to.
+    fn operation_of(&self, target: &Target) -> Option<&ClientOperation> {
+        let RunTarget::Operation(index) = target.decode()? else { return None };
+        self.analysis.operations().get(index)
+    }
+
+    /// Returns the chain of messages that an operation's response waited for, in time order. Each
+    /// message was sent when the previous one arrived. The chain is empty if the run no longer
+    /// keeps those messages.
+    pub fn critical_path<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        operation: &ClientOperation,
+    ) -> Vec<EndedMessage> {
+        let answer = run.trail().messages().find(|message| {
+            matches!(message.msg, WireMessage::Response(id, ..) if id == operation.id)
+                && message.lost.is_none()
+        });
+        let arrived = || self.snapshot.crossings.iter().filter(|message| !message.lost);
+        let mut next =
+            answer.and_then(|answer| arrived().find(|message| message.id == answer.id.0));
+        let mut path = Vec::new();
+        while let Some(message) = next.filter(|_| path.len() < CRITICAL_PATH_MAX) {
+            path.push(*message);
+            let is_cause = |other: &&EndedMessage| {
+                other.ends.1 == message.ends.0
+                    && other.ended == message.sent
+                    && other.sent >= operation.invoked
+            };
+            next = arrived().find(is_cause);
+        }
+        path.reverse();
+        path
+    }
+}

@@ -1,0 +1,130 @@
+//! The monitor's drawing methods, which choose the time window and pass the run to the views.
+
+use super::ClusterMonitor;
+use crate::kit::cluster::config::{self, Run, names};
+use crate::kit::cluster::draw::{ViewInput, draw_server};
+use crate::kit::cluster::store::ObservableStore;
+use crate::kit::lanes::longest_span;
+use figure::run::Run as _;
+use figure::{Frame, View};
+use machine::{NodeId, Time};
+use scene::{Point, Rect, Scene};
+
+/// The views that a cluster has by default: its replicas and its messages.
+pub const VIEWS: &[View] = &[
+    View::new("cluster", "Cluster").about(
+        "The servers and their clients exchange messages. The strip below shows each client's requests over time.",
+    ),
+    View::new("lanes", "Messages").about(
+        "Time runs to the right. Each arrow is a message, and a cross marks where a message was lost.",
+    ),
+];
+
+/// Returns the length of the views' time window: the default length scaled by `zoom`, but at most
+/// the whole run.
+fn zoomed_window<S: ObservableStore>(run: &Run<S>, zoom: f32, now: Time) -> Time {
+    let default_us = run.trail().span().as_us() / config::TRAIL_WINDOWS;
+    let end = run.known_end().unwrap_or_else(|| run.computed_until());
+    let end = longest_span(end, now).as_us().max(1_000);
+    let zoomed_us = (default_us as f32 * zoom).min(end as f32) as u64;
+    Time::us(zoomed_us.max(1_000))
+}
+
+/// Returns the zoom factor at which the arrows of the sequence diagram have a readable slant.
+fn message_zoom<S: ObservableStore>(run: &Run<S>) -> f32 {
+    let span = config::latency(run) * 14;
+    zoom_for_window(run, span).clamp(0.1, 1.0)
+}
+
+/// Returns the zoom factor at which the views of a run show `window` of time.
+pub fn zoom_for_window<S: ObservableStore>(run: &Run<S>, window: Time) -> f32 {
+    let default_us = run.trail().span().as_us() / config::TRAIL_WINDOWS;
+    window.as_us() as f32 / default_us.max(1) as f32
+}
+
+impl ClusterMonitor {
+    /// Draws the views that `frame` requests.
+    pub fn draw<S: ObservableStore>(&mut self, run: &Run<S>, frame: Frame, scene: &mut Scene) {
+        if let Some(layout) =
+            self.with_view_input(run, frame.zoom, |input| input.draw(frame, scene))
+        {
+            self.layout = layout;
+        }
+    }
+
+    /// Draws one view into `area`: the cluster (0), the messages (1), the client history (2) or the
+    /// logs (3).
+    pub fn draw_view<S: ObservableStore>(
+        &mut self,
+        run: &Run<S>,
+        (view, area, zoom): (usize, Rect, f32),
+        scene: &mut Scene,
+    ) {
+        if let Some(layout) =
+            self.with_view_input(run, zoom, |input| input.draw_view(view, area, scene))
+        {
+            self.layout = layout;
+        }
+    }
+
+    /// Draws the replicas at positions that the diagram chooses.
+    pub fn draw_servers<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        positions: &[Point],
+        scene: &mut Scene,
+    ) {
+        const DIAMETER_MIN: f32 = 18.0;
+        const DIAMETER_MAX: f32 = 24.0;
+        let nearest = |(index, position): (usize, &Point)| {
+            positions[..index]
+                .iter()
+                .map(|other| other.distance(*position))
+                .fold(DIAMETER_MAX, f32::min)
+        };
+        // Neighbours may touch, but each circle stays large enough for its name.
+        let spacing = positions.iter().enumerate().map(nearest).fold(DIAMETER_MAX, f32::min);
+        let radius = spacing.max(DIAMETER_MIN) / 2.0;
+        self.with_view_input(run, 1.0, |input| {
+            for (index, at) in positions.iter().enumerate() {
+                draw_server(input, scene, (*at, radius), NodeId(index as u8));
+            }
+        });
+    }
+
+    /// Calls `draw` with the data that the views need.
+    pub(in crate::kit::cluster) fn with_view_input<S: ObservableStore, T>(
+        &self,
+        run: &Run<S>,
+        zoom: f32,
+        draw: impl FnOnce(&ViewInput<'_>) -> T,
+    ) -> T {
+        let record = &run.record().record;
+        let (homes, voters) = (&run.setup().places, self.snapshot.voters());
+        draw(&ViewInput {
+            snapshot: &self.snapshot,
+            record,
+            analysis: &self.analysis,
+            sides: &self.analysis.sides_at(record, homes, voters, self.snapshot.at),
+            names: names(run),
+            selected: self.selected,
+            window: zoomed_window(run, zoom, self.snapshot.at),
+            message_window: zoomed_window(run, zoom * message_zoom(run), self.snapshot.at),
+            zoomed: (zoom - 1.0).abs() > f32::EPSILON,
+            messages_since: self.snapshot.at.saturating_sub(run.trail().span()),
+            label: &|id| Self::message_label(run, id),
+        })
+    }
+
+    /// Returns the positions and the radius of the replicas in the most recently drawn cluster
+    /// view.
+    pub fn ring(&self) -> (&[Point], f32) {
+        self.layout.ring(self.snapshot.servers)
+    }
+
+    /// Returns the row under the most recently drawn cluster, in which a diagram may add a key.
+    // RENAME cluster_foot cluster_footer
+    pub fn cluster_foot(&self) -> Rect {
+        self.layout.footer
+    }
+}

@@ -1,0 +1,371 @@
+//! The observer that writes the record, and checks invariants, convergence and durability while the
+//! run is simulated.
+
+use super::{Connectivity, EventKind, Record, RecordedEvent};
+use crate::kit::cluster::store::{self, Cluster, ObservableStore, World, Write};
+use check::analysis::evidence::Event;
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, WireMessage};
+use sim::{Observer, ProcessState, Recorder, SimEvent};
+
+/// The interval between the checks for convergence and for lost writes.
+const CHECK_INTERVAL: Time = Time::ms(5);
+
+/// The largest number of invocations and returns in a record. Together with the checker's data,
+/// they take about 200 MB.
+pub const HISTORY_MAX: usize = 1_000_000;
+
+/// The observer that writes the record of a run and checks the store's invariants after every step.
+pub struct RecordWriter<S: ObservableStore> {
+    /// The record so far.
+    pub record: Record,
+    store: S,
+    servers: NodeSet,
+    state: WriterState<S>,
+}
+
+/// The state that the writer keeps between steps.
+#[derive(Clone)]
+struct WriterState<S: ObservableStore> {
+    ghost: S::Ghost,
+    /// The convergence goal of the latest heal, until the replicas reach it.
+    goal: Option<S::Goal>,
+    /// The writes that are waiting for a response, at most one for each client.
+    writes: Vec<Write>,
+    /// The acknowledged writes that are monitored for loss.
+    acknowledged: Vec<AcknowledgedWrite>,
+    /// The requests that reached a server and have had no successful response yet.
+    owed: Vec<OpId>,
+    /// The time of a heal for which the convergence goal has not been computed yet.
+    healed: Option<Time>,
+    last_check: Time,
+}
+
+/// An acknowledged write that also represents its client's earlier writes to the same key. It was
+/// made with knowledge of those writes, so they cannot be lost before it is.
+#[derive(Clone, Copy)]
+struct AcknowledgedWrite {
+    write: Write,
+    /// The operation number of the earliest write that this one represents.
+    since: u32,
+    /// True if the client has written the key again.
+    is_superseded: bool,
+}
+
+impl AcknowledgedWrite {
+    fn has_client_and_key(&self, id: OpId, key: Key) -> bool {
+        let (write_id, write_key, _) = self.write;
+        write_id.client == id.client && write_key == key
+    }
+}
+
+impl<S: ObservableStore> RecordWriter<S> {
+    /// Creates a writer with an empty record for a run of `store` on `servers`.
+    pub fn new(store: S, servers: NodeSet) -> Self {
+        let state = WriterState {
+            ghost: store.ghost(),
+            goal: None,
+            writes: Vec::new(),
+            acknowledged: Vec::new(),
+            owed: Vec::new(),
+            healed: None,
+            last_check: Time::ZERO,
+        };
+        let first = Connectivity { at: Time::ZERO, cut: false, components: vec![servers] };
+        let record = Record { wirings: vec![first], ..Record::default() };
+        Self { record, store, servers, state }
+    }
+
+    fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
+        self.record.moments.push(RecordedEvent { at, node, what: kind });
+    }
+
+    fn record_client_note(&mut self, at: Time, note: ClientNote) {
+        self.record.history.push((at, note));
+        let state = &mut self.state;
+        match note {
+            ClientNote::Invoked(id, Op::Write(key, value)) => state.writes.push((id, key, value)),
+            ClientNote::Returned(id, outcome) => {
+                if outcome == Outcome::Unknown && !state.owed.contains(&id) {
+                    self.record.astray.push(self.record.history.len() as u32 - 1);
+                }
+                // A client never has two requests at a time.
+                state.owed.retain(|owed| owed.client != id.client);
+                let Some(index) = state.writes.iter().position(|write| write.0 == id) else {
+                    return;
+                };
+                let write = state.writes.swap_remove(index);
+                if outcome == Outcome::Written {
+                    let old = state
+                        .acknowledged
+                        .iter_mut()
+                        .filter(|old| old.has_client_and_key(id, write.1));
+                    old.for_each(|old| old.is_superseded = true);
+                    state.acknowledged.push(AcknowledgedWrite {
+                        write,
+                        since: id.number,
+                        is_superseded: false,
+                    });
+                }
+            }
+            ClientNote::Invoked(..) => {}
+        }
+    }
+
+    /// Updates the owed responses when a request reaches a server or a server sends a response.
+    fn track_owed_response(&mut self, msg: &store::Msg<S>) {
+        let owed = &mut self.state.owed;
+        match msg {
+            WireMessage::Request(id, ..) if !owed.contains(id) => owed.push(*id),
+            WireMessage::Response(id, Outcome::Written | Outcome::Read(..), _) => {
+                owed.retain(|owed| owed != id);
+            }
+            _ => {}
+        }
+    }
+
+    fn record_connectivity(&mut self, at: Time, blocked: &sim::BlockedLinks) {
+        let mut components = blocked.components(self.servers);
+        machine::sort_by_key(&mut components, |component| std::cmp::Reverse(component.len()));
+        let was_partitioned =
+            self.record.wirings.last().is_some_and(|connectivity| connectivity.cut);
+        let is_partitioned = blocked.any();
+        self.state.healed = (was_partitioned && !is_partitioned).then_some(at);
+        if self.state.healed.is_some() {
+            self.record.healings.push((at, None));
+        }
+        if is_partitioned {
+            self.state.goal = None;
+        }
+        self.record.wirings.push(Connectivity { at, cut: is_partitioned, components });
+        self.record_event(at, NodeId(0), EventKind::Rewired);
+    }
+
+    /// Checks that the replicas have converged since the last heal, and looks for lost writes.
+    fn check_convergence_and_durability(&mut self, world: &World<S>) {
+        let now = world.now();
+        self.state.last_check = now;
+        if self.state.healed.take().is_some() {
+            self.state.goal = Some(self.store.convergence_goal(&|node| store::server(world, node)));
+        }
+        let goal = self.state.goal.take();
+        if let Some(goal) = goal {
+            if self.store.has_converged(&goal, &|node| store::server(world, node)) {
+                if let Some((_, converged)) = self.record.healings.last_mut() {
+                    *converged = Some(now);
+                }
+            } else {
+                self.state.goal = Some(goal);
+            }
+        }
+        self.detect_lost_writes(world);
+    }
+
+    /// Records each acknowledged write that no server holds any more.
+    fn detect_lost_writes(&mut self, world: &World<S>) {
+        let (servers, ghost) = (self.servers, &self.state.ghost);
+        let held = |writes: &[Write]| {
+            let holds_all = |node| {
+                writes
+                    .iter()
+                    .all(|&write| store::holds_write::<S>(ghost, world.process_state(node), write))
+            };
+            servers.iter().any(holds_all)
+        };
+        let acknowledged = &mut self.state.acknowledged;
+        merge_superseded(acknowledged, &held);
+        let mut index = 0;
+        while let Some(&AcknowledgedWrite { write, since, .. }) = acknowledged.get(index) {
+            if held(&[write]) {
+                index += 1;
+                continue;
+            }
+            acknowledged.remove(index);
+            let mut record_loss =
+                |(id, _, value): Write| self.record.lost.push((world.now(), id, value));
+            record_loss(write);
+            // The earlier writes that this one represented may be lost too. The newest one that is
+            // still held takes its place.
+            let mut before = written_before(&self.record.history, write, since);
+            let newest_held = before.by_ref().find(|&earlier| {
+                let is_held = held(&[earlier]);
+                if !is_held {
+                    record_loss(earlier);
+                }
+                is_held
+            });
+            if let Some(write) = newest_held {
+                acknowledged.insert(index, AcknowledgedWrite { write, since, is_superseded: true });
+                index += 1;
+            }
+        }
+    }
+}
+
+/// Merges each superseded write into its client's next write to the key, once a server holds both.
+fn merge_superseded(acknowledged: &mut Vec<AcknowledgedWrite>, held: &dyn Fn(&[Write]) -> bool) {
+    let mut index = 0;
+    while let Some(&old) = acknowledged.get(index) {
+        let (id, key, _) = old.write;
+        let mut next = acknowledged[index + 1..].iter_mut().filter(|_| old.is_superseded);
+        match next.find(|new| new.has_client_and_key(id, key)) {
+            Some(next) if held(&[old.write, next.write]) => {
+                next.since = old.since;
+                acknowledged.remove(index);
+            }
+            _ => index += 1,
+        }
+    }
+}
+
+/// Returns a client's acknowledged writes to `key` that precede the write `before`, newest first,
+/// back to the operation number `since`.
+fn written_before(
+    history: &[(Time, ClientNote)],
+    (before, key, _): Write,
+    since: u32,
+) -> impl Iterator<Item = Write> {
+    // Going backwards, an acknowledgement (`None`) comes just before its invocation (`Some`).
+    let client_notes = history.iter().rev().filter_map(move |(_, note)| match note {
+        ClientNote::Invoked(id, op) if id.client == before.client => Some((*id, Some(*op))),
+        ClientNote::Returned(id, Outcome::Written) if id.client == before.client => {
+            Some((*id, None))
+        }
+        _ => None,
+    });
+    let earlier = client_notes.skip_while(move |(id, _)| id.number >= before.number);
+    let mut acknowledged = None;
+    earlier.take_while(move |(id, _)| id.number >= since).filter_map(move |(id, op)| match op {
+        None => {
+            acknowledged = Some(id);
+            None
+        }
+        Some(Op::Write(written_key, value)) if written_key == key && acknowledged == Some(id) => {
+            Some((id, key, value))
+        }
+        Some(_) => None,
+    })
+}
+
+impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        match event {
+            SimEvent::Noted(_, Note::Client(note)) => self.record_client_note(at, *note),
+            SimEvent::Noted(node, Note::Server(note)) => {
+                self.record.evidence.extend(S::evidence(*node, note).map(|event| (at, event)));
+                match S::event_kind(note) {
+                    Some(EventKind::Siblings(op, values)) => {
+                        self.record.siblings.push((op, values));
+                    }
+                    Some(kind) => self.record_event(at, *node, kind),
+                    None => {}
+                }
+            }
+            SimEvent::Crashed(node) => {
+                if !self.record.evidence.is_empty() {
+                    self.record.evidence.push((at, Event::Resigned(*node)));
+                }
+                self.record_event(at, *node, EventKind::Crashed);
+            }
+            SimEvent::Restarted(node, wiped) => {
+                self.record_event(at, *node, EventKind::Restarted(*wiped));
+            }
+            SimEvent::Paused(node) => self.record_event(at, *node, EventKind::Paused),
+            SimEvent::Resumed(node) => self.record_event(at, *node, EventKind::Resumed),
+            SimEvent::Rewired(blocked) => self.record_connectivity(at, blocked),
+            SimEvent::Sent(flight) if matches!(flight.msg, WireMessage::Response(..)) => {
+                self.track_owed_response(&flight.msg);
+            }
+            SimEvent::Arrived(flight) if matches!(flight.msg, WireMessage::Request(..)) => {
+                self.track_owed_response(&flight.msg);
+            }
+            SimEvent::Missed(_)
+            | SimEvent::Sent(_)
+            | SimEvent::Arrived(_)
+            | SimEvent::Lost(..)
+            | SimEvent::TimedOut(..) => {}
+        }
+    }
+
+    fn on_step(&mut self, world: &World<S>, node: NodeId) {
+        let servers = |id| store::server(world, id);
+        for violation in self.store.check_invariants(&mut self.state.ghost, &servers, node) {
+            if self.record.violations.iter().all(|(_, before)| before.id != violation.id) {
+                self.record.violations.push((world.now(), violation));
+            }
+        }
+        let crashed = matches!(world.process_state(node), ProcessState::Down(_));
+        if world.now() >= self.state.last_check + CHECK_INTERVAL
+            || crashed
+            || self.state.healed.is_some()
+        {
+            self.check_convergence_and_durability(world);
+        }
+    }
+}
+
+/// A position to which the writer can be rewound: the length of each list in the record, and the
+/// writer's own state.
+#[derive(Clone)]
+pub struct RecordPosition<S: ObservableStore> {
+    lengths: [usize; 9],
+    is_converging: bool,
+    state: WriterState<S>,
+}
+
+impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
+    type Position = RecordPosition<S>;
+
+    fn is_full(&self) -> bool {
+        self.record.history.len() >= HISTORY_MAX
+    }
+
+    fn position(&self) -> RecordPosition<S> {
+        let record = &self.record;
+        RecordPosition {
+            lengths: [
+                record.history.len(),
+                record.moments.len(),
+                record.wirings.len(),
+                record.healings.len(),
+                record.lost.len(),
+                record.violations.len(),
+                record.siblings.len(),
+                record.astray.len(),
+                record.evidence.len(),
+            ],
+            is_converging: record.healings.last().is_some_and(|(_, converged)| converged.is_none()),
+            state: self.state.clone(),
+        }
+    }
+
+    fn rewind_to(&mut self, position: &RecordPosition<S>) {
+        let record = &mut self.record;
+        let [
+            history,
+            events,
+            changes,
+            heals,
+            lost,
+            violations,
+            siblings,
+            lost_in_network,
+            evidence,
+        ] = position.lengths;
+        record.history.truncate(history);
+        record.moments.truncate(events);
+        record.wirings.truncate(changes);
+        record.healings.truncate(heals);
+        record.lost.truncate(lost);
+        record.violations.truncate(violations);
+        record.siblings.truncate(siblings);
+        record.astray.truncate(lost_in_network);
+        record.evidence.truncate(evidence);
+        if let Some((_, converged)) = record.healings.last_mut().filter(|_| position.is_converging)
+        {
+            *converged = None;
+        }
+        record.rewinds += 1;
+        self.state = position.state.clone();
+    }
+}
