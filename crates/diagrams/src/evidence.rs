@@ -44,12 +44,8 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     retired: &[("life", "evidence"), ("history", "cluster")],
     legend: &FULL_LEGEND,
-    start: WITH_PAUSE.start,
-    sampler: WITH_PAUSE.sampler,
     ..cluster::entry::<diagram::Evidence>("evidence", 5)
 };
-
-const WITH_PAUSE: Entry = Entry::of::<pause::WithPause>("evidence", 5);
 
 const CHARTS: &[Chart] = &[Chart {
     id: "price",

@@ -3,11 +3,14 @@
 use super::draw::Picture;
 use super::params::{HolderClock, Params, Validator};
 use super::target::EvidenceTarget;
-use super::{ENTRY, narration, text};
+use super::{ENTRY, measure, narration, pause, text};
+use crate::kit::cluster::sample::add_steady_traffic;
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
 use crate::kit::parts::menu::{offer, process_named};
+use crate::kit::target::FigureTarget;
 use check::analysis::evidence::{ActionKind, Ledger};
 use check::analysis::statistics::percentile;
+use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::metric::us;
 use figure::{
@@ -21,7 +24,7 @@ use protocols::store::client::Op;
 use protocols::store::levels::{Level, Levels};
 use protocols::store::lock::Lock;
 use scene::{Scene, Target};
-use sim::{Clock, Intervention};
+use sim::{Clock, Input, Intervention};
 
 /// The claim that no action took effect on an expired lease.
 pub const IN_TIME: Claim = ("in-time", "no action on expired evidence");
@@ -99,6 +102,29 @@ impl ClusterDiagram for Evidence {
         cluster_config(params)
     }
 
+    fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> Run<Store> {
+        pause::build_run(&cluster_config(params), params.pause, inputs, events)
+    }
+
+    fn measure(params: &Params) -> Measure {
+        measure::measure(params)
+    }
+
+    /// Keeps the script's requests, because a write just before the pause is part of the fault.
+    /// Removes revocations, which would make the next request late and hide the pause's effect.
+    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+        add_steady_traffic(params, inputs);
+        let servers = params.servers();
+        inputs.retain(|input| match input.what {
+            Intervention::Command { node, .. } => u64::from(node.0) >= servers,
+            _ => true,
+        });
+    }
+
+    fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
+        measure::sample(Self::build_run(params, inputs, events), params.length)
+    }
+
     fn normalize(params: &mut Params) -> Vec<Warning> {
         params.settle()
     }
@@ -163,6 +189,17 @@ impl ClusterDiagram for Evidence {
         let can_revoke = node == service && !params.is_raft();
         let all = clock_changes.chain(can_revoke.then_some(revoke));
         all.map(|intervention| offer(names, &intervention)).collect()
+    }
+
+    /// Shows no button for a partition, because the main picture shows only some servers.
+    fn shared_menu(target: &Target, default: impl Fn(&Target) -> Vec<MenuItem>) -> Vec<MenuItem> {
+        let wants_more = target.decode() == Some(FigureTarget::MoreActions);
+        if !wants_more && !target.is_empty() {
+            return default(target);
+        }
+        let mut items = default(&Target::default());
+        items.retain(|item| item.label.starts_with("Partition") == wants_more);
+        items
     }
 
     fn related_targets(&self, report: &ClusterReport<'_>, target: &Target) -> Vec<Target> {

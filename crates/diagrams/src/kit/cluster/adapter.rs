@@ -90,7 +90,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn build_run(plan: RunPlan<'_, Self>) -> Run<C::Store> {
-        C::config(plan.params).run(plan.inputs, plan.events)
+        C::build_run(plan.params, plan.inputs, plan.events)
     }
 
     fn new(params: &C::Params) -> Self {
@@ -193,7 +193,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut items = self.diagram.menu(at.params, target);
-        items.extend(self.monitor.menu(at.run, target));
+        items.extend(C::shared_menu(target, |target| self.monitor.menu(at.run, target)));
         if !C::DRAWS_SERVERS {
             super::menu::hide_partition(&mut items, target, Self::notation(at.params));
         }

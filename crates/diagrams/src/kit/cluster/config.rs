@@ -98,6 +98,18 @@ fn scripted_writes(servers: u64, inputs: &[Input]) -> Vec<OpId> {
 impl<S: ObservableStore> ClusterConfig<'_, S> {
     /// Builds the run with the interventions `inputs` and a limit of `events` events.
     pub fn run(&self, inputs: Vec<Input>, events: u64) -> Run<S> {
+        self.run_with_plan(inputs, events, Vec::new(), Time::ZERO)
+    }
+
+    /// Builds the run like [`Self::run`], and adds a diagram's own scheduled faults from `plan`.
+    /// The run keeps delivered and lost messages for at least `trail_min`.
+    pub fn run_with_plan(
+        &self,
+        inputs: Vec<Input>,
+        events: u64,
+        plan: Vec<PlannedIntervention<Cluster<S>>>,
+        trail_min: Time,
+    ) -> Run<S> {
         let servers = NodeSet::first(self.servers as usize);
         let writer = RecordWriter::new(self.server.clone(), servers);
         let mut setup = self.setup();
@@ -106,7 +118,11 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         }
         setup.inputs = inputs;
         setup.limits.events = events;
-        SimRun::new(setup, self.length, self.window() * TRAIL_WINDOWS, writer)
+        for planned in plan {
+            setup.plan.insert(setup.plan.partition_point(|other| other.at <= planned.at), planned);
+        }
+        let trail = (self.window() * TRAIL_WINDOWS).max(trail_min);
+        SimRun::new(setup, self.length, trail, writer)
     }
 
     /// Returns true if the requested writes get the values 1, 2, 3 and so on.

@@ -36,6 +36,12 @@ pub trait ClusterDiagram: Default + 'static {
     /// Returns the configuration of the run.
     fn config(params: &Self::Params) -> ClusterConfig<'_, Self::Store>;
 
+    /// Builds the run. The default [`Self::sample`] does not call this method, so a diagram that
+    /// adds faults here must override that one too.
+    fn build_run(params: &Self::Params, inputs: Vec<Input>, events: u64) -> Run<Self::Store> {
+        Self::config(params).run(inputs, events)
+    }
+
     /// Adjusts parameters that conflict with each other, and returns a warning for each change.
     fn normalize(params: &mut Self::Params) -> Vec<Warning> {
         let _ = params;
@@ -206,6 +212,11 @@ pub trait ClusterDiagram: Default + 'static {
     fn menu(&self, params: &Self::Params, target: &Target) -> Vec<MenuItem> {
         let _ = (params, target);
         Vec::new()
+    }
+
+    /// Selects the shared actions for a target. `default` returns the usual actions for any target.
+    fn shared_menu(target: &Target, default: impl Fn(&Target) -> Vec<MenuItem>) -> Vec<MenuItem> {
+        default(target)
     }
 
     /// Returns the commands for a server, which follow the shared actions in its menu.
