@@ -5,8 +5,10 @@ use super::ClusterMonitor;
 use crate::kit::cluster::analysis::ClientOperation;
 use crate::kit::cluster::config::{Run, names};
 use crate::kit::cluster::snapshot::EndedMessage;
-use crate::kit::cluster::store::{Msg, ObservableStore};
+use crate::kit::cluster::store::{self, Msg, ObservableStore};
 use crate::kit::cluster::text;
+use crate::kit::cluster::text_alternative::role_name;
+use crate::kit::parts::menu::process_named;
 use figure::RunTarget;
 use figure::diagram::{TimeJump, message_jumps};
 use machine::{NodeId, Time};
@@ -67,9 +69,7 @@ impl ClusterMonitor {
     pub fn describe<S: ObservableStore>(&self, run: &Run<S>, target: &Target) -> Option<String> {
         let names = names(run);
         match target.decode()? {
-            RunTarget::Process(name) => {
-                self.describe_server(run, crate::kit::parts::menu::process_named(names, name)?)
-            }
+            RunTarget::Process(name) => self.describe_server(run, process_named(names, name)?),
             RunTarget::Message(id) => find_message(run, id).map(|message| {
                 let op_id = text::operation::<S>(message.msg);
                 let operation = self
@@ -100,11 +100,8 @@ impl ClusterMonitor {
 
     /// Describes a server's role and state.
     fn describe_server<S: ObservableStore>(&self, run: &Run<S>, id: NodeId) -> Option<String> {
-        let state = crate::kit::cluster::store::server::<S>(run.playhead(), id)?;
-        let role = crate::kit::cluster::text_alternative::role_name(
-            true,
-            &self.snapshot.nodes[id.index()],
-        );
+        let state = store::server::<S>(run.playhead(), id)?;
+        let role = role_name(true, &self.snapshot.nodes[id.index()]);
         let detail = S::describe_state(state);
         let name = names(run).name(id);
         (!detail.is_empty()).then(|| match self.snapshot.nodes[id.index()].face.apart {
