@@ -42,10 +42,10 @@ pub static ENTRY: Entry = Entry {
     samples: Some(PasteBox::Quorums),
     charts: CHARTS,
     models: &["register"],
-    claims: &[diagram::MEET],
+    claims: &[diagram::OVERLAP],
     views: VIEWS,
     retired: &[("history", "cluster")],
-    legend: &SIGNS,
+    legend: &FULL_LEGEND,
     ..cluster::entry::<diagram::Register>("quorums", 10)
 };
 
@@ -71,5 +71,5 @@ const VIEWS: &[View] = &[
         .timeless(),
 ];
 
-static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
-    concat_legends(LEGEND, draw::SIGNS);
+static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
+    concat_legends(LEGEND, draw::SYMBOLS);

@@ -12,6 +12,12 @@ use sim::{Input, Intervention};
 
 /// The largest number of events in the second run, which is computed at once.
 const EVENTS_MAX: u64 = 100_000;
+/// The width below which the stores are stacked, and the margins shrink.
+pub const NARROW_WIDTH: f32 = 560.0;
+/// The gap between two stores that are side by side.
+const COLUMN_GAP: f32 = 28.0;
+/// The smallest height at which a store gets the full overview instead of only its cluster.
+const OVERVIEW_HEIGHT_MIN: f32 = 280.0;
 
 /// The run of the store that the reader has not chosen.
 pub struct OtherRun {
@@ -42,33 +48,33 @@ impl OtherRun {
 /// run is computed on first use and kept in `cache`.
 pub fn draw(
     cache: &mut Option<OtherRun>,
-    stage: &mut DrawContext<'_, Cap>,
+    context: &mut DrawContext<'_, Cap>,
     (area, zoom): (Rect, f32),
     scene: &mut Scene,
 ) {
-    let (inputs, now) = (stage.run.inputs(), stage.run.now());
+    let (inputs, now) = (context.run.inputs(), context.run.now());
     cache.take_if(|other| other.inputs != inputs);
-    let other = cache.get_or_insert_with(|| OtherRun::new(stage.params, inputs));
+    let other = cache.get_or_insert_with(|| OtherRun::new(context.params, inputs));
     other.run.seek(now);
     other.monitor.sync_to_playhead(&other.run);
-    let halves = if area.w < 560.0 {
+    let halves = if area.w < NARROW_WIDTH {
         let half = Rect { h: area.h / 2.0, ..area };
         [half, Rect { y: half.bottom(), ..half }]
     } else {
-        let half = Rect { w: area.w / 2.0 - 14.0, ..area };
+        let half = Rect { w: area.w / 2.0 - COLUMN_GAP / 2.0, ..area };
         [half, Rect { x: area.right() - half.w, ..half }]
     };
     for (mode, half) in [Mode::Cp, Mode::Ap].into_iter().zip(halves) {
-        if mode == stage.params.mode {
-            draw_store(stage.watch, stage.run, mode, (half, zoom), scene);
+        if mode == context.params.mode {
+            draw_store(context.watch, context.run, mode, (half, zoom), scene);
         } else if other.run.now() < now {
             let text = ["This run is too long to compare."];
             first_fit(scene, half, half.center(), &text, TextStyle::new(14.0).muted().middle());
         } else {
             // Interventions apply to the chosen store, so the other one only has tooltips.
-            let first = scene.hits.len();
+            let first_hit = scene.hits.len();
             draw_store(&mut other.monitor, &other.run, mode, (half, zoom), scene);
-            for (index, hit) in scene.hits[first..].iter_mut().enumerate() {
+            for (index, hit) in scene.hits[first_hit..].iter_mut().enumerate() {
                 (hit.target, hit.focusable) = (ClusterTarget::Compared(index).into(), false);
             }
         }
@@ -88,12 +94,13 @@ fn draw_store(
         Mode::Ap => ("Available (AP)", Token::Green),
     };
     let result = monitor.report(run, run.now()).headline().title.to_lowercase();
-    let tall = area.h >= 280.0;
-    let (head, body) = area.split_top(if tall { 28.0 } else { 20.0 });
-    let at = Point::new(head.x + 1.0, head.center().y - 1.0);
-    let style = TextStyle::new(if tall { 16.0 } else { 14.0 }).bold();
-    first_fit(scene, head, at, &[&format!("{name}: {result}"), name], style);
-    if tall {
+    let is_tall = area.h >= OVERVIEW_HEIGHT_MIN;
+    let (header_height, font_size) = if is_tall { (28.0, 16.0) } else { (20.0, 14.0) };
+    let (header, body) = area.split_top(header_height);
+    let at = Point::new(header.x + 1.0, header.center().y - 1.0);
+    let style = TextStyle::new(font_size).bold();
+    first_fit(scene, header, at, &[&format!("{name}: {result}"), name], style);
+    if is_tall {
         monitor.draw_overview(run, (body, zoom), tint, scene);
     } else {
         monitor.draw_large_cluster(run, body, tint, scene);

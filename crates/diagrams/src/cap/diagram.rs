@@ -16,6 +16,9 @@ use protocols::store::raft::{ADMINISTERED_MAX, Raft};
 use scene::{Scene, Style, Target, Token, number};
 use sim::{Intervention, NodeNames};
 
+/// The index of the logs among the views that all store diagrams share.
+const SHARED_LOGS_VIEW: usize = 3;
+
 /// The CAP diagram.
 #[derive(Default)]
 pub struct Cap {
@@ -32,28 +35,33 @@ impl ClusterDiagram for Cap {
         config_for(params, params.mode)
     }
 
-    fn draw(&mut self, mut stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let view = frame.view.and_then(|view| ENTRY.views.get(view)).map(|view| view.id);
-        let all = into.bounds();
+        let bounds = scene.bounds();
         match view {
-            Some("logs") => stage.watch.draw(stage.run, Frame { view: Some(3), ..frame }, into),
+            Some("logs") => context.watch.draw(
+                context.run,
+                Frame { view: Some(SHARED_LOGS_VIEW), ..frame },
+                scene,
+            ),
             Some("compare") => {
-                into.rect(all, 0.0, Style::fill(Token::Surface));
-                let area = all.inset(if frame.width < 560.0 { 8.0 } else { 20.0 }, 8.0);
-                compare::draw(&mut self.other, &mut stage, (area, frame.zoom), into);
+                scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+                let side_margin = if frame.width < compare::NARROW_WIDTH { 8.0 } else { 20.0 };
+                let area = bounds.inset(side_margin, 8.0);
+                compare::draw(&mut self.other, &mut context, (area, frame.zoom), scene);
             }
-            _ => stage.watch.draw(stage.run, frame, into),
+            _ => context.watch.draw(context.run, frame, scene),
         }
     }
 
     fn headline(
         &self,
         _params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        known.headline()
+        report.headline()
     }
 
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {
@@ -63,76 +71,76 @@ impl ClusterDiagram for Cap {
         })
     }
 
-    fn intervention_label(names: NodeNames, what: &Intervention) -> String {
-        raft_admin::label(names, what)
+    fn intervention_label(names: NodeNames, intervention: &Intervention) -> String {
+        raft_admin::label(names, intervention)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        settle(params)
+        clamp_params(params)
     }
 
     fn propagate_change(before: &Params, after: &mut Params) {
-        // The values that a lowered number limits follow it without a warning.
+        // Lowering a limit also lowers the values that depend on it, without a warning.
         if after.replicas < before.replicas {
-            after.copies = after.copies.min(after.replicas);
+            after.replication = after.replication.min(after.replicas);
             after.spare = after.spare.min(after.replicas - 1);
         }
-        if after.copies < before.copies {
-            after.read_quorum = after.read_quorum.min(after.copies);
-            after.write_quorum = after.write_quorum.min(after.copies);
+        if after.replication < before.replication {
+            after.read_quorum = after.read_quorum.min(after.replication);
+            after.write_quorum = after.write_quorum.min(after.replication);
         }
     }
 
-    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let consistent = params.mode == Mode::Cp;
-        let overlap = params.read_quorum + params.write_quorum > params.copies;
+        let overlap = params.read_quorum + params.write_quorum > params.replication;
         let strict = !consistent && overlap && !params.sloppy;
         vec![
-            ("stale", !consistent && known.has_stale_read()),
-            ("refuse", consistent && known.smaller_side_refused()),
-            ("survive", consistent && known.survived_leader_crash()),
-            ("strict", strict && known.violates_linearizability()),
+            ("stale", !consistent && report.has_stale_read()),
+            ("refuse", consistent && report.smaller_side_refused()),
+            ("survive", consistent && report.survived_leader_crash()),
+            ("strict", strict && report.violates_linearizability()),
         ]
     }
 }
 
 /// Clamps the parameters that limit each other, and returns a warning for each change.
-fn settle(params: &mut Params) -> Vec<Warning> {
-    let mut issues = Vec::new();
-    let mut at_most = |key: &str, value: &mut u64, most: u64, rule: &str| {
-        if *value > most {
-            let message = format!("{rule}: {most} is shown.");
-            issues.push(Warning { key: key.to_owned(), message });
-            *value = most;
+fn clamp_params(params: &mut Params) -> Vec<Warning> {
+    let mut warnings = Vec::new();
+    let mut clamp = |key: &str, value: &mut u64, max: u64, rule: &str| {
+        if *value > max {
+            let message = format!("{rule}: {max} is shown.");
+            warnings.push(Warning { key: key.to_owned(), message });
+            *value = max;
         }
     };
-    at_most(
+    clamp(
         "copies",
-        &mut params.copies,
+        &mut params.replication,
         params.replicas,
         "Replication N is at most the number of replicas",
     );
-    at_most("r", &mut params.read_quorum, params.copies, "The read quorum is at most N");
-    at_most("w", &mut params.write_quorum, params.copies, "The write quorum is at most N");
-    let can_change = params.replicas <= ADMINISTERED_MAX.into();
-    let spare_max = if can_change { params.replicas - 1 } else { 0 };
-    at_most(
+    clamp("r", &mut params.read_quorum, params.replication, "The read quorum is at most N");
+    clamp("w", &mut params.write_quorum, params.replication, "The write quorum is at most N");
+    let can_reconfigure = params.replicas <= ADMINISTERED_MAX.into();
+    let spare_max = if can_reconfigure { params.replicas - 1 } else { 0 };
+    clamp(
         "spare",
         &mut params.spare,
         spare_max,
         "This cluster cannot have that many spare replicas",
     );
     // Slower heartbeats would let followers start elections against a working leader.
-    let hint = params.election / 2;
-    if params.mode == Mode::Cp && params.heartbeat > hint {
+    let heartbeat_max = params.election / 2;
+    if params.mode == Mode::Cp && params.heartbeat > heartbeat_max {
         let message = format!(
             "The heartbeat is at most half the election timeout: {} is shown.",
-            number::duration(hint.as_us())
+            number::duration(heartbeat_max.as_us())
         );
-        issues.push(Warning { key: "hb".to_owned(), message });
-        params.heartbeat = hint;
+        warnings.push(Warning { key: "hb".to_owned(), message });
+        params.heartbeat = heartbeat_max;
     }
-    issues
+    warnings
 }
 
 /// Returns the configuration of a run in which the store makes the choice `mode`.
@@ -187,7 +195,7 @@ fn dynamo(params: &Params) -> Dynamo {
     let suspect_after = (round_trip * 3 / 2).min(params.clients.timeout / 3).max(Time::ms(1));
     Dynamo {
         servers: params.replicas as u8,
-        n: params.copies as u8,
+        n: params.replication as u8,
         r: params.read_quorum as u8,
         w: params.write_quorum as u8,
         conflict: match params.conflict {

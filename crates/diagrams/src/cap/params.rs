@@ -33,7 +33,7 @@ params! {
         /// Number of replicas, named A, B, C and so on.
         "n" replicas: Count("replicas") = 5, in 3..=9, link 101, label "replicas";
         /// Number of replicas that store each key. They follow the key's position on the hash ring. [DeCandia 2007, sec. 4.3]
-        "copies" copies: Count("copies") = 3, in 1..=9, link 101, label "replication N", when ("mode", "ap");
+        "copies" replication: Count("copies") = 3, in 1..=9, link 101, label "replication N", when ("mode", "ap");
         /// Number of replicas that must answer a read. If R + W > N, hinted handoff is off and no replica loses its disk, every read quorum overlaps the quorum of every completed write. Even then the store is not linearizable. [DeCandia 2007, sec. 4.5]
         "r" read_quorum: Count("copies") = 2, in 1..=9, link 101, label "read quorum R", when ("mode", "ap");
         /// Number of replicas that must acknowledge a write.

@@ -25,7 +25,7 @@ use scene::{Point, Scene, Style, Target, Token};
 use sim::Intervention;
 
 /// The verdict that no read can miss a completed write.
-pub const MEET: Claim = ("meet", "read and write quorums overlap");
+pub const OVERLAP: Claim = ("meet", "read and write quorums overlap");
 
 /// The quorums diagram.
 #[derive(Default)]
@@ -37,42 +37,42 @@ pub struct Register {
 }
 
 /// Builds the register for the settings.
-fn register(set: &Settings, found: &QuorumAnalysis) -> Abd {
-    let replicas = set.replicas as u8;
+fn register(settings: &Settings, analysis: &QuorumAnalysis) -> Abd {
+    let replicas = settings.replicas as u8;
     Abd {
-        reads: found.reads.clone(),
-        writes: found.writes.clone(),
-        writer: set.single.then_some(NodeId(0)),
-        write_back: match set.write_back {
+        reads: analysis.reads.clone(),
+        writes: analysis.writes.clone(),
+        writer: settings.single_writer.then_some(NodeId(0)),
+        write_back: match settings.write_back {
             WriteBack::Never => register::WriteBack::Never,
             WriteBack::Needed => register::WriteBack::Unstored,
             WriteBack::Always => register::WriteBack::Always,
         },
-        // The last ones, which no client is at home at where there are enough others.
-        liars: (replicas - set.liars as u8..replicas).map(NodeId).collect(),
-        tolerates: if set.system == QuorumKind::Masking && !set.signed {
-            set.tolerated as u8
+        // The last replicas are Byzantine. No client connects to them if there are enough others.
+        liars: (replicas - settings.byzantine as u8..replicas).map(NodeId).collect(),
+        tolerates: if settings.system == QuorumKind::Masking && !settings.signed {
+            settings.tolerated as u8
         } else {
             0
         },
-        signed: set.system == QuorumKind::Masking && set.signed,
+        signed: settings.system == QuorumKind::Masking && settings.signed,
         ..Abd::new(replicas)
     }
 }
 
 /// Returns the configuration of the run.
-pub fn design(params: &Params) -> ClusterConfig<'_, Abd> {
-    let (set, found) = (&params.set, params.told.found());
+pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Abd> {
+    let (settings, analysis) = (&params.set, params.told.analysis());
     ClusterConfig {
-        server: register(set, found),
-        servers: set.replicas,
-        network: found.sites.as_ref().map_or(&set.network as _, |sites| sites as _),
-        faults: &set.faults,
-        clients: &set.clients,
+        server: register(settings, analysis),
+        servers: settings.replicas,
+        network: analysis.sites.as_ref().map_or(&settings.network as _, |sites| sites as _),
+        faults: &settings.faults,
+        clients: &settings.clients,
         clocks: Vec::new(),
         begin: Time::ZERO,
-        length: set.length,
-        seed: set.seed,
+        length: settings.length,
+        seed: settings.seed,
     }
 }
 
@@ -82,11 +82,11 @@ impl ClusterDiagram for Register {
     type Store = Abd;
 
     fn config(params: &Params) -> ClusterConfig<'_, Abd> {
-        design(params)
+        cluster_config(params)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        system::settle(params)
+        system::normalize(params)
     }
 
     /// The auxiliary measurements detect changed parameters themselves.
@@ -97,52 +97,55 @@ impl ClusterDiagram for Register {
         self.search.work(params, events)
     }
 
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         if frame.view == Some(0) {
-            into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));
-            self.row = Some(overlap::draw(&stage, into));
+            scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
+            self.row = Some(overlap::draw(&context, scene));
         } else {
             self.row = None;
-            Picture { stage, staleness: &self.staleness }.draw(frame, into);
+            Picture { context, staleness: &self.staleness }.draw(frame, scene);
         }
     }
 
     fn headline(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        headline(params.told.found(), known, verdicts)
+        headline(params.told.analysis(), report, verdicts)
     }
 
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let row = self.row?;
         let inside = Some(row.inside(trail)).filter(|inside| !inside.is_empty())?;
         self.loop_action(params, inside).or_else(|| {
-            let code = design(params).names().write(&Intervention::Part(vec![inside]));
+            let code = cluster_config(params).names().write(&Intervention::Part(vec![inside]));
             (inside.len() < row.count).then_some(Action::Intervene(code))
         })
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Abd>, known: &ClusterReport<'_>) -> Vec<Cue> {
-        narration::narrate(params, run, known)
+    fn narrate(&self, params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> Vec<Cue> {
+        narration::narrate(params, run, report)
     }
 
     fn reason(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         headline: &Headline,
     ) -> Option<Reason> {
-        narration::reason(params, known, headline)
+        narration::reason(params, report, headline)
     }
 
-    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
-        let mut verdicts =
-            vec![meet(params.told.found()), known.linearizability(), known.availability()];
-        verdicts.extend(known.invariants().map(|mut verdict| {
+    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+        let mut verdicts = vec![
+            overlap_verdict(params.told.analysis()),
+            report.linearizability(),
+            report.availability(),
+        ];
+        verdicts.extend(report.invariants().map(|mut verdict| {
             let holds = verdict.standing == VerdictStatus::Holds;
             verdict.label = match (verdict.id, holds) {
                 ("nothing-forged", true) => "no forged value accepted",
@@ -156,173 +159,189 @@ impl ClusterDiagram for Register {
         verdicts
     }
 
-    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
-        let reads_of = |stale: bool| {
-            let asked = known.operations().iter().filter(|asked| asked.answered_by(known.now));
-            asked
-                .filter(|it| matches!(it.op, Op::Read(_)) && (!stale || it.stale.is_some()))
-                .count()
+    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+        let count_reads = |only_stale: bool| {
+            let answered =
+                report.operations().iter().filter(|operation| operation.answered_by(report.now));
+            let reads = answered.filter(|operation| matches!(operation.op, Op::Read(_)));
+            reads.filter(|read| !only_stale || read.stale.is_some()).count()
         };
-        let stale = Metric::count("stale", "stale reads", reads_of(true) as u64);
-        let (mut readout, more) = readings(params.told.found());
-        readout.extend([
-            stale.note(format!("of {}", reads_of(false))),
-            Metric::count("inversions", "new-old inversions", inversions::count(known)),
+        let stale = Metric::count("stale", "stale reads", count_reads(true) as u64);
+        let (mut metrics, secondary) = system_metrics(params.told.analysis());
+        metrics.extend([
+            stale.note(format!("of {}", count_reads(false))),
+            Metric::count("inversions", "new-old inversions", inversions::count(report)),
         ]);
-        readout.extend(waits(params, known));
-        readout.extend(more);
-        readout.extend(self.staleness.readout(&params.set));
-        readout.extend(self.search.readout());
-        readout
+        metrics.extend(latency_metrics(params, report));
+        metrics.extend(secondary);
+        metrics.extend(self.staleness.metrics(&params.set));
+        metrics.extend(self.search.metrics());
+        metrics
     }
 
-    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let (set, found) = (&params.set, params.told.found());
-        let all = NodeSet::first(set.replicas as usize);
-        let asks = |one: NodeId| !found.reads.is_quorum(all.without(one));
-        let asks_writer = set.single && asks(NodeId(0)) && !all.iter().all(asks);
-        let meets = meet(found).standing == VerdictStatus::Holds;
-        let reads = known.latencies(|_, op| matches!(op, Op::Read(_))).len();
-        let holds = reads > 5 && known.linearizability().standing == VerdictStatus::Holds;
-        let believed = known
-            .invariants()
-            .any(|it| it.id == "nothing-forged" && it.standing == VerdictStatus::Violated);
+    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let (settings, analysis) = (&params.set, params.told.analysis());
+        let all = NodeSet::first(settings.replicas as usize);
+        let reads_need = |node: NodeId| !analysis.reads.is_quorum(all.without(node));
+        let reads_need_writer =
+            settings.single_writer && reads_need(NodeId(0)) && !all.iter().all(reads_need);
+        let overlaps = overlap_verdict(analysis).standing == VerdictStatus::Holds;
+        let reads = report.latencies(|_, op| matches!(op, Op::Read(_))).len();
+        let holds = reads > 5 && report.linearizability().standing == VerdictStatus::Holds;
+        let accepted_forgery = report.invariants().any(|verdict| {
+            verdict.id == "nothing-forged" && verdict.standing == VerdictStatus::Violated
+        });
         vec![
-            ("miss", !meets && known.has_stale_read()),
-            ("strict", set.write_back == WriteBack::Never && asks_writer && meets && holds),
-            ("light", found.load[0] < 0.5 && meets && holds),
-            ("forged", set.system == QuorumKind::Masking && believed),
+            ("miss", !overlaps && report.has_stale_read()),
+            (
+                "strict",
+                settings.write_back == WriteBack::Never && reads_need_writer && overlaps && holds,
+            ),
+            ("light", analysis.load[0] < 0.5 && overlaps && holds),
+            ("forged", settings.system == QuorumKind::Masking && accepted_forgery),
         ]
     }
 
     fn loop_action(&self, params: &Params, inside: NodeSet) -> Option<Action> {
-        let own = params.set.system == QuorumKind::Own;
-        own.then(|| Action::Set(params.told.with(params.set.drawn, inside)))
+        let is_custom = params.set.system == QuorumKind::Custom;
+        is_custom.then(|| Action::Set(params.told.query_adding(params.set.drawn, inside)))
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         if !target.is_empty() {
             return Vec::new();
         }
-        let mut choices: Vec<MenuItem> = inversions::choice(params).into_iter().collect();
-        if params.set.system == QuorumKind::Own && params.told.is_typed() {
+        let mut items: Vec<MenuItem> = inversions::menu_item(params).into_iter().collect();
+        if params.set.system == QuorumKind::Custom && params.told.has_custom() {
             let clear = Action::Set("reads-of=&writes-of=".to_owned());
-            choices.push(MenuItem::in_menu(clear, "Clear the custom quorums"));
+            items.push(MenuItem::in_menu(clear, "Clear the custom quorums"));
         }
-        choices
+        items
     }
 }
 
 /// Returns the main result: a violation if there is one, and otherwise the quorums' overlap.
-fn headline(found: &QuorumAnalysis, known: &ClusterReport<'_>, verdicts: &[Verdict]) -> Headline {
-    let is_forged =
-        |it: &&Verdict| it.id == "nothing-forged" && it.standing == VerdictStatus::Violated;
+fn headline(
+    analysis: &QuorumAnalysis,
+    report: &ClusterReport<'_>,
+    verdicts: &[Verdict],
+) -> Headline {
+    let is_forged = |verdict: &&Verdict| {
+        verdict.id == "nothing-forged" && verdict.standing == VerdictStatus::Violated
+    };
     if let Some(verdict) = verdicts.iter().find(is_forged) {
-        let at = scene::number::seconds(verdict.since.unwrap_or(known.now).as_us(), 2);
+        let at = scene::number::seconds(verdict.since.unwrap_or(report.now).as_us(), 2);
         let sentence = format!("At {at} s, a replica accepted a value that no client wrote.");
         return Headline::of(verdict, "Forged value accepted", sentence);
     }
-    let store = known.headline();
-    let Some(pair) = found.meeting else { return store };
+    let store_headline = report.headline();
+    let Some(pair) = analysis.smallest_overlap else { return store_headline };
     let shared = pair.intersection().len();
-    if shared == 0 && known.has_stale_read() && known.violates_linearizability() {
-        return Headline { title: "A read missed a write".to_owned(), ..store };
+    if shared == 0 && report.has_stale_read() && report.violates_linearizability() {
+        return Headline { title: "A read missed a write".to_owned(), ..store_headline };
     }
-    if store.tone != Tone::Holds {
-        return store;
+    if store_headline.tone != Tone::Holds {
+        return store_headline;
     }
-    let is_read = |it: &&ClientOperation| matches!(it.op, Op::Read(_)) && it.answered_by(known.now);
-    let reads = known.operations().iter().filter(is_read).count();
-    let last = known.operations().iter().rfind(is_read).and_then(|it| Some(it.ended? - it.invoked));
-    let took = last.map_or_else(String::new, |time| {
+    let is_read = |operation: &&ClientOperation| {
+        matches!(operation.op, Op::Read(_)) && operation.answered_by(report.now)
+    };
+    let reads = report.operations().iter().filter(is_read).count();
+    let last = report
+        .operations()
+        .iter()
+        .rfind(is_read)
+        .and_then(|operation| Some(operation.ended? - operation.invoked));
+    let latency_note = last.map_or_else(String::new, |time| {
         format!(" The last read took {}.", scene::number::duration(time.as_us()))
     });
-    let record = format!("Stale reads so far: 0 of {reads}.{took}");
+    let summary = format!("Stale reads so far: 0 of {reads}.{latency_note}");
     let (title, sentence) = if shared == 0 {
-        ("A read can miss a write", format!("Two quorums may share no replica. {record}"))
+        ("A read can miss a write", format!("Two quorums may share no replica. {summary}"))
     } else {
         let replicas = if shared == 1 { "replica" } else { "replicas" };
         let rule = format!("The quorums share at least {shared} {replicas}");
-        ("Reads see completed writes", format!("{rule}. {record}"))
+        ("Reads see completed writes", format!("{rule}. {summary}"))
     };
-    Headline::of(&meet(found), title, sentence)
+    Headline::of(&overlap_verdict(analysis), title, sentence)
 }
 
 /// Returns the measured latencies, and those that the formula gives for the same clients if no
 /// operations overlap.
-fn waits(params: &Params, known: &ClusterReport<'_>) -> [Metric; 4] {
-    let design = design(params);
-    let forms = design.round_trips().into_iter().map(|(home, replicas)| {
-        let (abd, replicas) = (&design.server, &replicas);
-        let forms = [abd.read_latency(replicas, true), abd.write_latency(replicas)];
-        forms.map(|form| form.map(|form| home + form))
+fn latency_metrics(params: &Params, report: &ClusterReport<'_>) -> [Metric; 4] {
+    let config = cluster_config(params);
+    let predictions = config.round_trips().into_iter().map(|(home_round_trip, replicas)| {
+        let (abd, replicas) = (&config.server, &replicas);
+        let predictions = [abd.read_latency(replicas, true), abd.write_latency(replicas)];
+        predictions.map(|predicted| predicted.map(|predicted| home_round_trip + predicted))
     });
-    let forms: Vec<[Option<Time>; 2]> = forms.collect();
-    let form = |asked: &ClientOperation, writes: bool| {
-        forms[asked.id.client.index() - design.servers as usize][usize::from(writes)]
+    let predictions: Vec<[Option<Time>; 2]> = predictions.collect();
+    let predicted = |operation: &ClientOperation, writes: bool| {
+        predictions[operation.id.client.index() - config.servers as usize][usize::from(writes)]
     };
-    let middle = |id, label, times: &[Time]| {
+    let median = |id, label, times: &[Time]| {
         Metric::ms(id, label, percentile(times, Ratio::percent(50)).map(us)).decimals(1)
     };
     let (reads, writes) = (|_, op| matches!(op, Op::Read(_)), |_, op| matches!(op, Op::Write(..)));
     [
-        middle("read", "median read latency", &known.latencies(reads)),
-        middle(
+        median("read", "median read latency", &report.latencies(reads)),
+        median(
             "read-form",
             "read latency by formula",
-            &known.durations(reads, |it| form(it, false)),
+            &report.durations(reads, |operation| predicted(operation, false)),
         ),
-        middle("write", "median write latency", &known.latencies(writes)),
-        middle(
+        median("write", "median write latency", &report.latencies(writes)),
+        median(
             "write-form",
             "write latency by formula",
-            &known.durations(writes, |it| form(it, true)),
+            &report.durations(writes, |operation| predicted(operation, true)),
         ),
     ]
 }
 
 /// Returns the quorum system's main metrics, and its further metrics.
-fn readings(found: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
+fn system_metrics(analysis: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
     let percent = |id, label, share: f64, decimals| {
         Metric::new(id, label, Some(100.0 * share)).decimals(decimals).unit("%")
     };
-    let [reads, writes] = found.resilience;
-    let shared = found.meeting.map_or(0, |meeting| meeting.intersection().len());
-    let first = vec![
+    let [reads, writes] = analysis.resilience;
+    let shared = analysis.smallest_overlap.map_or(0, |pair| pair.intersection().len());
+    let primary = vec![
         Metric::count("shared", "smallest overlap", shared as u64),
         Metric::count("survives", "failures tolerated", reads.min(writes).into())
             .note(format!("{reads} for reads, {writes} for writes")),
-        percent("load", "load on the busiest replica", found.load[1], 1),
+        percent("load", "load on the busiest replica", analysis.load[1], 1),
     ];
-    let capacity = Some(1.0 / found.load[1]);
-    let more = [
-        percent("read-load", "read load on the busiest replica", found.load[0], 1),
+    let capacity = Some(1.0 / analysis.load[1]);
+    let secondary = [
+        percent("read-load", "read load on the busiest replica", analysis.load[0], 1),
         Metric::new("capacity", "capacity relative to one replica", capacity).decimals(2),
-        percent("reads-up", "read availability", found.availability[0], 4),
-        percent("writes-up", "write availability", found.availability[1], 4),
+        percent("reads-up", "read availability", analysis.availability[0], 4),
+        percent("writes-up", "write availability", analysis.availability[1], 4),
     ];
-    (first, more)
+    (primary, secondary)
 }
 
 /// Checks that every read quorum overlaps every write quorum.
-fn meet(found: &QuorumAnalysis) -> Verdict {
-    let id = MEET.0;
-    let Some(meeting) = found.meeting else {
-        let (label, why) = (MEET.1.to_owned(), "There are too many quorums to compare.".to_owned());
+fn overlap_verdict(analysis: &QuorumAnalysis) -> Verdict {
+    let id = OVERLAP.0;
+    let Some(pair) = analysis.smallest_overlap else {
+        let (label, why) =
+            (OVERLAP.1.to_owned(), "There are too many quorums to compare.".to_owned());
         return Verdict::new(id, label, VerdictStatus::Unknown, why);
     };
     let names =
-        |set: NodeSet| set.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ");
-    let (read, write) = (names(meeting.read), names(meeting.write));
-    let shared = names(meeting.intersection());
-    let (label, standing, why) = if shared.is_empty() {
+        |nodes: NodeSet| nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ");
+    let (read, write) = (names(pair.read), names(pair.write));
+    let shared = names(pair.intersection());
+    let (label, status, why) = if shared.is_empty() {
         let why = format!("The read quorum {read} misses a write that is stored only on {write}.");
         ("a read can miss a write", VerdictStatus::Violated, why)
     } else {
         let why = format!(
             "Every read quorum overlaps every write quorum. The smallest overlap is {shared}, between {read} and {write}."
         );
-        (MEET.1, VerdictStatus::Holds, why)
+        (OVERLAP.1, VerdictStatus::Holds, why)
     };
-    Verdict::new(id, label, standing, why)
+    Verdict::new(id, label, status, why)
 }

@@ -13,20 +13,22 @@ pub const READ: Style = Style::stroke(Token::Blue, 2.0).dashed();
 /// The outline of a write quorum.
 pub const WRITE: Style = Style::stroke(Token::Orange, 2.0);
 
-/// The index of the staleness chart, which follows the cluster, the messages and the history.
-const STALENESS: usize = 3;
+/// The index of the staleness chart among this diagram's views.
+const STALENESS_VIEW: usize = 3;
+/// The index of that chart among the panels, after the shared cluster, messages and history.
+const STALENESS_PANEL: usize = 3;
 
 /// The legend symbols that only this diagram uses.
-pub const SIGNS: &[LegendSymbol] = &[
+pub const SYMBOLS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "read-quorum",
         name: words("read quorum"),
-        draw: |scene| sample(scene, READ),
+        draw: |scene| draw_legend_outline(scene, READ),
     },
     LegendSymbol {
         id: "write-quorum",
         name: words("write quorum"),
-        draw: |scene| sample(scene, WRITE),
+        draw: |scene| draw_legend_outline(scene, WRITE),
     },
     LegendSymbol {
         id: "shared",
@@ -40,14 +42,14 @@ pub const SIGNS: &[LegendSymbol] = &[
     },
 ];
 
-fn sample(scene: &mut Scene, style: Style) {
+fn draw_legend_outline(scene: &mut Scene, style: Style) {
     scene.rect(Rect::around(MIDDLE, 11.0, 6.0), 6.0, style);
 }
 
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The run and the views that all cluster diagrams share.
-    pub stage: DrawContext<'a, Register>,
+    pub context: DrawContext<'a, Register>,
     /// The estimate of how soon reads see a write.
     pub staleness: &'a Staleness,
 }
@@ -55,39 +57,42 @@ pub struct Picture<'a> {
 impl Picture<'_> {
     /// Draws the views that `frame` asks for, other than the main picture.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
         match frame.view {
-            Some(3) => self.draw_view(STALENESS, all, frame.zoom, scene),
-            Some(view) => self.draw_view(view.saturating_sub(1), all, frame.zoom, scene),
+            Some(STALENESS_VIEW) => self.draw_panel(STALENESS_PANEL, bounds, frame.zoom, scene),
+            Some(view) => self.draw_panel(view.saturating_sub(1), bounds, frame.zoom, scene),
             None => {
-                let (left, right) = all.split_left((all.w * 0.45).round());
+                let cluster_width = (bounds.w * 0.45).round();
+                let (left, right) = bounds.split_left(cluster_width);
                 // Without a staleness curve, the other two views share its space.
-                let has_curve = self.stage.params.set.system == QuorumKind::Counts;
-                let heights = if has_curve { (0.3, 0.32) } else { (0.5, 0.5) };
-                let (top, below) = right.split_top((all.h * heights.0).round());
-                let (middle, bottom) = below.split_top((all.h * heights.1).round());
+                let has_curve = self.context.params.set.system == QuorumKind::Counts;
+                let (messages_share, history_share) =
+                    if has_curve { (0.3, 0.32) } else { (0.5, 0.5) };
+                let (top, below) = right.split_top((bounds.h * messages_share).round());
+                let (middle, bottom) = below.split_top((bounds.h * history_share).round());
                 let areas = [left, top, middle, bottom];
-                for (view, area) in areas.into_iter().take(3 + usize::from(has_curve)).enumerate() {
-                    self.draw_view(view, area, frame.zoom, scene);
+                for (panel, area) in areas.into_iter().take(3 + usize::from(has_curve)).enumerate()
+                {
+                    self.draw_panel(panel, area, frame.zoom, scene);
                 }
                 let hairline = Style::stroke(Token::Line, 1.25);
                 scene.line(
                     Point::new(left.right(), 0.0),
-                    Point::new(left.right(), all.h),
+                    Point::new(left.right(), bounds.h),
                     hairline,
                 );
                 for area in areas.into_iter().skip(2).take(1 + usize::from(has_curve)) {
-                    scene.line(Point::new(area.x, area.y), Point::new(all.w, area.y), hairline);
+                    scene.line(Point::new(area.x, area.y), Point::new(bounds.w, area.y), hairline);
                 }
             }
         }
     }
 
-    fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
-        if view == STALENESS {
-            return self.staleness.draw(&self.stage.params.set, area, scene);
+    fn draw_panel(&mut self, panel: usize, area: Rect, zoom: f32, scene: &mut Scene) {
+        if panel == STALENESS_PANEL {
+            return self.staleness.draw(&self.context.params.set, area, scene);
         }
-        self.stage.watch.draw_view(self.stage.run, (view, area, zoom), scene);
+        self.context.watch.draw_view(self.context.run, (panel, area, zoom), scene);
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! This module counts them in the main run and searches for them in auxiliary runs.
 
-use super::diagram::design;
+use super::diagram::cluster_config;
 use super::params::{Params, QuorumKind};
 use crate::kit::cluster::{ClientOperation, ClusterReport, ViolationSearch};
 use figure::{Action, MenuItem, Metric};
@@ -11,53 +11,53 @@ use params::Parameters;
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::register::Abd;
 
-/// What makes new-then-old likely: many operations at once, messages that overtake each other, and
-/// no write-back.
-const HARSH: &str = "wb=never&net=even&part=none&loss=0%&liars=0&single=off&shape=exp&jitter=100%&\
+/// Settings that make inversions likely: many concurrent operations, reordered messages, and no
+/// write-back.
+const STRESS_SETTINGS: &str = "wb=never&net=even&part=none&loss=0%&liars=0&single=off&shape=exp&jitter=100%&\
                      lat=20ms&clients=4&pace=rate&rate=40&reads=70%&len=1s";
 
-/// Nothing happens but by hand, and every message takes as long.
-const STILL: &str = "wb=never&net=even&part=none&loss=0%&liars=0&single=off&shape=fixed&lat=20ms&\
+/// Settings for a scripted run: manual requests, no random faults, and a fixed message delay.
+const SCRIPTED_SETTINGS: &str = "wb=never&net=even&part=none&loss=0%&liars=0&single=off&shape=fixed&lat=20ms&\
                      clients=3&pace=manual&len=1s";
 
-/// Runs that are searched.
+/// The number of runs in a search.
 const RUNS: u64 = 100;
 
 /// A search for inversions in many short runs that use the same quorums without write-back.
 #[derive(Default)]
 pub struct InversionSearch {
-    /// The user's latest parameters. `of` holds the search parameters derived from them.
-    seen: Option<Params>,
-    of: Option<Params>,
+    /// The user's latest parameters. `search_params` holds the search parameters derived from them.
+    user_params: Option<Params>,
+    search_params: Option<Params>,
     search: Option<ViolationSearch<u64, Abd>>,
 }
 
 impl InversionSearch {
-    /// Searches on; true while there is more to do.
+    /// Simulates about `events` more events. Returns true while work remains.
     pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        if self.seen.as_ref() != Some(params) {
-            self.seen = Some(params.clone());
-            self.begin(harsh(params));
+        if self.user_params.as_ref() != Some(params) {
+            self.user_params = Some(params.clone());
+            self.restart(stress_params(params));
         }
         self.search.as_mut().is_some_and(|search| search.work(events))
     }
 
     /// Restarts the search, unless its parameters are unchanged.
-    fn begin(&mut self, harsh: Params) {
-        if self.of.as_ref() == Some(&harsh) {
+    fn restart(&mut self, stressed: Params) {
+        if self.search_params.as_ref() == Some(&stressed) {
             return;
         }
         let run = |seed| {
-            let mut design = design(&harsh);
-            design.seed = seed;
-            design.trial(seed, harsh.set.length)
+            let mut config = cluster_config(&stressed);
+            config.seed = seed;
+            config.trial(seed, stressed.set.length)
         };
         self.search = Some(ViolationSearch::of((1..=RUNS).map(run)));
-        self.of = Some(harsh);
+        self.search_params = Some(stressed);
     }
 
-    /// How many of the runs were not linearizable.
-    pub fn readout(&self) -> Option<Metric> {
+    /// Returns the share of runs that were not linearizable, once the search has finished.
+    pub fn metrics(&self) -> Option<Metric> {
         let search = self.search.as_ref().filter(|search| search.is_done())?;
         Some(Metric::percent(
             "contradicted",
@@ -67,45 +67,51 @@ impl InversionSearch {
     }
 }
 
-/// Opens the shortest run in which a read goes back in time, where these quorums let it.
-pub fn choice(params: &Params) -> Option<MenuItem> {
+/// Returns a menu item that opens a minimal run with an inversion, if these quorums allow one.
+pub fn menu_item(params: &Params) -> Option<MenuItem> {
     let open = |query| MenuItem::in_menu(Action::Set(query), "Show a read that goes back in time");
-    shortest(params).map(open)
+    counterexample_query(params).map(open)
 }
 
-/// The shortest run: a write that only its own replica has, a read there, and one that misses it.
-fn shortest(params: &Params) -> Option<String> {
-    let reads = &params.told.found().reads;
+/// Returns the link query of a minimal inversion: a write that only its coordinator stores, a read
+/// whose quorum includes that replica, and a later read whose quorum does not.
+fn counterexample_query(params: &Params) -> Option<String> {
+    let reads = &params.told.analysis().reads;
     let replicas = params.set.replicas as u8;
     let others = NodeSet::first(replicas.into()).without(NodeId(0));
-    // The replicas at which three clients are at home; the first one writes.
-    let [writer, first] = [0, replicas / 3].map(NodeId);
-    // Whom the first reader hears: a quorum, but none without the writer.
-    let heard = reads.minimal_quorums()?.into_iter().find_map(|mut quorum| {
-        quorum.insert(first);
+    // The home replicas of the first two of the three clients.
+    let [writer, first_reader] = [0, replicas / 3].map(NodeId);
+    // The replicas that answer the first read. They form a quorum only together with the writer.
+    let first_quorum = reads.minimal_quorums()?.into_iter().find_map(|mut quorum| {
+        quorum.insert(first_reader);
         let needed = quorum.contains(writer) && !reads.is_quorum(quorum.without(writer));
         needed.then_some(quorum)
     })?;
     if params.set.system == QuorumKind::Masking || !reads.is_quorum(others) {
         return None;
     }
-    let cuts: String =
-        others.minus(heard).iter().map(|away| format!("k{first}{away}@0.37,")).collect();
+    let link_failures: String = others
+        .minus(first_quorum)
+        .iter()
+        .map(|outsider| format!("k{first_reader}{outsider}@0.37,"))
+        .collect();
+    // Client 1 writes twice, and a partition interrupts its second write. Client 2 reads from
+    // `first_quorum`. The writer is then isolated again, and client 3 reads.
     Some(format!(
-        "{STILL}&ev=ic1-1@0.05,ic1-1@0.3,p{writer}@0.345,h@0.37,{cuts}ic2-0@0.4,h@0.5,p{writer}@0.5,ic3-0@0.55,h@0.7"
+        "{SCRIPTED_SETTINGS}&ev=ic1-1@0.05,ic1-1@0.3,p{writer}@0.345,h@0.37,{link_failures}ic2-0@0.4,h@0.5,p{writer}@0.5,ic3-0@0.55,h@0.7"
     ))
 }
 
-/// The same quorums where it is easy to go wrong.
-fn harsh(params: &Params) -> Params {
-    let mut harsh = params.clone();
-    for (id, text) in &params::Link::parse(HARSH).0.pairs {
-        let set = harsh.set_text(id, text);
-        debug_assert!(set.is_ok(), "{set:?}");
+/// Returns parameters with the same quorums and the [`STRESS_SETTINGS`].
+fn stress_params(params: &Params) -> Params {
+    let mut stressed = params.clone();
+    for (id, text) in &params::Link::parse(STRESS_SETTINGS).0.pairs {
+        let result = stressed.set_text(id, text);
+        debug_assert!(result.is_ok(), "{result:?}");
     }
-    harsh.set.seed = 0;
-    super::system::settle(&mut harsh);
-    harsh
+    stressed.set.seed = 0;
+    super::system::normalize(&mut stressed);
+    stressed
 }
 
 /// A completed read, with the times of the write whose value it returned.
@@ -113,46 +119,53 @@ struct CompletedRead {
     began: Time,
     ended: Time,
     value: Value,
-    /// The start and end of that write.
-    write: (Time, Time),
+    write_began: Time,
+    write_ended: Time,
 }
 
 /// The number of earlier reads with which each read is compared.
-const BEFORE_MAX: usize = 64;
+const LOOKBACK: usize = 64;
 
-/// How many reads returned an older value than a read that had ended before they began.
+/// Counts the reads that returned an older value than a read that had ended before they began.
 ///
 /// A value is older than another if its write had ended before the other's began, or if it had been
 /// read before the read of the other one began.
-pub fn count(known: &ClusterReport<'_>) -> u64 {
-    let write = |asked: &ClientOperation| match asked.op {
-        Op::Write(_, value) => Some((value, asked.invoked, asked.ended.unwrap_or(Time::MAX))),
+pub fn count(report: &ClusterReport<'_>) -> u64 {
+    let write = |operation: &ClientOperation| match operation.op {
+        Op::Write(_, value) => {
+            Some((value, operation.invoked, operation.ended.unwrap_or(Time::MAX)))
+        }
         Op::Read(_) => None,
     };
-    let mut writes: Vec<_> = known.operations().iter().filter_map(write).collect();
+    let mut writes: Vec<_> = report.operations().iter().filter_map(write).collect();
     machine::sort_by_key(&mut writes, |(value, ..)| *value);
-    let written = |value: Value| {
-        let at = writes.binary_search_by_key(&value, |(value, ..)| *value);
-        at.map_or((Time::ZERO, Time::ZERO), |at| (writes[at].1, writes[at].2))
+    let write_times = |value: Value| {
+        let index = writes.binary_search_by_key(&value, |(value, ..)| *value);
+        index.map_or((Time::ZERO, Time::ZERO), |index| (writes[index].1, writes[index].2))
     };
-    let read = |asked: &ClientOperation| match asked.ended_by(known.now)? {
+    let read = |operation: &ClientOperation| match operation.ended_by(report.now)? {
         Outcome::Read(value, _) => {
-            let (began, ended) = (asked.invoked, asked.ended?);
-            Some(CompletedRead { began, ended, value, write: written(value) })
+            let (began, ended) = (operation.invoked, operation.ended?);
+            let (write_began, write_ended) = write_times(value);
+            Some(CompletedRead { began, ended, value, write_began, write_ended })
         }
         _ => None,
     };
-    let reads: Vec<_> = known.operations().iter().filter_map(read).collect();
-    let is_inversion = |at: &usize| {
-        let (read, before) = (&reads[*at], &reads[at.saturating_sub(BEFORE_MAX)..*at]);
+    let reads: Vec<_> = report.operations().iter().filter_map(read).collect();
+    let is_inversion = |index: &usize| {
+        let (read, before) = (&reads[*index], &reads[index.saturating_sub(LOOKBACK)..*index]);
         let same = before.iter().filter(|other| other.value == read.value);
-        let seen = same.map(|other| other.ended).min().unwrap_or(Time::MAX).min(read.write.1);
-        before.iter().filter(|other| other.ended < read.began && other.value != read.value).any(
-            |other| {
-                let newer = read.write.1 < other.write.0;
-                newer || seen < other.began && other.write.1 >= read.write.0
-            },
-        )
+        let first_read_ended = same.map(|other| other.ended).min().unwrap_or(Time::MAX);
+        let visible_since = first_read_ended.min(read.write_ended);
+        let is_newer = |other: &CompletedRead| {
+            let written_later = read.write_ended < other.write_began;
+            let read_later = visible_since < other.began && other.write_ended >= read.write_began;
+            written_later || read_later
+        };
+        before
+            .iter()
+            .filter(|other| other.ended < read.began && other.value != read.value)
+            .any(is_newer)
     };
     (0..reads.len()).filter(is_inversion).count() as u64
 }

@@ -1,6 +1,6 @@
 //! Narrates the requests in terms of quorums, and answers "Why?".
 
-use super::diagram::{MEET, design};
+use super::diagram::{OVERLAP, cluster_config};
 use super::params::{Params, QuorumKind};
 use super::target::QuorumTarget;
 use crate::kit::cluster::text::{self, assignment};
@@ -13,10 +13,10 @@ use protocols::store::client::{Op, Outcome};
 use protocols::store::register::Abd;
 
 /// Returns the sentences that narrate a run.
-pub fn narrate(params: &Params, run: &Run<Abd>, known: &ClusterReport<'_>) -> Vec<Cue> {
-    let (narrator, set) = (Narrator::new(run, known), &params.set);
-    let (n, r, w) = (set.replicas, set.read_quorum, set.write_quorum);
-    let introduction = match set.system {
+pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> Vec<Cue> {
+    let (narrator, settings) = (Narrator::new(run, report), &params.set);
+    let (n, r, w) = (settings.replicas, settings.read_quorum, settings.write_quorum);
+    let introduction = match settings.system {
         QuorumKind::Counts => format!("Writes need {w} of the {n} replicas, and reads need {r}."),
         _ => format!("Each request needs a quorum of the {n} replicas."),
     };
@@ -24,15 +24,17 @@ pub fn narrate(params: &Params, run: &Run<Abd>, known: &ClusterReport<'_>) -> Ve
     // These replicas never catch up on their own, so a heal has no outcome.
     cues.extend(narrator.faults().into_iter().filter(|cue| !cue.is_outcome));
     let (requested, round_trips) =
-        (request_cues::requested(&narrator, known), design(params).round_trips());
+        (request_cues::requested(&narrator, report), cluster_config(params).round_trips());
     cues.extend(request_cues::steady_traffic(&narrator, &requested));
     for operation in requested {
-        let request = request_cues::request(known, operation);
-        let arrival = request.at + round_trips[operation.id.client.index() - n as usize].0 / 2;
+        let request = request_cues::request(report, operation);
+        let (home_round_trip, _) = round_trips[operation.id.client.index() - n as usize];
+        let arrival = request.at + home_round_trip / 2;
         let response =
-            read_result(params, known, operation).or_else(|| narrator.response(operation));
+            read_result(params, report, operation).or_else(|| narrator.response(operation));
         if !operation.astray && arrival < request.until {
-            let cue = Cue::new(arrival, gathering(params, known, operation)).until(request.until);
+            let cue = Cue::new(arrival, describe_gathering(params, report, operation))
+                .until(request.until);
             cues.push(if response.is_some() { cue } else { cue.outcome() });
         }
         let name = match operation.op {
@@ -46,17 +48,22 @@ pub fn narrate(params: &Params, run: &Run<Abd>, known: &ClusterReport<'_>) -> Ve
 }
 
 /// Describes how the client's replica gathers a quorum.
-fn gathering(params: &Params, known: &ClusterReport<'_>, operation: &ClientOperation) -> String {
-    let (home, found) = (known.home(operation.id.client), params.told.found());
+fn describe_gathering(
+    params: &Params,
+    report: &ClusterReport<'_>,
+    operation: &ClientOperation,
+) -> String {
+    let (home, analysis) = (report.home(operation.id.client), params.told.analysis());
     let is_read = matches!(operation.op, Op::Read(_));
-    let (kind, system) = if is_read { ("read", &found.reads) } else { ("write", &found.writes) };
-    let reachable = known.reachable_servers(home, operation.invoked);
-    if !reachable.is_empty() && reachable != NodeSet::first(known.servers()) {
+    let (kind, system) =
+        if is_read { ("read", &analysis.reads) } else { ("write", &analysis.writes) };
+    let reachable = report.reachable_servers(home, operation.invoked);
+    if !reachable.is_empty() && reachable != NodeSet::first(report.servers()) {
         let verdict = if system.is_quorum(reachable) { "enough" } else { "too few" };
-        format!("Only {} can answer: {verdict} for a {kind} quorum.", list(known.names, reachable))
+        format!("Only {} can answer: {verdict} for a {kind} quorum.", list(report.names, reachable))
     } else if is_read {
         format!("{home} collects the values of a read quorum.")
-    } else if params.set.single {
+    } else if params.set.single_writer {
         "The value must reach a write quorum.".to_owned()
     } else {
         format!("{home} finds the latest version, and then writes.")
@@ -64,10 +71,10 @@ fn gathering(params: &Params, known: &ClusterReport<'_>, operation: &ClientOpera
 }
 
 /// Returns the cue for a read that returned a value, if quorums explain that value.
-fn read_result(params: &Params, known: &ClusterReport<'_>, read: &ClientOperation) -> Option<Cue> {
+fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperation) -> Option<Cue> {
     let (Op::Read(key), Outcome::Read(value, _)) = (read.op, read.outcome?) else { return None };
-    let write = known.operations().iter().find(|it| it.op == Op::Write(key, value));
-    let (cause, name) = match (known.newer_value(read), write) {
+    let write = report.operations().iter().find(|operation| operation.op == Op::Write(key, value));
+    let (cause, name) = match (report.newer_value(read), write) {
         (_, None) if value != 0 => ("a Byzantine replica forged it".to_owned(), "forged read"),
         (Some((_, newer)), _) => {
             (format!("its quorum has missed the newer {}", assignment(key, newer)), "stale read")
@@ -77,7 +84,7 @@ fn read_result(params: &Params, known: &ClusterReport<'_>, read: &ClientOperatio
         }
         _ => return None,
     };
-    let (client, value) = (known.name(read.id.client), assignment(key, value));
+    let (client, value) = (report.name(read.id.client), assignment(key, value));
     Some(
         Cue::new(read.ended?, format!("{client} gets {value}, because {cause}."))
             .named(name)
@@ -86,18 +93,18 @@ fn read_result(params: &Params, known: &ClusterReport<'_>, read: &ClientOperatio
 }
 
 fn must_overlap(params: &Params) -> bool {
-    params.told.found().meeting.is_some_and(|pair| !pair.intersection().is_empty())
+    params.told.analysis().smallest_overlap.is_some_and(|pair| !pair.intersection().is_empty())
 }
 
 /// Returns the plain answer to "Why?".
-pub fn reason(params: &Params, known: &ClusterReport<'_>, headline: &Headline) -> Option<Reason> {
+pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) -> Option<Reason> {
     let (text, captions): (&str, &[&str]) = match headline.verdict? {
-        id if id == MEET.0 && must_overlap(params) => (
+        id if id == OVERLAP.0 && must_overlap(params) => (
             "Every read quorum includes a replica that stored the last completed write. The read \
              takes the newest version among its answers, so it finds that write.",
             &["shared", "rule"],
         ),
-        id if id == MEET.0 => (
+        id if id == OVERLAP.0 => (
             "These quorums are so small that a read and a write may share no replica. Such a read \
              would miss the write, and return an old value.",
             &["rule"],
@@ -107,7 +114,7 @@ pub fn reason(params: &Params, known: &ClusterReport<'_>, headline: &Headline) -
              honest replicas to outvote them.",
             &["read-quorum"],
         ),
-        _ => return known.reason(headline),
+        _ => return report.reason(headline),
     };
     Some(Reason::new(text, captions.iter().map(|id| QuorumTarget::Caption(id).into()).collect()))
 }

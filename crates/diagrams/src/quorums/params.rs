@@ -17,7 +17,7 @@ choice! {
         /// Quorums whose overlap is large enough to tolerate Byzantine replicas. [Malkhi 1998]
         Masking "masking" => "Byzantine quorums",
         /// Custom quorums. Type them under "Your own quorums", or draw a loop around replicas.
-        Own "own" => "custom",
+        Custom "own" => "custom",
     }
 }
 
@@ -86,7 +86,7 @@ params! {
         /// later read can miss that value. [Attiya 1995, sec. 3]
         "wb" write_back: Choice(WriteBack) = WriteBack::Needed, label "write-back";
         /// Number of Byzantine replicas. They all report a newer value that no client wrote.
-        "liars" liars: Count("replicas") = 0, in 0..=3, link 12, label "Byzantine replicas", fault;
+        "liars" byzantine: Count("replicas") = 0, in 0..=3, link 12, label "Byzantine replicas", fault;
         /// Number f of Byzantine replicas that the quorums tolerate. This needs more than 4f
         /// replicas, or more than 3f with signed values.
         "f" tolerated: Count("replicas") = 1, in 1..=2, label "Byzantine replicas tolerated", when ("system", "masking");
@@ -97,15 +97,15 @@ params! {
         "loop" drawn: Choice(DrawnQuorum) = DrawnQuorum::Reads, label "quorum to draw", when ("system", "own");
         /// The locations of the replicas. Round trips are Azure medians for the 30 days to 9 April
         /// 2024.
-        "net" spread: Choice(ReplicaPlacement) = ReplicaPlacement::Even, label "replica placement";
+        "net" placement: Choice(ReplicaPlacement) = ReplicaPlacement::Even, label "replica placement";
         /// The probability that a replica is down, independently of the others. It affects only the
         /// computed availability.
-        "down" fails: Share = percent(1), in 0..=percent(50), link percent(100), label "failure probability";
+        "down" failure_probability: Share = percent(1), in 0..=percent(50), link percent(100), label "failure probability";
         /// Only replica A accepts writes. It knows the latest version, so a write takes one round
         /// trip.
-        "single" single: Switch = false, label "single writer";
+        "single" single_writer: Switch = false, label "single writer";
         /// The measured delays from which the staleness chart is computed.
-        "fit" fitted: Choice(DelayProfile) = DelayProfile::Disk, label "delay profile", when ("system", "counts");
+        "fit" delay_profile: Choice(DelayProfile) = DelayProfile::Disk, label "delay profile", when ("system", "counts");
         /// The network.
         network: Group(Network) {
             "lat", when ("net", "even");

@@ -20,31 +20,34 @@ pub struct ShownQuorum<'a> {
 /// Returns the quorum of the latest read, and the quorum of the last write that finished before
 /// that read began. Without such a pair, it returns only the quorum of the latest write.
 pub fn used<'a>(
-    stage: &DrawContext<'_, Register>,
+    context: &DrawContext<'_, Register>,
     operations: &'a [ClientOperation],
 ) -> [Option<ShownQuorum<'a>>; 2] {
-    let now = stage.run.playhead().now();
+    let now = context.run.playhead().now();
     // The messages of older operations are no longer kept.
-    let is_recent = |it: &&ClientOperation| it.invoked + stage.run.trail().span() >= now;
-    let answered =
-        || operations.iter().rev().take_while(is_recent).filter(|it| it.answered_by(now));
-    let writes = || answered().filter(|it| matches!(it.op, Op::Write(..)));
-    let pair = answered().find(|it| matches!(it.op, Op::Read(_))).and_then(|read| {
+    let is_recent =
+        |operation: &&ClientOperation| operation.invoked + context.run.trail().span() >= now;
+    let answered = || {
+        operations.iter().rev().take_while(is_recent).filter(|operation| operation.answered_by(now))
+    };
+    let writes = || answered().filter(|operation| matches!(operation.op, Op::Write(..)));
+    let pair = answered().find(|operation| matches!(operation.op, Op::Read(_))).and_then(|read| {
         let write = writes().find(|write| write.answered_by(read.invoked))?;
-        Some([Some(quorum_of(stage, read)?), Some(quorum_of(stage, write)?)])
+        Some([Some(quorum_of(context, read)?), Some(quorum_of(context, write)?)])
     });
-    pair.unwrap_or_else(|| [None, writes().next().and_then(|write| quorum_of(stage, write))])
+    pair.unwrap_or_else(|| [None, writes().next().and_then(|write| quorum_of(context, write))])
 }
 
 /// Returns a read quorum and a write quorum with the smallest possible overlap.
-pub fn example(stage: &DrawContext<'_, Register>) -> [Option<ShownQuorum<'static>>; 2] {
-    let set = &stage.params.set;
+pub fn example(context: &DrawContext<'_, Register>) -> [Option<ShownQuorum<'static>>; 2] {
+    let settings = &context.params.set;
     let first = |count: u64| NodeSet::first(count as usize);
-    let pair = if set.system == QuorumKind::Counts {
-        let read = first(set.replicas).minus(first(set.replicas.saturating_sub(set.read_quorum)));
-        Some(QuorumPair { read, write: first(set.write_quorum) })
+    let pair = if settings.system == QuorumKind::Counts {
+        let read = first(settings.replicas)
+            .minus(first(settings.replicas.saturating_sub(settings.read_quorum)));
+        Some(QuorumPair { read, write: first(settings.write_quorum) })
     } else {
-        stage.params.told.found().meeting
+        context.params.told.analysis().smallest_overlap
     };
     let shown = |members| Some(ShownQuorum { members, operation: None });
     pair.map_or([None; 2], |pair| [shown(pair.read), shown(pair.write)])
@@ -52,18 +55,18 @@ pub fn example(stage: &DrawContext<'_, Register>) -> [Option<ShownQuorum<'static
 
 /// Returns the operation's coordinator and the first replicas to answer it, up to a full quorum.
 fn quorum_of<'a>(
-    stage: &DrawContext<'_, Register>,
+    context: &DrawContext<'_, Register>,
     operation: &'a ClientOperation,
 ) -> Option<ShownQuorum<'a>> {
-    let (run, found) = (stage.run, stage.params.told.found());
+    let (run, analysis) = (context.run, context.params.told.analysis());
     let is_read = matches!(operation.op, Op::Read(_));
-    let system = if is_read { &found.reads } else { &found.writes };
-    let answers = run.trail().messages().filter(|one| match &one.msg {
+    let system = if is_read { &analysis.reads } else { &analysis.writes };
+    let answers = run.trail().messages().filter(|message| match &message.msg {
         WireMessage::Peer(PeerMessage::Answer { op, .. }) => is_read && *op == operation.id,
         WireMessage::Peer(PeerMessage::Stored { op, .. }) => !is_read && *op == operation.id,
         _ => false,
     });
-    let mut answers = answers.filter(|one| one.lost.is_none());
+    let mut answers = answers.filter(|message| message.lost.is_none());
     let mut members = NodeSet::default();
     members.insert(run.setup().places[operation.id.client.index()]);
     while !system.is_quorum(members) {

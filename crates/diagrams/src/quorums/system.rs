@@ -9,7 +9,7 @@ use machine::{NodeId, NodeSet};
 use params::{TextParams, TextSpec, Warning};
 use protocols::quorum::{QuorumPair, QuorumSystem};
 
-/// The most replicas that a link may ask for.
+/// The largest number of replicas that a link may set.
 pub const REPLICAS_MAX: u8 = 12;
 
 /// The quorums that the user types or draws, and the analysis of the current quorum system.
@@ -17,13 +17,14 @@ pub const REPLICAS_MAX: u8 = 12;
 pub struct CustomQuorums {
     reads: Option<QuorumSystem>,
     writes: Option<QuorumSystem>,
-    found: QuorumAnalysis,
+    analysis: QuorumAnalysis,
 }
 
 impl Default for CustomQuorums {
     fn default() -> Self {
-        let (settings, (reads, writes)) = (Settings::default(), same(QuorumSystem::majority(5)));
-        Self { reads: None, writes: None, found: measured(&settings, reads, writes) }
+        let (settings, (reads, writes)) =
+            (Settings::default(), symmetric(QuorumSystem::majority(5)));
+        Self { reads: None, writes: None, analysis: analyze(&settings, reads, writes) }
     }
 }
 
@@ -37,7 +38,7 @@ pub struct QuorumAnalysis {
     /// The regions of the replicas, or `None` if all replicas are equally far apart.
     pub sites: Option<Sites>,
     /// A read quorum and a write quorum with the smallest overlap.
-    pub meeting: Option<QuorumPair>,
+    pub smallest_overlap: Option<QuorumPair>,
     /// The number of failures that reads tolerate, and the number that writes tolerate.
     pub resilience: [u32; 2],
     /// The probability that a read finds a quorum, and the probability that a write does.
@@ -61,26 +62,28 @@ impl TextParams for CustomQuorums {
 
     fn text(&self, index: usize) -> Option<String> {
         let quorums = [&self.reads, &self.writes][index].as_ref()?;
-        // A plus would be escaped.
+        // A link would have to escape a plus sign, so a semicolon replaces it.
         Some(quorums.to_string().replace(" * ", "*").replace(" + ", ";"))
     }
 
     fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String> {
-        let quorums = if text.is_empty() { None } else { Some(read(text)?) };
+        let quorums = if text.is_empty() { None } else { Some(parse_expression(text)?) };
         *[&mut self.reads, &mut self.writes][index] = quorums;
         Ok(())
     }
 }
 
-/// Reads an expression over replicas called A to L.
-fn read(text: &str) -> Result<QuorumSystem, String> {
+/// Parses a quorum expression over replicas called A to L.
+fn parse_expression(text: &str) -> Result<QuorumSystem, String> {
     let text = text.replace(';', "+");
     let replica = |name: &str| {
         let letter = name.as_bytes()[0].to_ascii_uppercase().wrapping_sub(b'A');
-        let is = name.len() == 1 && letter < REPLICAS_MAX;
-        is.then_some(NodeId(letter)).ok_or_else(|| format!("{name} is not a replica; use A to L"))
+        let is_valid = name.len() == 1 && letter < REPLICAS_MAX;
+        is_valid
+            .then_some(NodeId(letter))
+            .ok_or_else(|| format!("{name} is not a replica; use A to L"))
     };
-    QuorumSystem::parse(&text, &mut { replica }).map_err(|bad| format!("In \"{text}\", {bad}."))
+    QuorumSystem::parse(&text, &mut { replica }).map_err(|error| format!("In \"{text}\", {error}."))
 }
 
 /// The quorums that a user has typed into the paste box.
@@ -111,7 +114,7 @@ impl TypedQuorums {
                 "write" | "writes" => (1, rest),
                 _ => (usize::from(typed[0].is_some()), line),
             };
-            if typed[index].replace(read(expression.trim())?).is_some() {
+            if typed[index].replace(parse_expression(expression.trim())?).is_some() {
                 return Err(LINES.to_owned());
             }
         }
@@ -131,130 +134,137 @@ impl TypedQuorums {
 }
 
 impl CustomQuorums {
-    /// What the settings came to.
-    pub fn found(&self) -> &QuorumAnalysis {
-        &self.found
+    /// Returns the analysis that the last call of [`normalize`] computed.
+    pub fn analysis(&self) -> &QuorumAnalysis {
+        &self.analysis
     }
 
-    /// Whether the reader has quorums of her own.
-    pub fn is_typed(&self) -> bool {
+    /// Returns true if the user has typed or drawn any quorums.
+    pub fn has_custom(&self) -> bool {
         self.reads.is_some() || self.writes.is_some()
     }
 
-    /// The quorums of the reader's own with another one, as a link holds them.
-    pub fn with(&self, drawn: DrawnQuorum, quorum: NodeSet) -> String {
+    /// Returns the link query that adds `quorum` to the custom read or write quorums.
+    pub fn query_adding(&self, drawn: DrawnQuorum, quorum: NodeSet) -> String {
         let names = quorum.iter().map(|node| node.to_string()).collect::<Vec<_>>().join("*");
         let others = self.text(drawn as usize).map_or_else(String::new, |others| others + ";");
         format!("{}={others}{names}", Self::ALL[drawn as usize].id)
     }
 }
 
-/// Makes parameters that depend on each other fit, and works out what they give.
-pub fn settle(params: &mut Params) -> Vec<Warning> {
-    let Params { set, told } = params;
-    let mut issues = Vec::new();
-    fit(set, told, &mut issues);
-    let replicas = set.replicas as u8;
-    let (reads, writes) = match set.system {
+/// Adjusts conflicting parameters, and builds and analyses their quorum system.
+pub fn normalize(params: &mut Params) -> Vec<Warning> {
+    let Params { set: settings, told: custom } = params;
+    let mut warnings = Vec::new();
+    adjust_counts(settings, custom, &mut warnings);
+    let replicas = settings.replicas as u8;
+    let (reads, writes) = match settings.system {
         QuorumKind::Counts => {
-            let of = |least: u64| QuorumSystem::at_least(least as u8, replicas);
-            (of(set.read_quorum), of(set.write_quorum))
+            let threshold = |size: u64| QuorumSystem::at_least(size as u8, replicas);
+            (threshold(settings.read_quorum), threshold(settings.write_quorum))
         }
-        QuorumKind::Grid => same(QuorumSystem::grid(rows(replicas), replicas / rows(replicas))),
-        QuorumKind::Groups => same(QuorumSystem::hierarchy(3, replicas / 3)),
-        QuorumKind::Masking if set.signed => {
-            same(QuorumSystem::dissemination(replicas, set.tolerated as u8))
+        QuorumKind::Grid => {
+            symmetric(QuorumSystem::grid(grid_rows(replicas), replicas / grid_rows(replicas)))
         }
-        QuorumKind::Masking => same(QuorumSystem::masking(replicas, set.tolerated as u8)),
-        QuorumKind::Own => {
-            let reads = told.reads.clone().unwrap_or_else(|| QuorumSystem::majority(replicas));
-            let writes = told.writes.clone().unwrap_or_else(|| reads.dual());
+        QuorumKind::Groups => symmetric(QuorumSystem::hierarchy(3, replicas / 3)),
+        QuorumKind::Masking if settings.signed => {
+            symmetric(QuorumSystem::dissemination(replicas, settings.tolerated as u8))
+        }
+        QuorumKind::Masking => symmetric(QuorumSystem::masking(replicas, settings.tolerated as u8)),
+        QuorumKind::Custom => {
+            let reads = custom.reads.clone().unwrap_or_else(|| QuorumSystem::majority(replicas));
+            let writes = custom.writes.clone().unwrap_or_else(|| reads.dual());
             (reads, writes)
         }
     };
-    told.found = measured(set, reads, writes);
-    issues
+    custom.analysis = analyze(settings, reads, writes);
+    warnings
 }
 
-fn same(quorums: QuorumSystem) -> (QuorumSystem, QuorumSystem) {
+/// Uses the same quorums for reads and for writes.
+fn symmetric(quorums: QuorumSystem) -> (QuorumSystem, QuorumSystem) {
     (quorums.clone(), quorums)
 }
 
-/// The rows of the grid nearest to a square.
-fn rows(replicas: u8) -> u8 {
+/// Returns the number of rows in the grid that is nearest to a square.
+fn grid_rows(replicas: u8) -> u8 {
     (2..=3)
         .rev()
         .find(|rows| replicas.is_multiple_of(*rows) && replicas / rows >= *rows)
         .unwrap_or(1)
 }
 
-/// Changes numbers that do not go together, and says so.
-fn fit(set: &mut Settings, told: &CustomQuorums, issues: &mut Vec<Warning>) {
-    let mut change = |key: &str, value: &mut u64, to: u64, why: &str| {
+/// Adjusts the replica counts to the quorum system, and adds a warning for each change.
+fn adjust_counts(settings: &mut Settings, custom: &CustomQuorums, warnings: &mut Vec<Warning>) {
+    let mut change = |key: &str, value: &mut u64, to: u64, reason: &str| {
         if *value != to {
-            let message = format!("{value} {why}, so the figure uses {to}.");
-            issues.push(Warning { key: key.to_owned(), message });
+            let message = format!("{value} {reason}, so the figure uses {to}.");
+            warnings.push(Warning { key: key.to_owned(), message });
             *value = to;
         }
     };
-    let n = set.replicas;
-    let (replicas, why) = match set.system {
+    let n = settings.replicas;
+    let (replicas, reason) = match settings.system {
         QuorumKind::Counts => (n, ""),
         QuorumKind::Grid => {
-            let fits = (4..=n).rev().find(|n| rows(*n as u8) > 1);
+            let fits = (4..=n).rev().find(|n| grid_rows(*n as u8) > 1);
             (fits.unwrap_or(4), "replicas do not fill a grid")
         }
         QuorumKind::Groups => (n / 3 * 3, "replicas do not form three equal groups"),
         QuorumKind::Masking => {
-            let times = if set.signed { 3 } else { 4 };
+            let factor = if settings.signed { 3 } else { 4 };
             (
-                n.max(times * set.tolerated + 1),
+                n.max(factor * settings.tolerated + 1),
                 "replicas are too few to tolerate that many Byzantine nodes",
             )
         }
-        QuorumKind::Own => {
-            let typed = [&told.reads, &told.writes].into_iter().flatten();
+        QuorumKind::Custom => {
+            let typed = [&custom.reads, &custom.writes].into_iter().flatten();
             let last = typed.filter_map(|quorums| quorums.nodes().iter().last()).max();
-            let least = last.map_or(n, |last| n.max(u64::from(last.0) + 1));
-            (least, "replicas are fewer than your quorums name")
+            let required = last.map_or(n, |last| n.max(u64::from(last.0) + 1));
+            (required, "replicas are fewer than your quorums name")
         }
     };
-    change("n", &mut set.replicas, replicas, why);
-    let keys =
-        [("r", &mut set.read_quorum), ("w", &mut set.write_quorum), ("liars", &mut set.liars)];
+    change("n", &mut settings.replicas, replicas, reason);
+    let keys = [
+        ("r", &mut settings.read_quorum),
+        ("w", &mut settings.write_quorum),
+        ("liars", &mut settings.byzantine),
+    ];
     for (key, value) in keys {
-        let most = (*value).min(replicas);
-        change(key, value, most, "replicas are more than the cluster has");
+        let clamped = (*value).min(replicas);
+        change(key, value, clamped, "replicas are more than the cluster has");
     }
 }
 
-fn measured(set: &Settings, reads: QuorumSystem, writes: QuorumSystem) -> QuorumAnalysis {
-    // So few replicas have at most 924 quorums of which none contains another.
+fn analyze(settings: &Settings, reads: QuorumSystem, writes: QuorumSystem) -> QuorumAnalysis {
+    // Twelve replicas have at most 924 minimal quorums, so they can always be listed.
     let lists = [&reads, &writes].map(|quorums| quorums.minimal_quorums().unwrap_or_default());
-    let all = NodeSet::first(set.replicas as usize);
-    let survivals = lists.each_ref().map(|list| Availability::new(list, all));
-    let fails = set.fails.as_f64();
-    let up = |survival: &Option<Availability>| {
-        survival.as_ref().map_or(0.0, |survival| 1.0 - survival.failure_probability(|_| fails))
+    let all = NodeSet::first(settings.replicas as usize);
+    let models = lists.each_ref().map(|list| Availability::new(list, all));
+    let failure_probability = settings.failure_probability.as_f64();
+    let availability = |model: &Option<Availability>| {
+        model.as_ref().map_or(0.0, |model| 1.0 - model.failure_probability(|_| failure_probability))
     };
-    let survived =
-        |survival: &Option<Availability>| survival.as_ref().map_or(0, Availability::resilience);
-    let share =
-        |reads: f64| optimal_strategy(&lists[0], &lists[1], reads, |_| Capacity::default()).load;
-    let topology = match set.spread {
+    let resilience =
+        |model: &Option<Availability>| model.as_ref().map_or(0, Availability::resilience);
+    let load = |read_share: f64| {
+        optimal_strategy(&lists[0], &lists[1], read_share, |_| Capacity::default()).load
+    };
+    let topology = match settings.placement {
         ReplicaPlacement::Even => None,
         ReplicaPlacement::Continent => Some(Topology::Continent),
         ReplicaPlacement::Continents => Some(Topology::Continents),
         ReplicaPlacement::Planet => Some(Topology::Planet),
     };
-    let jitter = set.network.jitter;
-    let processes = (set.replicas as usize, set.clients.count as usize);
+    let jitter = settings.network.jitter;
+    let processes = (settings.replicas as usize, settings.clients.count as usize);
     QuorumAnalysis {
-        sites: topology.map(|it| Sites::round_robin(it.matrix(), processes, jitter)),
-        meeting: QuorumSystem::smallest_intersection(&reads, &writes),
-        resilience: survivals.each_ref().map(survived),
-        availability: survivals.each_ref().map(up),
-        load: [share(1.0), share(set.clients.reads.as_f64())],
+        sites: topology.map(|topology| Sites::round_robin(topology.matrix(), processes, jitter)),
+        smallest_overlap: QuorumSystem::smallest_intersection(&reads, &writes),
+        resilience: models.each_ref().map(resilience),
+        availability: models.each_ref().map(availability),
+        load: [load(1.0), load(settings.clients.reads.as_f64())],
         reads,
         writes,
     }
