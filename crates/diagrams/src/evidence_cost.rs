@@ -41,7 +41,7 @@ pub static ENTRY: Entry = Entry {
     choices: 2,
     views: VIEWS,
     retired: &[("history", "cluster")],
-    legend: &SIGNS,
+    legend: &FULL_LEGEND,
     ..cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13)
 };
 
@@ -54,5 +54,5 @@ const VIEWS: &[View] = &[
     View::new("lanes", "Messages").about("Time runs to the right. After its holder crashes, requests fail until the lease expires and the lock service grants a new one."),
 ];
 
-static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
-    concat_legends(LEGEND, draw::SIGNS);
+static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
+    concat_legends(LEGEND, draw::SYMBOLS);

@@ -9,11 +9,11 @@ use figure::Explanation;
 use machine::Ratio;
 use scene::number::duration;
 
-/// The number of round trips for which a lease must last to be useful: one to obtain it, one to load
-/// the data, and two for requests and a renewal.
+/// The number of round trips for which a lease must last to be useful: one to obtain it, one to
+/// load the data, and two for requests and a renewal.
 const USEFUL_ROUND_TRIPS: u64 = 4;
 
-/// Returns the reason why a setting has changed the lesson, if one has.
+/// Explains how the settings leave the replicas without a lease, or else why requests fail.
 pub fn explanation(
     params: &Params,
     run: &Run<Store>,
@@ -37,7 +37,8 @@ pub fn explanation(
         );
         let lease = round_trip * USEFUL_ROUND_TRIPS;
         let settings = [("lease", lease), ("len", lease * 3)];
-        let settings = settings.into_iter().filter_map(|(key, least)| raised(params, key, least));
+        let settings =
+            settings.into_iter().filter_map(|(key, minimum)| raised(params, key, minimum));
         return Some(Explanation { cause, cure: cure("Lengthen the lease", settings) });
     }
     if params.network.loss == Ratio::ZERO {

@@ -8,22 +8,22 @@ use machine::Time;
 use scene::number::duration;
 
 /// Returns the main result at the time of the report.
-pub fn headline(known: &ClusterReport<'_>) -> Headline {
-    let ledger = known.evidence();
+pub fn headline(report: &ClusterReport<'_>) -> Headline {
+    let ledger = report.evidence();
     let result = |tone, title: &str, sentence: String, verdict| {
         Headline::new(tone, title, sentence).explained_by(verdict)
     };
-    if let Some(acted) = ledger.late_actions().last() {
-        let holder = ledger.evidence[acted.on].about;
-        let (title, action) = match acted.act.kind {
+    if let Some(action) = ledger.late_actions().last() {
+        let holder = ledger.evidence[action.on].about;
+        let (title, event) = match action.act.kind {
             ActionKind::Write => {
                 ("Late write accepted", format!("The storage accepted {holder}'s write"))
             }
             ActionKind::Read => ("Read on an expired lease", format!("{holder} answered a read")),
             ActionKind::Load => ("Load on an expired lease", format!("{holder} loaded the data")),
         };
-        let delay = duration(acted.late.unwrap_or(Time::ZERO).as_us());
-        let sentence = format!("{action}, although the lease had ended {delay} earlier.");
+        let delay = duration(action.late.unwrap_or(Time::ZERO).as_us());
+        let sentence = format!("{event}, although the lease had ended {delay} earlier.");
         return result(Tone::Violated, title, sentence, IN_TIME.0);
     }
     if let Some((_, epoch)) = ledger.refused.last() {
@@ -32,22 +32,22 @@ pub fn headline(known: &ClusterReport<'_>) -> Headline {
         );
         return result(Tone::Holds, "Late request rejected", sentence, "ascending");
     }
-    if let Some((at, [old, new])) = ledger.both.filter(|_| !known.has_crash_or_pause()) {
+    if let Some((at, [old, new])) = ledger.both.filter(|_| !report.has_crash_or_pause()) {
         let at = duration(at.as_us());
         let sentence = format!("At {at}, {} and {} both relied on a lease.", old.about, new.about);
         return result(Tone::Violated, "Two lease holders", sentence, "one-holder");
     }
-    let mut open = ledger.relied.iter().filter(|span| span.until == Time::MAX);
-    let unnoticed = open.find_map(|span| {
-        let it = ledger.evidence[span.on];
-        Some((it, it.end_time()?))
+    let mut ongoing = ledger.relied.iter().filter(|span| span.until == Time::MAX);
+    let unnoticed = ongoing.find_map(|span| {
+        let evidence = ledger.evidence[span.on];
+        Some((evidence, evidence.end_time()?))
     });
-    if let Some((it, ended)) = unnoticed {
-        let what = if it.kind == EvidenceKind::Votes { "term" } else { "lease" };
-        let (holder, ago) = (it.about, duration(known.now.saturating_sub(ended).as_us()));
+    if let Some((evidence, ended)) = unnoticed {
+        let noun = if evidence.kind == EvidenceKind::Votes { "term" } else { "lease" };
+        let (holder, ago) = (evidence.about, duration(report.now.saturating_sub(ended).as_us()));
         let sentence =
-            format!("{holder}'s {what} ended {ago} ago, and {holder} has not noticed yet.");
-        return result(Tone::Waiting, &format!("The {what} has ended"), sentence, IN_TIME.0);
+            format!("{holder}'s {noun} ended {ago} ago, and {holder} has not noticed yet.");
+        return result(Tone::Waiting, &format!("The {noun} has ended"), sentence, IN_TIME.0);
     }
     if ledger.acts.is_empty() {
         let sentence = "No replica has acted on a lease or a vote yet.".to_owned();

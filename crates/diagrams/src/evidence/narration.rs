@@ -13,47 +13,49 @@ use protocols::store::client::Op;
 use scene::number::duration;
 
 /// Returns the sentences that narrate a run.
-pub fn narrate(params: &Params, run: &Run<Store>, known: &ClusterReport<'_>) -> Vec<Cue> {
-    let (narrator, ledger) = (Narrator::new(run, known), known.evidence());
+pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
+    let (narrator, ledger) = (Narrator::new(run, report), report.evidence());
     let introduction = match params.is_raft() {
         true => "Only the elected leader may serve clients.",
         false => "Only the holder of a lease may write.",
     };
     let mut cues = vec![Cue::new(Time::ZERO, introduction)];
     let mut faults = narrator.faults();
-    for (node, (from, _), is_down) in known.record.absences(known.now) {
+    for (node, (from, _), is_crashed) in report.record.absences(report.now) {
         let pause =
-            faults.iter_mut().find(|it| it.at == from && it.name == format!("{node} pauses"));
-        if let Some(cue) = pause.filter(|_| !is_down && holds_lease(&ledger, node, from)) {
+            faults.iter_mut().find(|cue| cue.at == from && cue.name == format!("{node} pauses"));
+        if let Some(cue) = pause.filter(|_| !is_crashed && holds_lease(&ledger, node, from)) {
             cue.text = format!("{node} pauses, so it cannot renew its lease.");
         }
     }
     cues.extend(faults.into_iter().filter(|cue| !cue.is_outcome));
-    let mut grants =
-        ledger.evidence.iter().flat_map(|it| grant_and_end(params, it)).collect::<Vec<_>>();
-    // The leases that follow the last late or rejected action add nothing to its story.
-    let climax =
-        ledger.late_actions().last().map(|it| it.at).max(ledger.refused.last().map(|it| it.0));
-    for cue in grants.iter_mut().filter(|cue| climax.is_some_and(|at| at < cue.at)) {
+    let mut grants = ledger
+        .evidence
+        .iter()
+        .flat_map(|evidence| grant_and_end_cues(params, evidence))
+        .collect::<Vec<_>>();
+    // Leases after the last late or rejected action do not explain it, so their cues are optional.
+    let last_late = ledger.late_actions().last().map(|action| action.at);
+    let last_incident = last_late.max(ledger.refused.last().map(|(at, _)| *at));
+    for cue in grants.iter_mut().filter(|cue| last_incident.is_some_and(|at| at < cue.at)) {
         (cue.is_optional, cue.name) = (true, String::new());
     }
     cues.extend(grants);
-    cues.extend(actions(known, &ledger));
-    for operation in request_cues::requested(&narrator, known) {
-        let home = known.home(operation.id.client);
-        let is_first = ledger
+    cues.extend(action_cues(report, &ledger));
+    for operation in request_cues::requested(&narrator, report) {
+        let home = report.home(operation.id.client);
+        let is_first_write = ledger
             .acts
             .iter()
-            .all(|it| it.act.kind != ActionKind::Write || it.at > operation.invoked);
-        let is_running = known
-            .record
-            .absences(known.now)
-            .iter()
-            .all(|it| it.0 != home || !(it.1.0..it.1.1).contains(&operation.invoked));
+            .all(|action| action.act.kind != ActionKind::Write || action.at > operation.invoked);
+        let is_running =
+            report.record.absences(report.now).iter().all(|&(node, (from, to), _)| {
+                node != home || !(from..to).contains(&operation.invoked)
+            });
         if let Op::Write(key, value) = operation.op
             && !params.is_raft()
             && params.buffer > Time::ZERO
-            && is_first
+            && is_first_write
             && is_running
             && holds_lease(&ledger, home, operation.invoked)
         {
@@ -77,15 +79,17 @@ pub fn narrate(params: &Params, run: &Run<Store>, known: &ClusterReport<'_>) -> 
 
 /// Returns true if a replica has a valid lease at the time `at`.
 fn holds_lease(ledger: &Ledger, replica: NodeId, at: Time) -> bool {
-    let mut own =
-        ledger.evidence.iter().filter(|it| it.about == replica && it.kind != EvidenceKind::Votes);
-    own.any(|it| it.made <= at && it.end_time().is_none_or(|end| at < end))
+    let mut leases = ledger
+        .evidence
+        .iter()
+        .filter(|evidence| evidence.about == replica && evidence.kind != EvidenceKind::Votes);
+    leases.any(|evidence| evidence.made <= at && evidence.end_time().is_none_or(|end| at < end))
 }
 
 /// Returns the cues for the start and the end of a lease or a term.
-fn grant_and_end(params: &Params, it: &Evidence) -> Vec<Cue> {
-    let (holder, epoch, lease) = (it.about, it.epoch, duration(params.lease.as_us()));
-    let (text, name) = match it.kind {
+fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
+    let (holder, epoch, lease) = (evidence.about, evidence.epoch, duration(params.lease.as_us()));
+    let (text, name) = match evidence.kind {
         EvidenceKind::Lock => {
             (format!("{holder} gets a lease of {lease}, with token {epoch}."), "gets lease")
         }
@@ -94,9 +98,9 @@ fn grant_and_end(params: &Params, it: &Evidence) -> Vec<Cue> {
         }
         EvidenceKind::Votes => (format!("A majority elects {holder} for term {epoch}."), "elected"),
     };
-    let grant = Cue::new(it.made, text);
+    let grant = Cue::new(evidence.made, text);
     let grant = if epoch > 1 { grant.named(format!("{holder} {name}")).outcome() } else { grant };
-    let end = match it.ends {
+    let end = match evidence.ends {
         Some((at, State::Expired)) => Some(Cue::new(at, format!("{holder}'s lease expires."))),
         Some((at, State::Revoked)) => {
             Some(Cue::new(at, format!("{holder} returns its lease on request.")))
@@ -107,36 +111,40 @@ fn grant_and_end(params: &Params, it: &Evidence) -> Vec<Cue> {
 }
 
 /// Describes the write of an action: `x = 2`.
-fn written(known: &ClusterReport<'_>, acted: &ActionRecord) -> String {
-    let mut all = known.operations().iter();
-    match all.find(|it| Some((it.id.client, it.id.number)) == acted.act.of).map(|it| it.op) {
+fn written_value(report: &ClusterReport<'_>, action: &ActionRecord) -> String {
+    let mut operations = report.operations().iter();
+    match operations
+        .find(|operation| Some((operation.id.client, operation.id.number)) == action.act.of)
+        .map(|operation| operation.op)
+    {
         Some(Op::Write(key, value)) => assignment(key, value),
         _ => "a write".to_owned(),
     }
 }
 
 /// Returns the cues for each lease's first stored write, first late action and first rejection.
-fn actions(known: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
+fn action_cues(report: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
     let (mut cues, mut seen) = (Vec::new(), Vec::new());
-    for acted in &ledger.acts {
-        let (is_late, kind) = (acted.late.is_some(), acted.act.kind);
-        let is_stored = kind == ActionKind::Write && acted.act.shared;
-        if !(is_late || is_stored) || seen.contains(&(acted.on, is_late)) {
+    for action in &ledger.acts {
+        let (is_late, kind) = (action.late.is_some(), action.act.kind);
+        let is_stored = kind == ActionKind::Write && action.act.shared;
+        if !(is_late || is_stored) || seen.contains(&(action.on, is_late)) {
             continue;
         }
-        seen.push((acted.on, is_late));
-        let holder = ledger.evidence[acted.on].about;
+        seen.push((action.on, is_late));
+        let holder = ledger.evidence[action.on].about;
         let (text, name) = match kind {
-            _ if !is_late => {
-                (format!("The storage accepts {} from {holder}.", written(known, acted)), "")
-            }
+            _ if !is_late => (
+                format!("The storage accepts {} from {holder}.", written_value(report, action)),
+                "",
+            ),
             ActionKind::Write => {
-                let effect = if ledger.missed_writes(acted) > 0 {
+                let effect = if ledger.missed_writes(action) > 0 {
                     ", and overwrites newer data"
                 } else {
                     ""
                 };
-                let value = written(known, acted);
+                let value = written_value(report, action);
                 (
                     format!(
                         "The storage cannot know that {holder}'s lease has ended, so it accepts {value}{effect}."
@@ -154,9 +162,9 @@ fn actions(known: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
                 (format!("{holder} loads the data, although its lease has ended."), "late load")
             }
         };
-        cues.push(Cue::new(acted.at, text).named(name).outcome());
+        cues.push(Cue::new(action.at, text).named(name).outcome());
     }
-    for rejections in ledger.refused.chunk_by(|a, b| a.1 == b.1) {
+    for rejections in ledger.refused.chunk_by(|(_, token), (_, next)| token == next) {
         let (at, token) = rejections[0];
         let text = format!(
             "The storage rejects a request with token {token}, because it has seen a higher token."
@@ -167,12 +175,12 @@ fn actions(known: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
 }
 
 /// Returns the plain answer to "Why?". Its cases are those of the result, in the same order.
-pub fn reason(known: &ClusterReport<'_>) -> Option<Reason> {
-    let ledger = known.evidence();
-    if let Some(index) = ledger.acts.iter().rposition(|it| it.late.is_some()) {
-        let acted = &ledger.acts[index];
-        let (holder, late) = (ledger.evidence[acted.on].about, duration(acted.late?.as_us()));
-        let text = if acted.act.shared {
+pub fn reason(report: &ClusterReport<'_>) -> Option<Reason> {
+    let ledger = report.evidence();
+    if let Some(index) = ledger.acts.iter().rposition(|action| action.late.is_some()) {
+        let action = &ledger.acts[index];
+        let (holder, late) = (ledger.evidence[action.on].about, duration(action.late?.as_us()));
+        let text = if action.act.shared {
             format!(
                 "{holder} believed that its lease was valid, but its request reached the storage {late} after the lease had ended. The storage had no reason to reject it, because it knows nothing about leases."
             )
@@ -181,7 +189,7 @@ pub fn reason(known: &ClusterReport<'_>) -> Option<Reason> {
                 "{holder} answered from its memory {late} after its lease had ended. By its own clock, the lease was still valid."
             )
         };
-        let targets = [EvidenceTarget::Act(index), EvidenceTarget::Lease(acted.on)];
+        let targets = [EvidenceTarget::Act(index), EvidenceTarget::Lease(action.on)];
         return Some(Reason::new(text, targets.map(Into::into).into()));
     }
     if let Some((_, token)) = ledger.refused.last() {
@@ -191,12 +199,12 @@ pub fn reason(known: &ClusterReport<'_>) -> Option<Reason> {
         return Some(Reason::new(text, vec![EvidenceTarget::Refused.into()]));
     }
     let latest = vec![EvidenceTarget::Lease(ledger.evidence.len().checked_sub(1)?).into()];
-    let has_two = ledger.both.is_some() && !known.has_crash_or_pause();
+    let has_two_holders = ledger.both.is_some() && !report.has_crash_or_pause();
     let is_unnoticed = ledger
         .relied
         .iter()
-        .any(|it| it.until == Time::MAX && ledger.evidence[it.on].ends.is_some());
-    let text = if has_two || is_unnoticed {
+        .any(|reliance| reliance.until == Time::MAX && ledger.evidence[reliance.on].ends.is_some());
+    let text = if has_two_holders || is_unnoticed {
         "Each replica decides by its own clock and messages whether it may still act. The old holder had not noticed that its turn had ended."
     } else if ledger.acts.is_empty() {
         return None;

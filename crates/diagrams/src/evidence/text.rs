@@ -5,62 +5,71 @@ use figure::TextAlternative;
 use machine::Time;
 use scene::number;
 
-fn at(time: Time) -> String {
+fn format_time(time: Time) -> String {
     format!("{} s", number::seconds(time.as_us(), 3))
 }
 
 /// Returns the id of a state's legend symbol.
-pub fn state(state: State) -> &'static str {
+pub fn state_symbol(state: State) -> &'static str {
     ["made", "checked", "active", "expiring", "renewed", "expired", "revoked", "superseded"]
         [state as usize]
 }
 
 /// Returns the name of a state as the reader sees it.
-pub fn state_name(of: State) -> &'static str {
-    match of {
+pub fn state_name(state: State) -> &'static str {
+    match state {
         State::Made => "granted",
         State::Checked => "received",
-        _ => state(of),
+        _ => state_symbol(state),
     }
 }
 
 /// Returns `lease 2`, or `term 2` for the evidence of a Raft leader.
-pub fn short_name(it: &Evidence) -> String {
-    format!("{} {}", if it.kind == EvidenceKind::Lock { "lease" } else { "term" }, it.epoch)
-}
-
-/// `token 2`, or `term 2`.
-pub fn epoch(it: &Evidence) -> String {
-    format!("{} {}", if it.kind == EvidenceKind::Lock { "token" } else { "term" }, it.epoch)
-}
-
-/// `Lease of A, token 2`.
-pub fn name(it: &Evidence) -> String {
-    let what = if it.kind == EvidenceKind::Votes { "Votes for" } else { "Lease of" };
-    format!("{what} {}, {}", it.about, epoch(it))
-}
-
-fn end(it: &Evidence) -> String {
-    it.ends.map_or_else(
-        || "still valid".to_owned(),
-        |(time, how)| format!("{} at {}", state(how), at(time)),
+pub fn short_name(evidence: &Evidence) -> String {
+    format!(
+        "{} {}",
+        if evidence.kind == EvidenceKind::Lock { "lease" } else { "term" },
+        evidence.epoch
     )
 }
 
-/// Evidence number `on`, and how long its holder relied on it.
-pub fn evidence(ledger: &Ledger, on: usize, now: Time) -> String {
-    let it = &ledger.evidence[on];
-    let (good, dead) = ledger.reliance_time(Some(on), now);
+/// Returns `token 2`, or `term 2` for the evidence of a Raft leader.
+pub fn epoch(evidence: &Evidence) -> String {
+    format!(
+        "{} {}",
+        if evidence.kind == EvidenceKind::Lock { "token" } else { "term" },
+        evidence.epoch
+    )
+}
+
+/// Returns a name such as `Lease of A, token 2`.
+pub fn name(evidence: &Evidence) -> String {
+    let prefix = if evidence.kind == EvidenceKind::Votes { "Votes for" } else { "Lease of" };
+    format!("{prefix} {}, {}", evidence.about, epoch(evidence))
+}
+
+fn describe_end(evidence: &Evidence) -> String {
+    evidence.ends.map_or_else(
+        || "still valid".to_owned(),
+        |(time, state)| format!("{} at {}", state_symbol(state), format_time(time)),
+    )
+}
+
+/// Describes the evidence at `index` in the ledger, and how long its holder relied on it.
+// RENAME evidence describe_evidence
+pub fn evidence(ledger: &Ledger, index: usize, now: Time) -> String {
+    let evidence = &ledger.evidence[index];
+    let (while_valid, after_end) = ledger.reliance_time(Some(index), now);
     format!(
         "{}: granted by {} at {}, {}. The holder relied on it for {} while it was valid, and for \
          {} afterwards. {}.",
-        name(it),
-        it.by.map_or_else(|| "a majority".to_owned(), |by| by.to_string()),
-        at(it.made),
-        end(it),
-        number::duration(good.as_us()),
-        number::duration(dead.as_us()),
-        if it.transferable {
+        name(evidence),
+        evidence.by.map_or_else(|| "a majority".to_owned(), |by| by.to_string()),
+        format_time(evidence.made),
+        describe_end(evidence),
+        number::duration(while_valid.as_us()),
+        number::duration(after_end.as_us()),
+        if evidence.transferable {
             "Its token is transferable: others can check it"
         } else {
             "It is not transferable, because it is not signed"
@@ -69,46 +78,47 @@ pub fn evidence(ledger: &Ledger, on: usize, now: Time) -> String {
 }
 
 /// Describes an action and its evidence.
-pub fn act(ledger: &Ledger, acted: &ActionRecord) -> String {
-    let it = &ledger.evidence[acted.on];
-    let what = match acted.act.kind {
+pub fn describe_action(ledger: &Ledger, action: &ActionRecord) -> String {
+    let evidence = &ledger.evidence[action.on];
+    let event = match action.act.kind {
         ActionKind::Load => "The stored data was loaded",
         ActionKind::Read => "A read was answered",
-        ActionKind::Write if it.kind == EvidenceKind::Lock => "A write was stored",
+        ActionKind::Write if evidence.kind == EvidenceKind::Lock => "A write was stored",
         ActionKind::Write => "A majority had stored an entry",
     };
-    let good = if acted.late.is_some() { ", after the lease had ended" } else { "" };
-    format!("{what} at {} with {}{good}.", at(acted.at), epoch(it))
+    let lateness = if action.late.is_some() { ", after the lease had ended" } else { "" };
+    format!("{event} at {} with {}{lateness}.", format_time(action.at), epoch(evidence))
 }
 
 /// Describes an action, and the writes that it missed if it was late.
-pub fn judged(ledger: &Ledger, acted: &ActionRecord) -> String {
-    let Some(late) = acted.late else { return act(ledger, acted) };
+// RENAME judged describe_action_in_detail
+pub fn judged(ledger: &Ledger, action: &ActionRecord) -> String {
+    let Some(late) = action.late else { return describe_action(ledger, action) };
     format!(
         "{} The lease had ended {} earlier. Writes by later holders that this action ignored: {}.",
-        act(ledger, acted),
+        describe_action(ledger, action),
         number::duration(late.as_us()),
-        ledger.missed_writes(acted)
+        ledger.missed_writes(action)
     )
 }
 
-/// A row for each lease.
+/// Returns a table with a row for each lease or term.
 pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
-    let row = |(index, it): (usize, &Evidence)| {
-        let (good, dead) = ledger.reliance_time(Some(index), now);
-        let on = || ledger.acts.iter().filter(|acted| acted.on == index);
+    let row = |(index, evidence): (usize, &Evidence)| {
+        let (while_valid, after_end) = ledger.reliance_time(Some(index), now);
+        let actions = || ledger.acts.iter().filter(|action| action.on == index);
         vec![
-            it.epoch.to_string(),
-            it.about.to_string(),
-            at(it.made),
-            end(it),
-            number::duration(good.as_us()),
-            number::duration(dead.as_us()),
-            on().count().to_string(),
-            on().filter(|acted| acted.late.is_some()).count().to_string(),
+            evidence.epoch.to_string(),
+            evidence.about.to_string(),
+            format_time(evidence.made),
+            describe_end(evidence),
+            number::duration(while_valid.as_us()),
+            number::duration(after_end.as_us()),
+            actions().count().to_string(),
+            actions().filter(|action| action.late.is_some()).count().to_string(),
         ]
     };
-    let head = [
+    let header = [
         "token or term",
         "holder",
         "granted",
@@ -120,7 +130,7 @@ pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
     ];
     TextAlternative {
         caption: format!("Leases granted and leaders elected by {now} s"),
-        head: head.map(str::to_owned).into(),
+        head: header.map(str::to_owned).into(),
         rows: ledger.evidence.iter().enumerate().map(row).collect(),
     }
 }

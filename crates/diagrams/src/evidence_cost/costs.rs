@@ -19,7 +19,7 @@ impl EvidenceKind {
         }
     }
 
-    /// Says in a few words how this kind works.
+    /// Returns a short phrase that explains how this kind works.
     pub fn summary(self) -> &'static str {
         match self {
             Self::All => "each node signals all others",
@@ -32,7 +32,7 @@ impl EvidenceKind {
     }
 
     /// Returns the colour and the glyph of this kind in charts that compare all kinds.
-    pub fn look(self) -> (Token, Shape) {
+    pub fn marker(self) -> (Token, Shape) {
         match self {
             Self::All => (Token::Purple, Shape::Square),
             Self::Ring => (Token::Green, Shape::Triangle),
@@ -50,11 +50,11 @@ pub struct Cost {
     /// The kind of evidence.
     pub kind: EvidenceKind,
     /// The lifetime of the evidence.
-    pub life: Time,
+    pub lifetime: Time,
     /// Messages per second, summed over all processes, while the monitored process is up.
     pub rate: f64,
     /// The time for which the evidence was still trusted after the crash.
-    pub dead: Option<Time>,
+    pub downtime: Option<Time>,
     /// False if the lifetime is too short for the network. See [`runs::is_usable`].
     pub usable: bool,
 }
@@ -68,10 +68,10 @@ pub fn rounded(value: f64) -> (f64, u32) {
     if value <= 0.0 {
         return (0.0, 0);
     }
-    let places = 1.0 - libm::floor(libm::log10(value));
-    let scale = libm::pow(10.0, places.abs());
-    if places > 0.0 {
-        (libm::round(value * scale) / scale, places.min(6.0) as u32)
+    let decimals = 1.0 - libm::floor(libm::log10(value));
+    let scale = libm::pow(10.0, decimals.abs());
+    if decimals > 0.0 {
+        (libm::round(value * scale) / scale, decimals.min(6.0) as u32)
     } else {
         (libm::round(value / scale) * scale, 0)
     }
@@ -79,12 +79,13 @@ pub fn rounded(value: f64) -> (f64, u32) {
 
 /// Formats a measured number with two significant digits.
 pub fn format_rounded(value: f64) -> String {
-    let (value, places) = rounded(value);
-    number::decimal(value, places)
+    let (value, decimals) = rounded(value);
+    number::decimal(value, decimals)
 }
 
 /// Formats a cost with two significant digits.
 pub fn dollars(value: f64) -> String {
+    // A larger value would round to a million.
     if value < 995_000.0 {
         format!("${}", format_rounded(value))
     } else {
@@ -95,7 +96,8 @@ pub fn dollars(value: f64) -> String {
 impl Cost {
     /// Returns the number of false suspicions in a year.
     pub fn suspicions(&self, params: &Params) -> f64 {
-        suspicions::rate(&Params { life: self.life, ..params.clone() }, self.kind) * YEAR
+        suspicions::rate(&Params { lifetime: self.lifetime, ..params.clone() }, self.kind)
+            * SECONDS_PER_YEAR
     }
 
     /// Returns the yearly cost of renewals and of downtime, in dollars. Renewals cost messages, and
@@ -103,10 +105,10 @@ impl Cost {
     /// never detected, or no message arrives.
     pub fn yearly(&self, params: &Params) -> Option<[f64; 2]> {
         let works = self.usable && params.network.loss < Ratio::ONE;
-        let minutes = self.dead.filter(|_| works)?.as_s_f64() / 60.0;
-        let messages = self.rate * YEAR / 1e6 * params.price as f64;
-        let renewals = messages + self.suspicions(params) * params.alarm as f64;
-        Some([renewals, params.crashes as f64 * minutes * params.harm as f64])
+        let minutes = self.downtime.filter(|_| works)?.as_s_f64() / 60.0;
+        let messages = self.rate * SECONDS_PER_YEAR / 1e6 * params.message_price as f64;
+        let renewals = messages + self.suspicions(params) * params.suspicion_price as f64;
+        Some([renewals, params.crashes as f64 * minutes * params.downtime_price as f64])
     }
 
     /// Returns the sum of the [yearly costs](Cost::yearly).
@@ -115,9 +117,9 @@ impl Cost {
     }
 
     /// Formats the time for which the evidence was trusted after the crash.
-    pub fn dead_text(&self) -> String {
-        let text = |dead: Time| number::duration(rounded(dead.as_us() as f64).0 as u64);
-        self.dead.map_or_else(|| "\u{2013}".to_owned(), text)
+    pub fn downtime_text(&self) -> String {
+        let text = |downtime: Time| number::duration(rounded(downtime.as_us() as f64).0 as u64);
+        self.downtime.map_or_else(|| "\u{2013}".to_owned(), text)
     }
 
     /// Describes the measurement in one line.
@@ -125,34 +127,34 @@ impl Cost {
         format!(
             "{}, lifetime {}: {} messages a second, trusted for {} after a crash{}",
             self.kind.label(),
-            number::duration(self.life.as_us()),
+            number::duration(self.lifetime.as_us()),
             format_rounded(self.rate),
-            self.dead_text(),
+            self.downtime_text(),
             if self.usable { String::new() } else { format!(" ({UNUSABLE})") },
         )
     }
 }
 
 /// The number of seconds in a year.
-const YEAR: f64 = 31_557_600.0;
+const SECONDS_PER_YEAR: f64 = 31_557_600.0;
 
 /// The longest lifetime that can be reported as the cheapest, in seconds.
-const LONGEST: f64 = YEAR;
+const LIFETIME_MAX: f64 = SECONDS_PER_YEAR;
 
 /// The number of cached measurements above which those of unusual lifetimes are discarded.
 const CACHE_MAX: usize = 200;
 
 /// The lifetimes that are always measured.
-pub const LIVES: [Time; 6] =
+pub const STANDARD_LIFETIMES: [Time; 6] =
     [Time::ms(100), Time::ms(300), Time::s(1), Time::s(3), Time::s(10), Time::s(30)];
 
 /// Returns the standard lifetimes and the selected one, in ascending order.
 pub fn lifetimes(params: &Params) -> Vec<Time> {
-    let mut lives = LIVES.to_vec();
-    if let Err(index) = lives.binary_search(&params.life) {
-        lives.insert(index, params.life);
+    let mut lifetimes = STANDARD_LIFETIMES.to_vec();
+    if let Err(index) = lifetimes.binary_search(&params.lifetime) {
+        lifetimes.insert(index, params.lifetime);
     }
-    lives
+    lifetimes
 }
 
 /// A cache of measurements. Each takes one short run, so the main picture and the metrics measure
@@ -164,78 +166,96 @@ pub struct Costs(RefCell<Measurements>);
 struct Measurements {
     /// The parameters, with fixed values for those that affect no measurement.
     conditions: Option<Params>,
-    all: Vec<Cost>,
+    costs: Vec<Cost>,
 }
 
 impl Costs {
     /// Returns a measurement if it is in the cache, after discarding those of other parameters.
-    fn cached(&self, params: &Params, kind: EvidenceKind, life: Time) -> Option<Cost> {
+    fn cached(&self, params: &Params, kind: EvidenceKind, lifetime: Time) -> Option<Cost> {
         let (mut cache, mut conditions) = (self.0.borrow_mut(), params.clone());
-        (conditions.kind, conditions.life) = (EvidenceKind::Lease, Time::ZERO);
-        (conditions.price, conditions.harm, conditions.crashes, conditions.alarm) = (1, 1, 1, 1);
+        (conditions.kind, conditions.lifetime) = (EvidenceKind::Lease, Time::ZERO);
+        (
+            conditions.message_price,
+            conditions.downtime_price,
+            conditions.crashes,
+            conditions.suspicion_price,
+        ) = (1, 1, 1, 1);
         (conditions.network.loss, conditions.seed) = (Ratio::ZERO, 0);
         if cache.conditions.as_ref() != Some(&conditions) {
-            *cache = Measurements { conditions: Some(conditions), all: Vec::new() };
+            *cache = Measurements { conditions: Some(conditions), costs: Vec::new() };
         }
-        if cache.all.len() > CACHE_MAX {
-            cache.all.retain(|cost| cost.life == params.life || LIVES.contains(&cost.life));
+        if cache.costs.len() > CACHE_MAX {
+            cache.costs.retain(|cost| {
+                cost.lifetime == params.lifetime || STANDARD_LIFETIMES.contains(&cost.lifetime)
+            });
         }
-        cache.all.iter().find(|cost| cost.kind == kind && cost.life == life).copied()
+        cache.costs.iter().find(|cost| cost.kind == kind && cost.lifetime == lifetime).copied()
     }
 
     /// Returns the measurement of a kind at a lifetime, and makes it first if necessary.
-    pub fn get(&self, params: &Params, kind: EvidenceKind, life: Time) -> Cost {
-        self.cached(params, kind, life).unwrap_or_else(|| {
-            let params = Params { life, ..params.clone() };
-            let (rate, dead) = runs::measure(&params, kind);
-            let cost = Cost { kind, life, rate, dead, usable: runs::is_usable(&params, kind) };
-            self.0.borrow_mut().all.push(cost);
+    pub fn get(&self, params: &Params, kind: EvidenceKind, lifetime: Time) -> Cost {
+        self.cached(params, kind, lifetime).unwrap_or_else(|| {
+            let params = Params { lifetime, ..params.clone() };
+            let (rate, downtime) = runs::measure(&params, kind);
+            let cost =
+                Cost { kind, lifetime, rate, downtime, usable: runs::is_usable(&params, kind) };
+            self.0.borrow_mut().costs.push(cost);
             cost
         })
     }
 
     /// Makes one missing measurement. Returns false if none was missing.
     pub fn work(&self, params: &Params) -> bool {
-        let kinds = |life| EvidenceKind::ALL.iter().map(move |kind| (*kind, life));
-        let mut all = lifetimes(params).into_iter().flat_map(kinds);
-        let missing = all.find(|(kind, life)| self.cached(params, *kind, *life).is_none());
-        missing.map(|(kind, life)| self.get(params, kind, life)).is_some()
+        let kinds = |lifetime| EvidenceKind::ALL.iter().map(move |kind| (*kind, lifetime));
+        let mut required = lifetimes(params).into_iter().flat_map(kinds);
+        let missing =
+            required.find(|(kind, lifetime)| self.cached(params, *kind, *lifetime).is_none());
+        missing.map(|(kind, lifetime)| self.get(params, kind, lifetime)).is_some()
     }
 
     /// Returns the measurement of the selected kind and lifetime.
-    pub fn own(&self, params: &Params) -> Cost {
-        self.get(params, params.kind, params.life)
+    pub fn selected(&self, params: &Params) -> Cost {
+        self.get(params, params.kind, params.lifetime)
     }
 
     /// Returns the cheapest usable lifetime of a kind in seconds, and the measurement at that
-    /// lifetime rounded to two digits. Selecting the rounded lifetime therefore gives the same price.
+    /// lifetime rounded to two digits. Selecting the rounded lifetime therefore gives the same
+    /// price.
     ///
-    /// The lifetime is extrapolated from the longest standard lifetime, where latency matters least.
-    /// The cost of renewals is inversely proportional to the lifetime, and downtime is proportional.
+    /// The lifetime is extrapolated from the longest standard lifetime, where latency matters
+    /// least. The cost of renewals is inversely proportional to the lifetime, and downtime is
+    /// proportional.
     pub fn cheapest(&self, params: &Params, kind: EvidenceKind) -> Option<(f64, Cost)> {
-        let reference = LIVES[LIVES.len() - 1];
+        let reference = STANDARD_LIFETIMES[STANDARD_LIFETIMES.len() - 1];
         let [renewals, downtime] = self.get(params, kind, reference).yearly(params)?;
         let optimum = reference.as_s_f64() * libm::sqrt(renewals / downtime);
-        let optimum = optimum.clamp(LIVES[0].as_s_f64(), LONGEST);
+        let optimum = optimum.clamp(STANDARD_LIFETIMES[0].as_s_f64(), LIFETIME_MAX);
         let nearest = Time::us(rounded(optimum * 1e6).0 as u64);
         // The cost rises beyond the optimum, so the first usable lifetime after it is the cheapest.
-        let mut life = nearest;
-        while life < reference && !runs::is_usable(&Params { life, ..params.clone() }, kind) {
-            life += Time::us(10_u64.pow(life.as_us().ilog10() - 1));
+        let mut lifetime = nearest;
+        while lifetime < reference && !runs::is_usable(&Params { lifetime, ..params.clone() }, kind)
+        {
+            // Increments the second significant digit.
+            lifetime += Time::us(10_u64.pow(lifetime.as_us().ilog10() - 1));
         }
-        let best = self.get(params, kind, life);
-        let price = |cost: &Cost| cost.total(params).map(|total| rounded(total).0);
-        let least = price(&best)?;
+        let best = self.get(params, kind, lifetime);
+        let rounded_total = |cost: &Cost| cost.total(params).map(|total| rounded(total).0);
+        let best_total = rounded_total(&best)?;
         // The extrapolation is not exact, so the selected lifetime may be slightly cheaper.
-        let own = (kind == params.kind).then(|| self.own(params));
-        if let Some(own) = own.filter(|own| price(own).is_some_and(|it| it < least)) {
-            return Some((own.life.as_s_f64(), own));
+        let selected = (kind == params.kind).then(|| self.selected(params));
+        if let Some(selected) = selected
+            .filter(|selected| rounded_total(selected).is_some_and(|total| total < best_total))
+        {
+            return Some((selected.lifetime.as_s_f64(), selected));
         }
-        Some((if life == nearest { optimum } else { life.as_s_f64() }, best))
+        Some((if lifetime == nearest { optimum } else { lifetime.as_s_f64() }, best))
     }
 
     /// Returns the finished measurements of a kind, by ascending lifetime.
-    pub fn of(&self, params: &Params, kind: EvidenceKind) -> Vec<Cost> {
-        lifetimes(params).into_iter().filter_map(|life| self.cached(params, kind, life)).collect()
+    pub fn cached_for_kind(&self, params: &Params, kind: EvidenceKind) -> Vec<Cost> {
+        lifetimes(params)
+            .into_iter()
+            .filter_map(|lifetime| self.cached(params, kind, lifetime))
+            .collect()
     }
 }

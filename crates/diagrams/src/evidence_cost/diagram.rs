@@ -26,18 +26,19 @@ use sim::Input;
 pub struct EvidenceCost {
     costs: Costs,
     /// The draggable point for the user's settings, as last drawn.
-    scale: Option<DragHandle>,
+    drag_handle: Option<DragHandle>,
 }
 
 /// The largest clock drift that a lease holder allows for.
 const DRIFT: Ratio = Ratio::percent(1);
 
 /// The relative distance from the cheapest lifetime within which a lifetime counts as near it.
-const NEAR: f64 = 0.2;
+const NEAR_CHEAPEST: f64 = 0.2;
 
 /// Returns the configuration of the main run.
-pub fn design(params: &Params) -> ClusterConfig<'_, Lock> {
-    let mut server = Lock { lease: params.life, drift: DRIFT, ..Lock::new(params.replicas as u8) };
+pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Lock> {
+    let mut server =
+        Lock { lease: params.lifetime, drift: DRIFT, ..Lock::new(params.replicas as u8) };
     server.renewal = server.holder_lease_duration() / params.renewals;
     ClusterConfig {
         server,
@@ -47,7 +48,7 @@ pub fn design(params: &Params) -> ClusterConfig<'_, Lock> {
         clients: &params.clients,
         clocks: Vec::new(),
         begin: params.network.latency * 8,
-        length: params.end(),
+        length: params.run_length(),
         seed: params.seed,
     }
 }
@@ -59,7 +60,7 @@ impl ClusterDiagram for EvidenceCost {
     const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Lock> {
-        design(params)
+        cluster_config(params)
     }
 
     fn measure(_params: &Params) -> Measure {
@@ -84,8 +85,15 @@ impl ClusterDiagram for EvidenceCost {
 
     /// The kind of evidence and the prices change what is shown, and not the run.
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        let Params { kind, price, harm, crashes, alarm, .. } = *before;
-        let same = Params { kind, price, harm, crashes, alarm, ..after.clone() } == *before;
+        let Params { kind, message_price, downtime_price, crashes, suspicion_price, .. } = *before;
+        let same = Params {
+            kind,
+            message_price,
+            downtime_price,
+            crashes,
+            suspicion_price,
+            ..after.clone()
+        } == *before;
         if same { Preserved::Run } else { Preserved::Inputs }
     }
 
@@ -96,50 +104,50 @@ impl ClusterDiagram for EvidenceCost {
         self.costs.work(params)
     }
 
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        self.scale = Charts { costs: &self.costs, stage }.draw(frame, into);
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        self.drag_handle = Charts { costs: &self.costs, context }.draw(frame, scene);
     }
 
     /// Dragging the selected point changes the lifetime.
     fn drag_action(&self, _params: &Params, trail: &[Point]) -> Option<Action> {
-        let life = self.scale.as_ref()?.dragged(trail)?;
-        Some(Action::Set(format!("life={}ms", life.as_us() / 1_000)))
+        let lifetime = self.drag_handle.as_ref()?.dragged(trail)?;
+        Some(Action::Set(format!("life={}ms", lifetime.as_us() / 1_000)))
     }
 
-    fn verdicts(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
-        vec![known.linearizability()]
+    fn verdicts(&self, _params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+        vec![report.linearizability()]
     }
 
-    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
-        let own = self.costs.own(params);
+    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+        let selected = self.costs.selected(params);
         let estimate = |id, label, value: Option<f64>| {
             let metric = Metric::new(id, label, value).auxiliary();
             value.map(costs::rounded).into_iter().fold(metric, Metric::displayed_as)
         };
-        let best = self.costs.cheapest(params, params.kind).map(|(life, _)| life);
-        let note = if own.usable { "" } else { costs::UNUSABLE };
-        let dead = own.dead.map(|dead| us(dead) / 1e3);
+        let best = self.costs.cheapest(params, params.kind).map(|(lifetime, _)| lifetime);
+        let note = if selected.usable { "" } else { costs::UNUSABLE };
+        let downtime = selected.downtime.map(|downtime| us(downtime) / 1e3);
         // The rate is an exact count, so its display keeps all whole digits.
-        let rate = Metric::new("rate", "message rate", Some(own.rate));
+        let rate = Metric::new("rate", "message rate", Some(selected.rate));
         let lossless = if params.network.loss > Ratio::ZERO { "without loss" } else { "" };
-        let mut readout = vec![
-            estimate("cost", "yearly cost", own.total(params)).unit("$").note(note),
+        let mut metrics = vec![
+            estimate("cost", "yearly cost", selected.total(params)).unit("$").note(note),
             estimate("best", "cheapest lifetime", best).unit("s"),
-            rate.decimals(costs::rounded(own.rate).1).unit("/s").note(lossless).auxiliary(),
-            estimate("dead", "downtime after a crash", dead).unit("ms").note(lossless),
+            rate.decimals(costs::rounded(selected.rate).1).unit("/s").note(lossless).auxiliary(),
+            estimate("dead", "downtime after a crash", downtime).unit("ms").note(lossless),
         ];
-        readout.extend(
-            known
+        metrics.extend(
+            report
                 .metrics()
                 .into_iter()
-                .filter(|one| ["reads", "writes", "refused"].contains(&one.id)),
+                .filter(|metric| ["reads", "writes", "refused"].contains(&metric.id)),
         );
-        readout.push(estimate(
+        metrics.push(estimate(
             "suspicions",
             "false suspicions a year",
-            Some(own.suspicions(params)),
+            Some(selected.suspicions(params)),
         ));
-        readout
+        metrics
     }
 
     fn headline(
@@ -149,10 +157,10 @@ impl ClusterDiagram for EvidenceCost {
         _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        let (own, life) = (self.costs.own(params), reason::lifetime(params));
-        if !own.usable {
+        let (selected, lifetime) = (self.costs.selected(params), reason::lifetime(params));
+        if !selected.usable {
             let sentence = format!(
-                "With a lifetime of {life}, the timeout expires before a reply can arrive."
+                "With a lifetime of {lifetime}, the timeout expires before a reply can arrive."
             );
             return Headline::new(Tone::Violated, "Too short for this latency", sentence);
         }
@@ -160,17 +168,18 @@ impl ClusterDiagram for EvidenceCost {
             let sentence = "Every renewal is lost, so a live node is suspected all the time.";
             return Headline::new(Tone::Violated, "No message arrives", sentence);
         }
-        let Some(total) = own.total(params) else {
+        let Some(total) = selected.total(params) else {
             let sentence =
-                format!("The run with a lifetime of {life} never recovered from its crash.");
+                format!("The run with a lifetime of {lifetime} never recovered from its crash.");
             return Headline::new(Tone::Violated, "Crash not detected", sentence);
         };
-        let cost = format!("A lifetime of {life} costs about {} a year.", costs::dollars(total));
+        let cost =
+            format!("A lifetime of {lifetime} costs about {} a year.", costs::dollars(total));
         let Some((best, _)) = self.costs.cheapest(params, params.kind) else {
             return Headline::new(Tone::Measured, "Yearly cost", cost);
         };
-        let title = match best / params.life.as_s_f64() - 1.0 {
-            excess if excess.abs() < NEAR => "Near the lowest cost",
+        let title = match best / params.lifetime.as_s_f64() - 1.0 {
+            excess if excess.abs() < NEAR_CHEAPEST => "Near the lowest cost",
             ..0.0 => "Lifetime too long",
             _ => "Lifetime too short",
         };
@@ -180,8 +189,8 @@ impl ClusterDiagram for EvidenceCost {
     }
 
     /// Narrates the run of the views Cluster and Messages, which always uses a lease.
-    fn narrate(&self, params: &Params, run: &Run<Lock>, known: &ClusterReport<'_>) -> Vec<Cue> {
-        let narrator = Narrator::new(run, known);
+    fn narrate(&self, params: &Params, run: &Run<Lock>, report: &ClusterReport<'_>) -> Vec<Cue> {
+        let narrator = Narrator::new(run, report);
         let introduction = format!(
             "The lock service, {}, grants one replica a lease of {}. Its holder must keep renewing it.",
             narrator.name(NodeId(params.replicas as u8)),
@@ -199,12 +208,14 @@ impl ClusterDiagram for EvidenceCost {
     }
 
     fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let own = self.costs.own(params);
-        let best = self.costs.cheapest(params, params.kind).map(|(life, _)| life);
-        let near = best.is_some_and(|best| (best / params.life.as_s_f64() - 1.0).abs() < NEAR);
-        let quick = own.usable && own.dead.is_some_and(|dead| dead < Time::ms(500));
+        let selected = self.costs.selected(params);
+        let best = self.costs.cheapest(params, params.kind).map(|(lifetime, _)| lifetime);
+        let near = best
+            .is_some_and(|best| (best / params.lifetime.as_s_f64() - 1.0).abs() < NEAR_CHEAPEST);
+        let quick =
+            selected.usable && selected.downtime.is_some_and(|downtime| downtime < Time::ms(500));
         vec![
-            ("least", near && params.life < Time::s(1)),
+            ("least", near && params.lifetime < Time::s(1)),
             ("quick", quick),
             ("long", best.is_some_and(|best| best > 30.0)),
         ]
@@ -213,13 +224,13 @@ impl ClusterDiagram for EvidenceCost {
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let item = |query, label| MenuItem::direct(Action::Set(query), label);
         match target.decode() {
-            Some(CostTarget::Cost(kind, life)) => {
-                vec![item(format!("kind={kind}&life={life}ms"), "Select this evidence")]
+            Some(CostTarget::Cost(kind, lifetime)) => {
+                vec![item(format!("kind={kind}&life={lifetime}ms"), "Select this evidence")]
             }
             Some(CostTarget::Cheapest) => {
                 let select = |(_, best): (f64, Cost)| {
-                    let life = best.life.as_us() / 1_000;
-                    item(format!("life={life}ms"), "Select this lifetime")
+                    let lifetime = best.lifetime.as_us() / 1_000;
+                    item(format!("life={lifetime}ms"), "Select this lifetime")
                 };
                 self.costs.cheapest(params, params.kind).map(select).into_iter().collect()
             }
@@ -232,13 +243,14 @@ impl ClusterDiagram for EvidenceCost {
             let note = if cost.usable { String::new() } else { format!(" ({})", costs::UNUSABLE) };
             vec![
                 cost.kind.label().to_owned(),
-                number::duration(cost.life.as_us()) + &note,
+                number::duration(cost.lifetime.as_us()) + &note,
                 costs::format_rounded(cost.rate),
-                cost.dead_text(),
+                cost.downtime_text(),
                 cost.total(params).map_or("\u{2013}".to_owned(), costs::dollars),
             ]
         };
-        let costs = EvidenceKind::ALL.iter().flat_map(|kind| self.costs.of(params, *kind));
+        let costs =
+            EvidenceKind::ALL.iter().flat_map(|kind| self.costs.cached_for_kind(params, *kind));
         Some(TextAlternative {
             caption: format!("The cost of evidence among {} replicas", params.replicas),
             head: [

@@ -4,7 +4,7 @@ use super::costs::{Cost, Costs};
 use super::diagram::EvidenceCost;
 use super::params::EvidenceKind;
 use super::target::CostTarget;
-use super::trade_off::{self, DragHandle, draw_cheapest, draw_own};
+use super::trade_off::{self, DragHandle, draw_cheapest, draw_selected};
 use crate::kit::cluster::DrawContext;
 use crate::kit::parts::symbols::MIDDLE;
 use figure::{Frame, LegendSymbol, words};
@@ -13,11 +13,11 @@ use scene::layout::{LabelRequest, place_labels};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of the cluster.
-pub const SIGNS: &[LegendSymbol] = &[
+pub const SYMBOLS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "yours",
         name: words("selected lifetime"),
-        draw: |scene| draw_own(scene, MIDDLE),
+        draw: |scene| draw_selected(scene, MIDDLE),
     },
     LegendSymbol {
         id: "cheapest",
@@ -27,22 +27,42 @@ pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "elsewhere",
         name: words("documented setting of a real system"),
-        draw: |scene| scene.mark(MIDDLE, ELSEWHERE.0, ELSEWHERE.1, ELSEWHERE.2),
+        draw: |scene| draw_real_system_mark(scene, MIDDLE),
     },
 ];
 
-const ELSEWHERE: (Shape, f32, Style) =
-    (Shape::Circle, 4.5, Style::fill(Token::Surface).outlined(Token::Ink, 1.5));
+const MARK_RADIUS: f32 = 4.5;
 
+fn draw_real_system_mark(scene: &mut Scene, at: Point) {
+    let style = Style::fill(Token::Surface).outlined(Token::Ink, 1.5);
+    scene.mark(at, Shape::Circle, MARK_RADIUS, style);
+}
+
+// The indices of this diagram's views. The shared views start at `CLUSTER_VIEW`.
+const TRADE_OFF_VIEW: usize = 0;
+const RATE_VIEW: usize = 1;
+const DOWNTIME_VIEW: usize = 2;
+const SYSTEMS_VIEW: usize = 3;
+const CLUSTER_VIEW: usize = 4;
+
+/// The smallest value that is plotted, because a logarithmic axis cannot show zero.
+const LOG_FLOOR: f64 = 0.01;
+/// The smallest height at which a chart has a legend.
+const LEGEND_HEIGHT_MIN: f32 = 240.0;
+
+/// The number of seconds in a day.
 const DAY: f64 = 86_400.0;
-/// The longest lifetime in [`IN_USE`], in seconds.
-const LONGEST: f64 = 200.0 * DAY;
-/// The most messages a day that the chart shows.
-const TOP: f64 = 1e9;
+/// The longest lifetime in [`REAL_SYSTEMS`], in seconds.
+const LONGEST_LIFETIME: f64 = 200.0 * DAY;
+// The ranges of the axes in the chart of real systems. Lifetimes are in seconds.
+const LIFETIME_MIN: f64 = 0.1;
+const LIFETIME_MAX: f64 = 2e7;
+const DAILY_MESSAGES_MIN: f64 = 1e-3;
+const DAILY_MESSAGES_MAX: f64 = 1e9;
 
 /// The settings of real systems: the name, the lifetime in seconds, the messages per lifetime, and
 /// the source.
-const IN_USE: [(&str, f64, f64, &str); 6] = [
+const REAL_SYSTEMS: [(&str, f64, f64, &str); 6] = [
     (
         "etcd",
         1.0,
@@ -65,7 +85,7 @@ const IN_USE: [(&str, f64, f64, &str); 6] = [
     ("Let's Encrypt", 90.0 * DAY, 2.0, "certificate of 90 days, the default in 2026"),
     (
         "TLS, at most",
-        LONGEST,
+        LONGEST_LIFETIME,
         2.0,
         "certificate of 200 days, from 15 March 2026 (CA/B Forum, ballot SC-081v3)",
     ),
@@ -76,66 +96,71 @@ const LABEL_COLUMN: f64 = 60.0;
 
 /// Draws the settings of real systems, each with a line to its label. The labels do not depend on
 /// the measurements, so they stay in place while the curves are computed.
-fn draw_in_use(scene: &mut Scene, rect: Rect, place: &dyn Fn(f64, f64) -> Point) {
-    let (shape, size, style) = ELSEWHERE;
-    let lettering = TextStyle::new(13.0).middle();
-    let places = IN_USE.map(|(_, life, messages, _)| place(life, messages / life));
-    let wishes = IN_USE.map(|(name, life, messages, _)| {
-        let toward = match life {
+///
+/// `to_point` converts a lifetime in seconds and a number of messages per second into a position.
+fn draw_real_systems(scene: &mut Scene, rect: Rect, to_point: &dyn Fn(f64, f64) -> Point) {
+    let text_style = TextStyle::new(13.0).middle();
+    let points =
+        REAL_SYSTEMS.map(|(_, lifetime, messages, _)| to_point(lifetime, messages / lifetime));
+    let requests = REAL_SYSTEMS.map(|(name, lifetime, messages, _)| {
+        let toward = match lifetime {
             ..LABEL_COLUMN => Point::new(1.0, 0.0),
-            ..LONGEST => Point::new(-1.0, 0.0),
+            ..LONGEST_LIFETIME => Point::new(-1.0, 0.0),
             _ => Point::new(0.0, 1.0),
         };
-        let anchor = place(life.max(LABEL_COLUMN), messages / life);
-        LabelRequest::of_text(name, lettering.font, anchor).with_gap(size + 4.0, toward)
+        let anchor = to_point(lifetime.max(LABEL_COLUMN), messages / lifetime);
+        LabelRequest::of_text(name, text_style.font, anchor).with_gap(MARK_RADIUS + 4.0, toward)
     });
-    let taken = places.map(|at| Rect::around(at, size, size));
-    let [top, foot] = [place(0.1, TOP / DAY), place(2e7, 1e-3 / DAY)];
-    let area = Rect::new(top.x, top.y, rect.right() - top.x, foot.y - top.y);
-    let labels = place_labels(area, &wishes, &taken);
-    for (((name, .., source), at), label) in IN_USE.iter().zip(places).zip(labels) {
+    let occupied = points.map(|at| Rect::around(at, MARK_RADIUS, MARK_RADIUS));
+    let top_left = to_point(LIFETIME_MIN, DAILY_MESSAGES_MAX / DAY);
+    let bottom = to_point(LIFETIME_MAX, DAILY_MESSAGES_MIN / DAY).y;
+    let area = Rect::new(top_left.x, top_left.y, rect.right() - top_left.x, bottom - top_left.y);
+    let labels = place_labels(area, &requests, &occupied);
+    for (((name, .., source), at), label) in REAL_SYSTEMS.iter().zip(points).zip(labels) {
         if let Some(label) = label {
             let x = at.x.clamp(label.x - 2.0, label.right() + 2.0);
             let end = Point::new(x, at.y.clamp(label.y, label.bottom()));
             scene.line(at, end, Style::stroke(Token::Ink, 1.25));
-            scene.text_middle(label.center(), *name, lettering);
+            scene.text_middle(label.center(), *name, text_style);
         }
-        scene.mark(at, shape, size, style);
-        let words = format!("{name}: {source}");
-        let hit = Hit::pointer_only(CostTarget::InUse(name), words, Rect::around(at, 7.0, 7.0));
+        draw_real_system_mark(scene, at);
+        let tooltip = format!("{name}: {source}");
+        let hit =
+            Hit::pointer_only(CostTarget::RealSystem(name), tooltip, Rect::around(at, 7.0, 7.0));
         scene.add_hit(hit.symbol("elsewhere"));
     }
 }
 
 /// A function that selects one value of a measurement.
-type Value<'a> = &'a dyn Fn(&Cost) -> Option<f64>;
+type ValueSelector<'a> = &'a dyn Fn(&Cost) -> Option<f64>;
 
 /// The data that the views draw.
 pub struct Charts<'a> {
     /// The measurements.
     pub costs: &'a Costs,
     /// The run and the views that all cluster diagrams share.
-    pub stage: DrawContext<'a, EvidenceCost>,
+    pub context: DrawContext<'a, EvidenceCost>,
 }
 
 impl Charts<'_> {
     /// Draws the views that `frame` requests. Returns the draggable point if it is drawn.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
         let Some(view) = frame.view else {
-            let (left, right) = all.split_left((all.w * 0.58).round());
-            let (cluster, rates) = right.split_top((all.h * 0.62).round());
-            let scale = self.draw_view(0, left, frame.zoom, scene);
-            for (view, area) in [(1, rates), (4, cluster)] {
+            let (trade_off_width, cluster_height) = (bounds.w * 0.58, bounds.h * 0.62);
+            let (left, right) = bounds.split_left(trade_off_width.round());
+            let (cluster, rates) = right.split_top(cluster_height.round());
+            let drag_handle = self.draw_view(TRADE_OFF_VIEW, left, frame.zoom, scene);
+            for (view, area) in [(RATE_VIEW, rates), (CLUSTER_VIEW, cluster)] {
                 self.draw_view(view, area, frame.zoom, scene);
             }
             let hairline = Style::stroke(Token::Line, 1.25);
-            scene.line(Point::new(right.x, 0.0), Point::new(right.x, all.h), hairline);
-            scene.line(Point::new(rates.x, rates.y), Point::new(all.w, rates.y), hairline);
-            return scale;
+            scene.line(Point::new(right.x, 0.0), Point::new(right.x, bounds.h), hairline);
+            scene.line(Point::new(rates.x, rates.y), Point::new(bounds.w, rates.y), hairline);
+            return drag_handle;
         };
-        self.draw_view(view, all, frame.zoom, scene)
+        self.draw_view(view, bounds, frame.zoom, scene)
     }
 
     fn draw_view(
@@ -146,32 +171,37 @@ impl Charts<'_> {
         scene: &mut Scene,
     ) -> Option<DragHandle> {
         match view {
-            0 => return Some(trade_off::draw(self.stage.params, self.costs, area, scene)),
-            1 => self
-                .draw_kinds(area, scene, "Messages per second", &|cost| Some(cost.rate.max(0.01))),
-            2 => {
-                let seconds = |cost: &Cost| cost.dead.map(|dead| dead.as_s_f64().max(0.01));
+            TRADE_OFF_VIEW => {
+                return Some(trade_off::draw(self.context.params, self.costs, area, scene));
+            }
+            RATE_VIEW => {
+                let rate = |cost: &Cost| Some(cost.rate.max(LOG_FLOOR));
+                self.draw_kinds(area, scene, "Messages per second", &rate);
+            }
+            DOWNTIME_VIEW => {
+                let seconds =
+                    |cost: &Cost| cost.downtime.map(|time| time.as_s_f64().max(LOG_FLOOR));
                 self.draw_kinds(area, scene, "Downtime after a crash (s)", &seconds);
             }
-            3 => self.draw_systems(area, scene),
+            SYSTEMS_VIEW => self.draw_systems(area, scene),
             view => {
-                let DrawContext { run, watch, .. } = &mut self.stage;
-                watch.draw_view(run, (view - 4, area, zoom), scene);
+                let DrawContext { run, watch, .. } = &mut self.context;
+                watch.draw_view(run, (view - CLUSTER_VIEW, area, zoom), scene);
             }
         }
         None
     }
 
     /// Draws one measured value of every kind of evidence against the lifetime.
-    fn draw_kinds(&self, area: Rect, scene: &mut Scene, title: &str, value: Value<'_>) {
+    fn draw_kinds(&self, area: Rect, scene: &mut Scene, title: &str, value: ValueSelector<'_>) {
         let mut series = self.series(EvidenceKind::ALL, value);
-        if area.h < 240.0 {
+        if area.h < LEGEND_HEIGHT_MIN {
             // A legend would leave no room for the curves, which have tooltips.
             for series in &mut series {
                 series.name.clear();
             }
         }
-        let values = series.iter().flat_map(|it| &it.samples).filter_map(|sample| sample.y);
+        let values = series.iter().flat_map(|series| &series.samples).filter_map(|sample| sample.y);
         let range = values.fold((0.1, 30.0), |(low, high), y| (y.min(low), y.max(high)));
         let x = Axis::log("Lifetime (s)", (0.1, 30.0), 6);
         let y = Axis::log(title, range, 5);
@@ -182,41 +212,42 @@ impl Charts<'_> {
     /// Draws the message rate of the selected kind next to the settings of real systems.
     fn draw_systems(&self, area: Rect, scene: &mut Scene) {
         let rect = area.inset(14.0, 10.0);
-        let x = Axis::log("Lifetime (s)", (0.1, 2e7), if area.w < 700.0 { 4 } else { 9 });
-        let y = Axis::log("Messages per day", (1e-3, TOP), 7);
-        let series = self.series(&[self.stage.params.kind], &|cost| Some(cost.rate * DAY));
+        let x_ticks = if area.w < 700.0 { 4 } else { 9 };
+        let x = Axis::log("Lifetime (s)", (LIFETIME_MIN, LIFETIME_MAX), x_ticks);
+        let y = Axis::log("Messages per day", (DAILY_MESSAGES_MIN, DAILY_MESSAGES_MAX), 7);
+        let series = self.series(&[self.context.params.kind], &|cost| Some(cost.rate * DAY));
         let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] };
         chart.draw(scene, rect);
-        draw_in_use(scene, rect, &|life, rate| chart.point(rect, life, rate * DAY));
+        draw_real_systems(scene, rect, &|lifetime, rate| chart.point(rect, lifetime, rate * DAY));
     }
 
     /// Returns a curve through the usable points of each kind, and a series of all unusable points.
-    fn series(&self, kinds: &[EvidenceKind], value: Value<'_>) -> Vec<Series> {
-        let (mut all, mut unusable) = (Vec::new(), Vec::new());
+    fn series(&self, kinds: &[EvidenceKind], value: ValueSelector<'_>) -> Vec<Series> {
+        let (mut series, mut unusable) = (Vec::new(), Vec::new());
         for kind in kinds {
             let mut samples = Vec::new();
-            for cost in self.costs.of(self.stage.params, *kind) {
+            for cost in self.costs.cached_for_kind(self.context.params, *kind) {
                 if cost.usable { &mut samples } else { &mut unusable }.push(Sample {
-                    x: cost.life.as_s_f64(),
+                    x: cost.lifetime.as_s_f64(),
                     y: value(&cost),
                     band: None,
                     label: cost.description(),
-                    target: CostTarget::Cost(kind.id(), cost.life.as_us() / 1_000).into(),
+                    target: CostTarget::Cost(kind.id(), cost.lifetime.as_us() / 1_000).into(),
                 });
             }
-            let ((token, shape), name) = (kind.look(), kind.label().to_owned());
-            all.push(Series { name, trace: SeriesStyle::Points, shape, token, samples });
+            let ((token, shape), name) = (kind.marker(), kind.label().to_owned());
+            series.push(Series { name, trace: SeriesStyle::Points, shape, token, samples });
         }
         if unusable.is_empty() {
-            return all;
+            return series;
         }
-        all.push(Series {
+        series.push(Series {
             name: "too short for the latency".to_owned(),
             trace: SeriesStyle::Cloud,
             shape: Shape::Cross,
             token: Token::Red,
             samples: unusable,
         });
-        all
+        series
     }
 }

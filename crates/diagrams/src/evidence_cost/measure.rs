@@ -9,6 +9,8 @@ use scene::number::duration;
 
 /// The largest number of renewals per lifetime.
 const RENEWALS_MAX: u64 = 7;
+/// The longest lifetime that a link can set, in seconds.
+const LINK_LIFETIME_MAX: f64 = 600.0;
 
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure() -> Measure {
@@ -28,38 +30,45 @@ pub fn sample(params: &Params) -> Sample {
         /// Most sampled settings differ only in a price or the seed, and share their measurements.
         static COSTS: Costs = Costs::default();
     }
-    vec![COSTS.with(|costs| costs.own(params)).total(params).map(|total| costs::rounded(total).0)]
+    vec![
+        COSTS
+            .with(|costs| costs.selected(params))
+            .total(params)
+            .map(|total| costs::rounded(total).0),
+    ]
 }
 
 /// Explains an unusable lifetime, or a cost of which false suspicions are a large part.
 pub fn explanation(params: &Params, costs: &Costs) -> Option<Explanation> {
-    let own = costs.own(params);
-    if !own.usable {
+    let selected = costs.selected(params);
+    if !selected.usable {
         let cause = format!(
             "One round trip takes {}, so a lifetime of {} leaves too little time for the reply to a \
              renewal.",
             duration(params.network.latency.as_us() * 2),
-            duration(params.life.as_us()),
+            duration(params.lifetime.as_us()),
         );
-        let best = costs.cheapest(params, params.kind).map(|(_, best)| best.life);
-        let cure = best.filter(|life| life.as_s_f64() <= 600.0).map(|life| Cure {
-            label: "Use the cheapest lifetime",
-            settings: vec![("life", format!("{}ms", life.as_us() / 1_000))],
-        });
+        let best = costs.cheapest(params, params.kind).map(|(_, best)| best.lifetime);
+        let cure =
+            best.filter(|lifetime| lifetime.as_s_f64() <= LINK_LIFETIME_MAX).map(|lifetime| Cure {
+                label: "Use the cheapest lifetime",
+                settings: vec![("life", format!("{}ms", lifetime.as_us() / 1_000))],
+            });
         return Some(Explanation { cause, cure });
     }
-    let (total, alarms) = (own.total(params)?, own.suspicions(params) * params.alarm as f64);
-    if alarms < total / 4.0 {
+    let (total, suspicion_cost) =
+        (selected.total(params)?, selected.suspicions(params) * params.suspicion_price as f64);
+    if suspicion_cost < total / 4.0 {
         return None;
     }
     let cause = format!(
         "At {} message loss, renewals fail and a live node is suspected. At ${} each, these false \
          suspicions cost {} a year.",
         Unit::Percent.format(params.network.loss.as_f64() * 100.0),
-        params.alarm,
-        dollars(alarms),
+        params.suspicion_price,
+        dollars(suspicion_cost),
     );
-    let cure = better_renewals(params, own, total).map(|renewals| Cure {
+    let cure = better_renewals(params, selected, total).map(|renewals| Cure {
         label: "Add renewals per lifetime",
         settings: vec![("renewals", renewals.to_string())],
     });
@@ -67,16 +76,18 @@ pub fn explanation(params: &Params, costs: &Costs) -> Option<Explanation> {
 }
 
 /// Returns the number of renewals per lifetime that would cost least, if it saves a tenth or more.
-fn better_renewals(params: &Params, own: Cost, total: f64) -> Option<u64> {
+fn better_renewals(params: &Params, selected: Cost, total: f64) -> Option<u64> {
     let estimate = |renewals: u64| {
         let changed = Params { renewals, ..params.clone() };
-        let rate = own.rate * renewals as f64 / params.renewals as f64;
-        // A crash comes half an interval after a renewal, so a whole lifetime bounds the increase.
-        let dead = own.dead.map(|dead| dead + params.life / (params.renewals * 2));
-        let usable = super::runs::is_usable(&changed, own.kind);
-        Some((renewals, Cost { rate, dead, usable, ..own }.total(&changed)?))
+        let rate = selected.rate * renewals as f64 / params.renewals as f64;
+        // A crash comes half an interval after a renewal, so more frequent renewals add at most
+        // half of the current interval to the downtime.
+        let downtime =
+            selected.downtime.map(|downtime| downtime + params.lifetime / (params.renewals * 2));
+        let usable = super::runs::is_usable(&changed, selected.kind);
+        Some((renewals, Cost { rate, downtime, usable, ..selected }.total(&changed)?))
     };
     let estimates = (params.renewals + 1..=RENEWALS_MAX).filter_map(estimate);
-    let (renewals, least) = estimates.min_by(|a, b| a.1.total_cmp(&b.1))?;
-    (least < total * 0.9).then_some(renewals)
+    let (renewals, lowest_total) = estimates.min_by(|a, b| a.1.total_cmp(&b.1))?;
+    (lowest_total < total * 0.9).then_some(renewals)
 }

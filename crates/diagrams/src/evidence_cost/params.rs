@@ -30,23 +30,23 @@ params! {
         /// The mechanism by which nodes learn that another node is still alive.
         "kind" kind: Choice(EvidenceKind) = EvidenceKind::Lease, label "crash detection method";
         /// The time for which the evidence stays valid. You can also drag the yellow diamond.
-        "life" life: Duration = secs(1), in ms(100)..=secs(30), link secs(600), log, label "lifetime";
+        "life" lifetime: Duration = secs(1), in ms(100)..=secs(30), link secs(600), log, label "lifetime";
         /// The number of times that every kind of evidence is renewed within its lifetime.
         "renewals" renewals: Count("renewals") = 2, in 2..=7, label "renewals per lifetime";
         /// The number of replicas that serve clients. The cluster has two more servers: the lock
         /// service and the storage. The other kinds of evidence run among the replicas alone.
         "n" replicas: Count("replicas") = 5, in 3..=9, link 20, label "replicas (plus lock and storage)";
         /// The price of a million messages. The default is only an illustration.
-        "price" price: Count("$") = 1, in 1..=1_000, log, label "price of a million messages", group "Your costs";
+        "price" message_price: Count("$") = 1, in 1..=1_000, log, label "price of a million messages", group "Your costs";
         /// The cost of one minute in which a crashed node is still trusted. The default is only an
         /// illustration.
-        "harm" harm: Count("$") = 10, in 1..=100_000, log, label "downtime cost per minute", group "Your costs";
+        "harm" downtime_price: Count("$") = 10, in 1..=100_000, log, label "downtime cost per minute", group "Your costs";
         /// The number of times per year that the monitored node crashes. It multiplies the downtime
         /// that is measured after one crash.
         "crashes" crashes: Count("per year") = 50, in 1..=10_000, log, label "node crashes", group "Your costs";
         /// The cost of one false suspicion, such as a needless failover. The default is only an
         /// illustration.
-        "alarm" alarm: Count("$") = 1, in 0..=100, link 1_000_000, label "cost of a false suspicion", group "Your costs";
+        "alarm" suspicion_price: Count("$") = 1, in 0..=100, link 1_000_000, label "cost of a false suspicion", group "Your costs";
         /// The network.
         network: Group(Network) { "dup", hide; };
         /// The faults, none of which is scheduled.
@@ -55,7 +55,7 @@ params! {
         clients: Group(Clients) { "keys", hide; };
         /// The shortest length of the run in the views of the cluster. The run lasts at least four
         /// lifetimes anyway.
-        "least" least: Duration = 0, in 0..=secs(60), link secs(600), label "shortest run length", group "Run";
+        "least" length_min: Duration = 0, in 0..=secs(60), link secs(600), label "shortest run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
@@ -63,9 +63,9 @@ params! {
 
 impl Params {
     /// Returns the length of the main run: a little over four lifetimes and eight round trips,
-    /// unless the shortest length is more.
-    pub fn end(&self) -> Time {
-        (self.life * 4 + self.life / 6 + self.network.latency * 16).max(self.least)
+    /// but at least `length_min`.
+    pub fn run_length(&self) -> Time {
+        (self.lifetime * 4 + self.lifetime / 6 + self.network.latency * 16).max(self.length_min)
     }
 }
 

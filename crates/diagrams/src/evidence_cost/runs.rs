@@ -4,7 +4,7 @@
 //! renewal intervals, and the monitored process then crashes halfway between two renewals. The
 //! runs lose no messages and have a fixed seed, so that a cost depends only on the settings.
 
-use super::diagram::design;
+use super::diagram::cluster_config;
 use super::params::{EvidenceKind, Params};
 use super::suspicions::PROXIES;
 use crate::kit::batch::{AuxiliaryRun, Batch};
@@ -23,9 +23,14 @@ use sim::{Input, Intervention, Observer, Setup, SimEvent};
 type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;
 
 /// The number of lifetimes over which messages are counted.
-const LIFETIMES: u64 = 2;
+const COUNTED_LIFETIMES: u64 = 2;
 /// The largest number of renewal intervals before the count starts.
 const WARM_UP_MAX: u64 = 100;
+
+/// The index in a [`Meter`]'s arrays for every kind of evidence except SWIM.
+const MAIN_SLOT: usize = 0;
+/// The index for SWIM, which needs its own because it shares a run with heartbeats.
+const SWIM_SLOT: usize = 1;
 
 /// The times of a measurement.
 #[derive(Clone, Copy, Default)]
@@ -39,21 +44,22 @@ struct Schedule {
 }
 
 impl Schedule {
-    /// Plans a run in which the subject renews its evidence at `first`, and then every `interval`.
+    /// Plans a run in which the monitored process, [`SUBJECT`], renews its evidence at `first`, and
+    /// then every `interval`.
     fn new(params: &Params, first: Time, interval: Time) -> Self {
-        // The count starts once the replies to the first renewals are under way.
+        // The count starts once the replies to the first renewals are in flight.
         let delays = params.network.latency * 4;
         let warm_up = interval * (delays.as_us() / interval.as_us() + 1).min(WARM_UP_MAX);
         // A process that starts late can be suspected during the first lifetime.
         let from = first + warm_up + interval * params.renewals + interval / 2;
-        let counted = interval * (LIFETIMES * params.renewals);
-        let spreading = match params.kind {
-            // SWIM needs up to two intervals per process to probe the subject, and then spreads the news.
+        let counted = interval * (COUNTED_LIFETIMES * params.renewals);
+        let detection_intervals = match params.kind {
+            // SWIM needs up to two intervals per process to probe the subject, and then gossips.
             EvidenceKind::Swim => params.replicas * 3,
             EvidenceKind::Ring => params.replicas + 2,
             _ => 2,
         };
-        let end = from + counted + interval * (params.renewals + spreading) + warm_up * 2;
+        let end = from + counted + interval * (params.renewals + detection_intervals) + warm_up * 2;
         Self { from, crash: from + counted, end }
     }
 
@@ -69,8 +75,7 @@ impl Schedule {
 }
 
 /// An observer that counts messages before the crash, and records when the crash was detected.
-/// Index 1 of each array is for SWIM, which shares a run with heartbeats. Index 0 is for all
-/// others.
+/// Its arrays are indexed by [`MAIN_SLOT`] and [`SWIM_SLOT`].
 #[derive(Default)]
 struct Meter {
     schedule: Schedule,
@@ -83,46 +88,47 @@ struct Meter {
 impl Meter {
     /// Returns the messages per second, and the time from the crash to its detection.
     fn result(&self, kind: EvidenceKind) -> (f64, Option<Time>) {
-        let (index, Schedule { from, crash, .. }) =
-            (usize::from(kind == EvidenceKind::Swim), self.schedule);
-        let rate = f64::from(self.sent[index]) / (crash - from).as_s_f64();
-        (rate, self.detected[index].map(|at| at - crash))
+        let slot = if kind == EvidenceKind::Swim { SWIM_SLOT } else { MAIN_SLOT };
+        let Schedule { from, crash, .. } = self.schedule;
+        let rate = f64::from(self.sent[slot]) / (crash - from).as_s_f64();
+        (rate, self.detected[slot].map(|at| at - crash))
     }
 
-    fn count(&mut self, index: usize, at: Time) {
-        self.sent[index] += u32::from((self.schedule.from..self.schedule.crash).contains(&at));
+    fn count(&mut self, slot: usize, at: Time) {
+        self.sent[slot] += u32::from((self.schedule.from..self.schedule.crash).contains(&at));
     }
 
-    fn detect(&mut self, index: usize, at: Time) {
+    fn detect(&mut self, slot: usize, at: Time) {
         if at >= self.schedule.crash {
-            self.detected[index] = Some(at);
+            self.detected[slot] = Some(at);
         }
     }
 }
 
 impl Observer<Attestation> for Meter {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Attestation>) {
-        match what {
-            SimEvent::Sent(_) => self.count(0, at),
-            SimEvent::Noted(..) => self.detect(0, at),
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Attestation>) {
+        match event {
+            SimEvent::Sent(_) => self.count(MAIN_SLOT, at),
+            SimEvent::Noted(..) => self.detect(MAIN_SLOT, at),
             _ => {}
         }
     }
 }
 
 impl Observer<HeartbeatMonitor> for Meter {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, HeartbeatMonitor>) {
-        match what {
-            SimEvent::Sent(flight) => {
-                if flight.from == SUBJECT && matches!(flight.msg, Msg::Alive(_)) {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, HeartbeatMonitor>) {
+        match event {
+            SimEvent::Sent(message) => {
+                if message.from == SUBJECT && matches!(message.msg, Msg::Alive(_)) {
                     self.first_heartbeat.get_or_insert(at);
                 }
-                self.count(usize::from(matches!(flight.msg, Msg::Swim(_))), at);
+                let is_swim = matches!(message.msg, Msg::Swim(_));
+                self.count(if is_swim { SWIM_SLOT } else { MAIN_SLOT }, at);
             }
             SimEvent::Noted(_, note) if note.node == SUBJECT && note.suspects => {
                 match note.method {
-                    Method::Fixed => self.detect(0, at),
-                    Method::Swim => self.detect(1, at),
+                    Method::Fixed => self.detect(MAIN_SLOT, at),
+                    Method::Swim => self.detect(SWIM_SLOT, at),
                     _ => {}
                 }
             }
@@ -133,13 +139,13 @@ impl Observer<HeartbeatMonitor> for Meter {
 
 /// Under a lock, the crash counts as detected when the next holder relies on its lease.
 impl Observer<Cluster<Lock>> for Meter {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<Lock>>) {
-        match what {
-            SimEvent::Sent(_) => self.count(0, at),
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Lock>>) {
+        match event {
+            SimEvent::Sent(_) => self.count(MAIN_SLOT, at),
             SimEvent::Noted(_, Note::Server(lock::Note::Relies(_)))
-                if self.detected[0].is_none() =>
+                if self.detected[MAIN_SLOT].is_none() =>
             {
-                self.detect(0, at);
+                self.detect(MAIN_SLOT, at);
             }
             _ => {}
         }
@@ -148,7 +154,7 @@ impl Observer<Cluster<Lock>> for Meter {
 
 /// Returns the heartbeat interval, rounded down to a whole number of the monitor's clock ticks.
 fn interval(params: &Params) -> Time {
-    params.life / (params.renewals * TICKS) * TICKS
+    params.lifetime / (params.renewals * TICKS) * TICKS
 }
 
 fn swim(params: &Params) -> Swim {
@@ -168,7 +174,8 @@ pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
             swim(params).wait >= (network.latency + jitter) * 2
         }
         EvidenceKind::Lease => {
-            design(params).server.tick_interval() * (params.renewals - 1) >= network.latency * 2
+            cluster_config(params).server.tick_interval() * (params.renewals - 1)
+                >= network.latency * 2
         }
         _ => true,
     }
@@ -185,10 +192,10 @@ pub fn measure(params: &Params, kind: EvidenceKind) -> (f64, Option<Time>) {
 fn simulate(params: &Params, kind: EvidenceKind) -> Meter {
     match kind {
         EvidenceKind::All | EvidenceKind::Ring | EvidenceKind::Swim => {
-            finish(heartbeats(params, kind))
+            finish(heartbeat_run(params, kind))
         }
-        EvidenceKind::Lease => finish(lease(params)),
-        EvidenceKind::Reads | EvidenceKind::Certificate => finish(quorums(params, kind)),
+        EvidenceKind::Lease => finish(lease_run(params)),
+        EvidenceKind::Reads | EvidenceKind::Certificate => finish(quorum_run(params, kind)),
     }
 }
 
@@ -205,12 +212,12 @@ fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {
 }
 
 /// Builds a run of heartbeats, on a ring or all to all, in which the processes also run SWIM.
-fn heartbeats(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
-    let (beat, key) = (interval(params), (kind, params.life));
+fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
+    let (period, key) = (interval(params), (kind, params.lifetime));
     let is_ring = kind == EvidenceKind::Ring;
     let monitor = HeartbeatMonitor {
         nodes: params.replicas as u8,
-        tuning: Tuning { beat, timeout: params.life, phi_milli: 8_000 },
+        tuning: Tuning { beat: period, timeout: params.lifetime, phi_milli: 8_000 },
         hold: Time::ZERO,
         spread: if is_ring { HeartbeatTopology::Ring } else { HeartbeatTopology::All },
         swim: swim(params),
@@ -218,24 +225,25 @@ fn heartbeats(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
     // Each process starts at a random time in the first interval. A short run with the same seed
     // finds the subject's start.
     let start =
-        AuxiliaryRun { key, setup: setup(params, monitor), end: beat, record: Meter::default() };
+        AuxiliaryRun { key, setup: setup(params, monitor), end: period, record: Meter::default() };
     let first = finish(start).first_heartbeat;
-    Schedule::new(params, first.unwrap_or(beat), beat).run(key, setup(params, monitor))
+    Schedule::new(params, first.unwrap_or(period), period).run(key, setup(params, monitor))
 }
 
 /// Builds a run of quorum reads or certificates.
-fn quorums(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
-    let (beat, life) = (interval(params), params.life);
+fn quorum_run(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
+    let (period, lifetime) = (interval(params), params.lifetime);
     let signed = kind == EvidenceKind::Certificate;
-    let machine = Attestation { nodes: params.replicas as u8, beat, life, signed };
-    Schedule::new(params, Time::ZERO, beat).run((kind, life), setup(params, machine))
+    let machine =
+        Attestation { nodes: params.replicas as u8, beat: period, life: lifetime, signed };
+    Schedule::new(params, Time::ZERO, period).run((kind, lifetime), setup(params, machine))
 }
 
 /// Builds the main run with idle clients, so that every message serves the lock.
-fn lease(params: &Params) -> Run<Cluster<Lock>> {
+fn lease_run(params: &Params) -> Run<Cluster<Lock>> {
     let mut params = params.clone();
     params.clients.pace = Pace::Manual;
-    let design = design(&params);
-    let schedule = Schedule::new(&params, Time::ZERO, design.server.tick_interval());
-    schedule.run((EvidenceKind::Lease, params.life), design.trial((), schedule.end).setup)
+    let config = cluster_config(&params);
+    let schedule = Schedule::new(&params, Time::ZERO, config.server.tick_interval());
+    schedule.run((EvidenceKind::Lease, params.lifetime), config.trial((), schedule.end).setup)
 }

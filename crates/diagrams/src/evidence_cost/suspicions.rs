@@ -11,19 +11,19 @@ pub const PROXIES: u8 = 3;
 /// Returns the false suspicions per second of one observer, for the lifetime in `params`. Each
 /// renewal interval in which the evidence has lapsed counts once.
 pub fn rate(params: &Params, kind: EvidenceKind) -> f64 {
-    lapsed_share(params, kind) * params.renewals as f64 / params.life.as_s_f64()
+    lapse_probability(params, kind) * params.renewals as f64 / params.lifetime.as_s_f64()
 }
 
 /// Returns the probability that every renewal within one lifetime fails, if messages are lost
 /// independently of each other.
-fn lapsed_share(params: &Params, kind: EvidenceKind) -> f64 {
+fn lapse_probability(params: &Params, kind: EvidenceKind) -> f64 {
     let arrives = 1.0 - params.network.loss.as_f64();
     let answered = arrives * arrives;
     let renewed = match kind {
         EvidenceKind::All | EvidenceKind::Ring => arrives,
         EvidenceKind::Lease => answered,
-        EvidenceKind::Reads => majority(params.replicas, answered),
-        EvidenceKind::Certificate => majority(params.replicas, answered) * arrives,
+        EvidenceKind::Reads => majority_probability(params.replicas, answered),
+        EvidenceKind::Certificate => majority_probability(params.replicas, answered) * arrives,
         // One probe raises a suspicion, if it fails both directly and through every proxy.
         EvidenceKind::Swim => {
             let proxies = u64::from(PROXIES).min(params.replicas - 2);
@@ -34,11 +34,13 @@ fn lapsed_share(params: &Params, kind: EvidenceKind) -> f64 {
 }
 
 /// Returns the probability that enough of a node's peers answer to form a majority with it.
-fn majority(nodes: u64, answers: f64) -> f64 {
-    let (peers, mut ways, mut too_few) = (nodes - 1, 1.0, 0.0);
+fn majority_probability(nodes: u64, answer_probability: f64) -> f64 {
+    let (peers, mut combinations, mut too_few) = (nodes - 1, 1.0, 0.0);
     for count in 0..nodes / 2 {
-        too_few += ways * power(answers, count) * power(1.0 - answers, peers - count);
-        ways *= (peers - count) as f64 / (count + 1) as f64;
+        too_few += combinations
+            * power(answer_probability, count)
+            * power(1.0 - answer_probability, peers - count);
+        combinations *= (peers - count) as f64 / (count + 1) as f64;
     }
     1.0 - too_few
 }

@@ -9,10 +9,10 @@ targets! {
         /// A measured point, by kind of evidence and lifetime in milliseconds.
         Cost(&'a str, u64) = "cost",
         /// The setting of a real system, by name.
-        InUse(&'a str) = "used",
+        RealSystem(&'a str) = "used",
         /// The lifetime with the lowest yearly cost.
         Cheapest = "cheapest",
         /// The point of the current parameters.
-        Yours = "yours",
+        Selected = "yours",
     }
 }

@@ -15,14 +15,25 @@ const LONGEST: f64 = 30.0;
 /// The number of segments in a curve.
 const SEGMENTS: u32 = 192;
 /// The distance from the draggable point within which a drag can start, in pixels.
-const GRIP: f32 = 18.0;
+const GRAB_RADIUS: f32 = 18.0;
 /// The width of the list of all kinds of evidence.
 const LIST_WIDTH: f32 = 224.0;
 /// The title of that list.
 const LIST_TITLE: &str = "Cheapest setting per method";
+/// The smallest picture that has room for that list.
+const LIST_PICTURE_WIDTH_MIN: f32 = 680.0;
+const LIST_PICTURE_HEIGHT_MIN: f32 = 300.0;
+/// The margin on each side of that list.
+const LIST_MARGIN: f32 = 16.0;
+/// The room for a cost after the longest bar of that list.
+const LIST_VALUE_WIDTH: f32 = 122.0;
+/// The plot width above which the curves get their long labels.
+const WIDE_PLOT: f32 = 480.0;
+/// The factor by which rounding may put a lifetime outside the measured range.
+const ROUNDING_TOLERANCE: f64 = 1.001;
 
 /// Draws the mark of the selected lifetime.
-pub fn draw_own(scene: &mut Scene, at: Point) {
+pub fn draw_selected(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Diamond, 9.0, Style::fill(Token::Yellow).outlined(Token::Ink, 1.75));
 }
 
@@ -35,28 +46,30 @@ pub fn draw_cheapest(scene: &mut Scene, at: Point) {
 pub struct DragHandle {
     at: Point,
     /// The x coordinate of a lifetime of 1 s.
-    second: f32,
+    one_second_x: f32,
     /// The width of a factor of ten.
-    decade: f32,
+    decade_width: f32,
 }
 
 impl DragHandle {
     /// Returns the lifetime at the end of a drag, to two digits, if the drag starts at the point.
     pub fn dragged(&self, trail: &[Point]) -> Option<Time> {
         let (from, to) = (trail.first()?, trail.last()?);
-        let decades = f64::from((to.x - self.second) / self.decade);
-        let life = libm::pow(10.0, decades).clamp(SHORTEST, LONGEST);
-        (self.at.distance(*from) <= GRIP).then(|| Time::us(costs::rounded(life * 1e6).0 as u64))
+        let decades = f64::from((to.x - self.one_second_x) / self.decade_width);
+        let lifetime = libm::pow(10.0, decades).clamp(SHORTEST, LONGEST);
+        (self.at.distance(*from) <= GRAB_RADIUS)
+            .then(|| Time::us(costs::rounded(lifetime * 1e6).0 as u64))
     }
 }
 
 /// Draws the picture, and returns its draggable point.
 pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> DragHandle {
-    let has_list = area.w >= 680.0 && area.h >= 300.0;
+    let has_list = area.w >= LIST_PICTURE_WIDTH_MIN && area.h >= LIST_PICTURE_HEIGHT_MIN;
     let (left, right) = area.split_left(area.w - if has_list { LIST_WIDTH } else { 0.0 });
     let mut chart = Chart::new(params, costs, left);
     if has_list {
-        let rect = Rect::new(right.x + 16.0, chart.plot.rect.y, right.w - 32.0, chart.plot.rect.h);
+        let rect =
+            Rect { x: right.x + LIST_MARGIN, w: right.w - 2.0 * LIST_MARGIN, ..chart.plot.rect };
         scene.line(
             Point::new(right.x, area.y + 14.0),
             Point::new(right.x, area.bottom() - 14.0),
@@ -69,8 +82,8 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Dr
     let curves = chart.draw_curves(scene);
     let at = chart.draw_points(scene);
     chart.label_curves(scene, &curves);
-    let [second, ten] = [1.0, 10.0].map(|life| chart.point(life, 0.0).x);
-    DragHandle { at, second, decade: ten - second }
+    let [one_second_x, ten_seconds_x] = [1.0, 10.0].map(|lifetime| chart.point(lifetime, 0.0).x);
+    DragHandle { at, one_second_x, decade_width: ten_seconds_x - one_second_x }
 }
 
 const RULE: Style = Style::stroke(Token::Line, 1.25);
@@ -82,72 +95,89 @@ struct Chart<'a> {
     plot: Plot,
     /// Each usable lifetime in seconds, with the yearly cost of its renewals and of its downtime.
     measured: Vec<(f64, [f64; 2])>,
-    /// The ends of the x axis, in seconds, and of the y axis, in dollars.
+    /// The end of the x axis, in seconds.
     longest: f64,
-    top: f64,
+    /// The end of the y axis, in dollars.
+    cost_max: f64,
 }
 
 impl<'a> Chart<'a> {
     fn new(params: &'a Params, costs: &'a Costs, area: Rect) -> Self {
-        let longest = LONGEST.max(params.life.as_s_f64());
-        let mut lives = costs::lifetimes(params);
-        let best = costs.cheapest(params, params.kind).map(|(_, best)| best.life);
-        lives.extend(best.filter(|life| life.as_s_f64() <= longest && !lives.contains(life)));
-        machine::sort(&mut lives);
-        let all = lives.into_iter().map(|it| costs.get(params, params.kind, it));
-        let measured: Vec<_> =
-            all.filter_map(|it| Some((it.life.as_s_f64(), it.yearly(params)?))).collect();
-        let least = measured.iter().map(|(_, [a, b])| a + b).reduce(f64::min).unwrap_or(1.0);
-        let own = costs.own(params).total(params).unwrap_or(0.0);
-        // The axis has four steps of a round size, and shows the bottom of the U and the own point.
-        let step = (3.0 * least).max(1.15 * own) / 4.0;
+        let longest = LONGEST.max(params.lifetime.as_s_f64());
+        let mut lifetimes = costs::lifetimes(params);
+        let best = costs.cheapest(params, params.kind).map(|(_, best)| best.lifetime);
+        lifetimes.extend(
+            best.filter(|lifetime| lifetime.as_s_f64() <= longest && !lifetimes.contains(lifetime)),
+        );
+        machine::sort(&mut lifetimes);
+        let measurements =
+            lifetimes.into_iter().map(|lifetime| costs.get(params, params.kind, lifetime));
+        let measured: Vec<_> = measurements
+            .filter_map(|cost| Some((cost.lifetime.as_s_f64(), cost.yearly(params)?)))
+            .collect();
+        let lowest = measured
+            .iter()
+            .map(|(_, [renewals, downtime])| renewals + downtime)
+            .reduce(f64::min)
+            .unwrap_or(1.0);
+        let selected = costs.selected(params).total(params).unwrap_or(0.0);
+        // The axis has four round steps, and shows the bottom of the U and the selected point.
+        let step = (3.0 * lowest).max(1.15 * selected) / 4.0;
         let power = libm::pow(10.0, libm::floor(libm::log10(step)));
-        let round = [1.0, 2.0, 3.0, 4.0, 5.0].into_iter().find(|it| it * power >= step);
-        let top = 4.0 * power * round.unwrap_or(10.0);
-        Self { params, costs, plot: Plot::new(area), measured, longest, top }
+        let leading_digit =
+            [1.0, 2.0, 3.0, 4.0, 5.0].into_iter().find(|digit| digit * power >= step);
+        let cost_max = 4.0 * power * leading_digit.unwrap_or(10.0);
+        Self { params, costs, plot: Plot::new(area), measured, longest, cost_max }
     }
 
-    fn share(&self, life: f64) -> f64 {
-        libm::log(life / SHORTEST) / libm::log(self.longest / SHORTEST)
+    /// Returns the position of a lifetime on the logarithmic x axis, from 0 to 1.
+    fn share(&self, lifetime: f64) -> f64 {
+        libm::log(lifetime / SHORTEST) / libm::log(self.longest / SHORTEST)
     }
 
-    fn point(&self, life: f64, cost: f64) -> Point {
-        self.plot.point(self.share(life), cost / self.top)
+    fn point(&self, lifetime: f64, cost: f64) -> Point {
+        self.plot.point(self.share(lifetime), cost / self.cost_max)
     }
 
     /// Returns both costs at a lifetime, by a power law between the two nearest measurements.
-    fn interpolate(&self, life: f64) -> Option<[f64; 2]> {
-        let covers =
-            |pair: &&[(f64, [f64; 2])]| pair[0].0 <= life * 1.001 && life <= pair[1].0 * 1.001;
+    fn interpolate(&self, lifetime: f64) -> Option<[f64; 2]> {
+        let covers = |pair: &&[(f64, [f64; 2])]| {
+            pair[0].0 <= lifetime * ROUNDING_TOLERANCE && lifetime <= pair[1].0 * ROUNDING_TOLERANCE
+        };
         let pair = self.measured.windows(2).find(covers)?;
         let ((from, low), (to, high)) = (pair[0], pair[1]);
-        let part = libm::log(life / from) / libm::log(to / from);
-        Some([0, 1].map(|at| libm::pow(low[at], 1.0 - part) * libm::pow(high[at], part)))
+        let fraction = libm::log(lifetime / from) / libm::log(to / from);
+        Some(
+            [0, 1].map(|index| {
+                libm::pow(low[index], 1.0 - fraction) * libm::pow(high[index], fraction)
+            }),
+        )
     }
 
     fn draw_axes(&self, scene: &mut Scene) {
         let x_title = format!("Lifetime of {} (log scale)", self.params.kind.noun());
-        let (scale, unit) = match self.top {
+        let (scale, unit) = match self.cost_max {
             ..1e4 => (1.0, "dollars"),
             ..1e7 => (1e3, "thousands of dollars"),
             _ => (1e6, "millions of dollars"),
         };
         self.plot.draw_axes(scene, &x_title, &format!("Cost per year ({unit})"));
-        for life in costs::LIVES.map(Time::as_s_f64) {
-            let label = format!("{} s", scene::chart::format_short(life));
-            self.plot.draw_tick(scene, true, self.share(life), label);
+        for lifetime in costs::STANDARD_LIFETIMES.map(Time::as_s_f64) {
+            let label = format!("{} s", scene::chart::format_short(lifetime));
+            self.plot.draw_tick(scene, true, self.share(lifetime), label);
         }
         for share in [0.0, 0.25, 0.5, 0.75, 1.0] {
-            let label = scene::chart::format_short(share * self.top / scale);
+            let label = scene::chart::format_short(share * self.cost_max / scale);
             self.plot.draw_tick(scene, false, share, label);
         }
     }
 
     /// States the crash rate and the price of downtime above the chart, if there is room.
     fn draw_prices(&self, scene: &mut Scene) {
-        let (crashes, harm, rect) = (self.params.crashes, self.params.harm, self.plot.rect);
+        let (crashes, downtime_price, rect) =
+            (self.params.crashes, self.params.downtime_price, self.plot.rect);
         let noun = if crashes == 1 { "crash" } else { "crashes" };
-        let text = format!("{crashes} {noun} a year, ${harm} per minute of downtime");
+        let text = format!("{crashes} {noun} a year, ${downtime_price} per minute of downtime");
         let at = Point::new(rect.right(), rect.y - 1.45 * self.plot.text.font.size);
         first_fit(scene, scene.bounds(), at, &[&text], TextStyle::new(13.0).muted().end());
     }
@@ -156,14 +186,15 @@ impl<'a> Chart<'a> {
     /// these three curves.
     fn draw_curves(&mut self, scene: &mut Scene) -> [Vec<Point>; 3] {
         let mut curves = [const { Vec::new() }; 3];
-        let (Some(first), Some(last)) = (self.measured.first(), self.measured.last()) else {
+        let (Some(&(first, _)), Some(&(last, _))) = (self.measured.first(), self.measured.last())
+        else {
             return curves;
         };
         for step in 0..=SEGMENTS {
-            let life = first.0 * libm::pow(last.0 / first.0, f64::from(step) / f64::from(SEGMENTS));
-            let Some([messages, downtime]) = self.interpolate(life) else { continue };
+            let lifetime = first * libm::pow(last / first, f64::from(step) / f64::from(SEGMENTS));
+            let Some([messages, downtime]) = self.interpolate(lifetime) else { continue };
             for (curve, cost) in curves.iter_mut().zip([messages, downtime, messages + downtime]) {
-                curve.push(self.point(life, cost));
+                curve.push(self.point(lifetime, cost));
             }
         }
         let rect = self.plot.rect;
@@ -177,7 +208,8 @@ impl<'a> Chart<'a> {
             // Points beyond the y axis lie on the top edge, where no line is drawn.
             let is_inside = |at: &Point| at.y > rect.y + 0.01;
             let start = curve.iter().position(is_inside).unwrap_or(0).saturating_sub(1);
-            let end = curve.iter().rposition(is_inside).map_or(0, |at| (at + 2).min(curve.len()));
+            let end =
+                curve.iter().rposition(is_inside).map_or(0, |index| (index + 2).min(curve.len()));
             *curve = curve[start..end].to_vec();
             let width = if token == Token::Ink { 3.5 } else { 2.0 };
             self.plot.draw_line(scene, curve, Style::stroke(token, width));
@@ -187,9 +219,9 @@ impl<'a> Chart<'a> {
 
     /// Draws the selected and the cheapest lifetime, and returns the position of the first.
     fn draw_points(&mut self, scene: &mut Scene) -> Point {
-        let (params, own) = (self.params, self.costs.own(self.params));
-        let total = own.total(params);
-        let at = self.point(own.life.as_s_f64(), total.unwrap_or(self.top / 2.0));
+        let (params, selected) = (self.params, self.costs.selected(self.params));
+        let total = selected.total(params);
+        let at = self.point(selected.lifetime.as_s_f64(), total.unwrap_or(self.cost_max / 2.0));
         self.plot.taken.push(Rect::around(at, 11.0, 11.0));
         if let Some((_, best)) = self.costs.cheapest(params, params.kind) {
             self.draw_minimum(scene, best);
@@ -197,30 +229,32 @@ impl<'a> Chart<'a> {
         let note = match total {
             Some(total) => format!("{} a year", dollars(total)),
             None if params.network.loss == machine::Ratio::ONE => "no message arrives".to_owned(),
-            None if own.usable => "crash not detected".to_owned(),
+            None if selected.usable => "crash not detected".to_owned(),
             None => "too short for this latency".to_owned(),
         };
-        let text = format!("Your choice: {}\n{note}", number::duration(own.life.as_us()));
-        let side = if at.x > self.plot.rect.center().x { -18.0 } else { 18.0 };
-        self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(side, -14.0));
-        draw_own(scene, at);
-        let label = format!("Your choice: {}", own.description());
-        let hit = Hit::new(CostTarget::Yours, label, Rect::around(at, 11.0, 11.0));
+        let text = format!("Your choice: {}\n{note}", number::duration(selected.lifetime.as_us()));
+        let callout_offset = if at.x > self.plot.rect.center().x { -18.0 } else { 18.0 };
+        self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(callout_offset, -14.0));
+        draw_selected(scene, at);
+        let label = format!("Your choice: {}", selected.description());
+        let hit = Hit::new(CostTarget::Selected, label, Rect::around(at, 11.0, 11.0));
         scene.add_hit(hit.symbol("yours"));
         at
     }
 
     /// Marks the cheapest lifetime.
     fn draw_minimum(&mut self, scene: &mut Scene, best: Cost) {
-        let (life, Some(cost)) = (best.life.as_s_f64(), best.total(self.params)) else { return };
-        let title = format!("Cheapest: {} s", costs::format_rounded(life));
-        if life > self.longest {
+        let (lifetime, Some(cost)) = (best.lifetime.as_s_f64(), best.total(self.params)) else {
+            return;
+        };
+        let title = format!("Cheapest: {} s", costs::format_rounded(lifetime));
+        if lifetime > self.longest {
             let text = format!("{title}\nbeyond the axis");
-            let at = self.point(life, cost).offset(0.0, -60.0);
+            let at = self.point(lifetime, cost).offset(0.0, -60.0);
             self.plot.draw_label(scene, (&text, Token::Ink), &[at], Point::new(0.0, -10.0));
             return;
         }
-        let at = self.point(life, cost);
+        let at = self.point(lifetime, cost);
         let foot = Point::new(at.x, self.plot.rect.bottom());
         self.plot.draw_line(scene, &[at, foot], Style::stroke(Token::Muted, 1.25).dashed());
         let shown = dollars(cost);
@@ -234,10 +268,10 @@ impl<'a> Chart<'a> {
 
     /// Labels each cost in the area under its curve, or with a callout if that area is too low.
     fn label_curves(&mut self, scene: &mut Scene, [messages, downtime, total]: &[Vec<Point>; 3]) {
-        let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > 480.0);
-        let has_alarms =
-            self.costs.own(self.params).suspicions(self.params) > 0.0 && self.params.alarm > 0;
-        let renewals = match (has_alarms, is_wide) {
+        let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > WIDE_PLOT);
+        let has_suspicion_cost = self.costs.selected(self.params).suspicions(self.params) > 0.0
+            && self.params.suspicion_price > 0;
+        let renewals = match (has_suspicion_cost, is_wide) {
             (false, true) => "Renewal messages\nshort lifetimes cost more",
             (false, false) => "Messages\nto renew",
             (true, true) => "False suspicions and messages\nshort lifetimes cost more",
@@ -248,23 +282,24 @@ impl<'a> Chart<'a> {
         } else {
             "Downtime\nafter crashes"
         };
+        // Each label has the high end of its curve, and the x direction from there into the plot.
         let labels = [
             ((renewals, Token::Blue), messages.first(), 1.0),
             ((crashes, Token::Red), downtime.last(), -1.0),
         ];
-        for (text, end, side) in labels {
+        for (text, end, inward) in labels {
             let Some(end) = end.copied() else { continue };
             if end.y < rect.center().y {
                 let edge = if end.y > rect.y + 1.0 {
                     end.x
                 } else {
-                    rect.center().x - side * rect.w / 2.0
+                    rect.center().x - inward * rect.w / 2.0
                 };
-                let anchors =
-                    [0.2, 0.15, 0.3, 0.5].map(|up| Point::new(edge, rect.bottom() - up * rect.h));
-                self.plot.draw_label(scene, text, &anchors, Point::new(6.0 * side, 0.0));
+                let anchors = [0.2, 0.15, 0.3, 0.5]
+                    .map(|height| Point::new(edge, rect.bottom() - height * rect.h));
+                self.plot.draw_label(scene, text, &anchors, Point::new(6.0 * inward, 0.0));
             } else {
-                let inside = Point::new(end.x + 12.0 * side, f32::midpoint(end.y, rect.bottom()));
+                let inside = Point::new(end.x + 12.0 * inward, f32::midpoint(end.y, rect.bottom()));
                 self.plot.draw_callout(scene, text, inside, Point::new(0.0, -40.0));
             }
         }
@@ -276,37 +311,42 @@ impl<'a> Chart<'a> {
 /// Draws one bar for each kind of evidence: its yearly cost at its cheapest lifetime. The cheapest
 /// kind comes first.
 fn draw_kinds(params: &Params, costs: &Costs, (rect, text): (Rect, TextStyle), scene: &mut Scene) {
-    let size = text.font.size;
-    scene.text(Point::new(rect.x, rect.y - 1.1 * size), LIST_TITLE, TextStyle::new(size.min(14.0)));
+    let font_size = text.font.size;
+    scene.text(
+        Point::new(rect.x, rect.y - 1.1 * font_size),
+        LIST_TITLE,
+        TextStyle::new(font_size.min(14.0)),
+    );
     let cost_of = |best: Option<(f64, f64)>| best.map_or(f64::INFINITY, |(_, cost)| cost);
-    let mut all = Vec::new();
+    let mut ranking = Vec::new();
     for &kind in EvidenceKind::ALL {
         let best = costs.cheapest(params, kind);
-        let best = best.and_then(|(_, best)| Some((best.life.as_s_f64(), best.total(params)?)));
-        let rank = all.partition_point(|&(_, other)| cost_of(other) <= cost_of(best));
-        all.insert(rank, (kind, best));
+        let best = best.and_then(|(_, best)| Some((best.lifetime.as_s_f64(), best.total(params)?)));
+        let rank = ranking.partition_point(|&(_, other)| cost_of(other) <= cost_of(best));
+        ranking.insert(rank, (kind, best));
     }
-    let most = all.iter().filter_map(|(_, best)| Some((*best)?.1)).fold(1e-9, f64::max);
-    let pitch = (rect.h + 2.6 * size) / all.len() as f32;
-    let text = TextStyle::new(size.min(14.0));
+    let highest_cost = ranking.iter().filter_map(|(_, best)| Some((*best)?.1)).fold(1e-9, f64::max);
+    let row_height = (rect.h + 2.6 * font_size) / ranking.len() as f32;
+    let text = TextStyle::new(font_size.min(14.0));
     // The height of the line that explains each kind, if there is room for it.
-    let summary = if pitch >= 56.0 { 16.0 } else { 0.0 };
-    for (index, (kind, best)) in all.into_iter().enumerate() {
-        let row = Rect::new(rect.x, rect.y + index as f32 * pitch, rect.w, pitch);
-        let (is_selected, middle) = (kind == params.kind, row.center().y + summary / 2.0);
-        let name = if is_selected { text.bold() } else { text };
-        scene.text(Point::new(row.x, middle - 5.0 - summary), kind.label(), name);
-        if summary > 0.0 {
+    let summary_height = if row_height >= 56.0 { 16.0 } else { 0.0 };
+    for (index, (kind, best)) in ranking.into_iter().enumerate() {
+        let row = Rect::new(rect.x, rect.y + index as f32 * row_height, rect.w, row_height);
+        let (is_selected, middle) = (kind == params.kind, row.center().y + summary_height / 2.0);
+        let name_style = if is_selected { text.bold() } else { text };
+        scene.text(Point::new(row.x, middle - 5.0 - summary_height), kind.label(), name_style);
+        if summary_height > 0.0 {
             scene.text(
                 Point::new(row.x, middle - 5.0),
                 kind.summary(),
                 TextStyle::new(13.0).muted(),
             );
         }
-        let value = best.map_or("no usable lifetime".to_owned(), |(life, cost)| {
-            format!("{} at {} s", dollars(cost), costs::format_rounded(life))
+        let value = best.map_or("no usable lifetime".to_owned(), |(lifetime, cost)| {
+            format!("{} at {} s", dollars(cost), costs::format_rounded(lifetime))
         });
-        let width = best.map_or(0.0, |(_, cost)| (cost / most) as f32 * (row.w - 122.0));
+        let width =
+            best.map_or(0.0, |(_, cost)| (cost / highest_cost) as f32 * (row.w - LIST_VALUE_WIDTH));
         let fill = if is_selected { Style::fill(Token::Green) } else { Style::fill(Token::Line) };
         scene.rect(Rect::new(row.x, middle + 2.0, width, 12.0), 2.0, fill);
         let label = format!("Lowest yearly cost with {}: {value}", kind.label());
@@ -315,7 +355,7 @@ fn draw_kinds(params: &Params, costs: &Costs, (rect, text): (Rect, TextStyle), s
             value,
             TextStyle::new(13.0),
         );
-        let target = CostTarget::Cost(kind.id(), params.life.as_us() / 1_000);
+        let target = CostTarget::Cost(kind.id(), params.lifetime.as_us() / 1_000);
         scene.add_hit(Hit::new(target, label, row));
     }
 }

@@ -1,7 +1,7 @@
 //! Draws heartbeats as evidence: the periods in which each follower trusts a leader, including the
 //! time after that leader has failed or been replaced.
 
-use super::{Picture, Plot, State, bar, say};
+use super::{LeaseLanes, Picture, State, draw_bar, text};
 use crate::evidence::diagram::Store;
 use crate::evidence::target::EvidenceTarget;
 use crate::kit::cluster::{MessageKind, ObservableStore};
@@ -13,98 +13,117 @@ use scene::{Hit, Rect, Scene};
 
 /// A period in which a follower trusts a leader because it receives the leader's heartbeats.
 struct TrustPeriod {
-    by: NodeId,
-    of: NodeId,
-    made: Time,
-    last: Time,
-    beats: u32,
+    follower: NodeId,
+    leader: NodeId,
+    first_heartbeat: Time,
+    last_heartbeat: Time,
+    heartbeats: u32,
 }
 
 impl Picture<'_> {
-    /// What followers have trusted lately, from the messages that are remembered.
-    fn trusts(&self) -> Vec<TrustPeriod> {
-        let mut trusts: Vec<TrustPeriod> = Vec::new();
-        let beats = self.stage.run.trail().messages().filter(|one| {
-            let is_beat = |peer| {
+    /// Reconstructs the recent periods of trust from the messages that the run still keeps.
+    fn trust_periods(&self) -> Vec<TrustPeriod> {
+        let mut periods: Vec<TrustPeriod> = Vec::new();
+        // A message counts if a current leader sent it and a follower received it.
+        let heartbeats = self.stage.run.trail().messages().filter(|message| {
+            let is_heartbeat = |peer| {
                 matches!(Store::message_kind(peer), MessageKind::Heartbeat | MessageKind::Append)
             };
-            let leads = |it: &Evidence| it.end_time().is_none_or(|ended| one.ended < ended);
-            one.lost.is_none()
-                && matches!(&one.msg, WireMessage::Peer(peer) if is_beat(peer))
-                && self.term(one.from, one.ended).is_some_and(leads)
-                && self.term(one.to, one.ended).is_none()
+            let is_valid =
+                |evidence: &Evidence| evidence.end_time().is_none_or(|ended| message.ended < ended);
+            message.lost.is_none()
+                && matches!(&message.msg, WireMessage::Peer(peer) if is_heartbeat(peer))
+                && self.leader_evidence(message.from, message.ended).is_some_and(is_valid)
+                && self.leader_evidence(message.to, message.ended).is_none()
         });
-        for beat in beats {
-            let doubted = |since| self.doubt(beat.to, since).is_some_and(|at| at < beat.ended);
-            match trusts.iter_mut().rfind(|one| one.by == beat.to) {
-                Some(one) if one.of == beat.from && !doubted(one.last) => {
-                    (one.last, one.beats) = (beat.ended, one.beats + 1);
+        for heartbeat in heartbeats {
+            let suspected_since = |since| {
+                self.next_suspicion(heartbeat.to, since).is_some_and(|at| at < heartbeat.ended)
+            };
+            match periods.iter_mut().rfind(|period| period.follower == heartbeat.to) {
+                Some(period)
+                    if period.leader == heartbeat.from
+                        && !suspected_since(period.last_heartbeat) =>
+                {
+                    (period.last_heartbeat, period.heartbeats) =
+                        (heartbeat.ended, period.heartbeats + 1);
                 }
-                _ => trusts.push(TrustPeriod {
-                    by: beat.to,
-                    of: beat.from,
-                    made: beat.ended,
-                    last: beat.ended,
-                    beats: 1,
+                _ => periods.push(TrustPeriod {
+                    follower: heartbeat.to,
+                    leader: heartbeat.from,
+                    first_heartbeat: heartbeat.ended,
+                    last_heartbeat: heartbeat.ended,
+                    heartbeats: 1,
                 }),
             }
         }
-        trusts
+        periods
     }
 
-    /// The votes on which a process leads at a moment, or takes itself for the leader.
-    fn term(&self, node: NodeId, at: Time) -> Option<&Evidence> {
-        let then = self.ledger.relied.iter().filter(|span| span.from <= at && at < span.until);
-        then.map(|span| &self.ledger.evidence[span.on]).rfind(|it| it.about == node)
+    /// Returns the evidence on which `node` acts as leader at time `at`, even if it is deposed.
+    fn leader_evidence(&self, node: NodeId, at: Time) -> Option<&Evidence> {
+        let current = self.ledger.relied.iter().filter(|span| span.from <= at && at < span.until);
+        current.map(|span| &self.ledger.evidence[span.on]).rfind(|evidence| evidence.about == node)
     }
 
-    /// When a process doubted who led, the first time after a moment.
-    fn doubt(&self, by: NodeId, since: Time) -> Option<Time> {
-        let mut doubts = self.ledger.doubts.iter();
-        doubts.find(|(at, node)| *node == by && *at > since).map(|(at, _)| *at)
+    /// Returns the first time after `since` at which `follower` suspected its leader.
+    fn next_suspicion(&self, follower: NodeId, since: Time) -> Option<Time> {
+        let mut suspicions = self.ledger.doubts.iter();
+        suspicions.find(|(at, node)| *node == follower && *at > since).map(|(at, _)| *at)
     }
 
     /// Returns the time at which the trusted leader crashed, was paused or was replaced.
-    fn gone(&self, trust: &TrustPeriod) -> Option<Time> {
+    fn leader_lost_at(&self, period: &TrustPeriod) -> Option<Time> {
         let absences = self.stage.run.record().record.absences(self.now);
-        let absent = absences.into_iter().filter(|(node, ..)| *node == trust.of);
-        let absent = absent.map(|(_, span, _)| span).filter(|span| span.1 > trust.last);
-        let terms = self.ledger.evidence.iter().filter(|it| it.about == trust.of);
-        let replaced = terms.filter_map(Evidence::end_time).filter(|ended| *ended >= trust.made);
-        absent.map(|span| span.0).chain(replaced).min()
+        let absent = absences.into_iter().filter(|(node, ..)| *node == period.leader);
+        let absent =
+            absent.map(|(_, span, _)| span).filter(|(_, until)| *until > period.last_heartbeat);
+        let terms = self.ledger.evidence.iter().filter(|evidence| evidence.about == period.leader);
+        let replaced =
+            terms.filter_map(Evidence::end_time).filter(|ended| *ended >= period.first_heartbeat);
+        absent.map(|(from, _)| from).chain(replaced).min()
     }
 }
 
-impl Plot<'_> {
-    /// A bar for each stretch of trust, in the lane of who trusts.
+impl LeaseLanes<'_> {
+    /// Draws a bar for each period of trust, in the follower's lane.
     pub fn draw_trust(&self, scene: &mut Scene) {
-        let trusts = self.picture.trusts();
-        for (index, trust) in trusts.iter().enumerate() {
-            let next = trusts[index + 1..].iter().find(|next| next.by == trust.by);
-            let until = self.picture.doubt(trust.by, trust.last).into_iter();
-            let until = until.chain(next.map(|next| next.made)).chain([self.picture.now]).min();
+        let periods = self.picture.trust_periods();
+        for (index, period) in periods.iter().enumerate() {
+            // Trust ends when the follower suspects the leader or starts its next period.
+            let next = periods[index + 1..].iter().find(|next| next.follower == period.follower);
+            let until =
+                self.picture.next_suspicion(period.follower, period.last_heartbeat).into_iter();
+            let until =
+                until.chain(next.map(|next| next.first_heartbeat)).chain([self.picture.now]).min();
             let until = until.unwrap_or(self.picture.now);
-            let gone = self.picture.gone(trust).unwrap_or(until).clamp(trust.made, until);
-            let warned = (trust.last + self.picture.stage.params.lease * 3 / 8).min(gone);
+            let lost_at = self
+                .picture
+                .leader_lost_at(period)
+                .unwrap_or(until)
+                .clamp(period.first_heartbeat, until);
+            // Three quarters of the shortest default election timeout, which is half a lease.
+            let expiring_after = self.picture.stage.params.lease * 3 / 8;
+            let expiring_at = (period.last_heartbeat + expiring_after).min(lost_at);
             let spans = [
-                (State::Active, (trust.made, warned)),
-                (State::Expiring, (warned, gone)),
-                (State::Expired, (gone, until)),
+                (State::Active, (period.first_heartbeat, expiring_at)),
+                (State::Expiring, (expiring_at, lost_at)),
+                (State::Expired, (lost_at, until)),
             ];
             for (state, span) in spans {
-                let Some(rect) = self.place(trust.by.index(), span) else { continue };
+                let Some(rect) = self.bar_rect(period.follower.index(), span) else { continue };
                 let rect = Rect { y: rect.y + rect.h * 0.2, h: rect.h * 0.6, ..rect };
-                bar(scene, rect, state);
+                draw_bar(scene, rect, state);
                 if state == State::Active {
-                    self.name(scene, rect, &format!("hears {}", trust.of));
+                    self.label_bar(scene, rect, &format!("hears {}", period.leader));
                 }
                 let label = format!(
                     "{} trusts that {} leads: {} heartbeats and entries, the last at {} s",
-                    trust.by, trust.of, trust.beats, trust.last
+                    period.follower, period.leader, period.heartbeats, period.last_heartbeat
                 );
                 scene.add_hit(
-                    Hit::pointer_only(EvidenceTarget::Heard(Server(trust.by)), label, rect)
-                        .symbol(say::state(state)),
+                    Hit::pointer_only(EvidenceTarget::Heard(Server(period.follower)), label, rect)
+                        .symbol(text::state_symbol(state)),
                 );
             }
         }
