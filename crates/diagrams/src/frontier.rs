@@ -53,8 +53,8 @@ pub static ENTRY: Entry = Entry {
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
     retired: &[("history", "lanes")],
-    legend: &SIGNS,
-    claims: &[diagram::FOUND],
+    legend: &FULL_LEGEND,
+    claims: &[diagram::ON_FRONTIER],
     ..cluster::entry::<diagram::Frontier>("frontier", 15)
 };
 
@@ -69,6 +69,7 @@ const VIEWS: &[View] = &[
     ),
 ];
 
-const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =
-    concat_legends(draw::SIGNS, geography::SIGNS);
-static SIGNS: [LegendSymbol; LEGEND.len() + OWN.len()] = concat_legends(LEGEND, &OWN);
+const ADDED_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::SIGNS.len()] =
+    concat_legends(draw::SYMBOLS, geography::SIGNS);
+static FULL_LEGEND: [LegendSymbol; LEGEND.len() + ADDED_SYMBOLS.len()] =
+    concat_legends(LEGEND, &ADDED_SYMBOLS);

@@ -1,12 +1,13 @@
 //! The regions of the chart in which no linearizable store can exist.
 
-use super::diagram::least;
+use super::diagram::latency_bound_ms;
 use super::params::{Axis, Params};
 use super::target::FrontierTarget;
 
 /// A region that an impossibility result rules out.
 pub struct Bound {
-    /// The corners of the region, as values on the two axes.
+    /// The corners of the region, as values on the two axes. They run counterclockwise from the
+    /// origin: three for a triangle, or six for an L shape along the axes.
     pub corners: Vec<[f64; 2]>,
     /// The label of the region, which names the main assumption. It is empty for the latency
     /// bounds, whose label has a number from the run.
@@ -25,10 +26,10 @@ const BYZANTINE: &str = "No linearizable store if messages can be arbitrarily la
 
 /// Returns the impossible regions of a chart whose axes end at `ends`. The main region is first.
 pub fn impossible_regions(params: &Params, ends: [f64; 2]) -> Vec<Bound> {
-    let (sites, set) = (params.told.sites(), &params.set);
-    let axes = [set.x, set.y];
+    let (sites, settings) = (params.told.sites(), &params.set);
+    let axes = [settings.x, settings.y];
     let sum_below = |sum| vec![[0.0, 0.0], [sum, 0.0], [0.0, sum]];
-    let below = |[x, y]: [f64; 2]| {
+    let either_below = |[x, y]: [f64; 2]| {
         vec![[0.0, 0.0], [ends[0], 0.0], [ends[0], y], [x, y], [x, ends[1]], [0.0, ends[1]]]
     };
     let bound = |corners, label, target, statement| Bound { corners, label, target, statement };
@@ -36,23 +37,25 @@ pub fn impossible_regions(params: &Params, ends: [f64; 2]) -> Vec<Bound> {
     match axes {
         [Axis::Read, Axis::Write] | [Axis::Write, Axis::Read] => {
             let ms = |time: machine::Time| time.as_us() as f64 / 1_000.0;
-            let spread = ms(set.jitter.of(sites.max_client_delay() * 2));
-            let floors = axes.map(|axis| spread / if axis == Axis::Read { 4.0 } else { 2.0 });
+            let uncertainty = ms(settings.jitter.of(sites.max_client_delay() * 2));
+            let floors = axes.map(|axis| uncertainty / if axis == Axis::Read { 4.0 } else { 2.0 });
             let light = sites.at_light_speed().map_or(0.0, |sites| ms(sites.max_client_delay()));
             vec![
-                bound(sum_below(least(params)), "", proved, MESSAGE),
-                bound(below(floors), "", FrontierTarget::UncertaintyBound, UNCERTAINTY),
+                bound(sum_below(latency_bound_ms(params)), "", proved, MESSAGE),
+                bound(either_below(floors), "", FrontierTarget::UncertaintyBound, UNCERTAINTY),
                 bound(sum_below(light), "", FrontierTarget::LightBound, LIGHT),
             ]
         }
-        [Axis::Reads, Axis::Writes] | [Axis::Writes, Axis::Reads] => {
+        [Axis::ReadQuorum, Axis::WriteQuorum] | [Axis::WriteQuorum, Axis::ReadQuorum] => {
             let label = "Impossible\nif linearizable and only\nquorum sizes count";
             vec![bound(sum_below(100.0), label, proved, OVERLAP)]
         }
         [Axis::Honest, _] | [_, Axis::Honest] => {
-            let floors = axes.map(|axis| if axis == Axis::Honest { 200.0 / 3.0 } else { 0.0 });
+            let two_thirds_percent = 200.0 / 3.0;
+            let floors =
+                axes.map(|axis| if axis == Axis::Honest { two_thirds_percent } else { 0.0 });
             let label = "Impossible\nif linearizable when\nmessages can be late";
-            vec![bound(below(floors), label, proved, BYZANTINE)]
+            vec![bound(either_below(floors), label, proved, BYZANTINE)]
         }
         _ => Vec::new(),
     }

@@ -2,7 +2,7 @@
 
 use super::measurement::Measurement;
 use super::params::{Axis, Params, Settings};
-use super::plans::{self, NAMED, Plan};
+use super::plans::{self, PRODUCTS, Plan};
 use super::store::StoreKind;
 use super::trials::Trials;
 use figure::work_items::WorkItems;
@@ -11,16 +11,16 @@ use machine::Time;
 use params::Parameters;
 use std::cell::{Ref, RefCell};
 
-/// The owner of the designs. Every access names the current parameters and first fits the designs
-/// to them, so no caller can see a plan or a result that belongs to earlier parameters.
+/// A cache of the designs. Every access passes the current parameters and regenerates the designs
+/// if they changed, so no caller can see a plan or a result that belongs to earlier parameters.
 #[derive(Default)]
 pub struct DesignCache(RefCell<Designs>);
 
 impl DesignCache {
     /// Returns the designs for `params`.
     pub fn get(&self, params: &Params) -> Ref<'_, Designs> {
-        if !self.0.borrow().fits(params) {
-            self.0.borrow_mut().fit(params);
+        if !self.0.borrow().is_current(params) {
+            self.0.borrow_mut().regenerate(params);
         }
         self.0.borrow()
     }
@@ -28,8 +28,8 @@ impl DesignCache {
     /// Returns the designs for `params`, in order to measure them.
     pub fn get_mut(&mut self, params: &Params) -> &mut Designs {
         let designs = self.0.get_mut();
-        if !designs.fits(params) {
-            designs.fit(params);
+        if !designs.is_current(params) {
+            designs.regenerate(params);
         }
         designs
     }
@@ -45,19 +45,21 @@ pub struct Designs {
     /// Every design. The index is both the design's number and that of its work item.
     plans: Vec<Plan>,
     /// The number of designs, at the start of `plans`, that do not depend on the user's design.
-    tried: usize,
-    /// The numbers of the user's design and of the designs modelled on real products.
-    asked: Vec<usize>,
+    candidate_count: usize,
+    /// The numbers of the designs to measure first: the user's, followed by the [`PRODUCTS`].
+    priority: Vec<usize>,
     /// The measurement of each design, once it is available.
     measured: Vec<Option<Measurement>>,
-    /// The next design to measure after those in `asked`.
-    turn: usize,
+    /// The next design to measure after those in `priority`.
+    cursor: usize,
     /// The design that is being measured locally, with its runs.
-    now: Option<(usize, Trials)>,
+    in_progress: Option<(usize, Trials)>,
 }
 
 /// The number of events that a worker simulates in one slice.
-const SLICE: u32 = 100_000;
+const SLICE_EVENTS: u32 = 100_000;
+/// The number of values before the measurement in a result: the design's number and its stamp.
+const HEADER_WIDTH: usize = 3;
 
 impl Designs {
     /// Returns the number of designs.
@@ -76,55 +78,60 @@ impl Designs {
         self.measured.iter().flatten()
     }
 
-    /// The design of this number, if it is measured.
-    pub fn of(&self, number: usize) -> Option<&Measurement> {
+    /// Returns the measurement of design `number`, if it is available.
+    pub fn measurement(&self, number: usize) -> Option<&Measurement> {
         self.measured.get(number)?.as_ref()
     }
 
-    /// The number of a design.
-    pub fn number(&self, one: &Measurement) -> usize {
-        self.plans.iter().position(|plan| *plan == one.plan).unwrap_or_default()
+    /// Returns the number of a design.
+    pub fn number(&self, design: &Measurement) -> usize {
+        self.plans.iter().position(|plan| *plan == design.plan).unwrap_or_default()
     }
 
-    /// The reader's own, once it is measured.
-    pub fn own(&self) -> Option<&Measurement> {
-        self.of(*self.asked.first()?)
+    /// Returns the user's design, once it is measured.
+    pub fn user_design(&self) -> Option<&Measurement> {
+        self.measurement(*self.priority.first()?)
     }
 
-    /// Those after known products, as far as they are measured, with what they are like.
-    pub fn named(&self) -> impl Iterator<Item = (&'static str, &Measurement)> {
-        let named = NAMED.iter().zip(self.asked.iter().skip(1));
-        named.filter_map(|((name, ..), number)| Some((*name, self.of(*number)?)))
+    /// Returns the measured designs that are modelled on real products, with their labels.
+    pub fn products(&self) -> impl Iterator<Item = (&'static str, &Measurement)> {
+        let products = PRODUCTS.iter().zip(self.priority.iter().skip(1));
+        products.filter_map(|((name, ..), number)| Some((*name, self.measurement(*number)?)))
     }
 
-    fn fits(&self, params: &Params) -> bool {
+    fn is_current(&self, params: &Params) -> bool {
         self.params.as_ref() == Some(params)
     }
 
     /// Generates the designs for `params`, and keeps the measurements that are still valid.
-    fn fit(&mut self, params: &Params) {
-        let now = conditions(params);
-        if self.params.as_ref().is_none_or(|before| conditions(before) != now) {
-            let (settings, matrix, clients) = now;
+    fn regenerate(&mut self, params: &Params) {
+        let current = conditions(params);
+        if self.params.as_ref().is_none_or(|before| conditions(before) != current) {
+            let (settings, matrix, clients) = current;
             let conditions =
                 machine::stable_hash(&(settings.to_pairs(), matrix.to_link(), indices(clients)));
-            let plans = plans::tried(matrix);
-            let (tried, measured) = (plans.len(), vec![None; plans.len()]);
-            *self = Self { conditions, plans, tried, measured, ..Self::default() };
+            let plans = plans::candidates(matrix);
+            let (candidate_count, measured) = (plans.len(), vec![None; plans.len()]);
+            *self = Self { conditions, plans, candidate_count, measured, ..Self::default() };
         }
-        let known: Vec<Measurement> = self.measured.drain(self.tried..).flatten().collect();
-        self.plans.truncate(self.tried);
-        let mut number = |plan: Plan| {
-            let there = self.plans.iter().position(|other| *other == plan);
-            there.unwrap_or_else(|| {
-                self.measured.push(known.iter().find(|one| one.plan == plan).cloned());
+        let previous: Vec<Measurement> =
+            self.measured.drain(self.candidate_count..).flatten().collect();
+        self.plans.truncate(self.candidate_count);
+        let mut find_or_add = |plan: Plan| {
+            let existing = self.plans.iter().position(|other| *other == plan);
+            existing.unwrap_or_else(|| {
+                self.measured.push(previous.iter().find(|design| design.plan == plan).cloned());
                 self.plans.push(plan);
                 self.plans.len() - 1
             })
         };
-        let named = plans::named(params.told.sites());
-        self.asked = [plans::own(params)].into_iter().chain(named).map(&mut number).collect();
-        (self.now, self.params) = (None, Some(params.clone()));
+        let products = plans::products(params.told.sites());
+        self.priority = [plans::user_design(params)]
+            .into_iter()
+            .chain(products)
+            .map(&mut find_or_add)
+            .collect();
+        (self.in_progress, self.params) = (None, Some(params.clone()));
     }
 
     /// Returns a hash of everything that the result of design `number` depends on. The hash is
@@ -138,33 +145,35 @@ impl Designs {
 
     /// Simulates about `events` more events. Returns true while work remains.
     pub fn work(&mut self, events: u32) -> bool {
-        // Somebody else may have been faster.
-        let Some((number, trials)) = self.now.as_mut().filter(|one| self.measured[one.0].is_none())
-        else {
-            let asked = self.asked.iter().copied().find(|at| self.measured[*at].is_none());
-            let next = asked.or_else(|| self.next_pending(1).pop());
+        // A worker may have delivered the result of the design in progress.
+        let unfinished =
+            self.in_progress.as_mut().filter(|(number, _)| self.measured[*number].is_none());
+        let Some((number, trials)) = unfinished else {
+            let priority =
+                self.priority.iter().copied().find(|number| self.measured[*number].is_none());
+            let next = priority.or_else(|| self.next_pending(1).pop());
             let start = |(next, params): (usize, _)| (next, Trials::new(params, &self.plans[next]));
-            self.now = next.zip(self.params.as_ref()).map(start);
+            self.in_progress = next.zip(self.params.as_ref()).map(start);
             return next.is_some();
         };
-        if let Some(found) = trials.work(events) {
-            self.measured[*number] = Some(found);
+        if let Some(measurement) = trials.work(events) {
+            self.measured[*number] = Some(measurement);
         }
         true
     }
 
     /// Returns the designs that can beat others: those whose values on both axes are known. With
-    /// `linearizable`, only linearizable designs compete. No design does if chance decides.
+    /// `linearizable`, only linearizable designs compete. None do if the results are too noisy.
     pub fn rivals(
         &self,
         axes: [Axis; 2],
         linearizable: bool,
     ) -> impl Iterator<Item = &Measurement> {
-        let is_ranked = self.params.as_ref().is_none_or(|params| !params.set.is_left_to_chance());
-        self.measured().filter(move |one| {
+        let is_ranked = self.params.as_ref().is_none_or(|params| !params.set.is_too_noisy());
+        self.measured().filter(move |design| {
             is_ranked
-                && (one.linearizable || !linearizable)
-                && axes.iter().all(|axis| one.known(*axis).is_some())
+                && (design.linearizable || !linearizable)
+                && axes.iter().all(|axis| design.exact(*axis).is_some())
         })
     }
 
@@ -173,30 +182,36 @@ impl Designs {
     pub fn frontier(&self, axes: [Axis; 2], linearizable: bool) -> Vec<&Measurement> {
         let rivals = || self.rivals(axes, linearizable);
         let mut unbeaten: Vec<&Measurement> = Vec::new();
-        for one in rivals() {
-            if !unbeaten.iter().any(|other| other.has_better_means(one, axes)) {
-                unbeaten.retain(|other| !one.has_better_means(other, axes));
-                unbeaten.push(one);
+        for design in rivals() {
+            if !unbeaten.iter().any(|other| other.has_better_means(design, axes)) {
+                unbeaten.retain(|other| !design.has_better_means(other, axes));
+                unbeaten.push(design);
             }
         }
         // Configured values have no uncertainty, so their means have already decided.
         if !axes.iter().all(|axis| axis.is_configured()) {
-            unbeaten.retain(|one| !rivals().any(|other| other.beats(one, axes)));
+            unbeaten.retain(|design| !rivals().any(|other| other.beats(design, axes)));
         }
-        machine::sort_by_key(&mut unbeaten, |one| one.value(axes[0]).to_bits());
+        machine::sort_by_key(&mut unbeaten, |design| design.value(axes[0]).to_bits());
         unbeaten
     }
 
     /// Returns a design that beats the user's. It prefers a design on the frontier, then the
     /// fewest changes, then the largest improvement.
     pub fn better(&self, axes: [Axis; 2]) -> Option<&Measurement> {
-        let own = self.own().filter(|own| own.has_place(axes))?;
-        let better = self.rivals(axes, own.linearizable).filter(|one| one.beats(own, axes));
-        let ratio = |one: &Measurement, axis| one.value(axis) / own.value(axis).max(1e-3);
-        let score = |one| ((ratio(one, axes[0]) + ratio(one, axes[1])) * 1e6) as u64;
-        let frontier = self.frontier(axes, own.linearizable);
-        let is_behind = |one: &Measurement| !frontier.iter().any(|it| std::ptr::eq(*it, one));
-        better.min_by_key(|one| (is_behind(one), one.plan.changes(&own.plan), score(*one)))
+        let user_design = self.user_design().filter(|design| design.is_plottable(axes))?;
+        let better = self
+            .rivals(axes, user_design.linearizable)
+            .filter(|design| design.beats(user_design, axes));
+        let ratio =
+            |design: &Measurement, axis| design.value(axis) / user_design.value(axis).max(1e-3);
+        let score = |design| ((ratio(design, axes[0]) + ratio(design, axes[1])) * 1e6) as u64;
+        let frontier = self.frontier(axes, user_design.linearizable);
+        let is_behind =
+            |design: &Measurement| !frontier.iter().any(|member| std::ptr::eq(*member, design));
+        better.min_by_key(|design| {
+            (is_behind(design), design.plan.changes(&user_design.plan), score(*design))
+        })
     }
 }
 
@@ -204,30 +219,32 @@ impl Designs {
 /// measurement. A result with a different stamp belongs to other parameters, and is ignored.
 impl WorkItems for Designs {
     fn next_pending(&mut self, count: usize) -> Vec<usize> {
-        let turns = (self.turn..self.plans.len()).chain(0..self.turn);
-        let open = turns.filter(|at| self.measured[*at].is_none());
-        let next: Vec<usize> = open.take(count).collect();
-        self.turn = next.last().map_or(self.turn, |last| last + 1);
+        let round_robin = (self.cursor..self.plans.len()).chain(0..self.cursor);
+        let pending = round_robin.filter(|number| self.measured[*number].is_none());
+        let next: Vec<usize> = pending.take(count).collect();
+        self.cursor = next.last().map_or(self.cursor, |last| last + 1);
         next
     }
 
-    fn run(&mut self, units: &[usize]) -> Vec<f32> {
+    fn run(&mut self, items: &[usize]) -> Vec<f32> {
         let Some(params) = &self.params else { return Vec::new() };
-        let run = |unit: &usize| {
-            let mut trials = Trials::new(params, self.plans.get(*unit)?);
-            let found = std::iter::repeat_with(|| trials.work(SLICE)).flatten().next()?;
-            let head = [*unit as f32].into_iter().chain(self.stamp(*unit)?);
-            Some(head.chain(found.to_numbers()).collect::<Vec<_>>())
+        let run = |item: &usize| {
+            let mut trials = Trials::new(params, self.plans.get(*item)?);
+            let measurement =
+                std::iter::repeat_with(|| trials.work(SLICE_EVENTS)).flatten().next()?;
+            let header = [*item as f32].into_iter().chain(self.stamp(*item)?);
+            Some(header.chain(measurement.to_numbers()).collect::<Vec<_>>())
         };
-        units.iter().filter_map(run).flatten().collect()
+        items.iter().filter_map(run).flatten().collect()
     }
 
     fn add_results(&mut self, results: &[f32]) {
-        for result in results.chunks_exact(3 + Measurement::WIDTH) {
-            let (unit, stamp) = (result[0] as usize, [result[1], result[2]].map(f32::to_bits));
-            if self.stamp(unit).is_some_and(|wanted| wanted.map(f32::to_bits) == stamp) {
-                let plan = self.plans[unit].clone();
-                self.measured[unit] = Some(Measurement::from_numbers(plan, &result[3..]));
+        for result in results.chunks_exact(HEADER_WIDTH + Measurement::WIDTH) {
+            let (item, stamp) = (result[0] as usize, [result[1], result[2]].map(f32::to_bits));
+            if self.stamp(item).is_some_and(|expected| expected.map(f32::to_bits) == stamp) {
+                let plan = self.plans[item].clone();
+                self.measured[item] =
+                    Some(Measurement::from_numbers(plan, &result[HEADER_WIDTH..]));
             }
         }
     }
@@ -252,8 +269,8 @@ mod tests {
     use super::super::measurement::{AXES, Coverage};
     use super::*;
 
-    fn design(values: [f32; 2], give: f32) -> Measurement {
-        let [read, write] = values.map(|value| (value, give));
+    fn design(values: [f32; 2], uncertainty: f32) -> Measurement {
+        let [read, write] = values.map(|value| (value, uncertainty));
         let none = (0.0, 0.0);
         let plan = Plan { store: StoreKind::Lease, regions: vec![0, 1, 2] };
         Measurement {
@@ -265,16 +282,16 @@ mod tests {
     }
 
     #[test]
-    fn a_design_is_beaten_only_by_one_that_is_surely_better() {
+    fn beating_a_design_requires_a_significant_improvement() {
         let axes = [Axis::Read, Axis::Write];
-        let usual = design([20.0, 50.0], 1.0);
-        assert!(design([10.0, 50.0], 1.0).beats(&usual, axes));
-        assert!(!design([10.0, 60.0], 1.0).beats(&usual, axes));
-        assert!(!design([19.0, 50.0], 1.0).beats(&usual, axes), "within both");
-        let all = [[10.0, 90.0], [30.0, 95.0], [50.0, 20.0]];
-        let measured = all.map(|values| Some(design(values, 0.1))).to_vec();
-        let all = Designs { measured, ..Designs::default() };
-        assert_eq!(all.frontier(axes, true).len(), 2);
+        let baseline = design([20.0, 50.0], 1.0);
+        assert!(design([10.0, 50.0], 1.0).beats(&baseline, axes));
+        assert!(!design([10.0, 60.0], 1.0).beats(&baseline, axes));
+        assert!(!design([19.0, 50.0], 1.0).beats(&baseline, axes), "the intervals overlap");
+        let points = [[10.0, 90.0], [30.0, 95.0], [50.0, 20.0]];
+        let measured = points.map(|values| Some(design(values, 0.1))).to_vec();
+        let designs = Designs { measured, ..Designs::default() };
+        assert_eq!(designs.frontier(axes, true).len(), 2);
     }
 
     #[test]
@@ -282,8 +299,9 @@ mod tests {
         let axes = [Axis::Read, Axis::Write];
         let (lucky, fast) = (design([1.054, 317.0], 0.02), design([1.078, 1.08], 0.02));
         assert!(fast.beats(&lucky, axes) && !lucky.beats(&fast, axes));
-        let all = Designs { measured: vec![Some(lucky), Some(fast.clone())], ..Designs::default() };
-        assert_eq!(all.frontier(axes, true), [&fast]);
+        let designs =
+            Designs { measured: vec![Some(lucky), Some(fast.clone())], ..Designs::default() };
+        assert_eq!(designs.frontier(axes, true), [&fast]);
 
         let mut noisy = design([10.0, 300.0], 1.0);
         noisy.values[Axis::Write as usize].1 = 280.0;
@@ -291,15 +309,18 @@ mod tests {
     }
 
     #[test]
-    fn a_unit_without_a_result_has_its_turn_again() {
+    fn a_work_item_without_a_result_is_handed_out_again() {
         let mut designs = Designs::default();
-        designs.fit(&Params::default());
-        let all = designs.count();
+        designs.regenerate(&Params::default());
+        let count = designs.count();
         let first = designs.next_pending(2);
-        assert_eq!((first.as_slice(), designs.next_pending(all).len()), (&[0, 1][..], all));
+        assert_eq!((first.as_slice(), designs.next_pending(count).len()), (&[0, 1][..], count));
         let result = designs.run(&[1]);
         designs.add_results(&result);
-        assert_eq!(designs.next_pending(all).iter().filter(|unit| first.contains(unit)).count(), 1);
+        assert_eq!(
+            designs.next_pending(count).iter().filter(|item| first.contains(item)).count(),
+            1
+        );
         assert_eq!(designs.measured().count(), 1);
     }
 }

@@ -32,10 +32,12 @@ use scene::{Scene, Target};
 use sim::Input;
 
 /// The verdict that no other design beats the user's.
-pub const FOUND: Claim = ("frontier", "on the frontier");
+pub const ON_FRONTIER: Claim = ("frontier", "on the frontier");
 
 /// The index of the view that shows every design and bound.
 const DETAILED_VIEW: usize = 3;
+/// The chart's share of the width when all views are drawn together.
+const CHART_SHARE: f32 = 0.54;
 
 /// The frontier diagram.
 #[derive(Default)]
@@ -51,22 +53,22 @@ impl ClusterDiagram for Frontier {
     const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
-        let (set, sites) = (&params.set, params.told.sites());
+        let (settings, sites) = (&params.set, params.told.sites());
         ClusterConfig {
-            server: set.store.build(sites, set.clients.timeout),
+            server: settings.store.build(sites, settings.clients.timeout),
             servers: sites.servers.len() as u64,
             network: sites,
-            faults: &set.faults,
-            clients: &set.clients,
+            faults: &settings.faults,
+            clients: &settings.clients,
             clocks: Vec::new(),
             begin: setups::client_start_time(sites),
-            length: set.length,
-            seed: set.seed,
+            length: settings.length,
+            seed: settings.seed,
         }
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        let mut issues =
+        let mut warnings =
             params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Usual);
         params.told.set_conditions(&params.set.network);
         params.set.clients.count = params.told.sites().clients.len() as u64;
@@ -76,10 +78,10 @@ impl ClusterDiagram for Frontier {
                 "The two axes must differ, so the vertical axis shows the {}.",
                 other.label()
             );
-            issues.push(Warning { key: "y".to_owned(), message });
+            warnings.push(Warning { key: "y".to_owned(), message });
             params.set.y = other;
         }
-        issues
+        warnings
     }
 
     fn measure(params: &Params) -> Measure {
@@ -109,8 +111,13 @@ impl ClusterDiagram for Frontier {
         Rank::of(params, &designs).explanation(params, &designs)
     }
 
-    fn narrate(&self, params: &Params, run: &Run<AnyStore>, known: &ClusterReport<'_>) -> Vec<Cue> {
-        narration::narrate(params.told.sites(), &Narrator::new(run, known), known)
+    fn narrate(
+        &self,
+        params: &Params,
+        run: &Run<AnyStore>,
+        report: &ClusterReport<'_>,
+    ) -> Vec<Cue> {
+        narration::narrate(params.told.sites(), &Narrator::new(run, report), report)
     }
 
     fn reason(&self, params: &Params, _: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
@@ -136,51 +143,57 @@ impl ClusterDiagram for Frontier {
         Some(self.designs.get_mut(params))
     }
 
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        let designs = self.designs.get(stage.params);
-        let own = self.own_values(stage.params, &stage.watch.report(stage.run, Time::MAX));
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        let designs = self.designs.get(context.params);
+        let user_values =
+            self.user_values(context.params, &context.watch.report(context.run, Time::MAX));
         let is_detailed = frame.view != Some(0);
-        let chart = Chart { params: stage.params, designs: &designs, own, is_detailed };
+        let chart = Chart { params: context.params, designs: &designs, user_values, is_detailed };
         let view = frame.view.map(|view| if view == DETAILED_VIEW { 0 } else { view });
         let frame = Frame { view, ..frame };
-        let draw = |area, into: &mut Scene| chart.draw(area, into);
-        draw_views(stage, &self.map, (frame, ChartPosition::Left(0.54)), into, &draw);
+        let draw = |area, scene: &mut Scene| chart.draw(area, scene);
+        draw_views(context, &self.map, (frame, ChartPosition::Left(CHART_SHARE)), scene, &draw);
     }
 
-    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
         vec![
-            self.standing(params),
-            known.linearizability(),
-            known.availability(),
-            known.durability(),
+            self.frontier_verdict(params),
+            report.linearizability(),
+            report.availability(),
+            report.durability(),
         ]
     }
 
-    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
         let designs = self.designs.get(params);
-        let own = designs.own();
+        let user_design = designs.user_design();
         let metric = |&axis: &Axis| {
-            let note = match own.filter(|own| own.is_lower_bound(axis)) {
-                Some(own) => format!("{} ms, because a request got no answer", own.text(axis)),
+            let note = match user_design.filter(|design| design.is_lower_bound(axis)) {
+                Some(user_design) => {
+                    format!("{} ms, because a request got no answer", user_design.text(axis))
+                }
                 None if axis.is_configured() => "configured".to_owned(),
                 None => String::new(),
             };
-            let metric =
-                Metric::new(axis.metric_id(), axis.label(), own.and_then(|it| it.known(axis)));
+            let metric = Metric::new(
+                axis.metric_id(),
+                axis.label(),
+                user_design.and_then(|design| design.exact(axis)),
+            );
             metric.unit(axis.unit()).decimals(1).note(note).auxiliary()
         };
-        let mut readout: Vec<Metric> = Axis::ALL.iter().map(metric).collect();
-        let (done, all) = (designs.measured().count(), designs.count());
+        let mut metrics: Vec<Metric> = Axis::ALL.iter().map(metric).collect();
+        let (done, total) = (designs.measured().count(), designs.count());
         let tried = Metric::count("tried", "designs measured", done as u64);
-        readout.push(tried.note(format!("of {all}")).auxiliary());
-        readout.extend(known.metrics().into_iter().filter(|one| one.id == "stale"));
-        readout
+        metrics.push(tried.note(format!("of {total}")).auxiliary());
+        metrics.extend(report.metrics().into_iter().filter(|metric| metric.id == "stale"));
+        metrics
     }
 
     fn headline(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
@@ -188,11 +201,12 @@ impl ClusterDiagram for Frontier {
         if let Some(result) = Rank::of(params, &designs).headline(params, &designs) {
             return result;
         }
-        let is_exact = |axis| designs.own().is_none_or(|own| !own.is_lower_bound(axis));
-        let own = params.set.axes().into_iter().zip(self.own_values(params, known));
-        let mut own =
-            own.filter_map(|(axis, value)| Some((axis, value.filter(|_| is_exact(axis))?)));
-        let sentence = match own.next_back() {
+        let is_exact =
+            |axis| designs.user_design().is_none_or(|design| !design.is_lower_bound(axis));
+        let values = params.set.axes().into_iter().zip(self.user_values(params, report));
+        let mut values =
+            values.filter_map(|(axis, value)| Some((axis, value.filter(|_| is_exact(axis))?)));
+        let sentence = match values.next_back() {
             Some((axis, value)) => {
                 let (label, value, unit) = (axis.label(), format_short(value), axis.unit());
                 format!("The {label} of your design is {value} {unit}.")
@@ -203,20 +217,26 @@ impl ClusterDiagram for Frontier {
         Headline::new(Tone::Waiting, format!("Measuring: {percent} %"), sentence)
     }
 
-    fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let unbeaten = self.standing(params).standing == VerdictStatus::Holds;
+    fn tasks(&self, params: &Params, _report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let unbeaten = self.frontier_verdict(params).standing == VerdictStatus::Holds;
         let sites = params.told.sites();
-        let far = sites.diameter() > Time::ms(50);
-        let of = |axis| self.designs.get(params).own().and_then(|own| own.known(axis));
-        let quick = of(Axis::Write).is_some_and(|write| write < 100.0);
-        let both = of(Axis::Read).zip(of(Axis::Write)).map(|(read, write)| read + write);
-        let passed = both.is_some_and(|both| both < least(params));
-        let mut usual = Params::default();
-        usual.set.spread = params.set.spread;
-        Self::normalize(&mut usual);
-        let (own, usual) = (plans::own(params), plans::own(&usual));
-        let switched = own.store != usual.store && own.changes(&usual) == 1;
-        vec![("near", unbeaten && far && quick), ("move", unbeaten && switched), ("pass", passed)]
+        let is_widespread = sites.diameter() > Time::ms(50);
+        let value =
+            |axis| self.designs.get(params).user_design().and_then(|design| design.exact(axis));
+        let has_fast_writes = value(Axis::Write).is_some_and(|write| write < 100.0);
+        let sum = value(Axis::Read).zip(value(Axis::Write)).map(|(read, write)| read + write);
+        let beats_bound = sum.is_some_and(|sum| sum < latency_bound_ms(params));
+        let mut default = Params::default();
+        default.set.spread = params.set.spread;
+        Self::normalize(&mut default);
+        let (user_design, default) = (plans::user_design(params), plans::user_design(&default));
+        let changed_only_store =
+            user_design.store != default.store && user_design.changes(&default) == 1;
+        vec![
+            ("near", unbeaten && is_widespread && has_fast_writes),
+            ("move", unbeaten && changed_only_store),
+            ("pass", beats_bound),
+        ]
     }
 
     fn describe(
@@ -230,11 +250,13 @@ impl ClusterDiagram for Frontier {
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let sites = params.told.sites();
-        let Some(FrontierTarget::Design(at)) = target.decode() else { return sites.menu(target) };
+        let Some(FrontierTarget::Design(number)) = target.decode() else {
+            return sites.menu(target);
+        };
         let designs = self.designs.get(params);
-        let found = designs.of(at);
-        let make = |query| MenuItem::direct(Action::Set(query), "Make this your design");
-        found.map(|one| make(one.plan.query(&sites.matrix))).into_iter().collect()
+        let design = designs.measurement(number);
+        let menu_item = |query| MenuItem::direct(Action::Set(query), "Make this your design");
+        design.map(|design| menu_item(design.plan.query(&sites.matrix))).into_iter().collect()
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
@@ -244,34 +266,34 @@ impl ClusterDiagram for Frontier {
 
 /// Returns the least time that a read and a write of a linearizable store take together, in
 /// milliseconds. It is the delay between the two most distant users. [Lipton & Sandberg 1988]
-pub fn least(params: &Params) -> f64 {
-    let apart = params.told.sites().max_client_delay();
-    (apart - params.set.jitter.of(apart)).as_us() as f64 / 1_000.0
+pub fn latency_bound_ms(params: &Params) -> f64 {
+    let delay = params.told.sites().max_client_delay();
+    (delay - params.set.jitter.of(delay)).as_us() as f64 / 1_000.0
 }
 
 impl Frontier {
-    /// Returns the place of the user's design on the two axes. Until that design is measured, its
+    /// Returns the values of the user's design on the two axes. Until that design is measured, its
     /// latencies come from the main run.
-    fn own_values(&self, params: &Params, known: &ClusterReport<'_>) -> [Option<f64>; 2] {
-        let (designs, set) = (self.designs.get(params), &params.set);
-        if let Some(own) = designs.own() {
-            return set.axes().map(|axis| own.at_least(axis));
+    fn user_values(&self, params: &Params, report: &ClusterReport<'_>) -> [Option<f64>; 2] {
+        let (designs, settings) = (self.designs.get(params), &params.set);
+        if let Some(user_design) = designs.user_design() {
+            return settings.axes().map(|axis| user_design.value_or_bound(axis));
         }
-        if !set.axes().into_iter().all(Axis::is_latency) {
+        if !settings.axes().into_iter().all(Axis::is_latency) {
             return [None; 2];
         }
-        let (history, users) = (known.history(), params.told.sites().clients.len());
+        let (history, users) = (report.history(), params.told.sites().clients.len());
         // The main run may not be computed to its end yet.
         let until = history.ops().last().map_or(Time::ZERO, |last| last.invoked);
-        let period = Period { ops: history.ops(), until, users, timeout: set.clients.timeout };
-        set.axes().map(|axis| {
+        let period = Period { ops: history.ops(), until, users, timeout: settings.clients.timeout };
+        settings.axes().map(|axis| {
             let (slowest, coverage) = period.slowest(axis == Axis::Write);
             (coverage == Coverage::Complete).then_some(slowest)
         })
     }
 
     /// Returns the verdict on whether the user's design is on the frontier.
-    fn standing(&self, params: &Params) -> Verdict {
+    fn frontier_verdict(&self, params: &Params) -> Verdict {
         let designs = self.designs.get(params);
         Rank::of(params, &designs).verdict(params, &designs)
     }

@@ -3,7 +3,7 @@
 
 use super::bounds::impossible_regions;
 use super::designs::Designs;
-use super::diagram::least;
+use super::diagram::latency_bound_ms;
 use super::key::{self, KeyEntry};
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
@@ -18,12 +18,16 @@ use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of the cluster and the map.
-pub const SIGNS: &[LegendSymbol] = &[
-    LegendSymbol { id: "yours", name: words("your design"), draw: |scene| draw_own(scene, MIDDLE) },
+pub const SYMBOLS: &[LegendSymbol] = &[
+    LegendSymbol {
+        id: "yours",
+        name: words("your design"),
+        draw: |scene| draw_user_mark(scene, MIDDLE),
+    },
     LegendSymbol {
         id: "named",
         name: words("design modelled on a product"),
-        draw: |scene| scene.mark(MIDDLE, Shape::Triangle, 7.0, HOLLOW),
+        draw: |scene| scene.mark(MIDDLE, Shape::Triangle, 7.0, PRODUCT),
     },
     LegendSymbol {
         id: "design",
@@ -51,13 +55,31 @@ pub const SIGNS: &[LegendSymbol] = &[
 
 const DOMINATED: Style = Style::fill(Token::Gray).alpha(150);
 /// The style of a dominated design that is not linearizable.
-const WEAK: Style = Style::fill(Token::Green).alpha(150);
+const NOT_LINEARIZABLE: Style = Style::fill(Token::Green).alpha(150);
 const IMPOSSIBLE: Style = Style::fill(Token::Red).alpha(36);
-const HOLLOW: Style = Style::fill(Token::Surface).outlined(Token::Ink, 1.75);
+const PRODUCT: Style = Style::fill(Token::Surface).outlined(Token::Ink, 1.75);
 const UNBEATEN: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.75);
-const LINE: Style = Style::stroke(Token::Ink, 2.0);
+const FRONTIER_LINE: Style = Style::stroke(Token::Ink, 2.0);
 
-fn draw_own(scene: &mut Scene, at: Point) {
+/// The smallest width at which the detailed chart has a key in its margin.
+const KEYED_WIDTH_MIN: f32 = 640.0;
+/// The plot width above which labels have their long form.
+const WIDE_PLOT: f32 = 480.0;
+/// The plot width below which the advice for a better design is shortened.
+const FULL_ADVICE_WIDTH: f32 = 700.0;
+/// The room that a label needs inside a region.
+const REGION_LABEL_WIDTH: f32 = 130.0;
+const REGION_LABEL_HEIGHT: f32 = 46.0;
+/// The distance between two designs above which an arrow fits between them.
+const ARROW_LENGTH_MIN: f32 = 36.0;
+/// The distance up to which two designs on the frontier share a mark.
+const MARK_SPACING: f32 = 8.0;
+/// The end of an axis of configured percentages, which leaves room beyond 100 %.
+const PERCENT_AXIS_END: f64 = 112.0;
+/// The largest number of tick intervals on an axis.
+const TICK_STEPS_MAX: f64 = 6.0;
+
+fn draw_user_mark(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Diamond, 10.0, Style::fill(Token::Blue));
 }
 
@@ -68,7 +90,7 @@ pub struct Chart<'a> {
     /// The designs.
     pub designs: &'a Designs,
     /// The values of the user's design on the two axes, as far as they are known.
-    pub own: [Option<f64>; 2],
+    pub user_values: [Option<f64>; 2],
     /// True to add the products, the secondary bounds and the designs that are not linearizable.
     pub is_detailed: bool,
 }
@@ -78,30 +100,31 @@ impl Chart<'_> {
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let axes = [self.params.set.x, self.params.set.y];
         let promised = self.params.set.store.is_linearizable();
-        let shows_all =
-            self.is_detailed || !self.designs.own().map_or(promised, |it| it.linearizable);
+        let shows_all = self.is_detailed
+            || !self.designs.user_design().map_or(promised, |design| design.linearizable);
         let frontier = self.designs.frontier(axes, true);
-        let ends = [0, 1].map(|at| self.axis_end(axes[at], self.own[at], &frontier));
-        let has_key = self.is_detailed && area.w >= 640.0;
+        let ends =
+            [0, 1].map(|index| self.axis_end(axes[index], self.user_values[index], &frontier));
+        let has_key = self.is_detailed && area.w >= KEYED_WIDTH_MIN;
         let better = self.designs.better(axes).filter(|_| !self.is_detailed);
         let plot = Plot::new(Rect { w: area.w - if has_key { key::WIDTH } else { 0.0 }, ..area });
         let mut canvas = Canvas { chart: self, plot, axes, ends, better, scene };
         canvas.draw_axes();
-        canvas.describe_own(area);
+        canvas.describe_user_design(area);
         let label = "Each grey dot is a simulated design that is not on the frontier";
         canvas.add_hit(FrontierTarget::Designs, label, canvas.plot.rect, "design");
         let impossible = canvas.draw_impossible();
-        for one in self.designs.measured().filter(|one| shows_all || one.linearizable) {
-            if canvas.is_visible(one) {
+        for design in self.designs.measured().filter(|design| shows_all || design.linearizable) {
+            if canvas.is_visible(design) {
                 canvas.scene.circle(
-                    canvas.place(one),
+                    canvas.position(design),
                     2.2,
-                    if one.linearizable { DOMINATED } else { WEAK },
+                    if design.linearizable { DOMINATED } else { NOT_LINEARIZABLE },
                 );
             }
         }
         let line = canvas.draw_frontier(&frontier, true);
-        let other = match shows_all {
+        let overall_line = match shows_all {
             true => canvas.draw_frontier(&self.designs.frontier(axes, false), false),
             false => Vec::new(),
         };
@@ -112,7 +135,7 @@ impl Chart<'_> {
         if has_key {
             canvas.draw_key();
         } else {
-            canvas.draw_own();
+            canvas.draw_user_design();
         }
         if self.is_detailed && !has_key {
             canvas.draw_products();
@@ -120,33 +143,36 @@ impl Chart<'_> {
         canvas.plot.has_plates = self.is_detailed;
         let name = match shows_all {
             true => "Linearizable frontier",
-            false if canvas.plot.rect.w > 480.0 => {
+            false if canvas.plot.rect.w > WIDE_PLOT => {
                 "Frontier\nlarge dots: best linearizable designs"
             }
             false => "Frontier",
         };
         canvas.label_frontier(&line, name);
-        canvas.label_frontier(&other, "Frontier of all designs");
+        canvas.label_frontier(&overall_line, "Frontier of all designs");
         canvas.label_regions(line.first().filter(|_| !self.is_detailed), shows_all);
     }
 
     /// Returns the end of an axis. Until all designs are measured, it depends only on the user's
     /// design and the network, so that the chart does not move.
-    fn axis_end(&self, axis: Axis, own: Option<f64>, frontier: &[&Measurement]) -> f64 {
+    fn axis_end(&self, axis: Axis, user_value: Option<f64>, frontier: &[&Measurement]) -> f64 {
         if axis.is_configured() {
-            return 112.0;
+            return PERCENT_AXIS_END;
         }
-        // On a time axis, the margin puts the frontier near the middle of the chart.
-        let (floor, margin) = if axis.is_time() { (2.5, 1.5) } else { (0.0, 1.17) };
-        let mut end = (floor * least(self.params)).max(margin * own.unwrap_or(0.0)).max(4.0);
+        // The axis covers multiples of the latency bound and of the user's value. On a time axis,
+        // these factors put the frontier near the middle of the chart.
+        let (bound_factor, user_factor) = if axis.is_time() { (2.5, 1.5) } else { (0.0, 1.17) };
+        let mut end = (bound_factor * latency_bound_ms(self.params))
+            .max(user_factor * user_value.unwrap_or(0.0))
+            .max(4.0);
         if self.designs.progress().is_none() {
-            end = frontier.iter().fold(end, |end, one| end.max(1.15 * one.value(axis)));
+            end = frontier.iter().fold(end, |end, design| end.max(1.15 * design.value(axis)));
         }
+        // The detailed chart zooms out, and includes every product.
         if self.is_detailed {
-            end = self
-                .designs
-                .named()
-                .fold(1.75 / margin * end, |end, (_, one)| end.max(1.1 * one.value(axis)));
+            end = self.designs.products().fold(1.75 / user_factor * end, |end, (_, design)| {
+                end.max(1.1 * design.value(axis))
+            });
         }
         end
     }
@@ -169,12 +195,13 @@ impl Canvas<'_> {
         self.plot.point(x / self.ends[0], y / self.ends[1])
     }
 
-    fn place(&self, one: &Measurement) -> Point {
-        self.point(self.axes.map(|axis| one.value(axis)))
+    fn position(&self, design: &Measurement) -> Point {
+        self.point(self.axes.map(|axis| design.value(axis)))
     }
 
-    fn is_visible(&self, one: &Measurement) -> bool {
-        one.has_place(self.axes) && (0..2).all(|at| one.value(self.axes[at]) <= self.ends[at])
+    fn is_visible(&self, design: &Measurement) -> bool {
+        design.is_plottable(self.axes)
+            && (0..2).all(|index| design.value(self.axes[index]) <= self.ends[index])
     }
 
     fn add_hit(&mut self, target: FrontierTarget, label: &str, rect: Rect, symbol: &'static str) {
@@ -182,14 +209,15 @@ impl Canvas<'_> {
     }
 
     /// Makes a design selectable, and keeps labels clear of it. Returns its position.
-    fn add_design(&mut self, one: &Measurement, name: &str, symbol: &'static str) -> Point {
-        let (at, Chart { params, designs, .. }) = (self.place(one), self.chart);
+    fn add_design(&mut self, design: &Measurement, name: &str, symbol: &'static str) -> Point {
+        let (at, Chart { params, designs, .. }) = (self.position(design), self.chart);
         let [x, y] =
-            self.axes.map(|axis| format!("{} {} {}", axis.label(), one.text(axis), axis.unit()));
-        let label = format!("{name}: {}: {x}, {y}", one.plan.in_words(&params.told.sites().matrix));
+            self.axes.map(|axis| format!("{} {} {}", axis.label(), design.text(axis), axis.unit()));
+        let label =
+            format!("{name}: {}: {x}, {y}", design.plan.description(&params.told.sites().matrix));
         let target = match symbol {
-            "yours" => FrontierTarget::Yours,
-            _ => FrontierTarget::Design(designs.number(one)),
+            "yours" => FrontierTarget::UserDesign,
+            _ => FrontierTarget::Design(designs.number(design)),
         };
         let rect = Rect::around(at, 8.0, 8.0);
         self.scene.add_hit(Hit::new(target, label, rect).symbol(symbol));
@@ -199,7 +227,8 @@ impl Canvas<'_> {
 
     fn has_values(&self, axis: Axis) -> bool {
         let designs = self.chart.designs;
-        designs.own().is_none() || designs.measured().any(|one| one.at_least(axis).is_some())
+        designs.user_design().is_none()
+            || designs.measured().any(|design| design.value_or_bound(axis).is_some())
     }
 
     fn draw_axes(&mut self) {
@@ -212,17 +241,19 @@ impl Canvas<'_> {
             title
         });
         self.plot.draw_axes(self.scene, &x, &y);
-        for (at, end) in self.ends.into_iter().enumerate() {
+        for (axis_index, end) in self.ends.into_iter().enumerate() {
+            // The step is the first of 1, 2, 5, 10, 20 and so on that is large enough.
             let mut step = 1.0;
             for factor in [2.0, 2.5, 2.0].into_iter().cycle() {
-                if step * 6.0 >= end {
+                if step * TICK_STEPS_MAX >= end {
                     break;
                 }
                 step *= factor;
             }
-            let count = if self.has_values(self.axes[at]) { (end / step) as u32 + 1 } else { 0 };
+            let count =
+                if self.has_values(self.axes[axis_index]) { (end / step) as u32 + 1 } else { 0 };
             for value in (0..count).map(|index| f64::from(index) * step) {
-                self.plot.draw_tick(self.scene, at == 0, value / end, format_short(value));
+                self.plot.draw_tick(self.scene, axis_index == 0, value / end, format_short(value));
             }
         }
     }
@@ -235,7 +266,8 @@ impl Canvas<'_> {
         }
         let bounds = impossible_regions(self.chart.params, self.ends);
         for bound in bounds.iter().take(if self.chart.is_detailed { 3 } else { 1 }) {
-            let corners: Vec<Point> = bound.corners.iter().map(|it| self.point(*it)).collect();
+            let corners: Vec<Point> =
+                bound.corners.iter().map(|corner| self.point(*corner)).collect();
             self.scene.path().polyline(corners.iter().copied()).close().draw(IMPOSSIBLE);
             // The hit region is the largest rectangle between the origin and the region's edge.
             let mut far = corners[1].lerp(corners[2], 0.5);
@@ -246,7 +278,9 @@ impl Canvas<'_> {
             self.add_hit(bound.target, bound.statement, rect, "proved");
         }
         let main = bounds.first()?;
-        let corners: Vec<Point> = main.corners.iter().map(|it| self.point(*it)).collect();
+        let corners: Vec<Point> = main.corners.iter().map(|corner| self.point(*corner)).collect();
+        // An L shape's edge is that of its vertical arm if it has one, or else of its horizontal
+        // arm. A triangle's edge is its hypotenuse.
         let edge = match corners[..] {
             [_, _, _, inner, top, _] if inner.x > corners[0].x => [inner, top],
             [_, _, right, inner, ..] => [right, inner],
@@ -262,12 +296,13 @@ impl Canvas<'_> {
         let origin = self.plot.point(0.0, 0.0);
         let mut text = text.to_owned();
         if self.axes.iter().all(|axis| axis.is_time()) {
-            let rule = format!("read + write ≥ {} ms", least(self.chart.params) as u64);
+            let rule = format!("read + write ≥ {} ms", latency_bound_ms(self.chart.params) as u64);
             if self.label_triangle(&rule, edge) {
                 return;
             }
             text = format!("Impossible if linearizable\nLimit: {rule}");
-        } else if edge.x - origin.x > 130.0 && origin.y - edge.y > 46.0 {
+        } else if edge.x - origin.x > REGION_LABEL_WIDTH && origin.y - edge.y > REGION_LABEL_HEIGHT
+        {
             let middle = [origin.lerp(edge, 0.6)];
             self.plot.draw_label(self.scene, (&text, Token::Red), &middle, Point::new(0.0, 1.0));
             return;
@@ -287,10 +322,9 @@ impl Canvas<'_> {
         if is_small || end.x + width > self.plot.rect.right() {
             return false;
         }
-        // The label steps aside for a design at the origin.
+        // The label moves if the user's design would cover it.
         let at = origin.offset(8.0, -13.0);
-        let is_covered =
-            matches!(self.chart.own, [Some(x), Some(y)] if self.point([x, y]).distance(at) < 24.0);
+        let is_covered = matches!(self.chart.user_values, [Some(x), Some(y)] if self.point([x, y]).distance(at) < 24.0);
         self.scene.text_middle(
             if is_covered { at.offset(8.0, -3.0) } else { at },
             "Impossible",
@@ -309,7 +343,7 @@ impl Canvas<'_> {
     fn draw_frontier(&mut self, designs: &[&Measurement], is_linearizable: bool) -> Vec<Point> {
         let rect = self.plot.rect;
         let (mut line, mut y) = (Vec::new(), rect.y);
-        for at in designs.iter().map(|one| self.place(one)) {
+        for at in designs.iter().map(|design| self.position(design)) {
             line.extend([Point::new(at.x, y), at]);
             y = at.y;
         }
@@ -323,14 +357,19 @@ impl Canvas<'_> {
             outline.line_to(Point::new(rect.right(), rect.y)).close().draw(tint);
             self.plot.draw_line(self.scene, &line, Style::stroke(Token::Yellow, 9.0).alpha(170));
         }
-        self.plot.draw_line(self.scene, &line, if is_linearizable { LINE } else { LINE.dashed() });
-        let mut marks = [self.better.map(|one| self.place(one)), None];
-        for one in designs {
-            if self.is_visible(one) {
-                let at = self.add_design(one, "On the frontier", "unbeaten");
-                if marks.iter().flatten().all(|mark| mark.distance(at) > 8.0) {
+        self.plot.draw_line(
+            self.scene,
+            &line,
+            if is_linearizable { FRONTIER_LINE } else { FRONTIER_LINE.dashed() },
+        );
+        let (better_mark, mut last_mark) = (self.better.map(|design| self.position(design)), None);
+        for design in designs {
+            if self.is_visible(design) {
+                let at = self.add_design(design, "On the frontier", "unbeaten");
+                if better_mark.iter().chain(&last_mark).all(|mark| mark.distance(at) > MARK_SPACING)
+                {
                     self.scene.circle(at, 5.0, UNBEATEN);
-                    marks[1] = Some(at);
+                    last_mark = Some(at);
                 }
             }
         }
@@ -338,23 +377,23 @@ impl Canvas<'_> {
     }
 
     /// Returns a line of a label with the times of a design, if both axes show times.
-    fn times(&self, one: &Measurement) -> String {
+    fn latency_line(&self, design: &Measurement) -> String {
         let [x, y] = self.axes.map(|axis| {
-            let value = format_short(one.at_least(axis).filter(|_| axis.is_time())?);
-            let sign = if one.is_lower_bound(axis) { "≥ " } else { "" };
+            let value = format_short(design.value_or_bound(axis).filter(|_| axis.is_time())?);
+            let sign = if design.is_lower_bound(axis) { "≥ " } else { "" };
             Some(format!("{} {sign}{value} ms", axis.label().strip_prefix("slowest ")?))
         });
         x.zip(y).map(|(x, y)| format!("\n{x}, {y}")).unwrap_or_default()
     }
 
     /// States the user's design above the chart, at the right end of `area`.
-    fn describe_own(&mut self, area: Rect) {
+    fn describe_user_design(&mut self, area: Rect) {
         let (params, style) = (self.chart.params, TextStyle::new(13.0).token(Token::Blue).end());
-        let plan = plans::own(params);
-        let (places, count) = (plan.placement(&params.told.sites().matrix), plan.regions.len());
+        let plan = plans::user_design(params);
+        let (placement, count) = (plan.placement(&params.told.sites().matrix), plan.regions.len());
         let texts = [
-            format!("Your design: replicas in {places}; {}", plan.store.label()),
-            format!("Your design: replicas in {places}"),
+            format!("Your design: replicas in {placement}; {}", plan.store.label()),
+            format!("Your design: replicas in {placement}"),
             format!("Your design: {count} replicas; {}", plan.store.label()),
             format!("Your design: {count} replicas"),
         ];
@@ -366,29 +405,33 @@ impl Canvas<'_> {
     /// Draws the user's design and the products, and names them in the margin.
     fn draw_key(&mut self) {
         let (designs, mut entries) = (self.chart.designs, Vec::new());
-        for (name, one) in
-            designs.named().filter(|(_, one)| self.is_visible(one)).collect::<Vec<_>>()
+        for (name, design) in
+            designs.products().filter(|(_, design)| self.is_visible(design)).collect::<Vec<_>>()
         {
-            let at = self.add_design(one, &format!("A design {name}"), "named");
+            let at = self.add_design(design, &format!("A design {name}"), "named");
             entries.push(KeyEntry { at, name, token: Token::Ink });
         }
-        let products = entries.len();
-        if let Some(own) = designs.own().filter(|own| own.has_place(self.axes)) {
-            let at = self.add_design(own, "Your design", "yours");
+        let product_count = entries.len();
+        if let Some(user_design) =
+            designs.user_design().filter(|design| design.is_plottable(self.axes))
+        {
+            let at = self.add_design(user_design, "Your design", "yours");
             entries.push(KeyEntry { at, name: "Your design", token: Token::Blue });
         }
-        key::draw(&entries, [DOMINATED, WEAK], &mut self.plot, self.scene);
-        entries[products..].iter().for_each(|own| draw_own(self.scene, own.at));
-        for product in &entries[..products] {
-            self.scene.mark(product.at, Shape::Triangle, 5.5, HOLLOW);
+        key::draw(&entries, [DOMINATED, NOT_LINEARIZABLE], &mut self.plot, self.scene);
+        entries[product_count..]
+            .iter()
+            .for_each(|user_design| draw_user_mark(self.scene, user_design.at));
+        for product in &entries[..product_count] {
+            self.scene.mark(product.at, Shape::Triangle, 5.5, PRODUCT);
         }
     }
 
     /// Draws the user's design, and an arrow to a better one.
-    fn draw_own(&mut self) {
-        let Chart { params, designs, own, .. } = self.chart;
-        let [Some(x), Some(y)] = *own else {
-            if designs.own().is_some() {
+    fn draw_user_design(&mut self) {
+        let Chart { params, designs, user_values, .. } = self.chart;
+        let [Some(x), Some(y)] = *user_values else {
+            if designs.user_design().is_some() {
                 let (text, at) =
                     ("Your design\ntoo few data to place it", self.plot.point(0.5, 0.7));
                 self.plot.draw_label(self.scene, (text, Token::Blue), &[at], Point::new(0.0, 1.0));
@@ -398,9 +441,9 @@ impl Canvas<'_> {
         let at = self.point([x, y]);
         let rect = Rect::around(at, 10.0, 10.0);
         self.plot.taken.push(rect);
-        if let Some((own, better)) = designs.own().zip(self.better) {
+        if let Some((user_design, better)) = designs.user_design().zip(self.better) {
             let to = self.add_design(better, "Better than yours", "better");
-            if at.distance(to) > 36.0 {
+            if at.distance(to) > ARROW_LENGTH_MIN {
                 let tip = to.toward(at, 8.0);
                 self.scene.line(at, tip, Style::stroke(Token::Surface, 8.0));
                 self.plot.draw_line(
@@ -410,29 +453,29 @@ impl Canvas<'_> {
                 );
                 self.scene.arrow_head(at, tip, 8.0, Style::fill(Token::Blue));
             }
-            let mut advice = better.plan.advice(&own.plan, &params.told.sites().matrix);
-            if self.plot.rect.w < 700.0 {
+            let mut advice = better.plan.advice(&user_design.plan, &params.told.sites().matrix);
+            if self.plot.rect.w < FULL_ADVICE_WIDTH {
                 advice = advice.replace("'s replica", "");
             }
             let mut text = "A better design".to_owned();
-            if self.plot.rect.w > 480.0 {
-                text = format!("{text}{}\n{advice}", self.times(better));
+            if self.plot.rect.w > WIDE_PLOT {
+                text = format!("{text}{}\n{advice}", self.latency_line(better));
             }
             self.plot.draw_callout(self.scene, (&text, Token::Ink), to, Point::new(-22.0, 0.0));
             self.scene.circle(to, 6.5, UNBEATEN);
         }
         let mut text = "Your design".to_owned();
-        if let Some(own) = designs.own() {
-            self.add_design(own, &text, "yours");
-            if self.plot.rect.w > 480.0 {
-                text += &self.times(own);
+        if let Some(user_design) = designs.user_design() {
+            self.add_design(user_design, &text, "yours");
+            if self.plot.rect.w > WIDE_PLOT {
+                text += &self.latency_line(user_design);
             }
         } else {
-            self.add_hit(FrontierTarget::Yours, "Your design, in the main run", rect, "yours");
+            self.add_hit(FrontierTarget::UserDesign, "Your design, in the main run", rect, "yours");
             text += "\nin the main run";
         }
         self.plot.draw_callout(self.scene, (&text, Token::Blue), at, Point::new(12.0, 42.0));
-        draw_own(self.scene, at);
+        draw_user_mark(self.scene, at);
     }
 
     /// Labels the regions on both sides of the frontier that starts at `top`, and shows the
@@ -443,7 +486,7 @@ impl Canvas<'_> {
             let (text, at) = (format!("Measuring: {percent} %"), self.plot.point(0.0, 1.0));
             self.plot.draw_label(self.scene, (&text, Token::Ink), &[at], Point::new(6.0, 6.0));
         }
-        if self.chart.params.set.is_left_to_chance() {
+        if self.chart.params.set.is_too_noisy() {
             let text = "No frontier\nluck decides the order";
             let anchors = [0.9, 0.6, 0.4].map(|y| self.plot.point(0.25, y));
             self.plot.has_plates = true;
@@ -451,7 +494,7 @@ impl Canvas<'_> {
         }
         let (bounds, style) = (self.scene.bounds(), self.plot.text);
         if let Some(top) = top {
-            let text = if self.plot.rect.w > 480.0 {
+            let text = if self.plot.rect.w > WIDE_PLOT {
                 "Worse designs\nbeaten by the frontier"
             } else {
                 "Worse"
@@ -462,8 +505,9 @@ impl Canvas<'_> {
                 self.label_gap(top.x);
             }
         }
-        if self.plot.rect.w > 480.0 {
-            let at = self.plot.point(1.0, 0.0).offset(0.0, 2.64 * style.font.size);
+        if self.plot.rect.w > WIDE_PLOT {
+            let axis_title_offset = 2.64 * style.font.size;
+            let at = self.plot.point(1.0, 0.0).offset(0.0, axis_title_offset);
             let texts = ["Lower is better on both axes"];
             first_fit(self.scene, bounds, at, &texts, style.muted().end());
         }
@@ -472,7 +516,7 @@ impl Canvas<'_> {
     /// Labels the space between the latency bound and the frontier, which starts at `right`.
     fn label_gap(&mut self, right: f32) {
         let rect = self.plot.rect;
-        if right - rect.x < 130.0 || !self.axes.iter().all(|axis| axis.is_time()) {
+        if right - rect.x < REGION_LABEL_WIDTH || !self.axes.iter().all(|axis| axis.is_time()) {
             return;
         }
         let text = "No design found";
@@ -490,11 +534,11 @@ impl Canvas<'_> {
 
     /// Draws the designs that are modelled on real products.
     fn draw_products(&mut self) {
-        for (name, one) in self.chart.designs.named() {
-            if self.is_visible(one) {
-                let at = self.add_design(one, &format!("A design {name}"), "named");
+        for (name, design) in self.chart.designs.products() {
+            if self.is_visible(design) {
+                let at = self.add_design(design, &format!("A design {name}"), "named");
                 self.plot.draw_callout(self.scene, (name, Token::Ink), at, Point::new(0.0, -26.0));
-                self.scene.mark(at, Shape::Triangle, 7.0, HOLLOW);
+                self.scene.mark(at, Shape::Triangle, 7.0, PRODUCT);
             }
         }
     }

@@ -13,9 +13,9 @@ pub struct LoadCounter {
     /// The time at which counting stops.
     until: Time,
     /// The counted messages that are in flight.
-    under_way: Vec<MsgId>,
+    in_flight: Vec<MsgId>,
     /// True if a counted message triggered the current step.
-    caused: bool,
+    is_client_work: bool,
     requests: u32,
     /// The number of messages sent and received by each server.
     handled: Vec<u32>,
@@ -25,13 +25,13 @@ impl LoadCounter {
     /// Creates a counter for `servers` servers that stops counting at `until`.
     pub fn new(servers: usize, until: Time) -> Self {
         let handled = vec![0; servers];
-        Self { until, under_way: Vec::new(), caused: false, requests: 0, handled }
+        Self { until, in_flight: Vec::new(), is_client_work: false, requests: 0, handled }
     }
 
-    /// Messages for each request at the busiest replica, or `None` if there was no request.
-    pub fn at_the_busiest(&self) -> Option<f64> {
-        let most = self.handled.iter().max().copied().unwrap_or_default();
-        (self.requests > 0).then(|| f64::from(most) / f64::from(self.requests))
+    /// Returns the messages per request at the busiest replica, or `None` if there was no request.
+    pub fn peak_load(&self) -> Option<f64> {
+        let peak = self.handled.iter().max().copied().unwrap_or_default();
+        (self.requests > 0).then(|| f64::from(peak) / f64::from(self.requests))
     }
 
     fn count(&mut self, node: NodeId) {
@@ -40,35 +40,35 @@ impl LoadCounter {
         }
     }
 
-    /// A message is no longer under way; whether clients caused it.
-    fn end(&mut self, id: MsgId) -> bool {
-        let at = self.under_way.iter().position(|other| *other == id);
-        at.map(|at| self.under_way.swap_remove(at)).is_some()
+    /// Forgets a message that has arrived or was lost. Returns true if it was a counted message.
+    fn remove_in_flight(&mut self, id: MsgId) -> bool {
+        let index = self.in_flight.iter().position(|other| *other == id);
+        index.map(|index| self.in_flight.swap_remove(index)).is_some()
     }
 }
 
 impl<S: ObservableStore> Observer<Cluster<S>> for LoadCounter {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<S>>) {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
         if at >= self.until {
             return;
         }
-        match what {
-            SimEvent::Sent(flight) => {
-                let asks = matches!(flight.msg, WireMessage::Request(..));
-                self.requests += u32::from(asks);
-                if asks || self.caused {
-                    self.under_way.push(flight.id);
-                    self.count(flight.from);
+        match event {
+            SimEvent::Sent(message) => {
+                let is_request = matches!(message.msg, WireMessage::Request(..));
+                self.requests += u32::from(is_request);
+                if is_request || self.is_client_work {
+                    self.in_flight.push(message.id);
+                    self.count(message.from);
                 }
             }
-            SimEvent::Arrived(flight) => {
-                self.caused = self.end(flight.id);
-                if self.caused {
-                    self.count(flight.to);
+            SimEvent::Arrived(message) => {
+                self.is_client_work = self.remove_in_flight(message.id);
+                if self.is_client_work {
+                    self.count(message.to);
                 }
             }
-            SimEvent::Lost(flight, _) => _ = self.end(flight.id),
-            SimEvent::TimedOut(..) => self.caused = false,
+            SimEvent::Lost(message, _) => _ = self.remove_in_flight(message.id),
+            SimEvent::TimedOut(..) => self.is_client_work = false,
             _ => {}
         }
     }

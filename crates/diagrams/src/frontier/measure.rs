@@ -10,9 +10,13 @@ use figure::curves::{Measure, Sample, Series, Unit};
 use scene::Token;
 
 /// Returns the two axes. An axis that faults can only worsen comes first.
-fn ordered_axes(set: &Settings) -> [Axis; 2] {
-    let worsens = |axis: Axis| axis.is_latency() || axis == Axis::Lost;
-    if worsens(set.y) && !worsens(set.x) { [set.y, set.x] } else { set.axes() }
+fn ordered_axes(settings: &Settings) -> [Axis; 2] {
+    let worsens = |axis: Axis| axis.is_latency() || axis == Axis::FailureRate;
+    if worsens(settings.y) && !worsens(settings.x) {
+        [settings.y, settings.x]
+    } else {
+        settings.axes()
+    }
 }
 
 fn series(axis: Axis, colour: Token) -> Series {
@@ -20,18 +24,18 @@ fn series(axis: Axis, colour: Token) -> Series {
         Axis::Read => ("the slowest read waits {}", Unit::Milliseconds),
         Axis::Write => ("the slowest write waits {}", Unit::Milliseconds),
         Axis::Stale => ("reads are up to {} stale", Unit::Milliseconds),
-        Axis::Lost => ("a region loss fails {} of requests", Unit::Percent),
+        Axis::FailureRate => ("a region loss fails {} of requests", Unit::Percent),
         Axis::Load => ("the peak load is {}", Unit::Named(axis.unit())),
-        Axis::Writes => ("a write needs {} of the replicas", Unit::Percent),
-        Axis::Reads => ("a read or election needs {} of replicas", Unit::Percent),
+        Axis::WriteQuorum => ("a write needs {} of the replicas", Unit::Percent),
+        Axis::ReadQuorum => ("a read or election needs {} of replicas", Unit::Percent),
         Axis::Honest => ("{} of the replicas must be honest", Unit::Percent),
     };
     Series { id: axis.metric_id(), label: axis.label(), clause, unit, colour }
 }
 
 /// Returns the measure whose values [`sample`] gives.
-pub fn measure(set: &Settings) -> Measure {
-    let [first, second] = ordered_axes(set);
+pub fn measure(settings: &Settings) -> Measure {
+    let [first, second] = ordered_axes(settings);
     Measure::new(
         "In a larger sample",
         vec![series(first, Token::Blue), series(second, Token::Cyan)],
@@ -40,13 +44,14 @@ pub fn measure(set: &Settings) -> Measure {
 
 /// Measures each design in one run, so that the diamond shows the values of the sampled run. The
 /// length and the workload of the main run do not affect a design's runs.
-pub fn make_steady(set: &mut Settings) {
-    (set.runs, set.length, set.clients.pace) = (1, Settings::default().length, Pace::Closed);
+pub fn make_steady(settings: &mut Settings) {
+    (settings.runs, settings.length, settings.clients.pace) =
+        (1, Settings::default().length, Pace::Closed);
 }
 
 /// Computes one run of the user's design. A request without an answer counts as a timeout.
 pub fn sample(params: &Params, events: u64) -> Sample {
-    let Some(readings) = trials::first_run(params, &plans::own(params), events) else {
+    let Some(readings) = trials::first_run(params, &plans::user_design(params), events) else {
         return Sample::new();
     };
     let readings = ordered_axes(&params.set).map(|axis| readings[axis as usize]);

@@ -46,12 +46,12 @@ impl Measurement {
     }
 
     /// Returns the mean on an axis, or `None` if it is missing or only a lower bound.
-    pub fn known(&self, axis: Axis) -> Option<f64> {
+    pub fn exact(&self, axis: Axis) -> Option<f64> {
         (self.coverage[axis as usize] == Coverage::Complete).then(|| self.value(axis))
     }
 
     /// Returns the mean or its lower bound, or `None` if the value is missing.
-    pub fn at_least(&self, axis: Axis) -> Option<f64> {
+    pub fn value_or_bound(&self, axis: Axis) -> Option<f64> {
         (self.coverage[axis as usize] != Coverage::Missing).then(|| self.value(axis))
     }
 
@@ -60,22 +60,23 @@ impl Measurement {
         self.coverage[axis as usize] == Coverage::LowerBound
     }
 
-    /// Returns true if the design has a place in a chart with these axes.
-    pub fn has_place(&self, axes: [Axis; 2]) -> bool {
-        axes.into_iter().all(|axis| self.at_least(axis).is_some())
+    /// Returns true if the design has a value or a lower bound on both axes.
+    pub fn is_plottable(&self, axes: [Axis; 2]) -> bool {
+        axes.into_iter().all(|axis| self.value_or_bound(axis).is_some())
     }
 
     /// Formats the mean on an axis, without its unit.
     pub fn text(&self, axis: Axis) -> String {
         let sign = if self.is_lower_bound(axis) { "≥ " } else { "" };
         let text = |value| format!("{sign}{}", number::decimal(value, 1));
-        self.at_least(axis).map_or_else(|| "\u{2013}".to_owned(), text)
+        self.value_or_bound(axis).map_or_else(|| "\u{2013}".to_owned(), text)
     }
 
     /// Returns true if this design dominates `other` when only the means are compared.
     pub fn has_better_means(&self, other: &Self, axes: [Axis; 2]) -> bool {
         let compared = axes.map(|axis| self.value(axis).total_cmp(&other.value(axis)));
-        compared.iter().all(|it| it.is_le()) && compared.iter().any(|it| it.is_lt())
+        compared.iter().all(|ordering| ordering.is_le())
+            && compared.iter().any(|ordering| ordering.is_lt())
     }
 
     /// Returns true if this design has better means than `other`, by more than a tie.
@@ -89,9 +90,10 @@ impl Measurement {
     pub fn beats(&self, other: &Self, axes: [Axis; 2]) -> bool {
         let mut better = false;
         for axis in axes {
-            let (mine, theirs) = (self.values[axis as usize], other.values[axis as usize]);
-            let (excess, uncertainty) = (mine.0 - theirs.0, mine.1 + theirs.1);
-            if excess > uncertainty.min(theirs.0 * TIE_MAX) {
+            let (mean, own_uncertainty) = self.values[axis as usize];
+            let (other_mean, other_uncertainty) = other.values[axis as usize];
+            let (excess, uncertainty) = (mean - other_mean, own_uncertainty + other_uncertainty);
+            if excess > uncertainty.min(other_mean * TIE_MAX) {
                 return false;
             }
             better |= excess < -uncertainty;
@@ -101,7 +103,7 @@ impl Measurement {
 
     /// Encodes the results, so that a worker can send them to the page.
     pub fn to_numbers(&self) -> impl Iterator<Item = f32> {
-        let values = self.values.iter().flat_map(|(mean, half)| [*mean, *half]);
+        let values = self.values.iter().flat_map(|(mean, uncertainty)| [*mean, *uncertainty]);
         // The last number has one bit for linearizability, and then two bits for each axis.
         let coverage = self.coverage.iter().rfold(0, |bits, axis| bits << 2 | *axis as u32);
         values.chain([(coverage << 1 | u32::from(self.linearizable)) as f32])
@@ -109,7 +111,7 @@ impl Measurement {
 
     /// Decodes the results of `plan` from the output of [`Measurement::to_numbers`].
     pub fn from_numbers(plan: Plan, numbers: &[f32]) -> Self {
-        let number = |at: usize| numbers.get(at).copied().unwrap_or_default();
+        let number = |index: usize| numbers.get(index).copied().unwrap_or_default();
         let values = std::array::from_fn(|axis| (number(2 * axis), number(2 * axis + 1)));
         let flags = number(2 * AXES) as u32;
         let coverage = std::array::from_fn(|axis| match flags >> (2 * axis + 1) & 3 {

@@ -12,7 +12,7 @@ use protocols::store::client::Op;
 use scene::number::duration;
 
 /// Returns the cues for the faults, and for the slowest read and the slowest write.
-pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, known: &ClusterReport<'_>) -> Vec<Cue> {
+pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
     let (replicas, users) = (sites.servers.len(), sites.clients.len());
     let plural = if users == 1 { "" } else { "s" };
     let text =
@@ -22,16 +22,18 @@ pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, known: &ClusterReport<'_>
     cues.extend(narrator.elections().into_iter().skip(1));
     cues.extend(narrator.requests());
     for (verb, is_write) in [("read", false), ("write", true)] {
-        let is_match = |it: &&ClientOperation| {
-            it.answered_by(known.now) && matches!(it.op, Op::Write(..)) == is_write
+        let is_match = |operation: &&ClientOperation| {
+            operation.answered_by(report.now) && matches!(operation.op, Op::Write(..)) == is_write
         };
-        let finished = known.operations().iter().filter(is_match);
-        let timed = finished.filter_map(|it| Some((it.ended? - it.invoked, it)));
-        if let Some((took, slowest)) = timed.max_by_key(|it| it.0) {
-            let (region, time) = (sites.region_name_of(slowest.id.client), duration(took.as_us()));
+        let finished = report.operations().iter().filter(is_match);
+        let timed = finished
+            .filter_map(|operation| Some((operation.ended? - operation.invoked, operation)));
+        if let Some((latency, slowest)) = timed.max_by_key(|(latency, _)| *latency) {
+            let (region, time) =
+                (sites.region_name_of(slowest.id.client), duration(latency.as_us()));
             let text =
                 format!("The slowest {verb} of this run starts in {region}, and takes {time}.");
-            let cue = Cue::new(slowest.invoked, text).until(slowest.invoked + took);
+            let cue = Cue::new(slowest.invoked, text).until(slowest.invoked + latency);
             cues.push(cue.named(format!("slowest {verb}")));
         }
     }
@@ -40,32 +42,32 @@ pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, known: &ClusterReport<'_>
 
 /// Returns the reason for the rank of the user's design, once it has one.
 pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reason> {
-    let (sites, yours) = (params.told.sites(), FrontierTarget::Yours.into());
-    let (own, better) = match rank {
-        Rank::Behind(own, better) => (own, better),
+    let (sites, user_target) = (params.told.sites(), FrontierTarget::UserDesign.into());
+    let (user_design, better) = match rank {
+        Rank::Behind(user_design, better) => (user_design, better),
         Rank::OnFrontier(_) => {
             let [x, y] = params.set.axes().map(super::params::Axis::label);
             let text = format!(
                 "No comparable design that was tried is clearly better on one axis without being worse on the other. To improve your {x} or your {y}, you must give something up."
             );
-            return Some(Reason::new(text, vec![yours]));
+            return Some(Reason::new(text, vec![user_target]));
         }
         _ => return None,
     };
-    let farthest = |leader: usize| {
+    let worst_round_trip = |leader: usize| {
         let trips = sites.clients.iter().map(|user| sites.region_round_trip(*user, leader));
         (trips.max().unwrap_or_default(), &sites.matrix.regions()[leader].name)
     };
-    let ((far, old), (near, new)) =
-        (farthest(own.plan.regions[0]), farthest(better.plan.regions[0]));
-    let is_about_leaders = own.plan.store == better.plan.store
-        && own.plan.store.leads()
+    let ((old_round_trip, old_region), (new_round_trip, new_region)) =
+        (worst_round_trip(user_design.plan.regions[0]), worst_round_trip(better.plan.regions[0]));
+    let is_about_leaders = user_design.plan.store == better.plan.store
+        && user_design.plan.store.has_leader()
         && params.set.axes().iter().any(|axis| axis.is_latency());
-    let text = if is_about_leaders && near < far {
+    let text = if is_about_leaders && new_round_trip < old_round_trip {
         format!(
-            "Your leader is in {old}, a round trip of {} from the farthest user. The better design's leader is in {new}, at most {} from every user.",
-            duration(far.as_us()),
-            duration(near.as_us())
+            "Your leader is in {old_region}, a round trip of {} from the farthest user. The better design's leader is in {new_region}, at most {} from every user.",
+            duration(old_round_trip.as_us()),
+            duration(new_round_trip.as_us())
         )
     } else {
         format!(
@@ -74,5 +76,8 @@ pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reas
             better.plan.placement(&sites.matrix)
         )
     };
-    Some(Reason::new(text, vec![yours, FrontierTarget::Design(designs.number(better)).into()]))
+    Some(Reason::new(
+        text,
+        vec![user_target, FrontierTarget::Design(designs.number(better)).into()],
+    ))
 }

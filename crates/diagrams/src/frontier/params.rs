@@ -17,14 +17,14 @@ choice! {
         Stale "stale" => "staleness",
         /// The share of requests that fail just after the leader's region (or the first region) is
         /// lost.
-        Lost "lost" => "failure rate after a region loss",
+        FailureRate "lost" => "failure rate after a region loss",
         /// Messages that the busiest replica receives and sends for each request. Heartbeats do not
         /// count.
         Load "load" => "busiest replica's load",
         /// The configured share of replicas that must hold a write before it is acknowledged.
-        Writes "stored" => "write quorum",
+        WriteQuorum "stored" => "write quorum",
         /// The configured share of replicas that a read contacts, or that a new leader needs.
-        Reads "asked" => "read or election quorum",
+        ReadQuorum "asked" => "read or election quorum",
         /// The configured share of replicas that must be honest. The others may be Byzantine.
         Honest "honest" => "honest share required",
     }
@@ -33,7 +33,7 @@ choice! {
 impl Axis {
     /// Returns true if the value is read from a design's configuration instead of being measured.
     pub fn is_configured(self) -> bool {
-        matches!(self, Self::Writes | Self::Reads | Self::Honest)
+        matches!(self, Self::WriteQuorum | Self::ReadQuorum | Self::Honest)
     }
 
     /// Returns the id of the metric for the user's design.
@@ -42,10 +42,10 @@ impl Axis {
             Self::Read => "own-read",
             Self::Write => "own-write",
             Self::Stale => "own-stale",
-            Self::Lost => "own-lost",
+            Self::FailureRate => "own-lost",
             Self::Load => "own-load",
-            Self::Writes => "own-stored",
-            Self::Reads => "own-asked",
+            Self::WriteQuorum => "own-stored",
+            Self::ReadQuorum => "own-asked",
             Self::Honest => "own-honest",
         }
     }
@@ -70,7 +70,7 @@ impl Axis {
     pub fn unit(self) -> &'static str {
         match self {
             Self::Read | Self::Write | Self::Stale => "ms",
-            Self::Lost | Self::Writes | Self::Reads | Self::Honest => "%",
+            Self::FailureRate | Self::WriteQuorum | Self::ReadQuorum | Self::Honest => "%",
             Self::Load => "messages/request",
         }
     }
@@ -120,7 +120,7 @@ impl Settings {
 
     /// Returns true if random faults decide which designs look best. One lost message or one crash
     /// determines a run's slowest request, and a single run has no confidence interval.
-    pub fn is_left_to_chance(&self) -> bool {
+    pub fn is_too_noisy(&self) -> bool {
         let is_noisy = |axis: Axis| axis.is_latency() || (self.runs == 1 && !axis.is_configured());
         (self.network.loss > Ratio::ZERO || self.faults.crashes > 0)
             && self.axes().into_iter().any(is_noisy)

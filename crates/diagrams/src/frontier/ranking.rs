@@ -1,7 +1,7 @@
 //! The rank of the user's design, with the verdict, the result and the explanation that report it.
 
 use super::designs::Designs;
-use super::diagram::FOUND;
+use super::diagram::ON_FRONTIER;
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use figure::{Cure, Explanation, Headline, Tone, Verdict, VerdictStatus};
@@ -9,8 +9,8 @@ use machine::{Ratio, Time};
 use scene::chart::format_short;
 use scene::number::duration;
 
-/// The number of runs that a cure asks for, which is the largest that a design can have.
-const MANY_RUNS: u64 = 9;
+/// The largest number of runs per design, which the [`Cure`] for an undecided rank selects.
+const RUNS_MAX: u64 = 9;
 
 /// The rank of the user's design among the measured designs.
 #[derive(Clone, Copy)]
@@ -18,7 +18,7 @@ pub enum Rank<'a> {
     /// The user's design is not measured yet.
     Unmeasured,
     /// Random faults decide which designs look best.
-    LeftToChance,
+    TooNoisy,
     /// The runs lack the requests for the user's value on this axis.
     Missing(Axis),
     /// The second design beats the first, which is the user's.
@@ -37,19 +37,21 @@ impl<'a> Rank<'a> {
     /// Ranks the user's design.
     pub fn of(params: &Params, designs: &'a Designs) -> Self {
         let axes = params.set.axes();
-        let Some(own) = designs.own() else { return Self::Unmeasured };
-        let rivals = || designs.rivals(axes, own.linearizable);
-        if params.set.is_left_to_chance() {
-            Self::LeftToChance
-        } else if let Some(axis) = axes.into_iter().find(|axis| own.at_least(*axis).is_none()) {
+        let Some(user_design) = designs.user_design() else { return Self::Unmeasured };
+        let rivals = || designs.rivals(axes, user_design.linearizable);
+        if params.set.is_too_noisy() {
+            Self::TooNoisy
+        } else if let Some(axis) =
+            axes.into_iter().find(|axis| user_design.value_or_bound(*axis).is_none())
+        {
             Self::Missing(axis)
         } else if let Some(better) = designs.better(axes) {
-            Self::Behind(own, better)
+            Self::Behind(user_design, better)
         } else if designs.progress().is_some() {
             Self::Unbeaten
-        } else if let Some(axis) = axes.into_iter().find(|axis| own.is_lower_bound(*axis)) {
+        } else if let Some(axis) = axes.into_iter().find(|axis| user_design.is_lower_bound(*axis)) {
             Self::Unanswered(axis)
-        } else if rivals().any(|rival| rival.looks_better(own, axes)) {
+        } else if rivals().any(|rival| rival.looks_better(user_design, axes)) {
             Self::Undecided
         } else {
             Self::OnFrontier(rivals().count() - 1)
@@ -57,13 +59,13 @@ impl<'a> Rank<'a> {
     }
 
     /// Returns the title and the sentence for a design that the runs cannot rank.
-    fn obstacle(self, params: &Params) -> Option<(&'static str, String)> {
+    fn unranked_reason(self, params: &Params) -> Option<(&'static str, String)> {
         let runs = match params.set.runs {
             1 => "1 run".to_owned(),
             count => format!("{count} runs"),
         };
         Some(match self {
-            Self::LeftToChance => (
+            Self::TooNoisy => (
                 "Too noisy to rank",
                 format!("With random faults, luck decides which design looks best in {runs}."),
             ),
@@ -94,28 +96,28 @@ impl<'a> Rank<'a> {
     /// Returns the verdict on whether the user's design is on the frontier.
     pub fn verdict(self, params: &Params, designs: &Designs) -> Verdict {
         let verdict =
-            |label: &str, standing, why: String| Verdict::new(FOUND.0, label, standing, why);
-        if let Some((title, why)) = self.obstacle(params) {
+            |label: &str, status, why: String| Verdict::new(ON_FRONTIER.0, label, status, why);
+        if let Some((title, why)) = self.unranked_reason(params) {
             return verdict(&title.to_lowercase(), VerdictStatus::Unknown, why);
         }
         let unbeaten = |so_far: &str| {
-            let is_linearizable = designs.own().is_some_and(|own| own.linearizable);
-            let none = if is_linearizable { "no linearizable design" } else { "none" };
+            let is_linearizable = designs.user_design().is_some_and(|design| design.linearizable);
+            let subject = if is_linearizable { "no linearizable design" } else { "none" };
             format!(
-                "Of the {} designs measured{so_far}, {none} is clearly better on one axis and at \
+                "Of the {} designs measured{so_far}, {subject} is clearly better on one axis and at \
                  least tied on the other.",
                 designs.measured().count()
             )
         };
         match self {
             Self::Behind(_, better) => {
-                let what = better.plan.in_words(&params.told.sites().matrix);
+                let description = better.plan.description(&params.told.sites().matrix);
                 let why = format!(
-                    "Another design is better on one axis and at least tied on the other: {what}."
+                    "Another design is better on one axis and at least tied on the other: {description}."
                 );
                 verdict("behind the frontier", VerdictStatus::Violated, why)
             }
-            Self::OnFrontier(_) => verdict(FOUND.1, VerdictStatus::Holds, unbeaten("")),
+            Self::OnFrontier(_) => verdict(ON_FRONTIER.1, VerdictStatus::Holds, unbeaten("")),
             Self::Unbeaten => {
                 verdict("unbeaten so far", VerdictStatus::Unknown, unbeaten(" so far"))
             }
@@ -129,11 +131,12 @@ impl<'a> Rank<'a> {
     /// Returns the result, or `None` while it depends on designs that are not measured yet.
     pub fn headline(self, params: &Params, designs: &Designs) -> Option<Headline> {
         let (tone, (title, sentence)) = match self {
-            Self::Behind(own, better) => {
-                (Tone::Violated, ("Behind the frontier", gain(own, better, params.set.axes())))
-            }
+            Self::Behind(user_design, better) => (
+                Tone::Violated,
+                ("Behind the frontier", describe_gain(user_design, better, params.set.axes())),
+            ),
             Self::OnFrontier(count) => {
-                let sentence = match designs.own()?.linearizable {
+                let sentence = match designs.user_design()?.linearizable {
                     true => format!(
                         "None of the {count} other linearizable designs clearly beats yours. Equal designs share a dot."
                     ),
@@ -143,61 +146,62 @@ impl<'a> Rank<'a> {
                 };
                 (Tone::Holds, ("On the frontier", sentence))
             }
-            _ => (Tone::Measured, self.obstacle(params)?),
+            _ => (Tone::Measured, self.unranked_reason(params)?),
         };
-        Some(Headline::new(tone, title, sentence).explained_by(FOUND.0))
+        Some(Headline::new(tone, title, sentence).explained_by(ON_FRONTIER.0))
     }
 
     /// Returns the reason why the design has no rank, or only a lower bound for its latency.
     pub fn explanation(self, params: &Params, designs: &Designs) -> Option<Explanation> {
-        let (set, own) = (&params.set, designs.own()?);
-        let explained = |cause, label, settings| {
-            Some(Explanation { cause, cure: Some(Cure { label, settings }) })
+        let (settings, user_design) = (&params.set, designs.user_design()?);
+        let with_cure = |cause, label, changes| {
+            Some(Explanation { cause, cure: Some(Cure { label, settings: changes }) })
         };
         match self {
-            Self::LeftToChance => {
-                let fault = if set.network.loss > Ratio::ZERO { "lost message" } else { "crash" };
+            Self::TooNoisy => {
+                let fault =
+                    if settings.network.loss > Ratio::ZERO { "lost message" } else { "crash" };
                 let cause = format!(
                     "One {fault} can make a request wait for the whole timeout of {}, even in the best design.",
-                    duration(set.clients.timeout.as_us())
+                    duration(settings.clients.timeout.as_us())
                 );
-                let settings = vec![("loss", "0%".to_owned()), ("crash", "0".to_owned())];
-                explained(cause, "Remove the random faults", settings)
+                let changes = vec![("loss", "0%".to_owned()), ("crash", "0".to_owned())];
+                with_cure(cause, "Remove the random faults", changes)
             }
-            _ if set.axes().into_iter().any(|axis| own.is_lower_bound(axis)) => {
+            _ if settings.axes().into_iter().any(|axis| user_design.is_lower_bound(axis)) => {
                 let sites = params.told.sites();
                 let round_trip = sites.diameter().max(sites.max_client_delay() * 2);
                 let cause = format!(
                     "The longest round trip takes {}, and a request can need several. Clients wait only {}.",
                     duration(round_trip.as_us()),
-                    duration(set.clients.timeout.as_us())
+                    duration(settings.clients.timeout.as_us())
                 );
-                let longer = (round_trip * 6).max(set.clients.timeout * 2).min(Time::s(60));
-                let settings =
-                    vec![("timeout", format!("{}s", longer.as_us().div_ceil(1_000_000)))];
-                explained(cause, "Raise the request timeout", settings)
+                let longer = (round_trip * 6).max(settings.clients.timeout * 2).min(Time::s(60));
+                let changes = vec![("timeout", format!("{}s", longer.as_us().div_ceil(1_000_000)))];
+                with_cure(cause, "Raise the request timeout", changes)
             }
             Self::Behind(_, better) if !better.linearizable => {
                 let cause = "Your store is not linearizable, so it competes with all designs. \
                              Limits for linearizable stores do not bind the better one.";
                 Some(Explanation { cause: cause.to_owned(), cure: None })
             }
-            Self::Undecided if set.runs < MANY_RUNS => {
+            Self::Undecided if settings.runs < RUNS_MAX => {
                 let cause = "The results vary so much between runs that the two designs' \
                              confidence intervals overlap.";
-                explained(cause.to_owned(), "Use more runs", vec![("runs", MANY_RUNS.to_string())])
+                with_cure(cause.to_owned(), "Use more runs", vec![("runs", RUNS_MAX.to_string())])
             }
             _ => None,
         }
     }
 }
 
-/// Describes the larger of the two improvements from `own` to `better`.
-fn gain(own: &Measurement, better: &Measurement, axes: [Axis; 2]) -> String {
-    let gain = |axis| (own.value(axis) - better.value(axis)) / own.value(axis).max(1e-3);
+/// Describes the larger of the two improvements from `user_design` to `better`.
+fn describe_gain(user_design: &Measurement, better: &Measurement, axes: [Axis; 2]) -> String {
+    let gain =
+        |axis| (user_design.value(axis) - better.value(axis)) / user_design.value(axis).max(1e-3);
     let axis = axes[usize::from(gain(axes[1]) > gain(axes[0]))];
-    let [from, to] = [own, better].map(|one| format_short(one.value(axis)));
+    let [from, to] = [user_design, better].map(|design| format_short(design.value(axis)));
     let (label, unit) = (axis.label(), axis.unit());
-    let over = if own.is_lower_bound(axis) { "at least " } else { "" };
-    format!("A better design reduces the {label} from {over}{from} to {to} {unit}.")
+    let qualifier = if user_design.is_lower_bound(axis) { "at least " } else { "" };
+    format!("A better design reduces the {label} from {qualifier}{from} to {to} {unit}.")
 }

@@ -62,20 +62,20 @@ pub struct ReplicaRequirements {
 }
 
 impl StoreKind {
-    /// Whether it has a leader, whose place matters.
-    pub fn leads(self) -> bool {
+    /// Returns true if the store has a leader, whose region affects its latency.
+    pub fn has_leader(self) -> bool {
         matches!(self, Self::Lease | Self::Log | Self::Flexible | Self::Follower | Self::Leader)
     }
 
-    /// Whether it promises to be linearizable.
+    /// Returns true if the store promises linearizability.
     pub fn is_linearizable(self) -> bool {
         let leaderless = matches!(self, Self::Register | Self::Signed | Self::EPaxos);
         leaderless || matches!(self, Self::Lease | Self::Log | Self::Flexible)
     }
 
-    /// The store, with replicas there, whose clients wait so long for an answer.
+    /// Builds the store for the replicas in `sites` and for the clients' request `timeout`.
     pub fn build(self, sites: &Sites, timeout: Time) -> AnyStore {
-        let levels = |level, acknowledged| levels(sites, level, acknowledged);
+        let levels = |level, concern| levels(sites, level, concern);
         let dynamo =
             |owners, quorum, sloppy| Second(dynamo(sites, timeout, (owners, quorum), sloppy));
         let servers = sites.servers.len() as u8;
@@ -91,17 +91,17 @@ impl StoreKind {
             Self::Leader => First(levels(Level::Primary, WriteConcern::ByLeader)),
             Self::Strict => dynamo(3, 2, false),
             Self::Sloppy => dynamo(3, 2, true),
-            // The nearest replica has a copy: all have.
+            // Every replica owns every key, so the nearest replica can answer.
             Self::One => dynamo(servers, 1, true),
             Self::Register => Third(Abd::new(servers)),
             Self::Signed => {
-                let liars = (servers - 1) / 3;
-                let quorums = QuorumSystem::dissemination(servers, liars);
+                let byzantine = (servers - 1) / 3;
+                let quorums = QuorumSystem::dissemination(servers, byzantine);
                 Third(Abd {
                     reads: quorums.clone(),
                     writes: quorums,
-                    // The last ones.
-                    liars: (servers - liars..servers).map(NodeId).collect(),
+                    // The last replicas are Byzantine.
+                    liars: (servers - byzantine..servers).map(NodeId).collect(),
                     signed: true,
                     ..Abd::new(servers)
                 })
@@ -111,28 +111,32 @@ impl StoreKind {
     }
 }
 
-/// What a store needs of its replicas.
-pub fn needs(store: &AnyStore) -> ReplicaRequirements {
-    let share = |of: usize, all: u8| of as f64 / f64::from(all);
+/// Returns the fractions of its replicas that a store depends on.
+pub fn replica_requirements(store: &AnyStore) -> ReplicaRequirements {
+    let share = |count: usize, total: u8| count as f64 / f64::from(total);
     match store {
         First(Levels { raft, level, acknowledged, .. }) => {
-            let alone = *acknowledged == WriteConcern::ByLeader;
-            let writes = if alone { 1 } else { raft.quorum() };
+            let leader_only = *acknowledged == WriteConcern::ByLeader;
+            let writes = if leader_only { 1 } else { raft.quorum() };
             let reads = if *level == Level::Eventual { 1 } else { raft.election_quorum() };
-            let [writes, reads] = [writes, reads].map(|of| share(of, raft.servers));
+            let [writes, reads] = [writes, reads].map(|count| share(count, raft.servers));
             ReplicaRequirements { writes, reads, honest: 1.0 }
         }
         Second(Dynamo { n, r, w, .. }) => {
-            let [writes, reads] = [w, r].map(|of| share((*of).into(), *n));
+            let [writes, reads] = [w, r].map(|count| share((*count).into(), *n));
             ReplicaRequirements { writes, reads, honest: 1.0 }
         }
         Third(abd) => {
-            let least = |quorums: &QuorumSystem| {
+            let smallest_share = |quorums: &QuorumSystem| {
                 let size = |size: &usize| quorums.is_quorum(NodeSet::first(*size));
                 share((1..).find(size).unwrap_or_default(), abd.servers)
             };
             let honest = share(usize::from(abd.servers) - abd.liars.len(), abd.servers);
-            ReplicaRequirements { writes: least(&abd.writes), reads: least(&abd.reads), honest }
+            ReplicaRequirements {
+                writes: smallest_share(&abd.writes),
+                reads: smallest_share(&abd.reads),
+                honest,
+            }
         }
         Fourth(epaxos) => {
             // The fast quorum may be larger, but a majority is enough to commit.

@@ -11,7 +11,7 @@ targets! {
         /// The cloud of all measured designs.
         Designs = "designs",
         /// The design of the current parameters.
-        Yours = "yours",
+        UserDesign = "yours",
         /// The area that uncertain message delays rule out.
         UncertaintyBound = "unsure",
         /// The area that the speed of light rules out.

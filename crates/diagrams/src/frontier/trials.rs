@@ -26,20 +26,20 @@ const MISSING: Reading = (0.0, Coverage::Missing);
 pub struct Trials {
     plan: Plan,
     runs: Batch<u64, Cluster<AnyStore>, TrialObserver>,
-    came_to: Vec<[Reading; AXES]>,
+    results: Vec<[Reading; AXES]>,
     linearizable: bool,
     jitter: Ratio,
 }
 
 impl Trials {
-    /// None of them begun.
+    /// Prepares the runs of a design, without starting them.
     pub fn new(params: &Params, plan: &Plan) -> Self {
         let trials = (0..params.set.runs).map(|run| trial(params, plan, run));
         let trials: Vec<_> = trials.collect();
         Self {
             plan: plan.clone(),
             runs: Batch::new(trials),
-            came_to: Vec::new(),
+            results: Vec::new(),
             jitter: params.set.jitter,
             linearizable: plan.store.is_linearizable(),
         }
@@ -48,32 +48,32 @@ impl Trials {
     /// Simulates about `events` more events. Returns the measurement once all runs have ended.
     pub fn work(&mut self, events: u32) -> Option<Measurement> {
         if let Some(run) = self.runs.work(events) {
-            self.came_to.push(readings(&run));
-            self.linearizable = self.linearizable && is_linearizable(&run.record.heard);
+            self.results.push(readings(&run));
+            self.linearizable = self.linearizable && is_linearizable(&run.record.recorder);
         }
-        (self.runs.remaining() == 0).then(|| self.sum_up())
+        (self.runs.remaining() == 0).then(|| self.summarize())
     }
 
     /// Averages the runs that have a value. An axis has no value unless at least half of them do.
-    fn sum_up(&self) -> Measurement {
+    fn summarize(&self) -> Measurement {
         let (mut values, mut coverage) = ([(0.0, 0.0); AXES], [Coverage::Missing; AXES]);
         for (index, axis) in Axis::ALL.iter().enumerate() {
-            let readings = self.came_to.iter().map(|run| run[index]);
-            let present = readings.filter(|reading| reading.1 != Coverage::Missing);
-            let all: Vec<f64> = present.clone().map(|reading| reading.0).collect();
-            let Some(middle) = mean(&all).filter(|_| all.len() * 2 >= self.came_to.len()) else {
+            let readings = self.results.iter().map(|run| run[index]);
+            let present = readings.filter(|(_, coverage)| *coverage != Coverage::Missing);
+            let samples: Vec<f64> = present.clone().map(|(value, _)| value).collect();
+            let Some(average) = mean(&samples).filter(|_| samples.len() * 2 >= self.results.len())
+            else {
                 continue;
             };
             // A single run has no confidence interval, but jitter still makes its times uncertain.
-            let uncertainty = if all.len() == 1 && axis.is_time() {
-                middle * f64::from(self.jitter.as_ppm()) / 1e6 / 2.0
+            let uncertainty = if samples.len() == 1 && axis.is_time() {
+                average * f64::from(self.jitter.as_ppm()) / 1e6 / 2.0
             } else {
-                interval(&all, middle)
+                confidence_half_width(&samples, average)
             };
-            values[index] = (middle as f32, uncertainty as f32);
-            let mut bounds = present.map(|reading| reading.1);
-            coverage[index] =
-                bounds.find(|it| *it == Coverage::LowerBound).unwrap_or(Coverage::Complete);
+            values[index] = (average as f32, uncertainty as f32);
+            let is_bound = present.clone().any(|(_, coverage)| coverage == Coverage::LowerBound);
+            coverage[index] = if is_bound { Coverage::LowerBound } else { Coverage::Complete };
         }
         Measurement { plan: self.plan.clone(), values, coverage, linearizable: self.linearizable }
     }
@@ -90,20 +90,21 @@ pub fn first_run(params: &Params, plan: &Plan, events: u64) -> Option<[Reading; 
 
 /// An observer that records the clients' history and the load on the replicas.
 struct TrialObserver {
-    heard: HistoryRecorder,
+    recorder: HistoryRecorder,
     load: LoadCounter,
 }
 
 impl Observer<Cluster<AnyStore>> for TrialObserver {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<AnyStore>>) {
-        self.heard.on_event(at, what);
-        self.load.on_event(at, what);
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<AnyStore>>) {
+        self.recorder.on_event(at, event);
+        self.load.on_event(at, event);
     }
 }
 
 /// The time for which clients send requests before a region is lost, and again afterwards.
 const PERIOD: Time = Time::s(3);
 
+/// Builds run number `run` of a design. The first replica crashes one [`PERIOD`] before the end.
 fn trial(
     params: &Params,
     plan: &Plan,
@@ -111,15 +112,15 @@ fn trial(
 ) -> AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver> {
     let mut sites = params.told.sites().clone();
     sites.move_replicas(&plan.regions);
-    let set = &params.set;
+    let settings = &params.set;
     let begin = setups::client_start_time(&sites);
     // A slower network needs a longer period for the same number of requests.
-    let lost = begin + PERIOD * set.network.scale.max(UNSCALED) / UNSCALED;
-    let end = lost + PERIOD;
-    let clients = &Clients { pace: Pace::Closed, ..set.clients.clone() };
-    let faults = Faults { partition: Partition::None, ..set.faults };
+    let crash_at = begin + PERIOD * settings.network.scale.max(UNSCALED) / UNSCALED;
+    let end = crash_at + PERIOD;
+    let clients = &Clients { pace: Pace::Closed, ..settings.clients.clone() };
+    let faults = Faults { partition: Partition::None, ..settings.faults };
     let servers = sites.servers.len();
-    let design = ClusterConfig {
+    let config = ClusterConfig {
         server: plan.store.build(&sites, clients.timeout),
         servers: servers as u64,
         network: &sites,
@@ -128,35 +129,37 @@ fn trial(
         clocks: Vec::new(),
         begin,
         length: end,
-        seed: set.seed + run,
+        seed: settings.seed + run,
     };
-    let Trial { key, mut setup, end, record: heard } = design.trial(run, end);
-    setup.inputs.push(Input { at: lost, what: Intervention::Crash(NodeId(0)) });
+    let Trial { key, mut setup, end, record: recorder } = config.trial(run, end);
+    setup.inputs.push(Input { at: crash_at, what: Intervention::Crash(NodeId(0)) });
     AuxiliaryRun {
         key,
         setup,
         end,
-        record: TrialObserver { heard, load: LoadCounter::new(servers, lost) },
+        record: TrialObserver { recorder, load: LoadCounter::new(servers, crash_at) },
     }
 }
 
 /// Returns the values of a finished run, by [`Axis`].
 fn readings(run: &AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver>) -> [Reading; AXES] {
-    let (TrialObserver { heard, load }, machine) = (&run.record, &run.setup.machine);
-    let (ops, lost) = (heard.history.ops(), run.end - PERIOD);
+    let (TrialObserver { recorder, load }, machine) = (&run.record, &run.setup.machine);
+    let (ops, crash_at) = (recorder.history.ops(), run.end - PERIOD);
     let (users, timeout) = (machine.workload.clients.into(), machine.workload.timeout);
-    let period = Period { ops, until: lost, users, timeout };
+    let period = Period { ops, until: crash_at, users, timeout };
     // A read may return the value of a write that ends later, so only the reads are filtered.
-    let stale = staleness(ops).into_iter().filter(|one| period.has_ended(&ops[one.read]));
-    let oldest = stale.filter(|one| one.versions > 0).map(|one| one.behind).max();
-    let oldest = period.has_answered_everyone(false).then(|| oldest.map_or(0.0, ms));
-    let after = ops.iter().filter(|op| op.invoked > lost && op.end != OpStatus::Pending);
+    let stale = staleness(ops).into_iter().filter(|read| period.has_ended(&ops[read.read]));
+    let oldest = stale.filter(|read| read.versions > 0).map(|read| read.behind).max();
+    let oldest = period.has_answered_all_clients(false).then(|| oldest.map_or(0.0, ms));
+    let after = ops.iter().filter(|op| op.invoked > crash_at && op.end != OpStatus::Pending);
     let failed = after.clone().filter(|op| op.end != OpStatus::Ok).count();
-    let ReplicaRequirements { writes, reads, honest } = store::needs(&machine.server);
+    let ReplicaRequirements { writes, reads, honest } =
+        store::replica_requirements(&machine.server);
     let complete = |value: Option<f64>| value.map_or(MISSING, |value| (value, Coverage::Complete));
-    let [writes, reads, honest] = [writes, reads, honest].map(|it| complete(Some(it * 100.0)));
+    let [writes, reads, honest] =
+        [writes, reads, honest].map(|share| complete(Some(share * 100.0)));
     let [stale, failed, load] =
-        [oldest, percent(failed as u64, after.count() as u64), load.at_the_busiest()].map(complete);
+        [oldest, percent(failed as u64, after.count() as u64), load.peak_load()].map(complete);
     [period.slowest(false), period.slowest(true), stale, failed, load, writes, reads, honest]
 }
 
@@ -185,7 +188,7 @@ impl Period<'_> {
         self.requests(writes).filter(|op| op.end == OpStatus::Ok && self.has_ended(op))
     }
 
-    fn has_answered_everyone(&self, writes: bool) -> bool {
+    fn has_answered_all_clients(&self, writes: bool) -> bool {
         let users: NodeSet = self.answered(writes).map(|op| NodeId(op.process as u8)).collect();
         users.len() == self.users
     }
@@ -197,12 +200,12 @@ impl Period<'_> {
             return (ms(self.timeout), Coverage::LowerBound);
         }
         let slowest = self.answered(writes).filter_map(|op| Some(op.ended? - op.invoked)).max();
-        let Some(slowest) = slowest.filter(|_| self.has_answered_everyone(writes)) else {
+        let Some(slowest) = slowest.filter(|_| self.has_answered_all_clients(writes)) else {
             return MISSING;
         };
         // The period ends in the middle of some requests. Only one that is overdue matters.
-        let open = self.requests(writes).filter(|op| !self.has_ended(op));
-        match open.map(|op| self.until - op.invoked).max() {
+        let pending = self.requests(writes).filter(|op| !self.has_ended(op));
+        match pending.map(|op| self.until - op.invoked).max() {
             Some(waited) if waited > slowest * 2 => (ms(waited), Coverage::LowerBound),
             _ => (ms(slowest), Coverage::Complete),
         }
@@ -217,20 +220,21 @@ fn is_write(op: &Op<RegisterOp>) -> bool {
     matches!(op.what, RegisterOp::Write(_))
 }
 
-fn is_linearizable(heard: &HistoryRecorder) -> bool {
+fn is_linearizable(recorder: &HistoryRecorder) -> bool {
     let budget = Budget { steps: 200_000, bytes: 4 << 20 };
-    let verdict = check::check_linearizability(Register::default(), heard.history.clone(), budget);
+    let verdict =
+        check::check_linearizability(Register::default(), recorder.history.clone(), budget);
     matches!(verdict, check::Verdict::Linearizable { .. })
 }
 
-/// Half of the 95 % confidence interval of a mean.
-fn interval(values: &[f64], mean: f64) -> f64 {
+/// Returns the half-width of the 95 % confidence interval of a mean.
+fn confidence_half_width(values: &[f64], mean: f64) -> f64 {
     let n = values.len() as f64;
     if values.len() < 2 {
         return 0.0;
     }
-    let spread: f64 = values.iter().map(|value| (value - mean) * (value - mean)).sum();
-    student_t_quantile(values.len() - 1) * libm::sqrt(spread / (n - 1.0) / n)
+    let squared_deviations: f64 = values.iter().map(|value| (value - mean) * (value - mean)).sum();
+    student_t_quantile(values.len() - 1) * libm::sqrt(squared_deviations / (n - 1.0) / n)
 }
 
 #[cfg(test)]
@@ -238,38 +242,41 @@ mod tests {
     use super::super::store::StoreKind;
     use super::*;
 
-    fn measured(store: StoreKind, regions: &[usize]) -> Measurement {
+    fn measure(store: StoreKind, regions: &[usize]) -> Measurement {
         let params = Params::default();
         let plan = Plan { store, regions: regions.to_vec() };
         let mut trials = Trials::new(&params, &plan);
-        std::iter::repeat_with(|| trials.work(u32::MAX)).flatten().next().expect("an end")
+        std::iter::repeat_with(|| trials.work(u32::MAX)).flatten().next().expect("the runs end")
     }
 
     #[test]
-    fn what_was_measured_survives_as_numbers() {
-        let one = measured(StoreKind::Lease, &[0, 1, 2]);
-        let numbers: Vec<f32> = one.to_numbers().collect();
+    fn a_measurement_round_trips_through_its_encoding() {
+        let design = measure(StoreKind::Lease, &[0, 1, 2]);
+        let numbers: Vec<f32> = design.to_numbers().collect();
         assert_eq!(numbers.len(), Measurement::WIDTH);
-        assert_eq!(Measurement::from_numbers(one.plan.clone(), &numbers), one);
+        assert_eq!(Measurement::from_numbers(design.plan.clone(), &numbers), design);
     }
 
     #[test]
-    fn stores_without_a_leader_are_linearizable_even_if_a_third_lies() {
-        let three = measured(StoreKind::Register, &[0, 1, 2]);
-        let four = measured(StoreKind::Signed, &[0, 1, 2, 3]);
+    fn leaderless_registers_are_linearizable_even_with_a_byzantine_replica() {
+        let three = measure(StoreKind::Register, &[0, 1, 2]);
+        let four = measure(StoreKind::Signed, &[0, 1, 2, 3]);
         assert!(three.linearizable && four.linearizable);
-        let percent = |one: &Measurement, axis| one.value(axis).round() as u32;
+        let percent = |design: &Measurement, axis| design.value(axis).round() as u32;
         assert_eq!((percent(&three, Axis::Honest), percent(&four, Axis::Honest)), (100, 75));
-        assert_eq!(percent(&four, Axis::Writes), 75, "two quorums share an honest replica");
+        assert_eq!(percent(&four, Axis::WriteQuorum), 75, "two quorums share an honest replica");
     }
 
     #[test]
-    fn the_busiest_replica_of_a_leaders_store_has_more_to_do_the_more_follow() {
-        let load = |store, regions: &[usize]| measured(store, regions).value(Axis::Load);
+    fn leader_load_grows_with_followers_and_with_quorum_reads() {
+        let load = |store, regions: &[usize]| measure(store, regions).value(Axis::Load);
         let (three, five) =
             (load(StoreKind::Lease, &[0, 1, 2]), load(StoreKind::Lease, &[0, 1, 2, 3, 4]));
         assert!(five > three + 1.0, "{three} {five}");
-        let asked = load(StoreKind::Log, &[0, 1, 2]);
-        assert!(asked > three + 1.0, "a majority confirms each read: {three} {asked}");
+        let with_quorum_reads = load(StoreKind::Log, &[0, 1, 2]);
+        assert!(
+            with_quorum_reads > three + 1.0,
+            "a majority confirms each read: {three} {with_quorum_reads}"
+        );
     }
 }
