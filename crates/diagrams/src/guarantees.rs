@@ -50,10 +50,10 @@ pub static ENTRY: Entry = Entry {
     ),
     hint: "Click a service to change or remove it. Click the clients to send a request.",
     controls: &["store", "cache", "lat", "loss", "crash"],
-    claims: &[diagram::CEILING, diagram::COMPOSED, diagram::OWN_WRITES],
+    claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,
     retired: &[("history", "cluster")],
-    legend: &SIGNS,
+    legend: &FULL_LEGEND,
     ..cluster::entry::<diagram::Guarantees>("guarantees", 6)
 };
 
@@ -70,5 +70,5 @@ const VIEWS: &[View] = &[
     cluster::VIEWS[1],
 ];
 
-static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
-    concat_legends(LEGEND, draw::SIGNS);
+static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
+    concat_legends(LEGEND, draw::SYMBOLS);

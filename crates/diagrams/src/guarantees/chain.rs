@@ -23,7 +23,7 @@ pub enum ServiceKind {
     Eventual,
 }
 
-/// The kinds with their words, in the order of their declaration.
+/// The kinds with their keywords in links, in the order of their declaration.
 pub const KINDS: [(ServiceKind, &str); 11] = [
     (ServiceKind::Gateway, "gateway"),
     (ServiceKind::Router, "router"),
@@ -38,7 +38,7 @@ pub const KINDS: [(ServiceKind, &str); 11] = [
     (ServiceKind::Eventual, "eventual"),
 ];
 
-/// The flags with their words.
+/// The flags with their keywords in links.
 pub const FLAGS: [(Flag, &str); 4] = [
     (Flag::Token, "token"),
     (Flag::Fallback, "fallback"),
@@ -46,15 +46,17 @@ pub const FLAGS: [(Flag, &str); 4] = [
     (Flag::Anonymous, "anonymous"),
 ];
 
-/// Reads and writes a service's availability.
-pub const UP: Spec = Spec::new("chain", "", params::Kind::Share, percent(100)).step(1);
-/// Reads and writes a lifetime or a bound on staleness.
-const AGE: Spec = Spec::new("chain", "", params::Kind::Duration, secs(1)).range(10_000..=secs(60));
-/// The most ways from the clients to a store: a request may take all at once.
+/// The syntax and range of a service's availability.
+pub const AVAILABILITY_SPEC: Spec =
+    Spec::new("chain", "", params::Kind::Share, percent(100)).step(1);
+/// The syntax and range of a cache lifetime or a staleness bound.
+const AGE_SPEC: Spec =
+    Spec::new("chain", "", params::Kind::Duration, secs(1)).range(10_000..=secs(60));
+/// The largest number of paths from the clients to the stores. A request may take all at once.
 pub const PATHS_MAX: u32 = 32;
 
 impl ServiceKind {
-    pub fn word(self) -> &'static str {
+    pub fn keyword(self) -> &'static str {
         KINDS[self as usize].1
     }
 
@@ -62,8 +64,8 @@ impl ServiceKind {
         self >= Self::Store
     }
 
-    /// Whether a flag means anything for this kind.
-    pub fn takes(self, flag: Flag) -> bool {
+    /// Returns true if a flag applies to this kind.
+    pub fn supports(self, flag: Flag) -> bool {
         match flag {
             Flag::Token => self >= Self::Cache,
             Flag::Fallback => self >= Self::Cache && !self.is_store(),
@@ -78,52 +80,54 @@ pub struct ServiceSpec {
     pub kind: ServiceKind,
     /// The cache's lifetime or the store's staleness bound, if the link gives one.
     pub age: Option<Time>,
-    pub up: Ratio,
+    pub availability: Ratio,
+    /// A bit set of [`Flag`]s.
     pub flags: u8,
+    /// The indices of the services that this service calls.
     pub calls: Vec<u8>,
 }
 
 impl ServiceSpec {
     pub fn new(kind: ServiceKind, calls: &[u8]) -> Self {
-        Self { kind, age: None, up: Ratio::ONE, flags: 0, calls: calls.to_vec() }
+        Self { kind, age: None, availability: Ratio::ONE, flags: 0, calls: calls.to_vec() }
     }
 
-    /// Adds a call, unless it is there.
-    pub fn call(&mut self, callee: u8) {
+    /// Adds a call to `callee`, unless the service already calls it.
+    pub fn add_call(&mut self, callee: u8) {
         if !self.calls.contains(&callee) {
             self.calls.push(callee);
         }
     }
 
-    /// Appends the words for its flags and its availability.
-    pub fn options(&self, words: &mut Vec<String>) {
-        for (_, word) in FLAGS.iter().filter(|flag| self.flags & flag.0 as u8 != 0) {
-            words.push((*word).to_owned());
+    /// Appends the service's flags and availability in link notation.
+    pub fn append_options(&self, fields: &mut Vec<String>) {
+        for (_, keyword) in FLAGS.iter().filter(|(flag, _)| self.flags & *flag as u8 != 0) {
+            fields.push((*keyword).to_owned());
         }
-        if self.up < Ratio::ONE {
-            words.push(UP.text(self.up.into()));
+        if self.availability < Ratio::ONE {
+            fields.push(AVAILABILITY_SPEC.text(self.availability.into()));
         }
     }
 
     /// Applies an option that follows the kind. Returns `None` if the option is invalid.
-    fn take(&mut self, word: &str, services: usize) -> Option<()> {
+    fn apply_option(&mut self, option: &str, services: usize) -> Option<()> {
         let number = |spec: &Spec| {
-            let (value, issue) = spec.parse(word, spec.default);
-            issue.is_none().then_some(value)
+            let (value, warning) = spec.parse(option, spec.default);
+            warning.is_none().then_some(value)
         };
-        if let Some((flag, _)) = FLAGS.iter().find(|flag| flag.1 == word) {
-            self.flags |= self.kind.takes(*flag).then_some(*flag as u8)?;
-        } else if let Ok(callee) = word.parse::<usize>() {
-            let can = (1..=services).contains(&callee) && !self.kind.is_store();
-            self.call(can.then_some(callee as u8)? - 1);
-        } else if word.ends_with('%') {
-            self.up = number(&UP)?.into();
+        if let Some((flag, _)) = FLAGS.iter().find(|(_, keyword)| *keyword == option) {
+            self.flags |= self.kind.supports(*flag).then_some(*flag as u8)?;
+        } else if let Ok(callee) = option.parse::<usize>() {
+            let is_valid = (1..=services).contains(&callee) && !self.kind.is_store();
+            self.add_call(is_valid.then_some(callee as u8)? - 1);
+        } else if option.ends_with('%') {
+            self.availability = number(&AVAILABILITY_SPEC)?.into();
         } else {
-            let ages = matches!(
+            let has_age = matches!(
                 self.kind,
                 ServiceKind::Cache | ServiceKind::Behind | ServiceKind::Bounded
             );
-            self.age = Some(number(&AGE).filter(|_| ages)?.into());
+            self.age = Some(number(&AGE_SPEC).filter(|_| has_age)?.into());
         }
         Some(())
     }
@@ -134,112 +138,121 @@ impl ServiceSpec {
 pub struct Chain(pub Vec<ServiceSpec>);
 
 impl Chain {
-    /// Reads services as they stand, and adds to `said` what was changed.
-    fn read(text: &str, said: &mut String) -> Option<Self> {
-        let (mut parts, count) = (Vec::new(), text.split(',').count());
-        for service in (count <= SERVICES_MAX).then_some(text)?.split(',') {
-            let mut words = service.trim().split(':');
-            let first = words.next().unwrap_or_default();
-            let kind = KINDS.iter().find(|kind| kind.1 == first).map(|kind| kind.0);
-            let number = parts.len() + 1;
+    /// Parses the services without checking the graph, and appends a sentence to `warnings` for
+    /// each correction. Returns `None` if there are too many services.
+    fn parse(text: &str, warnings: &mut String) -> Option<Self> {
+        let (mut services, count) = (Vec::new(), text.split(',').count());
+        for definition in (count <= SERVICES_MAX).then_some(text)?.split(',') {
+            let mut fields = definition.trim().split(':');
+            let first = fields.next().unwrap_or_default();
+            let kind = KINDS.iter().find(|(_, keyword)| *keyword == first).map(|(kind, _)| *kind);
+            let number = services.len() + 1;
             if kind.is_none() {
-                *said += &format!("Service {number} has an unknown kind, so it became a gateway. ");
+                *warnings +=
+                    &format!("Service {number} has an unknown kind, so it became a gateway. ");
             }
-            let mut part = ServiceSpec::new(kind.unwrap_or(ServiceKind::Gateway), &[]);
-            if words.filter(|word| part.take(word, count).is_none()).count() > 0 {
-                *said += &format!("Invalid options of service {number} were ignored. ");
+            let mut service = ServiceSpec::new(kind.unwrap_or(ServiceKind::Gateway), &[]);
+            if fields.filter(|option| service.apply_option(option, count).is_none()).count() > 0 {
+                *warnings += &format!("Invalid options of service {number} were ignored. ");
             }
-            if part.calls.is_empty() && !part.kind.is_store() && number < count {
-                part.call(number as u8);
+            if service.calls.is_empty() && !service.kind.is_store() && number < count {
+                service.add_call(number as u8);
             }
-            parts.push(part);
+            services.push(service);
         }
-        Some(Self(parts))
+        Some(Self(services))
     }
 
-    /// The services that one reaches, itself first, and callers before callees.
-    pub fn below(&self, top: u8) -> Vec<u8> {
-        fn visit(parts: &[ServiceSpec], at: u8, seen: &mut u32, order: &mut Vec<u8>) {
-            if *seen >> at & 1 == 0 {
-                *seen |= 1 << at;
-                for callee in parts[usize::from(at)].calls.iter().rev() {
-                    visit(parts, *callee, seen, order);
+    /// Returns `root` and the services that it reaches, with callers before their callees.
+    pub fn reachable_from(&self, root: u8) -> Vec<u8> {
+        fn visit(services: &[ServiceSpec], index: u8, seen: &mut u32, order: &mut Vec<u8>) {
+            if *seen >> index & 1 == 0 {
+                *seen |= 1 << index;
+                for callee in services[usize::from(index)].calls.iter().rev() {
+                    visit(services, *callee, seen, order);
                 }
-                order.insert(0, at);
+                order.insert(0, index);
             }
         }
         let mut order = Vec::new();
-        visit(&self.0, top, &mut 0, &mut order);
+        visit(&self.0, root, &mut 0, &mut order);
         order
     }
 
     /// Breaks each cycle at a call that points backwards, and ends every path in a store.
-    fn repair(&mut self, said: &mut String) {
-        for at in (0..self.0.len()).rev() {
-            let number = at + 1;
-            for callee in std::mem::take(&mut self.0[at].calls) {
-                if usize::from(callee) <= at && self.below(callee).contains(&(at as u8)) {
+    fn repair(&mut self, warnings: &mut String) {
+        for index in (0..self.0.len()).rev() {
+            let number = index + 1;
+            for callee in std::mem::take(&mut self.0[index].calls) {
+                if usize::from(callee) <= index
+                    && self.reachable_from(callee).contains(&(index as u8))
+                {
                     let to = callee + 1;
-                    *said += &format!(
+                    *warnings += &format!(
                         "The call from {number} to {to} closes a cycle, so it was removed. "
                     );
                 } else {
-                    self.0[at].call(callee);
+                    self.0[index].add_call(callee);
                 }
             }
-            if self.0[at].calls.is_empty() && !self.0[at].kind.is_store() {
-                let store = self.0.iter().position(|part| part.kind.is_store());
+            if self.0[index].calls.is_empty() && !self.0[index].kind.is_store() {
+                let store = self.0.iter().position(|service| service.kind.is_store());
                 let store = store
                     .unwrap_or_else(|| self.add(ServiceSpec::new(ServiceKind::Store, &[])).into());
-                self.0[at].call(store as u8);
-                *said += &format!("Service {number} now calls a store. ");
+                self.0[index].add_call(store as u8);
+                *warnings += &format!("Service {number} now calls a store. ");
             }
         }
     }
 
     /// Appends a service, and returns its index.
-    pub fn add(&mut self, part: ServiceSpec) -> u8 {
-        self.0.push(part);
+    pub fn add(&mut self, service: ServiceSpec) -> u8 {
+        self.0.push(service);
         self.0.len() as u8 - 1
     }
 
-    /// The services that `top` reaches, renumbered so that each calls only later ones.
-    pub fn from(&self, top: u8) -> Self {
-        let (order, mut sorted) = (self.below(top), Self::default());
-        for at in &order {
-            let mut part = self.0[usize::from(*at)].clone();
-            for callee in &mut part.calls {
-                *callee = order.iter().position(|at| at == callee).unwrap_or_default() as u8;
+    /// Returns the services that `root` reaches, renumbered so that each calls only later services.
+    pub fn rooted_at(&self, root: u8) -> Self {
+        let (order, mut sorted) = (self.reachable_from(root), Self::default());
+        for index in &order {
+            let mut service = self.0[usize::from(*index)].clone();
+            for callee in &mut service.calls {
+                *callee = order.iter().position(|index| index == callee).unwrap_or_default() as u8;
             }
-            sorted.add(part);
+            sorted.add(service);
         }
         sorted
     }
 
-    fn paths(&self, at: u8) -> u32 {
-        self.0[usize::from(at)].calls.iter().map(|callee| self.paths(*callee)).sum::<u32>().max(1)
+    fn count_paths(&self, index: u8) -> u32 {
+        self.0[usize::from(index)]
+            .calls
+            .iter()
+            .map(|callee| self.count_paths(*callee))
+            .sum::<u32>()
+            .max(1)
     }
 
-    fn fits(&self) -> bool {
-        let stores = self.0.iter().filter(|part| part.kind.is_store()).count();
-        self.0.len() <= SERVICES_MAX && stores <= STORES_MAX && self.paths(0) <= PATHS_MAX
+    fn is_within_limits(&self) -> bool {
+        let stores = self.0.iter().filter(|service| service.kind.is_store()).count();
+        self.0.len() <= SERVICES_MAX && stores <= STORES_MAX && self.count_paths(0) <= PATHS_MAX
     }
 
-    /// As in a link.
-    pub fn write(&self) -> String {
-        let mut services = Vec::new();
-        for (next, part) in (1..).zip(&self.0) {
-            let mut words = vec![part.kind.word().to_owned()];
-            if let Some(age) = part.age {
-                words.push(AGE.text(age.into()));
+    /// Formats the chain in link notation.
+    pub fn to_link(&self) -> String {
+        let mut definitions = Vec::new();
+        for (next, service) in (1..).zip(&self.0) {
+            let mut fields = vec![service.kind.keyword().to_owned()];
+            if let Some(age) = service.age {
+                fields.push(AGE_SPEC.text(age.into()));
             }
-            part.options(&mut words);
-            for callee in part.calls.iter().filter(|_| part.calls != [next]) {
-                words.push(format!("{}", callee + 1));
+            service.append_options(&mut fields);
+            for callee in service.calls.iter().filter(|_| service.calls != [next]) {
+                fields.push(format!("{}", callee + 1));
             }
-            services.push(words.join(":"));
+            definitions.push(fields.join(":"));
         }
-        services.join(",")
+        definitions.join(",")
     }
 }
 
@@ -259,23 +272,24 @@ impl TextParams for Chain {
     }];
 
     fn text(&self, _: usize) -> Option<String> {
-        (!self.0.is_empty()).then(|| self.write())
+        (!self.0.is_empty()).then(|| self.to_link())
     }
 
     fn parse_text(&mut self, _: usize, text: &str) -> Result<(), String> {
-        const LARGE: &str =
+        const TOO_LARGE: &str =
             "A chain has at most 12 services, 3 stores and 32 paths. The chain was not changed.";
         if text.is_empty() {
             self.0.clear();
             return Ok(());
         }
-        let mut said = String::new();
-        let mut read = Self::read(text, &mut said).ok_or(LARGE)?;
-        read.repair(&mut said);
-        *self = Some(read.from(0)).filter(Self::fits).ok_or(LARGE)?;
-        if self.0.len() < read.0.len() {
-            said += "Services that no request reaches were removed. ";
+        let mut warnings = String::new();
+        let mut parsed = Self::parse(text, &mut warnings).ok_or(TOO_LARGE)?;
+        parsed.repair(&mut warnings);
+        *self = Some(parsed.rooted_at(0)).filter(Self::is_within_limits).ok_or(TOO_LARGE)?;
+        if self.0.len() < parsed.0.len() {
+            warnings += "Services that no request reaches were removed. ";
         }
-        said.pop().map_or(Ok(()), |_| Err(said))
+        // Any warnings end in a space, which is removed.
+        warnings.pop().map_or(Ok(()), |_| Err(warnings))
     }
 }

@@ -26,7 +26,7 @@ pub struct Graph {
     /// The graph in the form that the simulator runs.
     pub(super) services: Services,
     /// Each service's kind, with the parameters filled in, and its own guarantee vector.
-    pub(super) own: Vec<(ServiceKind, Vector)>,
+    pub(super) standalone: Vec<(ServiceKind, Vector)>,
     pub(super) keys: Key,
 }
 
@@ -37,22 +37,24 @@ pub struct Composition {
     pub offered: Vector,
     /// The upper bound: the meet of the services' vectors. For availability, parallel services
     /// count as one.
+    // RENAME ceiling upper_bound
     pub ceiling: Vector,
     /// The guarantees that remain after the composition rules are applied.
     pub vector: Vector,
-    /// For each axis below the upper bound, the id of the preset with the counterexample.
+    /// For each axis below the upper bound, the id of the example that demonstrates the loss.
     pub examples: [Option<&'static str>; 7],
 }
 
 impl Composition {
-    /// Applies the rule for several stores, which may all forward tokens.
-    fn span_stores(&mut self, forwarded: bool) {
+    /// Applies the rule for several stores. `forwards_tokens` is true if all forward session
+    /// tokens.
+    fn span_stores(&mut self, forwards_tokens: bool) {
         // Linearizability alone is local (Herlihy & Wing 1990, theorem 1 and sec. 3.3).
         if self.ceiling[Order] < LINEARIZABLE {
             let example = ["serializable", "causal", "sequential"][self.ceiling[Order] as usize];
-            let keeps = forwarded && self.ceiling[Order] >= CAUSAL;
-            self.lower(&[Order], if keeps { CAUSAL } else { 0 }, example);
-            self.lower(if keeps { &[] } else { &[Scope, Visibility] }, 0, example);
+            let stays_causal = forwards_tokens && self.ceiling[Order] >= CAUSAL;
+            self.lower(&[Order], if stays_causal { CAUSAL } else { 0 }, example);
+            self.lower(if stays_causal { &[] } else { &[Scope, Visibility] }, 0, example);
         }
     }
 
@@ -67,6 +69,7 @@ impl Composition {
         }
     }
 
+    /// Weakens each of `axes` to at most `to`, and records `example` for those that change.
     fn lower(&mut self, axes: &[Axis], to: u32, example: &'static str) {
         for &axis in axes {
             if to < self.vector[axis] {
@@ -76,8 +79,8 @@ impl Composition {
     }
 }
 
-/// How a store runs, and its scope, order, visibility and recency.
-fn store(kind: ServiceKind, age: Time) -> (Level, [u32; 4]) {
+/// Returns a store's read level, and the scope, order, visibility and recency that it offers.
+fn store_guarantees(kind: ServiceKind, age: Time) -> (Level, [u32; 4]) {
     match kind {
         ServiceKind::Linearizable => (Level::ReadIndex, [GLOBAL, LINEARIZABLE, 0, FRESH]),
         ServiceKind::Serializable => {
@@ -92,28 +95,29 @@ fn store(kind: ServiceKind, age: Time) -> (Level, [u32; 4]) {
     }
 }
 
-/// The scope, order, visibility and recency that a cache lets through.
-fn cache(service: &Service, life: Time) -> [u32; 4] {
-    match life {
+/// Returns the scope, order, visibility and recency that a cache preserves.
+fn cache_guarantees(service: &Service, lifetime: Time) -> [u32; 4] {
+    match lifetime {
         _ if service.has(Flag::Fallback) => [0; 4],
         Time::ZERO => TRANSPARENT,
-        _ if service.has(Flag::Token) => [RANGE, SEQUENTIAL, 0, within(life)],
-        _ => [0, 0, 0, within(life)],
+        _ if service.has(Flag::Token) => [RANGE, SEQUENTIAL, 0, within(lifetime)],
+        _ => [0, 0, 0, within(lifetime)],
     }
 }
 
+/// The scope, order, visibility and recency of a service that weakens none of them.
 const TRANSPARENT: [u32; 4] = [GLOBAL, LINEARIZABLE, 1, FRESH];
 
 impl Graph {
-    /// Fills the parameters into the chain. Stores take turns in where their first leader is.
+    /// Fills the parameters into the chain. The stores' first leaders rotate over the replicas.
     #[must_use]
     pub fn of(params: &Params) -> Self {
-        let (set, chain) = (&params.set, super::params::chain(params));
-        let (mut graph, mut stores, mut own) = (Vec::new(), Vec::new(), Vec::new());
-        for part in &chain.0 {
-            let (kind, age) = match (part.kind, set.promise) {
-                (ServiceKind::Cache, _) => (ServiceKind::Cache, set.first),
-                (ServiceKind::Behind, _) => (ServiceKind::Cache, set.second),
+        let (settings, chain) = (&params.set, super::params::chain(params));
+        let (mut graph, mut stores, mut standalone) = (Vec::new(), Vec::new(), Vec::new());
+        for spec in &chain.0 {
+            let (kind, age) = match (spec.kind, settings.consistency) {
+                (ServiceKind::Cache, _) => (ServiceKind::Cache, settings.cache_lifetime),
+                (ServiceKind::Behind, _) => (ServiceKind::Cache, settings.second_cache_lifetime),
                 (ServiceKind::Store, ConsistencyLevel::Strong) => {
                     (ServiceKind::Linearizable, Time::ZERO)
                 }
@@ -123,101 +127,114 @@ impl Graph {
                 }
                 (kind, _) => (kind, Time::s(1)),
             };
-            let (age, calls) = (part.age.unwrap_or(age), part.calls.clone());
+            let (age, calls) = (spec.age.unwrap_or(age), spec.calls.clone());
             let mut service =
-                Service { role: Role::Gateway, calls, up: part.up, flags: part.flags };
+                Service { role: Role::Gateway, calls, up: spec.availability, flags: spec.flags };
             let (role, [scope, order, visibility, recency]) = match kind {
                 ServiceKind::Gateway => (Role::Gateway, TRANSPARENT),
                 ServiceKind::Router => (Role::Router, TRANSPARENT),
-                ServiceKind::Cache => (Role::Cache(age), cache(&service, age)),
+                ServiceKind::Cache => (Role::Cache(age), cache_guarantees(&service, age)),
                 _ => {
-                    let ((level, promised), index) = (store(kind, age), stores.len() as u8);
-                    let levels = Levels::new(set.replicas as u8, set.network.latency * 2, level);
-                    stores.push(Levels { leader: NodeId(index % set.replicas as u8), ..levels });
+                    let ((level, promised), index) =
+                        (store_guarantees(kind, age), stores.len() as u8);
+                    let levels =
+                        Levels::new(settings.replicas as u8, settings.network.latency * 2, level);
+                    stores
+                        .push(Levels { leader: NodeId(index % settings.replicas as u8), ..levels });
                     (Role::Store(index), promised)
                 }
             };
             service.role = role;
             graph.push(service);
-            own.push((kind, Vector([scope, order, visibility, recency, 1, 1, part.up.as_ppm()])));
+            standalone.push((
+                kind,
+                Vector([scope, order, visibility, recency, 1, 1, spec.availability.as_ppm()]),
+            ));
         }
         let services =
-            Services { graph, stores, writes_through: set.writes == WritePolicy::Through };
-        Self { chain, services, own, keys: set.clients.keys as Key }
+            Services { graph, stores, writes_through: settings.writes == WritePolicy::Through };
+        Self { chain, services, standalone, keys: settings.clients.keys as Key }
     }
 
-    pub(super) fn service(&self, at: u8) -> &Service {
-        &self.services.graph[usize::from(at)]
+    pub(super) fn service(&self, index: u8) -> &Service {
+        &self.services.graph[usize::from(index)]
     }
 
     /// Composes a service with all that it calls. Clients call service 0.
     #[must_use]
-    pub fn compose(&self, top: u8) -> Composition {
-        let (mut offered, mut ceiling) = (Vector::default(), Vector::TOP);
-        let (mut flags, mut stores, mut forwarded, mut fallible) = (0, 0, true, 0);
-        let mut redundant = 0;
-        for at in self.chain.below(top) {
-            let (service, (kind, mut own)) = (self.service(at), self.own[usize::from(at)]);
+    pub fn compose(&self, root: u8) -> Composition {
+        let (mut offered, mut upper_bound) = (Vector::default(), Vector::TOP);
+        let (mut flags, mut stores, mut forwards_tokens) = (0, 0, true);
+        // Bit sets of the services that can fail, and of those without which a key is still served.
+        let (mut fallible, mut redundant) = (0, 0);
+        for index in self.chain.reachable_from(root) {
+            let (service, (kind, mut vector)) =
+                (self.service(index), self.standalone[usize::from(index)]);
             if kind.is_store() {
-                (offered, stores) = (offered.join(own), stores + 1);
-                forwarded &= service.has(Flag::Token);
+                (offered, stores) = (offered.join(vector), stores + 1);
+                forwards_tokens &= service.has(Flag::Token);
             }
-            if self.served(top, 1 << at) > 0 {
-                (own[Availability], redundant) = (Ratio::ONE.as_ppm(), redundant | 1 << at);
+            if self.served_keys(root, 1 << index) > 0 {
+                (vector[Availability], redundant) = (Ratio::ONE.as_ppm(), redundant | 1 << index);
             }
-            ceiling = ceiling.meet(own);
+            upper_bound = upper_bound.meet(vector);
             flags |= service.flags;
-            fallible |= u16::from(service.up < Ratio::ONE) << at;
+            fallible |= u16::from(service.up < Ratio::ONE) << index;
         }
-        ceiling[Availability] =
-            ceiling[Availability].min(self.availability(top, fallible & redundant));
-        let mut whole = Composition { offered, ceiling, vector: ceiling, examples: [None; 7] };
-        whole.lower(&[Recency], self.recency(top), "ages");
-        whole.lower(&[Availability], self.availability(top, fallible), "series");
-        if (0..self.keys).any(|key| self.stores(top, key, 0).count_ones() > 1) {
-            whole.lower(&[Scope, Order, Visibility, Recency], 0, "dual");
+        upper_bound[Availability] =
+            upper_bound[Availability].min(self.availability(root, fallible & redundant));
+        let mut composition =
+            Composition { offered, ceiling: upper_bound, vector: upper_bound, examples: [None; 7] };
+        composition.lower(&[Recency], self.recency(root), "ages");
+        composition.lower(&[Availability], self.availability(root, fallible), "series");
+        if (0..self.keys).any(|key| self.reachable_stores(root, key, 0).count_ones() > 1) {
+            composition.lower(&[Scope, Order, Visibility, Recency], 0, "dual");
         }
         if stores > 1 {
-            whole.span_stores(forwarded);
+            composition.span_stores(forwards_tokens);
         }
-        whole.drop_context(flags);
-        whole
+        composition.drop_context(flags);
+        composition
     }
 
     /// Adds staleness along the worst path.
-    fn recency(&self, at: u8) -> u32 {
-        let below = self.service(at).calls.iter().map(|callee| self.recency(*callee));
-        below.fold(FRESH, u32::min).saturating_sub(FRESH - self.own[usize::from(at)].1[Recency])
+    fn recency(&self, index: u8) -> u32 {
+        let callees = self.service(index).calls.iter().map(|callee| self.recency(*callee));
+        let (_, vector) = self.standalone[usize::from(index)];
+        callees.fold(FRESH, u32::min).saturating_sub(FRESH - vector[Recency])
     }
 
-    /// The stores that a call for a key reaches while some services are down; both as bits.
-    pub(super) fn stores(&self, at: u8, key: Key, down: u16) -> u16 {
-        match self.service(at).callees(key) {
-            _ if down >> at & 1 == 1 => 0,
-            [] => 1 << at,
-            callees => callees.iter().fold(0, |all, callee| all | self.stores(*callee, key, down)),
+    /// Returns the stores that a call for `key` reaches while the services in `down` are
+    /// unavailable. Both are bit sets of service indices.
+    pub(super) fn reachable_stores(&self, index: u8, key: Key, down: u16) -> u16 {
+        match self.service(index).callees(key) {
+            _ if down >> index & 1 == 1 => 0,
+            [] => 1 << index,
+            callees => callees
+                .iter()
+                .fold(0, |all, callee| all | self.reachable_stores(*callee, key, down)),
         }
     }
 
-    /// How many keys reach a store while some services are down.
-    fn served(&self, top: u8, down: u16) -> usize {
-        (0..self.keys).filter(|key| self.stores(top, *key, down) != 0).count()
+    /// Counts the keys that reach a store while the services in `down` are unavailable.
+    fn served_keys(&self, root: u8, down: u16) -> usize {
+        (0..self.keys).filter(|key| self.reachable_stores(root, *key, down) != 0).count()
     }
 
-    /// The chance that a request which no cache answers reaches a store. Summing over all sets of
-    /// failures gives the product in series, and counts a service that parallel paths share only
-    /// once.
-    fn availability(&self, top: u8, fallible: u16) -> u32 {
+    /// Returns the probability, in parts per million, that a request which no cache answers reaches
+    /// a store. Summing over all sets of failures gives the product for services in series, and
+    /// counts a service that parallel paths share only once.
+    fn availability(&self, root: u8, fallible: u16) -> u32 {
         let mut sum = 0.0;
         for down in (0..=fallible).filter(|down| down & !fallible == 0) {
-            let mut chance = self.served(top, down) as f64 / f64::from(self.keys);
-            for at in (0..16).filter(|at| fallible >> at & 1 == 1) {
-                let up = self.service(at).up.as_f64();
-                chance *= if down >> at & 1 == 1 { 1.0 - up } else { up };
+            let mut probability = self.served_keys(root, down) as f64 / f64::from(self.keys);
+            for index in (0..16).filter(|index| fallible >> index & 1 == 1) {
+                let up = self.service(index).up.as_f64();
+                probability *= if down >> index & 1 == 1 { 1.0 - up } else { up };
             }
-            sum += chance;
+            sum += probability;
         }
-        // What can fail is never rounded up to 100%.
+        // A chain that can fail is never rounded up to 100%.
         ((sum * 1e6 + 0.5) as u32).min(Ratio::ONE.as_ppm() - u32::from(sum < 1.0 - 1e-12))
     }
 }

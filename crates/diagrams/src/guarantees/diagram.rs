@@ -26,7 +26,7 @@ use sim::Input;
 use std::cell::OnceCell;
 
 /// The claim that the run kept the meet of the services' vectors.
-pub const CEILING: Claim = ("ceiling", "weakest service's guarantees kept");
+pub const UPPER_BOUND: Claim = ("ceiling", "weakest service's guarantees kept");
 /// The claim that the run kept the guarantees that the composition rules predict.
 pub const COMPOSED: Claim = ("composed", "composed guarantees kept");
 /// The claim that no client missed its own write.
@@ -43,28 +43,31 @@ pub struct Guarantees {
     /// The violations in the run, or `None` while the run is being computed or checked.
     pub findings: Option<Findings>,
     /// The rectangles of the tools, followed by those of the services, as last drawn.
-    places: Vec<Rect>,
+    rects: Vec<Rect>,
 }
 
-/// A contradiction, if it had happened by a moment.
-pub fn by(found: &Option<PropertyViolation>, now: Time) -> Option<&PropertyViolation> {
-    found.as_ref().filter(|found| found.turned_at <= now)
+/// Returns the violation if it had occurred by `now`.
+pub fn violated_by(violation: &Option<PropertyViolation>, now: Time) -> Option<&PropertyViolation> {
+    violation.as_ref().filter(|violation| violation.turned_at <= now)
 }
 
-/// How many requests were answered, and how many have ended.
-pub fn answered(known: &ClusterReport<'_>) -> (u64, u64) {
-    let ended = known.operations().iter().filter(|asked| asked.ended_by(known.now).is_some());
-    ended.fold((0, 0), |(part, all), asked| {
-        (part + u64::from(asked.answered_by(known.now)), all + 1)
+/// Returns the number of requests that were answered, and the number that have ended.
+pub fn request_counts(report: &ClusterReport<'_>) -> (u64, u64) {
+    let ended =
+        report.operations().iter().filter(|operation| operation.ended_by(report.now).is_some());
+    ended.fold((0, 0), |(answered, total), operation| {
+        (answered + u64::from(operation.answered_by(report.now)), total + 1)
     })
 }
 
-/// Whether a client has read a register after writing it.
-fn has_read_back(known: &ClusterReport<'_>) -> bool {
+/// Returns true if a client has read a register after writing it.
+fn has_read_back(report: &ClusterReport<'_>) -> bool {
     let mut written = Vec::new();
-    for asked in known.operations().iter().filter(|asked| asked.answered_by(known.now)) {
-        let register = (asked.id.client, asked.op.key());
-        match (asked.op, written.contains(&register)) {
+    for operation in
+        report.operations().iter().filter(|operation| operation.answered_by(report.now))
+    {
+        let register = (operation.id.client, operation.op.key());
+        match (operation.op, written.contains(&register)) {
             (Op::Read(_), true) => return true,
             (Op::Write(..), false) => written.push(register),
             _ => {}
@@ -74,45 +77,50 @@ fn has_read_back(known: &ClusterReport<'_>) -> bool {
 }
 
 /// Returns the earliest violation up to `now`. Scope is skipped, because it repeats another axis.
-pub fn first_violation(refuted: &Violations, now: Time) -> Option<(Axis, &PropertyViolation)> {
-    let found = |axis: &Axis| Some((*axis, by(&refuted[*axis as usize], now)?));
-    Axis::ALL[1..].iter().filter_map(found).min_by_key(|(_, found)| found.turned_at)
+pub fn first_violation(violations: &Violations, now: Time) -> Option<(Axis, &PropertyViolation)> {
+    let violation = |axis: &Axis| Some((*axis, violated_by(&violations[*axis as usize], now)?));
+    Axis::ALL[1..].iter().filter_map(violation).min_by_key(|(_, violation)| violation.turned_at)
 }
 
 impl Guarantees {
+    /// Returns the graph and the composition of each service. Composition 0 is the whole chain.
     pub fn computed(&self, params: &Params) -> &(Graph, Vec<Composition>) {
         self.computed.get_or_init(|| {
             let graph = Graph::of(params);
-            let composed = (0..graph.own.len() as u8).map(|at| graph.compose(at)).collect();
+            let composed =
+                (0..graph.standalone.len() as u8).map(|index| graph.compose(index)).collect();
             (graph, composed)
         })
     }
 
-    /// What had contradicted the ceiling on an axis by a moment.
-    pub fn below(&self, axis: Axis, now: Time) -> Option<&PropertyViolation> {
-        by(&self.findings.as_ref()?.ceiling[axis as usize], now)
+    /// Returns the violation of the upper bound on an axis, if one had occurred by `now`.
+    pub fn bound_violation(&self, axis: Axis, now: Time) -> Option<&PropertyViolation> {
+        violated_by(&self.findings.as_ref()?.upper_bound[axis as usize], now)
     }
 
-    fn missed(&self, now: Time) -> Option<&PropertyViolation> {
-        by(&self.findings.as_ref()?.own_writes, now)
+    fn missed_own_write(&self, now: Time) -> Option<&PropertyViolation> {
+        violated_by(&self.findings.as_ref()?.own_writes, now)
     }
 
     fn verdict(
         &self,
         claim: Claim,
-        broken: &str,
-        found: Option<(&str, &PropertyViolation)>,
+        violated_label: &str,
+        violation: Option<(&str, &PropertyViolation)>,
     ) -> Verdict {
-        let (label, standing, why) = match found {
-            Some((what, it)) => {
-                (broken, VerdictStatus::Violated, format!("Violation of {what}: {}.", it.why))
-            }
+        let (label, status, why) = match violation {
+            Some((property, violation)) => (
+                violated_label,
+                VerdictStatus::Violated,
+                format!("Violation of {property}: {}.", violation.why),
+            ),
             None if self.findings.is_none() => {
                 (claim.1, VerdictStatus::Unknown, "The history is still being checked.".to_owned())
             }
             None => (claim.1, VerdictStatus::Holds, "The checkers found no violation.".to_owned()),
         };
-        Verdict::new(claim.0, label, standing, why).since(found.map(|found| found.1.turned_at))
+        let since = violation.map(|(_, violation)| violation.turned_at);
+        Verdict::new(claim.0, label, status, why).since(since)
     }
 
     fn counterexample(&self, params: &Params, axis: u8) -> Option<Vec<MenuItem>> {
@@ -129,24 +137,25 @@ impl ClusterDiagram for Guarantees {
     const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Services> {
-        let (server, set) = (Graph::of(params).services, &params.set);
+        let (server, settings) = (Graph::of(params).services, &params.set);
         ClusterConfig {
             begin: server.stores[0].raft.heartbeat * crate::kit::setups::BEGIN_BEATS,
             server,
-            servers: set.replicas,
-            network: &set.network,
-            faults: &set.faults,
-            clients: &set.clients,
+            servers: settings.replicas,
+            network: &settings.network,
+            faults: &settings.faults,
+            clients: &settings.clients,
             clocks: Vec::new(),
-            length: set.length,
-            seed: set.seed,
+            length: settings.length,
+            seed: settings.seed,
         }
     }
 
     /// Gives each branch of a router a key.
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        for part in chain(params).0.iter().filter(|part| part.kind == ServiceKind::Router) {
-            params.set.clients.keys = params.set.clients.keys.max(part.calls.len() as u64);
+        for service in chain(params).0.iter().filter(|service| service.kind == ServiceKind::Router)
+        {
+            params.set.clients.keys = params.set.clients.keys.max(service.calls.len() as u64);
         }
         Vec::new()
     }
@@ -157,104 +166,119 @@ impl ClusterDiagram for Guarantees {
         params.set.length = params.set.length.max(Self::config(params).begin + SAMPLED_TRAFFIC);
     }
 
-    fn on_checked(&mut self, params: &Params, known: Option<&ClusterReport<'_>>) {
-        let (whole, network) = (&self.computed(params).1[0], &params.set.network);
-        self.findings = known.map(|known| {
-            // The availability of services says nothing of the network and the servers under them.
-            let faults = known.has_crash_or_pause()
-                || known.was_partitioned()
+    fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
+        let (composition, network) = (&self.computed(params).1[0], &params.set.network);
+        self.findings = report.map(|report| {
+            // The services' availability does not cover faults of the network or of the servers.
+            let faults = report.has_crash_or_pause()
+                || report.was_partitioned()
                 || network.loss > Ratio::ppm(0);
-            Findings::of(known, whole, !faults)
+            Findings::of(report, composition, !faults)
         });
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Services>, known: &ClusterReport<'_>) -> Vec<Cue> {
-        let (graph, narrator) = (&self.computed(params).0, Narrator::new(run, known));
+    fn narrate(
+        &self,
+        params: &Params,
+        run: &Run<Services>,
+        report: &ClusterReport<'_>,
+    ) -> Vec<Cue> {
+        let (graph, narrator) = (&self.computed(params).0, Narrator::new(run, report));
         narration::narrate(
             graph,
             &narrator,
-            known,
-            &trips::followed(params, graph, &narrator, known),
+            report,
+            &trips::followed(params, graph, &narrator, report),
         )
     }
 
-    fn reason(&self, params: &Params, known: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
+    fn reason(&self, params: &Params, report: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
         let (graph, composed) = self.computed(params);
-        narration::reason(params, (graph, &composed[0]), known)
+        narration::reason(params, (graph, &composed[0]), report)
     }
 
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        self.places = draw::draw(self, stage, frame, into);
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        self.rects = draw::draw(self, context, frame, scene);
     }
 
     fn describe(&self, params: &Params, run: &Run<Services>, target: &Target) -> Option<String> {
         let (graph, composed) = self.computed(params);
         match target.decode()? {
-            ChainTarget::Service(at) => {
-                (usize::from(at) < composed.len()).then(|| graph.service_words(at))
+            ChainTarget::Service(index) => {
+                (usize::from(index) < composed.len()).then(|| graph.describe_service(index))
             }
-            ChainTarget::Capsule(Call { caller, callee: at }) => {
-                let back = composed.get(usize::from(at)).filter(|_| caller < Some(at))?;
-                let now = Canvas { graph, composed, run }.carried(caller, at);
-                let now =
-                    now.map(|capsule| graph.carried_words(Self::config(params).names(), capsule));
-                Some(now.unwrap_or_default() + &graph.capsule_words(caller, at, back))
+            ChainTarget::Context(Call { caller, callee: index }) => {
+                let composition =
+                    composed.get(usize::from(index)).filter(|_| caller < Some(index))?;
+                let in_progress = Canvas { graph, composed, run }.call_context(caller, index);
+                let in_progress = in_progress.map(|context| {
+                    graph.describe_call_in_progress(Self::config(params).names(), context)
+                });
+                Some(
+                    in_progress.unwrap_or_default()
+                        + &graph.describe_call_contract(caller, index, composition),
+                )
             }
             _ => None,
         }
     }
 
-    fn related_targets(&self, known: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
+    fn related_targets(&self, report: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
         let Some(ChainTarget::Row(axis @ 0..7)) = target.decode() else { return Vec::new() };
-        let found = self.below(Axis::ALL[usize::from(axis)], known.now);
-        found.map_or_else(Vec::new, |found| {
-            found.ops.iter().map(|op| RunTarget::Operation(*op as usize).into()).collect()
+        let violation = self.bound_violation(Axis::ALL[usize::from(axis)], report.now);
+        violation.map_or_else(Vec::new, |violation| {
+            violation.ops.iter().map(|op| RunTarget::Operation(*op as usize).into()).collect()
         })
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let graph = &self.computed(params).0;
-        let choices = match target.decode() {
+        let items = match target.decode() {
             None if target.is_empty() => Some(graph.figure_menu()),
-            Some(ChainTarget::Service(at)) => graph.service_menu(at),
+            Some(ChainTarget::Service(index)) => graph.service_menu(index),
             Some(ChainTarget::Tool(tool)) => graph.tool_menu(tool),
             Some(ChainTarget::Badge(axis)) => self.counterexample(params, axis),
             _ => None,
         };
-        choices.unwrap_or_default()
+        items.unwrap_or_default()
     }
 
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
-        let under = |point: &Point| self.places.iter().position(|place| place.contains(*point));
-        let service = |place: usize| place.checked_sub(TOOLS.len()).map(|at| at as u8);
-        let (from, chain) = (under(trail.first()?)?, &self.computed(params).0.chain);
-        let edit = under(trail.last()?).and_then(|to| match (service(from), service(to)) {
-            (None, Some(at)) => chain.apply(TOOLS[from].0, at),
-            (Some(at), None) if TOOLS[to].0 == Tool::Remove => chain.apply(Tool::Remove, at),
+        let rect_under = |point: &Point| self.rects.iter().position(|rect| rect.contains(*point));
+        let service =
+            |rect_index: usize| rect_index.checked_sub(TOOLS.len()).map(|index| index as u8);
+        let (from, chain) = (rect_under(trail.first()?)?, &self.computed(params).0.chain);
+        let edit = rect_under(trail.last()?).and_then(|to| match (service(from), service(to)) {
+            (None, Some(index)) => chain.apply(TOOLS[from].0, index),
+            (Some(index), None) if TOOLS[to].0 == Tool::Remove => chain.apply(Tool::Remove, index),
             (from, to) => chain.connect(from?, to?),
         });
-        // Dropped elsewhere, it changes nothing.
+        // A drag that ends elsewhere leaves the chain unchanged.
         edit.or_else(|| Some(Action::Look("clear".to_owned())))
     }
 
-    fn verdicts(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
-        let (findings, now) = (self.findings.as_ref(), known.now);
-        let first = |found| first_violation(found, now).map(|(axis, it)| (axis.label(), it));
-        let ceiling = findings.and_then(|found| first(&found.ceiling));
-        let composed = findings.and_then(|found| first(&found.composed));
-        let missed = self.missed(now).map(|found| (OWN_WRITES.1, found));
-        let (read, no_read) = (known.has_answered_read(), "No read has returned a value yet.");
+    fn verdicts(&self, _params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+        let (findings, now) = (self.findings.as_ref(), report.now);
+        let first = |violations| {
+            first_violation(violations, now).map(|(axis, violation)| (axis.label(), violation))
+        };
+        let upper_bound = findings.and_then(|findings| first(&findings.upper_bound));
+        let composed = findings.and_then(|findings| first(&findings.composed));
+        let missed_own_write =
+            self.missed_own_write(now).map(|violation| (OWN_WRITES.1, violation));
+        let (has_read, no_read) = (report.has_answered_read(), "No read has returned a value yet.");
         let mut verdicts = vec![
-            self.verdict(CEILING, "weaker than its weakest service", ceiling)
-                .waiting_unless(read, no_read),
+            self.verdict(UPPER_BOUND, "weaker than its weakest service", upper_bound)
+                .waiting_unless(has_read, no_read),
             self.verdict(COMPOSED, "composed guarantees violated", composed)
-                .waiting_unless(read, no_read),
-            self.verdict(OWN_WRITES, "a client missed its own write", missed).waiting_unless(
-                has_read_back(known),
-                "No client has read a key after writing it yet.",
-            ),
+                .waiting_unless(has_read, no_read),
+            self.verdict(OWN_WRITES, "a client missed its own write", missed_own_write)
+                .waiting_unless(
+                    has_read_back(report),
+                    "No client has read a key after writing it yet.",
+                ),
         ];
-        verdicts.extend(known.verdicts());
+        verdicts.extend(report.verdicts());
         verdicts.retain(|verdict| verdict.id != CONVERGED.0);
         verdicts
     }
@@ -262,63 +286,69 @@ impl ClusterDiagram for Guarantees {
     fn headline(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        let whole = &self.computed(params).1[0];
-        result::headline(self, whole, known, known.now >= params.set.length)
+        let composition = &self.computed(params).1[0];
+        result::headline(self, composition, report, report.now >= params.set.length)
     }
 
-    fn metrics(&self, _params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
-        let mut readout = known.metrics();
-        readout.push(Metric::percent("served", "requests answered", answered(known)).decimals(2));
+    fn metrics(&self, _params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+        let mut metrics = report.metrics();
+        metrics.push(
+            Metric::percent("served", "requests answered", request_counts(report)).decimals(2),
+        );
         let first = ["oldest", "stale", "p50", "served"];
-        machine::sort_by_key(&mut readout, |one| !first.contains(&one.id));
-        readout
+        machine::sort_by_key(&mut metrics, |metric| !first.contains(&metric.id));
+        metrics
     }
 
-    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let (graph, composed) = self.computed(params);
-        let (services, whole) = (&graph.services.graph, &composed[0]);
-        let mut caches =
-            services.iter().filter(|it| matches!(it.role, Role::Cache(life) if life > Time::ZERO));
-        let (cached, missed) = (caches.clone().next().is_some(), self.missed(known.now).is_some());
-        let token =
-            caches.any(|cache| cache.has(Flag::Token)) && whole.vector[Axis::Order] >= CAUSAL;
-        let shown = |axis: Axis, example| {
-            whole.examples[axis as usize] == Some(example) && self.below(axis, known.now).is_some()
+        let (services, composition) = (&graph.services.graph, &composed[0]);
+        let mut caches = services.iter().filter(
+            |service| matches!(service.role, Role::Cache(lifetime) if lifetime > Time::ZERO),
+        );
+        let (cached, missed_own_write) =
+            (caches.clone().next().is_some(), self.missed_own_write(report.now).is_some());
+        let tokens_restore_order =
+            caches.any(|cache| cache.has(Flag::Token)) && composition.vector[Axis::Order] >= CAUSAL;
+        let is_demonstrated = |axis: Axis, example| {
+            composition.examples[axis as usize] == Some(example)
+                && self.bound_violation(axis, report.now).is_some()
         };
-        // A first gateway stands for the client's own library.
-        let parts = &services[usize::from(services[0].role == Role::Gateway)..];
-        let nines = parts.iter().all(|part| part.up <= Ratio::ppm(999_000))
-            && whole.vector[Axis::Availability] >= 999_990;
+        // A first gateway represents the client's own library.
+        let backends = &services[usize::from(services[0].role == Role::Gateway)..];
+        let has_five_nines = backends.iter().all(|service| service.up <= Ratio::ppm(999_000))
+            && composition.vector[Axis::Availability] >= 999_990;
         vec![
-            ("lose", cached && missed && whole.offered[Axis::Order] >= CAUSAL),
-            ("regain", token && !missed && has_read_back(known)),
-            ("sum", shown(Axis::Recency, "ages")),
-            ("serializable", shown(Axis::Visibility, "serializable")),
-            ("nines", nines && answered(known).0 > 0),
+            ("lose", cached && missed_own_write && composition.offered[Axis::Order] >= CAUSAL),
+            ("regain", tokens_restore_order && !missed_own_write && has_read_back(report)),
+            ("sum", is_demonstrated(Axis::Recency, "ages")),
+            ("serializable", is_demonstrated(Axis::Visibility, "serializable")),
+            ("nines", has_five_nines && request_counts(report).0 > 0),
         ]
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
         let ((graph, composed), mut rows) = (self.computed(params), Vec::new());
-        for (at, whole) in (0..).zip(composed) {
-            let calls: Vec<_> = graph.service(at).calls.iter().map(|to| graph.name(*to)).collect();
+        for (index, composition) in (0..).zip(composed) {
+            let calls: Vec<_> =
+                graph.service(index).calls.iter().map(|to| graph.name(*to)).collect();
             rows.push(vec![
-                graph.name(at),
+                graph.name(index),
                 calls.join(", "),
-                whole.ceiling.text(),
-                whole.vector.text(),
+                composition.ceiling.text(),
+                composition.vector.text(),
             ]);
         }
-        let head =
+        let header =
             ["service", "calls", "upper bound", "composed guarantees"].map(str::to_owned).to_vec();
         Some(TextAlternative {
             caption: "The services and their guarantees. Clients call the first service."
                 .to_owned(),
-            head,
+            head: header,
             rows,
         })
     }

@@ -3,7 +3,7 @@
 
 use super::canvas::{self, Canvas};
 use super::compose::Composition;
-use super::diagram::{Guarantees, answered};
+use super::diagram::{Guarantees, request_counts};
 use super::lanes::Lanes;
 use super::lattice::{Axis, within};
 use super::target::ChainTarget;
@@ -16,51 +16,71 @@ use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of a cluster.
-pub const SIGNS: &[LegendSymbol] = &[
-    LegendSymbol { id: "part", name: words("service"), draw: |s| s.rect(BOX, 4.0, canvas::CARD) },
+pub const SYMBOLS: &[LegendSymbol] = &[
+    LegendSymbol {
+        id: "part",
+        name: words("service"),
+        draw: |scene| scene.rect(BOX, 4.0, canvas::CARD),
+    },
     LegendSymbol {
         id: "tool",
         name: words("tool: drag it onto a service"),
-        draw: |s| s.rect(BOX, 7.0, canvas::TOOL),
+        draw: |scene| scene.rect(BOX, 7.0, canvas::TOOL),
     },
     LegendSymbol {
         id: "capsule",
         name: words("context of a call (token, key, identity); filled during the call"),
-        draw: |s| canvas::capsule(s, MIDDLE, Token::Cyan, false),
+        draw: |scene| canvas::draw_capsule(scene, MIDDLE, Token::Cyan, false),
     },
     LegendSymbol {
         id: "stripped",
         name: words("context without the client's key or identity"),
-        draw: |s| canvas::capsule(s, MIDDLE, Token::Red, false),
+        draw: |scene| canvas::draw_capsule(scene, MIDDLE, Token::Red, false),
     },
     LegendSymbol {
         id: "preserved",
         name: words("guarantee preserved"),
-        draw: |s| Preservation::Preserved.draw(s, MIDDLE),
+        draw: |scene| Preservation::Preserved.draw(scene, MIDDLE),
     },
     LegendSymbol {
         id: "degraded",
         name: words("guarantee weakened"),
-        draw: |s| Preservation::Degraded.draw(s, MIDDLE),
+        draw: |scene| Preservation::Degraded.draw(scene, MIDDLE),
     },
     LegendSymbol {
         id: "forfeited",
         name: words("guarantee lost"),
-        draw: |s| Preservation::Lost.draw(s, MIDDLE),
+        draw: |scene| Preservation::Lost.draw(scene, MIDDLE),
     },
     LegendSymbol {
         id: "free",
         name: words("guarantee that no store offers"),
-        draw: |s| Preservation::Free.draw(s, MIDDLE),
+        draw: |scene| Preservation::NotOffered.draw(scene, MIDDLE),
     },
     LegendSymbol {
         id: "below",
         name: words("weaker than any one service, as a counterexample shows"),
-        draw: |s| badge(s, MIDDLE),
+        draw: |scene| draw_badge(scene, MIDDLE),
     },
 ];
 
 const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
+
+// The indices of the views. The shared views start at `CLUSTER_VIEW`.
+const LANES_VIEW: usize = 0;
+const EDITOR_VIEW: usize = 1;
+const TABLE_VIEW: usize = 2;
+const CLUSTER_VIEW: usize = 3;
+const HISTORY_VIEW: usize = 5;
+
+/// The width below which a view uses its layout for phones.
+pub const NARROW_WIDTH: f32 = 560.0;
+/// The width that the table needs when all views are drawn together.
+const TABLE_WIDTH: f32 = 300.0;
+/// The left edge of each column, as a share of the table's width.
+const COLUMN_STARTS: [f32; 4] = [0.0, 0.29, 0.575, 0.85];
+const HEADER_HEIGHT: f32 = 36.0;
+const BOTTOM_MARGIN: f32 = 8.0;
 
 /// The effect of composition on one of the stores' guarantees.
 #[derive(Clone, Copy)]
@@ -68,16 +88,16 @@ pub enum Preservation {
     Preserved,
     Degraded,
     Lost,
-    Free,
+    NotOffered,
 }
 
 impl Preservation {
     /// Compares the value that the stores offer with the value that is left.
-    pub fn of(offered: u32, left: u32, axis: Axis) -> Self {
-        match (offered, left) {
-            (0, _) => Self::Free,
+    pub fn of(offered: u32, remaining: u32, axis: Axis) -> Self {
+        match (offered, remaining) {
+            (0, _) => Self::NotOffered,
             (_, 0) => Self::Lost,
-            _ if axis.at_most(offered, left) => Self::Preserved,
+            _ if axis.at_most(offered, remaining) => Self::Preserved,
             _ => Self::Degraded,
         }
     }
@@ -92,7 +112,7 @@ impl Preservation {
         match self {
             Self::Preserved => check_or_cross(scene, at, true),
             Self::Lost => check_or_cross(scene, at, false),
-            Self::Free => scene.mark(at, Shape::Circle, 1.5, Style::fill(Token::Gray)),
+            Self::NotOffered => scene.mark(at, Shape::Circle, 1.5, Style::fill(Token::Gray)),
             Self::Degraded => {
                 let yellow = Style::fill(Token::Yellow).outlined(Token::Ink, 1.0);
                 scene.mark(at, Shape::TriangleDown, 4.5, yellow);
@@ -102,129 +122,149 @@ impl Preservation {
 }
 
 /// Draws the glyph for a guarantee's state. Returns its legend symbol and a description.
-fn glyph(scene: &mut Scene, at: Point, whole: &Composition, axis: Axis) -> (&'static str, String) {
-    let (offered, left) = (whole.offered[axis], whole.vector[axis]);
-    let state = Preservation::of(offered, left, axis);
+fn draw_glyph(
+    scene: &mut Scene,
+    at: Point,
+    composition: &Composition,
+    axis: Axis,
+) -> (&'static str, String) {
+    let (offered, remaining) = (composition.offered[axis], composition.vector[axis]);
+    let state = Preservation::of(offered, remaining, axis);
     state.draw(scene, at);
     let word = ["preserved", "weakened", "lost", "not offered"][state as usize];
-    let (name, offered, left) = (axis.label(), axis.text(offered), axis.text(left));
-    (state.symbol(), format!("{name} {word}: {offered} at the stores, {left} at the clients"))
+    let (name, offered, remaining) = (axis.label(), axis.text(offered), axis.text(remaining));
+    (state.symbol(), format!("{name} {word}: {offered} at the stores, {remaining} at the clients"))
 }
 
-fn badge(scene: &mut Scene, at: Point) {
+fn draw_badge(scene: &mut Scene, at: Point) {
     scene.circle(at, 7.5, Style::fill(Token::Red));
     scene.text_middle(at, "!", TextStyle::new(12.0).bold().middle().token(Token::Surface));
 }
 
-/// Draws the views that `frame` asks for; returns the places of the tools and the services.
+/// Draws the views that `frame` requests. Returns the rectangles of the tools and the services.
 pub fn draw(
-    own: &Guarantees,
-    stage: DrawContext<'_, Guarantees>,
+    diagram: &Guarantees,
+    context: DrawContext<'_, Guarantees>,
     frame: Frame,
     scene: &mut Scene,
 ) -> Vec<Rect> {
-    let DrawContext { params, run, watch } = stage;
-    let ((graph, composed), mut places) = (own.computed(params), Vec::new());
-    let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-    scene.rect(all, 0.0, Style::fill(Token::Surface));
+    let DrawContext { params, run, watch } = context;
+    let ((graph, composed), mut rects) = (diagram.computed(params), Vec::new());
+    let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
+    scene.rect(bounds, 0.0, Style::fill(Token::Surface));
     let now = run.playhead().now();
-    let mut view = |view: usize, area: Rect| match view {
-        0 => {
+    let mut draw_view = |view: usize, area: Rect| match view {
+        LANES_VIEW => {
             let (report, names) = (&watch.report(run, now), Guarantees::config(params).names());
             let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
             let trip = trips::shown(params, &trips, now);
-            Lanes { diagram: own, canvas: Canvas { graph, composed, run }, report, names, trip }
+            Lanes { diagram, canvas: Canvas { graph, composed, run }, report, names, trip }
                 .draw(scene);
         }
-        1 => places = Canvas { graph, composed, run }.draw(area, scene),
-        2 => table(own, &composed[0], &watch.report(run, now), area, scene),
-        _ => watch.draw_view(run, (view - 3, area, frame.zoom), scene),
+        EDITOR_VIEW => rects = Canvas { graph, composed, run }.draw(area, scene),
+        TABLE_VIEW => draw_table(diagram, &composed[0], &watch.report(run, now), area, scene),
+        _ => watch.draw_view(run, (view - CLUSTER_VIEW, area, frame.zoom), scene),
     };
     if let Some(only) = frame.view {
-        view(only, all);
-        return places;
+        draw_view(only, bounds);
+        return rects;
     }
-    let (left, right) = all.split_left((all.w * 0.6).min(all.w - 300.0).max(all.w / 2.0).round());
-    let (services, history) = left.split_top((all.h * 0.6).round());
-    let (vector, ring) = right.split_top((all.h * 0.46).round());
-    for (index, area) in [(1, services), (2, vector), (3, ring), (5, history)] {
-        view(index, area);
+    let editor_width = (bounds.w * 0.6).min(bounds.w - TABLE_WIDTH).max(bounds.w / 2.0);
+    let (editor_height, table_height) = (bounds.h * 0.6, bounds.h * 0.46);
+    let (left, right) = bounds.split_left(editor_width.round());
+    let (editor, history) = left.split_top(editor_height.round());
+    let (table, cluster) = right.split_top(table_height.round());
+    for (index, area) in [
+        (EDITOR_VIEW, editor),
+        (TABLE_VIEW, table),
+        (CLUSTER_VIEW, cluster),
+        (HISTORY_VIEW, history),
+    ] {
+        draw_view(index, area);
     }
     let hairline = Style::stroke(Token::Line, 1.25);
-    for area in [history, ring] {
+    for area in [history, cluster] {
         scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), hairline);
     }
-    scene.line(Point::new(ring.x, 0.0), Point::new(ring.x, all.h), hairline);
-    places
+    scene.line(Point::new(cluster.x, 0.0), Point::new(cluster.x, bounds.h), hairline);
+    rects
 }
 
 /// Returns a table cell for the run: a measured value, or whether the upper bound was kept.
-fn measured(
-    own: &Guarantees,
-    whole: &Composition,
-    known: &ClusterReport<'_>,
+fn measured_cell(
+    diagram: &Guarantees,
+    composition: &Composition,
+    report: &ClusterReport<'_>,
     axis: Axis,
 ) -> String {
     let word = match axis {
         Axis::Recency => {
-            let reads = known.operations().iter().filter(|asked| asked.answered_by(known.now));
-            let ages = reads.filter_map(|asked| Some(asked.stale?.behind));
+            let reads =
+                report.operations().iter().filter(|operation| operation.answered_by(report.now));
+            let ages = reads.filter_map(|operation| Some(operation.stale?.behind));
             return axis.text(within(ages.fold(Time::ZERO, Time::max)));
         }
-        Axis::Availability => match answered(known) {
+        Axis::Availability => match request_counts(report) {
             (_, 0) => "–",
-            (part, all) => return axis.text((part * 10_000 / all * 100) as u32),
+            // Parts per million, rounded down to a hundredth of a percent.
+            (answered, ended) => return axis.text((answered * 10_000 / ended * 100) as u32),
         },
-        _ if whole.ceiling[axis] == 0 || own.findings.is_none() => "–",
-        _ if own.below(axis, known.now).is_some() => "violated",
-        _ if !known.has_answered_read() => "–",
+        _ if composition.ceiling[axis] == 0 || diagram.findings.is_none() => "–",
+        _ if diagram.bound_violation(axis, report.now).is_some() => "violated",
+        _ if !report.has_answered_read() => "–",
         _ => "kept",
     };
     word.to_owned()
 }
 
-fn table(
-    own: &Guarantees,
-    whole: &Composition,
-    known: &ClusterReport<'_>,
+fn draw_table(
+    diagram: &Guarantees,
+    composition: &Composition,
+    report: &ClusterReport<'_>,
     area: Rect,
     scene: &mut Scene,
 ) {
-    let area = area.inset(if area.w < 560.0 { 6.0 } else { 16.0 }, 0.0);
-    let columns = [0.0, 0.29, 0.575, 0.85].map(|share| area.x + area.w * share);
+    let area = area.inset(if area.w < NARROW_WIDTH { 6.0 } else { 16.0 }, 0.0);
+    let columns = COLUMN_STARTS.map(|share| area.x + area.w * share);
     let plain = TextStyle::new(match area.w {
         ..340.0 => 11.0,
-        ..560.0 => 12.0,
+        ..NARROW_WIDTH => 12.0,
         _ => 15.0,
     });
-    let heads = ["Guarantee", "Weakest service", "Whole chain", "This run"];
-    for (x, head) in columns.iter().zip(heads) {
-        scene.text(Point::new(*x, area.y + 26.0), head, plain.muted());
+    let headers = ["Guarantee", "Weakest service", "Whole chain", "This run"];
+    for (x, header) in columns.iter().zip(headers) {
+        scene.text(Point::new(*x, area.y + 26.0), header, plain.muted());
     }
-    let height = ((area.h - 44.0) / 7.0).max(1.0);
+    let height = ((area.h - (HEADER_HEIGHT + BOTTOM_MARGIN)) / Axis::ALL.len() as f32).max(1.0);
     for (index, &axis) in Axis::ALL.iter().enumerate() {
-        let row = Rect::new(area.x, area.y + 36.0 + height * index as f32, area.w, height);
+        let row = Rect::new(area.x, area.y + HEADER_HEIGHT + height * index as f32, area.w, height);
         let rule = Style::stroke(Token::Line, 1.0);
         scene.line(Point::new(row.x, row.y), Point::new(row.right(), row.y), rule);
         let at = |column: usize| Point::new(columns[column], row.center().y);
-        let (found, had) = (own.below(axis, known.now), measured(own, whole, known, axis));
-        let (sign, fate) = glyph(scene, at(2).offset(-10.0, 0.0), whole, axis);
-        let label = format!("{fate}; this run: {}", found.map_or(&had, |found| &found.why));
-        scene.add_hit(Hit::pointer_only(ChainTarget::Row(index as u8), label, row).symbol(sign));
+        let (violation, measured) = (
+            diagram.bound_violation(axis, report.now),
+            measured_cell(diagram, composition, report, axis),
+        );
+        let (symbol, description) = draw_glyph(scene, at(2).offset(-10.0, 0.0), composition, axis);
+        let label = format!(
+            "{description}; this run: {}",
+            violation.map_or(&measured, |violation| &violation.why)
+        );
+        scene.add_hit(Hit::pointer_only(ChainTarget::Row(index as u8), label, row).symbol(symbol));
         scene.text_middle(at(0), capitalize(axis.label()), plain.bold());
-        scene.text_middle(at(1), axis.text(whole.ceiling[axis]), plain);
-        scene.text_middle(at(2), axis.text(whole.vector[axis]), plain);
-        scene.text_middle(at(3), had, if found.is_some() { plain.bold() } else { plain });
-        if whole.examples[index].is_some() {
+        scene.text_middle(at(1), axis.text(composition.ceiling[axis]), plain);
+        scene.text_middle(at(2), axis.text(composition.vector[axis]), plain);
+        scene.text_middle(at(3), measured, if violation.is_some() { plain.bold() } else { plain });
+        if composition.examples[index].is_some() {
             let at = at(3).offset(-area.w * 0.05, 0.0);
-            badge(scene, at);
+            draw_badge(scene, at);
             let label =
                 format!("Open the counterexample: {} is below the upper bound", axis.label());
-            let place = Rect::around(at, 12.0, 12.0);
-            // One stop of the keyboard for each example.
-            let repeated = whole.examples[..index].contains(&whole.examples[index]);
+            let hit_area = Rect::around(at, 12.0, 12.0);
+            // Only the first badge of each example takes the keyboard focus.
+            let repeated = composition.examples[..index].contains(&composition.examples[index]);
             let hit = if repeated { Hit::pointer_only } else { Hit::new };
-            scene.add_hit(hit(ChainTarget::Badge(index as u8), label, place).symbol("below"));
+            scene.add_hit(hit(ChainTarget::Badge(index as u8), label, hit_area).symbol("below"));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Edits of the graph. Menus and drags make the same edits, and each sets the parameter `chain`.
 
-use super::chain::{Chain, FLAGS, KINDS, ServiceKind, ServiceSpec, UP};
+use super::chain::{AVAILABILITY_SPEC, Chain, FLAGS, KINDS, ServiceKind, ServiceSpec};
 use super::compose::Graph;
 use figure::{Action, MenuItem};
 use machine::Ratio;
@@ -16,7 +16,7 @@ pub enum Tool {
     Remove,
 }
 
-/// Each tool, with the text on it and what it does.
+/// Each tool, with its label and the phrase that precedes a service's name in menus.
 pub const TOOLS: [(Tool, &str, &str); 5] = [
     (Tool::Cache, "+ cache", "Add a cache in front of"),
     (Tool::Gateway, "+ gateway", "Add a gateway in front of"),
@@ -25,177 +25,193 @@ pub const TOOLS: [(Tool, &str, &str); 5] = [
     (Tool::Remove, "remove", "Remove"),
 ];
 
-/// How each of [`FLAGS`] is set, and cleared.
-const TOGGLES: [[&str; 2]; 4] = [
+/// The menu labels that set and clear each of [`FLAGS`].
+const FLAG_LABELS: [[&str; 2]; 4] = [
     ["Upgrade with session tokens", "Ignore session tokens"],
     ["Serve expired entries on failure", "Never serve expired entries"],
     ["Replace idempotency keys", "Forward idempotency keys"],
     ["Drop the client's identity", "Forward the client's identity"],
 ];
 
-fn set(chain: &Chain) -> Action {
-    Action::Set(format!("chain={}", chain.write()))
+fn set_chain(chain: &Chain) -> Action {
+    Action::Set(format!("chain={}", chain.to_link()))
 }
 
 impl Chain {
-    /// Has all callers of a service call others instead.
+    /// Replaces every call to the service `from` with calls to the services `to`.
     fn redirect(&mut self, from: u8, to: &[u8]) {
-        for part in &mut self.0 {
-            for callee in std::mem::take(&mut part.calls) {
+        for service in &mut self.0 {
+            for callee in std::mem::take(&mut service.calls) {
                 let same = [callee];
                 for callee in if callee == from { to } else { &same } {
-                    part.call(*callee);
+                    service.add_call(*callee);
                 }
             }
         }
     }
 
-    /// Puts a new service in the place of the first that it calls, and returns its index.
+    /// Inserts a new service between `calls[0]` and its callers, and returns the new index.
     fn insert(&mut self, kind: ServiceKind, calls: &[u8]) -> u8 {
         self.redirect(calls[0], &[self.0.len() as u8]);
         self.add(ServiceSpec::new(kind, calls))
     }
 
-    /// Copies a service, and has one of this kind call both: a new one, unless its callers are
-    /// such.
-    fn fork(&mut self, kind: ServiceKind, at: u8) -> u8 {
-        let both = [at, self.add(self.0[usize::from(at)].clone())];
-        if at == 0 || self.0.iter().any(|part| part.calls.contains(&at) && part.kind != kind) {
+    /// Duplicates a service, and puts a gateway or router (`kind`) in front of both copies, unless
+    /// all callers already have that kind. Returns the service that takes the original's position.
+    fn fork(&mut self, kind: ServiceKind, index: u8) -> u8 {
+        let both = [index, self.add(self.0[usize::from(index)].clone())];
+        if index == 0
+            || self.0.iter().any(|service| service.calls.contains(&index) && service.kind != kind)
+        {
             return self.insert(kind, &both);
         }
-        self.redirect(at, &both);
-        at
+        self.redirect(index, &both);
+        index
     }
 
-    /// Takes one service out of the graph, and returns the first of the rest. None if a path would
-    /// be left without a store, or another service without a caller.
-    fn remove(&mut self, at: u8) -> Option<u8> {
-        let mut calls = std::mem::take(&mut self.0[usize::from(at)].calls);
-        if at == 0 {
-            return calls.into_iter().find(|first| self.below(*first).len() + 1 == self.0.len());
+    /// Disconnects a service, and returns the service that clients then call. Returns `None` if a
+    /// path would be left without a store, or another service without a caller.
+    fn remove(&mut self, index: u8) -> Option<u8> {
+        let mut calls = std::mem::take(&mut self.0[usize::from(index)].calls);
+        if index == 0 {
+            return calls
+                .into_iter()
+                .find(|first| self.reachable_from(*first).len() + 1 == self.0.len());
         }
-        if self.0.iter().all(|part| part.calls != [at]) {
-            // Beside a parallel branch, callers take over only what nobody else reaches.
-            calls.retain(|callee| !self.below(0).contains(callee));
+        if self.0.iter().all(|service| service.calls != [index]) {
+            // Every caller has another branch, so it inherits only otherwise unreachable callees.
+            calls.retain(|callee| !self.reachable_from(0).contains(callee));
         } else if calls.is_empty() {
             return None;
         }
-        self.redirect(at, &calls);
+        self.redirect(index, &calls);
         Some(0)
     }
 
-    /// Applies a tool to a service, if it can be.
-    pub fn apply(&self, tool: Tool, at: u8) -> Option<Action> {
-        self.0.get(usize::from(at))?;
+    /// Returns the action that applies a tool to a service, or `None` if the edit is impossible.
+    pub fn apply(&self, tool: Tool, index: u8) -> Option<Action> {
+        self.0.get(usize::from(index))?;
         let mut chain = self.clone();
         let successor = match tool {
-            Tool::Cache => chain.insert(ServiceKind::Cache, &[at]),
-            Tool::Gateway => chain.insert(ServiceKind::Gateway, &[at]),
-            Tool::Copy => chain.fork(ServiceKind::Gateway, at),
-            Tool::Shard => chain.fork(ServiceKind::Router, at),
-            Tool::Remove => chain.remove(at)?,
+            Tool::Cache => chain.insert(ServiceKind::Cache, &[index]),
+            Tool::Gateway => chain.insert(ServiceKind::Gateway, &[index]),
+            Tool::Copy => chain.fork(ServiceKind::Gateway, index),
+            Tool::Shard => chain.fork(ServiceKind::Router, index),
+            Tool::Remove => chain.remove(index)?,
         };
-        Some(set(&chain.from(if at == 0 { successor } else { 0 })))
+        Some(set_chain(&chain.rooted_at(if index == 0 { successor } else { 0 })))
     }
 
-    /// Adds a call, or removes one that is not the last. Reading the result refuses a cycle.
+    /// Returns the action that adds a call, or removes it unless it is the caller's only call. A
+    /// call that closes a cycle is removed when the new chain is parsed.
     pub fn connect(&self, from: u8, to: u8) -> Option<Action> {
         let mut chain = self.clone();
-        let part = chain.0.get_mut(usize::from(from))?;
-        if part.kind.is_store() || part.calls == [to] || from == to {
+        let service = chain.0.get_mut(usize::from(from))?;
+        if service.kind.is_store() || service.calls == [to] || from == to {
             return None;
         }
-        let Some(place) = part.calls.iter().position(|callee| *callee == to) else {
-            part.call(to);
-            return Some(set(&chain));
+        let Some(position) = service.calls.iter().position(|callee| *callee == to) else {
+            service.add_call(to);
+            return Some(set_chain(&chain));
         };
-        part.calls.remove(place);
-        Some(set(&chain.from(0)))
+        service.calls.remove(position);
+        Some(set_chain(&chain.rooted_at(0)))
     }
 }
 
 impl Graph {
     /// Returns a service's kind, with one word for all stores.
-    pub(super) fn kind_name(&self, at: u8) -> &'static str {
-        let kind = self.own[usize::from(at)].0;
-        if kind.is_store() { "store" } else { kind.word() }
+    pub(super) fn kind_name(&self, index: u8) -> &'static str {
+        let kind = self.standalone[usize::from(index)].0;
+        if kind.is_store() { "store" } else { kind.keyword() }
     }
 
     /// Returns a service's kind and number: `cache 1`.
-    pub(super) fn name(&self, at: u8) -> String {
-        format!("{} {}", self.kind_name(at), at + 1)
+    pub(super) fn name(&self, index: u8) -> String {
+        format!("{} {}", self.kind_name(index), index + 1)
     }
 
     /// Returns a service's name, without the number if no other service has its kind.
-    pub(super) fn short_name(&self, at: u8) -> String {
-        let kind = self.kind_name(at);
-        let same = (0..self.own.len() as u8).filter(|other| self.kind_name(*other) == kind);
-        if same.count() > 1 { self.name(at) } else { kind.to_owned() }
+    pub(super) fn short_name(&self, index: u8) -> String {
+        let kind = self.kind_name(index);
+        let same = (0..self.standalone.len() as u8).filter(|other| self.kind_name(*other) == kind);
+        if same.count() > 1 { self.name(index) } else { kind.to_owned() }
     }
 
     /// Returns a service's name for use in a sentence: `the cache` or `cache 2`.
-    pub(super) fn noun(&self, at: u8) -> String {
-        let name = self.short_name(at);
-        if name == self.kind_name(at) { format!("the {name}") } else { name }
+    pub(super) fn noun(&self, index: u8) -> String {
+        let name = self.short_name(index);
+        if name == self.kind_name(index) { format!("the {name}") } else { name }
     }
 
     /// Returns the actions for the whole figure. They add a cache next to the clients, and remove
     /// the removable service that is nearest to the clients.
     pub(super) fn figure_menu(&self) -> Vec<MenuItem> {
-        let add = self.chain.apply(Tool::Cache, 0).filter(|_| self.own.len() < SERVICES_MAX);
-        let remove = (0..self.own.len() as u8).find_map(|at| {
-            let name = self.short_name(at);
-            let article = if name == self.kind_name(at) { "the " } else { "" };
+        let add = self.chain.apply(Tool::Cache, 0).filter(|_| self.standalone.len() < SERVICES_MAX);
+        let remove = (0..self.standalone.len() as u8).find_map(|index| {
+            let name = self.short_name(index);
+            let article = if name == self.kind_name(index) { "the " } else { "" };
             let label = format!("Remove {article}{name}");
-            Some(MenuItem::in_menu(self.chain.apply(Tool::Remove, at)?, label))
+            Some(MenuItem::in_menu(self.chain.apply(Tool::Remove, index)?, label))
         });
         add.map(|add| MenuItem::in_menu(add, "Add a cache")).into_iter().chain(remove).collect()
     }
 
-    /// The services that a tool can be applied to.
+    /// Returns a menu item for each service that a tool can be applied to.
     pub(super) fn tool_menu(&self, tool: u8) -> Option<Vec<MenuItem>> {
-        let ((tool, _, does), mut choices) = (TOOLS.get(usize::from(tool))?, Vec::new());
-        for at in 0..self.own.len() as u8 {
-            if let Some(action) = self.chain.apply(*tool, at) {
-                choices.push(MenuItem::in_menu(action, format!("{does} {}", self.name(at))));
+        let ((tool, _, verb), mut items) = (TOOLS.get(usize::from(tool))?, Vec::new());
+        for index in 0..self.standalone.len() as u8 {
+            if let Some(action) = self.chain.apply(*tool, index) {
+                items.push(MenuItem::in_menu(action, format!("{verb} {}", self.name(index))));
             }
         }
-        Some(choices)
+        Some(items)
     }
 
     /// Returns the actions that change a service, apply a tool to it or change its calls.
-    pub(super) fn service_menu(&self, at: u8) -> Option<Vec<MenuItem>> {
-        let (index, mut choices) = (usize::from(at), Vec::new());
-        let (part, is) = (self.chain.0.get(index)?, self.own[index].0);
+    pub(super) fn service_menu(&self, index: u8) -> Option<Vec<MenuItem>> {
+        let (position, mut items) = (usize::from(index), Vec::new());
+        let (service, current_kind) = (self.chain.0.get(position)?, self.standalone[position].0);
         let mut offer = |label: String, change: &dyn Fn(&mut ServiceSpec)| {
             let mut chain = self.chain.clone();
-            change(&mut chain.0[index]);
-            choices.push(MenuItem::in_menu(set(&chain), label));
+            change(&mut chain.0[position]);
+            items.push(MenuItem::in_menu(set_chain(&chain), label));
         };
-        for (kind, word) in
-            KINDS.iter().filter(|it| is.is_store() && it.0 > ServiceKind::Store && it.0 != is)
-        {
-            offer(format!("Make it {word}"), &|part| (part.kind, part.age) = (*kind, None));
-        }
-        for ((flag, _), labels) in FLAGS.iter().zip(&TOGGLES).filter(|it| is.takes(it.0.0)) {
-            let label = labels[usize::from(self.service(at).has(*flag))];
-            offer(label.to_owned(), &|part| part.flags ^= *flag as u8);
-        }
-        for up in [1_000_000, 999_000, 990_000].iter().filter(|up| **up != u64::from(part.up)) {
-            offer(format!("Make it {} available", UP.text(*up)), &|part| {
-                part.up = Ratio::from(*up);
+        let is_other_level =
+            |kind| current_kind.is_store() && kind > ServiceKind::Store && kind != current_kind;
+        for (kind, keyword) in KINDS.iter().filter(|(kind, _)| is_other_level(*kind)) {
+            offer(format!("Make it {keyword}"), &|service| {
+                (service.kind, service.age) = (*kind, None);
             });
         }
-        for (tool, _, does) in TOOLS {
-            let label = format!("{does} {}", self.name(at));
-            choices.extend(self.chain.apply(tool, at).map(|it| MenuItem::in_menu(it, label)));
+        let flags = FLAGS.iter().map(|(flag, _)| flag).zip(&FLAG_LABELS);
+        for (flag, labels) in flags.filter(|(flag, _)| current_kind.supports(**flag)) {
+            let label = labels[usize::from(self.service(index).has(*flag))];
+            offer(label.to_owned(), &|service| service.flags ^= *flag as u8);
         }
-        for to in (0..self.own.len() as u8).filter(|to| !self.chain.below(*to).contains(&at)) {
-            if let Some(action) = self.chain.connect(at, to) {
-                let does = if part.calls.contains(&to) { "Disconnect from" } else { "Connect to" };
-                choices.push(MenuItem::in_menu(action, format!("{does} {}", self.name(to))));
+        for ppm in [1_000_000, 999_000, 990_000]
+            .iter()
+            .filter(|ppm| **ppm != u64::from(service.availability))
+        {
+            offer(format!("Make it {} available", AVAILABILITY_SPEC.text(*ppm)), &|service| {
+                service.availability = Ratio::from(*ppm);
+            });
+        }
+        for (tool, _, verb) in TOOLS {
+            let label = format!("{verb} {}", self.name(index));
+            items.extend(
+                self.chain.apply(tool, index).map(|action| MenuItem::in_menu(action, label)),
+            );
+        }
+        for to in (0..self.standalone.len() as u8)
+            .filter(|to| !self.chain.reachable_from(*to).contains(&index))
+        {
+            if let Some(action) = self.chain.connect(index, to) {
+                let verb =
+                    if service.calls.contains(&to) { "Disconnect from" } else { "Connect to" };
+                items.push(MenuItem::in_menu(action, format!("{verb} {}", self.name(to))));
             }
         }
-        Some(choices)
+        Some(items)
     }
 }

@@ -2,7 +2,7 @@
 
 use super::canvas::Canvas;
 use super::diagram::Guarantees;
-use super::draw::Preservation;
+use super::draw::{NARROW_WIDTH, Preservation};
 use super::lattice::Axis;
 use super::result::{self, Measurement};
 use super::stages::{Stage, not_offered, stages};
@@ -22,7 +22,23 @@ use sim::NodeNames;
 const BOX: Style = Style::stroke(Token::Ink, 1.5).filled(Token::Surface);
 const PANEL: Style = Style::fill(Token::Gray).alpha(24);
 /// The height of the row in which requests travel.
-const TRACK: f32 = 30.0;
+const TRACK_HEIGHT: f32 = 30.0;
+/// The height of the row of column titles, below the requests.
+const TITLES_HEIGHT: f32 = 24.0;
+/// The smallest width at which the picture uses larger text and boxes.
+const LARGE_WIDTH: f32 = 800.0;
+/// The width that a stage needs. If there is less, similar services share a stage.
+const STAGE_WIDTH_MIN: f32 = 80.0;
+/// The vertical gap between the boxes of parallel services.
+const BOX_GAP: f32 = 4.0;
+/// The height for each parallel service, unless the picture is narrow.
+const BRANCH_HEIGHT: f32 = 46.0;
+/// The largest share of the picture's height that the boxes take.
+const HEADER_SHARE_MAX: f32 = 0.29;
+/// The length of a reply's arrow above which its label names the answering service.
+const SOURCE_LABEL_WIDTH: f32 = 230.0;
+/// The room for the glyph before a band's label.
+const GLYPH_WIDTH: f32 = 28.0;
 
 /// The data from which the main picture is drawn.
 pub struct Lanes<'a> {
@@ -44,16 +60,16 @@ struct Layout {
     /// The columns of all stages together.
     columns: Rect,
     /// The width of a stage, including the gap after it.
-    step: f32,
+    stage_width: f32,
     gap: f32,
     /// The height of the row of boxes.
-    header: f32,
+    header_height: f32,
 }
 
 impl Layout {
     fn column(&self, index: usize) -> Rect {
-        let x = self.columns.x + self.step * index as f32;
-        Rect { x, w: self.step - self.gap, ..self.columns }
+        let x = self.columns.x + self.stage_width * index as f32;
+        Rect { x, w: self.stage_width - self.gap, ..self.columns }
     }
 
     fn clients(&self) -> Rect {
@@ -65,32 +81,41 @@ impl Lanes<'_> {
     /// Draws the picture over the whole scene.
     pub fn draw(&self, scene: &mut Scene) {
         let Canvas { graph, composed, .. } = self.canvas;
-        let (narrow, large) = (scene.width < 560.0, scene.width >= 800.0);
+        let (narrow, large) = (scene.width < NARROW_WIDTH, scene.width >= LARGE_WIDTH);
         let area = scene.bounds().inset(if narrow { 6.0 } else { 16.0 }, 8.0);
-        let (left, right) = match (narrow, large) {
+        let (names_width, clients_width) = match (narrow, large) {
             (true, _) => (0.0, 62.0),
             (_, true) => (128.0, 156.0),
             _ => (108.0, 142.0),
         };
-        let columns = Rect { x: area.x + left, w: (area.w - left - right).max(1.0), ..area };
-        let stages = stages(graph, composed, (columns.w / 80.0) as usize);
-        let step = columns.w / stages.len() as f32;
-        let branches = stages.iter().map(|stage| stage.services.len()).max().unwrap_or(1) as f32;
-        let header = match (narrow, large) {
-            (true, _) => (branches * 36.0 - 4.0).clamp(50.0, 68.0).max(branches * 21.0 - 4.0),
-            (_, true) => (branches * 46.0).max(76.0),
-            _ => (branches * 46.0).max(58.0),
+        let columns = Rect {
+            x: area.x + names_width,
+            w: (area.w - names_width - clients_width).max(1.0),
+            ..area
         };
-        let header = header.min(area.h * 0.29);
+        let stages = stages(graph, composed, (columns.w / STAGE_WIDTH_MIN) as usize);
+        let stage_width = columns.w / stages.len() as f32;
+        let branches = stages.iter().map(|stage| stage.services.len()).max().unwrap_or(1) as f32;
+        let header_height = match (narrow, large) {
+            (true, _) => {
+                (branches * 36.0 - BOX_GAP).clamp(50.0, 68.0).max(branches * 21.0 - BOX_GAP)
+            }
+            (_, true) => (branches * BRANCH_HEIGHT).max(76.0),
+            _ => (branches * BRANCH_HEIGHT).max(58.0),
+        };
+        let header_height = header_height.min(area.h * HEADER_SHARE_MAX);
         let text = TextStyle::new(if large { 15.0 } else { 13.0 });
-        let gap = (step * 0.17).min(36.0);
-        let layout = Layout { narrow, text, area, columns, step, gap, header };
+        let gap = (stage_width * 0.17).min(36.0);
+        let layout = Layout { narrow, text, area, columns, stage_width, gap, header_height };
 
         self.draw_services(&layout, &stages, scene);
         self.draw_clients(&layout, scene);
         self.draw_trip(&layout, &stages, scene);
-        let (top, bottom) =
-            if narrow { (header + TRACK, 0.0) } else { (header + TRACK + 24.0, 4.0) };
+        let (top, bottom) = if narrow {
+            (header_height + TRACK_HEIGHT, 0.0)
+        } else {
+            (header_height + TRACK_HEIGHT + TITLES_HEIGHT, 4.0)
+        };
         let height = ((area.h - top - bottom) / Axis::ALL.len() as f32).max(1.0);
         for (index, axis) in Axis::ALL.into_iter().enumerate() {
             let row = Rect { y: area.y + top + height * index as f32, h: height, ..area };
@@ -100,7 +125,9 @@ impl Lanes<'_> {
 
     /// Returns the request that the clients' box describes: the followed one, or else the latest.
     fn request(&self) -> Option<&ClientOperation> {
-        let latest = || self.report.operations().iter().rfind(|it| it.invoked <= self.report.now);
+        let latest = || {
+            self.report.operations().iter().rfind(|operation| operation.invoked <= self.report.now)
+        };
         self.trip.map(|trip| trip.request).or_else(latest)
     }
 
@@ -108,42 +135,49 @@ impl Lanes<'_> {
     fn replica(&self) -> NodeId {
         let until = self.trip.map_or(self.report.now, |trip| trip.request.invoked);
         let mut latest = self.report.operations().iter().rev();
-        let read = latest.find(|it| it.invoked <= until && matches!(it.op, Op::Read(_)));
+        let read = latest
+            .find(|operation| operation.invoked <= until && matches!(operation.op, Op::Read(_)));
         read.map_or(NodeId(0), |read| self.report.home(read.id.client))
     }
 
     /// Draws the followed request on its way to the service that answers it, and then the reply.
     fn draw_trip(&self, layout: &Layout, stages: &[Stage], scene: &mut Scene) {
         let Some(trip) = self.trip else { return };
-        let holds =
-            |it: &Stage| it.services.contains(&trip.service) || it.merged.contains(&trip.service);
-        let column = layout.column(stages.iter().position(holds).unwrap_or_default());
-        let (now, y) = (self.report.now, layout.area.y + layout.header + TRACK / 2.0 + 2.0);
-        let [start, turn] = [layout.clients(), column].map(|it| Point::new(it.center().x, y));
-        let up = |at: Point| Point::new(at.x, layout.area.y + layout.header);
-        let (words, token) = trip.label(now);
+        let has_service = |stage: &Stage| {
+            stage.services.contains(&trip.service) || stage.merged.contains(&trip.service)
+        };
+        let column = layout.column(stages.iter().position(has_service).unwrap_or_default());
+        let (now, y) =
+            (self.report.now, layout.area.y + layout.header_height + TRACK_HEIGHT / 2.0 + 2.0);
+        let [start, turn] = [layout.clients(), column].map(|rect| Point::new(rect.center().x, y));
+        let box_edge = |at: Point| Point::new(at.x, layout.area.y + layout.header_height);
+        let (label, token) = trip.label(now);
         let line = Style::stroke(token, 2.0);
         let (at, text) = if now < trip.answered {
             let at = start.lerp(turn, progress(trip.request.invoked, trip.answered, now));
-            scene.path().polyline([up(start), start, at]).draw(line);
-            (at, words.clone())
+            scene.path().polyline([box_edge(start), start, at]).draw(line);
+            (at, label.clone())
         } else if now < trip.ended {
             let at = turn.lerp(start, progress(trip.answered, trip.ended, now));
-            scene.path().polyline([up(turn), turn, at]).draw(line);
-            (at, words.clone())
+            scene.path().polyline([box_edge(turn), turn, at]).draw(line);
+            (at, label.clone())
         } else {
-            scene.path().polyline([up(turn), turn, start, up(start)]).draw(line);
-            scene.arrow_head(start, up(start), 6.0, Style::fill(token));
-            let has_room = start.x - turn.x > 230.0 && trip.request.answered_by(now);
+            scene.path().polyline([box_edge(turn), turn, start, box_edge(start)]).draw(line);
+            scene.arrow_head(start, box_edge(start), 6.0, Style::fill(token));
+            let has_room = start.x - turn.x > SOURCE_LABEL_WIDTH && trip.request.answered_by(now);
             let source = self.canvas.graph.noun(trip.service);
             (
                 turn.lerp(start, 0.5),
-                if has_room { format!("{words}, from {source}") } else { words.clone() },
+                if has_room { format!("{label}, from {source}") } else { label.clone() },
             )
         };
-        traveller(scene, at, &[&text, &words], token, now < trip.answered);
-        let way = Rect::new(turn.x - 4.0, y - 12.0, start.x - turn.x + 8.0, 24.0);
-        scene.add_hit(Hit::pointer_only(ChainTarget::Trip, format!("Latest request: {text}"), way));
+        traveller(scene, at, &[&text, &label], token, now < trip.answered);
+        let hit_area = Rect::new(turn.x - 4.0, y - 12.0, start.x - turn.x + 8.0, 24.0);
+        scene.add_hit(Hit::pointer_only(
+            ChainTarget::Trip,
+            format!("Latest request: {text}"),
+            hit_area,
+        ));
     }
 
     /// Draws a column and a box for each service, and an arrow for each path of an answer.
@@ -152,19 +186,23 @@ impl Lanes<'_> {
         for (index, stage) in stages.iter().enumerate() {
             let column = layout.column(index);
             scene.rect(column, 6.0_f32.min(column.w / 2.0), PANEL);
-            let height = (layout.header + 4.0) / stage.services.len() as f32;
-            for (rank, &at) in stage.services.iter().enumerate() {
+            let height = (layout.header_height + BOX_GAP) / stage.services.len() as f32;
+            for (rank, &service) in stage.services.iter().enumerate() {
                 let y = column.y + height * rank as f32;
-                let rect = Rect { y, h: (height - 4.0).max(1.0), ..column };
-                stage.merged.iter().chain([&at]).for_each(|at| boxes[usize::from(*at)] = rect);
+                let rect = Rect { y, h: (height - BOX_GAP).max(1.0), ..column };
+                stage
+                    .merged
+                    .iter()
+                    .chain([&service])
+                    .for_each(|service| boxes[usize::from(*service)] = rect);
             }
         }
         let mut arrow = |from: Rect, to: Rect| {
             if from.right() < to.x {
                 let start = Point::new(from.right(), from.center().y);
                 // A call that skips a stage passes under the boxes between.
-                let skips = to.x - from.right() > layout.step;
-                let below = layout.area.y + layout.header + 8.0;
+                let skips = to.x - from.right() > layout.stage_width;
+                let below = layout.area.y + layout.header_height + 8.0;
                 let tip = Point::new(to.x, if skips { to.bottom() - 6.0 } else { start.y });
                 let tip = to.inset(0.0, (to.h / 2.0).min(6.0)).nearest(tip);
                 let bends = [start.x + layout.gap / 2.0, to.x - layout.gap * 0.8];
@@ -176,20 +214,25 @@ impl Lanes<'_> {
                 scene.arrow_head(before, tip, size, Style::fill(Token::Ink));
             }
         };
-        arrow(boxes[0], Rect { h: layout.header, ..layout.clients() });
+        arrow(boxes[0], Rect { h: layout.header_height, ..layout.clients() });
         for (service, to) in self.canvas.graph.services.graph.iter().zip(boxes) {
             service.calls.iter().for_each(|callee| arrow(boxes[usize::from(*callee)], to));
         }
         for stage in stages {
-            for &at in &stage.services {
-                self.draw_service(layout, (at, stage.merged.len()), boxes[usize::from(at)], scene);
+            for &service in &stage.services {
+                self.draw_service(
+                    layout,
+                    (service, stage.merged.len()),
+                    boxes[usize::from(service)],
+                    scene,
+                );
             }
         }
         let above_names = Rect { w: layout.columns.x - layout.area.x, ..layout.area };
         for (text, y) in [
-            ("Services", layout.header / 2.0),
-            ("Latest request", layout.header + 17.0),
-            ("Guarantee", layout.header + TRACK + 16.0),
+            ("Services", layout.header_height / 2.0),
+            ("Latest request", layout.header_height + 17.0),
+            ("Guarantee", layout.header_height + TRACK_HEIGHT + 16.0),
         ] {
             let at = Point::new(above_names.x, above_names.y + y);
             first_fit(scene, above_names, at, &[text], TextStyle::new(13.0).muted());
@@ -197,12 +240,18 @@ impl Lanes<'_> {
     }
 
     /// Draws the box of a service, which also represents `merged` other services.
-    fn draw_service(&self, layout: &Layout, (at, merged): (u8, usize), rect: Rect, to: &mut Scene) {
+    fn draw_service(
+        &self,
+        layout: &Layout,
+        (service, merged): (u8, usize),
+        rect: Rect,
+        scene: &mut Scene,
+    ) {
         let graph = self.canvas.graph;
-        let (kind, number) = (graph.kind_name(at), format!("{}", at + 1));
-        let mut title = capitalize(&graph.short_name(at));
-        let mut settings = self.canvas.settings(at);
-        let mut value = self.canvas.value_at(at, self.replica());
+        let (kind, number) = (graph.kind_name(service), format!("{}", service + 1));
+        let mut title = capitalize(&graph.short_name(service));
+        let mut settings = self.canvas.settings(service);
+        let mut value = self.canvas.value_at(service, self.replica());
         if merged > 0 {
             (title, settings) = (format!("{} {kind}s", merged + 1), vec!["in series".to_owned()]);
             value.clear();
@@ -217,17 +266,17 @@ impl Lanes<'_> {
             (&[&value, value_brief], layout.text),
         ];
         let count = if value.is_empty() { 2 - usize::from(all.is_empty()) } else { 3 };
-        labelled_box(to, rect, BOX, &lines[..count]);
-        to.add_hit(self.canvas.service_hit(at, rect));
+        labelled_box(scene, rect, BOX, &lines[..count]);
+        scene.add_hit(self.canvas.service_hit(service, rect));
     }
 
     /// Draws the clients' box with their latest operation.
     fn draw_clients(&self, layout: &Layout, scene: &mut Scene) {
         let (column, now) = (layout.clients(), self.report.now);
-        let rect = Rect { h: layout.header, ..column };
+        let rect = Rect { h: layout.header_height, ..column };
         let title: (&[&str], _) = (&["Clients"], layout.text.bold());
         let latest = self.request();
-        let client = latest.map_or(NodeId(self.names.servers), |it| it.id.client);
+        let client = latest.map_or(NodeId(self.names.servers), |operation| operation.id.client);
         let name = cluster_text::client(self.names, client);
         let (mut action, mut value) = ("no request yet".to_owned(), String::new());
         let mut style = layout.text;
@@ -253,7 +302,7 @@ impl Lanes<'_> {
         } else {
             scene.rect(column, 6.0, PANEL);
             labelled_box(scene, rect, BOX, &[title, (&[&action], layout.text), value]);
-            let at = Point::new(rect.center().x, rect.bottom() + TRACK + 16.0);
+            let at = Point::new(rect.center().x, rect.bottom() + TRACK_HEIGHT + 16.0);
             first_fit(scene, column, at, &["Seen in this run"], layout.text.bold().middle());
         }
         let target = self.names.name(client);
@@ -262,11 +311,12 @@ impl Lanes<'_> {
 
     /// Draws a guarantee's name, its lane and its measurement.
     fn draw_lane(&self, layout: &Layout, stages: &[Stage], lane: (Axis, Rect), scene: &mut Scene) {
-        let ((axis, row), whole) = (lane, &self.canvas.composed[0]);
+        let ((axis, row), composition) = (lane, &self.canvas.composed[0]);
         let Measurement { text, violated } =
-            result::measure(self.diagram, whole, self.report, axis);
+            result::measure(self.diagram, composition, self.report, axis);
         let brief = text.replace(" requests", "");
-        let seen = if violated { layout.text.bold().token(Token::Red) } else { layout.text };
+        let measured_style =
+            if violated { layout.text.bold().token(Token::Red) } else { layout.text };
         let (name, left) = (capitalize(axis.label()), Point::new(row.x, row.center().y));
         let (band, end);
         if layout.narrow {
@@ -280,33 +330,37 @@ impl Lanes<'_> {
                 layout.area,
                 Point::new(end, at.y),
                 &[&texts[0], &texts[1]],
-                seen.end(),
+                measured_style.end(),
             );
         } else {
             let h = (row.h * 0.76).min(50.0);
             (band, end) = (Rect { y: left.y - h / 2.0, h, ..row }, layout.columns.right() - 2.0);
             first_fit(scene, layout.area, left, &[&name], layout.text.bold());
             let at = Point::new(layout.clients().center().x, left.y);
-            let (column, style) = (layout.clients(), seen.middle());
-            match text.strip_suffix(" answered").filter(|_| row.h >= 2.0 * seen.font.size + 8.0) {
+            let (column, style) = (layout.clients(), measured_style.middle());
+            match text
+                .strip_suffix(" answered")
+                .filter(|_| row.h >= 2.0 * measured_style.font.size + 8.0)
+            {
                 Some(count) => {
                     for (line, side) in [(count, -0.6), ("answered", 0.6)] {
-                        let at = at.offset(0.0, side * seen.font.size);
+                        let at = at.offset(0.0, side * measured_style.font.size);
                         first_fit(scene, column, at, &[line], style);
                     }
                 }
                 None => _ = first_fit(scene, column, at, &[&text, &brief], style),
             }
         }
+        // Consecutive stages with the same value share one band.
         let mut first = 0;
-        let mut before = whole.offered[axis];
-        for run in stages.chunk_by(|a, b| a.vector[axis] == b.vector[axis]) {
-            let (x, value) = (layout.column(first).x, run[0].vector[axis]);
-            first += run.len();
+        let mut before = composition.offered[axis];
+        for group in stages.chunk_by(|a, b| a.vector[axis] == b.vector[axis]) {
+            let (x, value) = (layout.column(first).x, group[0].vector[axis]);
+            first += group.len();
             let is_last = first == stages.len();
             let rect =
                 Rect { x, w: if is_last { end } else { layout.column(first).x } - x, ..band };
-            let state = Preservation::of(whole.offered[axis], value, axis);
+            let state = Preservation::of(composition.offered[axis], value, axis);
             let change = match state {
                 _ if value > before => "Improved: ",
                 Preservation::Lost => "Lost: ",
@@ -316,9 +370,9 @@ impl Lanes<'_> {
             before = value;
             draw_band(rect, state, is_last, scene);
             let (phrase, short) = match state {
-                Preservation::Free => (not_offered(axis).into(), "not offered".into()),
-                _ if value == 0 => (run[0].describe(axis).0, "lost".into()),
-                _ => run[0].describe(axis),
+                Preservation::NotOffered => (not_offered(axis).into(), "not offered".into()),
+                _ if value == 0 => (group[0].describe(axis).0, "lost".into()),
+                _ => group[0].describe(axis),
             };
             let inside = Rect { w: rect.w - if is_last { 10.0 } else { 3.0 }, ..rect };
             label_band(inside, state, [change, &phrase, &short], layout.text, scene);
@@ -333,12 +387,12 @@ impl Lanes<'_> {
 fn label_band(
     rect: Rect,
     state: Preservation,
-    words: [&str; 3],
+    phrases: [&str; 3],
     style: TextStyle,
     scene: &mut Scene,
 ) {
-    let ([change, phrase, short], inside) = (words, rect.inset(0.0, -2.0));
-    let at = Point::new(rect.x + 28.0, rect.center().y);
+    let ([change, phrase, short], inside) = (phrases, rect.inset(0.0, -2.0));
+    let at = Point::new(rect.x + GLYPH_WIDTH, rect.center().y);
     let has_two_lines = !change.is_empty() && rect.h >= 2.0 * style.font.size + 10.0;
     let below = at.offset(0.0, style.font.size * 0.6);
     let texts = [&format!("{change}{phrase}"), phrase, short].map(capitalize);
@@ -347,12 +401,13 @@ fn label_band(
         let above = at.offset(0.0, -style.font.size * 0.6);
         first_fit(scene, inside, above, &[change.trim_end_matches(": ")], style.bold());
     } else if first_fit(scene, inside, at, &texts, style).is_none() {
+        // There is room for either the text or the glyph, but not for both.
         if first_fit(scene, inside, at.offset(-24.0, 0.0), &texts, style).is_none() {
             state.draw(scene, rect.center());
         }
         return;
     }
-    state.draw(scene, at.offset(-14.0, 0.0));
+    state.draw(scene, at.offset(-GLYPH_WIDTH / 2.0, 0.0));
 }
 
 /// Draws a part of a lane. The last part ends in a point, towards the clients.
@@ -364,7 +419,7 @@ fn draw_band(rect: Rect, state: Preservation, is_last: bool, scene: &mut Scene) 
         Preservation::Degraded => {
             (Style::fill(Token::Yellow).alpha(80), Style::stroke(Token::Muted, 1.25))
         }
-        Preservation::Free => {
+        Preservation::NotOffered => {
             (Style::fill(Token::Gray).alpha(40), Style::stroke(Token::Gray, 1.25).dashed())
         }
         Preservation::Preserved => {

@@ -32,21 +32,21 @@ pub const TRANSACTION: u32 = 2;
 pub const GLOBAL: u32 = RANGE | TRANSACTION;
 /// Order: no effect is seen before its cause. [Ahamad et al. 1995]
 pub const CAUSAL: u32 = 1;
-/// Order: one order that respects each client's. [Lamport 1979]
+/// Order: one total order that respects each client's program order. [Lamport 1979]
 pub const SEQUENTIAL: u32 = 2;
-/// Order: one order that respects real time. [Herlihy & Wing 1990]
+/// Order: one total order that respects real time. [Herlihy & Wing 1990]
 pub const LINEARIZABLE: u32 = 3;
 /// Recency: never stale.
 pub const FRESH: u32 = u32::MAX;
 
-/// The recency of reads that are at most so stale.
+/// Returns the recency of reads whose staleness is at most `age`.
 #[must_use]
 pub fn within(age: Time) -> u32 {
     u64::from(FRESH).saturating_sub(age.as_us()) as u32
 }
 
 impl Axis {
-    /// In the order of a vector.
+    /// All axes, in the order of a vector's components.
     pub const ALL: [Self; 7] = [
         Self::Scope,
         Self::Order,
@@ -70,13 +70,13 @@ impl Axis {
             [self as usize]
     }
 
-    /// Whether the first value promises no more than the second.
+    /// Returns true if the value `a` promises no more than the value `b`.
     #[must_use]
     pub fn at_most(self, a: u32, b: u32) -> bool {
         if self == Self::Scope { a & !b == 0 } else { a <= b }
     }
 
-    /// A value in a word or two.
+    /// Formats a value on this axis in a word or two.
     #[must_use]
     pub fn text(self, value: u32) -> String {
         let names: &[&str] = match self {
@@ -88,7 +88,7 @@ impl Axis {
             Self::Recency if value == 0 => &["unbounded"],
             Self::Recency if value == FRESH => return "fresh".to_owned(),
             Self::Recency => return number::duration((FRESH - value).into()),
-            Self::Availability => return super::chain::UP.text(value.into()),
+            Self::Availability => return super::chain::AVAILABILITY_SPEC.text(value.into()),
         };
         names[value as usize].to_owned()
     }
@@ -99,7 +99,7 @@ impl Axis {
 pub struct Vector(pub [u32; 7]);
 
 impl Vector {
-    /// The vector of a service that takes nothing away.
+    /// The vector of a service that weakens no guarantee.
     pub const TOP: Self = Self([GLOBAL, LINEARIZABLE, 1, FRESH, 1, 1, Ratio::ONE.as_ppm()]);
 
     /// The greatest lower bound.
@@ -122,13 +122,13 @@ impl Vector {
         self
     }
 
-    /// The order of the lattice.
+    /// Returns true if this vector promises no more than `other` on every axis.
     #[must_use]
     pub fn at_most(self, other: Self) -> bool {
         Axis::ALL.iter().all(|&axis| axis.at_most(self[axis], other[axis]))
     }
 
-    /// All components, with their names.
+    /// Formats all components, with the names of their axes.
     #[must_use]
     pub fn text(self) -> String {
         let mut parts = Vec::new();

@@ -18,40 +18,40 @@ use scene::number::duration;
 pub fn narrate(
     graph: &Graph,
     narrator: &Narrator<'_>,
-    known: &ClusterReport<'_>,
+    report: &ClusterReport<'_>,
     trips: &[Trip<'_>],
 ) -> Vec<Cue> {
-    let text = match graph.own.len() {
+    let text = match graph.standalone.len() {
         1 => "The clients call the store directly.".to_owned(),
         count => format!("The clients call a chain of {count} services."),
     };
     let mut cues = vec![Cue::new(Time::ZERO, text)];
     cues.extend(narrator.faults());
     for (index, trip) in trips.iter().enumerate() {
-        let is_write = |it: &Trip<'_>| matches!(it.request.op, Op::Write(..));
-        let has_read = trips[..index].iter().any(|it| !is_write(it));
-        cues.push(departure(graph, known, trip, has_read));
-        cues.extend(reply(graph, known, trip));
+        let is_write = |trip: &Trip<'_>| matches!(trip.request.op, Op::Write(..));
+        let has_read = trips[..index].iter().any(|trip| !is_write(trip));
+        cues.push(departure(graph, report, trip, has_read));
+        cues.extend(reply(graph, report, trip));
     }
     cues
 }
 
 /// Returns the first cache that a request passes on its way to the service that answers it.
 fn passed_cache(graph: &Graph, trip: &Trip<'_>) -> Option<(u8, Time)> {
-    let mut passed = trips::path(graph, trip.request).take_while(|at| *at != trip.service);
-    passed.find_map(|at| match graph.service(at).role {
-        Role::Cache(life) if life > Time::ZERO => Some((at, life)),
+    let mut passed = trips::path(graph, trip.request).take_while(|index| *index != trip.service);
+    passed.find_map(|index| match graph.service(index).role {
+        Role::Cache(lifetime) if lifetime > Time::ZERO => Some((index, lifetime)),
         _ => None,
     })
 }
 
-/// Returns the cue for a request's way into the chain. `has_read` is true after the first read.
-fn departure(graph: &Graph, known: &ClusterReport<'_>, trip: &Trip<'_>, has_read: bool) -> Cue {
+/// Returns the cue for a request that enters the chain. `has_read` is true after the first read.
+fn departure(graph: &Graph, report: &ClusterReport<'_>, trip: &Trip<'_>, has_read: bool) -> Cue {
     let (request, service) = (trip.request, graph.noun(trip.service));
-    let client = known.name(request.id.client);
-    let cache = passed_cache(graph, trip).map(|(at, _)| graph.noun(at));
+    let client = report.name(request.id.client);
+    let cache = passed_cache(graph, trip).map(|(index, _)| graph.noun(index));
     let text = match (request.op, cache) {
-        (Op::Write(name, value), cache) => {
+        (Op::Write(register, value), cache) => {
             let effect = match cache.filter(|_| has_read && request.answered_by(trip.ended)) {
                 Some(cache) if graph.services.writes_through => {
                     format!(", which also updates {cache}")
@@ -59,19 +59,19 @@ fn departure(graph: &Graph, known: &ClusterReport<'_>, trip: &Trip<'_>, has_read
                 Some(cache) => format!(" to {service}, but {cache} is not updated"),
                 None => String::new(),
             };
-            format!("{client} writes {}{effect}.", assignment(name, value))
+            format!("{client} writes {}{effect}.", assignment(register, value))
         }
-        (Op::Read(name), _) if trip.source == Source::Cache => {
-            format!("{client} reads {}, and gets only as far as {service}.", key(name))
+        (Op::Read(register), _) if trip.source == Source::Cache => {
+            format!("{client} reads {}, and gets only as far as {service}.", key(register))
         }
-        (Op::Read(name), Some(cache)) if trip.source != Source::Error => {
+        (Op::Read(register), Some(cache)) if trip.source != Source::Error => {
             format!(
                 "{client} reads {}. {} has no valid copy, so it asks {service}.",
-                key(name),
+                key(register),
                 capitalize(&cache)
             )
         }
-        (Op::Read(name), _) => format!("{client} reads {}.", key(name)),
+        (Op::Read(register), _) => format!("{client} reads {}.", key(register)),
     };
     let cue = Cue::new(request.invoked, text);
     match request.outcome {
@@ -81,13 +81,13 @@ fn departure(graph: &Graph, known: &ClusterReport<'_>, trip: &Trip<'_>, has_read
 }
 
 /// Returns the cue for a reply. A successful write has none.
-fn reply(graph: &Graph, known: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<Cue> {
+fn reply(graph: &Graph, report: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<Cue> {
     let (request, service) = (trip.request, capitalize(&graph.noun(trip.service)));
     let (text, name) = match request.outcome? {
         Outcome::Written => return None,
         Outcome::Read(value, _) => {
             let value = assignment(request.op.key(), value);
-            let newer = known.newer_value(request).filter(|_| request.stale.is_some());
+            let newer = report.newer_value(request).filter(|_| request.stale.is_some());
             let newer = newer.map(|(_, value)| assignment(request.op.key(), value));
             let origin = match trip.source {
                 Source::Fallback => "gets no answer, and falls back on the expired",
@@ -98,8 +98,12 @@ fn reply(graph: &Graph, known: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<Cu
                 (Some(newer), _) => {
                     (format!(". That is stale, because {newer} is already written"), "stale read")
                 }
-                (None, Some((cache, life))) => (
-                    format!(", and {} keeps it for {}", graph.noun(cache), duration(life.as_us())),
+                (None, Some((cache, lifetime))) => (
+                    format!(
+                        ", and {} keeps it for {}",
+                        graph.noun(cache),
+                        duration(lifetime.as_us())
+                    ),
                     "cached",
                 ),
                 (None, None) => (String::new(), "read"),
@@ -111,7 +115,7 @@ fn reply(graph: &Graph, known: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<Cu
         }
         failure => {
             let cause =
-                known.cause(request).map(|it| format!(", because {it}")).unwrap_or_default();
+                report.cause(request).map(|cause| format!(", because {cause}")).unwrap_or_default();
             let verb = if failure == Outcome::Refused { "is refused" } else { "times out" };
             (format!("The request {verb}{cause}."), "failure")
         }
@@ -122,14 +126,15 @@ fn reply(graph: &Graph, known: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<Cu
 /// Returns the reason for the stalest read, or else for the guarantees that the chain keeps.
 pub fn reason(
     params: &Params,
-    (graph, whole): (&Graph, &Composition),
-    known: &ClusterReport<'_>,
+    (graph, composition): (&Graph, &Composition),
+    report: &ClusterReport<'_>,
 ) -> Option<Reason> {
-    let reads = known.operations().iter().filter(|it| it.answered_by(known.now));
-    let stalest = reads.filter_map(|it| Some((it.stale?.behind, it))).max_by_key(|it| it.0);
+    let reads = report.operations().iter().filter(|operation| operation.answered_by(report.now));
+    let stale_reads = reads.filter_map(|read| Some((read.stale?.behind, read)));
+    let stalest = stale_reads.max_by_key(|(age, _)| *age);
     if let Some((age, read)) = stalest {
-        let trip = Trip::of(read, graph, known, trips::client_delay(params))?;
-        let (service, client) = (graph.noun(trip.service), known.name(read.id.client));
+        let trip = Trip::of(read, graph, report, trips::client_delay(params))?;
+        let (service, client) = (graph.noun(trip.service), report.name(read.id.client));
         let cause = match trip.source {
             Source::Cache => {
                 "answered from its own copy, so the store's guarantees did not apply to that read"
@@ -148,7 +153,7 @@ pub fn reason(
         return Some(Reason::new(text, targets.map(Into::into).to_vec()));
     }
     let mut weakened = Axis::ALL.to_vec();
-    weakened.retain(|axis| !axis.at_most(whole.offered[*axis], whole.vector[*axis]));
+    weakened.retain(|axis| !axis.at_most(composition.offered[*axis], composition.vector[*axis]));
     let names: Vec<&str> = weakened.iter().map(|axis| axis.label()).collect();
     let text = format!(
         "A guarantee reaches the clients only if every service on the way keeps it. This chain weakens {}.",
@@ -159,5 +164,5 @@ pub fn reason(
         }
     );
     let targets = weakened.iter().map(|axis| ChainTarget::Row(*axis as u8).into()).collect();
-    known.has_answered_read().then(|| Reason::new(text, targets))
+    report.has_answered_read().then(|| Reason::new(text, targets))
 }

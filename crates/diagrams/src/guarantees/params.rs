@@ -31,14 +31,14 @@ params! {
     /// The parameters other than the chain of services.
     pub struct Settings {
         /// The consistency level of each store that has no level of its own in the chain.
-        "store" promise: Choice(ConsistencyLevel) = ConsistencyLevel::Strong,
+        "store" consistency: Choice(ConsistencyLevel) = ConsistencyLevel::Strong,
             label "store consistency";
         /// The time for which a cache keeps an entry (its TTL), unless the chain sets another.
         /// 0 turns the cache off.
-        "cache" first: Duration = ms(500), in 0..=secs(5), link secs(60), label "cache lifetime";
+        "cache" cache_lifetime: Duration = ms(500), in 0..=secs(5), link secs(60), label "cache lifetime";
         /// The lifetime of a second cache behind the first, or 0 for none. It affects an edited
         /// chain only if that chain already has the second cache.
-        "behind" second: Duration = 0, in 0..=secs(5), link secs(60), label "second cache lifetime";
+        "behind" second_cache_lifetime: Duration = 0, in 0..=secs(5), link secs(60), label "second cache lifetime";
         /// The effect of a write on the caches.
         "writes" writes: Choice(WritePolicy) = WritePolicy::Around, label "cache write policy";
         /// The number of replicas. Each replica runs every service.
@@ -60,14 +60,15 @@ params! {
 /// The settings together with the graph of services that the user builds.
 pub type Params = WithTexts<Settings, Chain>;
 
-/// The link's chain, or else a store behind those of the two caches that have a lifetime.
+/// Returns the link's chain. The default is a store behind each cache whose lifetime is not zero.
 pub fn chain(params: &Params) -> Chain {
     let mut chain = params.told.clone();
     if chain.0.is_empty() {
-        for (kind, life) in
-            [(ServiceKind::Cache, params.set.first), (ServiceKind::Behind, params.set.second)]
-        {
-            if life > Time::ZERO {
+        for (kind, lifetime) in [
+            (ServiceKind::Cache, params.set.cache_lifetime),
+            (ServiceKind::Behind, params.set.second_cache_lifetime),
+        ] {
+            if lifetime > Time::ZERO {
                 chain.add(ServiceSpec::new(kind, &[chain.0.len() as u8 + 1]));
             }
         }

@@ -1,7 +1,9 @@
 //! Measures each guarantee in the run, and summarizes the run in a headline.
 
 use super::compose::Composition;
-use super::diagram::{CEILING, COMPOSED, Guarantees, OWN_WRITES, answered, by, first_violation};
+use super::diagram::{
+    COMPOSED, Guarantees, OWN_WRITES, UPPER_BOUND, first_violation, request_counts, violated_by,
+};
 use super::lattice::{Axis, FRESH, LINEARIZABLE, within};
 use crate::kit::cluster::ClusterReport;
 use figure::{Headline, Tone};
@@ -18,32 +20,34 @@ pub struct Measurement {
 
 /// Returns the greatest staleness of a read in microseconds, if any read was stale.
 fn staleness(report: &ClusterReport<'_>) -> Option<u64> {
-    let reads = report.operations().iter().filter(|it| it.answered_by(report.now));
-    reads.filter_map(|it| Some(it.stale?.behind.as_us())).max()
+    let reads = report.operations().iter().filter(|operation| operation.answered_by(report.now));
+    reads.filter_map(|operation| Some(operation.stale?.behind.as_us())).max()
 }
 
 /// Returns true if the answered requests have used more than one key.
 fn spans_keys(report: &ClusterReport<'_>) -> bool {
-    let answered = report.operations().iter().filter(|it| it.answered_by(report.now));
-    let mut keys = answered.map(|it| it.op.key());
+    let answered = report.operations().iter().filter(|operation| operation.answered_by(report.now));
+    let mut keys = answered.map(|operation| operation.op.key());
     keys.next().is_some_and(|first| keys.any(|key| key != first))
 }
 
 /// Measures one guarantee.
 pub fn measure(
     diagram: &Guarantees,
-    whole: &Composition,
+    composition: &Composition,
     report: &ClusterReport<'_>,
     axis: Axis,
 ) -> Measurement {
-    let (below, (served, ended)) = (diagram.below(axis, report.now).is_some(), answered(report));
+    let (violates_bound, (served, ended)) =
+        (diagram.bound_violation(axis, report.now).is_some(), request_counts(report));
     let needs_read = !matches!(axis, Axis::Idempotence | Axis::Auth | Axis::Availability);
-    let linearizable = axis == Axis::Order && whole.offered[axis] == LINEARIZABLE;
+    let linearizable = axis == Axis::Order && composition.offered[axis] == LINEARIZABLE;
     let not_linearizable = report.linearizability_violation();
     // The checkers test the upper bound, which says nothing about a stronger level of the store.
     let has_check = linearizable
         || matches!(axis, Axis::Recency | Axis::Availability)
-        || (whole.offered[axis] > 0 && whole.ceiling[axis] == whole.offered[axis]);
+        || (composition.offered[axis] > 0
+            && composition.ceiling[axis] == composition.offered[axis]);
     let (text, violated) = match (axis, staleness(report)) {
         (Axis::Availability, _) if ended > 0 => {
             let text = match ended - served {
@@ -54,12 +58,17 @@ pub fn measure(
         }
         (Axis::Recency, Some(age)) => {
             let text = format!("{} stale", number::duration(age));
-            return Measurement { text, violated: within(Time::us(age)) < whole.offered[axis] };
+            return Measurement {
+                text,
+                violated: within(Time::us(age)) < composition.offered[axis],
+            };
         }
-        _ if linearizable && not_linearizable.is_some_and(|it| it.turned_at <= report.now) => {
+        _ if linearizable
+            && not_linearizable.is_some_and(|violation| violation.turned_at <= report.now) =>
+        {
             ("not linearizable", true)
         }
-        _ if below => ("violated", true),
+        _ if violates_bound => ("violated", true),
         _ if !has_check || (axis == Axis::Scope && !spans_keys(report)) => ("not tested", false),
         _ if served == 0 || (needs_read && !report.has_answered_read()) => {
             ("not tested yet", false)
@@ -75,7 +84,7 @@ pub fn measure(
 /// end of the run.
 pub fn headline(
     diagram: &Guarantees,
-    whole: &Composition,
+    composition: &Composition,
     report: &ClusterReport<'_>,
     is_over: bool,
 ) -> Headline {
@@ -86,21 +95,23 @@ pub fn headline(
             "The history is still being checked.",
         );
     };
-    let (now, (served, ended)) = (report.now, answered(report));
+    let (now, (served, ended)) = (report.now, request_counts(report));
     let stale = staleness(report).map(number::duration);
     for (claim, violations, title, subject) in [
         (COMPOSED, &findings.composed, "Composed guarantee violated", "The rules predict"),
-        (CEILING, &findings.ceiling, "Weaker than any one service", "Every service offers"),
+        (UPPER_BOUND, &findings.upper_bound, "Weaker than any one service", "Every service offers"),
     ] {
-        let Some((axis, found)) = first_violation(violations, now) else { continue };
-        let bound = axis.text(whole.ceiling[axis]);
+        let Some((axis, violation)) = first_violation(violations, now) else { continue };
+        let bound = axis.text(composition.ceiling[axis]);
         let sentence = match (axis, &stale) {
-            (Axis::Recency, Some(age)) if claim == CEILING && whole.ceiling[axis] < FRESH => {
+            (Axis::Recency, Some(age))
+                if claim == UPPER_BOUND && composition.ceiling[axis] < FRESH =>
+            {
                 format!(
                     "A read was {age} stale, although no service alone allows more than {bound}."
                 )
             }
-            (Axis::Availability, _) if claim == CEILING => {
+            (Axis::Availability, _) if claim == UPPER_BOUND => {
                 format!(
                     "The weakest service is {bound} available, but {} of {ended} requests failed.",
                     ended - served
@@ -109,13 +120,18 @@ pub fn headline(
             _ => format!(
                 "{subject} a guarantee of {}, but the chain violated it at {} s.",
                 axis.label(),
-                number::seconds(found.turned_at.as_us(), 2)
+                number::seconds(violation.turned_at.as_us(), 2)
             ),
         };
         return Headline::new(Tone::Violated, title, sentence).explained_by(claim.0);
     }
     if report.has_answered_read() {
-        return survivors(diagram, whole, report, by(&findings.own_writes, now).is_some());
+        return surviving_guarantees(
+            diagram,
+            composition,
+            report,
+            violated_by(&findings.own_writes, now).is_some(),
+        );
     }
     let (tone, title, sentence) = match (is_over, ended - served) {
         (false, _) => {
@@ -131,21 +147,22 @@ pub fn headline(
     Headline::new(tone, title, sentence).explained_by(COMPOSED.0)
 }
 
-/// Returns the result that counts the lanes which reach the clients intact.
-fn survivors(
+/// Returns the result that counts the guarantees which reach the clients intact.
+fn surviving_guarantees(
     diagram: &Guarantees,
-    whole: &Composition,
+    composition: &Composition,
     report: &ClusterReport<'_>,
     missed_own_write: bool,
 ) -> Headline {
-    let (axes, (served, ended)) = (Axis::ALL, answered(report));
+    let (axes, (served, ended)) = (Axis::ALL, request_counts(report));
     let is_kept = |axis: Axis| {
-        whole.offered[axis] > 0
-            && axis.at_most(whole.offered[axis], whole.vector[axis])
-            && !measure(diagram, whole, report, axis).violated
+        composition.offered[axis] > 0
+            && axis.at_most(composition.offered[axis], composition.vector[axis])
+            && !measure(diagram, composition, report, axis).violated
     };
-    let (kept, all) = (axes.iter().filter(|axis| is_kept(**axis)).count(), axes.len());
-    let absent = [Axis::Order, Axis::Recency].into_iter().filter(|axis| whole.offered[*axis] == 0);
+    let (kept, total) = (axes.iter().filter(|axis| is_kept(**axis)).count(), axes.len());
+    let absent =
+        [Axis::Order, Axis::Recency].into_iter().filter(|axis| composition.offered[*axis] == 0);
     let absent = absent.map(Axis::label).collect::<Vec<_>>().join(" or ");
     let sentence = match (staleness(report).map(number::duration), absent.is_empty()) {
         (Some(age), _) if missed_own_write => {
@@ -164,9 +181,9 @@ fn survivors(
             "The store does not guarantee {absent} at all. It answered {served} of {ended} requests."
         ),
     };
-    let title = format!("{kept} of {all} guarantees survive{}", if kept == 1 { "s" } else { "" });
+    let title = format!("{kept} of {total} guarantees survive{}", if kept == 1 { "s" } else { "" });
     // No store offers both visibility and the strongest order, so this is the best result.
-    if kept + 1 == all && whole.offered[Axis::Visibility] == 0 {
+    if kept + 1 == total && composition.offered[Axis::Visibility] == 0 {
         let sentence = format!(
             "The chain loses none, but the store does not offer visibility. It answered {served} of {ended} requests."
         );
@@ -174,7 +191,8 @@ fn survivors(
     }
     let (tone, verdict) = if missed_own_write {
         (Tone::Violated, OWN_WRITES.0)
-    } else if whole.offered[Axis::Order] == LINEARIZABLE && report.violates_linearizability() {
+    } else if composition.offered[Axis::Order] == LINEARIZABLE && report.violates_linearizability()
+    {
         (Tone::Violated, "linearizable")
     } else {
         (Tone::Measured, COMPOSED.0)

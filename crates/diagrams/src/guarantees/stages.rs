@@ -1,5 +1,5 @@
 //! Arranges a graph of services as a row of stages, from the stores to the clients, and describes
-//! each guarantee at each stage in words.
+//! each guarantee at each stage.
 
 use super::compose::{Composition, Graph};
 use super::lattice::{Axis, CAUSAL, FRESH, GLOBAL, RANGE, Vector};
@@ -17,36 +17,37 @@ pub struct Stage {
     examples: [Option<&'static str>; 7],
 }
 
-/// Groups the services by their longest path to a store. If that gives more than `room` stages,
-/// consecutive services of one kind share a stage.
-pub fn stages(graph: &Graph, composed: &[Composition], room: usize) -> Vec<Stage> {
+/// Groups the services by their longest path to a store. If that gives more than `stages_max`
+/// stages, consecutive services of one kind share a stage.
+pub fn stages(graph: &Graph, composed: &[Composition], stages_max: usize) -> Vec<Stage> {
     let (services, mut height) = (&graph.services.graph, [0; SERVICES_MAX]);
     // The highest stage that calls each service. The clients call service 0.
     let mut needed_until = [0; SERVICES_MAX];
     needed_until[0] = SERVICES_MAX;
-    for (at, service) in services.iter().enumerate().rev() {
+    for (index, service) in services.iter().enumerate().rev() {
         let callees = || service.calls.iter().map(|callee| usize::from(*callee));
-        height[at] = callees().map(|callee| height[callee] + 1).max().unwrap_or(0);
-        callees().for_each(|callee| needed_until[callee] = needed_until[callee].max(height[at]));
+        height[index] = callees().map(|callee| height[callee] + 1).max().unwrap_or(0);
+        callees().for_each(|callee| needed_until[callee] = needed_until[callee].max(height[index]));
     }
     let mut stages: Vec<Stage> = Vec::new();
     for level in 0..=height[0] {
         let (vector, examples) = (Vector::TOP, [None; 7]);
         let mut stage = Stage { services: Vec::new(), merged: Vec::new(), vector, examples };
-        for (at, branch) in composed.iter().enumerate() {
-            if height[at] == level {
-                stage.services.push(at as u8);
+        for (index, branch) in composed.iter().enumerate() {
+            if height[index] == level {
+                stage.services.push(index as u8);
             }
-            if (height[at]..needed_until[at]).contains(&level) {
+            // A branch also passes through the stages that its caller skips.
+            if (height[index]..needed_until[index]).contains(&level) {
                 stage.vector = stage.vector.meet(branch.vector);
-                for (example, own) in stage.examples.iter_mut().zip(branch.examples) {
-                    *example = example.or(own);
+                for (example, branch_example) in stage.examples.iter_mut().zip(branch.examples) {
+                    *example = example.or(branch_example);
                 }
             }
         }
-        let kind = |at: u8| graph.own[usize::from(at)].0;
+        let kind = |index: u8| graph.standalone[usize::from(index)].0;
         let repeats = |last: &mut Stage| match (&last.services[..], &stage.services[..]) {
-            (&[before], &[after]) => height[0] >= room && kind(before) == kind(after),
+            (&[before], &[after]) => height[0] >= stages_max && kind(before) == kind(after),
             _ => false,
         };
         if let Some(last) = stages.pop_if(repeats) {

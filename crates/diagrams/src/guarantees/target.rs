@@ -11,9 +11,9 @@ targets! {
         Tool(u8) = "tool",
         /// A service, by its index in the chain.
         Service(u8) = "part",
-        /// The capsule that a call carries.
-        Capsule(Call) = "capsule",
-        /// The way of the latest request through the services.
+        /// The context that a call carries.
+        Context(Call) = "capsule",
+        /// The path of the latest request through the services.
         Trip = "trip",
         /// The row of a guarantee, by the index of its axis.
         Row(u8) = "row",
@@ -35,7 +35,7 @@ pub struct Call {
 
 impl Field<'_> for Call {
     fn write(&self, out: &mut String) {
-        (self.caller.map_or(0, |at| at + 1) << 4 | self.callee).write(out);
+        (self.caller.map_or(0, |index| index + 1) << 4 | self.callee).write(out);
     }
 
     fn read(text: &str) -> Option<Self> {

@@ -1,4 +1,4 @@
-//! Tooltips for services and for context capsules, the metadata that a call carries.
+//! Tooltips for services and for call contexts, the metadata that a call carries.
 
 use super::chain::ServiceKind;
 use super::compose::{Composition, Graph};
@@ -7,11 +7,11 @@ use protocols::store::services::{CallContext, Flag, KEYS, operation_id};
 use sim::NodeNames;
 
 impl Graph {
-    /// A service's operator and vector.
-    pub(super) fn service_words(&self, at: u8) -> String {
-        let (service, (kind, own)) = (self.service(at), self.own[usize::from(at)]);
+    /// Describes a service's own guarantees, and how it combines those of its callees.
+    pub(super) fn describe_service(&self, index: u8) -> String {
+        let (service, (kind, vector)) = (self.service(index), self.standalone[usize::from(index)]);
         let mut out =
-            format!("By itself, {} offers these guarantees: {}.", self.name(at), own.text());
+            format!("By itself, {} offers these guarantees: {}.", self.name(index), vector.text());
         out += match (service.calls.len(), kind) {
             (0, _) => "",
             (1, _) => " Along a path, staleness adds up and availabilities multiply.",
@@ -32,15 +32,17 @@ impl Graph {
         out
     }
 
-    /// Whether a flag is set on some path from the clients through a caller.
-    pub(super) fn passed(&self, caller: Option<u8>, flag: Flag) -> bool {
+    /// Returns true if `caller`, or a service between the clients and `caller`, has `flag`.
+    pub(super) fn has_flag_upstream(&self, caller: Option<u8>, flag: Flag) -> bool {
         caller.is_some_and(|to| {
-            (0..=to).any(|at| self.service(at).has(flag) && self.chain.below(at).contains(&to))
+            (0..=to).any(|index| {
+                self.service(index).has(flag) && self.chain.reachable_from(index).contains(&to)
+            })
         })
     }
 
-    /// The values in the capsule of a call that is under way.
-    pub(super) fn carried_words(
+    /// Describes the context of a call that is in progress.
+    pub(super) fn describe_call_in_progress(
         &self,
         names: NodeNames,
         CallContext { op, key, seen, anonymous }: CallContext,
@@ -55,22 +57,28 @@ impl Graph {
         if let attempt @ 1.. = (key.number - 1) % KEYS {
             out += &format!("-{attempt}");
         }
-        for (store, at) in seen.iter().take(self.services.stores.len()).enumerate() {
-            out += &format!("{} {at}", if store == 0 { "; token: log position" } else { " and" });
+        for (store, position) in seen.iter().take(self.services.stores.len()).enumerate() {
+            out += &format!(
+                "{} {position}",
+                if store == 0 { "; token: log position" } else { " and" }
+            );
         }
         out + ". "
     }
 
-    /// The context capsule of a call: what crosses the boundary, and what the receiver must check.
-    pub(super) fn capsule_words(
+    /// Describes the context that a call carries, the receiver's checks, and the reply's
+    /// guarantees.
+    pub(super) fn describe_call_contract(
         &self,
         caller: Option<u8>,
         callee: u8,
-        back: &Composition,
+        composition: &Composition,
     ) -> String {
-        let key = if self.passed(caller, Flag::Rekey) { "a new" } else { "the client's" };
-        let identity = if self.passed(caller, Flag::Anonymous) { "no" } else { "the client's" };
-        let kind = self.own[usize::from(callee)].0;
+        let key =
+            if self.has_flag_upstream(caller, Flag::Rekey) { "a new" } else { "the client's" };
+        let identity =
+            if self.has_flag_upstream(caller, Flag::Anonymous) { "no" } else { "the client's" };
+        let kind = self.standalone[usize::from(callee)].0;
         let check = match kind {
             ServiceKind::Gateway | ServiceKind::Router => "it forwards all three",
             ServiceKind::Cache if self.service(callee).has(Flag::Token) => {
@@ -88,7 +96,7 @@ impl Graph {
              The answer has these guarantees: {}.",
             self.name(callee),
             if kind.is_store() { "the identity is present, the key is unused, and " } else { "" },
-            back.vector.text()
+            composition.vector.text()
         )
     }
 }

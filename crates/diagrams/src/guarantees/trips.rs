@@ -29,7 +29,7 @@ pub enum Source {
 pub struct Trip<'a> {
     /// The request.
     pub request: &'a ClientOperation,
-    /// The service at which the request turned back.
+    /// The service that answered the request.
     pub service: u8,
     /// The origin of the reply.
     pub source: Source,
@@ -44,36 +44,39 @@ impl<'a> Trip<'a> {
     pub fn of(
         request: &'a ClientOperation,
         graph: &Graph,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         delay: Time,
     ) -> Option<Self> {
         let (ended, outcome) = (request.ended?, request.outcome?);
         let answered =
             if outcome == Outcome::Unknown { ended } else { ended.saturating_sub(delay) };
-        let (home, moments) = (known.home(request.id.client), &known.record.moments);
-        let events = &moments[moments.partition_point(|it| it.at < answered)..];
-        let events = &events[..events.partition_point(|it| it.at == answered)];
-        let noted = |note: fn(u8) -> Note, source| {
-            let mut services = 0..graph.own.len() as u8;
-            let has_noted = |at: &u8| {
-                let kind = Services::event_kind(&note(*at));
-                events.iter().any(|it| it.node == home && Some(&it.what) == kind.as_ref())
+        let (home, moments) = (report.home(request.id.client), &report.record.moments);
+        let events = &moments[moments.partition_point(|event| event.at < answered)..];
+        let events = &events[..events.partition_point(|event| event.at == answered)];
+        // Finds the service that emitted a note at the client's replica when the reply left.
+        let find_emitter = |note: fn(u8) -> Note, source| {
+            let mut services = 0..graph.standalone.len() as u8;
+            let has_emitted = |service: &u8| {
+                let kind = Services::event_kind(&note(*service));
+                events.iter().any(|event| event.node == home && Some(&event.what) == kind.as_ref())
             };
-            (!events.is_empty()).then(|| services.find(has_noted)).flatten().map(|at| (at, source))
+            (!events.is_empty())
+                .then(|| services.find(has_emitted))
+                .flatten()
+                .map(|service| (service, source))
         };
         let found = match outcome {
-            Outcome::Read(..) => {
-                noted(Note::Hit, Source::Cache).or_else(|| noted(Note::Degraded, Source::Fallback))
-            }
+            Outcome::Read(..) => find_emitter(Note::Hit, Source::Cache)
+                .or_else(|| find_emitter(Note::Degraded, Source::Fallback)),
             Outcome::Written => None,
-            Outcome::Refused | Outcome::Unknown => noted(Note::Failed, Source::Error),
+            Outcome::Refused | Outcome::Unknown => find_emitter(Note::Failed, Source::Error),
         };
         let store = || (path(graph, request).last().unwrap_or_default(), Source::Store);
         let (service, source) = found.unwrap_or_else(store);
         Some(Self { request, service, source, answered, ended })
     }
 
-    /// Returns the words and the colour of the request at `now`, or of its reply.
+    /// Returns the label and the colour of the request at `now`, or of its reply.
     pub fn label(&self, now: Time) -> (String, Token) {
         match self.request.outcome.filter(|_| now >= self.answered) {
             None => (text::request_label(self.request.op), Token::Cyan),
@@ -91,7 +94,9 @@ impl<'a> Trip<'a> {
 /// branches, it takes the first.
 pub fn path<'a>(graph: &'a Graph, request: &ClientOperation) -> impl Iterator<Item = u8> + use<'a> {
     let key = request.op.key();
-    std::iter::successors(Some(0), move |at| graph.service(*at).callees(key).first().copied())
+    std::iter::successors(Some(0), move |service| {
+        graph.service(*service).callees(key).first().copied()
+    })
 }
 
 /// Returns the time that a message takes between a client and its replica.
@@ -100,7 +105,7 @@ pub fn client_delay(params: &Params) -> Time {
 }
 
 /// Returns the time for which the reply to a request of the steady traffic stays in the picture.
-fn linger(params: &Params) -> Time {
+fn linger_time(params: &Params) -> Time {
     params.set.length / 25
 }
 
@@ -110,20 +115,21 @@ pub fn followed<'a>(
     params: &Params,
     graph: &Graph,
     narrator: &Narrator<'_>,
-    known: &'a ClusterReport<'_>,
+    report: &'a ClusterReport<'_>,
 ) -> Vec<Trip<'a>> {
     let (mut trips, mut kinds, mut free_from) = (Vec::new(), Vec::new(), Time::ZERO);
     let delay = client_delay(params);
-    for request in known.operations() {
+    for request in report.operations() {
+        // `None` for a failure, and otherwise the pair (is a read, is stale).
         let kind = request
             .answered_by(Time::MAX)
             .then(|| (matches!(request.op, Op::Read(_)), request.stale.is_some()));
         let is_new = request.invoked >= free_from && !kinds.contains(&kind);
         if (is_new || narrator.is_requested(request))
-            && let Some(trip) = Trip::of(request, graph, known, delay)
+            && let Some(trip) = Trip::of(request, graph, report, delay)
         {
             kinds.push(kind);
-            free_from = trip.ended + linger(params);
+            free_from = trip.ended + linger_time(params);
             trips.push(trip);
         }
     }
@@ -133,6 +139,6 @@ pub fn followed<'a>(
 /// Returns the trip that the picture shows at `now`.
 pub fn shown<'a>(params: &Params, trips: &'a [Trip<'a>], now: Time) -> Option<&'a Trip<'a>> {
     let latest = trips.iter().rfind(|trip| trip.request.invoked <= now)?;
-    (params.set.clients.pace == Pace::Manual || now < latest.ended + linger(params))
+    (params.set.clients.pace == Pace::Manual || now < latest.ended + linger_time(params))
         .then_some(latest)
 }

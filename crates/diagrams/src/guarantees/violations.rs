@@ -7,104 +7,120 @@ use check::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdic
 use machine::{Ratio, Time};
 use scene::number;
 
+/// The factor by which the alternative hypothesis multiplies the odds of a failed request.
+const ODDS_FACTOR: f64 = 5.0;
+/// The likelihood ratio above which availability counts as violated.
+const LIKELIHOOD_RATIO_MAX: f64 = 1e4;
+
 /// The first violation of each axis of a vector, if there is one.
 pub type Violations = [Option<PropertyViolation>; 7];
 
 /// The violations in a complete run: of the upper bound, of the composed vector, and of
 /// read-your-writes.
 pub struct Findings {
-    pub ceiling: Violations,
+    pub upper_bound: Violations,
     pub composed: Violations,
     pub own_writes: Option<PropertyViolation>,
 }
 
 impl Findings {
-    pub fn of(known: &ClusterReport<'_>, whole: &Composition, failures: bool) -> Self {
-        let history = known.history();
-        let judge = VectorChecker { known, sessions: SessionChecker::new(history.ops()), failures };
+    pub fn of(
+        report: &ClusterReport<'_>,
+        composition: &Composition,
+        checks_availability: bool,
+    ) -> Self {
+        let history = report.history();
+        let checker = VectorChecker {
+            report,
+            sessions: SessionChecker::new(history.ops()),
+            checks_availability,
+        };
         Self {
-            ceiling: judge.refute(whole.ceiling),
-            composed: judge.refute(whole.vector),
-            own_writes: judge.session(Guarantee::ReadYourWrites),
+            upper_bound: checker.check(composition.ceiling),
+            composed: checker.check(composition.vector),
+            own_writes: checker.session(Guarantee::ReadYourWrites),
         }
     }
 }
 
 struct VectorChecker<'a> {
-    known: &'a ClusterReport<'a>,
+    report: &'a ClusterReport<'a>,
     sessions: SessionChecker<'a>,
-    /// True if availability is checked.
-    failures: bool,
+    checks_availability: bool,
 }
 
 impl VectorChecker<'_> {
-    fn refute(&self, vector: Vector) -> Violations {
-        let mut refuted = Violations::default();
+    fn check(&self, vector: Vector) -> Violations {
+        let mut violations = Violations::default();
         for axis in Axis::ALL {
-            let found = match (axis, vector[axis]) {
+            let violation = match (axis, vector[axis]) {
                 (Axis::Scope, _) | (_, 0) => None,
-                (Axis::Order, LINEARIZABLE) => self.known.linearizability_violation().cloned(),
+                (Axis::Order, LINEARIZABLE) => self.report.linearizability_violation().cloned(),
                 (Axis::Order, CAUSAL) => self.session(Guarantee::Causal),
                 (Axis::Order, _) => self
                     .cycle(OrderConstraint::Sessions)
                     .or_else(|| self.session(Guarantee::Causal)),
                 (Axis::Visibility, _) => self.cycle(OrderConstraint::Transactions(TRANSACTION_OPS)),
                 (Axis::Recency, value) => self.too_stale(Time::us((FRESH - value).into())),
-                (Axis::Idempotence | Axis::Auth, _) => self.known.invariant_violation(axis.name()),
+                (Axis::Idempotence | Axis::Auth, _) => self.report.invariant_violation(axis.name()),
                 (Axis::Availability, value) => self.too_many_failures(Ratio::ppm(value)),
             };
-            // The scope is refuted by a contradiction that takes more than one object.
-            let key = |op: &u32| self.known.operations()[*op as usize].op.key();
-            let spans = |it: &PropertyViolation| it.ops.iter().any(|op| key(op) != key(&it.ops[0]));
-            if vector[Axis::Scope] > 0 && found.as_ref().is_some_and(spans) {
-                refuted[Axis::Scope as usize] = found.clone();
+            // A violation that involves more than one key also violates the scope.
+            let key = |op: &u32| self.report.operations()[*op as usize].op.key();
+            let spans_keys = |violation: &PropertyViolation| {
+                violation.ops.iter().any(|op| key(op) != key(&violation.ops[0]))
+            };
+            if vector[Axis::Scope] > 0 && violation.as_ref().is_some_and(spans_keys) {
+                violations[Axis::Scope as usize] = violation.clone();
             }
-            refuted[axis as usize] = found;
+            violations[axis as usize] = violation;
         }
-        refuted
+        violations
     }
 
     fn session(&self, guarantee: Guarantee) -> Option<PropertyViolation> {
         let Verdict::Violated(witness) = self.sessions.check(guarantee) else { return None };
-        Some(self.known.explain(witness))
+        Some(self.report.explain(witness))
     }
 
-    fn cycle(&self, serial: OrderConstraint) -> Option<PropertyViolation> {
-        let mut found = self.known.explain(self.sessions.find_cycle(serial)?);
-        found.why += ", then the first again: a cycle";
-        Some(found)
+    fn cycle(&self, constraint: OrderConstraint) -> Option<PropertyViolation> {
+        let mut violation = self.report.explain(self.sessions.find_cycle(constraint)?);
+        violation.why += ", then the first again: a cycle";
+        Some(violation)
     }
 
-    /// A lifetime begins when a value arrives, so a bound is granted the time of the slowest
-    /// request so far.
+    /// Finds a read that is staler than `bound`. A cache entry's lifetime begins only when the
+    /// value arrives, so a nonzero bound is extended by the latency of the slowest request so far.
     fn too_stale(&self, bound: Time) -> Option<PropertyViolation> {
         let mut transit = Time::ZERO;
-        for (op, asked) in (0..).zip(self.known.operations()) {
-            let Some(turned_at) = asked.ended else { continue };
+        for (index, operation) in (0..).zip(self.report.operations()) {
+            let Some(turned_at) = operation.ended else { continue };
             if bound > Time::ZERO {
-                transit = transit.max(turned_at - asked.invoked);
+                transit = transit.max(turned_at - operation.invoked);
             }
-            if let Some(stale) = asked.stale.filter(|stale| stale.behind > bound + transit) {
+            if let Some(stale) = operation.stale.filter(|stale| stale.behind > bound + transit) {
                 let why = format!("a read was stale by {}", number::duration(stale.behind.as_us()));
-                return Some(PropertyViolation { turned_at, ops: vec![op], why });
+                return Some(PropertyViolation { turned_at, ops: vec![index], why });
             }
         }
         None
     }
 
-    /// Wald's sequential test (1945) against five times the odds of failure. It errs in at most one
-    /// of 10,000 runs, however long they are.
-    fn too_many_failures(&self, up: Ratio) -> Option<PropertyViolation> {
-        let (mut likelihood, mut failed) = (1.0, 0_u32);
-        for (op, asked) in (0..).zip(self.known.operations()).filter(|_| self.failures) {
-            let Some(turned_at) = asked.ended else { continue };
-            likelihood /= 5.0 - 4.0 * up.as_f64();
-            if !asked.answered_by(turned_at) {
-                (likelihood, failed) = (likelihood * 5.0, failed + 1);
+    /// Tests `availability` with Wald's sequential test (1945), against five times its odds of
+    /// failure. The test reports a false violation in at most one of 10,000 runs of any length.
+    fn too_many_failures(&self, availability: Ratio) -> Option<PropertyViolation> {
+        let (mut likelihood_ratio, mut failed) = (1.0, 0_u32);
+        for (index, operation) in
+            (0..).zip(self.report.operations()).filter(|_| self.checks_availability)
+        {
+            let Some(turned_at) = operation.ended else { continue };
+            likelihood_ratio /= ODDS_FACTOR - (ODDS_FACTOR - 1.0) * availability.as_f64();
+            if !operation.answered_by(turned_at) {
+                (likelihood_ratio, failed) = (likelihood_ratio * ODDS_FACTOR, failed + 1);
             }
-            if likelihood > 1e4 {
-                let why = format!("{failed} of {} requests failed", op + 1);
-                return Some(PropertyViolation { turned_at, ops: vec![op], why });
+            if likelihood_ratio > LIKELIHOOD_RATIO_MAX {
+                let why = format!("{failed} of {} requests failed", index + 1);
+                return Some(PropertyViolation { turned_at, ops: vec![index], why });
             }
         }
         None
