@@ -10,8 +10,9 @@
 //! - `chain` describes each mechanism: its invariant, its threat and how it works.
 //! - `cards` draws that description, and `narration` narrates both runs.
 //! - `control_run` holds the control run.
-//! - `seed_search` searches many short runs for a small counterexample, and `nemesis` injects the
-//!   faults into those runs.
+//! - `seed_search` searches many short runs for a small counterexample.
+//! - `measure` defines the sliders' curves.
+//! - `nemesis` injects the faults into the runs of the search and of the curves.
 //! - `bisection` finds the step that the mechanism would have prevented.
 //! - `probe` executes one auxiliary run for the search or the bisection.
 //! - `comparison` draws the main picture.
@@ -49,7 +50,7 @@ pub static ENTRY: Entry = Entry {
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
     retired: &[("chain", "comparison"), ("history", "cluster")],
-    legend: &SIGNS,
+    legend: &SYMBOLS,
     ..cluster::entry::<diagram::Guardian>("guardian", 9)
 };
 
@@ -65,5 +66,5 @@ const VIEWS: &[View] = &[
     ),
 ];
 
-static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
-    concat_legends(LEGEND, draw::SIGNS);
+static SYMBOLS: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
+    concat_legends(LEGEND, draw::SYMBOLS);

@@ -1,6 +1,7 @@
 //! The three cards above the runs: the invariant, its threat, and the mechanism that guards it.
 
 use super::chain;
+use super::draw::NARROW_WIDTH;
 use super::params::Params;
 use super::target::GuardianTarget;
 use crate::kit::parts::label::first_fit;
@@ -13,12 +14,18 @@ pub const HEIGHT: f32 = 58.0;
 pub const MECHANISM: usize = 2;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
-const PITCH: f32 = 16.0;
+const LINE_HEIGHT: f32 = 16.0;
+const CORNER_RADIUS: f32 = 8.0;
+/// The distance from the top of a card to the middle of its title.
+const TITLE_OFFSET: f32 = 13.0;
+const SWITCH_RADIUS: f32 = 6.0;
+/// The width that the switch takes from the title, including a gap.
+const SWITCH_SPACE: f32 = 28.0;
 
 /// Draws the cards side by side. A card has a whole sentence if that fits in two lines.
 pub fn draw(params: &Params, area: Rect, scene: &mut Scene) {
     let chain = chain::of(params.guard);
-    let (gap, margin) = if area.w < 560.0 { (4.0, 4.0) } else { (12.0, 10.0) };
+    let (gap, margin) = if area.w < NARROW_WIDTH { (4.0, 4.0) } else { (12.0, 10.0) };
     let w = ((area.w - 2.0 * gap) / 3.0).max(0.0);
     let mechanism = format!("Mechanism: {}", params.guard.label());
     let titles: [(&[&str], Token); 3] = [
@@ -35,23 +42,25 @@ pub fn draw(params: &Params, area: Rect, scene: &mut Scene) {
     ];
     for (index, (titles, token)) in titles.into_iter().enumerate() {
         let rect = Rect { x: area.x + (w + gap) * index as f32, w, ..area };
-        scene.rect(rect, 8.0, Style::fill(token).alpha(22));
-        scene.rect(rect, 8.0, Style::stroke(token, 1.0));
+        scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(22));
+        scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.0));
         let sentence = chain.sentences()[index];
         scene.add_hit(Hit::new(GuardianTarget::Chain(index), sentence, rect));
         let (inner, has_switch) = (rect.inset(margin, 0.0), index == MECHANISM && !scene.print);
-        let at = Point::new(inner.x, rect.y + 13.0);
-        let room = Rect { w: inner.w - if has_switch { 28.0 } else { 0.0 }, ..inner };
-        first_fit(scene, room, at, titles, TEXT.bold());
+        let at = Point::new(inner.x, rect.y + TITLE_OFFSET);
+        let title_bounds =
+            Rect { w: inner.w - if has_switch { SWITCH_SPACE } else { 0.0 }, ..inner };
+        first_fit(scene, title_bounds, at, titles, TEXT.bold());
         if has_switch {
-            draw_switch(scene, Point::new(inner.right() - 12.0, at.y), 6.0, params.on);
+            let center = Point::new(inner.right() - 2.0 * SWITCH_RADIUS, at.y);
+            draw_switch(scene, center, SWITCH_RADIUS, params.on);
         }
         let mut lines = wrap(sentence, TEXT.font, inner.w);
         if lines.len() > 2 {
             lines = wrap(chain.labels[index], TEXT.font, inner.w);
         }
         for (row, line) in lines.iter().enumerate() {
-            first_fit(scene, rect, at.offset(0.0, PITCH * (row + 1) as f32), &[line], TEXT);
+            first_fit(scene, rect, at.offset(0.0, LINE_HEIGHT * (row + 1) as f32), &[line], TEXT);
         }
     }
 }
@@ -74,7 +83,7 @@ mod tests {
     use scene::Item;
 
     #[test]
-    fn every_card_is_whole_on_a_phone() {
+    fn no_card_text_is_truncated_on_a_phone() {
         for &guard in Guard::ALL {
             let mut scene = Scene { width: 375.0, height: 400.0, ..Scene::default() };
             let params = Params { guard, ..Params::default() };

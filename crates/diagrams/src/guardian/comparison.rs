@@ -2,7 +2,8 @@
 
 use super::cards;
 use super::control_run::{ControlRun, retarget};
-use super::diagram::{Guardian, Store, at_stake, byzantine};
+use super::diagram::{Guardian, Store, byzantine, invariant_verdict};
+use super::draw::NARROW_WIDTH;
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
 use crate::kit::cluster::text::assignment;
@@ -16,37 +17,46 @@ use protocols::store::client::{Op, Outcome};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
+/// The picture height from which the gap below the cards is larger.
+const TALL_HEIGHT: f32 = 400.0;
+/// The panel height below which the parts of a panel move closer together.
+const COMPACT_PANEL_HEIGHT: f32 = 290.0;
+/// The width of a client's box, as a share of the panel's width.
+const CLIENT_WIDTH_SHARE: f32 = 0.41;
 
 /// Draws the picture into the whole scene. Returns the layout of the main run's replicas.
 pub fn draw(
-    stage: &DrawContext<'_, Guardian>,
+    context: &DrawContext<'_, Guardian>,
     control: &ControlRun,
     scene: &mut Scene,
 ) -> Option<ReplicaRow> {
-    let (params, narrow, tall) = (stage.params, scene.width < 560.0, scene.height >= 400.0);
-    let area = scene.bounds().inset(if narrow { 6.0 } else { 16.0 }, 6.0);
+    let params = context.params;
+    let (narrow, tall) = (scene.width < NARROW_WIDTH, scene.height >= TALL_HEIGHT);
+    let (margin, half_gap) = if narrow { (6.0, 2.0) } else { (16.0, 8.0) };
+    let area = scene.bounds().inset(margin, 6.0);
     let (top, rest) = area.split_top(cards::HEIGHT);
-    let below = rest.split_top(if tall && !narrow { 14.0 } else { 6.0 }).1;
+    let gap_below_cards = if tall && !narrow { 14.0 } else { 6.0 };
+    let below = rest.split_top(gap_below_cards).1;
     cards::draw(params, top, scene);
     let panels = if narrow {
-        let half = Rect { h: (below.h / 2.0 - 2.0).max(0.0), ..below };
+        let half = Rect { h: (below.h / 2.0 - half_gap).max(0.0), ..below };
         [half, Rect { y: below.bottom() - half.h, ..half }]
     } else {
-        let half = Rect { w: below.w / 2.0 - 8.0, ..below };
+        let half = Rect { w: below.w / 2.0 - half_gap, ..below };
         [half, Rect { x: below.right() - half.w, ..half }]
     };
-    let (now, mut row) = (stage.watch.snapshot().at, None);
+    let (now, mut row) = (context.watch.snapshot().at, None);
     for (on, area) in [false, true].into_iter().zip(panels) {
         let panel = Panel { params, on, area, narrow };
         let is_selected = on == params.on && !scene.print;
         let (token, width) = if is_selected { (Token::Ink, 2.5) } else { (Token::Gray, 1.0) };
         scene.rect(area, 10.0, Style::stroke(token, width));
         if on == params.on {
-            row = Some(panel.draw(stage.watch, stage.run, scene));
-        } else if let Some((watch, run)) = control.computed_until(now) {
-            let first = scene.hits.len();
-            panel.draw(watch, run, scene);
-            retarget(&mut scene.hits[first..]);
+            row = Some(panel.draw(context.watch, context.run, scene));
+        } else if let Some((monitor, run)) = control.computed_until(now) {
+            let first_hit = scene.hits.len();
+            panel.draw(monitor, run, scene);
+            retarget(&mut scene.hits[first_hit..]);
         } else {
             first_fit(scene, area, area.center(), &["Computing this run…"], SMALL.muted().middle());
         }
@@ -57,6 +67,7 @@ pub fn draw(
 /// One of the two runs.
 struct Panel<'a> {
     params: &'a Params,
+    /// True if the run has the mechanism.
     on: bool,
     area: Rect,
     narrow: bool,
@@ -64,41 +75,40 @@ struct Panel<'a> {
 
 impl Panel<'_> {
     /// Draws the run under its result, and returns the layout of the replicas.
-    fn draw(&self, watch: &ClusterMonitor, run: &Run<Store>, scene: &mut Scene) -> ReplicaRow {
+    fn draw(&self, monitor: &ClusterMonitor, run: &Run<Store>, scene: &mut Scene) -> ReplicaRow {
         // The heights of the result, the space above and below the replicas, and the clients.
-        let (inner, [head, above, below, clients]) = match self.area.h {
+        let (inner, [header, above, below, clients]) = match self.area.h {
             _ if self.narrow => (self.area.inset(8.0, 2.0), [20.0, 14.0, 24.0, 20.0]),
-            ..290.0 => (self.area.inset(8.0, 7.0), [40.0, 20.0, 44.0, 36.0]),
+            ..COMPACT_PANEL_HEIGHT => (self.area.inset(8.0, 7.0), [40.0, 20.0, 44.0, 36.0]),
             _ => (self.area.inset(12.0, 12.0), [58.0, 40.0, 56.0, 52.0]),
         };
-        let (head, body) = inner.split_top(head);
-        self.draw_result(watch, run, head, scene);
+        let (header, body) = inner.split_top(header);
+        self.draw_result(monitor, run, header, scene);
         let (labels, body) = body.split_top(above);
         let (area, rest) = body.split_top((body.h - below - clients).max(0.0));
-        let (strip, snapshot) = (rest.split_top(below).1, watch.snapshot());
+        let (strip, snapshot) = (rest.split_top(below).1, monitor.snapshot());
         let count = snapshot.servers;
-        // Where there is room, the replicas stand far enough apart for a partition between them.
-        let column = area.w / count as f32;
-        let radius = (column / 2.0 - 12.0).max((column * 0.39).min(21.0));
-        let radius = radius.min(area.h / 2.0 - 1.0).clamp(3.0, 40.0);
+        let radius = replica_radius(area, count);
         let row = ReplicaRow { area, count, radius, tags_stale: false };
         let mut clients = Vec::new();
         if self.narrow {
-            list_clients(watch, run, strip, scene);
+            list_clients(monitor, run, strip, scene);
         } else {
-            let all = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
-            clients = row.place_clients(watch, all, strip, strip.w * 0.41);
-            draw_clients(watch, run, (self.params.guard, &clients), scene);
+            let client_ids = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
+            clients = row.place_clients(monitor, client_ids, strip, strip.w * CLIENT_WIDTH_SHARE);
+            draw_clients(monitor, run, (self.params.guard, &clients), scene);
         }
-        let lane = area.center().y + radius + if self.narrow { 13.0 } else { 24.0 };
-        let traffic = RowTraffic { watch, row, clients: &clients, lane, listener: None };
+        let lane_gap = if self.narrow { 13.0 } else { 24.0 };
+        let lane = area.center().y + radius + lane_gap;
+        let traffic = RowTraffic { watch: monitor, row, clients: &clients, lane, listener: None };
         traffic.draw_client_links(scene);
-        let first = scene.hits.len();
-        let failed = row.draw_partitions(watch, scene);
-        let partition = scene.hits.get(first).map(|hit| hit.rect.center().x);
-        let is_split_in_two = scene.hits.len() == first + 1 && failed.is_empty();
+        // Each partition adds one hit region, which gives its position.
+        let first_hit = scene.hits.len();
+        let failed_links = row.draw_partitions(monitor, scene);
+        let partition = scene.hits.get(first_hit).map(|hit| hit.rect.center().x);
+        let is_split_in_two = scene.hits.len() == first_hit + 1 && failed_links.is_empty();
         let flights = traffic.draw_paths(scene);
-        row.draw(watch, run, byzantine(self.params), scene);
+        row.draw(monitor, run, byzantine(self.params), scene);
         let style = TextStyle::new(14.0).bold().token(Token::Red);
         let (y, bounds) = (labels.bottom() - 10.0, labels.inset(0.0, -1.0));
         if let Some(x) = partition {
@@ -110,8 +120,8 @@ impl Panel<'_> {
                 label_sides(&row, x, scene);
             }
         }
-        if !failed.is_empty() {
-            let texts = replica_row::failed_link_labels(&failed);
+        if !failed_links.is_empty() {
+            let texts = replica_row::failed_link_labels(&failed_links);
             first_fit(scene, bounds, Point::new(labels.x + 3.0, y), &[&texts[0], &texts[1]], style);
         }
         traffic.draw_labels(run, &flights, scene);
@@ -119,9 +129,21 @@ impl Panel<'_> {
     }
 
     /// Draws the run's title and the verdict on its invariant.
-    fn draw_result(&self, watch: &ClusterMonitor, run: &Run<Store>, area: Rect, scene: &mut Scene) {
-        let report = watch.report(run, watch.snapshot().at);
-        let verdict = at_stake(self.params.guard, &report);
+    fn draw_result(
+        &self,
+        monitor: &ClusterMonitor,
+        run: &Run<Store>,
+        area: Rect,
+        scene: &mut Scene,
+    ) {
+        /// The space for the check or cross before the result.
+        const MARK_INDENT: f32 = 19.0;
+        // In a narrow picture, the result is on the title's line, at its right end.
+        const RESULT_WIDTH: f32 = 120.0;
+        const RESULT_WIDTH_WITH_MARK: f32 = 138.0;
+
+        let report = monitor.report(run, monitor.snapshot().at);
+        let verdict = invariant_verdict(self.params.guard, &report);
         let (result, mark, token) = match verdict.standing {
             VerdictStatus::Violated => ("Invariant violated", Some(Shape::Cross), Token::Red),
             VerdictStatus::Holds if !verdict.waiting => {
@@ -140,43 +162,61 @@ impl Panel<'_> {
             _ => String::new(),
         };
         let size = if area.h > 50.0 { 16.0 } else { 14.0 };
-        let (way, style) = (if self.on { "With" } else { "Without" }, TextStyle::new(size).bold());
-        let titles =
-            [format!("{way} {}", self.params.guard.label()), format!("{way} the mechanism")];
+        let (preposition, style) =
+            (if self.on { "With" } else { "Without" }, TextStyle::new(size).bold());
+        let titles = [
+            format!("{preposition} {}", self.params.guard.label()),
+            format!("{preposition} the mechanism"),
+        ];
         let line = |share: f32| Point::new(area.x + 3.0, area.y + area.h * share);
         let (title, at) = if self.narrow {
-            (line(0.5), Point::new(area.right() - 120.0, area.center().y))
+            (line(0.5), Point::new(area.right() - RESULT_WIDTH, area.center().y))
         } else {
-            (line(0.29), line(0.72).offset(19.0, 0.0))
+            (line(0.29), line(0.72).offset(MARK_INDENT, 0.0))
         };
-        let bounds = if self.narrow { Rect { w: area.w - 138.0, ..area } } else { area };
+        let bounds =
+            if self.narrow { Rect { w: area.w - RESULT_WIDTH_WITH_MARK, ..area } } else { area };
         first_fit(scene, bounds, title, &[&titles[0], &titles[1]], style);
         let style = TextStyle::new(size - 1.0).bold().token(token);
-        let at = if mark.is_none() && !self.narrow { at.offset(-19.0, 0.0) } else { at };
+        let at = if mark.is_none() && !self.narrow { at.offset(-MARK_INDENT, 0.0) } else { at };
         let texts = [&*format!("{result}{detail}"), result];
-        let Some(place) = first_fit(scene, area, at, &texts, style) else { return };
+        let Some(rect) = first_fit(scene, area, at, &texts, style) else { return };
+        let mark_center = at.offset(-12.0, 0.0);
         if let Some(shape) = mark {
-            scene.mark(at.offset(-12.0, 0.0), shape, 5.0, Style::stroke(token, 2.25));
+            scene.mark(mark_center, shape, 5.0, Style::stroke(token, 2.25));
         }
-        let place = place.union(Rect::around(at.offset(-12.0, 0.0), 7.0, 7.0));
-        scene.add_hit(Hit::pointer_only(GuardianTarget::verdict(self.on), verdict.why, place));
+        let rect = rect.union(Rect::around(mark_center, 7.0, 7.0));
+        scene.add_hit(Hit::pointer_only(GuardianTarget::verdict(self.on), verdict.why, rect));
     }
+}
+
+/// Returns the radius of `count` replicas in a row. Where there is room, they are far enough apart
+/// for a partition between them.
+fn replica_radius(area: Rect, count: usize) -> f32 {
+    let column_width = area.w / count as f32;
+    let spaced_radius = column_width / 2.0 - 12.0;
+    let crowded_radius = (column_width * 0.39).min(21.0);
+    spaced_radius.max(crowded_radius).min(area.h / 2.0 - 1.0).clamp(3.0, 40.0)
 }
 
 /// Labels the two sides of the partition at `x`, unless they are equally large.
 fn label_sides(row: &ReplicaRow, x: f32, scene: &mut Scene) {
+    const RISE_ABOVE_REPLICAS: f32 = 40.0;
+    const BRACKET_INSET: f32 = 16.0;
+
     let (left, right) = row.area.split_left(x - row.area.x);
     if (left.w - right.w).abs() < 1.0 {
         return;
     }
-    let y = (row.area.center().y - row.radius - 40.0).max(row.area.y - 10.0);
+    let y = (row.area.center().y - row.radius - RISE_ABOVE_REPLICAS).max(row.area.y - 10.0);
     for (side, other) in [(left, right), (right, left)] {
         let name = if side.w > other.w { "majority" } else { "minority" };
         let (at, bounds) = (Point::new(side.center().x, y), Rect { y: y - 10.0, h: 20.0, ..side });
         let style = TextStyle::new(14.0).middle();
         first_fit(scene, bounds.inset(6.0, 0.0), at, &[&format!("{name} side"), name], style);
         if y > row.area.y {
-            let (from, to) = (Point::new(side.x + 16.0, y), Point::new(side.right() - 16.0, y));
+            let from = Point::new(side.x + BRACKET_INSET, y);
+            let to = Point::new(side.right() - BRACKET_INSET, y);
             let bracket = [(from, 18.0), (from, 12.0), (to, 12.0), (to, 18.0)];
             let points = bracket.map(|(at, down)| at.offset(0.0, down));
             scene.path().polyline(points).draw(Style::stroke(Token::Gray, 1.25));
@@ -213,27 +253,27 @@ fn request_labels(operation: &ClientOperation, now: Time) -> ([String; 3], Token
 }
 
 /// Returns each client's latest operation, in the order in which they began.
-fn latest_operations(watch: &ClusterMonitor, run: &Run<Store>) -> Vec<ClientOperation> {
-    let snapshot = watch.snapshot();
-    let report = watch.report(run, snapshot.at);
+fn latest_operations(monitor: &ClusterMonitor, run: &Run<Store>) -> Vec<ClientOperation> {
+    let snapshot = monitor.snapshot();
+    let report = monitor.report(run, snapshot.at);
     let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
     let latest = clients.iter().filter_map(|id| latest_of(report.operations(), id, snapshot.at));
     let mut latest: Vec<ClientOperation> = latest.cloned().collect();
-    machine::sort_by_key(&mut latest, |it| it.invoked.as_us());
+    machine::sort_by_key(&mut latest, |operation| operation.invoked.as_us());
     latest
 }
 
 /// Draws the clients, each with its latest request. A request that failed is safe, so it is yellow.
 fn draw_clients(
-    watch: &ClusterMonitor,
+    monitor: &ClusterMonitor,
     run: &Run<Store>,
     (guard, clients): (Guard, &[(NodeId, Rect)]),
     scene: &mut Scene,
 ) {
-    let (snapshot, latest) = (watch.snapshot(), latest_operations(watch, run));
+    let (snapshot, latest) = (monitor.snapshot(), latest_operations(monitor, run));
     for &(id, rect) in clients {
-        let Some(order) = latest.iter().position(|it| it.id.client == id) else {
-            replica_row::draw_client(watch, run, (id, rect), scene);
+        let Some(order) = latest.iter().position(|operation| operation.id.client == id) else {
+            replica_row::draw_client(monitor, run, (id, rect), scene);
             continue;
         };
         let (labels, token) = request_labels(&latest[order], snapshot.at);
@@ -243,7 +283,7 @@ fn draw_clients(
         if has_failed {
             scene.rect(rect, 6.0, Style::fill(Token::Yellow).alpha(70));
         }
-        let client = watch.report(run, snapshot.at).name(id);
+        let client = monitor.report(run, snapshot.at).name(id);
         let name = request_heading(guard, (order, latest.len()), &client);
         let short = process_name(run, id);
         let style = TextStyle::new(if rect.h < 42.0 { 13.0 } else { 14.0 }).token(token);
@@ -259,19 +299,21 @@ fn draw_clients(
 }
 
 /// Lists each client's latest result in one line.
-fn list_clients(watch: &ClusterMonitor, run: &Run<Store>, area: Rect, scene: &mut Scene) {
-    let (snapshot, operations) = (watch.snapshot(), latest_operations(watch, run));
+fn list_clients(monitor: &ClusterMonitor, run: &Run<Store>, area: Rect, scene: &mut Scene) {
+    const GAP: f32 = 16.0;
+
+    let (snapshot, operations) = (monitor.snapshot(), latest_operations(monitor, run));
     let mut rest = area;
     for latest in &operations {
         let (id, (labels, token)) = (latest.id.client, request_labels(latest, snapshot.at));
-        let heading = watch.report(run, snapshot.at).name(id);
-        let texts = [0, 1].map(|at| format!("{heading}: {}", labels[at]));
+        let heading = monitor.report(run, snapshot.at).name(id);
+        let texts = [0, 1].map(|index| format!("{heading}: {}", labels[index]));
         let style = if latest.answered_by(snapshot.at) { SMALL.token(token) } else { SMALL };
         let at = Point::new(rest.x + 3.0, rest.center().y);
-        if let Some(place) = first_fit(scene, rest, at, &[&texts[0], &texts[1]], style) {
+        if let Some(rect) = first_fit(scene, rest, at, &[&texts[0], &texts[1]], style) {
             let name = process_name(run, id);
-            scene.add_hit(Hit::new(RunTarget::Process(&name), &*texts[0], place).symbol("client"));
-            rest = rest.split_left(place.w + 16.0).1;
+            scene.add_hit(Hit::new(RunTarget::Process(&name), &*texts[0], rect).symbol("client"));
+            rest = rest.split_left(rect.w + GAP).1;
         }
     }
 }

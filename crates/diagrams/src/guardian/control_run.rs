@@ -1,7 +1,7 @@
 //! The control run: the same as the main run, but with the mechanism toggled.
 
 use super::bisection::Bisection;
-use super::diagram::{Store, at_stake, design};
+use super::diagram::{Store, cluster_config, invariant_verdict};
 use super::params::Params;
 use super::target::GuardianTarget;
 use crate::kit::cluster::{ClusterMonitor, ClusterReport, Run};
@@ -12,67 +12,71 @@ use sim::Input;
 
 /// The largest number of slices that one drawing computes, and the events in each slice.
 const SLICES_MAX: u32 = 100;
-const SLICE: u32 = 1_000;
+const SLICE_EVENTS: u32 = 1_000;
 
 /// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict
 /// keeps its own target.
 pub fn retarget(hits: &mut [Hit]) {
-    use GuardianTarget::{Twin, VerdictWith, VerdictWithout};
+    use GuardianTarget::{InControlRun, VerdictWith, VerdictWithout};
     for hit in hits {
         if !matches!(hit.target.decode(), Some(VerdictWith | VerdictWithout)) {
-            hit.target = Twin(std::mem::take(&mut hit.target)).into();
+            hit.target = InControlRun(std::mem::take(&mut hit.target)).into();
         }
     }
 }
 
 /// The control run, with its views and checks.
 pub struct ControlRun {
-    of: (Params, Vec<Input>),
+    /// The parameters of the main run.
+    main_params: Params,
+    /// The interventions, which both runs share.
+    inputs: Vec<Input>,
     run: Run<Store>,
-    watch: ClusterMonitor,
+    monitor: ClusterMonitor,
     /// True once [`Self::catch_up`] has found that the run has no more events.
     is_complete: bool,
     /// The search for the step that the mechanism would have prevented in the run that lacks it.
-    pub blame: Bisection,
+    pub bisection: Bisection,
 }
 
 impl ControlRun {
     /// Creates the control run for a main run with these parameters and interventions.
     pub fn new(params: &Params, inputs: &[Input]) -> Self {
-        let other = Params { on: !params.on, ..params.clone() };
-        let design = design(&other);
-        let (run, watch) = (
-            design.run(inputs.to_vec(), sim::Limits::default().events),
-            ClusterMonitor::new(design.servers),
+        let toggled = Params { on: !params.on, ..params.clone() };
+        let config = cluster_config(&toggled);
+        let (run, monitor) = (
+            config.run(inputs.to_vec(), sim::Limits::default().events),
+            ClusterMonitor::new(config.servers),
         );
         Self {
-            of: (params.clone(), inputs.to_vec()),
+            main_params: params.clone(),
+            inputs: inputs.to_vec(),
             run,
-            watch,
+            monitor,
             is_complete: false,
-            blame: Bisection::default(),
+            bisection: Bisection::default(),
         }
     }
 
     /// Returns true if this is the control run for these parameters and interventions.
-    pub fn is_of(&self, params: &Params, inputs: &[Input]) -> bool {
-        self.of.0 == *params && self.of.1 == inputs
+    pub fn is_for(&self, params: &Params, inputs: &[Input]) -> bool {
+        self.main_params == *params && self.inputs == inputs
     }
 
     /// Computes and checks about `events` more events. Returns true while work remains.
     pub fn work(&mut self, events: u32) -> bool {
         let running = self.run.work(events);
-        self.watch.check_run(&self.run, !running)
+        self.monitor.check_run(&self.run, !running)
             || running
-            || self.blame.work(&self.of.0, &self.of.1)
+            || self.bisection.work(&self.main_params, &self.inputs)
     }
 
     /// Computes and checks the run up to `now`, within a fixed budget, and moves to that time. A
     /// picture therefore does not have to wait for the auxiliary work.
     pub fn catch_up(&mut self, now: Time) {
         for _ in 0..SLICES_MAX {
-            let running = self.run.work(SLICE);
-            let checking = self.watch.check_run(&self.run, !running);
+            let running = self.run.work(SLICE_EVENTS);
+            let checking = self.monitor.check_run(&self.run, !running);
             self.is_complete = !running;
             if !checking && (!running || self.run.computed_until() > now) {
                 break;
@@ -84,35 +88,35 @@ impl ControlRun {
     /// Returns the monitor and the run, unless the run has yet to reach `now`.
     pub fn computed_until(&self, now: Time) -> Option<(&ClusterMonitor, &Run<Store>)> {
         let is_ready = self.is_complete || self.run.computed_until() >= now;
-        is_ready.then_some((&self.watch, &self.run))
+        is_ready.then_some((&self.monitor, &self.run))
     }
 
     /// Moves the playhead to the main run's time.
     pub fn seek(&mut self, now: Time) {
         self.run.seek(now.min(self.run.computed_until()));
-        self.watch.sync_to_playhead(&self.run);
+        self.monitor.sync_to_playhead(&self.run);
     }
 
     /// Returns the verdict on the invariant at `now`.
     pub fn verdict(&self, now: Time) -> figure::Verdict {
-        at_stake(self.of.0.guard, &self.watch.report(&self.run, now))
+        invariant_verdict(self.main_params.guard, &self.monitor.report(&self.run, now))
     }
 
     /// Returns the run, and the report on it as of `now`.
     pub fn report(&self, now: Time) -> (&Run<Store>, ClusterReport<'_>) {
-        (&self.run, self.watch.report(&self.run, now))
+        (&self.run, self.monitor.report(&self.run, now))
     }
 
-    /// Draws one of the views of its cluster.
+    /// Draws a shared cluster view, given as its index, its area and the zoom.
     pub fn draw(&mut self, view: (usize, Rect, f32), scene: &mut Scene) {
-        let before = scene.hits.len();
-        self.watch.draw_view(&self.run, view, scene);
-        retarget(&mut scene.hits[before..]);
+        let first_hit = scene.hits.len();
+        self.monitor.draw_view(&self.run, view, scene);
+        retarget(&mut scene.hits[first_hit..]);
     }
 
     /// Describes a target in the control run's picture.
     pub fn describe(&self, target: &Target) -> Option<String> {
-        let GuardianTarget::Twin(inner) = target.decode()? else { return None };
-        self.watch.describe(&self.run, &inner)
+        let GuardianTarget::InControlRun(inner) = target.decode()? else { return None };
+        self.monitor.describe(&self.run, &inner)
     }
 }

@@ -43,16 +43,17 @@ use sim::{Clock, Input, Intervention, NodeNames};
 pub type Store =
     OneOfFive<Raft, Lock, Abd, LazyReplication, ConsensusServer<ByzantineSystem<Pbft>>>;
 
-/// By how much clocks are wrong where leases are at stake, and by how much their holders think.
-const DRIFT: Ratio = Ratio::percent(20);
-const ASSUMED: Ratio = Ratio::percent(1);
+/// The clock drift in the runs with leases.
+const ACTUAL_DRIFT: Ratio = Ratio::percent(20);
+/// The bound on the drift that the lease holders wrongly assume.
+const ASSUMED_DRIFT: Ratio = Ratio::percent(1);
 
 /// The clock error in the runs with timestamps. The replicas know this bound.
-const ERROR: Time = Time::ms(40);
-/// For how long values live where deletions are.
-const LIFE: Time = Time::ms(500);
+const CLOCK_ERROR: Time = Time::ms(40);
+/// The time after which a value is deleted, in the runs that test tombstones.
+const VALUE_LIFETIME: Time = Time::ms(500);
 
-/// The replicas of PBFT have their inputs from the start.
+/// The workload for PBFT, whose replicas have their inputs from the start and need no clients.
 static NO_CLIENTS: Clients = Clients {
     rate: 1,
     reads: Ratio::ONE,
@@ -64,7 +65,7 @@ static NO_CLIENTS: Clients = Clients {
     values: crate::kit::cluster::param_groups::Values::PerClient,
 };
 
-/// Seeds of the longer search that a page offers.
+/// The number of seeds in the longer search that the menu offers.
 const MANY_SEEDS: u64 = 2_000;
 
 /// The guardians diagram.
@@ -73,19 +74,20 @@ pub struct Guardian {
     /// The interventions in the main run.
     inputs: Vec<Input>,
     now: Time,
-    twin: Option<ControlRun>,
-    hunt: Option<SeedSearch>,
+    control_run: Option<ControlRun>,
+    search: Option<SeedSearch>,
     /// The layout of the replicas, if the main picture was drawn last.
     row: Option<ReplicaRow>,
 }
 
 /// Returns the configuration of the run.
-pub fn design(params: &Params) -> ClusterConfig<'_, Store> {
+pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Store> {
     let (server, begin, clocks) = server(params);
-    let more = if params.guard == Guard::Fencing { 2 } else { 0 };
+    // Fencing adds a lock service and a storage node.
+    let service_nodes = if params.guard == Guard::Fencing { 2 } else { 0 };
     ClusterConfig {
         server,
-        servers: params.replicas + more,
+        servers: params.replicas + service_nodes,
         network: params,
         faults: &params.faults,
         clients: if params.guard == Guard::Pbft { &NO_CLIENTS } else { &params.clients },
@@ -96,7 +98,7 @@ pub fn design(params: &Params) -> ClusterConfig<'_, Store> {
     }
 }
 
-/// Clients are at home at replicas, of which a lock service and a storage are none.
+/// Connects clients only to replicas, never to the lock service or the storage node.
 impl NetworkModel for Params {
     fn latency(&self) -> Time {
         self.network.latency
@@ -112,7 +114,7 @@ impl NetworkModel for Params {
     }
 }
 
-/// The store, when its clients begin, and the clocks of its servers.
+/// Returns the store, the time at which its clients start, and the clocks of its servers.
 fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
     let (n, on) = (params.replicas as u8, params.on);
     let raft = |mechanism| {
@@ -120,13 +122,14 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         let mut raft = Raft {
             election: election..=election * 2,
             heartbeat: election / 3,
-            // So that an old entry is on a majority before the new leader's first.
+            // One entry per message lets an old entry reach a majority before the new leader's
+            // first entry does.
             batch: 1,
             without: (!on).then_some(mechanism),
             ..Raft::new(n)
         };
         if mechanism == Mechanism::StoredSession {
-            // So that a short run has snapshots.
+            // A short log makes even a short run take snapshots.
             raft.log_kept = 2;
         }
         if mechanism == Mechanism::CommitBeforeChange {
@@ -141,10 +144,10 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
             without: (!on).then_some(mechanism),
             ..LazyReplication::new(n)
         };
-        let clock = |offset_us| Clock { offset_us, uncertainty: ERROR, ..Clock::default() };
-        let error = ERROR.as_us().cast_signed();
-        // The first one is fast, the others are slow.
-        let clocks = (0..n).map(|at| clock(if at == 0 { error } else { -error }));
+        let clock = |offset_us| Clock { offset_us, uncertainty: CLOCK_ERROR, ..Clock::default() };
+        let error = CLOCK_ERROR.as_us().cast_signed();
+        // The first replica's clock is ahead, and the others are behind.
+        let clocks = (0..n).map(|index| clock(if index == 0 { error } else { -error }));
         (Fourth(lazy), Time::ZERO, clocks.collect())
     };
     match params.guard {
@@ -159,16 +162,17 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         Guard::Pbft => (Fifth(ConsensusServer(pbft(params))), Time::ZERO, Vec::new()),
         Guard::Fencing => {
             let (lease, renewal) = (Time::s(1), Time::ms(200));
-            let lock = Lock { lease, renewal, drift: ASSUMED, fencing: on, ..Lock::new(n) };
-            let drift = DRIFT.as_ppm().cast_signed();
+            let lock = Lock { lease, renewal, drift: ASSUMED_DRIFT, fencing: on, ..Lock::new(n) };
+            let drift = ACTUAL_DRIFT.as_ppm().cast_signed();
             let clock = |rate_ppm| Clock { rate_ppm, ..Clock::default() };
+            // The lease holders' clocks are slow, and the lock service's clock is fast.
             let mut clocks = vec![clock(-drift); n.into()];
             clocks.push(clock(drift));
             (Second(lock), params.network.latency * 8, clocks)
         }
         Guard::Dependencies => lazy(lazy::Mechanism::Dependencies, None),
         Guard::CommitWait => lazy(lazy::Mechanism::CommitWait, None),
-        Guard::Tombstones => lazy(lazy::Mechanism::Tombstones, Some(LIFE)),
+        Guard::Tombstones => lazy(lazy::Mechanism::Tombstones, Some(VALUE_LIFETIME)),
         Guard::WriteBack => {
             let write_back = if on { WriteBack::Unstored } else { WriteBack::Never };
             register(Abd { write_back, ..Abd::new(n) })
@@ -200,7 +204,7 @@ fn pbft(params: &Params) -> ByzantineSystem<Pbft> {
 pub fn byzantine(params: &Params) -> NodeSet {
     let n = params.replicas;
     let ranks = match params.guard {
-        Guard::Pbft => 0..params.liars,
+        Guard::Pbft => 0..params.byzantine_count,
         Guard::Masking => 1..2,
         _ => 0..0,
     };
@@ -209,50 +213,52 @@ pub fn byzantine(params: &Params) -> NodeSet {
 
 /// Returns the verdict that shows whether the mechanism was needed: its own invariant, or else a
 /// violation of linearizability, or else any violated invariant.
-pub fn at_stake(guard: Guard, known: &ClusterReport<'_>) -> Verdict {
-    let its = known.invariants().find(|verdict| match guard.rule() {
+pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
+    let relevant = report.invariants().find(|verdict| match guard.invariant_id() {
         Some(id) => verdict.id == id,
-        None => verdict.standing == VerdictStatus::Violated && !known.violates_linearizability(),
+        None => verdict.standing == VerdictStatus::Violated && !report.violates_linearizability(),
     });
-    let verdict = its.unwrap_or_else(|| known.linearizability());
-    // Three mechanisms are put to the test by elections alone, before any client reads.
+    let verdict = relevant.unwrap_or_else(|| report.linearizability());
+    // Elections alone test three of the mechanisms, before any client reads.
     let invariant = match guard {
         Guard::Vote if verdict.waiting => ELECTION_SAFETY.id,
         Guard::OwnTerm | Guard::Membership if verdict.waiting => LEADER_COMPLETENESS.id,
         _ => return verdict,
     };
-    known.invariants().find(|it| it.id == invariant).unwrap_or(verdict)
+    report.invariants().find(|candidate| candidate.id == invariant).unwrap_or(verdict)
 }
 
 impl Guardian {
-    /// The search for these parameters, if it has begun.
-    fn hunt(&self, params: &Params) -> Option<&SeedSearch> {
-        self.hunt
+    /// Returns the search for these parameters, if it has begun.
+    fn search(&self, params: &Params) -> Option<&SeedSearch> {
+        self.search
             .as_ref()
-            .filter(|hunt| hunt.harsh.guard == params.guard && hunt.tried <= params.seeds)
+            .filter(|search| search.stress.guard == params.guard && search.tried <= params.seeds)
     }
 
-    /// The size of the smallest violating run that it found.
-    fn smallest(&self, params: &Params) -> Option<seed_search::RunSize> {
-        Some(seed_search::size(&self.hunt(params)?.smallest(params.seeds)?.inputs))
+    /// Returns the size of the smallest counterexample that the search found.
+    fn smallest_size(&self, params: &Params) -> Option<seed_search::RunSize> {
+        Some(seed_search::size(&self.search(params)?.smallest(params.seeds)?.inputs))
     }
 
-    /// Whether the reader makes all faults and requests by hand, and fewer than the search needed.
-    fn is_smaller(&self, params: &Params) -> bool {
+    /// Returns true if the reader makes all faults and requests manually, and uses fewer than the
+    /// search's smallest counterexample.
+    fn beats_search(&self, params: &Params) -> bool {
         let Params { faults, network, clients, .. } = params;
         clients.pace == Pace::Manual
             && (faults.partition, faults.crashes) == (Partition::None, 0)
             && network.loss.as_ppm() + network.duplication.as_ppm() == 0
-            && Some(seed_search::size(&self.inputs)) < self.smallest(params)
+            && Some(seed_search::size(&self.inputs)) < self.smallest_size(params)
     }
 
-    /// Opens the smallest violating run.
+    /// Returns the menu item that opens the smallest counterexample.
     fn open_smallest(&self, params: &Params) -> Option<MenuItem> {
-        let hunt = self.hunt(params)?;
-        let witness = hunt.smallest(params.seeds)?;
-        let found = Params { seed: witness.seed, seeds: params.seeds, ..hunt.harsh.clone() };
-        let ev = design(&found).names().write_inputs(&witness.inputs);
-        let query = found.diff_query(params) + "&ev=" + &ev;
+        let search = self.search(params)?;
+        let counterexample = search.smallest(params.seeds)?;
+        let found =
+            Params { seed: counterexample.seed, seeds: params.seeds, ..search.stress.clone() };
+        let interventions = cluster_config(&found).names().write_inputs(&counterexample.inputs);
+        let query = found.diff_query(params) + "&ev=" + &interventions;
         Some(MenuItem::in_menu(Action::Set(query), "Open the smallest counterexample"))
     }
 }
@@ -263,19 +269,19 @@ impl ClusterDiagram for Guardian {
     type Store = Store;
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
-        design(params)
+        cluster_config(params)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        const LEAST: u64 = 5;
-        if params.guard != Guard::Masking || params.replicas >= LEAST {
+        const REPLICAS_MIN: u64 = 5;
+        if params.guard != Guard::Masking || params.replicas >= REPLICAS_MIN {
             return Vec::new();
         }
         let message = format!(
-            "{} replicas are too few to mask a Byzantine replica, so {LEAST} are shown.",
+            "{} replicas are too few to mask a Byzantine replica, so {REPLICAS_MIN} are shown.",
             params.replicas
         );
-        params.replicas = LEAST;
+        params.replicas = REPLICAS_MIN;
         vec![Warning { key: "n".to_owned(), message }]
     }
 
@@ -301,76 +307,79 @@ impl ClusterDiagram for Guardian {
     fn sync_to_playhead(&mut self, run: &Run<Store>) {
         self.now = run.playhead().now();
         self.inputs = run.inputs().to_vec();
-        if let Some(twin) = &mut self.twin {
-            twin.seek(self.now);
+        if let Some(control_run) = &mut self.control_run {
+            control_run.seek(self.now);
         }
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
-        let is_its = |twin: &ControlRun| twin.is_of(params, &self.inputs);
-        if !self.twin.as_ref().is_some_and(is_its) {
-            self.twin = Some(ControlRun::new(params, &self.inputs));
+        let is_current = |control_run: &ControlRun| control_run.is_for(params, &self.inputs);
+        if !self.control_run.as_ref().is_some_and(is_current) {
+            self.control_run = Some(ControlRun::new(params, &self.inputs));
         }
-        if let Some(twin) = &mut self.twin {
-            let working = twin.work(events);
+        if let Some(control_run) = &mut self.control_run {
+            let working = control_run.work(events);
             // The control run is drawn while it is computed, so it always needs a snapshot.
-            twin.seek(self.now);
+            control_run.seek(self.now);
             if working {
                 return true;
             }
         }
-        if self.hunt(params).is_none() {
-            self.hunt = Some(SeedSearch::new(params.guard));
+        if self.search(params).is_none() {
+            self.search = Some(SeedSearch::new(params.guard));
         }
-        self.hunt.as_mut().is_some_and(|hunt| hunt.work(params.seeds))
+        self.search.as_mut().is_some_and(|search| search.work(params.seeds))
     }
 
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        self.twin.take_if(|twin| !twin.is_of(stage.params, &self.inputs));
-        let twin = self.twin.get_or_insert_with(|| ControlRun::new(stage.params, &self.inputs));
-        twin.catch_up(self.now);
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        self.control_run.take_if(|control_run| !control_run.is_for(context.params, &self.inputs));
+        let control_run =
+            self.control_run.get_or_insert_with(|| ControlRun::new(context.params, &self.inputs));
+        control_run.catch_up(self.now);
         if frame.view == Some(0) {
-            into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));
-            self.row = comparison::draw(&stage, twin, into);
+            scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
+            self.row = comparison::draw(&context, control_run, scene);
         } else {
             self.row = None;
-            Picture { stage, twin, now: self.now }.draw(frame, into);
+            Picture { context, control_run, now: self.now }.draw(frame, scene);
         }
     }
 
     fn headline(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        let verdict = at_stake(params.guard, known);
-        let way =
+        let verdict = invariant_verdict(params.guard, report);
+        let condition =
             format!("{} {}", if params.on { "With" } else { "Without" }, params.guard.label());
-        let at = number::seconds(verdict.since.unwrap_or(known.now).as_us(), 2);
+        let at = number::seconds(verdict.since.unwrap_or(report.now).as_us(), 2);
         let (title, sentence) = match verdict.standing {
             VerdictStatus::Violated if verdict.id == "linearizable" => {
-                ("Invariant violated", known.headline().sentence)
+                ("Invariant violated", report.headline().sentence)
             }
-            VerdictStatus::Violated => {
-                ("Invariant violated", format!("{way}, the run violated the invariant at {at} s."))
-            }
-            VerdictStatus::Holds if !verdict.waiting => {
-                ("Invariant holds so far", format!("{way}, no violation has occurred in {at} s."))
-            }
-            _ => ("Not tested yet", format!("{way}, the run has no result after {at} s.")),
+            VerdictStatus::Violated => (
+                "Invariant violated",
+                format!("{condition}, the run violated the invariant at {at} s."),
+            ),
+            VerdictStatus::Holds if !verdict.waiting => (
+                "Invariant holds so far",
+                format!("{condition}, no violation has occurred in {at} s."),
+            ),
+            _ => ("Not tested yet", format!("{condition}, the run has no result after {at} s.")),
         };
         let headline = Headline::of(&verdict, title, sentence);
         // Raft's log invariants are listed as one verdict while all of them hold.
-        let is_listed = verdicts.iter().any(|it| it.id == verdict.id);
+        let is_listed = verdicts.iter().any(|listed| listed.id == verdict.id);
         if is_listed { headline } else { headline.explained_by("log-safety") }
     }
 
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let row = self.row?;
         let inside = row.inside(trail);
-        let code = || design(params).names().write(&Intervention::Part(vec![inside]));
+        let code = || cluster_config(params).names().write(&Intervention::Part(vec![inside]));
         (1..row.count).contains(&inside.len()).then(|| Action::Intervene(code()))
     }
 
@@ -380,7 +389,7 @@ impl ClusterDiagram for Guardian {
         _run: &Run<Self::Store>,
         target: &Target,
     ) -> Option<String> {
-        self.twin.as_ref()?.describe(target)
+        self.control_run.as_ref()?.describe(target)
     }
 
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {
@@ -390,87 +399,101 @@ impl ClusterDiagram for Guardian {
         })
     }
 
-    fn intervention_label(names: NodeNames, what: &Intervention) -> String {
-        raft_admin::label(names, what)
+    fn intervention_label(names: NodeNames, intervention: &Intervention) -> String {
+        raft_admin::label(names, intervention)
     }
 
     fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
-        let step = self.twin.as_ref().and_then(|twin| twin.blame.step());
-        step.filter(|_| target.decode() == Some(GuardianTarget::Stopped))
+        let step = self.control_run.as_ref().and_then(|control_run| control_run.bisection.step());
+        step.filter(|_| target.decode() == Some(GuardianTarget::PreventedStep))
             .map_or_else(Vec::new, |step| vec![(step.0, "Go to this step")])
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Store>, known: &ClusterReport<'_>) -> Vec<Cue> {
-        let twin = self.twin.as_ref().filter(|twin| twin.is_of(params, run.inputs()));
-        let other = twin.map(|twin| twin.report(known.now));
-        let control = other.as_ref().map(|(run, known)| NarratedRun::new(!params.on, run, known));
-        narration::narrate(params.guard, &NarratedRun::new(params.on, run, known), control.as_ref())
+    fn narrate(&self, params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
+        let control_run = self
+            .control_run
+            .as_ref()
+            .filter(|control_run| control_run.is_for(params, run.inputs()));
+        let other = control_run.map(|control_run| control_run.report(report.now));
+        let control = other.as_ref().map(|(run, report)| NarratedRun::new(!params.on, run, report));
+        narration::narrate(
+            params.guard,
+            &NarratedRun::new(params.on, run, report),
+            control.as_ref(),
+        )
     }
 
     fn reason(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         headline: &Headline,
     ) -> Option<Reason> {
-        narration::reason(params, known, headline)
+        narration::reason(params, report, headline)
     }
 
-    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
-        if params.guard.rule().is_some() {
-            let answered = (params.guard != Guard::Pbft).then(|| known.availability());
-            return known.invariants().chain(answered).collect();
+    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+        if params.guard.invariant_id().is_some() {
+            let availability = (params.guard != Guard::Pbft).then(|| report.availability());
+            return report.invariants().chain(availability).collect();
         }
-        let mut verdicts = known.verdicts();
+        let mut verdicts = report.verdicts();
         verdicts.retain(|verdict| verdict.id != CONVERGED.0);
         verdicts
     }
 
-    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
-        let (wrong, tried) = self.hunt(params).map_or(([0; 2], 0), |hunt| (hunt.wrong, hunt.tried));
-        let share = |id, label, wrong| {
-            Metric::percent(id, label, (wrong, tried))
+    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+        let (violations, tried) =
+            self.search(params).map_or(([0; 2], 0), |search| (search.violations, search.tried));
+        let share = |id, label, violations| {
+            Metric::percent(id, label, (violations, tried))
                 .decimals(1)
                 .note(format!("of {tried} runs"))
                 .auxiliary()
         };
-        let size = self.smallest(params);
+        let size = self.smallest_size(params);
         let count = |id, label, count: Option<usize>| {
             Metric::new(id, label, count.map(|count| count as f64)).auxiliary()
         };
-        let is_least = size == Some(chain::of(params.guard).least);
-        let mut readout = vec![
-            share("without", "violations that the search found without the mechanism", wrong[0]),
-            share("with", "violations that the search found with the mechanism", wrong[1]),
+        let is_minimal = size == Some(chain::of(params.guard).min_size);
+        let mut metrics = vec![
+            share(
+                "without",
+                "violations that the search found without the mechanism",
+                violations[0],
+            ),
+            share("with", "violations that the search found with the mechanism", violations[1]),
             count("faults", "faults in the smallest counterexample", size.map(|size| size.0)),
             count("requests", "requests in the smallest counterexample", size.map(|size| size.1))
-                .note(if is_least { "no smaller one exists" } else { "" }),
+                .note(if is_minimal { "no smaller one exists" } else { "" }),
         ];
         if params.guard != Guard::Pbft {
-            readout.extend(known.metrics());
+            metrics.extend(report.metrics());
         }
-        readout
+        metrics
     }
 
-    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let broken = |id: &str| {
-            known.invariants().any(|it| it.id == id && it.standing == VerdictStatus::Violated)
+    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let is_violated = |id: &str| {
+            report
+                .invariants()
+                .any(|verdict| verdict.id == id && verdict.standing == VerdictStatus::Violated)
         };
-        let wrong = known.violates_linearizability();
-        let since = at_stake(params.guard, known).since;
+        let not_linearizable = report.violates_linearizability();
+        let since = invariant_verdict(params.guard, report).since;
         vec![
-            ("leaders", broken("election-safety")),
-            ("lost", known.durability().standing == VerdictStatus::Violated),
-            ("stale", params.guard == Guard::ReadIndex && wrong),
-            ("forged", params.guard == Guard::Masking && wrong),
-            ("shorter", since.is_some() && !params.on && self.is_smaller(params)),
+            ("leaders", is_violated("election-safety")),
+            ("lost", report.durability().standing == VerdictStatus::Violated),
+            ("stale", params.guard == Guard::ReadIndex && not_linearizable),
+            ("forged", params.guard == Guard::Masking && not_linearizable),
+            ("shorter", since.is_some() && !params.on && self.beats_search(params)),
         ]
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        let to = if params.on { "off" } else { "on" };
+        let new_state = if params.on { "off" } else { "on" };
         let (toggle, label) =
-            (Action::Set(format!("on={to}")), format!("Switch the mechanism {to}"));
+            (Action::Set(format!("on={new_state}")), format!("Switch the mechanism {new_state}"));
         match target.decode() {
             Some(GuardianTarget::Switch) => vec![MenuItem::direct(toggle, label)],
             Some(GuardianTarget::Chain(MECHANISM)) => {

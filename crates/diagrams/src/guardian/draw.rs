@@ -2,7 +2,7 @@
 
 use super::cards;
 use super::control_run::ControlRun;
-use super::diagram::{Guardian, at_stake};
+use super::diagram::{Guardian, invariant_verdict};
 use super::params::Guard;
 use super::target::GuardianTarget;
 use crate::kit::cluster::DrawContext;
@@ -14,10 +14,10 @@ use scene::metrics::wrap;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The legend symbols that only this diagram uses.
-pub const SIGNS: &[LegendSymbol] = &[LegendSymbol {
+pub const SYMBOLS: &[LegendSymbol] = &[LegendSymbol {
     id: "stopped",
     name: words("step that the mechanism would have prevented"),
-    draw: |scene| stopped(scene, MIDDLE),
+    draw: |scene| draw_prevented_mark(scene, MIDDLE),
 }];
 
 /// The indices of the shared views.
@@ -29,18 +29,23 @@ const LOGS: usize = 3;
 const TEXT: TextStyle = TextStyle::new(13.0);
 const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);
 /// The width that the heading of a view takes, with margins.
-const HEADING: f32 = 140.0;
+const HEADING_WIDTH: f32 = 140.0;
+/// The width below which the pictures use their layout for phones.
+pub const NARROW_WIDTH: f32 = 560.0;
+/// The cluster's share of the width when all views are shown together.
+const CLUSTER_SHARE: f32 = 0.42;
+const LINE_HEIGHT: f32 = 15.0;
 
-fn stopped(scene: &mut Scene, at: Point) {
+fn draw_prevented_mark(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Triangle, 5.0, Style::fill(Token::Red));
 }
 
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The main run and the views that all cluster diagrams share.
-    pub stage: DrawContext<'a, Guardian>,
+    pub context: DrawContext<'a, Guardian>,
     /// The control run.
-    pub twin: &'a mut ControlRun,
+    pub control_run: &'a mut ControlRun,
     /// The time at the playhead.
     pub now: Time,
 }
@@ -48,60 +53,62 @@ pub struct Picture<'a> {
 impl Picture<'_> {
     /// Draws the views that `frame` asks for, other than the main picture.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
         let (view, area) = match frame.view {
-            Some(1) => (CLUSTER, all),
-            Some(2) => (MESSAGES, all),
-            Some(3) => (LOGS, all),
-            Some(_) => return self.draw_both_runs(all, frame.zoom, scene),
+            Some(1) => (CLUSTER, bounds),
+            Some(2) => (MESSAGES, bounds),
+            Some(3) => (LOGS, bounds),
+            Some(_) => return self.draw_both_runs(bounds, frame.zoom, scene),
             None => {
-                let (top, rest) = all.split_top(cards::HEIGHT + 12.0);
-                let (left, right) = rest.split_left((all.w * 0.42).round());
-                cards::draw(self.stage.params, top.inset(12.0, 6.0), scene);
+                let (top, rest) = bounds.split_top(cards::HEIGHT + 12.0);
+                let (left, right) = rest.split_left((bounds.w * CLUSTER_SHARE).round());
+                cards::draw(self.context.params, top.inset(12.0, 6.0), scene);
                 self.draw_both_runs(right, frame.zoom, scene);
-                scene.line(Point::new(right.x, right.y), Point::new(right.x, all.h), HAIRLINE);
+                scene.line(Point::new(right.x, right.y), Point::new(right.x, bounds.h), HAIRLINE);
                 (CLUSTER, left)
             }
         };
-        self.stage.watch.draw_view(self.stage.run, (view, area, frame.zoom), scene);
+        self.context.watch.draw_view(self.context.run, (view, area, frame.zoom), scene);
     }
 
     /// Draws the run without the mechanism above the run with it.
     fn draw_both_runs(&mut self, area: Rect, zoom: f32, scene: &mut Scene) {
-        let (runs, foot) = area.split_top(area.h - if area.w < 560.0 { 52.0 } else { 36.0 });
-        let DrawContext { run, watch, params } = &mut self.stage;
+        let footer_height = if area.w < NARROW_WIDTH { 52.0 } else { 36.0 };
+        let (runs, footer) = area.split_top(area.h - footer_height);
+        let DrawContext { run, watch: monitor, params } = &mut self.context;
         // Without clients there is no history, so the two runs show their messages.
         let view = if params.guard == Guard::Pbft { MESSAGES } else { HISTORY };
         let (top, bottom) = runs.split_top((runs.h / 2.0).round());
         for (on, area) in [(false, top), (true, bottom)] {
             let verdict = if on == params.on {
-                watch.draw_view(run, (view, area, zoom), scene);
-                at_stake(params.guard, &watch.report(run, self.now))
+                monitor.draw_view(run, (view, area, zoom), scene);
+                invariant_verdict(params.guard, &monitor.report(run, self.now))
             } else {
-                self.twin.draw((view, area, zoom), scene);
-                self.twin.verdict(self.now)
+                self.control_run.draw((view, area, zoom), scene);
+                self.control_run.verdict(self.now)
             };
             draw_verdict(scene, area, on, &verdict);
         }
         scene.line(Point::new(area.x, bottom.y), Point::new(area.right(), bottom.y), HAIRLINE);
-        self.draw_step(foot, scene);
+        self.draw_prevented_step(footer, scene);
     }
 
-    /// Names the step that the mechanism would have stopped, once it has happened.
-    fn draw_step(&self, area: Rect, scene: &mut Scene) {
-        let step = self.twin.blame.step();
-        let Some((at, what)) = step.filter(|(at, _)| *at <= self.now) else { return };
+    /// Describes the step that the mechanism would have prevented, once it has happened.
+    fn draw_prevented_step(&self, area: Rect, scene: &mut Scene) {
+        let step = self.control_run.bisection.step();
+        let Some((at, description)) = step.filter(|(at, _)| *at <= self.now) else { return };
         let at = number::seconds(at.as_us(), 3);
-        let words = format!("The mechanism would have prevented the step at {at} s: {what}.");
+        let text = format!("The mechanism would have prevented the step at {at} s: {description}.");
         let mut at = Point::new(area.x + 19.0, area.y + 10.0);
-        stopped(scene, at);
-        for line in wrap(&words, TEXT.font, area.w - 42.0) {
-            first_fit(scene, area, at.offset(12.0, 0.0), &[&line], TEXT);
-            at.y += 15.0;
+        draw_prevented_mark(scene, at);
+        let (indent, text_width) = (12.0, area.w - 42.0);
+        for line in wrap(&text, TEXT.font, text_width) {
+            first_fit(scene, area, at.offset(indent, 0.0), &[&line], TEXT);
+            at.y += LINE_HEIGHT;
         }
         scene.add_hit(
-            Hit::new(GuardianTarget::Stopped, words, area.inset(12.0, 0.0)).symbol("stopped"),
+            Hit::new(GuardianTarget::PreventedStep, text, area.inset(12.0, 0.0)).symbol("stopped"),
         );
     }
 }
@@ -116,12 +123,13 @@ fn draw_verdict(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
         (true, true) => "the invariant holds",
         (true, false) => "the invariant is violated",
     };
-    let at = Point::new(area.x + HEADING + 16.0, area.y + 17.0);
+    let at = Point::new(area.x + HEADING_WIDTH + 16.0, area.y + 17.0);
     let texts = [&*format!("{name}: {result}"), name];
-    let Some(place) = first_fit(scene, area, at, &texts, TEXT.bold()) else { return };
+    let Some(rect) = first_fit(scene, area, at, &texts, TEXT.bold()) else { return };
+    let mark_center = at.offset(-11.0, 0.0);
     if is_tested {
-        check_or_cross(scene, at.offset(-11.0, 0.0), holds);
+        check_or_cross(scene, mark_center, holds);
     }
-    let place = place.union(Rect::around(at.offset(-11.0, 0.0), 6.0, 6.0));
-    scene.add_hit(Hit::pointer_only(GuardianTarget::verdict(on), verdict.why.clone(), place));
+    let rect = rect.union(Rect::around(mark_center, 6.0, 6.0));
+    scene.add_hit(Hit::pointer_only(GuardianTarget::verdict(on), verdict.why.clone(), rect));
 }

@@ -2,8 +2,8 @@
 //! mechanism.
 //!
 //! Most mechanisms matter only if a fault hits the right replica at the right time, and the seed
-//! decides which replica that is. The sampled runs therefore use the search's settings and its fault
-//! injector, with the reader's network.
+//! decides which replica that is. The sampled runs therefore use the search's settings and its
+//! fault injector, with the reader's network.
 
 use super::nemesis;
 use super::params::{Guard, Params};
@@ -37,20 +37,21 @@ pub fn measure() -> Measure {
 
 /// Replaces the scenario with that of the search, and keeps the settings of the visible sliders.
 pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-    let mut harsh = SeedSearch::new(params.guard).harsh;
+    let mut stress = SeedSearch::new(params.guard).stress;
     // Settings for a faster network than the default one are slowed down to suit that default.
-    let factor = (Params::default().network.latency.as_us() / harsh.network.latency.as_us()).max(1);
-    (harsh.election, harsh.clients.timeout) =
-        (harsh.election * factor, harsh.clients.timeout * factor);
-    harsh.clients.rate /= factor;
-    (harsh.network.latency, harsh.network.loss) = (params.network.latency, params.network.loss);
-    (harsh.faults.crashes, harsh.faults.down) = (params.faults.crashes, params.faults.down);
+    let factor =
+        (Params::default().network.latency.as_us() / stress.network.latency.as_us()).max(1);
+    (stress.election, stress.clients.timeout) =
+        (stress.election * factor, stress.clients.timeout * factor);
+    stress.clients.rate /= factor;
+    (stress.network.latency, stress.network.loss) = (params.network.latency, params.network.loss);
+    (stress.faults.crashes, stress.faults.down) = (params.faults.crashes, params.faults.down);
     if params.guard == Guard::Pbft {
-        (harsh.replicas, harsh.liars, harsh.quorum) =
-            (params.replicas, params.liars, params.quorum);
+        (stress.replicas, stress.byzantine_count, stress.quorum) =
+            (params.replicas, params.byzantine_count, params.quorum);
     }
-    harsh.length = harsh.length * factor * LENGTH_FACTOR;
-    *params = harsh;
+    stress.length = stress.length * factor * LENGTH_FACTOR;
+    *params = stress;
     inputs.clear();
 }
 

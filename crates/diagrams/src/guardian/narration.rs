@@ -2,7 +2,7 @@
 
 use super::cards::MECHANISM;
 use super::chain;
-use super::diagram::{Store, at_stake};
+use super::diagram::{Store, invariant_verdict};
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
@@ -16,14 +16,14 @@ use scene::number::duration;
 pub struct NarratedRun<'a> {
     /// True if the run has the mechanism.
     on: bool,
-    known: &'a ClusterReport<'a>,
+    report: &'a ClusterReport<'a>,
     narrator: Narrator<'a>,
 }
 
 impl<'a> NarratedRun<'a> {
     /// Prepares a run, in which the mechanism is `on` or off, for the narration.
-    pub fn new(on: bool, run: &'a Run<Store>, known: &'a ClusterReport<'a>) -> Self {
-        Self { on, known, narrator: Narrator::new(run, known) }
+    pub fn new(on: bool, run: &'a Run<Store>, report: &'a ClusterReport<'a>) -> Self {
+        Self { on, report, narrator: Narrator::new(run, report) }
     }
 
     fn preposition(&self) -> &'static str {
@@ -32,38 +32,42 @@ impl<'a> NarratedRun<'a> {
 
     /// Starts a cue's sentence with the name of this run.
     fn attribute(&self, cue: Cue) -> Cue {
-        let text = cue.text.strip_prefix("The ").map_or(cue.text.clone(), |it| format!("the {it}"));
+        let text =
+            cue.text.strip_prefix("The ").map_or(cue.text.clone(), |rest| format!("the {rest}"));
         let start = if self.on { "With" } else { "Without" };
         Cue { text: format!("{start} the mechanism, {text}"), ..cue }
     }
 
     /// Returns the cues for faults, elections and the servers' other events.
     fn events(&self, guard: Guard) -> Vec<Cue> {
-        let (mut cues, mut has_led) = (self.narrator.faults(), false);
+        let (mut cues, mut had_leader) = (self.narrator.faults(), false);
         cues.extend(self.narrator.notes());
         // Candidacies have no name. They are left out, because two runs have too many.
-        for mut cue in self.narrator.elections().into_iter().filter(|it| !it.name.is_empty()) {
-            let winner = self.known.leader_before(cue.at + Time::us(1));
-            let Some(winner) = winner.filter(|it| cue.name == format!("{it} elected")) else {
+        for mut cue in self.narrator.elections().into_iter().filter(|cue| !cue.name.is_empty()) {
+            let winner = self.report.leader_before(cue.at + Time::us(1));
+            let Some(winner) = winner.filter(|leader| cue.name == format!("{leader} elected"))
+            else {
                 cues.push(cue.optional());
                 continue;
             };
-            let is_minority = 2 * self.known.side_of(winner, cue.at).len() <= self.known.servers();
+            let is_minority =
+                2 * self.report.side_of(winner, cue.at).len() <= self.report.servers();
             cue.text = if guard == Guard::Majority && is_minority {
                 format!("{winner} is elected by a minority.")
             } else {
                 format!("{winner} is elected leader.")
             };
-            cues.push(if has_led { cue } else { cue.optional() });
-            has_led = true;
+            cues.push(if had_leader { cue } else { cue.optional() });
+            had_leader = true;
         }
         cues
     }
 
     /// Returns this run's copy of a request of the other run.
     fn counterpart(&self, operation: &ClientOperation) -> Option<&ClientOperation> {
-        let mut all = self.known.operations().iter();
-        all.find(|it| (it.id.client, it.invoked) == (operation.id.client, operation.invoked))
+        let mut operations = self.report.operations().iter();
+        operations
+            .find(|own| (own.id.client, own.invoked) == (operation.id.client, operation.invoked))
     }
 }
 
@@ -75,28 +79,28 @@ pub fn narrate(
 ) -> Vec<Cue> {
     let text = format!("Two runs get the same faults. Only one has {}.", guard.label());
     let mut cues = vec![Cue::new(Time::ZERO, text)];
-    let mut others = control.map_or_else(Vec::new, |it| it.events(guard));
+    let mut control_cues = control.map_or_else(Vec::new, |run| run.events(guard));
     for cue in main.events(guard) {
-        let same = others.iter().position(|it| (it.at, &it.text) == (cue.at, &cue.text));
-        cues.push(if same.map(|at| others.remove(at)).is_some() {
-            cue
-        } else {
-            main.attribute(cue)
-        });
+        let duplicate =
+            control_cues.iter().position(|other| (other.at, &other.text) == (cue.at, &cue.text));
+        let is_in_both_runs = duplicate.map(|index| control_cues.remove(index)).is_some();
+        cues.push(if is_in_both_runs { cue } else { main.attribute(cue) });
     }
-    cues.extend(control.iter().flat_map(|run| others.iter().map(|cue| run.attribute(cue.clone()))));
-    let requested = request_cues::requested(&main.narrator, main.known);
+    cues.extend(
+        control.iter().flat_map(|run| control_cues.iter().map(|cue| run.attribute(cue.clone()))),
+    );
+    let requested = request_cues::requested(&main.narrator, main.report);
     let steady = request_cues::steady_traffic(&main.narrator, &requested);
     cues.extend(steady.into_iter().map(|cue| main.attribute(cue)));
     for operation in requested {
         let other = control.and_then(|run| Some((run, run.counterpart(operation)?)));
         let (request, responses) =
-            (request_cues::request(main.known, operation), responses((main, operation), other));
+            (request_cues::request(main.report, operation), responses((main, operation), other));
         cues.push(if responses.is_empty() { request.outcome() } else { request });
         cues.extend(responses);
     }
     for run in [Some(main), control].into_iter().flatten() {
-        let verdict = at_stake(guard, run.known);
+        let verdict = invariant_verdict(guard, run.report);
         let since = verdict.since.filter(|_| verdict.standing == VerdictStatus::Violated);
         // The cue of a stale read already describes its violation.
         let is_new = |at: &Time| !cues.iter().any(|cue| cue.at == *at && cue.name == "stale read");
@@ -118,13 +122,14 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
         return response(main).map(|cue| main.0.attribute(cue)).into_iter().collect();
     };
     let (own, other) = (response(main), response(control));
-    if own.as_ref().map(|it| &it.text) == other.as_ref().map(|it| &it.text) {
+    if own.as_ref().map(|cue| &cue.text) == other.as_ref().map(|cue| &cue.text) {
         return own.into_iter().collect();
     }
+    // A write that succeeds in only one of the runs gets a single cue.
     for ((winner, success), (loser, failure)) in [(main, control), (control, main)] {
         let is_write = matches!(success.op, Op::Write(..)) && success.answered_by(Time::MAX);
         if let Some(cue) = loser.narrator.response(failure).filter(|_| is_write) {
-            let cause = loser.known.cause(failure).map(|it| format!(", because {it}"));
+            let cause = loser.report.cause(failure).map(|cause| format!(", because {cause}"));
             let (preposition, cause) = (winner.preposition(), cause.unwrap_or_default());
             let text = format!("The write succeeds only {preposition} the mechanism{cause}.");
             return vec![Cue { text, ..cue }.until(success.ended.unwrap_or_default())];
@@ -140,17 +145,17 @@ fn violation(verdict: &Verdict) -> &str {
 }
 
 /// Returns the plain answer to "Why?".
-pub fn reason(params: &Params, known: &ClusterReport<'_>, headline: &Headline) -> Option<Reason> {
-    let verdict = at_stake(params.guard, known);
+pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) -> Option<Reason> {
+    let verdict = invariant_verdict(params.guard, report);
     let (first, rest) = chain::of(params.guard).mechanism.split_at(1);
-    let has = if params.on { "has" } else { "lacks" };
-    let mechanism = format!("It {has} this mechanism: {}{rest}", first.to_lowercase());
+    let verb = if params.on { "has" } else { "lacks" };
+    let mechanism = format!("It {verb} this mechanism: {}{rest}", first.to_lowercase());
     let text = match headline.tone {
         Tone::Violated => {
-            if let Some(reason) = known.reason(headline) {
+            if let Some(reason) = report.reason(headline) {
                 return Some(reason);
             }
-            let at = duration(verdict.since.unwrap_or(known.now).as_us());
+            let at = duration(verdict.since.unwrap_or(report.now).as_us());
             format!("The run violated an invariant at {at}: {}. {mechanism}", violation(&verdict))
         }
         Tone::Holds if params.on => format!("The run has kept the invariant so far. {mechanism}"),

@@ -5,7 +5,7 @@
 //! counterexample, and shrinking can remove any action.
 
 use super::chain;
-use super::diagram::{Store, design};
+use super::diagram::{Store, cluster_config};
 use super::params::Params;
 use super::probe::{Event, Probe};
 use machine::{NodeId, NodeSet, Time};
@@ -36,7 +36,7 @@ pub enum Fault {
     /// Partitions the server from all others, after healing any earlier partition.
     Isolate,
     /// Disconnects the link between the server and the next server.
-    Cut,
+    CutLink,
     /// Crashes the server.
     Crash,
     /// Crashes all servers.
@@ -47,22 +47,31 @@ pub enum Fault {
     Remove,
 }
 
-/// A fault injection strategy: the trigger, a number N such that one trigger in N fires on average,
-/// the fault, and its duration in milliseconds.
+/// A fault injection strategy.
 #[derive(Clone, Copy)]
-pub struct Nemesis(pub Trigger, pub u32, pub Fault, pub u16);
+pub struct Nemesis {
+    /// The event after which a fault can occur.
+    pub trigger: Trigger,
+    /// Each trigger causes a fault with a probability of one in this number.
+    pub one_in: u32,
+    /// The fault to inject.
+    pub fault: Fault,
+    /// The time until the fault is repaired.
+    pub duration_ms: u16,
+}
 
-/// Makes the run of these parameters under attack; returns what was done to it, and when it went wrong.
+/// Executes a run with injected faults. Returns the interventions, and the time of the violation if
+/// there was one.
 pub fn attack(params: &Params) -> (Vec<Input>, Option<Time>) {
-    let Nemesis(cue, odds, fault, lasts) = chain::of(params.guard).nemesis;
-    // Other draws than those of the run.
+    let Nemesis { trigger, one_in, fault, duration_ms } = chain::of(params.guard).nemesis;
+    // The inverted seed gives different random numbers from those of the run itself.
     let mut rng = Rng::new(!params.seed);
     let mut probe = Probe::new(params, requests(params, &mut rng));
     let (servers, mut victim) = (params.replicas as u8, None);
     while probe.step(&mut |event: &Event<'_>| {
         if let SimEvent::Noted(node, note) = event
-            && cue.is(note)
-            && rng.below(odds) == 0
+            && trigger.matches(note)
+            && rng.below(one_in) == 0
         {
             victim = Some(if node.0 < servers {
                 *node
@@ -72,7 +81,8 @@ pub fn attack(params: &Params) -> (Vec<Input>, Option<Time>) {
         }
     }) {
         if let Some(node) = victim.take() {
-            let (mut at, mut side) = (whole(probe.world.now()), NodeSet::from_iter([node]));
+            let (mut at, mut side) =
+                (next_millisecond(probe.world.now()), NodeSet::from_iter([node]));
             let mut removed = node;
             if matches!(fault, Fault::Remove) {
                 let first = rng.below(u32::from(servers) - 1) as u8;
@@ -84,29 +94,32 @@ pub fn attack(params: &Params) -> (Vec<Input>, Option<Time>) {
                     at += params.network.latency * 4;
                 }
             }
-            fault.strike(
+            fault.schedule(
                 Victims { node, side, removed, servers },
-                (at, at + Time::ms(lasts.into())),
+                (at, at + Time::ms(duration_ms.into())),
                 &mut probe.setup.inputs,
             );
         }
     }
-    let wrong = probe.finish();
-    (probe.setup.inputs, wrong)
+    let violation_time = probe.finish();
+    (probe.setup.inputs, violation_time)
 }
 
-/// The next whole millisecond, which keeps links short.
-fn whole(at: Time) -> Time {
+/// Returns the next whole millisecond, which keeps links short.
+fn next_millisecond(at: Time) -> Time {
     Time::ms(at.as_us() / 1_000 + 1)
 }
 
-/// Requests at the rate of the parameters, of all clients together.
+/// Returns random requests. The request rate applies to all clients together.
 fn requests(params: &Params, rng: &mut Rng) -> Vec<Input> {
-    let design = design(params);
-    let (clients, mut at, mut inputs) = (design.clients, design.begin, Vec::new());
+    let config = cluster_config(params);
+    let (clients, mut at, mut inputs) = (config.clients, config.begin, Vec::new());
     while at < params.length && clients.count > 0 {
-        at = whole(at + rng.time(&(Time::ZERO..=Time::us(2_000_000_000 / clients.rate))));
-        let node = NodeId(design.servers as u8 + rng.below(clients.count as u32) as u8);
+        // The rate is in thousandths per second. Each gap is uniform, up to twice the mean.
+        at =
+            next_millisecond(at + rng.time(&(Time::ZERO..=Time::us(2_000_000_000 / clients.rate))));
+        let node = NodeId(config.servers as u8 + rng.below(clients.count as u32) as u8);
+        // A command's code is twice the key, plus one for a write.
         let code = 2 * rng.below(clients.keys as u32) + u32::from(!rng.bernoulli(clients.reads));
         inputs.push(Input { at, what: Intervention::Command { node, code } });
     }
@@ -114,7 +127,7 @@ fn requests(params: &Params, rng: &mut Rng) -> Vec<Input> {
 }
 
 impl Trigger {
-    fn is(self, note: &Note<<Store as Server>::Note>) -> bool {
+    fn matches(self, note: &Note<<Store as Server>::Note>) -> bool {
         matches!(
             (self, note),
             (Self::Vote, Note::Server(First(Voted { .. })))
@@ -139,16 +152,16 @@ struct Victims {
 }
 
 impl Fault {
-    /// Adds the interventions that begin and end it.
-    fn strike(
+    /// Inserts the interventions that begin and end the fault, keeping `inputs` in time order.
+    fn schedule(
         self,
         Victims { node, side, removed, servers }: Victims,
         (from, to): (Time, Time),
         inputs: &mut Vec<Input>,
     ) {
         let mut add = |at, what| {
-            let place = inputs.iter().take_while(|input| input.at <= at).count();
-            inputs.insert(place, Input { at, what });
+            let index = inputs.iter().take_while(|input| input.at <= at).count();
+            inputs.insert(index, Input { at, what });
         };
         let (alone, next) = ([node].into_iter().collect(), NodeId((node.0 + 1) % servers));
         match self {
@@ -161,17 +174,17 @@ impl Fault {
                 }
                 add(to, Intervention::Heal);
             }
-            Self::Cut => {
+            Self::CutLink => {
                 add(from, Intervention::CutLink(node, next));
                 add(to, Intervention::Mend(node, next));
             }
             Self::Crash | Self::Outage => {
-                let all = if matches!(self, Self::Crash) {
+                let crashed = if matches!(self, Self::Crash) {
                     alone
                 } else {
                     NodeSet::first(servers.into())
                 };
-                for node in all.iter() {
+                for node in crashed.iter() {
                     add(from, Intervention::Crash(node));
                     add(to, Intervention::Restart { node, wiped: false });
                 }

@@ -46,7 +46,7 @@ choice! {
 
 impl Guard {
     /// Returns the id of the mechanism's invariant, for stores that do not promise linearizability.
-    pub fn rule(self) -> Option<&'static str> {
+    pub fn invariant_id(self) -> Option<&'static str> {
         match self {
             Self::Pbft => Some("agreement"),
             Self::Dependencies => Some(CAUSES_FIRST.id),
@@ -68,7 +68,7 @@ params! {
         "n" replicas: Count("replicas") = 5, in 3..=7, link 12, label "replicas";
         /// Number of Byzantine replicas: the first leader, then the last replicas. They propose two
         /// values and vote for both. PBFT tolerates fewer than a third.
-        "f" liars: Count("replicas") = 1, in 0..=3, label "Byzantine replicas", when ("guard", "pbft");
+        "f" byzantine_count: Count("replicas") = 1, in 0..=3, label "Byzantine replicas", when ("guard", "pbft");
         /// Votes needed to decide when the mechanism is off. With the mechanism, a decision needs 3
         /// of 4, 4 of 5, or 5 of 7.
         "q" quorum: Count("votes") = 3, in 2..=7, link 12, label "quorum size without the mechanism", when ("guard", "pbft");

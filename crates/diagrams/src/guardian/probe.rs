@@ -1,6 +1,6 @@
 //! An auxiliary run that executes one event at a time and stops when an invariant is violated.
 
-use super::diagram::{Store, design};
+use super::diagram::{Store, cluster_config};
 use super::params::Params;
 use crate::kit::cluster::{self, Cluster, HistoryRecorder, ObservableStore};
 use machine::{NodeId, Time};
@@ -20,60 +20,75 @@ pub struct Probe {
     pub world: World<Cluster<Store>>,
     end: Time,
     /// True if the history must be linearizable.
-    linear: bool,
-    seen: Observations,
+    checks_linearizability: bool,
+    observations: Observations,
 }
 
 /// The clients' history, the invariants' auxiliary state, and the time of a violation.
 struct Observations {
-    heard: HistoryRecorder,
+    recorder: HistoryRecorder,
     ghost: <Store as ObservableStore>::Ghost,
-    fallen: Option<Time>,
+    violated_at: Option<Time>,
 }
 
 /// An observer that updates the [`Observations`] and passes each event to a callback.
-struct ProbeObserver<'a>(&'a Store, &'a mut Observations, &'a mut dyn FnMut(&Event<'_>));
+struct ProbeObserver<'a> {
+    store: &'a Store,
+    observations: &'a mut Observations,
+    callback: &'a mut dyn FnMut(&Event<'_>),
+}
 
 impl Observer<Cluster<Store>> for ProbeObserver<'_> {
-    fn on_event(&mut self, at: Time, what: &Event<'_>) {
-        self.1.heard.on_event(at, what);
-        self.2(what);
+    fn on_event(&mut self, at: Time, event: &Event<'_>) {
+        self.observations.recorder.on_event(at, event);
+        (self.callback)(event);
     }
 
     fn on_step(&mut self, world: &World<Cluster<Store>>, node: NodeId) {
-        if !self
-            .0
-            .check_invariants(&mut self.1.ghost, &|at| cluster::server(world, at), node)
-            .is_empty()
-        {
-            self.1.fallen = Some(world.now());
+        let server = |id| cluster::server(world, id);
+        if !self.store.check_invariants(&mut self.observations.ghost, &server, node).is_empty() {
+            self.observations.violated_at = Some(world.now());
         }
     }
 }
 
 impl Probe {
-    /// The run of these parameters and interventions, at its start.
+    /// Starts a run with these parameters and interventions.
     pub fn new(params: &Params, inputs: Vec<Input>) -> Self {
-        let trial = design(params).trial((), params.length);
+        let trial = cluster_config(params).trial((), params.length);
         let mut setup = trial.setup;
         (setup.inputs, setup.limits.events) = (inputs, EVENTS_MAX);
         let store = &setup.machine.server;
-        let mut seen = Observations { heard: trial.record, ghost: store.ghost(), fallen: None };
-        let world = World::new(&setup, &mut ProbeObserver(store, &mut seen, &mut |_| {}));
-        Self { setup, world, end: trial.end, linear: params.guard.rule().is_none(), seen }
+        let mut observations =
+            Observations { recorder: trial.record, ghost: store.ghost(), violated_at: None };
+        let mut observer =
+            ProbeObserver { store, observations: &mut observations, callback: &mut |_| {} };
+        let world = World::new(&setup, &mut observer);
+        Self {
+            setup,
+            world,
+            end: trial.end,
+            checks_linearizability: params.guard.invariant_id().is_none(),
+            observations,
+        }
     }
 
-    /// Lets the next event happen; false if the run is over.
-    pub fn step(&mut self, see: &mut dyn FnMut(&Event<'_>)) -> bool {
-        let mut watcher = ProbeObserver(&self.setup.machine.server, &mut self.seen, see);
-        watcher.1.fallen.is_none() && self.world.next(&self.setup, self.end, &mut watcher)
+    /// Executes the next event, and reports it to `callback`. Returns false if the run is over.
+    pub fn step(&mut self, callback: &mut dyn FnMut(&Event<'_>)) -> bool {
+        let store = &self.setup.machine.server;
+        let mut observer = ProbeObserver { store, observations: &mut self.observations, callback };
+        observer.observations.violated_at.is_none()
+            && self.world.next(&self.setup, self.end, &mut observer)
     }
 
-    /// Runs to the end; returns when an invariant fell or the history stopped being linearizable.
+    /// Runs to the end. Returns the time at which an invariant or linearizability was violated.
     pub fn finish(&mut self) -> Option<Time> {
         while self.step(&mut |_| {}) {}
-        let heard = std::mem::take(&mut self.seen.heard);
-        // The run ends where an invariant falls, so a contradiction is no later.
-        self.linear.then(|| heard.violation_time()).flatten().or(self.seen.fallen)
+        let recorder = std::mem::take(&mut self.observations.recorder);
+        // The run stops at a violated invariant, so a violation of linearizability cannot be later.
+        self.checks_linearizability
+            .then(|| recorder.violation_time())
+            .flatten()
+            .or(self.observations.violated_at)
     }
 }

@@ -10,13 +10,14 @@ use machine::Time;
 use params::{Link, Parameters};
 use sim::{Input, Intervention};
 
-/// How many violating runs are shrunk: each ends in a local minimum, and the least of these is kept.
-const SHRUNK: u64 = 16;
+/// The number of violating runs that are shrunk. Each reaches a local minimum, and the smallest
+/// result is kept.
+const SHRUNK_MAX: u64 = 16;
 
 /// The size of a run: the number of faults, then the number of client requests.
 pub type RunSize = (usize, usize);
 
-/// The size of a run in which all is done by these interventions. Repairs count for nothing.
+/// Returns the size of a run that has only these faults and requests. Repairs do not count.
 pub fn size(inputs: &[Input]) -> RunSize {
     use Intervention::{Command, Heal, Mend, Restart, Resume};
     inputs.iter().fold((0, 0), |(faults, requests), input| match input.what {
@@ -50,48 +51,49 @@ impl Counterexample {
 /// The state of shrinking one counterexample. The next attempt removes `count` interventions,
 /// starting at index `from`.
 struct Shrinker {
-    witness: Counterexample,
+    counterexample: Counterexample,
     from: usize,
     count: usize,
     /// True if the current pass has removed an intervention.
-    gained: bool,
+    made_progress: bool,
 }
 
 /// The state of a search over seeds.
 pub struct SeedSearch {
     /// The parameters of the runs, chosen to make violations likely.
-    pub harsh: Params,
+    pub stress: Params,
     /// The number of seeds tried, each with and without the mechanism.
     pub tried: u64,
     /// The number of violating runs without the mechanism, and the number with it.
-    pub wrong: [u64; 2],
-    shrinking: Option<Shrinker>,
+    pub violations: [u64; 2],
+    shrinker: Option<Shrinker>,
     best: Option<Counterexample>,
 }
 
 impl SeedSearch {
-    /// No seed tried yet.
+    /// Creates a search that has tried no seed yet.
     pub fn new(guard: Guard) -> Self {
-        let mut harsh = Params { guard, ..Params::default() };
-        for query in ["n=3&pace=manual&len=2s", chain::of(guard).harsh] {
+        let mut stress = Params { guard, ..Params::default() };
+        for query in ["n=3&pace=manual&len=2s", chain::of(guard).stress_query] {
             for (id, text) in &Link::parse(query).0.pairs {
-                let set = harsh.set_text(id, text);
-                debug_assert!(set.is_ok(), "{set:?}");
+                let result = stress.set_text(id, text);
+                debug_assert!(result.is_ok(), "{result:?}");
             }
         }
-        Self { harsh, tried: 0, wrong: [0; 2], shrinking: None, best: None }
+        Self { stress, tried: 0, violations: [0; 2], shrinker: None, best: None }
     }
 
     /// Returns the smallest counterexample among the first `seeds` seeds, once it is final.
     pub fn smallest(&self, seeds: u64) -> Option<&Counterexample> {
-        let is_final = self.shrinking.is_none() && (self.wrong[0] >= SHRUNK || self.tried >= seeds);
+        let is_final =
+            self.shrinker.is_none() && (self.violations[0] >= SHRUNK_MAX || self.tried >= seeds);
         self.best.as_ref().filter(|_| is_final)
     }
 
     /// Executes one or two runs. Returns false once `seeds` seeds have been tried.
     pub fn work(&mut self, seeds: u64) -> bool {
-        match self.shrinking.take() {
-            Some(shrinking) => self.shrink(shrinking),
+        match self.shrinker.take() {
+            Some(shrinker) => self.shrink(shrinker),
             None if self.tried < seeds => self.try_seed(),
             None => return false,
         }
@@ -101,38 +103,43 @@ impl SeedSearch {
     fn try_seed(&mut self) {
         self.tried += 1;
         for on in [false, true] {
-            let params = Params { on, seed: self.tried, ..self.harsh.clone() };
+            let params = Params { on, seed: self.tried, ..self.stress.clone() };
             let (inputs, Some(at)) = nemesis::attack(&params) else { continue };
-            self.wrong[usize::from(on)] += 1;
-            if !on && self.wrong[0] <= SHRUNK {
-                let witness = Counterexample::new(self.tried, inputs, at);
-                let count = witness.inputs.len();
-                self.shrinking = Some(Shrinker { witness, from: 0, count, gained: false });
+            self.violations[usize::from(on)] += 1;
+            if !on && self.violations[0] <= SHRUNK_MAX {
+                let counterexample = Counterexample::new(self.tried, inputs, at);
+                let count = counterexample.inputs.len();
+                self.shrinker =
+                    Some(Shrinker { counterexample, from: 0, count, made_progress: false });
             }
         }
     }
 
-    fn shrink(&mut self, mut it: Shrinker) {
-        let (seed, all) = (it.witness.seed, it.witness.inputs.len());
-        if it.from < all {
-            let mut inputs = it.witness.inputs.clone();
-            (it.from..all.min(it.from + it.count)).for_each(|_| _ = inputs.remove(it.from));
-            let mut probe = Probe::new(&Params { seed, ..self.harsh.clone() }, inputs);
+    /// Tries to remove one chunk of interventions. Each pass halves the chunk size, and shrinking
+    /// ends when no single intervention can be removed.
+    fn shrink(&mut self, mut shrinker: Shrinker) {
+        let (seed, total) = (shrinker.counterexample.seed, shrinker.counterexample.inputs.len());
+        if shrinker.from < total {
+            let mut inputs = shrinker.counterexample.inputs.clone();
+            (shrinker.from..total.min(shrinker.from + shrinker.count))
+                .for_each(|_| _ = inputs.remove(shrinker.from));
+            let mut probe = Probe::new(&Params { seed, ..self.stress.clone() }, inputs);
             match probe.finish() {
                 Some(at) => {
-                    (it.witness, it.gained) =
+                    (shrinker.counterexample, shrinker.made_progress) =
                         (Counterexample::new(seed, probe.setup.inputs, at), true);
                 }
-                None => it.from += it.count,
+                None => shrinker.from += shrinker.count,
             }
-        } else if it.count > 1 || it.gained {
-            (it.from, it.count, it.gained) = (0, it.count.div_ceil(2), false);
+        } else if shrinker.count > 1 || shrinker.made_progress {
+            (shrinker.from, shrinker.count, shrinker.made_progress) =
+                (0, shrinker.count.div_ceil(2), false);
         } else {
-            if self.best.as_ref().is_none_or(|best| it.witness.rank() < best.rank()) {
-                self.best = Some(it.witness);
+            if self.best.as_ref().is_none_or(|best| shrinker.counterexample.rank() < best.rank()) {
+                self.best = Some(shrinker.counterexample);
             }
             return;
         }
-        self.shrinking = Some(it);
+        self.shrinker = Some(shrinker);
     }
 }

@@ -6,7 +6,7 @@ targets! {
     /// The parts of the picture that only this diagram has.
     pub enum GuardianTarget {
         /// The step that the guard prevented.
-        Stopped = "stopped",
+        PreventedStep = "stopped",
         /// The verdict of the run with the guard.
         VerdictWith = "said:with",
         /// The verdict of the run without the guard.
@@ -16,7 +16,7 @@ targets! {
         /// The switch that turns the mechanism on and off.
         Switch = "switch",
         /// A target in the picture of the control run.
-        Twin(Target) = "twin",
+        InControlRun(Target) = "twin",
     }
 }
 
