@@ -50,7 +50,7 @@ pub static ENTRY: Entry = Entry {
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
     retired: &[("history", "lanes")],
-    legend: &SIGNS,
+    legend: &SYMBOLS,
     claims: &[("promise", "guarantee of the level")],
     ..cluster::entry::<diagram::Latency>("latency", 8)
 };
@@ -64,6 +64,7 @@ const VIEWS: &[View] = &[
     geography::MESSAGES_VIEW,
 ];
 
-const OWN: [LegendSymbol; draw::SIGNS.len() + geography::SIGNS.len()] =
-    concat_legends(draw::SIGNS, geography::SIGNS);
-static SIGNS: [LegendSymbol; LEGEND.len() + OWN.len()] = concat_legends(LEGEND, &OWN);
+const EXTRA_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::SIGNS.len()] =
+    concat_legends(draw::SYMBOLS, geography::SIGNS);
+static SYMBOLS: [LegendSymbol; LEGEND.len() + EXTRA_SYMBOLS.len()] =
+    concat_legends(LEGEND, &EXTRA_SYMBOLS);

@@ -49,7 +49,7 @@ impl Strategy {
     }
 
     /// Returns the strategy whose run also measures this one.
-    fn run(self) -> Self {
+    fn measured_with(self) -> Self {
         match self {
             Self::WriteRegister => Self::Read(ConsistencyLevel::Register),
             Self::WriteEPaxos => Self::Read(ConsistencyLevel::EPaxos),
@@ -82,7 +82,7 @@ impl Strategy {
                 };
                 Some(format!("ack={}&level={}", acknowledge.id(), level.id()))
             }
-            Self::WriteRegister | Self::WriteEPaxos => self.run().query(shown),
+            Self::WriteRegister | Self::WriteEPaxos => self.measured_with().query(shown),
             Self::Transaction { .. } => None,
         }
     }
@@ -105,13 +105,13 @@ impl Strategy {
     }
 
     /// Returns true if a run with these settings uses the strategy.
-    pub fn is_of(self, settings: &Settings) -> bool {
+    pub fn is_used_by(self, settings: &Settings) -> bool {
         match self {
             Self::Read(level) => settings.level == level,
             Self::Write(acknowledge) => {
                 settings.acknowledge == acknowledge && settings.level.has_leader()
             }
-            Self::WriteRegister | Self::WriteEPaxos => self.run().is_of(settings),
+            Self::WriteRegister | Self::WriteEPaxos => self.measured_with().is_used_by(settings),
             Self::Transaction { .. } => false,
         }
     }
@@ -120,20 +120,24 @@ impl Strategy {
     fn settings(self, settings: &Settings) -> Settings {
         let (mut level, mut acknowledge) = (ConsistencyLevel::Eventual, settings.acknowledge);
         match self {
-            Self::Read(of) => level = of,
-            Self::Write(when) => acknowledge = when,
+            Self::Read(read_level) => level = read_level,
+            Self::Write(policy) => acknowledge = policy,
             Self::WriteRegister | Self::WriteEPaxos | Self::Transaction { .. } => {}
         }
         Settings { level, acknowledge, ..settings.clone() }
     }
 
     /// Returns a client's latency according to the closed form.
-    pub fn expected(self, set: &Settings, sites: &Sites, client: usize) -> Time {
-        let waits = match self {
-            Self::Transaction { .. } => transactions::expected(sites, set.uncertainty, client),
-            _ => diagram::expected(&self.run().settings(set), sites, client),
+    pub fn predicted_latency(self, settings: &Settings, sites: &Sites, client: usize) -> Time {
+        let latencies = match self {
+            Self::Transaction { .. } => {
+                transactions::predicted_latency(sites, settings.uncertainty, client)
+            }
+            _ => {
+                diagram::predicted_latency(&self.measured_with().settings(settings), sites, client)
+            }
         };
-        if self.writes() { waits.write } else { waits.read }
+        if self.writes() { latencies.write } else { latencies.read }
     }
 }
 
@@ -141,18 +145,18 @@ impl Strategy {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cost {
     /// The strategy.
-    pub way: Strategy,
+    pub strategy: Strategy,
     /// The 50th and 99th percentiles of the latency at the user's client.
     pub own: Option<(Time, Time)>,
     /// The lowest and the highest median latency among all clients.
-    pub others: Option<(Time, Time)>,
+    pub median_range: Option<(Time, Time)>,
     /// The closed-form prediction for the user's client.
-    pub form: Time,
+    pub predicted: Time,
     /// The same prediction for messages that travel at the speed of light in fibre, if the
     /// locations of all regions are known.
-    pub floor: Option<Time>,
+    pub at_light_speed: Option<Time>,
     /// The result of checking the guarantee, and a description of the check.
-    pub kept: (VerdictStatus, String),
+    pub check: (VerdictStatus, String),
 }
 
 /// The measurements of all strategies, which are computed incrementally. A work item is the run of
@@ -166,6 +170,7 @@ pub struct Costs {
     stamp: Option<u64>,
     /// The item in progress.
     job: Option<(usize, Job)>,
+    /// The position at which [`take_turns`] continues to hand out pending items.
     turn: usize,
     rows: Vec<Cost>,
 }
@@ -184,24 +189,28 @@ const PAUSE: Time = Time::ms(10);
 const VALUES: usize = 6;
 
 impl Job {
-    fn new(way: Strategy, params: &Params) -> Self {
-        if let Strategy::Transaction { .. } = way {
+    fn new(strategy: Strategy, params: &Params) -> Self {
+        if let Strategy::Transaction { .. } = strategy {
             // A transaction consists of two operations.
-            let run = transactions::trial(way, params, OPERATIONS as usize / 2, PAUSE);
+            let run = transactions::trial(strategy, params, OPERATIONS as usize / 2, PAUSE);
             return Self::Transactions(Box::new(Batch::new([run])));
         }
-        Self::Store(Box::new(Batch::new([trial(way, params)])))
+        Self::Store(Box::new(Batch::new([trial(strategy, params)])))
     }
 
     /// Simulates at most `events` events. Returns the measured values if the run has ended.
     fn work(&mut self, params: &Params, events: u32) -> Option<Vec<u64>> {
         let (run, history) = match self {
-            Self::Store(batch) => batch.work(events).map(|it| (it.key, it.record))?,
-            Self::Transactions(batch) => batch.work(events).map(|it| (it.key, it.record.heard))?,
+            Self::Store(batch) => {
+                batch.work(events).map(|finished| (finished.key, finished.record))?
+            }
+            Self::Transactions(batch) => {
+                batch.work(events).map(|finished| (finished.key, finished.record.recorder))?
+            }
         };
         let mut values = Vec::new();
-        for way in Strategy::all().filter(|way| way.run() == run) {
-            values.extend(measure(params, way, &history));
+        for strategy in Strategy::all().filter(|strategy| strategy.measured_with() == run) {
+            values.extend(measure(params, strategy, &history));
         }
         Some(values)
     }
@@ -237,37 +246,42 @@ impl Costs {
     }
 
     fn pending(&self) -> Vec<usize> {
-        let is_pending = |way: Strategy| way.run() == way && self.of(way).is_none();
-        Strategy::all().enumerate().filter(|it| is_pending(it.1)).map(|it| it.0).collect()
+        let is_pending = |strategy: Strategy| {
+            strategy.measured_with() == strategy && self.of(strategy).is_none()
+        };
+        Strategy::all()
+            .enumerate()
+            .filter_map(|(item, strategy)| is_pending(strategy).then_some(item))
+            .collect()
     }
 
     fn start(&self, item: usize) -> Option<Job> {
-        Strategy::all().nth(item).map(|way| Job::new(way, &self.params))
+        Strategy::all().nth(item).map(|strategy| Job::new(strategy, &self.params))
     }
 
     fn add(&mut self, item: usize, values: &[u64]) {
         let run = Strategy::all().nth(item);
-        let ways = Strategy::all().filter(|way| Some(way.run()) == run);
-        for (way, values) in ways.zip(values.chunks_exact(VALUES)) {
-            self.rows.push(cost(&self.params, way, values));
+        let strategies = Strategy::all().filter(|strategy| Some(strategy.measured_with()) == run);
+        for (strategy, values) in strategies.zip(values.chunks_exact(VALUES)) {
+            self.rows.push(cost(&self.params, strategy, values));
         }
     }
 
     /// Returns the median latency of each strategy at the reader's client. The metrics of EPaxos
     /// come last, because the order of CSV columns is part of the public interface.
-    pub fn readout(&self) -> impl Iterator<Item = Metric> {
+    pub fn metrics(&self) -> impl Iterator<Item = Metric> {
         const LAST: [Strategy; 2] =
             [Strategy::Read(ConsistencyLevel::EPaxos), Strategy::WriteEPaxos];
-        Strategy::all().filter(|way| !LAST.contains(way)).chain(LAST).map(|way| {
-            let half = self.of(way).and_then(|cost| cost.own).map(|(half, _)| us(half));
-            let note = if way.writes() { "median write" } else { "median read" };
-            Metric::ms(way.id(), way.label(), half).decimals(1).note(note).auxiliary()
+        Strategy::all().filter(|strategy| !LAST.contains(strategy)).chain(LAST).map(|strategy| {
+            let p50 = self.of(strategy).and_then(|cost| cost.own).map(|(p50, _)| us(p50));
+            let note = if strategy.writes() { "median write" } else { "median read" };
+            Metric::ms(strategy.id(), strategy.label(), p50).decimals(1).note(note).auxiliary()
         })
     }
 
     /// Returns a strategy's measurement, if its run has finished.
-    pub fn of(&self, way: Strategy) -> Option<&Cost> {
-        self.rows.iter().find(|row| row.way == way)
+    pub fn of(&self, strategy: Strategy) -> Option<&Cost> {
+        self.rows.iter().find(|row| row.strategy == strategy)
     }
 }
 
@@ -276,9 +290,9 @@ impl WorkItems for Costs {
         take_turns(self.pending(), &mut self.turn, count)
     }
 
-    fn run(&mut self, units: &[usize]) -> Vec<f32> {
+    fn run(&mut self, items: &[usize]) -> Vec<f32> {
         let mut results = Vec::new();
-        for &item in units {
+        for &item in items {
             let values = self.start(item).and_then(|mut job| job.work(&self.params, u32::MAX));
             if let (Some(values), Some(stamp)) = (values, self.stamp) {
                 ItemResult { item, stamp, values }.encode(&mut results);
@@ -297,17 +311,18 @@ impl WorkItems for Costs {
 }
 
 /// Returns a strategy's run, which has no faults and is long enough for [`OPERATIONS`].
-fn trial(way: Strategy, params: &Params) -> Trial<Strategy, Store> {
-    let settings = way.settings(&params.set);
+fn trial(strategy: Strategy, params: &Params) -> Trial<Strategy, Store> {
+    let settings = strategy.settings(&params.set);
     let sites = params.told.sites();
     let count = sites.clients.len() as u64;
-    let waits = (0..sites.clients.len()).map(|client| {
-        let waits = diagram::expected(&settings, sites, client);
-        (waits.read + waits.write) / 2 + PAUSE
+    // A cycle is one operation and the pause after it. Half of the operations are reads.
+    let cycles = (0..sites.clients.len()).map(|client| {
+        let latencies = diagram::predicted_latency(&settings, sites, client);
+        (latencies.read + latencies.write) / 2 + PAUSE
     });
-    let each = waits.fold(Time::ZERO, |sum, wait| sum + wait) / count;
+    let mean_cycle = cycles.fold(Time::ZERO, |sum, cycle| sum + cycle) / count;
     let begin = setups::client_start_time(sites);
-    let end = begin + each * (OPERATIONS / count);
+    let end = begin + mean_cycle * (OPERATIONS / count);
     let clients = Clients {
         rate: 1_000_000_000 / PAUSE.as_us(),
         reads: Ratio::percent(50),
@@ -319,7 +334,7 @@ fn trial(way: Strategy, params: &Params) -> Trial<Strategy, Store> {
         ..settings.clients
     };
     let faults = Faults { partition: Partition::None, ..settings.faults };
-    let design = ClusterConfig {
+    let config = ClusterConfig {
         server: diagram::store(&settings, sites),
         servers: sites.servers.len() as u64,
         network: sites,
@@ -330,44 +345,49 @@ fn trial(way: Strategy, params: &Params) -> Trial<Strategy, Store> {
         length: end,
         seed: settings.seed,
     };
-    design.trial(way, end)
+    config.trial(strategy, end)
 }
 
 /// Returns the values that [`cost`] reads. A time is in microseconds plus one, or 0 if unknown.
-fn measure(params: &Params, way: Strategy, heard: &HistoryRecorder) -> [u64; VALUES] {
+fn measure(params: &Params, strategy: Strategy, recorder: &HistoryRecorder) -> [u64; VALUES] {
     let sites = params.told.sites();
     let servers = sites.servers.len();
-    let waits = |client: usize| {
+    let latencies = |client: usize| {
         let client = (servers + client) as u32;
-        heard.latencies(|op| op.process == client && is_write(op) == way.writes())
+        recorder.latencies(|op| op.process == client && is_write(op) == strategy.writes())
     };
     let median = |times: &[Time]| percentile(times, Ratio::percent(50));
-    let all = || (0..sites.clients.len()).filter_map(|client| median(&waits(client)));
-    let own = waits(sites.from);
-    let times = [median(&own), percentile(&own, Ratio::percent(99)), all().min(), all().max()];
-    let [half, slow, near, far] = times.map(|time| time.map_or(0, |time| time.as_us() + 1));
-    let status = check_guarantee(way, &way.run().settings(&params.set), heard);
-    [half, slow, near, far, status as u64, heard.history.ops().len() as u64]
+    let medians = || (0..sites.clients.len()).filter_map(|client| median(&latencies(client)));
+    let own = latencies(sites.from);
+    let times =
+        [median(&own), percentile(&own, Ratio::percent(99)), medians().min(), medians().max()];
+    let [p50, p99, lowest, highest] = times.map(|time| time.map_or(0, |time| time.as_us() + 1));
+    let status =
+        check_guarantee(strategy, &strategy.measured_with().settings(&params.set), recorder);
+    [p50, p99, lowest, highest, status as u64, recorder.history.ops().len() as u64]
 }
 
 /// Combines the values from [`measure`] with the closed forms.
-fn cost(params: &Params, way: Strategy, values: &[u64]) -> Cost {
+fn cost(params: &Params, strategy: Strategy, values: &[u64]) -> Cost {
     let sites = params.told.sites();
     let time = |index: usize| values[index].checked_sub(1).map(Time::us);
-    let claim = claim(way, &way.run().settings(&params.set));
-    let (status, outcome) = match values[4] {
-        0 => (VerdictStatus::Holds, format!("holds for all {} operations", values[5])),
+    let claim = claim(strategy, &strategy.measured_with().settings(&params.set));
+    let (status_code, operations) = (values[4], values[5]);
+    let (status, outcome) = match status_code {
+        0 => (VerdictStatus::Holds, format!("holds for all {operations} operations")),
         1 => (VerdictStatus::Violated, "violated in this run".to_owned()),
         _ => (VerdictStatus::Unknown, "the checker exhausted its budget".to_owned()),
     };
     let no_claim = || "This level guarantees nothing about a single read.".to_owned();
     Cost {
-        way,
+        strategy,
         own: time(0).zip(time(1)),
-        others: time(2).zip(time(3)),
-        form: way.expected(&params.set, sites, sites.from),
-        floor: sites.at_light_speed().map(|light| way.expected(&params.set, &light, sites.from)),
-        kept: (status, claim.map_or_else(no_claim, |claim| format!("{claim}: {outcome}."))),
+        median_range: time(2).zip(time(3)),
+        predicted: strategy.predicted_latency(&params.set, sites, sites.from),
+        at_light_speed: sites
+            .at_light_speed()
+            .map(|light| strategy.predicted_latency(&params.set, &light, sites.from)),
+        check: (status, claim.map_or_else(no_claim, |claim| format!("{claim}: {outcome}."))),
     }
 }
 
@@ -382,7 +402,7 @@ pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
         ConsistencyLevel::ReadYourWrites => Guarantee::ReadYourWrites,
         ConsistencyLevel::Prefix => Guarantee::ConsistentPrefix,
         ConsistencyLevel::Causal => Guarantee::Causal,
-        ConsistencyLevel::Snapshot => Guarantee::Snapshot(diagram::TRANSACTION.into()),
+        ConsistencyLevel::Snapshot => Guarantee::Snapshot(diagram::SNAPSHOT_OPERATIONS.into()),
         ConsistencyLevel::Bounded => Guarantee::StaleFor(settings.age),
         ConsistencyLevel::Eventual
         | ConsistencyLevel::Primary
@@ -395,8 +415,8 @@ pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
 }
 
 /// Returns the name of the property that is checked for a strategy, if there is one.
-fn claim(way: Strategy, settings: &Settings) -> Option<&'static str> {
-    match way {
+fn claim(strategy: Strategy, settings: &Settings) -> Option<&'static str> {
+    match strategy {
         Strategy::Write(_) => Some("every write acknowledged"),
         Strategy::Transaction { .. } => Some("strictly serializable"),
         _ if settings.level.is_linearizable() => Some("linearizable"),
@@ -406,28 +426,28 @@ fn claim(way: Strategy, settings: &Settings) -> Option<&'static str> {
 
 /// Checks the history of a strategy's run against the strategy's guarantee.
 pub fn check_guarantee(
-    way: Strategy,
+    strategy: Strategy,
     settings: &Settings,
-    heard: &HistoryRecorder,
+    recorder: &HistoryRecorder,
 ) -> VerdictStatus {
-    let all = heard.history.ops();
-    if let Strategy::Write(_) = way {
-        let failed = all.iter().any(|op| matches!(op.end, OpStatus::Failed | OpStatus::Unknown));
+    let ops = recorder.history.ops();
+    if let Strategy::Write(_) = strategy {
+        let failed = ops.iter().any(|op| matches!(op.end, OpStatus::Failed | OpStatus::Unknown));
         return if failed { VerdictStatus::Violated } else { VerdictStatus::Holds };
     }
     if let Some(guarantee) = guarantee(settings) {
-        return match SessionChecker::new(all).check(guarantee) {
+        return match SessionChecker::new(ops).check(guarantee) {
             Verdict::Holds => VerdictStatus::Holds,
             Verdict::Violated(_) => VerdictStatus::Violated,
             Verdict::Unknown(_) => VerdictStatus::Unknown,
         };
     }
-    if claim(way, settings).is_none() {
+    if claim(strategy, settings).is_none() {
         return VerdictStatus::Unknown;
     }
     match check::check_linearizability(
         Register::default(),
-        heard.history.clone(),
+        recorder.history.clone(),
         Budget::default(),
     ) {
         check::Verdict::Linearizable { .. } => VerdictStatus::Holds,

@@ -48,10 +48,13 @@ pub struct Latency {
 pub type Store = OneOfThree<Levels, Abd, EPaxos>;
 
 /// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
-pub const TRANSACTION: u8 = 4;
+pub const SNAPSHOT_OPERATIONS: u8 = 4;
 
 /// The least number of reads whose median the result reports if faults make reads differ.
-const MEDIAN_MIN: i64 = 3;
+const MEDIAN_READS_MIN: i64 = 3;
+
+/// The chart's share of the width when all views are shown together.
+const CHART_SHARE: f32 = 0.47;
 
 /// Returns the store for these settings.
 pub fn store(settings: &Settings, sites: &Sites) -> Store {
@@ -62,7 +65,7 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
         ConsistencyLevel::ReadYourWrites => Level::ReadYourWrites,
         ConsistencyLevel::Prefix => Level::ConsistentPrefix,
         ConsistencyLevel::Causal => Level::Causal,
-        ConsistencyLevel::Snapshot => Level::Snapshot(TRANSACTION),
+        ConsistencyLevel::Snapshot => Level::Snapshot(SNAPSHOT_OPERATIONS),
         ConsistencyLevel::Bounded => {
             Level::Bounded { age: settings.age, refuses: settings.refuses }
         }
@@ -90,17 +93,18 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
 
 /// Returns a client's latency by the closed form. The leaderless stores are assumed to have no
 /// concurrent operations on the key.
-pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> LatencyModel {
+pub fn predicted_latency(settings: &Settings, sites: &Sites, client: usize) -> LatencyModel {
     let store = store(settings, sites);
     sites.latency(client, |home| match &store {
         First(levels) => levels.latency(home, &|a, b| sites.round_trip(a, b)),
         Second(abd) => {
-            let near = sites.round_trip(home, home);
-            let far =
+            let local_trip = sites.round_trip(home, home);
+            let round_trip =
                 |server| if server == home { Time::ZERO } else { sites.round_trip(home, server) };
-            let far: Vec<Time> = (0..abd.servers).map(NodeId).map(far).collect();
-            let [read, write] = [abd.read_latency(&far, true), abd.write_latency(&far)]
-                .map(|wait| near + wait.unwrap_or_default());
+            let round_trips: Vec<Time> = (0..abd.servers).map(NodeId).map(round_trip).collect();
+            let [read, write] =
+                [abd.read_latency(&round_trips, true), abd.write_latency(&round_trips)]
+                    .map(|latency| local_trip + latency.unwrap_or_default());
             LatencyModel { read, write }
         }
         Third(epaxos) => epaxos.latency(home, &|a, b| sites.round_trip(a, b)),
@@ -108,9 +112,9 @@ pub fn expected(settings: &Settings, sites: &Sites, client: usize) -> LatencyMod
 }
 
 /// Returns the closed-form latency of the reader's client.
-fn form(params: &Params) -> LatencyModel {
+fn own_prediction(params: &Params) -> LatencyModel {
     let sites = params.told.sites();
-    expected(&params.set, sites, sites.from)
+    predicted_latency(&params.set, sites, sites.from)
 }
 
 impl ClusterDiagram for Latency {
@@ -119,27 +123,27 @@ impl ClusterDiagram for Latency {
     type Store = Store;
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
-        let (set, sites) = (&params.set, params.told.sites());
-        let server = store(set, sites);
+        let (settings, sites) = (&params.set, params.told.sites());
+        let server = store(settings, sites);
         ClusterConfig {
             server,
             servers: sites.servers.len() as u64,
             network: sites,
-            faults: &set.faults,
-            clients: &set.clients,
+            faults: &settings.faults,
+            clients: &settings.clients,
             clocks: Vec::new(),
             begin: setups::client_start_time(sites),
-            length: set.length,
-            seed: set.seed,
+            length: settings.length,
+            seed: settings.seed,
         }
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        let issues =
+        let warnings =
             params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Beside);
         params.told.set_conditions(&params.set.network);
         params.set.clients.count = params.told.sites().clients.len() as u64;
-        issues
+        warnings
     }
 
     fn measure(_: &Params) -> Measure {
@@ -166,9 +170,9 @@ impl ClusterDiagram for Latency {
         &self,
         params: &Params,
         run: &Run<Store>,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
     ) -> Option<Explanation> {
-        measure::explanation(params, run, known)
+        measure::explanation(params, run, report)
     }
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
@@ -183,12 +187,12 @@ impl ClusterDiagram for Latency {
         self.races = Races::default();
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Store>, known: &ClusterReport<'_>) -> Vec<Cue> {
-        narration::narrate(params, run, known, &self.races.get(params, run))
+    fn narrate(&self, params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
+        narration::narrate(params, run, report, &self.races.get(params, run))
     }
 
-    fn reason(&self, params: &Params, known: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
-        median_read(params.told.sites(), known).map(|_| narration::reason(params, known))
+    fn reason(&self, params: &Params, report: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
+        median_read(params.told.sites(), report).map(|_| narration::reason(params, report))
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -199,44 +203,46 @@ impl ClusterDiagram for Latency {
         Some(self.costs.update(params))
     }
 
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        let (params, costs) = (stage.params, &*self.costs.update(stage.params));
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        let (params, costs) = (context.params, &*self.costs.update(context.params));
         if frame.view == Some(0) {
-            let (area, run, watch) = (into.bounds(), stage.run, &*stage.watch);
-            let known = watch.report(run, watch.snapshot().at);
+            let (area, run, monitor) = (scene.bounds(), context.run, &*context.watch);
+            let report = monitor.report(run, monitor.snapshot().at);
             let races = self.races.get(params, run);
-            let race = races.iter().rfind(|race| race.start() <= known.now);
-            let (land, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
-            into.rect(area, 0.0, Style::fill(Token::Surface));
-            let median = Median::of(params.told.sites(), &known);
-            Curve { params, costs, median, race, now: known.now }.draw(chart, into);
-            return Track { params, run, watch, map: &self.map, race }.draw(land, into);
+            let race = races.iter().rfind(|race| race.start() <= report.now);
+            let (map_area, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
+            scene.rect(area, 0.0, Style::fill(Token::Surface));
+            let median = Median::of(params.told.sites(), &report);
+            Curve { params, costs, median, race, now: report.now }.draw(chart, scene);
+            return Track { params, run, monitor, map: &self.map, race }.draw(map_area, scene);
         }
         let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
         let chart = Chart { params, costs };
-        let draw = |area, into: &mut Scene| chart.draw(area, into);
-        draw_views(stage, &self.map, (frame, ChartPosition::Left(0.47)), into, &draw);
+        let draw = |area, scene: &mut Scene| chart.draw(area, scene);
+        draw_views(context, &self.map, (frame, ChartPosition::Left(CHART_SHARE)), scene, &draw);
     }
 
     fn headline(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         verdicts: &[Verdict],
         _: &[Metric],
     ) -> Headline {
         let sites = params.told.sites();
         let (mut count, mut stale, mut failed) = (0, 0, 0);
-        for read in own_reads(sites, known) {
-            let answered = read.answered_by(known.now);
+        for read in own_reads(sites, report) {
+            let answered = read.answered_by(report.now);
             count += 1;
             stale += i64::from(answered && read.stale.is_some());
             failed += i64::from(!answered);
         }
         let region = sites.own_region_name();
         let reads = if count == 1 { "read" } else { "reads" };
-        let median = match Median::of(sites, known) {
-            Some(Median::Answered(_)) if count < MEDIAN_MIN && params.set.has_random_faults() => {
+        let median = match Median::of(sites, report) {
+            Some(Median::Answered(_))
+                if count < MEDIAN_READS_MIN && params.set.has_random_faults() =>
+            {
                 let sentence = format!(
                     "Only {count} {reads} from {region} finished, which is too few for a median under faults."
                 );
@@ -251,7 +257,7 @@ impl ClusterDiagram for Latency {
                 );
                 return Headline::new(Tone::Measured, title, sentence);
             }
-            None if known.now >= params.set.length => {
+            None if report.now >= params.set.length => {
                 let sentence = format!("The run ended before a read from {region} had finished.");
                 return Headline::new(Tone::Measured, "Too few data", sentence);
             }
@@ -269,31 +275,32 @@ impl ClusterDiagram for Latency {
             _ => format!("This is the median from {region}. {counts}"),
         };
         Headline {
-            verdict: verdicts.first().map(|it| it.id),
+            verdict: verdicts.first().map(|verdict| verdict.id),
             ..Headline::new(Tone::Measured, title, sentence)
         }
     }
 
-    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
         let mut verdicts = Vec::new();
-        verdicts.extend(promised(&params.set, known));
-        let mut linearizable = known.linearizability();
+        verdicts.extend(guarantee_verdict(&params.set, report));
+        let mut linearizable = report.linearizability();
         if !params.set.level.is_linearizable() && linearizable.standing == VerdictStatus::Violated {
             linearizable.label = "not linearizable, as this level allows".to_owned();
         }
-        let mut available = known.availability();
+        let mut available = report.availability();
         if params.set.level.allows_local_writes() && available.standing == VerdictStatus::Violated {
             available.why = format!("{} {LOCAL_WRITES}", available.why);
         }
-        verdicts.extend([linearizable, available, known.durability()]);
+        verdicts.extend([linearizable, available, report.durability()]);
         verdicts
     }
 
-    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
         let sites = params.told.sites();
         let client = sites.own_client();
-        let form = form(params);
-        let mut readout = Vec::new();
+        let predicted = own_prediction(params);
+        let mut metrics = Vec::new();
+        // For reads and then writes: the ids and labels of the median, the prediction and the tail.
         let names = [
             (
                 false,
@@ -308,44 +315,57 @@ impl ClusterDiagram for Latency {
         ];
         let mut tails = Vec::new();
         for (writes, ids, labels) in names {
-            let waits =
-                known.latencies(|who, op| who == client && matches!(op, Op::Write(..)) == writes);
-            let at = |percent| percentile(&waits, Ratio::percent(percent)).map(us);
-            let expected = if writes { form.write } else { form.read };
+            let latencies = report.latencies(|process, op| {
+                process == client && matches!(op, Op::Write(..)) == writes
+            });
+            let percentile_us = |percent| percentile(&latencies, Ratio::percent(percent)).map(us);
+            let prediction = if writes { predicted.write } else { predicted.read };
             let caveat = writes && params.set.level.allows_local_writes();
             let note = if caveat { "through Raft; this level allows local writes" } else { "" };
-            let median = if writes { at(50) } else { median_read(sites, known).map(us) };
-            readout.push(Metric::ms(ids[0], labels[0], median).decimals(1).note(note));
-            readout.push(Metric::ms(ids[1], labels[1], Some(us(expected))).decimals(1));
-            tails.push(Metric::ms(ids[2], labels[2], at(99)).decimals(1));
+            let median =
+                if writes { percentile_us(50) } else { median_read(sites, report).map(us) };
+            metrics.push(Metric::ms(ids[0], labels[0], median).decimals(1).note(note));
+            metrics.push(Metric::ms(ids[1], labels[1], Some(us(prediction))).decimals(1));
+            tails.push(Metric::ms(ids[2], labels[2], percentile_us(99)).decimals(1));
         }
-        let leader = sites.light_round_trip().map(us);
-        readout.push(Metric::ms("light", "round trip of light to the leader", leader).decimals(1));
-        readout.extend(tails);
-        let known = known.metrics().into_iter();
-        readout
-            .extend(known.filter(|one| ["reads", "writes", "refused", "stale"].contains(&one.id)));
-        readout.extend(self.costs.readout());
-        readout
+        let light_trip = sites.light_round_trip().map(us);
+        metrics
+            .push(Metric::ms("light", "round trip of light to the leader", light_trip).decimals(1));
+        metrics.extend(tails);
+        let is_shown =
+            |metric: &Metric| ["reads", "writes", "refused", "stale"].contains(&metric.id);
+        metrics.extend(report.metrics().into_iter().filter(is_shown));
+        metrics.extend(self.costs.metrics());
+        metrics
     }
 
-    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let (set, sites) = (&params.set, params.told.sites());
+    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let (settings, sites) = (&params.set, params.told.sites());
         let client = sites.own_client();
-        let linearizable = set.level.is_linearizable();
-        let reads = known.latencies(|who, op| who == client && matches!(op, Op::Read(_)));
-        let quick = median_read(sites, known).is_some_and(|wait| wait < Time::ms(2));
-        let own = matches!(set.level, ConsistencyLevel::ReadYourWrites | ConsistencyLevel::Causal);
-        let kept = promised(set, known).is_some_and(|it| it.standing == VerdictStatus::Holds);
-        let still = !set.clients_move && set.jitter == Ratio::ZERO;
-        let asks_majority =
-            linearizable && set.level.has_leader() && set.level != ConsistencyLevel::Lease;
-        let is_shortest = reads.first().is_some_and(|wait| *wait == shortest(params));
+        let linearizable = settings.level.is_linearizable();
+        let reads = report.latencies(|process, op| process == client && matches!(op, Op::Read(_)));
+        let is_fast = median_read(sites, report).is_some_and(|latency| latency < Time::ms(2));
+        let sees_own_writes =
+            matches!(settings.level, ConsistencyLevel::ReadYourWrites | ConsistencyLevel::Causal);
+        let guarantee_holds = guarantee_verdict(settings, report)
+            .is_some_and(|verdict| verdict.standing == VerdictStatus::Holds);
+        let has_fixed_delays = !settings.clients_move && settings.jitter == Ratio::ZERO;
+        let asks_majority = linearizable
+            && settings.level.has_leader()
+            && settings.level != ConsistencyLevel::Lease;
+        let is_shortest =
+            reads.first().is_some_and(|latency| *latency == best_read_latency(params));
         vec![
-            ("near", linearizable && quick && sites.diameter() > Time::ms(50)),
-            ("moving", set.clients_move && own && reads.len() > 5 && kept),
+            ("near", linearizable && is_fast && sites.diameter() > Time::ms(50)),
+            (
+                "moving",
+                settings.clients_move && sees_own_writes && reads.len() > 5 && guarantee_holds,
+            ),
             ("halve", self.has_halved(params)),
-            ("beat", asks_majority && still && is_shortest && Self::has_usual_sites(params)),
+            (
+                "beat",
+                asks_majority && has_fixed_delays && is_shortest && Self::has_default_sites(params),
+            ),
         ]
     }
 
@@ -359,10 +379,14 @@ impl ClusterDiagram for Latency {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        if let Some(LatencyTarget::Way(id)) = target.decode() {
+        if let Some(LatencyTarget::Strategy(id)) = target.decode() {
             let run = |query| MenuItem::direct(Action::Set(query), "Run the store this way");
-            let way = Strategy::all().find(|way| way.id() == id);
-            return way.and_then(|way| way.query(&params.set)).map(run).into_iter().collect();
+            let strategy = Strategy::all().find(|strategy| strategy.id() == id);
+            return strategy
+                .and_then(|strategy| strategy.query(&params.set))
+                .map(run)
+                .into_iter()
+                .collect();
         }
         params.told.sites().menu(target)
     }
@@ -373,82 +397,87 @@ impl ClusterDiagram for Latency {
 }
 
 impl Latency {
-    fn usual_params() -> Params {
-        let mut usual = Params::default();
-        Self::normalize(&mut usual);
-        usual
+    fn default_params() -> Params {
+        let mut defaults = Params::default();
+        Self::normalize(&mut defaults);
+        defaults
     }
 
     /// Returns true if the replicas and the reader's client are in their default regions.
-    fn has_usual_sites(params: &Params) -> bool {
-        let usual = Self::usual_params();
-        let [before, now] = [&usual, params].map(|params| params.told.sites());
-        now.servers == before.servers && now.own_region_name() == before.own_region_name()
+    fn has_default_sites(params: &Params) -> bool {
+        let defaults = Self::default_params();
+        let [default_sites, sites] = [&defaults, params].map(|params| params.told.sites());
+        sites.servers == default_sites.servers
+            && sites.own_region_name() == default_sites.own_region_name()
     }
 
     /// Returns true if moving one replica has halved the latency of write transactions.
     fn has_halved(&self, params: &Params) -> bool {
-        let usual = Self::usual_params();
-        let [before, now] = [&usual, params].map(|params| params.told.sites());
-        let moved = now.servers.iter().filter(|server| !before.servers.contains(server)).count();
-        let same = (now.servers.len(), now.own_region_name())
-            == (before.servers.len(), before.own_region_name());
-        let way = Strategy::Transaction { writes: true };
-        let took = self.costs.of(way).and_then(|cost| cost.own);
-        let expected = way.expected(&usual.set, before, before.from);
+        let defaults = Self::default_params();
+        let [default_sites, sites] = [&defaults, params].map(|params| params.told.sites());
+        let moved =
+            sites.servers.iter().filter(|server| !default_sites.servers.contains(server)).count();
+        let same = (sites.servers.len(), sites.own_region_name())
+            == (default_sites.servers.len(), default_sites.own_region_name());
+        let strategy = Strategy::Transaction { writes: true };
+        let measured = self.costs.of(strategy).and_then(|cost| cost.own);
+        let baseline = strategy.predicted_latency(&defaults.set, default_sites, default_sites.from);
         params.set.spread == Spread::Planet
             && (same && moved == 1)
-            && took.is_some_and(|(half, _)| half * 2 <= expected)
+            && measured.is_some_and(|(median, _)| median * 2 <= baseline)
     }
 }
 
 /// Returns the reads of the reader's client that had ended by the time of the report.
 fn own_reads<'a>(
     sites: &Sites,
-    known: &'a ClusterReport<'_>,
+    report: &'a ClusterReport<'_>,
 ) -> impl DoubleEndedIterator<Item = &'a ClientOperation> {
-    let (client, now) = (sites.own_client(), known.now);
-    known.operations().iter().filter(move |it| {
-        it.id.client == client && matches!(it.op, Op::Read(_)) && it.ended_by(now).is_some()
+    let (client, now) = (sites.own_client(), report.now);
+    report.operations().iter().filter(move |operation| {
+        operation.id.client == client
+            && matches!(operation.op, Op::Read(_))
+            && operation.ended_by(now).is_some()
     })
 }
 
 /// Returns the median latency of the reader's reads, unless most of them failed.
-fn median_read(sites: &Sites, known: &ClusterReport<'_>) -> Option<Time> {
-    Median::of(sites, known)?.latency()
+fn median_read(sites: &Sites, report: &ClusterReport<'_>) -> Option<Time> {
+    Median::of(sites, report)?.latency()
 }
 
 /// Returns the lowest closed-form latency of the reader's reads over all choices of leader.
-fn shortest(params: &Params) -> Time {
+fn best_read_latency(params: &Params) -> Time {
     let mut sites = params.told.sites().clone();
     let leaders = 0..sites.servers.len();
-    let waits = leaders.map(|leader| {
+    let latencies = leaders.map(|leader| {
         sites.leader = leader;
-        expected(&params.set, &sites, sites.from).read
+        predicted_latency(&params.set, &sites, sites.from).read
     });
-    waits.min().unwrap_or(Time::ZERO)
+    latencies.min().unwrap_or(Time::ZERO)
 }
 
 /// Returns the verdict on the level's session guarantee, if the level has one.
-fn promised(set: &Settings, known: &ClusterReport<'_>) -> Option<Verdict> {
-    let guarantee = costs::guarantee(set)?;
-    let label = set.level.label();
-    let verdict = match known.guarantee_violation(guarantee) {
+fn guarantee_verdict(settings: &Settings, report: &ClusterReport<'_>) -> Option<Verdict> {
+    let guarantee = costs::guarantee(settings)?;
+    let label = settings.level.label();
+    let verdict = match report.guarantee_violation(guarantee) {
         None => Verdict::new(
             "promise",
             label,
             VerdictStatus::Holds,
             "No operation so far violates the guarantee of this level.",
         ),
-        Some(broken) => Verdict::new(
+        Some(violation) => Verdict::new(
             "promise",
             format!("{label}: violated"),
             VerdictStatus::Violated,
-            format!("These operations violate the guarantee of this level: {}.", broken.why),
+            format!("These operations violate the guarantee of this level: {}.", violation.why),
         )
-        .since(Some(broken.turned_at)),
+        .since(Some(violation.turned_at)),
     };
-    let mut operations = known.operations().iter();
-    let has_read = operations.any(|it| matches!(it.op, Op::Read(_)) && it.answered_by(known.now));
+    let mut operations = report.operations().iter();
+    let has_read = operations
+        .any(|operation| matches!(operation.op, Op::Read(_)) && operation.answered_by(report.now));
     Some(verdict.waiting_unless(has_read, "No read has returned yet."))
 }

@@ -20,7 +20,7 @@ pub struct Hop {
     pub ended: Time,
     /// True if the message is lost.
     pub is_lost: bool,
-    /// The words that the message carries.
+    /// The message's label in the picture.
     pub label: String,
 }
 
@@ -91,6 +91,7 @@ struct Write {
     acknowledged: Time,
 }
 
+/// An observer that records a [`Journey`] for each read of one client.
 #[derive(Default)]
 struct Tracer {
     client: Option<NodeId>,
@@ -122,7 +123,9 @@ impl Tracer {
                 }
             }
             ClientNote::Returned(id, outcome) => {
-                let Some((_, key, invoked)) = self.pending.take_if(|it| it.0 == id) else { return };
+                let Some((_, key, invoked)) = self.pending.take_if(|read| read.0 == id) else {
+                    return;
+                };
                 let value = if let Outcome::Read(value, _) = outcome { Some(value) } else { None };
                 let is_stale = value.is_some_and(|value| self.was_overwritten(key, value, invoked));
                 let (faults, hops) = (self.faults, self.hops());
@@ -148,6 +151,7 @@ impl Tracer {
         writes().any(|write| written < write.invoked && write.acknowledged < time)
     }
 
+    /// Returns the pending read's messages, by following the causes back from its response.
     fn hops(&self) -> Vec<Hop> {
         if self.response.is_none() {
             let own = self.messages.iter().filter(|message| message.carries_read);
@@ -161,9 +165,9 @@ impl Tracer {
 }
 
 impl Observer<Cluster<Store>> for Tracer {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster<Store>>) {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Store>>) {
         let pending = self.pending.map(|(id, ..)| id);
-        match what {
+        match event {
             SimEvent::Noted(_, Note::Client(note)) => self.on_note(at, *note),
             SimEvent::Sent(flight) if pending.is_some() => {
                 let hop = Hop {
@@ -179,7 +183,7 @@ impl Observer<Cluster<Store>> for Tracer {
                 self.messages.push(SentMessage { id: flight.id.0, hop, cause, carries_read });
             }
             SimEvent::Arrived(flight) if pending.is_some() => {
-                self.arrival = self.messages.iter().rposition(|it| it.id == flight.id.0);
+                self.arrival = self.messages.iter().rposition(|message| message.id == flight.id.0);
                 if matches!(flight.msg, WireMessage::Response(id, ..) if Some(id) == pending) {
                     self.response = self.arrival;
                 }

@@ -33,16 +33,22 @@ pub enum Median {
 impl Median {
     /// Returns the median of the reader's reads that have ended, or `None` if there are none.
     pub fn of(sites: &Sites, report: &ClusterReport<'_>) -> Option<Self> {
-        let own = report.operations().iter().filter(|it| it.id.client == sites.own_client());
-        Self::among(own.filter(|it| matches!(it.op, Op::Read(_))).filter_map(|read| {
-            let ended = read.ended.filter(|ended| *ended <= report.now)?;
-            Some(read.answered_by(ended).then(|| ended - read.invoked))
-        }))
+        let own = report
+            .operations()
+            .iter()
+            .filter(|operation| operation.id.client == sites.own_client());
+        Self::among(own.filter(|operation| matches!(operation.op, Op::Read(_))).filter_map(
+            |read| {
+                let ended = read.ended.filter(|ended| *ended <= report.now)?;
+                Some(read.answered_by(ended).then(|| ended - read.invoked))
+            },
+        ))
     }
 
     /// Returns the median of `latencies`, in which `None` stands for a failed read.
     fn among(latencies: impl Iterator<Item = Option<Time>>) -> Option<Self> {
-        let sorted = latencies.map(|it| it.unwrap_or(Time::MAX)).collect::<BinaryHeap<Time>>();
+        let sorted =
+            latencies.map(|latency| latency.unwrap_or(Time::MAX)).collect::<BinaryHeap<Time>>();
         let median = percentile(&sorted.into_sorted_vec(), Ratio::percent(50))?;
         Some(if median == Time::MAX { Self::Failed } else { Self::Answered(median) })
     }
@@ -78,8 +84,8 @@ pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
             .filter(|op| op.end != OpStatus::Pending)
             .map(|op| op.ended.filter(|_| op.end == OpStatus::Ok).map(|ended| ended - op.invoked)),
     );
-    let wait = median.map(|median| median.latency().unwrap_or(params.set.clients.timeout));
-    vec![wait.map(|wait| wait.as_us() as f64 / 1_000.0), failed_share(history)]
+    let latency = median.map(|median| median.latency().unwrap_or(params.set.clients.timeout));
+    vec![latency.map(|latency| latency.as_us() as f64 / 1_000.0), failed_share(history)]
 }
 
 /// Explains a leader in another region, failed requests, or the freshness of the weakest level.
@@ -88,10 +94,10 @@ pub fn explanation(
     run: &Run<Store>,
     report: &ClusterReport<'_>,
 ) -> Option<Explanation> {
-    let (set, sites) = (&params.set, params.told.sites());
-    let moved = leaders(run).iter().find(|leader| leader.index() != sites.leader);
+    let (settings, sites) = (&params.set, params.told.sites());
+    let new_leader = leaders(run).iter().find(|leader| leader.index() != sites.leader);
     let failures = explanation::of_failures(params, run, report);
-    let cause = match (moved.filter(|_| set.faults.crashes > 0), failures) {
+    let cause = match (new_leader.filter(|_| settings.faults.crashes > 0), failures) {
         (Some(leader), _) => format!(
             "After a crash, the leader is in {} instead of {}. A read that needs the leader now \
              travels a different distance.",
@@ -99,9 +105,11 @@ pub fn explanation(
             sites.region_name(sites.leader),
         ),
         // A quicker restart does not shorten the elections for which reads wait.
-        (None, Some(failures)) if set.faults.crashes > 0 => failures.cause,
+        (None, Some(failures)) if settings.faults.crashes > 0 => failures.cause,
         (None, Some(failures)) => return Some(failures),
-        _ if set.level == ConsistencyLevel::Eventual && set.acknowledge == AckPolicy::Majority => {
+        _ if settings.level == ConsistencyLevel::Eventual
+            && settings.acknowledge == AckPolicy::Majority =>
+        {
             UNCOMMITTED_READS.to_owned()
         }
         _ => return None,

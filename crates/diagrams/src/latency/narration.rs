@@ -2,7 +2,7 @@
 
 use super::diagram::Store;
 use super::params::{AckPolicy, ConsistencyLevel, Params};
-use super::race::{Race, Runner};
+use super::race::{Race, RacingRead};
 use super::target::LatencyTarget;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
@@ -16,10 +16,10 @@ use scene::number::duration;
 pub fn narrate(
     params: &Params,
     run: &Run<Store>,
-    known: &ClusterReport<'_>,
+    report: &ClusterReport<'_>,
     races: &[Race],
 ) -> Vec<Cue> {
-    let (sites, narrator) = (params.told.sites(), Narrator::new(run, known));
+    let (sites, narrator) = (params.told.sites(), Narrator::new(run, report));
     let text = format!(
         "{} replicas store the data. You are in {}.",
         sites.servers.len(),
@@ -30,10 +30,11 @@ pub fn narrate(
     // The first election is part of the configuration.
     cues.extend(narrator.elections().into_iter().skip(1));
     let mut has_written = false;
-    for operation in known.operations().iter().filter(|it| narrator.is_requested(it)) {
+    for operation in report.operations().iter().filter(|operation| narrator.is_requested(operation))
+    {
         match operation.op {
-            Op::Write(key, value) if operation.answered_by(known.now) => {
-                cues.push(write(params, operation, &assignment(key, value), has_written));
+            Op::Write(key, value) if operation.answered_by(report.now) => {
+                cues.push(write_cue(params, operation, &assignment(key, value), has_written));
                 has_written = true;
             }
             Op::Read(_) if races.iter().any(|race| race.start() == operation.invoked) => {}
@@ -41,13 +42,13 @@ pub fn narrate(
         }
     }
     for race in races {
-        cues.extend(narrate_race(race, sites, known));
+        cues.extend(narrate_race(race, sites, report));
     }
     cues
 }
 
 /// Returns the cue for a successful write. The first one is brief.
-fn write(params: &Params, operation: &ClientOperation, value: &str, is_later: bool) -> Cue {
+fn write_cue(params: &Params, operation: &ClientOperation, value: &str, is_later: bool) -> Cue {
     let (sites, client) = (params.told.sites(), operation.id.client);
     let ended = operation.ended.unwrap_or(operation.invoked);
     let subject = match client == sites.own_client() {
@@ -66,30 +67,35 @@ fn write(params: &Params, operation: &ClientOperation, value: &str, is_later: bo
     cue.until(ended).named(if is_later { "" } else { "write" }).outcome()
 }
 
-fn narrate_race(race: &Race, sites: &Sites, known: &ClusterReport<'_>) -> Vec<Cue> {
+/// Returns the cues for the start of a race, for both results, and for each message between regions
+/// that the slower read still needs after the faster read has ended.
+fn narrate_race(race: &Race, sites: &Sites, report: &ClusterReport<'_>) -> Vec<Cue> {
     let ([weak, strong], [first, last]) = (&race.0, race.by_arrival());
     let text = format!("Your {} races a {}.", weak.name(), strong.name());
     let mut cues = vec![Cue::new(race.start(), text).until(first.read.ended).named("reads start")];
-    let hops =
-        last.read.hops.iter().filter(|it| sites.region_of(it.ends.0) != sites.region_of(it.ends.1));
+    let hops = last
+        .read
+        .hops
+        .iter()
+        .filter(|hop| sites.region_of(hop.ends.0) != sites.region_of(hop.ends.1));
     let hops: Vec<_> = hops.filter(|hop| hop.ended > first.read.ended).collect();
     let home = sites.region_of(sites.home(sites.from));
-    let mut opening = Cue::new(first.read.ended, result(first)).until(last.read.ended);
+    let mut opening = Cue::new(first.read.ended, describe_result(first)).until(last.read.ended);
     for (index, hop) in hops.iter().enumerate() {
         let (from, to) = (sites.region_name_of(hop.ends.0), sites.region_name_of(hop.ends.1));
-        let leader = known.leader_before(hop.sent).filter(|_| last.level.has_leader());
-        let is_out = sites.region_of(hop.ends.0) == home;
+        let leader = report.leader_before(hop.sent).filter(|_| last.level.has_leader());
+        let is_outbound = sites.region_of(hop.ends.0) == home;
         let (at, text) = match last.level {
             _ if hop.is_lost => (hop.sent, format!("The message from {from} to {to} is lost.")),
             _ if index == 0 && hop.sent <= first.read.ended => {
-                let place = if leader == Some(hop.ends.1) { "the leader" } else { to };
-                opening.text = format!("{} The other must ask {place}.", opening.text);
+                let destination = if leader == Some(hop.ends.1) { "the leader" } else { to };
+                opening.text = format!("{} The other must ask {destination}.", opening.text);
                 continue;
             }
             _ if sites.region_of(hop.ends.1) == home => {
                 (hop.sent, format!("The reply travels back to {to}."))
             }
-            _ if is_out => (hop.sent, format!("{from} needs a round trip to {to}.")),
+            _ if is_outbound => (hop.sent, format!("{from} needs a round trip to {to}.")),
             _ if leader != Some(hop.ends.0) => continue,
             ConsistencyLevel::Log => {
                 (hop.sent, format!("The leader logs the read, and waits for {to}."))
@@ -99,16 +105,16 @@ fn narrate_race(race: &Race, sites: &Sites, known: &ClusterReport<'_>) -> Vec<Cu
         cues.push(Cue::new(at.max(first.read.ended), text).until(last.read.ended));
     }
     let name = if last.read.value.is_some() { "last answer" } else { "read failed" };
-    cues.extend([opening, Cue::new(last.read.ended, result(last)).named(name).outcome()]);
+    cues.extend([opening, Cue::new(last.read.ended, describe_result(last)).named(name).outcome()]);
     cues
 }
 
 /// Describes how a read ended.
-fn result(runner: &Runner) -> String {
-    let (name, time) = (runner.name(), duration(runner.read.latency().as_us()));
-    match runner.value() {
-        _ if runner.read.value.is_none() => format!("The {name} fails after {time}."),
-        Some(value) if runner.read.is_stale => {
+fn describe_result(racer: &RacingRead) -> String {
+    let (name, time) = (racer.name(), duration(racer.read.latency().as_us()));
+    match racer.value() {
+        _ if racer.read.value.is_none() => format!("The {name} fails after {time}."),
+        Some(value) if racer.read.is_stale => {
             format!("The {name} takes {time}, but returns the stale {value}.")
         }
         Some(value) => format!("The {name} returns {value} after {time}."),
@@ -117,22 +123,22 @@ fn result(runner: &Runner) -> String {
 }
 
 /// Returns the reason for the latency of the reader's reads at the selected level.
-pub fn reason(params: &Params, known: &ClusterReport<'_>) -> Reason {
+pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Reason {
     use ConsistencyLevel as L;
     let (sites, level) = (params.told.sites(), params.set.level);
-    let leader = known.leader_before(known.now).unwrap_or(NodeId(sites.leader as u8));
+    let leader = report.leader_before(report.now).unwrap_or(NodeId(sites.leader as u8));
     let trip = duration(
         sites.region_round_trip(sites.clients[sites.from], sites.region_of(leader)).as_us(),
     );
-    let way = format!(
+    let route = format!(
         "Your read goes to the leader in {}, a round trip of {trip}.",
         sites.region_name_of(leader)
     );
     let text = match level {
-        L::ReadIndex => format!("{way} The leader then waits for a majority to confirm that no newer leader exists."),
-        L::Log => format!("{way} The leader then waits until a majority has logged the read."),
-        L::Lease => format!("{way} The leader answers alone, because a majority has promised to elect no other leader for a while."),
-        L::Primary => format!("{way} The leader answers alone, without checking that it still leads."),
+        L::ReadIndex => format!("{route} The leader then waits for a majority to confirm that no newer leader exists."),
+        L::Log => format!("{route} The leader then waits until a majority has logged the read."),
+        L::Lease => format!("{route} The leader answers alone, because a majority has promised to elect no other leader for a while."),
+        L::Primary => format!("{route} The leader answers alone, without checking that it still leads."),
         L::Register | L::EPaxos => "Your replica cannot know by itself whether a newer write has finished elsewhere. It therefore waits for a quorum, at least one round trip away.".to_owned(),
         L::Bounded => format!(
             "The nearest replica answers only if it knows that its copy is at most {} old. Otherwise, the read needs news from the leader.",
@@ -141,5 +147,5 @@ pub fn reason(params: &Params, known: &ClusterReport<'_>) -> Reason {
         L::Eventual => "The nearest replica answers from its own copy, without asking any other. That is fast, but the copy can miss a finished write.".to_owned(),
         _ => "The nearest replica answers from its own copy. It waits only if that copy lacks a write that this level requires.".to_owned(),
     };
-    Reason::new(text, vec![LatencyTarget::Way(level.id()).into()])
+    Reason::new(text, vec![LatencyTarget::Strategy(level.id()).into()])
 }

@@ -14,9 +14,11 @@ use std::rc::Rc;
 
 /// The largest number of races that steady traffic contributes.
 const STEADY_RACES_MAX: usize = 6;
+/// The pause between two races of steady traffic is the run's length divided by this number.
+const PAUSE_DIVISOR: u64 = 25;
 
 /// One of the two reads of a race.
-pub struct Runner {
+pub struct RacingRead {
     /// The level of the read's run.
     pub level: ConsistencyLevel,
     /// The read.
@@ -25,7 +27,7 @@ pub struct Runner {
     pub is_simultaneous: bool,
 }
 
-impl Runner {
+impl RacingRead {
     /// Returns the name of the read in lower case.
     pub fn name(&self) -> &'static str {
         name(self.level)
@@ -61,7 +63,7 @@ pub fn levels(selected: ConsistencyLevel) -> [ConsistencyLevel; 2] {
 }
 
 /// Two reads that start together, the weaker one first.
-pub struct Race(pub [Runner; 2]);
+pub struct Race(pub [RacingRead; 2]);
 
 impl Race {
     /// Returns the time at which both reads start.
@@ -70,7 +72,7 @@ impl Race {
     }
 
     /// Returns the two reads in the order in which they end.
-    pub fn by_arrival(&self) -> [&Runner; 2] {
+    pub fn by_arrival(&self) -> [&RacingRead; 2] {
         let [weak, strong] = &self.0;
         if weak.read.ended <= strong.read.ended { [weak, strong] } else { [strong, weak] }
     }
@@ -99,37 +101,41 @@ impl Races {
 /// Returns a race for each read that the reader requested. Steady traffic adds the first read
 /// after each fault, the first stale read and the first failed read. Races do not overlap.
 fn races(params: &Params, run: &Run<Store>) -> Vec<Race> {
-    let (client, set) = (params.told.sites().own_client(), &params.set);
-    let levels = levels(set.level);
-    let own = usize::from(levels[1] == set.level);
+    let (client, settings) = (params.told.sites().own_client(), &params.set);
+    let levels = levels(settings.level);
+    let main_index = usize::from(levels[1] == settings.level);
     let mut control = params.clone();
-    control.set.level = levels[1 - own];
+    control.set.level = levels[1 - main_index];
     let control = Latency::config(&control).run(run.inputs().to_vec(), run.setup().limits.events);
-    let rivals = journey::trace(&control, client, set.length);
-    let (mut races, mut kinds, mut free_from) = (Vec::new(), Vec::new(), Time::ZERO);
-    for read in journey::trace(run, client, set.length) {
-        let starts_it = |input: &Input| {
+    let control_reads = journey::trace(&control, client, settings.length);
+    let (mut races, mut seen_kinds, mut next_start) = (Vec::new(), Vec::new(), Time::ZERO);
+    for read in journey::trace(run, client, settings.length) {
+        let starts_read = |input: &Input| {
             input.at == read.invoked
                 && matches!(input.what, Intervention::Command { node, .. } if node == client)
         };
-        let is_requested = set.clients.pace == Pace::Manual || run.inputs().iter().any(starts_it);
+        let is_requested =
+            settings.clients.pace == Pace::Manual || run.inputs().iter().any(starts_read);
         let kind = (read.faults, read.is_stale, read.value.is_some());
-        let is_new = kinds.len() < STEADY_RACES_MAX && !kinds.contains(&kind);
-        if !(is_requested || is_new && read.invoked >= free_from) {
+        let is_new = seen_kinds.len() < STEADY_RACES_MAX && !seen_kinds.contains(&kind);
+        if !(is_requested || is_new && read.invoked >= next_start) {
             continue;
         }
-        let distance = |rival: &&Journey| rival.invoked.as_us().abs_diff(read.invoked.as_us());
-        let Some(rival) = rivals.iter().min_by_key(distance) else { break };
-        let rival = Runner {
-            level: levels[1 - own],
-            is_simultaneous: rival.invoked == read.invoked,
-            read: rival.starting_at(read.invoked),
+        let distance =
+            |control_read: &&Journey| control_read.invoked.as_us().abs_diff(read.invoked.as_us());
+        let Some(control_read) = control_reads.iter().min_by_key(distance) else { break };
+        let control_read = RacingRead {
+            level: levels[1 - main_index],
+            is_simultaneous: control_read.invoked == read.invoked,
+            read: control_read.starting_at(read.invoked),
         };
-        kinds.push(kind);
-        free_from = read.ended.max(rival.read.ended) + Time::us(set.length.as_us() / 25);
-        let mut runners = [Runner { level: set.level, read, is_simultaneous: true }, rival];
-        runners.rotate_left(own);
-        races.push(Race(runners));
+        seen_kinds.push(kind);
+        let pause = Time::us(settings.length.as_us() / PAUSE_DIVISOR);
+        next_start = read.ended.max(control_read.read.ended) + pause;
+        let mut racers =
+            [RacingRead { level: settings.level, read, is_simultaneous: true }, control_read];
+        racers.rotate_left(main_index);
+        races.push(Race(racers));
     }
     races
 }

@@ -7,7 +7,7 @@ targets! {
     #[derive(Copy)]
     pub enum LatencyTarget<'a> {
         /// The row of a read or write strategy, by id.
-        Way(&'a str) = "way",
+        Strategy(&'a str) = "way",
         /// The time that light needs to reach the leader and return.
         Floor = "floor",
         /// The map on which two reads race.

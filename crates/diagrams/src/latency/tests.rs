@@ -18,22 +18,24 @@ use sim::{Observer, SimEvent, World};
 use std::collections::BTreeMap;
 
 fn params(query: &str) -> Params {
-    let (mut params, mut issues) =
+    let (mut params, mut warnings) =
         Params::from_pairs(&Link::parse(&format!("latency?{query}")).0.pairs);
-    issues.extend(Latency::normalize(&mut params));
-    assert_eq!(issues, [], "{query}");
+    warnings.extend(Latency::normalize(&mut params));
+    assert_eq!(warnings, [], "{query}");
     params
 }
 
 fn measured(query: &str) -> Vec<Cost> {
     let (params, mut costs) = (params(query), Costs::default());
     while costs.update(&params).work(100_000) {}
-    Strategy::all().map(|way| costs.of(way).expect("it was measured").clone()).collect()
+    Strategy::all()
+        .map(|strategy| costs.of(strategy).expect("every strategy is measured").clone())
+        .collect()
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn half_of_all_operations_take_what_the_round_trips_say_and_promises_are_kept() {
+fn median_latencies_match_the_closed_forms_and_guarantees_hold() {
     for query in [
         "",
         "from=lon",
@@ -42,26 +44,32 @@ fn half_of_all_operations_take_what_the_round_trips_say_and_promises_are_kept() 
         "in=iad.dub.lon.fra.sea&lead=sea&from=iad",
         "net=region&eps=0",
     ] {
-        for Cost { way, own, form, kept, .. } in measured(query) {
-            let (half, slow) = own.expect("a dull run");
-            // Some reads of bounded staleness find an answer under way: the closed form is of the others.
-            let took = if way == Strategy::Read(ConsistencyLevel::Bounded) { slow } else { half };
-            let off = took.as_us().abs_diff(form.as_us());
-            println!("{query}: {way:?} took {half} to {slow}, expected {form}; {kept:?}");
-            assert!(off * 50 <= form.as_us(), "{query}: {way:?} took {took}, not {form}");
-            let promises = !matches!(
-                way,
+        for Cost { strategy, own, predicted, check, .. } in measured(query) {
+            let (p50, p99) = own.expect("the reader's client completes an operation");
+            // Some reads with bounded staleness share a reply that is already in flight. The closed
+            // form describes the other reads, which are slower.
+            let latency =
+                if strategy == Strategy::Read(ConsistencyLevel::Bounded) { p99 } else { p50 };
+            let error = latency.as_us().abs_diff(predicted.as_us());
+            println!("{query}: {strategy:?} took {p50} to {p99}, expected {predicted}; {check:?}");
+            assert!(
+                error * 50 <= predicted.as_us(),
+                "{query}: {strategy:?} took {latency}, not {predicted}"
+            );
+            let has_guarantee = !matches!(
+                strategy,
                 Strategy::Read(ConsistencyLevel::Eventual | ConsistencyLevel::Primary)
             );
-            let expected = if promises { VerdictStatus::Holds } else { VerdictStatus::Unknown };
-            assert_eq!(kept.0, expected, "{query}: {way:?}: {}", kept.1);
+            let expected =
+                if has_guarantee { VerdictStatus::Holds } else { VerdictStatus::Unknown };
+            assert_eq!(check.0, expected, "{query}: {strategy:?}: {}", check.1);
         }
     }
 }
 
-/// A run of transactions as the checker of transactions sees it, beside what the figure makes of it.
+/// Records a run twice: as the diagram's register history, and for the isolation checker.
 #[derive(Default)]
-struct Both {
+struct BothHistories {
     pairs: PairHistory,
     history: History<Vec<Step>>,
     open: BTreeMap<OpId, (u32, Ops)>,
@@ -76,10 +84,10 @@ fn steps(ops: &Ops, reads: &Reads) -> Vec<Step> {
     ops.iter().map(step).collect()
 }
 
-impl Observer<Transactions> for Both {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Transactions>) {
-        self.pairs.on_event(at, what);
-        match what {
+impl Observer<Transactions> for BothHistories {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Transactions>) {
+        self.pairs.on_event(at, event);
+        match event {
             SimEvent::Noted(node, Note::Invoked { id, ops, .. }) => {
                 let op = self.history.invoke(at, node.0.into(), 0, steps(ops, &Reads::new()));
                 self.open.insert(*id, (op, *ops));
@@ -97,29 +105,31 @@ impl Observer<Transactions> for Both {
     }
 }
 
-/// A client whose clock is further behind than it says misses what was written before it asked.
+/// A client whose clock lags by more than its stated uncertainty misses earlier writes. Odd seeds
+/// use such a clock to provoke violations.
 #[test]
 fn a_pair_is_a_linearizable_register_exactly_if_its_transactions_are_strictly_serializable() {
-    let mut found = [0; 2];
+    let mut counts = [0; 2];
     for seed in 0..20 {
-        let way = Strategy::Transaction { writes: false };
+        let strategy = Strategy::Transaction { writes: false };
         let params = params(&format!("net=continents&seed={seed}"));
-        let trial = transactions::trial(way, &params, 200, Time::ms(10));
+        let trial = transactions::trial(strategy, &params, 200, Time::ms(10));
         let mut setup = trial.setup;
-        let behind = if seed % 2 == 0 { 0 } else { 150_000 };
-        setup.clocks.last_mut().expect("a client's").offset_us = -behind;
-        let mut both = Both { pairs: trial.record, ..Both::default() };
-        World::new(&setup, &mut both).run(&setup, trial.end, &mut both);
-        let pairs = costs::check_guarantee(way, &params.set, &both.pairs.heard);
-        let mut judge = IsolationChecker::new(both.history).expect("values are written once");
-        while judge.advance(100_000) == Progress::Working {}
-        let strict = match judge.status(IsolationLevel::StrictSerializable) {
+        let lag_us = if seed % 2 == 0 { 0 } else { 150_000 };
+        setup.clocks.last_mut().expect("the last client has a clock").offset_us = -lag_us;
+        let mut histories = BothHistories { pairs: trial.record, ..BothHistories::default() };
+        World::new(&setup, &mut histories).run(&setup, trial.end, &mut histories);
+        let pairs = costs::check_guarantee(strategy, &params.set, &histories.pairs.recorder);
+        let mut checker =
+            IsolationChecker::new(histories.history).expect("values are written once");
+        while checker.advance(100_000) == Progress::Working {}
+        let strict = match checker.status(IsolationLevel::StrictSerializable) {
             check::Status::Holds => VerdictStatus::Holds,
             check::Status::Violated => VerdictStatus::Violated,
             check::Status::Unknown(_) => VerdictStatus::Unknown,
         };
         assert_eq!(pairs, strict, "seed {seed}");
-        found[usize::from(strict == VerdictStatus::Violated)] += 1;
+        counts[usize::from(strict == VerdictStatus::Violated)] += 1;
     }
-    assert!(!found.contains(&0), "{found:?} hold and do not");
+    assert!(!counts.contains(&0), "both verdicts must occur, but [holds, violated] is {counts:?}");
 }

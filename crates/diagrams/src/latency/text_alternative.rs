@@ -14,14 +14,14 @@ pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
         times.map_or_else(|| "\u{2013}".to_owned(), |(a, b)| format!("{} to {}", time(a), time(b)))
     };
     let row = |cost: &Cost| {
-        let verb = if cost.way.writes() { "write" } else { "read" };
+        let verb = if cost.strategy.writes() { "write" } else { "read" };
         vec![
-            format!("{verb}, {}", cost.way.label()),
+            format!("{verb}, {}", cost.strategy.label()),
             range(cost.own),
-            time(cost.form),
-            cost.floor.map_or_else(|| "\u{2013}".to_owned(), time),
-            range(cost.others),
-            cost.kept.1.clone(),
+            time(cost.predicted),
+            cost.at_light_speed.map_or_else(|| "\u{2013}".to_owned(), time),
+            range(cost.median_range),
+            cost.check.1.clone(),
         ]
     };
     TextAlternative {
@@ -40,6 +40,6 @@ pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
         ]
         .map(str::to_owned)
         .into(),
-        rows: Strategy::all().filter_map(|way| costs.of(way)).map(row).collect(),
+        rows: Strategy::all().filter_map(|strategy| costs.of(strategy)).map(row).collect(),
     }
 }

@@ -1,9 +1,10 @@
 //! Draws the upper part of the main picture: two reads that race across the map, and their clocks.
 
+use super::curve::NARROW_WIDTH;
 use super::diagram::Store;
 use super::journey::Hop;
 use super::params::{ConsistencyLevel, Params};
-use super::race::{self, Race, Runner};
+use super::race::{self, Race, RacingRead};
 use super::target::LatencyTarget;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::text::assignment;
@@ -23,6 +24,17 @@ pub const COLOURS: [Token; 2] = [Token::Green, Token::Blue];
 const TEXT: TextStyle = TextStyle::new(13.0);
 /// The distance between the reader's client and its region.
 const CLIENT_DISTANCE: f32 = 62.0;
+/// The least distance between two regions, and between the reader's client and a replica.
+const REGION_SPACING: f32 = 34.0;
+const CLIENT_CLEARANCE: f32 = 36.0;
+/// Regions that are all within this distance of the first are too close together for a map.
+const MAP_SPREAD_MIN: f32 = 50.0;
+/// The height of the clocks above a narrow map, and their share of the width beside a wide map.
+const CLOCKS_HEIGHT: f32 = 40.0;
+const CLOCKS_SHARE: f32 = 0.24;
+/// The lengths from which a link has room for a short label and for a long label.
+const SHORT_LABEL_LENGTH: f32 = 90.0;
+const LONG_LABEL_LENGTH: f32 = 260.0;
 
 /// The data for the map and the clocks.
 pub struct Track<'a> {
@@ -31,7 +43,7 @@ pub struct Track<'a> {
     /// The run on screen.
     pub run: &'a Run<Store>,
     /// The monitor, which holds the state at the playhead.
-    pub watch: &'a ClusterMonitor,
+    pub monitor: &'a ClusterMonitor,
     /// The coastlines.
     pub map: &'a Map,
     /// The latest race that has started.
@@ -39,12 +51,12 @@ pub struct Track<'a> {
 }
 
 /// The positions of the replicas and of the reader's client.
-struct Places {
+struct Positions {
     servers: Vec<Point>,
     client: Point,
 }
 
-impl Places {
+impl Positions {
     fn of(&self, node: NodeId) -> Point {
         self.servers.get(node.index()).copied().unwrap_or(self.client)
     }
@@ -53,10 +65,10 @@ impl Places {
 impl Track<'_> {
     /// Draws the clocks and the map into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        let narrow = area.w < 620.0;
-        let (clocks, land) = match narrow {
-            true => area.split_top(40.0),
-            false => area.split_left((area.w * 0.24).round()),
+        let narrow = area.w < NARROW_WIDTH;
+        let (clocks, map_area) = match narrow {
+            true => area.split_top(CLOCKS_HEIGHT),
+            false => area.split_left((area.w * CLOCKS_SHARE).round()),
         };
         let levels = race::levels(self.params.set.level);
         for (index, level) in levels.into_iter().enumerate() {
@@ -65,20 +77,22 @@ impl Track<'_> {
             let row = Rect { y: inner.y + height * index as f32, h: height, ..inner };
             self.draw_clock((index, level), row, narrow, scene);
         }
-        let places = self.draw_land(land, scene);
-        self.draw_links(&places, scene);
-        for (runner, token) in self.runners() {
-            self.draw_trail(runner, token, &places, scene);
+        let positions = self.draw_map(map_area, scene);
+        self.draw_links(&positions, scene);
+        for (racer, token) in self.racers() {
+            self.draw_trail(racer, token, &positions, scene);
         }
-        self.watch.draw_servers(self.run, &places.servers, scene);
-        self.draw_client(places.client, scene);
-        self.draw_names(&places, land, scene);
-        for (runner, token) in self.runners() {
-            self.draw_read(runner, token, &places, scene);
+        self.monitor.draw_servers(self.run, &positions.servers, scene);
+        self.draw_client(positions.client, scene);
+        self.draw_names(&positions, map_area, scene);
+        for (racer, token) in self.racers() {
+            self.draw_read(racer, token, &positions, scene);
         }
-        self.draw_writes(&places, scene);
+        self.draw_writes(&positions, scene);
         let label = "The messages that your two reads wait for";
-        scene.hits.insert(0, Hit::pointer_only(LatencyTarget::Route, label, land).symbol("waited"));
+        scene
+            .hits
+            .insert(0, Hit::pointer_only(LatencyTarget::Route, label, map_area).symbol("waited"));
     }
 
     fn sites(&self) -> &Sites {
@@ -86,26 +100,33 @@ impl Track<'_> {
     }
 
     fn now(&self) -> Time {
-        self.watch.snapshot().at
+        self.monitor.snapshot().at
     }
 
-    fn runners(&self) -> impl Iterator<Item = (&Runner, Token)> {
+    fn racers(&self) -> impl Iterator<Item = (&RacingRead, Token)> {
         self.race.into_iter().flat_map(|race| race.0.iter().zip(COLOURS))
     }
 
     /// Draws the name of a read, the time that it has taken so far, and its result.
-    fn draw_clock(&self, read: (usize, ConsistencyLevel), row: Rect, narrow: bool, to: &mut Scene) {
+    fn draw_clock(
+        &self,
+        read: (usize, ConsistencyLevel),
+        row: Rect,
+        narrow: bool,
+        scene: &mut Scene,
+    ) {
         let ((index, level), now) = (read, self.now());
-        let runner = self.race.map(|race| &race.0[index]);
-        let elapsed = runner.map_or(Time::ZERO, |it| now.min(it.read.ended) - it.read.invoked);
-        let (result, style) = match runner {
+        let racer = self.race.map(|race| &race.0[index]);
+        let elapsed =
+            racer.map_or(Time::ZERO, |racer| now.min(racer.read.ended) - racer.read.invoked);
+        let (result, style) = match racer {
             None => ("not started".to_owned(), TEXT.muted()),
-            Some(it) if now < it.read.ended => ("waiting".to_owned(), TEXT.muted()),
-            Some(it) if it.read.value.is_none() => {
+            Some(racer) if now < racer.read.ended => ("waiting".to_owned(), TEXT.muted()),
+            Some(racer) if racer.read.value.is_none() => {
                 ("failed".to_owned(), TEXT.bold().token(Token::Red))
             }
-            Some(it) => match it.value() {
-                Some(value) if it.read.is_stale => {
+            Some(racer) => match racer.value() {
+                Some(value) if racer.read.is_stale => {
                     (format!("{value} (stale)"), TEXT.bold().token(Token::Red))
                 }
                 Some(value) => (format!("{value} (latest)"), TEXT),
@@ -115,67 +136,82 @@ impl Track<'_> {
         let (name, time) = (capitalize(race::name(level)), number::duration(elapsed.as_us()));
         let time = if elapsed == Time::ZERO { "0 ms".to_owned() } else { time };
         let (left, tall) = (Point::new(row.x + 12.0, row.center().y), row.h >= 90.0);
-        let pitch = if tall { 27.0 } else { 19.0 };
-        let half = if narrow { 7.0 } else { pitch + 8.0 };
-        to.rect(Rect::new(row.x, left.y - half, 5.0, 2.0 * half), 2.0, Style::fill(COLOURS[index]));
+        let line_height = if tall { 27.0 } else { 19.0 };
+        let half_height = if narrow { 7.0 } else { line_height + 8.0 };
+        scene.rect(
+            Rect::new(row.x, left.y - half_height, 5.0, 2.0 * half_height),
+            2.0,
+            Style::fill(COLOURS[index]),
+        );
         if narrow {
-            to.text_middle(left, name, TEXT.bold());
-            to.text_middle(left.offset(184.0, 0.0), time, TEXT.bold().end());
-            first_fit(to, row.inset(0.0, -4.0), left.offset(196.0, 0.0), &[&result], style);
+            scene.text_middle(left, name, TEXT.bold());
+            let (time_end, result_start) = (left.offset(184.0, 0.0), left.offset(196.0, 0.0));
+            scene.text_middle(time_end, time, TEXT.bold().end());
+            first_fit(scene, row.inset(0.0, -4.0), result_start, &[&result], style);
         } else {
             let [title, clock] = if tall { [15.0, 26.0] } else { [13.0, 18.0] }.map(TextStyle::new);
-            to.text_middle(left.offset(0.0, -pitch), name, title.bold());
-            to.text_middle(left, time, clock.bold());
-            to.text_middle(left.offset(0.0, pitch), result, style);
+            scene.text_middle(left.offset(0.0, -line_height), name, title.bold());
+            scene.text_middle(left, time, clock.bold());
+            scene.text_middle(left.offset(0.0, line_height), result, style);
         }
     }
 
     /// Draws the land and returns the positions on it. Regions that have no coordinates, or that
     /// lie in one city, are arranged on an ellipse instead.
-    fn draw_land(&self, area: Rect, scene: &mut Scene) -> Places {
+    fn draw_map(&self, area: Rect, scene: &mut Scene) -> Positions {
         let sites = self.sites();
         let own = sites.clients[sites.from];
         let mut regions = sites.servers.clone();
         regions.extend(Some(own).filter(|own| !sites.servers.contains(own)));
-        let inner = Rect { w: (area.w - 36.0).max(1.0), ..area }.inset(10.0, 10.0);
-        let known: Vec<_> =
-            regions.iter().filter_map(|it| sites.matrix.regions()[*it].place).collect();
-        let projection = (known.len() == regions.len()).then(|| Projection::of(&known, inner));
-        let project =
-            |chart: Projection| known.iter().map(|it| chart.point(*it)).collect::<Vec<_>>();
-        let is_spread = |all: &Vec<Point>| all.iter().any(|at| at.distance(all[0]) > 50.0);
-        let mut points = if let Some((chart, points)) =
+        let right_margin = 36.0;
+        let inner = Rect { w: (area.w - right_margin).max(1.0), ..area }.inset(10.0, 10.0);
+        let coordinates: Vec<_> =
+            regions.iter().filter_map(|region| sites.matrix.regions()[*region].place).collect();
+        let projection =
+            (coordinates.len() == regions.len()).then(|| Projection::of(&coordinates, inner));
+        let project = |projection: Projection| {
+            coordinates.iter().map(|location| projection.point(*location)).collect::<Vec<_>>()
+        };
+        let is_spread =
+            |points: &Vec<Point>| points.iter().any(|at| at.distance(points[0]) > MAP_SPREAD_MIN);
+        let mut points = if let Some((projection, points)) =
             projection.zip(projection.map(project).filter(is_spread))
         {
-            scene.clip(area.inset(1.0, 1.0), |scene| chart.draw(self.map, scene));
+            scene.clip(area.inset(1.0, 1.0), |scene| projection.draw(self.map, scene));
             points
         } else {
             let point = |index: usize| {
-                let turn = std::f32::consts::TAU * (index as f32 + 0.5) / regions.len() as f32;
-                let (sin, cos) = scene::sin_cos(turn);
+                let angle = std::f32::consts::TAU * (index as f32 + 0.5) / regions.len() as f32;
+                let (sin, cos) = scene::sin_cos(angle);
                 inner.center().offset(-sin * inner.w * 0.33, cos * inner.h * 0.27)
             };
             (0..regions.len()).map(point).collect()
         };
-        move_apart(&mut points, 34.0);
+        move_apart(&mut points, REGION_SPACING);
         let home = points[regions.iter().position(|region| *region == own).unwrap_or_default()];
         points.truncate(sites.servers.len());
         let is_free = |at: &Point| {
-            area.inset(20.0, 10.0).contains(*at) && points.iter().all(|it| it.distance(*at) > 36.0)
+            area.inset(20.0, 10.0).contains(*at)
+                && points.iter().all(|server| server.distance(*at) > CLIENT_CLEARANCE)
         };
-        let ways = [(0.0, 0.0), (1.0, 0.0), (0.7, 0.0), (-1.0, 0.0), (0.0, 0.7), (0.0, -0.7)];
-        let spots = ways.map(|(x, y)| home.offset(x * CLIENT_DISTANCE, y * CLIENT_DISTANCE));
-        Places { client: spots.into_iter().find(is_free).unwrap_or(spots[1]), servers: points }
+        // The client takes the first free position at or near its region.
+        let offsets = [(0.0, 0.0), (1.0, 0.0), (0.7, 0.0), (-1.0, 0.0), (0.0, 0.7), (0.0, -0.7)];
+        let candidates =
+            offsets.map(|(x, y)| home.offset(x * CLIENT_DISTANCE, y * CLIENT_DISTANCE));
+        Positions {
+            client: candidates.into_iter().find(is_free).unwrap_or(candidates[1]),
+            servers: points,
+        }
     }
 
     /// Marks the blocked links between replicas, and joins the client to its replica.
-    fn draw_links(&self, places: &Places, scene: &mut Scene) {
-        let (cuts, hairline) = (&self.watch.snapshot().cuts, Style::stroke(Token::Muted, 1.0));
-        scene.line(places.client, places.of(self.sites().home(self.sites().from)), hairline);
-        for (b, to) in (0..).map(NodeId).zip(&places.servers) {
-            for (a, from) in (0..b.0).map(NodeId).zip(&places.servers) {
+    fn draw_links(&self, positions: &Positions, scene: &mut Scene) {
+        let (links, hairline) = (&self.monitor.snapshot().cuts, Style::stroke(Token::Muted, 1.0));
+        scene.line(positions.client, positions.of(self.sites().home(self.sites().from)), hairline);
+        for (b, to) in (0..).map(NodeId).zip(&positions.servers) {
+            for (a, from) in (0..b.0).map(NodeId).zip(&positions.servers) {
                 scene.line(*from, *to, hairline.alpha(90).dashed());
-                if cuts.is_blocked(a, b) || cuts.is_blocked(b, a) {
+                if links.is_blocked(a, b) || links.is_blocked(b, a) {
                     draw_partition_mark(scene, from.lerp(*to, 0.5));
                 }
             }
@@ -183,27 +219,38 @@ impl Track<'_> {
     }
 
     /// Returns the point that a message has reached.
-    fn position(&self, hop: &Hop, places: &Places) -> Point {
+    fn position(&self, hop: &Hop, positions: &Positions) -> Point {
         let share = progress(hop.sent, hop.ended, self.now()) * if hop.is_lost { 0.5 } else { 1.0 };
-        places.of(hop.ends.0).lerp(places.of(hop.ends.1), share)
+        positions.of(hop.ends.0).lerp(positions.of(hop.ends.1), share)
     }
 
-    /// Draws the way that a read has come. Each direction of a link has a lane of its own.
-    fn draw_trail(&self, runner: &Runner, token: Token, places: &Places, scene: &mut Scene) {
+    /// Draws the path of a read so far. Each direction of a link has a lane of its own.
+    fn draw_trail(
+        &self,
+        racer: &RacingRead,
+        token: Token,
+        positions: &Positions,
+        scene: &mut Scene,
+    ) {
         let gap = if token == COLOURS[0] { 7.0 } else { 3.0 };
-        for hop in runner.read.hops.iter().filter(|hop| hop.sent < self.now()) {
-            let (from, to) = (places.of(hop.ends.0), places.of(hop.ends.1));
+        for hop in racer.read.hops.iter().filter(|hop| hop.sent < self.now()) {
+            let (from, to) = (positions.of(hop.ends.0), positions.of(hop.ends.1));
             let scale = gap / from.distance(to).max(1.0);
-            let aside = |at: Point| at.offset((from.y - to.y) * scale, (to.x - from.x) * scale);
-            let reached = aside(self.position(hop, places));
-            scene.line(aside(from), reached, Style::stroke(token, 2.0));
+            let in_lane = |at: Point| at.offset((from.y - to.y) * scale, (to.x - from.x) * scale);
+            let reached = in_lane(self.position(hop, positions));
+            scene.line(in_lane(from), reached, Style::stroke(token, 2.0));
             if hop.ended > self.now() {
                 continue;
             }
             if hop.is_lost {
                 scene.mark(reached, Shape::Cross, 6.0, Style::stroke(Token::Red, 2.5));
             } else if from.distance(to) > CLIENT_DISTANCE + 1.0 {
-                scene.arrow_head(aside(from), aside(from.lerp(to, 0.7)), 6.0, Style::fill(token));
+                scene.arrow_head(
+                    in_lane(from),
+                    in_lane(from.lerp(to, 0.7)),
+                    6.0,
+                    Style::fill(token),
+                );
             }
         }
     }
@@ -217,29 +264,32 @@ impl Track<'_> {
         scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol("client"));
     }
 
-    /// Writes each replica's region and role. In a scripted run, it also writes the replica's value.
-    fn draw_names(&self, places: &Places, area: Rect, scene: &mut Scene) {
+    /// Writes each replica's region and role, and in a scripted run also its value.
+    fn draw_names(&self, positions: &Positions, area: Rect, scene: &mut Scene) {
         let clients = &self.params.set.clients;
         let has_values = clients.pace == Pace::Manual && clients.keys == 1;
         let middle =
-            places.servers.iter().map(|at| at.y).sum::<f32>() / places.servers.len() as f32;
-        for (index, at) in places.servers.iter().enumerate() {
-            let (face, region) =
-                (&self.watch.snapshot().nodes[index].face, self.sites().region_name(index));
+            positions.servers.iter().map(|at| at.y).sum::<f32>() / positions.servers.len() as f32;
+        for (index, at) in positions.servers.iter().enumerate() {
+            let summary = &self.monitor.snapshot().nodes[index].face;
+            let region = self.sites().region_name(index);
             let name =
-                format!("{region}{}", if face.role == Role::Leader { " (leader)" } else { "" });
-            let value = Some(face.value).filter(|value| has_values && *value > 0);
+                format!("{region}{}", if summary.role == Role::Leader { " (leader)" } else { "" });
+            let value = Some(summary.value).filter(|value| has_values && *value > 0);
             let value = value.map(|value| assignment(0, value)).unwrap_or_default();
             let outward = if at.y < middle - 20.0 { -1.0 } else { 1.0 };
-            let both = if value.is_empty() { name.clone() } else { format!("{name}: {value}") };
-            let spots = [
+            let name_and_value =
+                if value.is_empty() { name.clone() } else { format!("{name}: {value}") };
+            // Each text, from the longest, is tried on all four sides of the replica.
+            let candidates = [
                 (0.0, outward, TEXT.middle()),
                 (1.0, 0.0, TEXT),
                 (-1.0, 0.0, TEXT.end()),
                 (0.0, -outward, TEXT.middle()),
             ];
-            let mut choices =
-                [&*both, &*name, region].into_iter().flat_map(|text| spots.map(|it| (text, it)));
+            let mut choices = [&*name_and_value, &*name, region]
+                .into_iter()
+                .flat_map(|text| candidates.map(|candidate| (text, candidate)));
             choices.find_map(|(text, (x, y, style))| {
                 first_fit(
                     scene,
@@ -253,45 +303,53 @@ impl Track<'_> {
     }
 
     /// Labels the message that a read is waiting for, and the delays of its finished legs.
-    fn draw_read(&self, runner: &Runner, token: Token, places: &Places, scene: &mut Scene) {
-        let (now, read) = (self.now(), &runner.read);
+    fn draw_read(
+        &self,
+        racer: &RacingRead,
+        token: Token,
+        positions: &Positions,
+        scene: &mut Scene,
+    ) {
+        let (now, read) = (self.now(), &racer.read);
         if let Some(hop) = read.hops.iter().rfind(|hop| hop.sent <= now && now < hop.ended) {
             // The leader's check is a round of heartbeats.
-            let label = match (runner.level, hop.label.as_str()) {
+            let label = match (racer.level, hop.label.as_str()) {
                 (ConsistencyLevel::ReadIndex, "heartbeat") => "Am I still the leader?",
                 (ConsistencyLevel::ReadIndex, "stored") => "Yes",
-                (_, label) if label.starts_with("value") && !runner.is_simultaneous => "value",
+                (_, label) if label.starts_with("value") && !racer.is_simultaneous => "value",
                 (_, label) => label,
             };
-            traveller(scene, self.position(hop, places), &[label], token, true);
+            traveller(scene, self.position(hop, positions), &[label], token, true);
         }
         for (index, hop) in read.hops.iter().enumerate().filter(|(_, hop)| hop.ended <= now) {
-            let is_reverse = |it: &&Hop| it.ends == (hop.ends.1, hop.ends.0) && !hop.is_lost;
-            let Some(out) = read.hops[..index].iter().rfind(is_reverse) else { continue };
-            let (from, to) = (places.of(hop.ends.0), places.of(hop.ends.1));
-            if from.distance(to) > 90.0 {
-                let time =
-                    number::duration((hop.ended - hop.sent + (out.ended - out.sent)).as_us());
+            let is_reverse =
+                |earlier: &&Hop| earlier.ends == (hop.ends.1, hop.ends.0) && !hop.is_lost;
+            let Some(outbound) = read.hops[..index].iter().rfind(is_reverse) else { continue };
+            let (from, to) = (positions.of(hop.ends.0), positions.of(hop.ends.1));
+            if from.distance(to) > SHORT_LABEL_LENGTH {
+                let time = number::duration(
+                    (hop.ended - hop.sent + (outbound.ended - outbound.sent)).as_us(),
+                );
                 let long = format!("{time} round trip");
                 let texts = [&*long, &*time];
-                let texts = &texts[usize::from(from.distance(to) < 260.0)..];
+                let texts = &texts[usize::from(from.distance(to) < LONG_LABEL_LENGTH)..];
                 traveller(scene, from.lerp(to, 0.5), texts, token, false);
             }
         }
     }
 
     /// Draws the writes of a scripted run on their way between replicas.
-    fn draw_writes(&self, places: &Places, scene: &mut Scene) {
-        let snapshot = self.watch.snapshot();
+    fn draw_writes(&self, positions: &Positions, scene: &mut Scene) {
+        let snapshot = self.monitor.snapshot();
         if self.params.set.clients.pace != Pace::Manual {
             return;
         }
         for flight in &snapshot.flights {
             let is_internal = flight.ends.0.max(flight.ends.1).index() < snapshot.servers;
             if is_internal && matches!(flight.kind, MessageKind::Append | MessageKind::Write) {
-                let at = places
+                let at = positions
                     .of(flight.ends.0)
-                    .lerp(places.of(flight.ends.1), flight.progress(self.now()));
+                    .lerp(positions.of(flight.ends.1), flight.progress(self.now()));
                 let label = ClusterMonitor::message_label(self.run, flight.id);
                 traveller(scene, at, &[&label], Token::Muted, false);
             }

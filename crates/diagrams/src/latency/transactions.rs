@@ -22,14 +22,15 @@ use sim::{Clock, Input, Intervention, Network, Observer, Setup, SimEvent};
 pub struct PairHistory {
     /// The history, with each pair as one register. Clients are numbered as in a store with one
     /// shard.
-    pub heard: HistoryRecorder,
+    pub recorder: HistoryRecorder,
     /// The number of servers per shard.
     servers: u8,
 }
 
-/// How many pairs there are: few enough that transactions meet, and enough that most do not.
+/// The number of pairs. It is chosen so that some transactions conflict, but most do not.
 const PAIRS: u32 = 12;
-/// What a read of a pair is judged by that saw one half of a write: nobody wrote it.
+/// The value recorded for a read that saw only half of a write. No client writes this value, so the
+/// checker rejects the read.
 const TORN: Value = Value::MAX;
 
 /// Returns a run without faults that has `count` transactions, each after a pause.
@@ -44,7 +45,7 @@ pub fn trial<K>(
     let mut machine = Transactions::new(2, servers as u8, sites.diameter());
     machine.leaders = vec![sites.leader as u8; 2];
     machine.lists = false;
-    // Nobody reads the past, for which leaders would close the present.
+    // No client reads old snapshots from followers, so leaders need not close timestamps.
     machine.close = Time::s(3_600);
     machine.workload = Workload {
         clients: clients as u8,
@@ -57,7 +58,7 @@ pub fn trial<K>(
     let mut setup = Setup::new(machine, nodes, params.set.seed, network(params));
     setup.clocks = vec![Clock { uncertainty: params.set.uncertainty, ..Clock::default() }; nodes];
     for client in 0..clients {
-        let LatencyModel { read, write } = expected(sites, params.set.uncertainty, client);
+        let LatencyModel { read, write } = predicted_latency(sites, params.set.uncertainty, client);
         let (node, mut at) = (NodeId((2 * servers + client) as u8), begin);
         for number in 0..(count / clients) as u32 {
             let writes = number % 2 == 0;
@@ -77,40 +78,47 @@ pub fn trial<K>(
     }
 }
 
-/// The transaction that reads or writes both keys of a pair, as [`Transactions`] takes it.
+/// Returns the [`Transactions`] command that reads or writes both keys of a pair.
 fn code(pair: u32, writes: bool) -> u32 {
+    // Each operation is one byte: two bits for its kind (2 for a write, 3 for a snapshot read),
+    // then six bits for its key.
     let kind = if writes { 2 } else { 3 };
     let first = (kind << 6) | (2 * pair);
     first | ((first + 1) << 8)
 }
 
-/// That between the regions, with a server of either shard in each.
+/// Returns the network between the regions. Each replica's region has one server of each shard.
 fn network(params: &Params) -> Network {
     let sites = params.told.sites();
     let (servers, clients) = (sites.servers.len(), sites.clients.len());
-    let one = sites.network(servers, clients);
-    let place = |node: usize| if node < 2 * servers { node % servers } else { node - servers };
-    let (few, all) = (servers + clients, 2 * servers + clients);
-    let kind = |link: usize| one.kinds[place(link / all) * few + place(link % all)];
-    Network { kinds: (0..all * all).map(kind).collect(), ..one }
+    let unsharded = sites.network(servers, clients);
+    // Each link copies the link between the corresponding nodes of the unsharded network.
+    let original = |node: usize| if node < 2 * servers { node % servers } else { node - servers };
+    let (unsharded_nodes, nodes) = (servers + clients, 2 * servers + clients);
+    let kind = |link: usize| {
+        unsharded.kinds[original(link / nodes) * unsharded_nodes + original(link % nodes)]
+    };
+    Network { kinds: (0..nodes * nodes).map(kind).collect(), ..unsharded }
 }
 
-/// How long a client waits for a transaction, without jitter and if nobody else wants its pair.
-pub fn expected(sites: &Sites, uncertainty: Time, client: usize) -> LatencyModel {
+/// Returns the latency of a client's transactions, without jitter or conflicts.
+pub fn predicted_latency(sites: &Sites, uncertainty: Time, client: usize) -> LatencyModel {
     let leader = NodeId(sites.leader as u8);
     let others = (0..sites.servers.len() as u8).map(NodeId).filter(|server| *server != leader);
     let others: Vec<Time> = others.map(|server| sites.round_trip(leader, server)).collect();
     let quorum = latency::quorum(&others);
-    let (far, near) = (sites.client_round_trip(client, leader), sites.round_trip(leader, leader));
+    let (client_trip, local_trip) =
+        (sites.client_round_trip(client, leader), sites.round_trip(leader, leader));
     let shard = |to| ShardLatency { to, quorum };
     LatencyModel {
-        read: latency::snapshot(&[shard(far)]),
-        write: latency::update(shard(far), &[shard(near)], uncertainty),
+        read: latency::snapshot(&[shard(client_trip)]),
+        write: latency::update(shard(client_trip), &[shard(local_trip)], uncertainty),
     }
 }
 
-/// What a read of both keys is judged by: a transaction writes a number and the next.
-fn both(reads: &Reads) -> Value {
+/// Returns the register value for a read of both keys. A transaction writes consecutive numbers to
+/// the two keys, so any other combination is a torn read.
+fn pair_value(reads: &Reads) -> Value {
     let value = |key: usize| reads.get(key).and_then(|read| read.last()).copied().unwrap_or(0);
     match (value(0), value(1)) {
         (0, 0) => 0,
@@ -120,23 +128,23 @@ fn both(reads: &Reads) -> Value {
 }
 
 impl Observer<Transactions> for PairHistory {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Transactions>) {
-        let SimEvent::Noted(_, note) = what else { return };
-        let named = |id: &OpId| OpId { client: NodeId(id.client.0 - self.servers), ..*id };
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Transactions>) {
+        let SimEvent::Noted(_, note) = event else { return };
+        let renumber = |id: &OpId| OpId { client: NodeId(id.client.0 - self.servers), ..*id };
         match note {
             Note::Invoked { id, ops, .. } => {
-                let (id, op) = (named(id), ops[0]);
-                if !self.heard.retry_as(id, op) {
-                    self.heard.record_note(at, ClientNote::Invoked(id, op));
+                let (id, op) = (renumber(id), ops[0]);
+                if !self.recorder.retry_as(id, op) {
+                    self.recorder.record_note(at, ClientNote::Invoked(id, op));
                 }
             }
             Note::Returned(id, txn::Outcome::Committed(_, reads)) => {
                 let written = reads.is_empty();
                 let outcome =
-                    if written { Outcome::Written } else { Outcome::Read(both(reads), 1) };
-                self.heard.record_note(at, ClientNote::Returned(named(id), outcome));
+                    if written { Outcome::Written } else { Outcome::Read(pair_value(reads), 1) };
+                self.recorder.record_note(at, ClientNote::Returned(renumber(id), outcome));
             }
-            // Who was aborted tries again at once.
+            // A client retries an aborted transaction at once, so its operation stays open.
             _ => {}
         }
     }
