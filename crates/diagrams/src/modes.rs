@@ -59,10 +59,10 @@ pub static ENTRY: Entry = Entry {
     choices: 2,
     subject: Some("system"),
     charts: CHARTS,
-    claims: &[diagram::KEPT, overload::report::SERVING],
+    claims: &[diagram::PROMISES_KEPT, overload::report::SERVING],
     views: VIEWS,
     retired: &[("promises", "modes"), ("history", "cluster")],
-    legend: &SIGNS,
+    legend: &SYMBOLS,
     sampler: Some(sampling::sample::<systems::Systems>),
     start: LiveFigure::<systems::Systems>::start,
     ..cluster::entry::<diagram::OperatingModes>("modes", 7)
@@ -91,5 +91,5 @@ const VIEWS: &[View] = &[
     ),
 ];
 
-static SIGNS: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
-    concat_legends(LEGEND, draw::SIGNS);
+static SYMBOLS: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
+    concat_legends(LEGEND, draw::SYMBOLS);

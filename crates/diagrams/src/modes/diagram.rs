@@ -4,7 +4,7 @@ use super::ENTRY;
 use super::draw::Picture;
 use super::narration;
 use super::params::{Breaker, Params, Policy};
-use super::periods::{self, ModePeriod, NAMES, ResponseCounts};
+use super::periods::{self, MODE_IDS, ModePeriod, NORMAL, ResponseCounts};
 use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
 };
@@ -18,7 +18,7 @@ use protocols::store::raft::Raft;
 use scene::{Scene, number};
 
 /// The claim that every mode kept its promise.
-pub const KEPT: Claim = ("contract", "every mode kept its promise");
+pub const PROMISES_KEPT: Claim = ("contract", "every mode kept its promise");
 
 /// The diagram of modes of operation.
 #[derive(Default)]
@@ -84,116 +84,127 @@ impl ClusterDiagram for OperatingModes {
             faults: &params.faults,
             clients: &params.clients,
             clocks: Vec::new(),
+            // Clients start after three of Raft's shortest election timeouts.
             begin: params.network.latency * 21,
             length: params.length,
             seed: params.seed,
         }
     }
 
-    fn draw(&mut self, stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
-        Picture::of(stage).draw(frame, into);
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        Picture::of(context).draw(frame, scene);
     }
 
     fn narrate(
         &self,
         params: &Params,
         run: &Run<Self::Store>,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
     ) -> Vec<Cue> {
-        narration::narrate(params, run, known)
+        narration::narrate(params, run, report)
     }
 
     fn reason(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         headline: &Headline,
     ) -> Option<Reason> {
-        narration::reason(params, known, headline)
+        narration::reason(params, report, headline)
     }
 
-    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
-        let mut verdicts = vec![contract(params, known)];
-        verdicts.extend(known.verdicts());
+    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+        let mut verdicts = vec![promise_verdict(params, report)];
+        verdicts.extend(report.verdicts());
         verdicts.retain(|verdict| verdict.id != CONVERGED.0);
         verdicts
     }
 
-    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
-        let spans = periods::spans(known);
-        let sum = |chosen: &dyn Fn(&ModePeriod) -> bool| {
-            let lengths = spans.iter().filter(|span| chosen(span)).map(ModePeriod::length);
+    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+        let periods = periods::of_replicas(report);
+        let sum = |include: &dyn Fn(&ModePeriod) -> bool| {
+            let lengths = periods.iter().filter(|period| include(period)).map(ModePeriod::length);
             lengths.fold(Time::ZERO, |sum, length| sum + length)
         };
-        let longest = spans.iter().filter(|span| span.is_wrong()).map(ModePeriod::length).max();
-        let changes = known.mode_changes().filter(|one| one.2 == Mode::Minority).count();
-        let mut readout = vec![
+        let longest =
+            periods.iter().filter(|period| period.is_wrong()).map(ModePeriod::length).max();
+        let changes =
+            report.mode_changes().filter(|&(_, _, mode, _)| mode == Mode::Minority).count();
+        let mut metrics = vec![
             Metric::s("wrong", "total time in the wrong mode", Some(sum(&ModePeriod::is_wrong)))
                 .decimals(2),
             Metric::s("longest", "longest time in the wrong mode", longest).decimals(2),
             Metric::s("bound", "timeout + message delay", params.bound()).decimals(2),
             Metric::count("fallen", "changes to degraded mode", changes as u64),
         ];
-        readout.extend(known.metrics());
-        for (id, label, fate) in [
+        metrics.extend(report.metrics());
+        for (id, label, outcome) in [
             ("stopped", "calls stopped by a breaker", CallOutcome::Stopped),
             ("shed", "calls not admitted", CallOutcome::Shed),
             ("retried", "retries allowed", CallOutcome::Retried),
             ("over-budget", "retries over budget", CallOutcome::OverBudget),
         ] {
-            readout.push(Metric::count(id, label, known.count_calls(fate)));
+            metrics.push(Metric::count(id, label, report.count_calls(outcome)));
         }
-        readout
+        metrics
     }
 
     fn headline(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        super::headline::headline(params, known, verdicts)
+        super::headline::headline(params, report, verdicts)
     }
 
-    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let spans = periods::spans(known);
-        let blind = |span: &ModePeriod| span.mode == Mode::Target && span.majority == Some(false);
-        let both = spans.iter().any(|span| blind(span) && span.length() >= Time::ms(500));
-        let by_time = spans.iter().any(|span| span.mode == Mode::Minority && span.is_wrong());
-        let never_cut = known.reachability_changes().next().is_none_or(|first| first == Time::ZERO);
-        let cuts = known.reachability_changes().count() / 2;
-        let fallen = |server: u8| {
-            let its = known.mode_changes().filter(|one| one.1 == NodeId(server)).map(|one| one.2);
-            let all: Vec<Mode> = [Mode::Target].into_iter().chain(its).collect();
-            all.windows(2).filter(|two| *two == [Mode::Target, Mode::Minority]).count()
+    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+        let periods = periods::of_replicas(report);
+        let is_unaware =
+            |period: &ModePeriod| period.mode == Mode::Target && period.majority == Some(false);
+        let was_long_unaware =
+            periods.iter().any(|period| is_unaware(period) && period.length() >= Time::ms(500));
+        let degraded_wrongly =
+            periods.iter().any(|period| period.mode == Mode::Minority && period.is_wrong());
+        let never_partitioned =
+            report.reachability_changes().next().is_none_or(|first| first == Time::ZERO);
+        let partitions = report.reachability_changes().count() / 2;
+        let degradations = |server: u8| {
+            let changes = report.mode_changes().filter(|&(_, node, ..)| node == NodeId(server));
+            let entered = changes.map(|(_, _, mode, _)| mode);
+            let modes: Vec<Mode> = [Mode::Target].into_iter().chain(entered).collect();
+            modes.windows(2).filter(|pair| *pair == [Mode::Target, Mode::Minority]).count()
         };
-        let most = (0..params.replicas as u8).map(fallen).max().unwrap_or(0);
-        let recovered = periods::told(known, &spans, params.way())[Mode::Recovery as usize];
+        let most_degradations = (0..params.replicas as u8).map(degradations).max().unwrap_or(0);
+        let recovered = periods::count_responses(report, &periods, params.client_delay())
+            [Mode::Recovery as usize];
         vec![
-            ("both", both),
-            ("time", by_time && never_cut),
-            ("calm", cuts >= 3 && most == 1),
+            ("both", was_long_unaware),
+            ("time", degraded_wrongly && never_partitioned),
+            ("calm", partitions >= 3 && most_degradations == 1),
             ("recover", recovered.answered > 0 && recovered.refused == 0),
         ]
     }
 }
 
 /// Checks each mode's promise against the responses that clients received.
-fn contract(params: &Params, known: &ClusterReport<'_>) -> Verdict {
-    let (policy, told) =
-        (params.policy, periods::told(known, &periods::spans(known), params.way()));
-    let broken = (0..NAMES.len()).find(|mode| !keeps(policy, *mode, &told[*mode]));
-    let verdict = |standing, label: &str, why| Verdict::new(KEPT.0, label, standing, why);
+fn promise_verdict(params: &Params, report: &ClusterReport<'_>) -> Verdict {
+    let (policy, counts) = (
+        params.policy,
+        periods::count_responses(report, &periods::of_replicas(report), params.client_delay()),
+    );
+    let broken = (0..MODE_IDS.len()).find(|mode| !keeps_promise(policy, *mode, &counts[*mode]));
+    let verdict = |standing, label: &str, why| Verdict::new(PROMISES_KEPT.0, label, standing, why);
     match broken {
         None => {
             let why = "Every response matched the promise of the replica's mode.".to_owned();
-            let tested = (0..NAMES.len()).any(|mode| is_tested(policy, mode, &told[mode]));
-            verdict(VerdictStatus::Holds, KEPT.1, why)
+            let tested = (0..MODE_IDS.len()).any(|mode| is_tested(policy, mode, &counts[mode]));
+            verdict(VerdictStatus::Holds, PROMISES_KEPT.1, why)
                 .waiting_unless(tested, "No response has tested a mode's promise yet.")
         }
         Some(mode) => {
-            let ResponseCounts { answered, stale, refused, unanswered } = told[mode];
+            let ResponseCounts { answered, stale, refused, unanswered } = counts[mode];
             let why = format!(
                 "In {} mode, a replica {}. Clients received {answered} answers ({stale} stale) \
                  and {refused} refusals, and {unanswered} requests timed out.",
@@ -208,30 +219,30 @@ fn contract(params: &Params, known: &ClusterReport<'_>) -> Verdict {
 /// Returns a mode's promise to clients.
 pub fn promise(policy: Policy, mode: usize) -> &'static str {
     match (policy, mode) {
-        (Policy::Cp, 0) => "returns the latest data",
+        (Policy::Cp, NORMAL) => "returns the latest data",
         (Policy::Cp, _) => "refuses every request",
         (Policy::Ap, _) => "answers every request",
     }
 }
 
 /// Returns true if the responses agree with the mode's promise.
-pub fn keeps(policy: Policy, mode: usize, told: &ResponseCounts) -> bool {
+pub fn keeps_promise(policy: Policy, mode: usize, counts: &ResponseCounts) -> bool {
     match (policy, mode) {
-        (Policy::Cp, 0) => told.stale == 0,
-        (Policy::Cp, _) => told.answered == 0,
-        (Policy::Ap, _) => told.refused + told.unanswered == 0,
+        (Policy::Cp, NORMAL) => counts.stale == 0,
+        (Policy::Cp, _) => counts.answered == 0,
+        (Policy::Ap, _) => counts.refused + counts.unanswered == 0,
     }
 }
 
 /// Returns true if a request in this mode has ended in a way that tests the mode's promise.
-pub fn is_tested(policy: Policy, mode: usize, told: &ResponseCounts) -> bool {
+pub fn is_tested(policy: Policy, mode: usize, counts: &ResponseCounts) -> bool {
     match (policy, mode) {
-        (Policy::Cp, 0) => told.answered > 0,
-        _ => *told != ResponseCounts::default(),
+        (Policy::Cp, NORMAL) => counts.answered > 0,
+        _ => *counts != ResponseCounts::default(),
     }
 }
 
 /// Formats a duration.
-pub fn long(time: Time) -> String {
+pub fn duration_text(time: Time) -> String {
     number::duration(time.as_us())
 }

@@ -9,9 +9,9 @@ mod network;
 mod state_machine;
 mod strip;
 
-use super::diagram::{OperatingModes, is_tested, keeps, long, promise};
+use super::diagram::{OperatingModes, duration_text, is_tested, keeps_promise, promise};
 use super::params::Policy;
-use super::periods::{self, BreakerPeriod, FLOOR, ModePeriod, NAMES, ResponseCounts, TITLES};
+use super::periods::{self, BreakerPeriod, FLOOR, MODE_IDS, ModePeriod, ResponseCounts, TITLES};
 use super::target::ModesTarget;
 use crate::kit::cluster::{DrawContext, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
@@ -24,66 +24,104 @@ use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The legend symbols that this diagram adds to those of a cluster.
-pub const SIGNS: &[LegendSymbol] = &[
+pub const SYMBOLS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "target",
         name: words("normal (target) mode: hears from a majority"),
-        draw: |s| bar(s, BAR, Mode::Target as usize, false),
+        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, Mode::Target as usize, false),
     },
     LegendSymbol {
         id: "minority",
         name: words("degraded mode: assumes that it is in a minority"),
-        draw: |s| bar(s, BAR, Mode::Minority as usize, false),
+        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, Mode::Minority as usize, false),
     },
     LegendSymbol {
         id: "recovery",
         name: words("recovery mode: waits to see whether the majority is stable"),
-        draw: |s| bar(s, BAR, Mode::Recovery as usize, false),
+        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, Mode::Recovery as usize, false),
     },
     LegendSymbol {
         id: "floor",
         name: words("floor: degraded on all sides, because none has a majority"),
-        draw: |s| bar(s, BAR, FLOOR, false),
+        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, FLOOR, false),
     },
     LegendSymbol {
         id: "wrong",
         name: words("hatched bar or dashed circle: in the wrong mode"),
-        draw: |s| bar(s, BAR, Mode::Target as usize, true),
+        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, Mode::Target as usize, true),
     },
     LegendSymbol {
         id: "truth",
         name: words("could in fact reach a majority"),
-        draw: |s| s.line(Point::new(2.0, MIDDLE.y), Point::new(SAMPLE.0 - 2.0, MIDDLE.y), TRUTH),
+        draw: |scene| {
+            scene.line(
+                Point::new(2.0, MIDDLE.y),
+                Point::new(SAMPLE.0 - 2.0, MIDDLE.y),
+                MAJORITY_LINE,
+            );
+        },
     },
     LegendSymbol {
         id: "call",
         name: words("circuit breaker of a calling service: closed, open or half-open"),
-        draw: |s| bar(s, Rect { y: 7.0, h: 5.0, ..BAR }, Mode::Target as usize, false),
+        draw: |scene| {
+            draw_mode_bar(
+                scene,
+                Rect { y: 7.0, h: 5.0, ..LEGEND_BAR },
+                Mode::Target as usize,
+                false,
+            );
+        },
     },
     LegendSymbol {
         id: "news",
         name: words("time left until a peer's last heartbeat times out"),
-        draw: |s| board::gauge(s, BAR, 0.6),
+        draw: |scene| board::draw_gauge(scene, LEGEND_BAR, 0.6),
     },
-    LegendSymbol { id: "changed", name: words("change of mode"), draw: |s| changed(s, MIDDLE) },
+    LegendSymbol {
+        id: "changed",
+        name: words("change of mode"),
+        draw: |scene| draw_change_mark(scene, MIDDLE),
+    },
     LegendSymbol {
         id: "promise",
         name: words("a mode's promise was kept"),
-        draw: |s| check_or_cross(s, MIDDLE, true),
+        draw: |scene| check_or_cross(scene, MIDDLE, true),
     },
 ];
 
-const BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
+const LEGEND_BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
 /// The width from which a promise and its responses share one line.
 const PROMISES_WIDE: f32 = 640.0;
-const TRUTH: Style = Style::stroke(Token::Ink, 2.5);
+const MAJORITY_LINE: Style = Style::stroke(Token::Ink, 2.5);
+const HATCH_SPACING: f32 = 6.0;
 
-/// The colours of the modes, in the order of [`NAMES`].
-const TOKENS: [Token; 4] = [Token::Blue, Token::Red, Token::Green, Token::Yellow];
+// The indices of this diagram's views. The shared cluster views start at `CLUSTER_VIEW`.
+const MAIN_VIEW: usize = 0;
+const TIMELINE_VIEW: usize = 1;
+const CLUSTER_VIEW: usize = 2;
+const HEARTBEATS_VIEW: usize = 4;
+/// The index of the history among the shared cluster views.
+const SHARED_HISTORY_VIEW: usize = 2;
+
+/// The width below which the main picture uses its layout for phones.
+const NARROW_WIDTH: f32 = 560.0;
+/// The width from which the main picture has room for large text.
+const ROOMY_WIDTH: f32 = 760.0;
+
+/// A change of mode: the time, the replica, its new mode, and the replicas that it hears from.
+type ModeChange = (Time, NodeId, Mode, NodeSet);
+
+/// The colours of the modes, in the order of [`MODE_IDS`].
+const COLOURS: [Token; 4] = [Token::Blue, Token::Red, Token::Green, Token::Yellow];
+
+fn corner_radius(rect: Rect) -> f32 {
+    (rect.h / 6.0).min(rect.w / 2.0).min(10.0)
+}
 
 /// Draws a lightly tinted box with a solid outline, on which ink text is legible in both themes.
-fn tinted(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
-    let radius = (rect.h / 6.0).min(rect.w / 2.0).min(10.0);
+fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
+    let radius = corner_radius(rect);
     scene.rect(
         rect,
         radius,
@@ -94,14 +132,13 @@ fn tinted(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
 }
 
 /// Draws the dashed outline of a mode that does not apply.
-fn unlit(scene: &mut Scene, rect: Rect) {
-    let radius = (rect.h / 6.0).min(rect.w / 2.0).min(10.0);
-    scene.rect(rect, radius, Style::stroke(Token::Gray, 1.25).dashed());
+fn draw_inactive_box(scene: &mut Scene, rect: Rect) {
+    scene.rect(rect, corner_radius(rect), Style::stroke(Token::Gray, 1.25).dashed());
 }
 
 /// Draws the bar of a mode, hatched if the mode is wrong.
-fn bar(scene: &mut Scene, rect: Rect, mode: usize, wrong: bool) {
-    scene.rect(rect, 2.0, Style::fill(TOKENS[mode]).alpha(if wrong { 90 } else { 255 }));
+fn draw_mode_bar(scene: &mut Scene, rect: Rect, mode: usize, wrong: bool) {
+    scene.rect(rect, 2.0, Style::fill(COLOURS[mode]).alpha(if wrong { 90 } else { 255 }));
     if mode == FLOOR {
         scene.rect(rect, 2.0, Style::stroke(Token::Ink, 1.25));
     }
@@ -109,9 +146,9 @@ fn bar(scene: &mut Scene, rect: Rect, mode: usize, wrong: bool) {
         return;
     }
     scene.clip(rect, |scene| {
-        let count = ((rect.w + rect.h) / 6.0) as u32;
+        let count = ((rect.w + rect.h) / HATCH_SPACING) as u32;
         let path = (0..=count).fold(scene.path(), |path, line| {
-            let x = rect.x + line as f32 * 6.0;
+            let x = rect.x + line as f32 * HATCH_SPACING;
             path.move_to(Point::new(x, rect.y)).line_to(Point::new(x - rect.h, rect.bottom()))
         });
         path.draw(Style::stroke(Token::Ink, 1.25));
@@ -119,70 +156,82 @@ fn bar(scene: &mut Scene, rect: Rect, mode: usize, wrong: bool) {
     scene.rect(rect, 2.0, Style::stroke(Token::Ink, 1.25));
 }
 
-fn changed(scene: &mut Scene, at: Point) {
+fn draw_change_mark(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Circle, 3.0, Style::fill(Token::Surface).outlined(Token::Ink, 1.25));
 }
 
 /// The data that the views draw.
 pub struct Picture<'a> {
-    stage: DrawContext<'a, OperatingModes>,
-    spans: Vec<ModePeriod>,
-    changes: Vec<(Time, NodeId, Mode, NodeSet)>,
-    told: [ResponseCounts; 4],
-    calls: Vec<BreakerPeriod>,
+    context: DrawContext<'a, OperatingModes>,
+    periods: Vec<ModePeriod>,
+    changes: Vec<ModeChange>,
+    /// The responses in each mode, in the order of [`MODE_IDS`].
+    counts: [ResponseCounts; 4],
+    breakers: Vec<BreakerPeriod>,
     now: Time,
 }
 
 impl<'a> Picture<'a> {
     /// Collects the data at the playhead.
-    pub fn of(stage: DrawContext<'a, OperatingModes>) -> Self {
-        let now = stage.run.playhead().now();
-        let known = stage.watch.report(stage.run, now);
-        let spans = periods::spans(&known);
-        let (told, changes) =
-            (periods::told(&known, &spans, stage.params.way()), known.mode_changes().collect());
-        let calls = periods::calls(&known, stage.params.callers as u8);
-        Self { spans, changes, told, calls, now, stage }
+    pub fn of(context: DrawContext<'a, OperatingModes>) -> Self {
+        let now = context.run.playhead().now();
+        let report = context.watch.report(context.run, now);
+        let periods = periods::of_replicas(&report);
+        let (counts, changes) = (
+            periods::count_responses(&report, &periods, context.params.client_delay()),
+            report.mode_changes().collect(),
+        );
+        let breakers = periods::of_breakers(&report, context.params.callers as u8);
+        Self { periods, changes, counts, breakers, now, context }
     }
 
     /// Draws the views that `frame` asks for.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
         let Some(view) = frame.view else {
-            let (left, right) = all.split_left((all.w * 0.4).round());
-            let (top, bottom) = right.split_top((all.h * 0.7).round());
-            self.draw_view(1, top, frame.zoom, scene);
-            self.draw_view(2, left, frame.zoom, scene);
+            let (cluster_width, timeline_height) = (bounds.w * 0.4, bounds.h * 0.7);
+            let (left, right) = bounds.split_left(cluster_width.round());
+            let (top, bottom) = right.split_top(timeline_height.round());
+            self.draw_view(TIMELINE_VIEW, top, frame.zoom, scene);
+            self.draw_view(CLUSTER_VIEW, left, frame.zoom, scene);
             // The history shares the time axis of the modes.
-            let zoom = zoom_for_window(self.stage.run, self.window(frame.zoom));
-            self.stage.watch.draw_view(self.stage.run, (2, bottom, zoom), scene);
+            let zoom = zoom_for_window(self.context.run, self.window(frame.zoom));
+            self.context.watch.draw_view(
+                self.context.run,
+                (SHARED_HISTORY_VIEW, bottom, zoom),
+                scene,
+            );
             let hairline = Style::stroke(Token::Line, 1.25);
-            scene.line(Point::new(right.x, 0.0), Point::new(right.x, all.h), hairline);
-            scene.line(Point::new(right.x, bottom.y), Point::new(all.w, bottom.y), hairline);
+            scene.line(Point::new(right.x, 0.0), Point::new(right.x, bounds.h), hairline);
+            scene.line(Point::new(right.x, bottom.y), Point::new(bounds.w, bottom.y), hairline);
             return;
         };
-        self.draw_view(view, all, frame.zoom, scene);
+        self.draw_view(view, bounds, frame.zoom, scene);
     }
 
     /// Returns the length of the period in the timeline.
     fn window(&self, zoom: f32) -> Time {
-        let length = self.stage.params.length;
+        let length = self.context.params.length;
         let window = Time::us((length.as_us() as f32 * zoom) as u64);
         window.min(lanes::longest_span(length, self.now)).max(Time::ms(1))
     }
 
     fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
         match view {
-            0 => state_machine::draw(self, area, zoom, scene),
-            1 => {
-                let table = if area.w < PROMISES_WIDE { 88.0 } else { 104.0 };
-                let (top, bottom) = area.split_top((area.h - table).max(0.0));
+            MAIN_VIEW => state_machine::draw(self, area, zoom, scene),
+            TIMELINE_VIEW => {
+                let table_height = if area.w < PROMISES_WIDE { 88.0 } else { 104.0 };
+                let (top, bottom) = area.split_top((area.h - table_height).max(0.0));
                 self.draw_lanes(top, self.window(zoom), scene);
                 self.draw_promises(bottom, scene);
             }
-            4 => board::draw(&self.stage, area, scene),
-            view => self.stage.watch.draw_view(self.stage.run, (view - 2, area, zoom), scene),
+            HEARTBEATS_VIEW => board::draw(&self.context, area, scene),
+            view => self.context.watch.draw_view(
+                self.context.run,
+                (view - CLUSTER_VIEW, area, zoom),
+                scene,
+            ),
         }
     }
 
@@ -198,16 +247,19 @@ impl<'a> Picture<'a> {
             &titles,
             TextStyle::new(13.0).muted(),
         );
-        let rect = Rect::new(area.x + 44.0, area.y + 32.0, area.w - 68.0, (area.h - 56.0).max(1.0));
+        let (names_width, title_height, margin) = (44.0, 32.0, 24.0);
+        let (w, h) = (area.w - (names_width + margin), area.h - (title_height + margin));
+        let rect = Rect::new(area.x + names_width, area.y + title_height, w, h.max(1.0));
         let (from, to) = lanes::span(self.now, window);
-        let count = self.stage.params.replicas as usize;
+        let count = self.context.params.replicas as usize;
         let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
         SpaceTime::new(lanes, Vec::new(), self.now, 0).draw_axis(scene, area);
-        // With services in front, their bars share the lane.
-        let chained = !self.calls.is_empty();
-        let height = (lanes.height() * if chained { 0.34 } else { 0.56 }).min(32.0);
-        let rise = if chained { lanes.height() * 0.46 } else { height * 0.7 };
-        let thin = ((lanes.height() - height - 8.0) / 3.0).min(6.0);
+        // The bars of the calling services' circuit breakers share their replica's lane.
+        let has_breakers = !self.breakers.is_empty();
+        let height = (lanes.height() * if has_breakers { 0.34 } else { 0.56 }).min(32.0);
+        // The top of a mode's bar is this far above the middle of its lane.
+        let rise = if has_breakers { lanes.height() * 0.46 } else { height * 0.7 };
+        let breaker_height = ((lanes.height() - height - 8.0) / 3.0).min(6.0);
         for lane in 0..count {
             let at = Point::new(rect.x - 12.0, lanes.y(lane));
             let name = NodeId(lane as u8).to_string();
@@ -215,104 +267,100 @@ impl<'a> Picture<'a> {
         }
         let x = |at: Time| lanes.x(at.as_us()).max(rect.x);
         scene.clip(Rect { x: rect.x - 4.0, w: rect.w + 8.0, ..rect }, |scene| {
-            for span in self.spans.iter().filter(|span| span.times.1 > from) {
-                let y = lanes.y(span.server.index());
-                let (left, right) = (x(span.times.0), x(span.times.1));
-                let place = Rect::new(left, y - rise, (right - left).max(1.0), height);
-                self.draw_span(scene, span, place);
+            for period in self.periods.iter().filter(|period| period.end > from) {
+                let y = lanes.y(period.server.index());
+                let (left, right) = (x(period.start), x(period.end));
+                let bar = Rect::new(left, y - rise, (right - left).max(1.0), height);
+                self.draw_period(scene, period, bar);
             }
-            for (server, place, times, mode) in self.calls.iter().filter(|one| one.2.1 > from) {
+            for breaker in self.breakers.iter().filter(|breaker| breaker.end > from) {
+                let BreakerPeriod { server, service, start, end, mode } = *breaker;
                 let y = lanes.y(server.index()) - rise + height + 6.0;
-                let y = y + (thin + 1.0) * f32::from(*place);
-                let rect = Rect::new(x(times.0), y, (x(times.1) - x(times.0)).max(1.0), thin);
-                bar(scene, rect, *mode as usize, false);
-                let target = ModesTarget::Call(Server(*server), *place, times.0.as_us());
-                let words = self.capsule(*server, *place + 1, times.0);
-                scene.add_hit(Hit::pointer_only(target, words, rect).symbol("call"));
+                let y = y + (breaker_height + 1.0) * f32::from(service);
+                let rect = Rect::new(x(start), y, (x(end) - x(start)).max(1.0), breaker_height);
+                draw_mode_bar(scene, rect, mode as usize, false);
+                let target = ModesTarget::Call(Server(server), service, start.as_us());
+                let label = self.capsule(server, service + 1, start);
+                scene.add_hit(Hit::pointer_only(target, label, rect).symbol("call"));
             }
-            for (at, server, mode, heard) in self.changes.iter().filter(|one| one.0 >= from) {
+            for (at, server, mode, heard) in self.changes.iter().filter(|(at, ..)| *at >= from) {
                 let at = Point::new(x(*at), lanes.y(server.index()) - rise + height / 2.0);
-                changed(scene, at);
-                let words = format!(
+                draw_change_mark(scene, at);
+                let label = format!(
                     "{server} enters {} mode: it hears from {heard}",
                     TITLES[*mode as usize].to_lowercase()
                 );
                 let target = ModesTarget::Change(Server(*server), at.x as u32);
                 scene.add_hit(
-                    Hit::pointer_only(target, words, Rect::around(at, 5.0, 5.0)).symbol("changed"),
+                    Hit::pointer_only(target, label, Rect::around(at, 5.0, 5.0)).symbol("changed"),
                 );
             }
         });
         lanes::playhead(scene, &lanes, self.now);
     }
 
-    fn draw_span(&self, scene: &mut Scene, span: &ModePeriod, place: Rect) {
-        let Some(majority) = span.majority else {
-            let y = place.center().y;
-            return scene.line(
-                Point::new(place.x, y),
-                Point::new(place.right(), y),
-                lanes::ABSENCE,
-            );
+    fn draw_period(&self, scene: &mut Scene, period: &ModePeriod, rect: Rect) {
+        let Some(majority) = period.majority else {
+            let y = rect.center().y;
+            return scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), lanes::ABSENCE);
         };
-        let wrong = span.is_wrong();
+        let wrong = period.is_wrong();
         if wrong {
-            bar(scene, place, span.shown(), true);
+            draw_mode_bar(scene, rect, period.displayed_mode(), true);
         } else {
-            tinted(scene, place, TOKENS[span.shown()], 1.25);
-            let titles = [TITLES[span.shown()], TITLES[span.mode as usize]];
+            draw_tinted_box(scene, rect, COLOURS[period.displayed_mode()], 1.25);
+            let titles = [TITLES[period.displayed_mode()], TITLES[period.mode as usize]];
             first_fit(
                 scene,
-                place.inset(6.0, 0.0),
-                place.center(),
+                rect.inset(6.0, 0.0),
+                rect.center(),
                 &titles,
                 TextStyle::new(13.0).middle(),
             );
         }
-        let sign = if wrong { "wrong" } else { NAMES[span.shown()] };
-        let truth = if majority { "could" } else { "could not" };
-        let words = format!(
-            "{} was in {} mode for {}, and {truth} reach a majority",
-            span.server,
-            TITLES[span.shown()].to_lowercase(),
-            long(span.length()),
+        let symbol = if wrong { "wrong" } else { MODE_IDS[period.displayed_mode()] };
+        let verb = if majority { "could" } else { "could not" };
+        let label = format!(
+            "{} was in {} mode for {}, and {verb} reach a majority",
+            period.server,
+            TITLES[period.displayed_mode()].to_lowercase(),
+            duration_text(period.length()),
         );
-        let target = ModesTarget::Span(Server(span.server), span.times.0.as_us());
-        scene.add_hit(Hit::pointer_only(target, words, place).symbol(sign));
+        let target = ModesTarget::Period(Server(period.server), period.start.as_us());
+        scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
         if majority {
-            let y = place.bottom() + 4.0;
-            scene.line(Point::new(place.x, y), Point::new(place.right(), y), TRUTH);
-            let line = Rect::new(place.x, y - 2.0, place.w, 4.0);
-            let target = ModesTarget::Truth(Server(span.server), span.times.0.as_us());
-            let words = format!("{} could reach a majority", span.server);
-            scene.add_hit(Hit::pointer_only(target, words, line).symbol("truth"));
+            let y = rect.bottom() + 4.0;
+            scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), MAJORITY_LINE);
+            let line = Rect::new(rect.x, y - 2.0, rect.w, 4.0);
+            let target = ModesTarget::Connectivity(Server(period.server), period.start.as_us());
+            let label = format!("{} could reach a majority", period.server);
+            scene.add_hit(Hit::pointer_only(target, label, line).symbol("truth"));
         }
     }
 
-    /// Returns the context capsule that a service reports to its caller (see static/context-
-    /// capsule.schema.json). Place 0 is the server itself.
-    fn capsule(&self, server: NodeId, place: u8, now: Time) -> String {
+    /// Returns the context capsule that a service reports to its caller (see
+    /// static/context-capsule.schema.json). The service is `hops` calls away from the server, and 0
+    /// means the server itself.
+    fn capsule(&self, server: NodeId, hops: u8, now: Time) -> String {
         let seconds = |at: Time| number::seconds(at.as_us(), 3);
-        if place > 0 {
-            let is_its =
-                |one: &&BreakerPeriod| (one.0, one.1 + 1) == (server, place) && one.2.0 <= now;
-            let (since, mode) = self
-                .calls
-                .iter()
-                .rfind(is_its)
-                .map_or((Time::ZERO, Mode::Target), |one| (one.2.0, one.3));
+        if hops > 0 {
+            let latest = self.breakers.iter().rfind(|period| {
+                (period.server, period.service + 1) == (server, hops) && period.start <= now
+            });
+            let (since, mode) =
+                latest.map_or((Time::ZERO, Mode::Target), |period| (period.start, period.mode));
             let mode = ["closed", "open", "half-open"][mode as usize];
-            let calls = self.capsule(server, place - 1, now);
+            let calls = self.capsule(server, hops - 1, now);
             return format!(
-                r#"{{"service":"{server}.{place}","mode":"{mode}","since":{},"calls":{calls}}}"#,
+                r#"{{"service":"{server}.{hops}","mode":"{mode}","since":{},"calls":{calls}}}"#,
                 seconds(since)
             );
         }
-        let members = self.stage.params.replicas;
-        let all = (Time::ZERO, server, Mode::Target, NodeSet::first(members as usize));
-        let is_its = |one: &&(Time, NodeId, Mode, NodeSet)| one.1 == server && one.0 <= now;
-        let (since, _, mode, heard) = self.changes.iter().rfind(is_its).copied().unwrap_or(all);
-        let heard: Vec<String> = heard.iter().map(|one| format!("\"{one}\"")).collect();
+        let members = self.context.params.replicas;
+        let initial = (Time::ZERO, server, Mode::Target, NodeSet::first(members as usize));
+        let latest = self.changes.iter().rfind(|&&(at, node, ..)| node == server && at <= now);
+        let (since, _, mode, heard) = latest.copied().unwrap_or(initial);
+        let heard: Vec<String> = heard.iter().map(|peer| format!("\"{peer}\"")).collect();
         format!(
             r#"{{"replica":"{server}","mode":"{}","since":{},"heard":[{}],"members":{members}}}"#,
             mode.name(),
@@ -324,10 +372,13 @@ impl<'a> Picture<'a> {
     /// Draws a row for each mode, with its promise, its responses and whether they agree. The last
     /// mode has a row only if it has occurred.
     fn draw_promises(&self, area: Rect, scene: &mut Scene) {
-        let (policy, text): (Policy, _) = (self.stage.params.policy, TextStyle::new(13.0));
+        /// The space for the colour swatch or the check mark before a text.
+        const INDENT: f32 = 22.0;
+
+        let (policy, text): (Policy, _) = (self.context.params.policy, TextStyle::new(13.0));
         let (is_wide, height) = (area.w >= PROMISES_WIDE, (area.h - 12.0) / 4.0);
-        let rows = FLOOR + usize::from(self.spans.iter().any(|span| span.floor));
-        for (mode, told) in self.told.iter().enumerate().take(rows) {
+        let rows = FLOOR + usize::from(self.periods.iter().any(|period| period.floor));
+        for (mode, counts) in self.counts.iter().enumerate().take(rows) {
             let row = Rect::new(
                 area.x + 16.0,
                 area.y + 8.0 + mode as f32 * height,
@@ -335,23 +386,25 @@ impl<'a> Picture<'a> {
                 height,
             );
             let at = |x: f32| Point::new(row.x + x, row.center().y);
-            tinted(scene, Rect::around(at(7.0), 7.0, 6.0), TOKENS[mode], 1.25);
-            let words = format!("{}: {}", TITLES[mode], promise(policy, mode));
-            let (left, right) = row.split_left(row.w * if is_wide { 0.48 } else { 0.9 });
-            first_fit(scene, left, at(22.0), &[&words, TITLES[mode]], text.bold());
-            let ResponseCounts { answered, stale, refused, unanswered } = *told;
-            let counts = if *told == ResponseCounts::default() {
+            draw_tinted_box(scene, Rect::around(at(7.0), 7.0, 6.0), COLOURS[mode], 1.25);
+            let title = format!("{}: {}", TITLES[mode], promise(policy, mode));
+            let title_share = if is_wide { 0.48 } else { 0.9 };
+            let (left, right) = row.split_left(row.w * title_share);
+            first_fit(scene, left, at(INDENT), &[&title, TITLES[mode]], text.bold());
+            let ResponseCounts { answered, stale, refused, unanswered } = *counts;
+            let summary = if *counts == ResponseCounts::default() {
                 "no requests yet".to_owned()
             } else {
                 format!(
                     "{answered} answered ({stale} stale), {refused} refused, {unanswered} timed out"
                 )
             };
-            if is_tested(policy, mode, told) {
-                check_or_cross(scene, at(left.w + 8.0), keeps(policy, mode, told));
+            if is_tested(policy, mode, counts) {
+                check_or_cross(scene, at(left.w + 8.0), keeps_promise(policy, mode, counts));
             }
-            first_fit(scene, right, at(left.w + 22.0), &[&counts], text);
-            let (target, label) = (ModesTarget::Promise(NAMES[mode]), format!("{words}: {counts}"));
+            first_fit(scene, right, at(left.w + INDENT), &[&summary], text);
+            let (target, label) =
+                (ModesTarget::Promise(MODE_IDS[mode]), format!("{title}: {summary}"));
             scene.add_hit(Hit::pointer_only(target, label, row).symbol("promise"));
         }
     }

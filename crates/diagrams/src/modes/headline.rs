@@ -1,6 +1,6 @@
 //! The main result: how late or how needlessly replicas changed their mode.
 
-use super::diagram::{KEPT, long};
+use super::diagram::{PROMISES_KEPT, duration_text};
 use super::params::{Params, Policy};
 use super::periods::{self, Floor, ModePeriod};
 use crate::kit::cluster::ClusterReport;
@@ -8,26 +8,30 @@ use figure::{Headline, Tone, Verdict, VerdictStatus};
 use protocols::store::modes::Mode;
 
 /// Returns the main result at the time of the report.
-pub fn headline(params: &Params, known: &ClusterReport<'_>, verdicts: &[Verdict]) -> Headline {
-    let spans = periods::spans(known);
+pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict]) -> Headline {
+    let periods = periods::of_replicas(report);
     let result = |tone, title: &str, sentence: String| {
-        Headline::new(tone, title, sentence).explained_by(KEPT.0)
+        Headline::new(tone, title, sentence).explained_by(PROMISES_KEPT.0)
     };
-    if verdicts.iter().any(|it| it.id == KEPT.0 && it.standing == VerdictStatus::Violated) {
-        let counts = periods::told(known, &spans, params.way());
+    if verdicts
+        .iter()
+        .any(|verdict| verdict.id == PROMISES_KEPT.0 && verdict.standing == VerdictStatus::Violated)
+    {
+        let counts = periods::count_responses(report, &periods, params.client_delay());
         let sentence = match params.policy {
             Policy::Ap => {
-                let failed: u32 = counts.iter().map(|it| it.refused + it.unanswered).sum();
+                let failed: u32 = counts.iter().map(|mode| mode.refused + mode.unanswered).sum();
                 format!("Every mode promises an answer, but {failed} of the requests got none.")
             }
             Policy::Cp => {
-                let wrong = counts[0].stale + counts[1..].iter().map(|it| it.answered).sum::<u32>();
+                let wrong =
+                    counts[0].stale + counts[1..].iter().map(|mode| mode.answered).sum::<u32>();
                 format!("Of the answers so far, {wrong} should have been fresher or refused.")
             }
         };
         return result(Tone::Violated, "A mode broke its promise", sentence);
     }
-    if Floor::of(&spans) == Floor::Reached {
+    if Floor::of(&periods) == Floor::Reached {
         let sentence = match params.policy {
             Policy::Cp => "The system is at its floor. Every running replica refuses all requests.",
             Policy::Ap => {
@@ -36,8 +40,8 @@ pub fn headline(params: &Params, known: &ClusterReport<'_>, verdicts: &[Verdict]
         };
         return result(Tone::Measured, "No side has a majority", sentence.to_owned());
     }
-    let (tone, title, sentence) = reaction(params, known, &spans);
-    let is_final = tone == Tone::Waiting && known.now >= params.length;
+    let (tone, title, sentence) = reaction(params, report, &periods);
+    let is_final = tone == Tone::Waiting && report.now >= params.length;
     result(if is_final { Tone::Measured } else { tone }, title, sentence)
 }
 
@@ -49,26 +53,31 @@ pub fn false_alarms(count: usize) -> String {
 /// Returns the tone, the title and the sentence about the replicas' changes of mode.
 fn reaction(
     params: &Params,
-    known: &ClusterReport<'_>,
-    spans: &[ModePeriod],
+    report: &ClusterReport<'_>,
+    periods: &[ModePeriod],
 ) -> (Tone, &'static str, String) {
-    let (alarms, timeout) = (periods::false_alarms(spans).count(), long(params.detection));
-    let by_replica = spans.chunk_by(|a, b| a.server == b.server);
+    let (alarms, timeout) =
+        (periods::false_alarms(periods).count(), duration_text(params.detection));
+    let by_replica = periods.chunk_by(|a, b| a.server == b.server);
     let delays = by_replica.filter_map(|periods| periods::detection_delay(periods.iter()));
     // The first replica is the one that the main picture follows.
-    if let Some(late) = delays.min_by_key(|it| it.server) {
+    if let Some(late) = delays.min_by_key(|period| period.server) {
         let noticed =
-            format!("{} noticed the partition after {}", late.server, long(late.length()));
+            format!("{} noticed the partition after {}", late.server, duration_text(late.length()));
         if alarms > 0 {
             let sentence =
                 format!("{noticed}, but the replicas also raised {}.", false_alarms(alarms));
             return (Tone::Measured, "Late, and with false alarms", sentence);
         }
-        let then = match params.policy {
+        let consequence = match params.policy {
             Policy::Cp => "only then began to refuse requests",
             Policy::Ap => "kept answering in degraded mode",
         };
-        return (Tone::Measured, "Partition detected late", format!("{noticed}, and {then}."));
+        return (
+            Tone::Measured,
+            "Partition detected late",
+            format!("{noticed}, and {consequence}."),
+        );
     }
     if alarms > 0 {
         let sentence = format!(
@@ -81,21 +90,22 @@ fn reaction(
             sentence,
         );
     }
-    let is_unaware = |it: &&ModePeriod| it.is_wrong() && it.mode != Mode::Minority;
-    if let Some(span) = spans.iter().filter(is_unaware).find(|it| it.times.1 == known.now) {
-        let (server, time) = (span.server, long(span.length()));
+    let is_unaware = |period: &&ModePeriod| period.is_wrong() && period.mode != Mode::Minority;
+    if let Some(period) = periods.iter().filter(is_unaware).find(|period| period.end == report.now)
+    {
+        let (server, time) = (period.server, duration_text(period.length()));
         let sentence =
             format!("{server} has been cut off for {time}, but its timeout has not expired yet.");
         return (Tone::Waiting, "Partition not yet detected", sentence);
     }
-    if let Some(span) = periods::longest_unaware(spans) {
-        let (server, time) = (span.server, long(span.length()));
+    if let Some(period) = periods::longest_unaware(periods) {
+        let (server, time) = (period.server, duration_text(period.length()));
         let sentence = format!(
             "{server} was cut off for {time}, and did not degrade in that time. Its timeout is {timeout}."
         );
         return (Tone::Measured, "Partition went unnoticed", sentence);
     }
-    let changes = known.mode_changes().filter(|change| change.2 == Mode::Minority).count();
+    let changes = report.mode_changes().filter(|&(_, _, mode, _)| mode == Mode::Minority).count();
     if changes > 0 {
         let times = if changes == 1 { "once".to_owned() } else { format!("{changes} times") };
         let sentence = format!("A replica has entered degraded mode {times}, with no false alarm.");

@@ -1,6 +1,6 @@
 //! The measure on the sliders, and the reasons for false alarms and unnoticed partitions.
 
-use super::diagram::long;
+use super::diagram::duration_text;
 use super::headline::false_alarms;
 use super::params::{Params, System};
 use super::periods::{self, ModePeriod};
@@ -31,32 +31,34 @@ pub fn measure(params: &Params) -> Measure {
 }
 
 /// Divides the total time in the wrong mode into false alarms and late reactions.
-pub fn wrong_times(spans: &[ModePeriod]) -> Sample {
+pub fn wrong_times(periods: &[ModePeriod]) -> Sample {
     let us = |period: &ModePeriod| period.length().as_us();
-    let wrong: u64 = spans.iter().filter(|it| it.is_wrong()).map(us).sum();
-    let alarms: u64 = periods::false_alarms(spans).map(us).sum();
+    let wrong: u64 = periods.iter().filter(|period| period.is_wrong()).map(us).sum();
+    let alarms: u64 = periods::false_alarms(periods).map(us).sum();
     [alarms, wrong - alarms].map(|time| Some(time as f64 / 1e3)).to_vec()
 }
 
 /// Explains the false alarms of a run, or a partition that no replica noticed.
-pub fn explanation(params: &Params, spans: &[ModePeriod]) -> Option<Explanation> {
-    let (latency, timeout) = (params.network.latency, long(params.detection));
-    let alarms = periods::false_alarms(spans).count();
+pub fn explanation(params: &Params, periods: &[ModePeriod]) -> Option<Explanation> {
+    let (latency, timeout) = (params.network.latency, duration_text(params.detection));
+    let alarms = periods::false_alarms(periods).count();
     // This timeout outlasts the first heartbeat's delay and ordinary jitter.
-    let enough = Time::us((latency * 4).as_us().next_multiple_of(100_000)).max(Time::ms(200));
-    let cure =
-        |label| Cure { label, settings: vec![("wait", format!("{}ms", enough.as_us() / 1_000))] };
+    let safe_timeout = Time::us((latency * 4).as_us().next_multiple_of(100_000)).max(Time::ms(200));
+    let cure = |label| Cure {
+        label,
+        settings: vec![("wait", format!("{}ms", safe_timeout.as_us() / 1_000))],
+    };
     if alarms == 0 {
-        let silence = periods::longest_unaware(spans)?.length();
-        if periods::detection_delay(spans.iter()).is_some() || silence >= params.detection {
+        let silence = periods::longest_unaware(periods)?.length();
+        if periods::detection_delay(periods.iter()).is_some() || silence >= params.detection {
             return None;
         }
         let cause = format!(
             "The partition lasts {}, but a replica waits {timeout} before it degrades. Both sides \
              stay in normal mode.",
-            long(silence)
+            duration_text(silence)
         );
-        let cure = (enough * 2 < silence).then(|| cure("Shorten the timeout"));
+        let cure = (safe_timeout * 2 < silence).then(|| cure("Shorten the timeout"));
         return Some(Explanation { cause, cure });
     }
     let (alarms, loss) = (false_alarms(alarms), params.network.loss);
@@ -73,7 +75,7 @@ pub fn explanation(params: &Params, spans: &[ModePeriod]) -> Option<Explanation>
     let cause = format!(
         "Each heartbeat takes about {}, so the first one or a slow one misses the timeout of \
          {timeout}. The run has {alarms} in all.",
-        long(latency)
+        duration_text(latency)
     );
     is_too_slow.then(|| Explanation { cause, cure: Some(cure("Raise the timeout")) })
 }

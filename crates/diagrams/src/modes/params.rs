@@ -100,7 +100,7 @@ params! {
 
 impl Params {
     /// Returns the delay from a client to its replica.
-    pub fn way(&self) -> Time {
+    pub fn client_delay(&self) -> Time {
         self.network.latency / 10
     }
 

@@ -11,8 +11,10 @@ use protocols::store::modes::Mode;
 pub struct ModePeriod {
     /// The replica.
     pub server: NodeId,
-    /// The start and end of the period.
-    pub times: (Time, Time),
+    /// The start of the period.
+    pub start: Time,
+    /// The end of the period.
+    pub end: Time,
     /// The replica's mode.
     pub mode: Mode,
     /// True if the replica could actually reach a majority, or `None` if it was down.
@@ -22,28 +24,35 @@ pub struct ModePeriod {
 }
 
 /// The ids of the displayed modes: those of [`Mode`], and the floor.
-pub const NAMES: [&str; 4] = ["target", "minority", "recovery", "floor"];
-/// The minority mode while no side has a majority. Only an operator can distinguish the two.
+pub const MODE_IDS: [&str; 4] = ["target", "minority", "recovery", "floor"];
+/// The index of normal mode in [`MODE_IDS`].
+pub const NORMAL: usize = Mode::Target as usize;
+/// The index of degraded mode.
+pub const DEGRADED: usize = Mode::Minority as usize;
+/// The index of recovery mode.
+pub const RECOVERY: usize = Mode::Recovery as usize;
+/// The index of the floor: degraded mode while no side has a majority. Only an operator can
+/// distinguish it from ordinary degraded mode.
 pub const FLOOR: usize = 3;
 
-/// The names of the modes as the reader sees them, in the order of [`NAMES`].
+/// The names of the modes as the reader sees them, in the order of [`MODE_IDS`].
 pub const TITLES: [&str; 4] = ["Normal", "Degraded", "Recovery", "Degraded (floor)"];
 
 impl ModePeriod {
     /// Returns the empty period with which a replica starts.
     pub fn initial(server: u8) -> Self {
-        let (server, times) = (NodeId(server), (Time::ZERO, Time::ZERO));
-        Self { server, times, mode: Mode::Target, majority: Some(true), floor: false }
+        let (server, start, end) = (NodeId(server), Time::ZERO, Time::ZERO);
+        Self { server, start, end, mode: Mode::Target, majority: Some(true), floor: false }
     }
 
-    /// Returns the displayed mode, as an index into [`NAMES`].
-    pub fn shown(&self) -> usize {
+    /// Returns the displayed mode, as an index into [`MODE_IDS`].
+    pub fn displayed_mode(&self) -> usize {
         if self.floor { FLOOR } else { self.mode as usize }
     }
 
     /// Returns the duration of the period.
     pub fn length(&self) -> Time {
-        self.times.1 - self.times.0
+        self.end - self.start
     }
 
     /// Returns true if the mode disagrees with the replica's actual connectivity.
@@ -64,11 +73,11 @@ pub enum Floor {
 }
 
 impl Floor {
-    /// Returns the state at the end of `spans`.
-    pub fn of(spans: &[ModePeriod]) -> Self {
-        if spans.is_empty() || latest(spans).any(|it| it.majority == Some(true)) {
+    /// Returns the state at the end of `periods`.
+    pub fn of(periods: &[ModePeriod]) -> Self {
+        if periods.is_empty() || latest(periods).any(|period| period.majority == Some(true)) {
             Self::Above
-        } else if latest(spans).any(ModePeriod::is_wrong) {
+        } else if latest(periods).any(ModePeriod::is_wrong) {
             Self::Unnoticed
         } else {
             Self::Reached
@@ -77,8 +86,8 @@ impl Floor {
 }
 
 /// Returns the last period of each replica.
-pub fn latest(spans: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod> {
-    spans.chunk_by(|a, b| a.server == b.server).filter_map(<[_]>::last)
+pub fn latest(periods: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod> {
+    periods.chunk_by(|a, b| a.server == b.server).filter_map(<[_]>::last)
 }
 
 /// Returns the last of one replica's periods in which it was cut off but in normal mode, and which
@@ -97,77 +106,98 @@ pub fn detection_delay<'a>(periods: impl Iterator<Item = &'a ModePeriod>) -> Opt
 
 /// Returns the periods that a replica began by entering degraded mode although it could reach a
 /// majority. Every other period in the wrong mode is a late reaction to a real change.
-pub fn false_alarms(spans: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod> {
+pub fn false_alarms(periods: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod> {
     let is_false_alarm = |index: &usize| {
-        let (before, period) = (spans[index - 1], spans[*index]);
+        let (before, period) = (periods[index - 1], periods[*index]);
         let was_right = before.majority == Some(true) && before.mode != Mode::Minority;
         // A timeout that expires just after a partition has healed is a late reaction to it.
-        let is_late = spans[..index - 1].last().is_some_and(|cut| {
-            let was_unaware = cut.is_wrong() && cut.mode != Mode::Minority;
-            cut.server == period.server && was_unaware && cut.length() > before.length()
+        let is_late = periods[..index - 1].last().is_some_and(|earlier| {
+            let was_unaware = earlier.is_wrong() && earlier.mode != Mode::Minority;
+            earlier.server == period.server && was_unaware && earlier.length() > before.length()
         });
         let is_mistaken = period.mode == Mode::Minority && period.is_wrong();
         before.server == period.server && was_right && is_mistaken && !is_late
     };
-    (1..spans.len()).filter(is_false_alarm).map(|index| &spans[index])
+    (1..periods.len()).filter(is_false_alarm).map(|index| &periods[index])
 }
 
 /// Returns the longest period in which a replica was cut off but not in degraded mode.
-pub fn longest_unaware(spans: &[ModePeriod]) -> Option<&ModePeriod> {
-    let unaware = spans.iter().filter(|it| it.is_wrong() && it.mode != Mode::Minority);
-    unaware.rev().max_by_key(|it| it.length())
+pub fn longest_unaware(periods: &[ModePeriod]) -> Option<&ModePeriod> {
+    let unaware =
+        periods.iter().filter(|period| period.is_wrong() && period.mode != Mode::Minority);
+    unaware.rev().max_by_key(|period| period.length())
 }
 
 /// Returns all periods so far, ordered by replica and then by time.
-pub fn spans(known: &ClusterReport<'_>) -> Vec<ModePeriod> {
-    let mut spans = Vec::new();
-    for server in (0..known.servers() as u8).map(NodeId) {
-        let changes: Vec<(Time, Mode)> =
-            known.mode_changes().filter(|one| one.1 == server).map(|one| (one.0, one.2)).collect();
+pub fn of_replicas(report: &ClusterReport<'_>) -> Vec<ModePeriod> {
+    let mut periods = Vec::new();
+    for server in (0..report.servers() as u8).map(NodeId) {
+        let changes: Vec<(Time, Mode)> = report
+            .mode_changes()
+            .filter_map(|(at, node, mode, _)| (node == server).then_some((at, mode)))
+            .collect();
         let mut times: Vec<Time> =
-            known.reachability_changes().chain(changes.iter().map(|one| one.0)).collect();
-        times.extend([Time::ZERO, known.now]);
+            report.reachability_changes().chain(changes.iter().map(|&(at, _)| at)).collect();
+        times.extend([Time::ZERO, report.now]);
         machine::sort(&mut times);
         times.dedup();
-        for two in times.windows(2) {
-            let mode =
-                changes.iter().rfind(|one| one.0 <= two[0]).map_or(Mode::Target, |one| one.1);
-            let reach = known.reachable_servers(server, two[0]).len();
-            let majority = (reach > 0).then_some(2 * reach > known.servers());
-            let is_minor =
-                |other| 2 * known.reachable_servers(NodeId(other), two[0]).len() <= known.servers();
-            let floor = mode == Mode::Minority && (0..known.servers() as u8).all(is_minor);
-            let span = ModePeriod { server, times: (two[0], two[1]), mode, majority, floor };
-            match spans.last_mut() {
-                Some(last) if is_same(last, &span) => last.times.1 = span.times.1,
-                _ => spans.push(span),
+        for pair in times.windows(2) {
+            let (start, end) = (pair[0], pair[1]);
+            let mode = changes
+                .iter()
+                .rfind(|(at, _)| *at <= start)
+                .map_or(Mode::Target, |&(_, mode)| mode);
+            let reachable = report.reachable_servers(server, start).len();
+            let majority = (reachable > 0).then_some(2 * reachable > report.servers());
+            let lacks_majority = |other| {
+                2 * report.reachable_servers(NodeId(other), start).len() <= report.servers()
+            };
+            let floor = mode == Mode::Minority && (0..report.servers() as u8).all(lacks_majority);
+            let period = ModePeriod { server, start, end, mode, majority, floor };
+            match periods.last_mut() {
+                Some(last) if has_same_state(last, &period) => last.end = period.end,
+                _ => periods.push(period),
             }
         }
     }
-    spans
+    periods
 }
 
-/// A period in which the circuit breaker of a calling service stays in one mode: the server behind
-/// the service, the service's index, the start and end, and the mode.
-pub type BreakerPeriod = (NodeId, u8, (Time, Time), Mode);
+/// A period in which the circuit breaker of a calling service stays in one state.
+pub struct BreakerPeriod {
+    /// The replica at the end of the chain of services.
+    pub server: NodeId,
+    /// The service's index in that chain, where 0 is next to the replica.
+    pub service: u8,
+    /// The start of the period.
+    pub start: Time,
+    /// The end of the period.
+    pub end: Time,
+    /// The breaker's state. The three modes stand for closed, open and half-open.
+    pub mode: Mode,
+}
 
-/// Returns the periods of all circuit breakers so far.
-pub fn calls(known: &ClusterReport<'_>, count: u8) -> Vec<BreakerPeriod> {
-    let all = (0..known.servers() as u8).flat_map(|node| (0..count).map(move |at| (node, at)));
-    let mut calls = Vec::new();
-    for (node, at) in all.map(|(node, at)| (NodeId(node), at)) {
-        let mut since = (Time::ZERO, Mode::Target);
-        let its = known.service_mode_changes().filter(|one| (one.1, one.2) == (node, at));
-        for next in its.map(|one| (one.0, one.3)).chain([(known.now, Mode::Target)]) {
-            calls.push((node, at, (since.0, next.0), since.1));
-            since = next;
+/// Returns the periods of all circuit breakers so far, given the number of services per replica.
+pub fn of_breakers(report: &ClusterReport<'_>, services: u8) -> Vec<BreakerPeriod> {
+    let mut periods = Vec::new();
+    for server in (0..report.servers() as u8).map(NodeId) {
+        for service in 0..services {
+            let (mut start, mut mode) = (Time::ZERO, Mode::Target);
+            for (at, node, index, next_mode) in report.service_mode_changes() {
+                if (node, index) == (server, service) {
+                    periods.push(BreakerPeriod { server, service, start, end: at, mode });
+                    (start, mode) = (at, next_mode);
+                }
+            }
+            periods.push(BreakerPeriod { server, service, start, end: report.now, mode });
         }
     }
-    calls
+    periods
 }
 
-fn is_same(one: &ModePeriod, next: &ModePeriod) -> bool {
-    (one.server, one.shown(), one.majority) == (next.server, next.shown(), next.majority)
+fn has_same_state(period: &ModePeriod, next: &ModePeriod) -> bool {
+    (period.server, period.displayed_mode(), period.majority)
+        == (next.server, next.displayed_mode(), next.majority)
 }
 
 /// The outcomes of the requests that reached replicas in one mode.
@@ -184,26 +214,30 @@ pub struct ResponseCounts {
 }
 
 /// Counts the responses by the mode that the replica was in when the request arrived, which is
-/// `way` after the client sent it.
-pub fn told(known: &ClusterReport<'_>, spans: &[ModePeriod], way: Time) -> [ResponseCounts; 4] {
-    let mut all = [ResponseCounts::default(); 4];
-    for asked in known.operations() {
-        let Some(outcome) = asked.ended_by(known.now) else { continue };
-        let home = known.home(asked.id.client);
-        let arrived = asked.invoked + way;
-        let is_then = |span: &&ModePeriod| {
-            span.server == home && span.times.0 <= arrived && arrived < span.times.1
+/// `client_delay` after the client sent it.
+pub fn count_responses(
+    report: &ClusterReport<'_>,
+    periods: &[ModePeriod],
+    client_delay: Time,
+) -> [ResponseCounts; 4] {
+    let mut by_mode = [ResponseCounts::default(); 4];
+    for operation in report.operations() {
+        let Some(outcome) = operation.ended_by(report.now) else { continue };
+        let home = report.home(operation.id.client);
+        let arrived = operation.invoked + client_delay;
+        let contains_arrival = |period: &&ModePeriod| {
+            period.server == home && period.start <= arrived && arrived < period.end
         };
-        let Some(span) = spans.iter().find(is_then) else { continue };
-        let told = &mut all[span.shown()];
+        let Some(period) = periods.iter().find(contains_arrival) else { continue };
+        let counts = &mut by_mode[period.displayed_mode()];
         match outcome {
-            Outcome::Refused => told.refused += 1,
-            Outcome::Unknown => told.unanswered += 1,
+            Outcome::Refused => counts.refused += 1,
+            Outcome::Unknown => counts.unanswered += 1,
             Outcome::Written | Outcome::Read(..) => {
-                told.answered += 1;
-                told.stale += u32::from(asked.stale.is_some());
+                counts.answered += 1;
+                counts.stale += u32::from(operation.stale.is_some());
             }
         }
     }
-    all
+    by_mode
 }

@@ -126,7 +126,7 @@ fn replicas(at: RunAt<'_, Systems>) -> Option<RunAt<'_, Replicas>> {
 
 /// Returns the replicas' periods up to `at.now`. They need no check of the clients' history.
 fn mode_periods(at: RunAt<'_, Replicas>) -> Vec<ModePeriod> {
-    periods::spans(&ClusterMonitor::new(at.params.replicas).report(at.run, at.now))
+    periods::of_replicas(&ClusterMonitor::new(at.params.replicas).report(at.run, at.now))
 }
 
 impl Diagram for Systems {
@@ -135,7 +135,8 @@ impl Diagram for Systems {
     type Run = SystemRun;
     const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
 
-    /// Heartbeats are steady traffic already. A message's id differs from run to run.
+    /// Heartbeats are steady traffic already. Interventions on single messages are removed, because
+    /// a message's id differs from run to run.
     fn make_steady(_params: &mut Params, inputs: &mut Vec<Input>) {
         inputs.retain(|input| {
             !matches!(
@@ -292,10 +293,10 @@ impl Diagram for Systems {
         self.0.gesture_action(replicas(at)?, trail)
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
         match query(at) {
-            Query::Replicas(at) => self.0.draw(at, frame, into),
-            Query::Server(run) => draw::draw(run, at.now, frame.view.unwrap_or(0) == 0, into),
+            Query::Replicas(at) => self.0.draw(at, frame, scene),
+            Query::Server(run) => draw::draw(run, at.now, frame.view.unwrap_or(0) == 0, scene),
         }
     }
 

@@ -12,9 +12,9 @@ targets! {
         /// A change of mode, by server and horizontal position in pixels.
         Change(Server, u32) = "mode",
         /// A period in one mode, by server and start in microseconds.
-        Span(Server, u64) = "span",
+        Period(Server, u64) = "span",
         /// The actual connectivity during such a period.
-        Truth(Server, u64) = "truth",
+        Connectivity(Server, u64) = "truth",
         /// The guarantee of a mode, by the name of the mode.
         Promise(&'a str) = "promise",
         /// A mode in the state diagram, by name.
@@ -22,7 +22,7 @@ targets! {
         /// A transition of the state machine.
         Trigger = "trigger",
         /// The age of the last heartbeat that the first server has from the second.
-        News(ServerPair) = "news",
+        PeerTimer(ServerPair) = "news",
         /// The queue of the busy server.
         Queue = "queue",
         /// An outage of the busy server.

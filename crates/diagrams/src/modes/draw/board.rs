@@ -3,11 +3,11 @@
 //! Each replica's row shows how recently it heard from the others, whether they form a quorum, and
 //! its mode.
 
-use super::{TITLES, bar};
+use super::{TITLES, draw_mode_bar};
 use crate::kit::cluster::{DrawContext, server};
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::check_or_cross;
-use crate::modes::diagram::{OperatingModes, long};
+use crate::modes::diagram::{OperatingModes, duration_text};
 use crate::modes::target::ModesTarget;
 use figure::{RunTarget, ServerPair};
 use machine::{NodeId, Time};
@@ -15,85 +15,104 @@ use protocols::store::{client, modes};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The width of the columns of quorum and mode together.
-const STATUS: f32 = 160.0;
+const STATUS_WIDTH: f32 = 160.0;
+/// The distance from the quorum column to the mode column.
+const MODE_OFFSET: f32 = 72.0;
+// The top left corner of the grid of timers, and the margin at its other sides.
+const GRID_LEFT: f32 = 36.0;
+const GRID_TOP: f32 = 56.0;
+const GRID_MARGIN: f32 = 8.0;
 const SMALL: TextStyle = TextStyle::new(13.0);
 
-/// A gauge that empties as evidence ages; dashed and red once it has expired.
-pub fn gauge(scene: &mut Scene, rect: Rect, left: f32) {
-    scene.rect(Rect { w: rect.w * left, ..rect }, 0.0, Style::fill(Token::Green).alpha(90));
+/// Draws a timer's gauge, filled to the share `remaining`. An expired timer is dashed and red.
+pub fn draw_gauge(scene: &mut Scene, rect: Rect, remaining: f32) {
+    scene.rect(Rect { w: rect.w * remaining, ..rect }, 0.0, Style::fill(Token::Green).alpha(90));
     let expired = Style::stroke(Token::Red, 1.25).dashed();
-    scene.rect(rect, 0.0, if left > 0.0 { Style::stroke(Token::Muted, 1.25) } else { expired });
+    scene.rect(
+        rect,
+        0.0,
+        if remaining > 0.0 { Style::stroke(Token::Muted, 1.25) } else { expired },
+    );
 }
 
 /// Draws a row for each replica.
-pub fn draw(stage: &DrawContext<'_, OperatingModes>, area: Rect, scene: &mut Scene) {
+pub fn draw(context: &DrawContext<'_, OperatingModes>, area: Rect, scene: &mut Scene) {
     let titles = [
         "Time left until each replica (row) gives up on each peer (column)",
         "Timers: each row waits for each column",
     ];
     first_fit(scene, area, Point::new(area.x + 16.0, area.y + 18.0), &titles, SMALL.muted());
-    let status = Point::new(area.right() - STATUS, area.y + 48.0);
+    let (names_x, header_y) = (area.x + 22.0, area.y + 48.0);
+    let status = Point::new(area.right() - STATUS_WIDTH, header_y);
     first_fit(scene, area, status, &["Hears"], SMALL.bold());
-    first_fit(scene, area, status.offset(72.0, 0.0), &["Mode"], SMALL.bold());
-    let count = stage.params.replicas as u8;
-    let (width, height) =
-        ((area.w - 44.0 - STATUS) / f32::from(count), (area.h - 64.0) / f32::from(count));
+    first_fit(scene, area, status.offset(MODE_OFFSET, 0.0), &["Mode"], SMALL.bold());
+    let count = context.params.replicas as u8;
+    let width = (area.w - (GRID_LEFT + GRID_MARGIN) - STATUS_WIDTH) / f32::from(count);
+    let height = (area.h - (GRID_TOP + GRID_MARGIN)) / f32::from(count);
     let cell = |row: u8, column: u8| {
-        let (x, y) = (36.0 + width * f32::from(column), 56.0 + height * f32::from(row));
+        let (x, y) = (GRID_LEFT + width * f32::from(column), GRID_TOP + height * f32::from(row));
         Rect::new(area.x + x, area.y + y, width, height).inset(width * 0.1, height * 0.3)
     };
     for row in 0..count {
-        let (me, middle) = (NodeId(row), cell(row, row).center());
-        for at in [Point::new(area.x + 22.0, middle.y), Point::new(middle.x, area.y + 48.0)] {
-            first_fit(scene, area, at, &[&me.to_string()], SMALL.bold().middle());
+        let (replica, middle) = (NodeId(row), cell(row, row).center());
+        for at in [Point::new(names_x, middle.y), Point::new(middle.x, header_y)] {
+            first_fit(scene, area, at, &[&replica.to_string()], SMALL.bold().middle());
         }
         first_fit(scene, cell(row, row), middle, &["itself"], SMALL.muted().middle());
         for column in (0..count).filter(|column| *column != row) {
-            draw_news(stage, (me, NodeId(column)), cell(row, column), scene);
+            draw_peer_timer(context, (replica, NodeId(column)), cell(row, column), scene);
         }
-        draw_status(stage, me, Point::new(area.right() - STATUS, middle.y), scene);
+        draw_status(context, replica, Point::new(area.right() - STATUS_WIDTH, middle.y), scene);
     }
 }
 
-fn draw_news(
-    stage: &DrawContext<'_, OperatingModes>,
-    (me, of): (NodeId, NodeId),
+fn draw_peer_timer(
+    context: &DrawContext<'_, OperatingModes>,
+    (replica, peer): (NodeId, NodeId),
     rect: Rect,
     scene: &mut Scene,
 ) {
-    let world = stage.run.playhead();
-    let ends = world.timer(me, client::Timer::Server(modes::Timer::Silence(of)));
-    let left = ends.map_or(Time::ZERO, |ends| ends.saturating_sub(world.now()));
-    gauge(scene, rect, left.as_us() as f32 / stage.params.detection.as_us() as f32);
-    let (text, token) = if left == Time::ZERO {
+    let world = context.run.playhead();
+    let deadline = world.timer(replica, client::Timer::Server(modes::Timer::Silence(peer)));
+    let remaining = deadline.map_or(Time::ZERO, |deadline| deadline.saturating_sub(world.now()));
+    draw_gauge(scene, rect, remaining.as_us() as f32 / context.params.detection.as_us() as f32);
+    let (text, token) = if remaining == Time::ZERO {
         ("timed out".to_owned(), Token::Red)
     } else {
-        (long(left), Token::Ink)
+        (duration_text(remaining), Token::Ink)
     };
     first_fit(scene, rect, rect.center(), &[&text], SMALL.middle().token(token));
-    let words = format!("{me}'s timeout for {of} expires in {}", long(left));
+    let label = format!("{replica}'s timeout for {peer} expires in {}", duration_text(remaining));
     scene.add_hit(
-        Hit::pointer_only(ModesTarget::News(ServerPair(me, of)), words, rect).symbol("news"),
+        Hit::pointer_only(ModesTarget::PeerTimer(ServerPair(replica, peer)), label, rect)
+            .symbol("news"),
     );
 }
 
-fn draw_status(stage: &DrawContext<'_, OperatingModes>, me: NodeId, at: Point, scene: &mut Scene) {
-    let Some(state) = server(stage.run.playhead(), me) else {
+/// Draws the number of replicas that `replica` hears from, and its mode.
+fn draw_status(
+    context: &DrawContext<'_, OperatingModes>,
+    replica: NodeId,
+    at: Point,
+    scene: &mut Scene,
+) {
+    let Some(state) = server(context.run.playhead(), replica) else {
         return scene.text_middle(at, "down", SMALL);
     };
-    let (heard, all, mode) =
-        (state.reachable().len() as u64, stage.params.replicas, state.mode().name());
+    let (heard, total, mode) =
+        (state.reachable().len() as u64, context.params.replicas, state.mode().name());
     let title = TITLES[state.mode() as usize];
-    check_or_cross(scene, at.offset(6.0, 0.0), 2 * heard > all);
-    scene.text_middle(at.offset(18.0, 0.0), format!("{heard} of {all}"), SMALL);
-    bar(scene, Rect::around(at.offset(78.0, 0.0), 6.0, 6.0), state.mode() as usize, false);
-    scene.text_middle(at.offset(89.0, 0.0), title, SMALL);
-    let place = Rect::new(at.x - 4.0, at.y - 12.0, STATUS, 24.0);
+    check_or_cross(scene, at.offset(6.0, 0.0), 2 * heard > total);
+    scene.text_middle(at.offset(18.0, 0.0), format!("{heard} of {total}"), SMALL);
+    let swatch = Rect::around(at.offset(MODE_OFFSET + 6.0, 0.0), 6.0, 6.0);
+    draw_mode_bar(scene, swatch, state.mode() as usize, false);
+    scene.text_middle(at.offset(MODE_OFFSET + 17.0, 0.0), title, SMALL);
+    let rect = Rect::new(at.x - 4.0, at.y - 12.0, STATUS_WIDTH, 24.0);
     scene.add_hit(
         Hit::new(
-            RunTarget::Process(&me.to_string()),
-            format!("{me} hears from {heard} of {all} replicas: {title}"),
-            place,
+            RunTarget::Process(&replica.to_string()),
+            format!("{replica} hears from {heard} of {total} replicas: {title}"),
+            rect,
         )
         .symbol(mode),
     );

@@ -1,22 +1,23 @@
-//! Draws the floor as a bar under all modes, because it is a state of the whole system. A replica
-//! cannot distinguish the floor from being on the minority side of a partition.
+//! Draws the floor, the state in which no side has a majority. It is a bar under all modes, because
+//! it is a state of the whole system. A replica cannot distinguish the floor from being on the
+//! minority side of a partition.
 
-use super::{FLOOR, NAMES, Picture, TOKENS, tinted, unlit};
+use super::{COLOURS, FLOOR, MODE_IDS, Picture, draw_inactive_box, draw_tinted_box};
 use crate::kit::parts::label::first_fit;
 use crate::modes::params::Policy;
 use crate::modes::periods::Floor;
 use crate::modes::target::ModesTarget;
 use scene::{Hit, Point, Rect, Scene, TextStyle};
 
-/// Draws the bar, which is lit while the system is at the floor. A high bar has two lines.
+/// Draws the bar, which is highlighted while the system is at the floor. A tall bar has two lines.
 pub fn draw(picture: &Picture<'_>, rect: Rect, text: TextStyle, scene: &mut Scene) {
-    let state = Floor::of(&picture.spans);
+    let state = Floor::of(&picture.periods);
     let titles = match state {
         Floor::Above => ["Floor, if no side has a majority:", "Floor (not reached):"],
         Floor::Unnoticed => ["Floor, once all replicas notice:", "Floor (not yet noticed):"],
         Floor::Reached => ["At the floor, no side has a majority:", "At the floor:"],
     };
-    let promises = match picture.stage.params.policy {
+    let promises = match picture.context.params.policy {
         Policy::Cp => [
             "the whole system refuses requests, but loses no acknowledged write",
             "all replicas refuse, but no acknowledged write is lost",
@@ -29,13 +30,13 @@ pub fn draw(picture: &Picture<'_>, rect: Rect, text: TextStyle, scene: &mut Scen
         ],
     };
     let label = format!("{} {}", titles[0], promises[0]);
-    let hit = Hit::pointer_only(ModesTarget::State(NAMES[FLOOR]), label, rect);
+    let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[FLOOR]), label, rect);
     let text = if state == Floor::Reached {
-        tinted(scene, rect, TOKENS[FLOOR], 2.5);
-        scene.add_hit(hit.symbol(NAMES[FLOOR]));
+        draw_tinted_box(scene, rect, COLOURS[FLOOR], 2.5);
+        scene.add_hit(hit.symbol(MODE_IDS[FLOOR]));
         text
     } else {
-        unlit(scene, rect);
+        draw_inactive_box(scene, rect);
         scene.add_hit(hit);
         text.muted()
     };

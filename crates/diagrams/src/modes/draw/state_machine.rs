@@ -2,18 +2,21 @@
 //! its mode. Each box states its promise, and each arrow its trigger. Degraded mode has a box
 //! for each of its two forms, of which a run uses one.
 
-use super::{ModePeriod, NAMES, Picture, TITLES, TOKENS, floor, network, strip, tinted, unlit};
+use super::{
+    COLOURS, MODE_IDS, ModePeriod, NARROW_WIDTH, Picture, ROOMY_WIDTH, TITLES, draw_inactive_box,
+    draw_tinted_box, floor, network, strip,
+};
 use crate::kit::parts::label::first_fit;
-use crate::modes::diagram::{long, promise};
+use crate::modes::diagram::{duration_text, promise};
 use crate::modes::params::Policy;
-use crate::modes::periods::latest;
+use crate::modes::periods::{DEGRADED, NORMAL, RECOVERY, latest};
 use crate::modes::target::ModesTarget;
 use figure::RunTarget;
 use machine::Time;
 use scene::metrics::wrap;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
-struct Machine<'a> {
+struct StateMachine<'a> {
     picture: &'a Picture<'a>,
     /// The current period of each replica.
     current: Vec<ModePeriod>,
@@ -24,73 +27,88 @@ struct Machine<'a> {
     narrow: bool,
 }
 
-/// The index of degraded mode in [`NAMES`].
-const DEGRADED: usize = 1;
+/// The height from which the boxes have room for large text.
+const ROOMY_HEIGHT: f32 = 400.0;
+/// The height from which the picture has room for the timeline.
+const TIMELINE_HEIGHT_MIN: f32 = 300.0;
+/// The height that a row of tokens needs.
+const TOKENS_HEIGHT_MIN: f32 = 24.0;
+/// The distance between the centres of two tokens, in radii.
+const TOKEN_SPACING: f32 = 2.15;
+// The values of `rise` that put a text above and below its anchor.
+const ABOVE: f32 = 1.0;
+const BELOW: f32 = 0.0;
 
 /// Draws the state machine and the floor, above the network and the timeline of one replica.
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
-    let (roomy, narrow) = (area.w >= 760.0 && area.h >= 400.0, area.w < 560.0);
-    // A low picture has no room for the timeline.
-    let shares = match (area.h < 300.0, narrow) {
+    let (roomy, narrow) = (area.w >= ROOMY_WIDTH && area.h >= ROOMY_HEIGHT, area.w < NARROW_WIDTH);
+    let [modes_share, network_share] = match (area.h < TIMELINE_HEIGHT_MIN, narrow) {
         (true, _) => [0.55, 0.44],
         (false, true) => [0.42, 0.32],
         (false, false) => [0.445, 0.305],
     };
-    let (top, rest) = area.split_top(area.h * shares[0]);
-    let (middle, bottom) = rest.split_top(area.h * shares[1]);
+    let (top, rest) = area.split_top(area.h * modes_share);
+    let (middle, bottom) = rest.split_top(area.h * network_share);
     let margin = if narrow { 4.0 } else { 22.0 };
     let top = top.inset(if narrow || roomy { margin } else { 12.0 }, 0.0);
     // The space above the boxes, the depth of the arrow below them, and the height of the floor.
-    let (above, depth, bar) = match (narrow, roomy) {
+    let (above, depth, floor_height) = match (narrow, roomy) {
         (true, _) => (28.0, 19.0, 33.0),
         (false, true) => (10.0, 28.0, 28.0),
         (false, false) => (6.0, 23.0, 21.0),
     };
-    let h = (top.h - above - depth - bar - if roomy { 10.0 } else { 7.0 }).max(8.0);
+    let h = (top.h - above - depth - floor_height - if roomy { 10.0 } else { 7.0 }).max(8.0);
     let [normal, cp, ap, recovery] = place_boxes(Rect { y: top.y + above, h, ..top }, narrow);
 
-    let mut current: Vec<ModePeriod> = latest(&picture.spans).copied().collect();
+    let mut current: Vec<ModePeriod> = latest(&picture.periods).copied().collect();
     if current.is_empty() {
-        current.extend((0..picture.stage.params.replicas as u8).map(ModePeriod::initial));
+        current.extend((0..picture.context.params.replicas as u8).map(ModePeriod::initial));
     }
     let text = TextStyle::new(if roomy { 15.0 } else { 13.0 });
-    let machine = Machine { picture, current, text, roomy, narrow };
-    let policy = picture.stage.params.policy;
-    machine.draw_mode(scene, normal, (0, policy));
+    let machine = StateMachine { picture, current, text, roomy, narrow };
+    let policy = picture.context.params.policy;
+    machine.draw_mode(scene, normal, (NORMAL, policy));
     machine.draw_mode(scene, cp, (DEGRADED, Policy::Cp));
     machine.draw_mode(scene, ap, (DEGRADED, Policy::Ap));
-    machine.draw_mode(scene, recovery, (2, policy));
+    machine.draw_mode(scene, recovery, (RECOVERY, policy));
     let boxes = [normal, if policy == Policy::Cp { cp } else { ap }, recovery];
     if narrow {
         machine.draw_transitions(scene, &boxes);
     } else {
-        let both = cp.union(ap).inset(-4.0, -4.0);
-        scene.rect(both, (both.h / 6.0).min(13.0), Style::stroke(Token::Gray, 1.25));
-        machine.draw_transitions(scene, &[normal, both, recovery]);
+        let degraded = cp.union(ap).inset(-4.0, -4.0);
+        scene.rect(degraded, (degraded.h / 6.0).min(13.0), Style::stroke(Token::Gray, 1.25));
+        machine.draw_transitions(scene, &[normal, degraded, recovery]);
     }
     machine.draw_return(scene, &boxes, depth);
     let y = normal.bottom() + depth + if roomy { 8.0 } else { 5.0 };
-    floor::draw(picture, Rect { y, h: bar, ..top }, text, scene);
+    floor::draw(picture, Rect { y, h: floor_height, ..top }, text, scene);
     network::draw(picture, middle.inset(margin, 0.0), strip::followed(picture, zoom), scene);
-    if area.h >= 300.0 {
+    if area.h >= TIMELINE_HEIGHT_MIN {
         strip::draw(picture, bottom, zoom, scene);
     }
 }
 
 /// Returns the boxes of normal mode, of the CP and AP forms of degraded mode, and of recovery mode.
 fn place_boxes(row: Rect, narrow: bool) -> [Rect; 4] {
-    let (outer, inner) = if narrow { (0.204, 0.284) } else { (0.186, 0.19) };
-    let place = |start: f32, share: f32| Rect { x: row.x + row.w * start, w: row.w * share, ..row };
-    [place(0.0, outer), place(0.496 - inner, inner), place(0.504, inner), place(1.0 - outer, outer)]
+    let (outer_share, inner_share) = if narrow { (0.204, 0.284) } else { (0.186, 0.19) };
+    let column =
+        |start: f32, share: f32| Rect { x: row.x + row.w * start, w: row.w * share, ..row };
+    // The two degraded boxes meet in the middle, with a small gap.
+    [
+        column(0.0, outer_share),
+        column(0.496 - inner_share, inner_share),
+        column(0.504, inner_share),
+        column(1.0 - outer_share, outer_share),
+    ]
 }
 
-impl Machine<'_> {
-    /// Draws centred, wrapped text whose lines end at `at.y` (`share` 1) or start there (0).
-    fn paragraph(&self, scene: &mut Scene, (at, width): (Point, f32), share: f32, text: &str) {
-        let (lines, step) = (wrap(text, self.text.font, width), self.text.font.size + 2.0);
-        let top = at.y - share * step * lines.len() as f32;
+impl StateMachine<'_> {
+    /// Draws centred, wrapped text. It starts above `at.y` by the share `rise` of its own height.
+    fn draw_paragraph(&self, scene: &mut Scene, (at, width): (Point, f32), rise: f32, text: &str) {
+        let (lines, line_height) = (wrap(text, self.text.font, width), self.text.font.size + 2.0);
+        let top = at.y - rise * line_height * lines.len() as f32;
         for (index, line) in lines.iter().enumerate() {
-            let at = Point::new(at.x, top + step * (index as f32 + 0.5));
+            let at = Point::new(at.x, top + line_height * (index as f32 + 0.5));
             first_fit(scene, scene.bounds(), at, &[line], self.text.middle());
         }
     }
@@ -98,22 +116,24 @@ impl Machine<'_> {
     /// Returns the wordings of a mode's promise, longest first.
     fn promises(&self, mode: usize, policy: Policy) -> [&'static str; 3] {
         match (mode, policy) {
-            (0, Policy::Ap) => [promise(policy, mode), "always answers", ""],
+            (NORMAL, Policy::Ap) => [promise(policy, mode), "always answers", ""],
             (DEGRADED, Policy::Ap) => [
                 "answers, but reads may be stale and writes may conflict",
                 "answers, but risks stale reads and conflicts",
                 "risks stale reads and conflicts",
             ],
-            (2, _) if self.picture.stage.params.hold == Time::ZERO => {
+            (RECOVERY, _) if self.picture.context.params.hold == Time::ZERO => {
                 ["is skipped: no hysteresis", "is skipped", ""]
             }
-            (2, Policy::Cp) => ["refuses until the network is stable", "refuses until stable", ""],
-            (2, Policy::Ap) => ["answers, and awaits stability", "answers, and waits", ""],
+            (RECOVERY, Policy::Cp) => {
+                ["refuses until the network is stable", "refuses until stable", ""]
+            }
+            (RECOVERY, Policy::Ap) => ["answers, and awaits stability", "answers, and waits", ""],
             _ => [promise(policy, mode), "", ""],
         }
     }
 
-    /// Draws the box of a mode under a policy. The box is unlit if the run has the other policy.
+    /// Draws the box of a mode under a policy. The box is inactive if the run has the other policy.
     fn draw_mode(&self, scene: &mut Scene, rect: Rect, (mode, policy): (usize, Policy)) {
         let name = match (mode, policy) {
             (DEGRADED, Policy::Cp) => "Degraded: CP",
@@ -121,34 +141,36 @@ impl Machine<'_> {
             _ => TITLES[mode],
         };
         let promises = self.promises(mode, policy);
-        let is_used = policy == self.picture.stage.params.policy;
+        let is_used = policy == self.picture.context.params.policy;
         let text = if is_used {
-            tinted(scene, rect, TOKENS[mode], 2.0);
+            draw_tinted_box(scene, rect, COLOURS[mode], 2.0);
             let label = format!("{name}, which {}", promises[0]);
-            let hit = Hit::pointer_only(ModesTarget::State(NAMES[mode]), label, rect);
-            scene.add_hit(hit.symbol(NAMES[mode]));
+            let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[mode]), label, rect);
+            scene.add_hit(hit.symbol(MODE_IDS[mode]));
             self.text.middle()
         } else {
-            unlit(scene, rect);
+            draw_inactive_box(scene, rect);
             let label = format!("Not in use: {name}, which {}", promises[0]);
             scene.add_hit(Hit::pointer_only(ModesTarget::State("alternative"), label, rect));
             self.text.middle().muted()
         };
-        let (step, most) = (text.font.size + 2.0, if self.narrow { 2 } else { 3 });
+        let (line_height, lines_max) = (text.font.size + 2.0, if self.narrow { 2 } else { 3 });
         let at = Point::new(rect.center().x, rect.y + if self.roomy { 16.0 } else { 11.0 });
         first_fit(scene, rect, at, &[name], text.bold());
-        let wrapped = promises.map(|it| wrap(it, text.font, rect.w - 6.0));
-        let lines = wrapped.into_iter().find(|it| it.len() <= most).unwrap_or_default();
+        let wrapped = promises.map(|promise| wrap(promise, text.font, rect.w - 6.0));
+        let lines = wrapped.into_iter().find(|lines| lines.len() <= lines_max).unwrap_or_default();
         for (index, line) in lines.iter().enumerate() {
-            first_fit(scene, rect, at.offset(0.0, step * (index + 1) as f32), &[line], text);
+            first_fit(scene, rect, at.offset(0.0, line_height * (index + 1) as f32), &[line], text);
         }
 
-        let (_, tokens) = rect.split_top(at.y - rect.y + step * 3.5);
-        if tokens.h < 24.0 {
+        // The tokens go below the title and three lines of text.
+        let (_, tokens) = rect.split_top(at.y - rect.y + line_height * 3.5);
+        if tokens.h < TOKENS_HEIGHT_MIN {
             return;
         }
         if is_used {
-            let is_here = |it: &&ModePeriod| it.majority.is_some() && it.mode as usize == mode;
+            let is_here =
+                |period: &&ModePeriod| period.majority.is_some() && period.mode as usize == mode;
             let here: Vec<&ModePeriod> = self.current.iter().filter(is_here).collect();
             self.draw_tokens(scene, tokens, &here);
         } else {
@@ -156,14 +178,14 @@ impl Machine<'_> {
         }
     }
 
-    /// Draws a row of replicas. Those that do not fit are counted in the last place.
+    /// Draws a row of replicas. If some do not fit, the last position shows their number.
     fn draw_tokens(&self, scene: &mut Scene, area: Rect, replicas: &[&ModePeriod]) {
-        let fitting = (area.w - 5.0) / (2.15 * replicas.len().max(1) as f32);
+        let fitting = (area.w - 5.0) / (TOKEN_SPACING * replicas.len().max(1) as f32);
         let radius = fitting.min(area.h / 2.0 - 3.0).clamp(10.0, 20.0);
-        let count = replicas.len().min(((area.w - 4.0) / (2.15 * radius)) as usize);
+        let count = replicas.len().min(((area.w - 4.0) / (TOKEN_SPACING * radius)) as usize);
         let bold = TextStyle::new((radius * 0.9).max(13.0)).bold().middle();
         for (index, replica) in replicas.iter().take(count).enumerate() {
-            let shift = 2.15 * radius * (index as f32 - (count - 1) as f32 / 2.0);
+            let shift = TOKEN_SPACING * radius * (index as f32 - (count - 1) as f32 / 2.0);
             let (at, name) = (area.center().offset(shift, 0.0), replica.server.to_string());
             if index + 1 == count && count < replicas.len() {
                 first_fit(scene, area, at, &[&format!("+{}", replicas.len() - index)], bold);
@@ -173,35 +195,34 @@ impl Machine<'_> {
             let (outline, state, symbol) = if replica.is_wrong() {
                 (ink.dashed(), format!("{mode} mode by mistake"), "wrong")
             } else {
-                (ink, format!("{mode} mode"), NAMES[replica.mode as usize])
+                (ink, format!("{mode} mode"), MODE_IDS[replica.mode as usize])
             };
             scene.circle(at, radius, outline.filled(Token::Surface));
             first_fit(scene, scene.bounds(), at, &[&name], bold);
             let label = format!("Replica {name}, {}", state.to_lowercase());
-            let place = Rect::around(at, radius, radius);
-            scene
-                .add_hit(Hit::pointer_only(RunTarget::Process(&name), label, place).symbol(symbol));
+            let rect = Rect::around(at, radius, radius);
+            scene.add_hit(Hit::pointer_only(RunTarget::Process(&name), label, rect).symbol(symbol));
         }
     }
 
-    /// Draws a horizontal arrow with its trigger above it (`share` 1) or below it (0).
-    fn across(
+    /// Draws a horizontal arrow with its trigger. `rise` is [`ABOVE`] or [`BELOW`].
+    fn draw_straight_arrow(
         &self,
         scene: &mut Scene,
         (from, to): (f32, f32),
-        (y, share): (f32, f32),
+        (y, rise): (f32, f32),
         text: &str,
     ) {
         let (a, b) = (Point::new(from, y), Point::new(to, y));
-        arrow(scene, &[a, b], text);
-        let at = a.lerp(b, 0.5).offset(0.0, 6.0 - 12.0 * share);
-        self.paragraph(scene, (at, (to - from).abs() - 8.0), share, text);
+        draw_arrow(scene, &[a, b], text);
+        let at = a.lerp(b, 0.5).offset(0.0, 6.0 - 12.0 * rise);
+        self.draw_paragraph(scene, (at, (to - from).abs() - 8.0), rise, text);
     }
 
     /// Draws the arrows between neighbouring modes. In a narrow picture they pass above the boxes,
     /// and only those that lead to the right are drawn.
     fn draw_transitions(&self, scene: &mut Scene, boxes: &[Rect; 3]) {
-        let count = if self.picture.stage.params.hold == Time::ZERO { 1 } else { 2 };
+        let count = if self.picture.context.params.hold == Time::ZERO { 1 } else { 2 };
         let triggers = [
             ("hears no majority and times out", "hears no majority"),
             ("hears a majority again", "hears a majority"),
@@ -211,40 +232,56 @@ impl Machine<'_> {
             if self.narrow {
                 let from = Point::new(left.right() - left.w * 0.3, left.y);
                 let to = Point::new(right.x + right.w * 0.3, right.y);
-                self.detour(scene, (from, to), -11.0, short);
+                self.draw_bent_arrow(scene, (from, to), -11.0, short);
                 continue;
             }
             let (y, trigger) = (left.center().y, if self.roomy { trigger } else { short });
-            self.across(scene, (left.right(), right.x), (y, 1.0), trigger);
+            self.draw_straight_arrow(scene, (left.right(), right.x), (y, ABOVE), trigger);
             if index == 1 {
-                self.across(scene, (right.x, left.right()), (y + 20.0, 0.0), "loses it again");
+                self.draw_straight_arrow(
+                    scene,
+                    (right.x, left.right()),
+                    (y + 20.0, BELOW),
+                    "loses it again",
+                );
             }
         }
     }
 
     /// Draws the arrow that leads back to normal mode, `depth` below the boxes.
     fn draw_return(&self, scene: &mut Scene, boxes: &[Rect; 3], depth: f32) {
-        let hold = self.picture.stage.params.hold;
+        let hold = self.picture.context.params.hold;
         let (source, trigger) = if hold == Time::ZERO {
             (boxes[1], "hears a majority".to_owned())
         } else {
-            (boxes[2], format!("after hearing a majority for {}", long(hold)))
+            (boxes[2], format!("after hearing a majority for {}", duration_text(hold)))
         };
-        let foot = |rect: Rect| Point::new(rect.center().x, rect.bottom());
-        self.detour(scene, (foot(source), foot(boxes[0])), depth, &trigger);
+        let bottom_center = |rect: Rect| Point::new(rect.center().x, rect.bottom());
+        self.draw_bent_arrow(
+            scene,
+            (bottom_center(source), bottom_center(boxes[0])),
+            depth,
+            &trigger,
+        );
     }
 
     /// Draws an arrow whose middle part runs `depth` below its ends, under its trigger.
-    fn detour(&self, scene: &mut Scene, (from, to): (Point, Point), depth: f32, trigger: &str) {
+    fn draw_bent_arrow(
+        &self,
+        scene: &mut Scene,
+        (from, to): (Point, Point),
+        depth: f32,
+        trigger: &str,
+    ) {
         let (a, b) = (from.offset(0.0, depth), to.offset(0.0, depth));
-        arrow(scene, &[from, a, b, to], trigger);
+        draw_arrow(scene, &[from, a, b, to], trigger);
         let at = a.lerp(b, 0.5).offset(0.0, 3.0 - self.text.font.size);
         first_fit(scene, scene.bounds(), at, &[trigger], self.text.middle());
     }
 }
 
 /// Draws an arrow through `points`, whose middle segment can be pointed at.
-fn arrow(scene: &mut Scene, points: &[Point], trigger: &str) {
+fn draw_arrow(scene: &mut Scene, points: &[Point], trigger: &str) {
     let &[.., before, tip] = points else { return };
     let shaft = points[..points.len() - 1].iter().copied().chain([tip.toward(before, 4.0)]);
     scene.path().polyline(shaft).draw(Style::stroke(Token::Ink, 1.75));

@@ -1,9 +1,11 @@
 //! Draws the strip under the state machine: one replica's actual connectivity above its mode, which
 //! shows how late the mode follows.
 
-use super::{ModePeriod, NAMES, Picture, TITLES, TOKENS, tinted};
+use super::{
+    COLOURS, MODE_IDS, ModePeriod, NARROW_WIDTH, Picture, ROOMY_WIDTH, TITLES, draw_tinted_box,
+};
 use crate::kit::parts::label::first_fit;
-use crate::modes::diagram::long;
+use crate::modes::diagram::duration_text;
 use crate::modes::periods::detection_delay;
 use crate::modes::target::ModesTarget;
 use figure::Server;
@@ -12,9 +14,14 @@ use protocols::store::modes::Mode;
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
+const RIGHT_MARGIN: f32 = 22.0;
+/// The height of the time axis and the top margin together.
+const AXIS_SPACE: f32 = 28.0;
+const TICK_SPACING: f32 = 64.0;
+
 /// Returns the start and the length of the period in the strip.
 fn window(picture: &Picture<'_>, zoom: f32) -> (Time, Time) {
-    let params = picture.stage.params;
+    let params = picture.context.params;
     let window = (params.detection * 4).max(Time::s(4)).as_us() as f32 * zoom;
     let window = Time::us(window as u64).min(params.length).max(Time::ms(1));
     (picture.now.saturating_sub(window), window)
@@ -24,71 +31,83 @@ fn window(picture: &Picture<'_>, zoom: f32) -> (Time, Time) {
 /// cut off or degraded, or else the first one that degrades in the whole run, or else A.
 pub fn followed(picture: &Picture<'_>, zoom: f32) -> NodeId {
     let from = window(picture, zoom).0;
-    let visible = || picture.spans.iter().filter(|it| it.times.1 > from);
-    let cut_off = visible().find(|it| it.majority == Some(false));
-    let chosen = cut_off.or_else(|| visible().find(|it| it.mode != Mode::Target));
-    let whole = picture.stage.watch.report(picture.stage.run, Time::MAX);
-    let degraded = || whole.mode_changes().map(|it| it.1).min();
-    chosen.map(|it| it.server).or_else(degraded).unwrap_or(NodeId(0))
+    let visible = || picture.periods.iter().filter(|period| period.end > from);
+    let cut_off = visible().find(|period| period.majority == Some(false));
+    let chosen = cut_off.or_else(|| visible().find(|period| period.mode != Mode::Target));
+    let whole_run = picture.context.watch.report(picture.context.run, Time::MAX);
+    let degraded = || whole_run.mode_changes().map(|(_, server, ..)| server).min();
+    chosen.map(|period| period.server).or_else(degraded).unwrap_or(NodeId(0))
 }
 
 /// Draws the strip for the [followed] replica.
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let ((from, window), server) = (window(picture, zoom), followed(picture, zoom));
-    let visible = || picture.spans.iter().filter(|it| it.times.1 > from);
-    let periods: Vec<ModePeriod> = visible().filter(|it| it.server == server).copied().collect();
+    let visible = || picture.periods.iter().filter(|period| period.end > from);
+    let periods: Vec<ModePeriod> =
+        visible().filter(|period| period.server == server).copied().collect();
 
-    let (left, roomy) = (if area.w < 560.0 { 76.0 } else { 116.0 }, area.w >= 760.0);
-    let rect =
-        Rect::new(area.x + left, area.y + 3.0, (area.w - left - 22.0).max(1.0), area.h - 28.0);
+    let labels_width = if area.w < NARROW_WIDTH { 76.0 } else { 116.0 };
+    let width = (area.w - labels_width - RIGHT_MARGIN).max(1.0);
+    let rect = Rect::new(area.x + labels_width, area.y + 3.0, width, area.h - AXIS_SPACE);
     let lanes = Lanes { rect, count: 1, from_us: from.as_us(), to_us: (from + window).as_us() };
     let height = (area.h * 0.2).clamp(18.0, 56.0);
-    let text = TextStyle::new(if roomy { 15.0 } else { 13.0 });
-    let (upper, lower) = (rect.y + 2.0, rect.bottom() - height - 4.0);
+    let text = TextStyle::new(if area.w >= ROOMY_WIDTH { 15.0 } else { 13.0 });
+    let (network_y, mode_y) = (rect.y + 2.0, rect.bottom() - height - 4.0);
     let x = |at: Time| lanes.x(at.as_us()).max(rect.x);
-    for (y, name) in [(upper, "Network".to_owned()), (lower, format!("{server}'s mode"))] {
+    for (y, name) in [(network_y, "Network".to_owned()), (mode_y, format!("{server}'s mode"))] {
         let at = Point::new(rect.x - 8.0, y + height / 2.0);
         first_fit(scene, scene.bounds(), at, &[&name], text.bold().end());
     }
-    let bar = |scene: &mut Scene, run: &[ModePeriod], y: f32, token: Token, wordings: &[&str]| {
-        let (start, end) = (x(run[0].times.0), x(run[run.len() - 1].times.1));
-        let place = Rect::new(start, y, (end - start).max(1.0), height);
-        tinted(scene, place, token, 1.25);
-        first_fit(scene, place.inset(2.0, 0.0), place.center(), wordings, text.middle());
-        place
-    };
-    for run in periods.chunk_by(|a, b| a.majority == b.majority) {
-        let (token, sentence, word) = match run[0].majority {
+    // Draws consecutive periods as one bar, and returns its rectangle.
+    let draw_group =
+        |scene: &mut Scene, group: &[ModePeriod], y: f32, token: Token, wordings: &[&str]| {
+            let (start, end) = (x(group[0].start), x(group[group.len() - 1].end));
+            let bar = Rect::new(start, y, (end - start).max(1.0), height);
+            draw_tinted_box(scene, bar, token, 1.25);
+            first_fit(scene, bar.inset(2.0, 0.0), bar.center(), wordings, text.middle());
+            bar
+        };
+    for group in periods.chunk_by(|a, b| a.majority == b.majority) {
+        let (token, sentence, word) = match group[0].majority {
             Some(true) => (Token::Gray, format!("{server} can reach a majority"), "connected"),
             Some(false) => {
                 (Token::Red, format!("partition: {server} is cut off from a majority"), "partition")
             }
             None => (Token::Line, format!("{server} is down"), "down"),
         };
-        let place = bar(scene, run, upper, token, &[&sentence, word]);
-        let target = ModesTarget::Truth(Server(server), run[0].times.0.as_us());
-        scene.add_hit(Hit::pointer_only(target, sentence, place));
+        let bar = draw_group(scene, group, network_y, token, &[&sentence, word]);
+        let target = ModesTarget::Connectivity(Server(server), group[0].start.as_us());
+        scene.add_hit(Hit::pointer_only(target, sentence, bar));
     }
-    let is_unaware = |it: &ModePeriod| it.majority == Some(false) && it.mode == Mode::Target;
-    let state = |it: &ModePeriod| it.majority.map(|_| (it.mode as usize, is_unaware(it)));
-    for run in periods.chunk_by(|a, b| state(a) == state(b)) {
-        let Some((mode, unaware)) = state(&run[0]) else { continue };
-        let place =
-            bar(scene, run, lower, TOKENS[mode], &[if unaware { "" } else { TITLES[mode] }]);
+    let is_unaware =
+        |period: &ModePeriod| period.majority == Some(false) && period.mode == Mode::Target;
+    let state =
+        |period: &ModePeriod| period.majority.map(|_| (period.mode as usize, is_unaware(period)));
+    for group in periods.chunk_by(|a, b| state(a) == state(b)) {
+        let Some((mode, unaware)) = state(&group[0]) else { continue };
+        let bar = draw_group(
+            scene,
+            group,
+            mode_y,
+            COLOURS[mode],
+            &[if unaware { "" } else { TITLES[mode] }],
+        );
         if unaware {
-            let band = Rect { y: upper + height, h: (lower - upper - height).max(0.0), ..place };
+            let band =
+                Rect { y: network_y + height, h: (mode_y - network_y - height).max(0.0), ..bar };
             scene.rect(band, 0.0, Style::fill(Token::Gray).alpha(70));
-            super::bar(scene, place, mode, true);
+            super::draw_mode_bar(scene, bar, mode, true);
         }
-        let target = ModesTarget::Span(Server(server), run[0].times.0.as_us());
+        let target = ModesTarget::Period(Server(server), group[0].start.as_us());
         let label = format!("Mode of {server}: {}", TITLES[mode]);
-        scene.add_hit(Hit::pointer_only(target, label, place).symbol(NAMES[mode]));
+        scene.add_hit(Hit::pointer_only(target, label, bar).symbol(MODE_IDS[mode]));
     }
     let ongoing = periods.last().copied().filter(is_unaware);
-    let detected = || detection_delay(picture.spans.iter().filter(|it| it.server == server));
-    if let Some(late) = ongoing.or_else(detected).filter(|it| it.times.1 > from) {
-        let ends = (x(late.times.0), x(late.times.1));
-        label_delay(scene, &late, ends, (upper + height).midpoint(lower), text.bold());
+    let detected =
+        || detection_delay(picture.periods.iter().filter(|period| period.server == server));
+    if let Some(late) = ongoing.or_else(detected).filter(|period| period.end > from) {
+        let ends = (x(late.start), x(late.end));
+        label_delay(scene, &late, ends, (network_y + height).midpoint(mode_y), text.bold());
     }
     draw_axis(scene, &lanes);
 }
@@ -101,7 +120,7 @@ fn label_delay(
     y: f32,
     style: TextStyle,
 ) {
-    let (server, delay) = (late.server, long(late.length()));
+    let (server, delay) = (late.server, duration_text(late.length()));
     let sentence = format!("for {delay}, {server} wrongly believes that it has a majority");
     let wordings = [&*sentence, &format!("unaware for {delay}")];
     if first_fit(scene, scene.bounds(), Point::new(end + 8.0, y), &wordings, style).is_none() {
@@ -115,7 +134,7 @@ fn draw_axis(scene: &mut Scene, lanes: &Lanes) {
     scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), style);
     first_fit(scene, scene.bounds(), Point::new(rect.x - 28.0, y + 14.0), &["Time"], text.end());
     scene.time_axis = Some((lanes.from_us, lanes.to_us));
-    for tick in lanes.ticks(64.0) {
+    for tick in lanes.ticks(TICK_SPACING) {
         let at = Point::new(tick.x, y);
         scene.line(at, at.offset(0.0, 4.0), style);
         first_fit(scene, scene.bounds(), at.offset(0.0, 14.0), &[&tick.label], text.middle());

@@ -33,8 +33,8 @@ impl Change {
     ///
     /// # Errors
     /// Returns the valid codes if the intervention does not apply to the busy server.
-    pub fn of(what: &Intervention) -> Result<Self, String> {
-        match *what {
+    pub fn of(intervention: &Intervention) -> Result<Self, String> {
+        match *intervention {
             Intervention::CutLink(..) => Ok(Self::Outage(true)),
             Intervention::Heal => Ok(Self::Outage(false)),
             Intervention::Crash(SERVER) => Ok(Self::Down(true)),
@@ -78,28 +78,30 @@ impl Change {
 }
 
 /// Returns the actions for the server, the clients or the whole figure (the empty target).
-pub fn menu(params: &Load, now: Conditions, target: &Target) -> Vec<MenuItem> {
-    let set =
+pub fn menu(params: &Load, current: Conditions, target: &Target) -> Vec<MenuItem> {
+    let set_rate =
         |node, thousandths: u64| Intervention::Command { node, code: (thousandths / 1_000) as u32 };
-    let (load, half_load) = (set(CLIENTS, params.load), set(CLIENTS, params.load / 2));
+    let (load, half_load) = (set_rate(CLIENTS, params.load), set_rate(CLIENTS, params.load / 2));
     let offered = match target.decode() {
         Some(RunTarget::Process("A")) => vec![
             Intervention::Crash(SERVER),
             Intervention::Restart { node: SERVER, wiped: false },
-            set(SERVER, now.capacity * 2),
-            set(SERVER, now.capacity / 2),
+            set_rate(SERVER, current.capacity * 2),
+            set_rate(SERVER, current.capacity / 2),
         ],
-        Some(RunTarget::Process("c1")) => vec![set(CLIENTS, 0), half_load, load],
+        Some(RunTarget::Process("c1")) => vec![set_rate(CLIENTS, 0), half_load, load],
         None if target.is_empty() => {
-            let other_load = if now.load < params.load { load } else { half_load };
+            let other_load = if current.load < params.load { load } else { half_load };
             vec![Intervention::CutLink(SERVER, CLIENTS), Intervention::Heal, other_load]
         }
         _ => Vec::new(),
     };
     let mut items = Vec::new();
-    for what in &offered {
-        if let Some(change) = Change::of(what).ok().filter(|it| it.applied_to(now) != now) {
-            let action = Action::Intervene(NAMES.write(what));
+    for intervention in &offered {
+        if let Some(change) =
+            Change::of(intervention).ok().filter(|change| change.applied_to(current) != current)
+        {
+            let action = Action::Intervene(NAMES.write(intervention));
             items.push(MenuItem::in_menu(action, capitalize(&change.label())));
         }
     }

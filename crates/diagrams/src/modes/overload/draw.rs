@@ -14,9 +14,20 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 const TEXT: TextStyle = TextStyle::new(13.0);
 const AXIS: Style = Style::stroke(Token::Muted, 1.25);
 /// The distance between two lines of text.
-const PITCH: f32 = 16.0;
+const LINE_HEIGHT: f32 = 16.0;
 /// The largest number of points on a curve.
 const POINTS_MAX: usize = 300;
+/// The width below which the curves have short labels.
+const NARROW_WIDTH: f32 = 560.0;
+/// The height of the row with the clients, the queue and the server.
+const SYSTEM_HEIGHT: f32 = 56.0;
+/// The width of the numbers on a vertical axis.
+const AXIS_WIDTH: f32 = 46.0;
+/// The space above the first chart and below the second.
+const CHART_MARGIN: f32 = 26.0;
+const CHART_GAP: f32 = 32.0;
+const TIME_TICK_SPACING: f32 = 56.0;
+const VALUE_TICK_SPACING: f32 = 26.0;
 
 /// A quantity that a chart plots.
 struct Curve {
@@ -86,7 +97,7 @@ const QUEUE: &[Curve] = &[
     },
 ];
 
-/// Draws the run up to `now`. The system has one picture, so other views say that they repeat it.
+/// Draws the run up to `now`. The system has one picture, so other views repeat it with a note.
 pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
     let mut area = scene.bounds();
     scene.rect(area, 0.0, Style::fill(Token::Surface));
@@ -95,14 +106,15 @@ pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
         first_fit(scene, area, at, &["The busy server has only this view."], TEXT.muted());
         area = area.split_top(20.0).1;
     }
-    let (system, charts) = area.split_top(56.0);
+    let (system, charts) = area.split_top(SYSTEM_HEIGHT);
     draw_system(run, run.sample(now), system.inset(12.0, 9.0), scene);
 
-    let is_narrow = area.w < 560.0;
-    let width = (area.w - 46.0 - if is_narrow { 110.0 } else { 156.0 }).max(1.0);
-    let height = (charts.h - 84.0).max(2.0);
-    let rates = Rect::new(46.0, charts.y + 26.0, width, height * 0.68);
-    let queue = Rect::new(46.0, rates.bottom() + 32.0, width, height * 0.32);
+    let is_narrow = area.w < NARROW_WIDTH;
+    let labels_width = if is_narrow { 110.0 } else { 156.0 };
+    let width = (area.w - AXIS_WIDTH - labels_width).max(1.0);
+    let height = (charts.h - (2.0 * CHART_MARGIN + CHART_GAP)).max(2.0);
+    let rates = Rect::new(AXIS_WIDTH, charts.y + CHART_MARGIN, width, height * 0.68);
+    let queue = Rect::new(AXIS_WIDTH, rates.bottom() + CHART_GAP, width, height * 0.32);
     let lanes = Lanes { rect: queue, count: 1, from_us: 0, to_us: run.params().length.as_us() };
     let chart = Chart { run, now, lanes, is_narrow };
     chart.draw_bands(rates, scene);
@@ -114,7 +126,7 @@ pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
     };
     chart.draw(queue, title, curves, scene);
     scene.time_axis = Some((0, chart.lanes.to_us));
-    for tick in chart.lanes.ticks(56.0) {
+    for tick in chart.lanes.ticks(TIME_TICK_SPACING) {
         let at = Point::new(tick.x, queue.bottom());
         scene.line(at, at.offset(0.0, 4.0), AXIS);
         first_fit(scene, area, at.offset(0.0, 15.0), &[&tick.label], TEXT.muted().middle());
@@ -182,28 +194,28 @@ impl Chart<'_> {
     fn draw_bands(&self, rates: Rect, scene: &mut Scene) {
         let samples = self.run.samples(self.now);
         for is_outage in [true, false] {
-            let applies = |it: &Sample| {
-                if is_outage { !it.conditions.is_reachable() } else { it.breaker_open }
+            let applies = |sample: &Sample| {
+                if is_outage { !sample.conditions.is_reachable() } else { sample.breaker_open }
             };
             let mut start = 0;
             while let Some(offset) = samples[start..].iter().position(applies) {
                 start += offset;
-                let length = samples[start..].iter().take_while(|it| applies(it)).count();
+                let length = samples[start..].iter().take_while(|sample| applies(sample)).count();
                 let left = self.x(samples[start].at);
                 start += length;
-                let right = self.x(samples.get(start).map_or(self.now, |it| it.at));
+                let right = self.x(samples.get(start).map_or(self.now, |sample| sample.at));
                 let y = rates.y + 9.0;
                 let mut band = Rect { x: left, w: (right - left).max(1.0), ..rates };
                 let (name, token, at, style) = if is_outage {
                     band.h = self.lanes.rect.bottom() - rates.y;
                     ("outage", Token::Gray, Point::new(band.center().x, y), TEXT.middle())
                 } else {
-                    ("breaker open", Token::Yellow, Point::new(left + 8.0, y + PITCH), TEXT)
+                    ("breaker open", Token::Yellow, Point::new(left + 8.0, y + LINE_HEIGHT), TEXT)
                 };
                 scene.rect(band, 0.0, Style::fill(token).alpha(60));
                 // The labels of the curves follow the playhead, and need the space to its right.
-                let room = Rect { w: self.x(self.now) + 4.0 - rates.x, ..rates };
-                first_fit(scene, room, at, &[name], style.bold());
+                let label_bounds = Rect { w: self.x(self.now) + 4.0 - rates.x, ..rates };
+                first_fit(scene, label_bounds, at, &[name], style.bold());
                 let target = if is_outage { ModesTarget::Outage } else { ModesTarget::Breaker };
                 scene.add_hit(Hit::pointer_only(target, name, band));
             }
@@ -221,13 +233,15 @@ impl Chart<'_> {
             }
         }
         // The labels of the bands need the top of the chart.
-        let top = largest * f64::from(1.0 + 1.25 * PITCH / rect.h.max(100.0));
+        let top = largest * f64::from(1.0 + 1.25 * LINE_HEIGHT / rect.h.max(100.0));
         let y = |value: f64| rect.bottom() - rect.h * (value / top).min(1.0) as f32;
         let (bounds, corner) = (scene.bounds(), Point::new(rect.x, rect.bottom()));
         first_fit(scene, bounds, Point::new(12.0, rect.y - 13.0), &[title], TEXT.bold());
         scene.line(Point::new(rect.x, rect.y), corner, AXIS);
         scene.line(corner, corner.offset(rect.w, 0.0), AXIS);
-        let tick = tick_step(top * 26.0 / f64::from(rect.h.max(26.0)));
+        let tick = tick_step(
+            top * f64::from(VALUE_TICK_SPACING) / f64::from(rect.h.max(VALUE_TICK_SPACING)),
+        );
         for value in (0..=(top / tick) as u32).map(|index| f64::from(index) * tick) {
             let at = Point::new(rect.x - 6.0, y(value));
             first_fit(scene, bounds, at, &[&number::decimal(value, 0)], TEXT.muted().end());
@@ -241,27 +255,31 @@ impl Chart<'_> {
             let end = point(samples.len() - 1);
             let earlier = (1..samples.len()).step_by(step).map(point);
             scene.path().polyline(earlier.chain([end])).draw(curve.style);
-            labels.insert(labels.partition_point(|it: &(f32, _)| it.0 < end.y), (end.y, curve));
+            labels
+                .insert(labels.partition_point(|label: &(f32, _)| label.0 < end.y), (end.y, curve));
         }
-        let mut floor = f32::MIN;
-        for (index, (wanted, curve)) in labels.iter().enumerate() {
-            let below = (labels.len() - 1 - index) as f32 * PITCH;
-            floor = wanted.min(rect.bottom() - 8.0 - below).max(floor + PITCH);
+        // The labels are placed from top to bottom. Each is as near to the end of its curve as the
+        // label above it and the space for the remaining labels allow.
+        let mut label_y = f32::MIN;
+        for (index, (curve_y, curve)) in labels.iter().enumerate() {
+            let below = (labels.len() - 1 - index) as f32 * LINE_HEIGHT;
+            label_y = curve_y.min(rect.bottom() - 8.0 - below).max(label_y + LINE_HEIGHT);
             let value = number::decimal((curve.value)(samples, params), 0);
             let [long, short] = curve.names.map(|name| format!("{name} {value}"));
             let wordings = &[&*long, &short, &value][usize::from(self.is_narrow)..];
-            let (at, style) = (Point::new(self.x(self.now) + 8.0, floor), TEXT.token(curve.token));
-            if let Some(place) = first_fit(scene, bounds, at, wordings, style.bold()) {
-                scene.add_hit(Hit::pointer_only(ModesTarget::Curve(curve.id), &*long, place));
+            let (at, style) =
+                (Point::new(self.x(self.now) + 8.0, label_y), TEXT.token(curve.token));
+            if let Some(label_rect) = first_fit(scene, bounds, at, wordings, style.bold()) {
+                scene.add_hit(Hit::pointer_only(ModesTarget::Curve(curve.id), &*long, label_rect));
             }
         }
     }
 }
 
-/// Returns the smallest of 1, 2, 5, 10, 20 and so on that is at least `least`.
-fn tick_step(least: f64) -> f64 {
+/// Returns the smallest of 1, 2, 5, 10, 20 and so on that is at least `minimum`.
+fn tick_step(minimum: f64) -> f64 {
     let (mut step, mut index) = (1.0, 0);
-    while step < least {
+    while step < minimum {
         step *= [2.0, 2.5, 2.0][index % 3];
         index += 1;
     }

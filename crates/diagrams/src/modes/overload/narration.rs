@@ -10,9 +10,9 @@ use scene::number;
 
 /// The number of samples for which requests must keep failing or succeeding to get a cue. A server
 /// near its capacity alternates between the two.
-const STEADY: usize = 20;
+const STEADY_SAMPLES: usize = 20;
 
-fn rate(thousandths: u64) -> String {
+fn rate_text(thousandths: u64) -> String {
     number::decimal(per_second(thousandths), 0)
 }
 
@@ -20,23 +20,23 @@ fn rate(thousandths: u64) -> String {
 pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
     let (params, samples) = (run.params(), run.samples(now));
     let mut cues = vec![Cue::new(Time::ZERO, introduction(params))];
-    let (mut is_failing, mut has_opened) = (false, false);
+    let (mut is_failing, mut was_open) = (false, false);
     for (index, pair) in samples.windows(2).enumerate() {
         let (before, sample) = (&pair[0], &pair[1]);
-        cues.extend(change(params, before.conditions, sample));
-        if sample.breaker_open && !has_opened {
+        cues.extend(change_cue(params, before.conditions, sample));
+        if sample.breaker_open && !was_open {
             let text = "The circuit breaker opens, because too many calls have failed. It stops new requests.";
             cues.push(Cue::new(sample.at, text).named("breaker opens"));
         }
-        has_opened = sample.breaker_open;
-        let recent = &samples[(index + 2).saturating_sub(STEADY)..index + 2];
-        let has_turned =
-            |it: &Sample| it.conditions.is_reachable() && it.is_failing() != is_failing;
+        was_open = sample.breaker_open;
+        let recent = &samples[(index + 2).saturating_sub(STEADY_SAMPLES)..index + 2];
+        let has_flipped =
+            |sample: &Sample| sample.conditions.is_reachable() && sample.is_failing() != is_failing;
         if !sample.conditions.is_reachable() {
             is_failing = false;
-        } else if recent.len() == STEADY && sample.conditions.load > 0 {
+        } else if recent.len() == STEADY_SAMPLES && sample.conditions.load > 0 {
             let follows_outage = sample.outage_end == Some(recent[0].at);
-            if recent.iter().all(has_turned) || follows_outage && !sample.is_failing() {
+            if recent.iter().all(has_flipped) || follows_outage && !sample.is_failing() {
                 is_failing = sample.is_failing();
                 let name = if is_failing { "requests fail" } else { "recovered" };
                 let (state, cause) = diagnosis(params, &samples[..index + 2]);
@@ -51,30 +51,30 @@ pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
 fn introduction(params: &Load) -> String {
     let limit = if params.contention == Ratio::ZERO { "" } else { "up to " };
     let clients = match params.population {
-        0 => format!("its clients send about {}", rate(params.load)),
+        0 => format!("its clients send about {}", rate_text(params.load)),
         _ => "each client has at most one request outstanding".to_owned(),
     };
-    let capacity = rate(params.capacity);
+    let capacity = rate_text(params.capacity);
     format!("One server can answer {limit}{capacity} requests per second, and {clients}.")
 }
 
 /// Returns the cue for a change of the conditions since `before`.
-fn change(params: &Load, before: Conditions, sample: &Sample) -> Option<Cue> {
-    let now = sample.conditions;
-    let (text, name) = if now.outage && !before.outage {
+fn change_cue(params: &Load, before: Conditions, sample: &Sample) -> Option<Cue> {
+    let after = sample.conditions;
+    let (text, name) = if after.outage && !before.outage {
         let effect = if has_retries(params) { "time out and retry" } else { "time out" };
         (format!("A network outage holds back all requests, so clients {effect}."), "outage")
-    } else if before.outage && !now.outage {
+    } else if before.outage && !after.outage {
         ("The outage ends, and the delayed requests arrive together.".to_owned(), "outage ends")
-    } else if now.down && !before.down {
+    } else if after.down && !before.down {
         ("The server crashes, and loses its queue.".to_owned(), "crash")
-    } else if before.down && !now.down {
+    } else if before.down && !after.down {
         ("The server restarts with an empty queue.".to_owned(), "restart")
-    } else if now.load != before.load {
-        (format!("The load changes to {} requests per second.", rate(now.load)), "new load")
-    } else if now.capacity != before.capacity {
+    } else if after.load != before.load {
+        (format!("The load changes to {} requests per second.", rate_text(after.load)), "new load")
+    } else if after.capacity != before.capacity {
         (
-            format!("The capacity changes to {} requests per second.", rate(now.capacity)),
+            format!("The capacity changes to {} requests per second.", rate_text(after.capacity)),
             "new capacity",
         )
     } else {

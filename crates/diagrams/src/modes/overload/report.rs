@@ -13,7 +13,7 @@ use scene::number;
 pub const SERVING: Claim = ("serving", "requests succeed");
 
 /// The time for which requests must succeed before the server counts as recovered.
-const RECOVERED: Time = Time::s(1);
+const RECOVERY_MIN: Time = Time::s(1);
 
 /// Formats the rate of a total over the last second of `samples`.
 fn rate_text(samples: &[Sample], total: Total) -> String {
@@ -46,13 +46,13 @@ pub fn goodput(run: &LoadRun, now: Time) -> f64 {
 fn recovery_time(samples: &[Sample]) -> Option<Time> {
     let last = samples.last()?;
     let end = last.outage_end.filter(|_| last.conditions.is_reachable() && !last.is_failing())?;
-    let since = &samples[samples.partition_point(|it| it.at < end)..];
+    let since = &samples[samples.partition_point(|sample| sample.at < end)..];
     let mut periods = since.chunk_by(|a, b| a.is_failing() == b.is_failing());
     let is_recovery = |period: &&[Sample]| {
         let (from, to) = (period[0].at, period[period.len() - 1].at);
         // The failures of a short outage appear only after its end, when the last retry times out.
-        let least = if from == since[0].at { RECOVERED * 3 } else { RECOVERED };
-        !period[0].is_failing() && (to == last.at || to - from >= least)
+        let min_length = if from == since[0].at { RECOVERY_MIN * 3 } else { RECOVERY_MIN };
+        !period[0].is_failing() && (to == last.at || to - from >= min_length)
     };
     Some(periods.find(is_recovery)?[0].last_failing.unwrap_or(end).saturating_sub(end))
 }
@@ -94,7 +94,9 @@ fn retries_sustain_overload(params: &Load, samples: &[Sample]) -> bool {
     if params.population > 0 {
         // A client alternates between idling and a request with all its timeouts and backoffs.
         let backoffs: f64 = (0..params.retries)
-            .map(|it| params.full_backoff(it).as_s_f64() * (retries - it as f64).clamp(0.0, 1.0))
+            .map(|retry| {
+                params.full_backoff(retry).as_s_f64() * (retries - retry as f64).clamp(0.0, 1.0)
+            })
             .sum();
         let busy = (1.0 + retries) * params.timeout.as_s_f64()
             + backoffs * (1.0 - params.jitter.as_f64() / 2.0);
@@ -197,25 +199,25 @@ pub fn text_alternative(run: &LoadRun, now: Time) -> TextAlternative {
             if sample.conditions.is_reachable() { "no" } else { "yes" }.to_owned(),
         ]);
     }
-    let head = ["Time", "New requests/s", "Sent/s", "Goodput/s", "Queue length", "Outage"];
+    let header = ["Time", "New requests/s", "Sent/s", "Goodput/s", "Queue length", "Outage"];
     let caption = "Request rates and queue length over time".to_owned();
-    TextAlternative { caption, head: head.map(str::to_owned).to_vec(), rows }
+    TextAlternative { caption, head: header.map(str::to_owned).to_vec(), rows }
 }
 
-/// Calls `each` for the lines of the event log and for the totals after each second, in time order.
+/// Calls `emit` for the lines of the event log and for the totals after each second, in time order.
 #[cfg(feature = "files")]
-pub fn trace(run: &LoadRun, each: &mut dyn FnMut(&figure::TraceEvent)) {
+pub fn trace(run: &LoadRun, emit: &mut dyn FnMut(&figure::TraceEvent)) {
     let mut lines = run.log().to_vec();
     for sample in run.samples(Time::MAX).iter().step_by(10) {
         let [sent, succeeded, failed] =
             [Total::Sent, Total::Succeeded, Total::Failed].map(|total| sample.total(total));
         let queued = sample.queued;
-        let words = format!("{sent} sent, {succeeded} succeeded, {failed} failed, {queued} queued");
-        lines.push(figure::LogLine::new(sample.at, words));
+        let text = format!("{sent} sent, {succeeded} succeeded, {failed} failed, {queued} queued");
+        lines.push(figure::LogLine::new(sample.at, text));
     }
     machine::sort_by_key(&mut lines, |line| line.at);
     for line in lines {
         let process = Some(super::change::SERVER.to_string());
-        each(&figure::TraceEvent::new(line.at, figure::TraceKind::Server, process, line.words));
+        emit(&figure::TraceEvent::new(line.at, figure::TraceKind::Server, process, line.words));
     }
 }

@@ -33,7 +33,8 @@ impl LoadRun {
         &self.simulation.params
     }
 
-    /// Returns the samples up to the first that includes the events at `now`. There is at least one.
+    /// Returns the samples up to the first that includes the events at `now`. There is at least
+    /// one.
     pub fn samples(&self, now: Time) -> &[Sample] {
         let last = now.min(self.computed_until()).as_us().div_ceil(INTERVAL.as_us());
         &self.simulation.samples[..=last as usize]
@@ -121,7 +122,7 @@ impl Run for LoadRun {
             return Err("The system is already in that state.".to_owned());
         }
         let mut inputs = std::mem::take(&mut self.simulation.inputs);
-        inputs.insert(inputs.partition_point(|it| it.at <= input.at), input);
+        inputs.insert(inputs.partition_point(|other| other.at <= input.at), input);
         self.restart(inputs);
         Ok(())
     }

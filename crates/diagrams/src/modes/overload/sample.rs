@@ -84,8 +84,8 @@ impl Sample {
         self.totals[total as usize] += amount;
     }
 
-    /// Returns true if more than a tenth of the requests that ended in the last second failed, or if
-    /// an outage or a backlog let none succeed.
+    /// Returns true if more than a tenth of the requests that ended in the last second failed, or
+    /// if an outage or a backlog let none succeed.
     pub fn is_failing(&self) -> bool {
         self.last_failing == Some(self.at)
     }
@@ -128,7 +128,7 @@ pub fn rate(samples: &[Sample], total: Total) -> f64 {
 /// over the last second of the non-empty `samples`.
 pub fn effective_capacity(samples: &[Sample], params: &Load) -> f64 {
     let recent = &samples[samples.len().saturating_sub(WINDOW)..];
-    let waiting: u64 = recent.iter().map(|it| it.queued.saturating_sub(1)).sum();
+    let waiting: u64 = recent.iter().map(|sample| sample.queued.saturating_sub(1)).sum();
     let slowdown = 1.0 + params.contention.as_f64() * waiting as f64 / recent.len() as f64;
     per_second(samples[samples.len() - 1].conditions.capacity) / slowdown
 }

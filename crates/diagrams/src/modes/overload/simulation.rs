@@ -80,6 +80,7 @@ pub struct Simulation {
     budget: RetryBudget,
     breaker: Breaker,
     breaker_changes: u32,
+    /// The time at which the open breaker becomes half-open, or `Time::MAX`.
     breaker_trial: Time,
 }
 
@@ -126,17 +127,18 @@ impl Simulation {
 
     /// Handles the next event. A sample comes after all other events of the same time.
     pub fn step(&mut self) {
-        let input = self.inputs.get(self.next_input).filter(|it| it.at <= self.params.length);
+        let input = self.inputs.get(self.next_input).filter(|input| input.at <= self.params.length);
         type Handler<S> = fn(&mut S);
         let events: [(Time, Handler<Self>); 7] = [
             (self.outage[0].min(self.outage[1]), Self::apply_scheduled_outage),
             (input.map_or(Time::MAX, |input| input.at), Self::apply_input),
-            (self.breaker_trial, |it| it.set_breaker(Mode::Recovery)),
+            (self.breaker_trial, |simulation| simulation.set_breaker(Mode::Recovery)),
             (self.service_end, Self::finish_service),
             (self.timers.peek().map_or(Time::MAX, |timer| timer.0.0), Self::fire_timer),
             (self.next_request, Self::start_request),
             (INTERVAL * self.samples.len() as u64, Self::take_sample),
         ];
+        // The earliest event is next. The order of the list breaks ties.
         let (at, handle) = events.into_iter().fold(events[0], |a, b| if b.0 < a.0 { b } else { a });
         self.state.add(Total::QueueTime, self.queue.len() as u64 * (at - self.now()).as_us());
         self.state.at = at;
@@ -148,8 +150,8 @@ impl Simulation {
         self.state.at
     }
 
-    fn note(&mut self, words: &str) {
-        self.log.push(LogLine::new(self.now(), words));
+    fn log_event(&mut self, text: &str) {
+        self.log.push(LogLine::new(self.now(), text));
     }
 
     fn take_sample(&mut self) {
@@ -175,8 +177,8 @@ impl Simulation {
             self.samples[last] = self.state;
         }
         match (was_failing, is_failing) {
-            (false, true) => self.note("requests start to fail"),
-            (true, false) => self.note("requests succeed again"),
+            (false, true) => self.log_event("requests start to fail"),
+            (true, false) => self.log_event("requests succeed again"),
             _ => {}
         }
     }
@@ -207,25 +209,25 @@ impl Simulation {
             self.state.outage_end = Some(self.now());
         }
         match change {
-            Change::Outage(true) => self.note("the outage starts"),
+            Change::Outage(true) => self.log_event("the outage starts"),
             Change::Outage(false) => {
-                self.note("the outage ends, and the delayed messages arrive");
+                self.log_event("the outage ends, and the delayed messages arrive");
                 for message in std::mem::take(&mut self.delayed) {
                     self.transmit(message);
                 }
             }
             Change::Down(true) => {
-                self.note("the server crashes and loses its queue");
+                self.log_event("the server crashes and loses its queue");
                 self.queue.clear();
                 self.service_end = Time::MAX;
             }
-            Change::Down(false) => self.note("the server restarts"),
+            Change::Down(false) => self.log_event("the server restarts"),
             Change::Load(load) => {
-                self.note(&format!("the load changes to {load} requests/s"));
+                self.log_event(&format!("the load changes to {load} requests/s"));
                 self.schedule_request();
             }
             Change::Capacity(capacity) => {
-                self.note(&format!("the capacity changes to {capacity} requests/s"));
+                self.log_event(&format!("the capacity changes to {capacity} requests/s"));
             }
         }
         true
@@ -264,8 +266,9 @@ impl Simulation {
         if self.params.order == QueueOrder::Newest {
             self.queue.rotate_right(1);
         }
-        let alone = mean_interval(self.state.conditions.capacity);
-        let mean = alone + self.params.contention.of(alone * (self.queue.len() as u64 - 1));
+        let uncontended = mean_interval(self.state.conditions.capacity);
+        let mean =
+            uncontended + self.params.contention.of(uncontended * (self.queue.len() as u64 - 1));
         self.service_end = self.now()
             + match self.params.service {
                 Service::Exponential => self.service_rng.exponential(mean),
@@ -376,9 +379,10 @@ impl Simulation {
         self.breaker = Breaker::new(mode);
         self.breaker_changes += 1;
         self.state.breaker_open = mode != Mode::Target;
-        let rest = self.policy().filter(|_| mode == Mode::Minority).map(|policy| policy.rest);
-        self.breaker_trial = self.now() + rest.unwrap_or(Time::MAX);
-        self.note(match mode {
+        let open_duration =
+            self.policy().filter(|_| mode == Mode::Minority).map(|policy| policy.rest);
+        self.breaker_trial = self.now() + open_duration.unwrap_or(Time::MAX);
+        self.log_event(match mode {
             Mode::Target => "the circuit breaker closes",
             Mode::Minority => "the circuit breaker opens",
             Mode::Recovery => "the circuit breaker is half-open",
