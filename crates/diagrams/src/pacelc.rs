@@ -54,7 +54,7 @@ pub static ENTRY: Entry = Entry {
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
     retired: &[("history", "cluster")],
-    legend: &SIGNS,
+    legend: &SYMBOLS,
     claims: &[("class", "class measured"), cluster::CONVERGED],
     ..cluster::entry::<diagram::Pacelc>("pacelc", 4)
 };
@@ -73,7 +73,9 @@ const VIEWS: &[View] = &[
 /// The index of the cluster view in [`VIEWS`].
 const CLUSTER_VIEW: usize = 4;
 
-const PLACES: [LegendSymbol; geography::SIGNS.len() + cluster_view::SIGNS.len()] =
-    concat_legends(geography::SIGNS, cluster_view::SIGNS);
-const OWN: [LegendSymbol; tree::SIGNS.len() + PLACES.len()] = concat_legends(tree::SIGNS, &PLACES);
-static SIGNS: [LegendSymbol; LEGEND.len() + OWN.len()] = concat_legends(LEGEND, &OWN);
+const REPLICA_SYMBOLS: [LegendSymbol; geography::SIGNS.len() + cluster_view::SYMBOLS.len()] =
+    concat_legends(geography::SIGNS, cluster_view::SYMBOLS);
+const EXTRA_SYMBOLS: [LegendSymbol; tree::SYMBOLS.len() + REPLICA_SYMBOLS.len()] =
+    concat_legends(tree::SYMBOLS, &REPLICA_SYMBOLS);
+static SYMBOLS: [LegendSymbol; LEGEND.len() + EXTRA_SYMBOLS.len()] =
+    concat_legends(LEGEND, &EXTRA_SYMBOLS);

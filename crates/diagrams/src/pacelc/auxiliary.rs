@@ -33,9 +33,11 @@ pub struct Auxiliary {
     experiment: Option<Experiment>,
     /// The hashes of the conditions of the repeated runs and of the test runs.
     stamps: [u64; 2],
+    /// The requests of each repetition of the main run, in the order of [`LEAVES`].
     repeated: [Option<Vec<Request>>; LEAVES.len()],
     measured: Vec<Measurement>,
     job: Option<Job>,
+    /// The position at which [`take_turns`] continues to hand out pending items.
     turn: usize,
 }
 
@@ -46,11 +48,13 @@ impl Auxiliary {
             return self;
         }
         let experiment = Experiment::new(&params.set, params.told.sites());
+        // The repetitions depend on neither the prices nor the selected store, so their hash uses
+        // fixed values for both.
         let mut repeated = params.set.without_prices();
         repeated.select(Setup::Log);
-        let stamps = [&repeated, experiment.settings()].map(|set| {
+        let stamps = [&repeated, experiment.settings()].map(|settings| {
             let mut conditions = params.clone();
-            set.clone_into(&mut conditions.set);
+            settings.clone_into(&mut conditions.set);
             machine::stable_hash(&conditions.to_pairs())
         });
         if stamps[0] != self.stamps[0] {
@@ -68,7 +72,7 @@ impl Auxiliary {
     pub fn work(&mut self, events: u32) -> bool {
         let pending = self.pending();
         let is_urgent =
-            |item: &&usize| store_of(**item).is_none_or(|it| it == self.params.set.store);
+            |item: &&usize| store_of(**item).is_none_or(|store| store == self.params.set.store);
         let Some(&next) = pending.iter().find(is_urgent).or(pending.first()) else { return false };
         let job = self.job.take().filter(|job| pending.contains(&job.result.item));
         let Some(mut job) = job.or_else(|| self.start(next)) else { return false };
@@ -88,7 +92,7 @@ impl Auxiliary {
 
     /// Returns the measurement of a store, if its test runs have finished.
     pub fn of(&self, store: Setup) -> Option<&Measurement> {
-        self.measured.iter().find(|found| found.store == store)
+        self.measured.iter().find(|measurement| measurement.store == store)
     }
 
     /// Returns the finished measurements of the stores that the table shows.
@@ -105,7 +109,7 @@ impl Auxiliary {
         let is_pending = |item: &usize| match store_of(*item) {
             Some(store) => {
                 self.of(store).is_none()
-                    && class::listed(self.params.set.store).any(|it| it == store)
+                    && class::listed(self.params.set.store).any(|listed| listed == store)
             }
             None => self.repeated[*item].is_none(),
         };
@@ -129,14 +133,15 @@ impl Auxiliary {
     /// Returns the main run with another store, and without the reader's interventions.
     fn repetition(&self, store: Setup) -> TestRun {
         let sites = self.params.told.sites();
-        let set = Settings { store, ..Settings::clone(&self.params.set) };
-        let config = diagram::design(&set, sites);
-        let mut setup = config.trial((), set.length).setup;
+        let settings = Settings { store, ..Settings::clone(&self.params.set) };
+        let config = diagram::cluster_config(&settings, sites);
+        let mut setup = config.trial((), settings.length).setup;
         setup.limits.events = EVENTS_MAX;
         let record = RecordWriter::new(config.server, NodeSet::first(sites.servers.len()));
-        AuxiliaryRun { key: false, setup, end: set.length, record }
+        AuxiliaryRun { key: false, setup, end: settings.length, record }
     }
 
+    /// Simulates at most `events` events. If a run ends, appends its values to the job's result.
     fn advance(&self, job: &mut Job, events: u32) {
         let (Some(run), Some(experiment)) = (job.runs.work(events), &self.experiment) else {
             return;
@@ -151,12 +156,13 @@ impl Auxiliary {
         job.result.values.extend(requests.into_iter().flat_map(Request::encode));
     }
 
+    /// Stores an item's result, unless it is outdated or a duplicate.
     fn add(&mut self, ItemResult { item, stamp, values }: &ItemResult) {
         if *stamp != self.stamp(*item) || !self.pending().contains(item) {
             return;
         }
         let Some(store) = store_of(*item) else {
-            let requests = values.chunks_exact(2).map(|it| Request::decode([it[0], it[1]]));
+            let requests = values.chunks_exact(2).map(|pair| Request::decode([pair[0], pair[1]]));
             self.repeated[*item] = Some(requests.collect());
             return;
         };
@@ -178,9 +184,9 @@ impl WorkItems for Auxiliary {
         take_turns(self.pending(), &mut self.turn, count)
     }
 
-    fn run(&mut self, units: &[usize]) -> Vec<f32> {
+    fn run(&mut self, items: &[usize]) -> Vec<f32> {
         let mut results = Vec::new();
-        for mut job in units.iter().filter_map(|item| self.start(*item)) {
+        for mut job in items.iter().filter_map(|item| self.start(*item)) {
             while job.runs.remaining() > 0 {
                 self.advance(&mut job, u32::MAX);
             }

@@ -14,35 +14,36 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use sim::ProcessState;
 
 /// The legend symbols that this view adds to those of the cluster.
-pub const SIGNS: &[LegendSymbol] = &[LegendSymbol {
+pub const SYMBOLS: &[LegendSymbol] = &[LegendSymbol {
     id: "in-sync",
     name: words("member of the in-sync replica set"),
-    draw: |scene| scene.circle(MIDDLE, 7.0, MEMBER),
+    draw: |scene| scene.circle(MIDDLE, SWATCH_RADIUS, MEMBER),
 }];
 
 const MEMBER: Style = Style::fill(Token::Blue).alpha(56);
+const SWATCH_RADIUS: f32 = 7.0;
 
 /// Draws the view into the whole scene.
-pub fn draw(stage: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
+pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
     let area = scene.bounds();
     scene.rect(area, 0.0, Style::fill(Token::Surface));
-    stage.watch.draw_view(stage.run, (0, area, zoom), scene);
-    let Some(members) = in_sync_set(stage.run) else { return };
+    context.watch.draw_view(context.run, (0, area, zoom), scene);
+    let Some(members) = in_sync_set(context.run) else { return };
     let label = "The in-sync replica set, as the controller has recorded it";
-    let hit = |place| Hit::pointer_only(PacelcTarget::InSync, label, place).symbol("in-sync");
-    let (places, radius) = stage.watch.ring();
+    let hit = |rect| Hit::pointer_only(PacelcTarget::InSync, label, rect).symbol("in-sync");
+    let (positions, radius) = context.watch.ring();
     for member in members.iter() {
-        let at = places[member.index()];
+        let at = positions[member.index()];
         scene.circle(at, radius, MEMBER);
         scene.add_hit(hit(Rect::around(at.offset(-radius, 0.0), 3.0, 4.0)));
     }
-    let foot = stage.watch.cluster_foot();
-    let (key, count) = (Point::new(foot.x + 8.0, foot.center().y + 1.0), members.len());
-    scene.circle(key, 7.0, MEMBER);
+    let footer = context.watch.cluster_foot();
+    let (swatch, count) = (Point::new(footer.x + 8.0, footer.center().y + 1.0), members.len());
+    scene.circle(swatch, SWATCH_RADIUS, MEMBER);
     let texts = [&*format!("In-sync set: {{{members}}}"), &*format!("{count} in sync")];
     let style = TextStyle::new(13.0).bold();
-    if let Some(place) = first_fit(scene, area, key.offset(12.0, 0.0), &texts, style) {
-        scene.add_hit(hit(place));
+    if let Some(rect) = first_fit(scene, area, swatch.offset(12.0, 0.0), &texts, style) {
+        scene.add_hit(hit(rect));
     }
 }
 

@@ -18,18 +18,19 @@ pub struct Cost {
 impl Cost {
     /// Estimates the cost from at least two test runs, whose partitions had halves of length
     /// `half`. Returns `None` if a run answered no request before its partition.
-    pub fn of(runs: &[Observation], half: Time, set: &Settings) -> Option<Self> {
-        let costs = runs.iter().map(|run| dollars(run, half, set).map(|cost| cost / 1e6));
+    pub fn of(runs: &[Observation], half: Time, settings: &Settings) -> Option<Self> {
+        let costs = runs.iter().map(|run| dollars(run, half, settings).map(|cost| cost / 1e6));
         let costs = costs.collect::<Option<Vec<f64>>>()?;
         let (mean, count) = (mean(&costs)?, costs.len());
         let squares: f64 = costs.iter().map(|cost| (cost - mean) * (cost - mean)).sum();
-        let error = (squares / (count * (count - 1)) as f64).sqrt();
-        Some(Self { mean, margin: student_t_quantile(count - 1) * error })
+        let standard_error = (squares / (count * (count - 1)) as f64).sqrt();
+        Some(Self { mean, margin: student_t_quantile(count - 1) * standard_error })
     }
 
     /// Returns the number of decimals, at most 3, that reaches the first digit of the margin.
     pub fn decimals(self) -> u32 {
-        [0.95, 0.095, 0.009_5].into_iter().filter(|least| self.margin < *least).count() as u32
+        [0.95, 0.095, 0.009_5].into_iter().filter(|threshold| self.margin < *threshold).count()
+            as u32
     }
 
     /// Returns the margin as text, such as `± 0.07`.
@@ -47,18 +48,28 @@ impl Cost {
 ///
 /// Every client has the same weight, however many requests it completed. The first half of the test
 /// partition stands for the start of a real partition, and the second half for the rest of it.
-fn dollars(run: &Observation, half: Time, set: &Settings) -> Option<f64> {
+fn dollars(run: &Observation, half: Time, settings: &Settings) -> Option<f64> {
     let latencies: Vec<f64> = run.clients.iter().filter_map(|client| client.latency).collect();
-    let waiting = set.revenue as f64 * 1_000.0 * set.slow.as_f64() * mean(&latencies)? / 0.1;
+    // The revenue is stored in thousands of dollars, and the loss applies per 0.1 s of latency.
+    let latency_cost =
+        settings.revenue as f64 * 1_000.0 * settings.revenue_loss.as_f64() * mean(&latencies)?
+            / 0.1;
     let price = |shares: Shares| {
-        let thousandths = shares.failed * set.refusal as f64
-            + shares.stale * set.wrong as f64
-            + shares.lost * set.lost_write as f64;
+        let thousandths = shares.failed * settings.refusal_price as f64
+            + shares.stale * settings.stale_read_price as f64
+            + shares.lost * settings.lost_write_price as f64;
         thousandths / 1_000.0
     };
-    let (onset, rest) = (set.cut.min(half).as_s_f64(), set.cut.saturating_sub(half).as_s_f64());
+    let (onset, rest) = (
+        settings.partition_duration.min(half).as_s_f64(),
+        settings.partition_duration.saturating_sub(half).as_s_f64(),
+    );
     let halves = run.clients.iter().filter_map(|client| client.halves);
-    let partitions: Vec<f64> =
+    let partition_costs: Vec<f64> =
         halves.map(|[first, second]| price(first) * onset + price(second) * rest).collect();
-    Some(waiting + (set.load * set.cuts) as f64 * mean(&partitions).unwrap_or(0.0))
+    Some(
+        latency_cost
+            + (settings.load * settings.partitions_per_year) as f64
+                * mean(&partition_costs).unwrap_or(0.0),
+    )
 }

@@ -30,6 +30,9 @@ use params::Warning;
 use scene::{Scene, Target};
 use sim::Input;
 
+/// The table's share of the height when all views are shown together.
+const TABLE_SHARE: f32 = 0.56;
+
 /// The PACELC diagram.
 #[derive(Default)]
 pub struct Pacelc {
@@ -39,17 +42,17 @@ pub struct Pacelc {
 }
 
 /// Returns the configuration of a run with these settings.
-pub fn design<'a>(set: &'a Settings, sites: &'a Sites) -> ClusterConfig<'a, AnyStore> {
+pub fn cluster_config<'a>(settings: &'a Settings, sites: &'a Sites) -> ClusterConfig<'a, AnyStore> {
     ClusterConfig {
-        server: set.store.store(sites, set.clients.timeout, &set.in_sync),
+        server: settings.store.store(sites, settings.clients.timeout, &settings.in_sync),
         servers: sites.servers.len() as u64,
         network: sites,
-        faults: &set.faults,
-        clients: &set.clients,
+        faults: &settings.faults,
+        clients: &settings.clients,
         clocks: Vec::new(),
         begin: setups::client_start_time(sites),
-        length: set.length,
-        seed: set.seed,
+        length: settings.length,
+        seed: settings.seed,
     }
 }
 
@@ -59,18 +62,18 @@ impl ClusterDiagram for Pacelc {
     type Store = AnyStore;
 
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
-        design(&params.set, params.told.sites())
+        cluster_config(&params.set, params.told.sites())
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        let mut issues =
+        let mut warnings =
             params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Beside);
         params.told.set_conditions(&params.set.network);
         params.set.clients.count = params.told.sites().clients.len() as u64;
         if params.set.store == Setup::Kafka {
-            issues.extend(params.set.in_sync.unreachable_minimum(params.told.sites()));
+            warnings.extend(params.set.in_sync.unreachable_minimum(params.told.sites()));
         }
-        issues
+        warnings
     }
 
     fn propagate_change(before: &Params, after: &mut Params) {
@@ -96,8 +99,8 @@ impl ClusterDiagram for Pacelc {
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let run = |params: &Params| params.set.without_prices();
-        let placed = |params: &Params| params.told.sites().clone();
-        let same_run = placed(before) == placed(after) && run(before) == run(after);
+        let sites = |params: &Params| params.told.sites().clone();
+        let same_run = sites(before) == sites(after) && run(before) == run(after);
         if same_run { Preserved::Run } else { Preserved::Inputs }
     }
 
@@ -110,17 +113,22 @@ impl ClusterDiagram for Pacelc {
         self.phases = Phases::of(&run.record().record);
     }
 
-    fn narrate(&self, params: &Params, run: &Run<AnyStore>, known: &ClusterReport<'_>) -> Vec<Cue> {
-        narration::narrate(params, &Narrator::new(run, known), known)
+    fn narrate(
+        &self,
+        params: &Params,
+        run: &Run<AnyStore>,
+        report: &ClusterReport<'_>,
+    ) -> Vec<Cue> {
+        narration::narrate(params, &Narrator::new(run, report), report)
     }
 
     fn reason(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         result: &Headline,
     ) -> Option<Reason> {
-        narration::reason(params, known, result)
+        narration::reason(params, report, result)
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -131,85 +139,95 @@ impl ClusterDiagram for Pacelc {
         Some(self.auxiliary.update(params))
     }
 
-    fn draw(&mut self, mut stage: DrawContext<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         if frame.view == Some(CLUSTER_VIEW) {
-            return cluster_view::draw(&mut stage, frame.zoom, into);
+            return cluster_view::draw(&mut context, frame.zoom, scene);
         }
-        let (set, auxiliary) = (&stage.params.set, &*self.auxiliary.update(stage.params));
+        let (settings, auxiliary) = (&context.params.set, &*self.auxiliary.update(context.params));
         if frame.view == Some(0) {
-            let now = stage.watch.snapshot().at;
-            let known = stage.watch.report(stage.run, now);
+            let now = context.watch.snapshot().at;
+            let report = context.watch.report(context.run, now);
             let followed =
-                &followed::select(&Narrator::new(stage.run, &known), &known, &self.phases);
-            let network =
-                Network { sites: stage.params.told.sites(), run: stage.run, watch: stage.watch };
-            let (operations, phases) = (known.operations(), &self.phases);
-            let tree = Tree { set, auxiliary, operations, followed, network, phases, now };
-            return tree.draw(into.bounds(), into);
+                &followed::select(&Narrator::new(context.run, &report), &report, &self.phases);
+            let network = Network {
+                sites: context.params.told.sites(),
+                run: context.run,
+                monitor: context.watch,
+            };
+            let (operations, phases) = (report.operations(), &self.phases);
+            let tree = Tree { settings, auxiliary, operations, followed, network, phases, now };
+            return tree.draw(scene.bounds(), scene);
         }
         let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
-        let draw = |area, into: &mut Scene| table::draw(set, auxiliary, area, into);
-        draw_views(stage, &self.map, (frame, ChartPosition::Above(0.56)), into, &draw);
+        let draw = |area, scene: &mut Scene| table::draw(settings, auxiliary, area, scene);
+        draw_views(context, &self.map, (frame, ChartPosition::Above(TABLE_SHARE)), scene, &draw);
     }
 
     fn headline(
         &self,
         params: &Params,
-        known: &ClusterReport<'_>,
+        report: &ClusterReport<'_>,
         _: &[Verdict],
         _: &[Metric],
     ) -> Headline {
-        let durability = known.durability();
+        let durability = report.durability();
         if params.set.store == Setup::Kafka && durability.standing == VerdictStatus::Violated {
             return headline::lost_writes(&durability);
         }
-        let requests = self.phases.requests(known.operations());
-        headline::headline(&requests, known, known.now >= params.set.length)
+        let requests = self.phases.requests(report.operations());
+        headline::headline(&requests, report, report.now >= params.set.length)
     }
 
-    fn verdicts(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
         let shown = ShownRun {
-            report: known,
+            report,
             discards: Self::config(params).server.discards_concurrent_writes(),
-            has_faults: known.was_partitioned()
-                || known.has_crash_or_pause()
+            has_faults: report.was_partitioned()
+                || report.has_crash_or_pause()
                 || params.set.network.loss > Ratio::ZERO,
         };
         let measured = self.auxiliary.of(params.set.store);
-        let mut verdicts = vec![measured.map_or_else(measuring, |found| found.verdict(&shown))];
-        verdicts.extend(known.verdicts());
+        let mut verdicts =
+            vec![measured.map_or_else(measuring, |measurement| measurement.verdict(&shown))];
+        verdicts.extend(report.verdicts());
         verdicts
     }
 
-    fn metrics(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<Metric> {
-        let mut readout = known.metrics();
-        let first = ["p50", "availability-smaller", "stale"];
-        machine::sort_by_key(&mut readout, |one| !first.contains(&one.id));
-        let cost = self.auxiliary.of(params.set.store).and_then(|found| found.cost(&params.set));
+    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+        let mut metrics = report.metrics();
+        let leading_ids = ["p50", "availability-smaller", "stale"];
+        machine::sort_by_key(&mut metrics, |metric| !leading_ids.contains(&metric.id));
+        let cost = self
+            .auxiliary
+            .of(params.set.store)
+            .and_then(|measurement| measurement.cost(&params.set));
         let metric = Metric::new("cost", "yearly cost", cost.map(|cost| cost.mean))
             .unit("million $")
             .decimals(cost.map_or(0, Cost::decimals))
             .note(cost.map(Cost::margin_text).unwrap_or_default());
-        readout.insert(0, metric.auxiliary());
-        readout
+        metrics.insert(0, metric.auxiliary());
+        metrics
     }
 
-    fn tasks(&self, params: &Params, known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let store = params.set.store;
-        let shown = self.auxiliary.of(store).and_then(Measurement::class);
-        let lost = known.durability().standing == VerdictStatus::Violated;
-        let cheapest = |set: &Settings| {
-            let costs = self.auxiliary.shown(store).filter_map(|it| Some((it.cost(set)?.mean, it)));
-            costs.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, found)| found.leaf())
+        let class = self.auxiliary.of(store).and_then(Measurement::class);
+        let lost = report.durability().standing == VerdictStatus::Violated;
+        let cheapest = |settings: &Settings| {
+            let costs = self
+                .auxiliary
+                .shown(store)
+                .filter_map(|measurement| Some((measurement.cost(settings)?.mean, measurement)));
+            costs.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, measurement)| measurement.leaf())
         };
-        let usual = params.set.without_prices();
+        let default_prices = params.set.without_prices();
         let complete = self.auxiliary.is_complete(store);
         vec![
-            ("pcel", shown == Some(PC_EL)),
-            ("paec", shown == Some(PA_EC)),
-            ("pael", shown == Some(PA_EL)),
+            ("pcel", class == Some(PC_EL)),
+            ("paec", class == Some(PA_EC)),
+            ("pael", class == Some(PA_EL)),
             ("lose", store == Setup::Leader && lost),
-            ("cheapest", complete && cheapest(&params.set) != cheapest(&usual)),
+            ("cheapest", complete && cheapest(&params.set) != cheapest(&default_prices)),
         ]
     }
 
@@ -224,19 +242,19 @@ impl ClusterDiagram for Pacelc {
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         if let Some(PacelcTarget::Store(id)) = target.decode() {
-            let known = Setup::ALL.iter().find(|store| store.id() == id);
+            let store = Setup::ALL.iter().find(|store| store.id() == id);
             let run = |store: &Setup| {
                 let query = format!("store={}", store.id());
                 MenuItem::direct(Action::Set(query), "Run this store")
             };
-            return known.map(run).into_iter().collect();
+            return store.map(run).into_iter().collect();
         }
         if let Some(PacelcTarget::Leaf(id)) = target.decode() {
-            let known = leaf::ALL.iter().find(|leaf| leaf.id == id);
+            let leaf = leaf::ALL.iter().find(|leaf| leaf.id == id);
             let choose = |leaf: &leaf::Leaf| {
                 MenuItem::direct(Action::Set(leaf.query.to_owned()), "Make this choice")
             };
-            return known.map(choose).into_iter().collect();
+            return leaf.map(choose).into_iter().collect();
         }
         params.told.sites().menu(target)
     }

@@ -31,7 +31,7 @@ impl Observation {
             all.get(index as usize).copied()
         };
         Some(Self {
-            clients: (0..count).map(|_| client(values)).collect::<Option<_>>()?,
+            clients: (0..count).map(|_| decode_client(values)).collect::<Option<_>>()?,
             latencies,
             reads,
             remote_reads,
@@ -43,7 +43,7 @@ impl Observation {
     }
 }
 
-fn client(values: &mut dyn Iterator<Item = u64>) -> Option<ClientResult> {
+fn decode_client(values: &mut dyn Iterator<Item = u64>) -> Option<ClientResult> {
     let [in_minority, has_latency, has_halves, latency] = take(values)?;
     let mut shares = || {
         let [failed, stale, lost] = take(values)?.map(f64::from_bits);

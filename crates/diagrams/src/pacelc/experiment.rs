@@ -33,7 +33,7 @@ const RATE_MAX: u64 = 20;
 pub struct Experiment {
     /// The workload, the delays, the in-sync settings and the first seed. All other settings have
     /// their default values.
-    set: Settings,
+    settings: Settings,
     sites: Sites,
     /// The replicas on the minority side of the partition.
     minority: NodeSet,
@@ -59,11 +59,11 @@ pub struct Shares {
 impl Shares {
     /// Returns the mean of each share, or `None` for an empty list.
     pub fn mean(all: &[Self]) -> Option<Self> {
-        let mean = |of: fn(&Self) -> f64| all.iter().map(of).sum::<f64>() / all.len() as f64;
+        let mean = |field: fn(&Self) -> f64| all.iter().map(field).sum::<f64>() / all.len() as f64;
         (!all.is_empty()).then(|| Self {
-            failed: mean(|it| it.failed),
-            stale: mean(|it| it.stale),
-            lost: mean(|it| it.lost),
+            failed: mean(|shares| shares.failed),
+            stale: mean(|shares| shares.stale),
+            lost: mean(|shares| shares.lost),
         })
     }
 }
@@ -114,41 +114,41 @@ pub struct Observation {
 impl Experiment {
     /// Creates the experiment for the workload and the regions of a figure.
     pub fn new(figure: &Settings, sites: &Sites) -> Self {
-        let mut set =
+        let mut settings =
             Settings { clients: figure.clients.clone(), seed: figure.seed, ..Settings::default() };
-        (set.spread, set.jitter) = (figure.spread, figure.jitter);
-        set.in_sync = figure.in_sync.clone();
-        set.network.scale = figure.network.scale;
-        set.clients.pace = Pace::Closed;
-        set.clients.rate = set.clients.rate.min(params::rate(RATE_MAX));
-        set.faults.partition = Partition::None;
+        (settings.spread, settings.jitter) = (figure.spread, figure.jitter);
+        settings.in_sync = figure.in_sync.clone();
+        settings.network.scale = figure.network.scale;
+        settings.clients.pace = Pace::Closed;
+        settings.clients.rate = settings.clients.rate.min(params::rate(RATE_MAX));
+        settings.faults.partition = Partition::None;
         let servers = sites.servers.len();
         let minority = around_leader(sites, NodeSet::first(servers), (servers - 1) / 2);
         let half = (setups::heartbeat(sites) * 20).max(Time::s(2));
         let start = setups::client_start_time(sites) + half;
-        Self { set, sites: sites.without_loss(), minority, start, half, reachable: None }
+        Self { settings, sites: sites.without_loss(), minority, start, half, reachable: None }
     }
 
     /// Returns the test in two stages, if `store` has an in-sync replica set that can shrink. Every
     /// server has a busy client, so that the shrunken set receives writes.
     fn staged(&self, store: Setup) -> Option<Self> {
-        let (mut set, mut sites) = (self.set.clone(), self.sites.clone());
-        let Fourth(log) = store.store(&sites, set.clients.timeout, &set.in_sync) else {
+        let (mut settings, mut sites) = (self.settings.clone(), self.sites.clone());
+        let Fourth(log) = store.store(&sites, settings.clients.timeout, &settings.in_sync) else {
             return None;
         };
         let size = usize::from(log.min_in_sync).min(log.replicas().len().saturating_sub(1));
         let minority = around_leader(&sites, log.replicas(), size);
         (sites.clients, sites.from) = (sites.servers.clone(), 0);
-        set.clients = Settings::default().clients;
-        (set.clients.count, set.clients.timeout) =
-            (sites.servers.len() as u64, self.set.clients.timeout);
+        settings.clients = Settings::default().clients;
+        (settings.clients.count, settings.clients.timeout) =
+            (sites.servers.len() as u64, self.settings.clients.timeout);
         let (half, reachable) = (self.half + log.max_lag, Some(log.controller));
-        (size > 0).then_some(Self { set, sites, minority, start: self.start, half, reachable })
+        (size > 0).then_some(Self { settings, sites, minority, start: self.start, half, reachable })
     }
 
     /// Returns the settings of the test runs.
     pub fn settings(&self) -> &Settings {
-        &self.set
+        &self.settings
     }
 
     /// Returns the length of each half of the partition.
@@ -156,7 +156,7 @@ impl Experiment {
         self.half
     }
 
-    fn heal(&self) -> Time {
+    fn heal_time(&self) -> Time {
         self.start + self.half * 2
     }
 
@@ -176,10 +176,10 @@ impl Experiment {
     }
 
     /// Returns the interventions that start the partition, in time order.
-    fn cuts(&self) -> Vec<Input> {
-        let whole = Intervention::Part(vec![self.minority]);
+    fn partition_inputs(&self) -> Vec<Input> {
+        let partition = Intervention::Part(vec![self.minority]);
         let Some(controller) = self.reachable else {
-            let mut inputs = vec![Input { at: self.start, what: whole }];
+            let mut inputs = vec![Input { at: self.start, what: partition }];
             // One write reaches the minority before any replica can detect the partition.
             if let Some(node) = self.clients().find(|client| self.in_minority(*client)) {
                 let what = Intervention::Command { node, code: 1 };
@@ -191,18 +191,18 @@ impl Experiment {
         let others = others.without(controller);
         let links = self.minority.iter().flat_map(|a| others.iter().map(move |b| (a, b)));
         let first = links.map(|(a, b)| Input { at: self.start, what: Intervention::CutLink(a, b) });
-        first.chain([Input { at: self.start + self.half, what: whole }]).collect()
+        first.chain([Input { at: self.start + self.half, what: partition }]).collect()
     }
 
     fn run(&self, store: Setup, index: u64) -> TestRun {
-        let seed = machine::stable_hash(&(self.set.seed, index));
-        let set = Settings { store, seed, ..self.set.clone() };
-        let config = diagram::design(&set, &self.sites);
-        let end = self.heal() + setups::heartbeat(&self.sites) * 8;
+        let seed = machine::stable_hash(&(self.settings.seed, index));
+        let settings = Settings { store, seed, ..self.settings.clone() };
+        let config = diagram::cluster_config(&settings, &self.sites);
+        let end = self.heal_time() + setups::heartbeat(&self.sites) * 8;
         let mut setup = config.trial((), end).setup;
         if !self.minority.is_empty() {
-            setup.inputs.extend(self.cuts());
-            setup.inputs.push(Input { at: self.heal(), what: Intervention::Heal });
+            setup.inputs.extend(self.partition_inputs());
+            setup.inputs.push(Input { at: self.heal_time(), what: Intervention::Heal });
         }
         let record = RecordWriter::new(config.server, NodeSet::first(self.sites.servers.len()));
         AuxiliaryRun { key: self.reachable.is_some(), setup, end, record }
@@ -233,14 +233,17 @@ impl Experiment {
         let discards = run.setup.machine.server.discards_concurrent_writes();
         // Last-writer-wins also discards writes without a partition. Only a conflict between the
         // two sides counts here.
-        let since = if discards { self.heal() } else { self.start };
+        let since = if discards { self.heal_time() } else { self.start };
         let is_lost = |op: &ClientOperation| {
             (!discards || diverged.contains(&op.op.key())) && self.lost_since(record, op, since)
         };
         let healthy = || ops.iter().filter(|op| op.answered_by(self.start));
         let reads = || healthy().filter(|op| matches!(op.op, Op::Read(_)));
         Observation {
-            clients: self.clients().map(|client| self.client(client, ops, &is_lost)).collect(),
+            clients: self
+                .clients()
+                .map(|client| self.client_result(client, ops, &is_lost))
+                .collect(),
             latencies: healthy().map(latency).collect(),
             reads: reads().count(),
             remote_reads: reads().filter(|op| self.is_remote(op)).count(),
@@ -258,7 +261,7 @@ impl Experiment {
 
     /// Returns true if `op` is a write from before the heal that was lost at `since` or later.
     fn lost_since(&self, record: &Record, op: &ClientOperation, since: Time) -> bool {
-        op.invoked < self.heal()
+        op.invoked < self.heal_time()
             && record.lost.iter().any(|&(at, id, _)| id == op.id && at >= since)
     }
 
@@ -270,15 +273,15 @@ impl Experiment {
             ops.iter().any(|op| {
                 op.op.key() == key
                     && op.invoked >= separated
-                    && op.ended_by(self.heal()) == Some(Outcome::Written)
+                    && op.ended_by(self.heal_time()) == Some(Outcome::Written)
                     && self.in_minority(op.id.client) == in_minority
             })
         };
-        let keys = 0..self.set.clients.keys as Key;
+        let keys = 0..self.settings.clients.keys as Key;
         keys.filter(|&key| written(key, true) && written(key, false)).collect()
     }
 
-    fn client(
+    fn client_result(
         &self,
         client: NodeId,
         ops: &[ClientOperation],
@@ -286,8 +289,8 @@ impl Experiment {
     ) -> ClientResult {
         let own = || ops.iter().filter(|op| op.id.client == client);
         let outcome = |op: &ClientOperation| Shares {
-            failed: f64::from(!op.answered_by(self.heal())),
-            stale: f64::from(op.answered_by(self.heal()) && op.stale.is_some()),
+            failed: f64::from(!op.answered_by(self.heal_time())),
+            stale: f64::from(op.answered_by(self.heal_time()) && op.stale.is_some()),
             lost: f64::from(is_lost(op)),
         };
         let shares = |from: Time, until: Time| {
@@ -296,22 +299,25 @@ impl Experiment {
         };
         // A request succeeds only if it ends before the heal, so the last requests are left out.
         let (middle, last) =
-            (self.start + self.half, self.heal() - setups::heartbeat(&self.sites) * 5);
+            (self.start + self.half, self.heal_time() - setups::heartbeat(&self.sites) * 5);
         let (first, second) = (shares(self.start, middle), shares(middle, last));
         let healthy = own().filter(|op| op.answered_by(self.start));
         let latencies: Vec<f64> = healthy.map(|op| latency(op).as_s_f64()).collect();
         ClientResult {
             in_minority: self.in_minority(client),
             latency: check::analysis::statistics::mean(&latencies),
+            // A half without requests takes the shares of the other half.
             halves: first.or(second).zip(second.or(first)).map(<[Shares; 2]>::from),
         }
     }
 }
 
-/// Returns the leader and the servers of `among` that are nearest to it, `count` in all.
-fn around_leader(sites: &Sites, among: NodeSet, count: usize) -> NodeSet {
-    let (leader, mut nearest) = (NodeId(sites.leader as u8), among.iter().collect::<Vec<_>>());
-    machine::sort_by_key(&mut nearest, |&it| (it != leader, sites.round_trip(leader, it), it));
+/// Returns the leader and the servers of `candidates` that are nearest to it, `count` in all.
+fn around_leader(sites: &Sites, candidates: NodeSet, count: usize) -> NodeSet {
+    let (leader, mut nearest) = (NodeId(sites.leader as u8), candidates.iter().collect::<Vec<_>>());
+    machine::sort_by_key(&mut nearest, |&server| {
+        (server != leader, sites.round_trip(leader, server), server)
+    });
     nearest.into_iter().take(count).collect()
 }
 

@@ -8,34 +8,38 @@ use scene::{Token, number};
 
 /// The largest number of phases from whose steady traffic requests are picked.
 const PHASES_MAX: usize = 5;
-/// The time between two picked requests, during which the outcome of the first is read.
+/// The time between two picked requests, which lets the reader see the outcome of the first.
 const PAUSE: Time = Time::ms(250);
 
-/// Returns the requests that the reader made, and the telling ones of the steady traffic, in time
-/// order. Those are one read from before the first partition, and up to two requests from each
-/// partition.
+/// Returns the requests that the reader made and a few examples from the steady traffic, in time
+/// order. The examples are one read from before the first partition, and up to two requests from
+/// each partition.
 pub fn select<'a>(
     narrator: &Narrator<'_>,
-    known: &'a ClusterReport<'_>,
+    report: &'a ClusterReport<'_>,
     phases: &Phases,
 ) -> Vec<&'a ClientOperation> {
-    let all = known.operations();
-    let mut followed: Vec<_> = all.iter().filter(|it| narrator.is_requested(it)).collect();
-    let periods = all.chunk_by(|a, b| phases.start(a.invoked) == phases.start(b.invoked));
+    let operations = report.operations();
+    let mut followed: Vec<_> =
+        operations.iter().filter(|request| narrator.is_requested(request)).collect();
+    let periods = operations.chunk_by(|a, b| phases.start(a.invoked) == phases.start(b.invoked));
     for (index, period) in periods.take(PHASES_MAX).enumerate() {
         // The first third of a phase holds its elections and its timeouts.
         let (start, end) = (period[0].invoked, period[period.len() - 1].invoked);
-        let settled = &period[period.len() / 3..];
-        let candidates =
-            || settled.iter().filter(|it| !it.astray && it.ended.is_some_and(|at| at <= end));
+        let steady = &period[period.len() / 3..];
+        let candidates = || {
+            steady
+                .iter()
+                .filter(|request| !request.astray && request.ended.is_some_and(|at| at <= end))
+        };
         let picks = match phases.at(start) {
             Phase::Partitioned => during_partition(&candidates().collect::<Vec<_>>()),
             Phase::Healthy if index == 0 => typical_read(candidates()).into_iter().collect(),
             _ => Vec::new(),
         };
-        followed.extend(picks.into_iter().filter(|it| !narrator.is_requested(it)));
+        followed.extend(picks.into_iter().filter(|request| !narrator.is_requested(request)));
     }
-    machine::sort_by_key(&mut followed, |it| it.invoked);
+    machine::sort_by_key(&mut followed, |request| request.invoked);
     followed
 }
 
@@ -57,39 +61,40 @@ pub fn latency(request: &ClientOperation) -> Time {
 fn typical_read<'a>(
     requests: impl Iterator<Item = &'a ClientOperation>,
 ) -> Option<&'a ClientOperation> {
-    let mut reads: Vec<_> = requests.filter(|it| is_read(it) && !has_failed(it)).collect();
-    let stale = reads.iter().copied().find(|it| it.stale.is_some());
-    machine::sort_by_key(&mut reads, |it| latency(it));
+    let mut reads: Vec<_> =
+        requests.filter(|request| is_read(request) && !has_failed(request)).collect();
+    let stale = reads.iter().copied().find(|request| request.stale.is_some());
+    machine::sort_by_key(&mut reads, |request| latency(request));
     stale.or(reads.get(reads.len() / 2).copied())
 }
 
 /// Returns a request that the store answers, followed by one that shows the price of its choice.
 fn during_partition<'a>(requests: &[&'a ClientOperation]) -> Vec<&'a ClientOperation> {
-    let has_failures = requests.iter().any(|it| has_failed(it));
-    let shows_success = |it: &&ClientOperation| match has_failures {
-        true => is_read(it) && !has_failed(it),
-        false => !is_read(it),
+    let has_failures = requests.iter().any(|request| has_failed(request));
+    let shows_success = |request: &&ClientOperation| match has_failures {
+        true => is_read(request) && !has_failed(request),
+        false => !is_read(request),
     };
     let first = requests.iter().copied().find(shows_success);
-    let after = first.and_then(|it| it.ended).map_or(Time::ZERO, |ended| ended + PAUSE);
-    let later = || requests.iter().copied().filter(|it| it.invoked >= after);
+    let after = first.and_then(|request| request.ended).map_or(Time::ZERO, |ended| ended + PAUSE);
+    let later = || requests.iter().copied().filter(|request| request.invoked >= after);
     let price = later()
-        .find(|it| it.outcome == Some(Outcome::Refused))
-        .or_else(|| later().find(|it| has_failed(it)))
-        .or_else(|| later().find(|it| it.stale.is_some()));
+        .find(|request| request.outcome == Some(Outcome::Refused))
+        .or_else(|| later().find(|request| has_failed(request)))
+        .or_else(|| later().find(|request| request.stale.is_some()));
     first.into_iter().chain(price).collect()
 }
 
-/// Returns the words and the colour of a request at `now`.
+/// Returns the label and the colour of a request at `now`.
 pub fn label(request: &ClientOperation, now: Time) -> (String, Token) {
-    let took = number::duration(latency(request).as_us());
+    let duration = number::duration(latency(request).as_us());
     match request.ended_by(now) {
         None if is_read(request) => (text::request_label(request.op), Token::Cyan),
         None => ("write".to_owned(), Token::Cyan),
         Some(Outcome::Refused) => ("refused".to_owned(), Token::Red),
         Some(Outcome::Unknown) => ("timed out".to_owned(), Token::Red),
-        Some(Outcome::Written) => (format!("written in {took}"), Token::Cyan),
+        Some(Outcome::Written) => (format!("written in {duration}"), Token::Cyan),
         Some(Outcome::Read(..)) if request.stale.is_some() => ("stale read".to_owned(), Token::Red),
-        Some(Outcome::Read(..)) => (format!("read in {took}"), Token::Cyan),
+        Some(Outcome::Read(..)) => (format!("read in {duration}"), Token::Cyan),
     }
 }

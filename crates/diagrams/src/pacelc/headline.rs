@@ -13,10 +13,11 @@ pub fn lost_writes(durability: &Verdict) -> Headline {
 
 /// Returns the result for the requests that have ended. `is_over` is true at the end of the run.
 pub fn headline(requests: &[Request], report: &ClusterReport<'_>, is_over: bool) -> Headline {
-    let [healthy, partitioned] = [false, true].map(|side| Tally::of(requests, side, report.now));
+    let [healthy, partitioned] =
+        [false, true].map(|partitioned| Tally::of(requests, partitioned, report.now));
     let is_unavailable = report.availability().standing == VerdictStatus::Violated;
     let otherwise =
-        healthy.median_text().map(|it| format!(" Otherwise, the median read took {it}."));
+        healthy.median_text().map(|median| format!(" Otherwise, the median read took {median}."));
     let during = |title: &str, outcome: String, verdict| {
         let otherwise = otherwise.as_deref().unwrap_or("");
         let sentence = format!("During the partition, {outcome}.{otherwise}");
@@ -30,7 +31,8 @@ pub fn headline(requests: &[Request], report: &ClusterReport<'_>, is_over: bool)
     if partitioned.stale > 0 {
         return during("Not consistent", stale_clause(partitioned), "linearizable");
     }
-    // Stale reads without a partition are the price of low latency, which the last result names.
+    // Stale reads without a partition are the price of low latency (EL). The result at the end of
+    // this function reports them.
     let is_only_el = healthy.stale > 0 && partitioned.requests == 0;
     if let Some(anomaly) = other_anomaly(report, healthy).filter(|_| !is_only_el) {
         return anomaly;

@@ -23,6 +23,13 @@ pub struct Leaf {
     products: [(Setup, &'static str); 2],
 }
 
+const CORNER_RADIUS: f32 = 8.0;
+/// The size from which a card has large text.
+const LARGE_WIDTH: f32 = 190.0;
+const LARGE_HEIGHT: f32 = 180.0;
+/// The width from which the word "like" fits before the products.
+const PREFIX_WIDTH_MIN: f32 = 200.0;
+
 const ETCD: (Setup, &str) = (Setup::Log, "etcd");
 const COCKROACH: (Setup, &str) = (Setup::Lease, "CockroachDB");
 
@@ -99,14 +106,15 @@ impl Leaf {
         let chosen = class == switches;
         let token = if self.consistent { Token::Blue } else { Token::Green };
         if chosen {
-            scene.rect(card, 8.0, Style::fill(token).alpha(32));
+            scene.rect(card, CORNER_RADIUS, Style::fill(token).alpha(32));
         }
         let outline = if chosen { Style::stroke(token, 3.0) } else { Style::stroke(token, 1.0) };
-        scene.rect(card, 8.0, outline);
-        let is_large = card.w >= 190.0 && card.h >= 180.0;
+        scene.rect(card, CORNER_RADIUS, outline);
+        let is_large = card.w >= LARGE_WIDTH && card.h >= LARGE_HEIGHT;
         let plain = TextStyle::new(if is_large { 15.0 } else { 13.0 });
         let number = TextStyle::new(if is_large { 23.0 } else { 15.0 }).bold().end();
         let line = |share: f32| Point::new(card.center().x, card.y + card.h * share);
+        // The positions of the title and the two measurements, as shares of the card's height.
         let [title, first, second] =
             if card.h < FULL_HEIGHT { [0.2, 0.52, 0.8] } else { [0.11, 0.45, 0.66] };
         scene.text_middle(line(title), self.title, plain.bold().middle());
@@ -138,25 +146,26 @@ impl Leaf {
         if card.h < FULL_HEIGHT {
             return;
         }
-        let rule = Point::new(card.x + 14.0, card.y + card.h * 0.805);
-        scene.line(rule, rule.offset(card.w - 28.0, 0.0), Style::stroke(Token::Line, 1.0));
-        let muted = TextStyle::new(if card.w >= 190.0 { 14.0 } else { 13.0 }).muted();
+        let margin = 14.0;
+        let rule = Point::new(card.x + margin, card.y + card.h * 0.805);
+        scene.line(rule, rule.offset(card.w - 2.0 * margin, 0.0), Style::stroke(Token::Line, 1.0));
+        let muted = TextStyle::new(if card.w >= LARGE_WIDTH { 14.0 } else { 13.0 }).muted();
         let width = |text: &str| text_width(text, muted.font);
-        let lead = if card.w >= 200.0 { "like" } else { "" };
+        let prefix = if card.w >= PREFIX_WIDTH_MIN { "like" } else { "" };
         let [(_, first), (_, second)] = self.products;
         let gap = width(" ");
-        let total = width(lead) + width(first) + width(",") + width(second) + 2.0 * gap;
+        let total = width(prefix) + width(first) + width(",") + width(second) + 2.0 * gap;
         let mut at = Point::new(card.center().x - total / 2.0, card.y + card.h * 0.9);
-        if !lead.is_empty() {
-            scene.text_middle(at, lead, muted);
+        if !prefix.is_empty() {
+            scene.text_middle(at, prefix, muted);
         }
-        at.x += width(lead) + gap;
+        at.x += width(prefix) + gap;
         for ((store, product), comma) in self.products.into_iter().zip([",", ""]) {
             let text = format!("{product}{comma}");
             let style = if store == selected { muted.token(Token::Ink) } else { muted };
-            let place = Rect::new(at.x, at.y - 12.0, width(product), 24.0);
+            let rect = Rect::new(at.x, at.y - 12.0, width(product), 24.0);
             let label = format!("Run a store like {product}: {}", store.label());
-            scene.add_hit(Hit::pointer_only(PacelcTarget::Store(store.id()), label, place));
+            scene.add_hit(Hit::pointer_only(PacelcTarget::Store(store.id()), label, rect));
             scene.text_middle(at, &*text, style);
             at.x += width(&text) + gap;
         }

@@ -47,9 +47,9 @@ impl Measurement {
         let plain = &runs[..RUNS];
         let latencies = plain.iter().flat_map(|run| &run.latencies).copied();
         let latencies = latencies.collect::<BinaryHeap<Time>>().into_sorted_vec();
-        let at = |percent| percentile(&latencies, Ratio::percent(percent));
-        let shares = |chosen: &dyn Fn(&&ClientResult) -> bool| {
-            let clients = plain.iter().flat_map(|run| &run.clients).filter(chosen);
+        let latency_at = |percent| percentile(&latencies, Ratio::percent(percent));
+        let shares = |include: &dyn Fn(&&ClientResult) -> bool| {
+            let clients = plain.iter().flat_map(|run| &run.clients).filter(include);
             Shares::mean(&clients.filter_map(|client| client.halves).flatten().collect::<Vec<_>>())
         };
         let sides = [false, true].map(|side| shares(&|client| client.in_minority == side));
@@ -63,7 +63,8 @@ impl Measurement {
             Some(Consistency::Violated) => VerdictStatus::Violated,
             _ => VerdictStatus::Unknown,
         };
-        let (latency, was_staged) = (at(50).zip(at(90)).map(<[Time; 2]>::from), runs.len() > RUNS);
+        let (latency, was_staged) =
+            (latency_at(50).zip(latency_at(90)).map(<[Time; 2]>::from), runs.len() > RUNS);
         runs.truncate(RUNS);
         Self {
             store,
@@ -87,13 +88,16 @@ impl Measurement {
     /// Returns the store's class. A half that was not tested follows the store's design.
     pub fn leaf(&self) -> PacelcClass {
         let (p, e) = class::intended(self.store);
-        (self.partitioned.map_or(p, |it| it.0), self.otherwise.map_or(e, |it| it.0))
+        (
+            self.partitioned.map_or(p, |(choice, _)| choice),
+            self.otherwise.map_or(e, |(choice, _)| choice),
+        )
     }
 
     /// Returns the yearly cost at the reader's prices. A store whose class was not tested has no
     /// cost, because the runs would omit the anomalies that it pays for.
-    pub fn cost(&self, set: &Settings) -> Option<Cost> {
-        self.class().and_then(|_| Cost::of(&self.runs, self.half, set))
+    pub fn cost(&self, settings: &Settings) -> Option<Cost> {
+        self.class().and_then(|_| Cost::of(&self.runs, self.half, settings))
     }
 
     /// Returns the verdict that names the class, unless the run on screen has refuted that class.
@@ -111,8 +115,8 @@ impl Measurement {
         );
         let why = format!(
             "The store ran {RUNS} separate tests, with the leader's region on the minority side of a partition.{staged} {} {}",
-            self.otherwise.map_or_else(|reason| reason, |it| it.1),
-            self.partitioned.map_or_else(|reason| reason, |it| it.1),
+            self.otherwise.map_or_else(|reason| reason, |(_, evidence)| evidence),
+            self.partitioned.map_or_else(|reason| reason, |(_, evidence)| evidence),
         );
         Verdict::new("class", label, VerdictStatus::Holds, why.as_str())
             .waiting_unless(self.class().is_some(), &why)
@@ -133,12 +137,13 @@ impl ShownRun<'_> {
     /// Returns the verdict against `class`, if the run has an anomaly that the class rules out.
     fn refutation(&self, class: PacelcClass) -> Option<Verdict> {
         let is_pc = class.0 == DuringPartition::Consistent;
-        let keeps_order = class.1 == Otherwise::Consistent && (is_pc || !self.has_faults);
+        let promises_linearizability =
+            class.1 == Otherwise::Consistent && (is_pc || !self.has_faults);
         let promises = [
             (is_pc && !self.discards, self.report.durability(), "has lost an acknowledged write"),
-            (keeps_order, self.report.linearizability(), "is not linearizable"),
+            (promises_linearizability, self.report.linearizability(), "is not linearizable"),
         ];
-        let (_, broken, anomaly) = promises.into_iter().find(|(is_promised, verdict, _)| {
+        let (_, violated, anomaly) = promises.into_iter().find(|(is_promised, verdict, _)| {
             *is_promised && verdict.standing == VerdictStatus::Violated
         })?;
         let name = class::name(class);
@@ -146,13 +151,13 @@ impl ShownRun<'_> {
             "The store behaved as {name} in its separate tests, but the run on screen {anomaly}."
         );
         let label = format!("not {name} in this run");
-        Some(Verdict::new("class", label, VerdictStatus::Violated, why).since(broken.since))
+        Some(Verdict::new("class", label, VerdictStatus::Violated, why).since(violated.since))
     }
 }
 
 /// Derives EC or EL from the histories before the partition.
 fn classify_healthy(runs: &[Observation], designed: Otherwise) -> Finding<Otherwise> {
-    let sum = |of: fn(&Observation) -> usize| runs.iter().map(of).sum::<usize>();
+    let sum = |count: fn(&Observation) -> usize| runs.iter().map(count).sum::<usize>();
     let (reads, requests) = (sum(|run| run.reads), sum(|run| run.latencies.len()));
     let consistency = runs.iter().map(|run| run.before).max();
     if consistency == Some(Consistency::Violated) {

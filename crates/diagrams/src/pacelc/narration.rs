@@ -12,7 +12,7 @@ use protocols::store::client::{Op, Outcome};
 use scene::number::duration;
 
 /// Returns the cues of a run.
-pub fn narrate(params: &Params, narrator: &Narrator<'_>, known: &ClusterReport<'_>) -> Vec<Cue> {
+pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
     let mut cues = vec![Cue::new(Time::ZERO, "At first, the network is healthy.")];
     // The picture shows no values, so it cannot show that the replicas catch up.
     cues.extend(narrator.faults().into_iter().filter_map(|cue| match cue.name.as_str() {
@@ -25,68 +25,68 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, known: &ClusterReport<'
             .elections()
             .into_iter()
             .skip(1)
-            .filter(|it| !it.name.is_empty())
+            .filter(|cue| !cue.name.is_empty())
             .map(Cue::optional),
     );
-    for request in followed::select(narrator, known, &Phases::of(known.record)) {
-        cues.extend(narrate_request(params, known, request));
+    for request in followed::select(narrator, report, &Phases::of(report.record)) {
+        cues.extend(narrate_request(params, report, request));
     }
-    if let Some((at, ..)) = known.record.lost.first() {
+    if let Some((at, ..)) = report.record.lost.first() {
         let text = "An acknowledged write is lost, because no replica holds it any more.";
         cues.push(Cue::new(*at, text).named("write lost"));
     }
     cues
 }
 
-/// Returns the number of replicas on the side of a request's client, and the number of all.
-fn side(known: &ClusterReport<'_>, request: &ClientOperation) -> (usize, usize) {
-    let own = known.side_of(known.home(request.id.client), request.invoked);
-    (own.len(), known.names.servers.into())
+/// Returns the number of replicas on the side of a request's client, and the total number.
+fn side_size(report: &ClusterReport<'_>, request: &ClientOperation) -> (usize, usize) {
+    let reachable = report.side_of(report.home(request.id.client), request.invoked);
+    (reachable.len(), report.names.servers.into())
 }
 
 fn narrate_request(
     params: &Params,
-    known: &ClusterReport<'_>,
+    report: &ClusterReport<'_>,
     request: &ClientOperation,
 ) -> Vec<Cue> {
-    let (sites, home) = (params.told.sites(), known.home(request.id.client));
-    let (region, took) = (sites.region_name_of(request.id.client), latency(request));
+    let (sites, home) = (params.told.sites(), report.home(request.id.client));
+    let (region, elapsed) = (sites.region_name_of(request.id.client), latency(request));
     let verb = if let Op::Read(_) = request.op { "read" } else { "write" };
-    let (own, all) = side(known, request);
-    let subject = format!("The {verb} from {region} ({})", known.name(home));
-    let is_local = took
+    let (reachable, total) = side_size(report, request);
+    let subject = format!("The {verb} from {region} ({})", report.name(home));
+    let is_local = elapsed
         <= sites.region_round_trip(sites.region_of(request.id.client), sites.region_of(home)) * 2
         && request.answered_by(Time::MAX)
-        && took < sites.diameter();
-    let journey = match (own < all, is_local) {
+        && elapsed < sites.diameter();
+    let journey = match (reachable < total, is_local) {
         (_, true) => format!("{subject} asks only its own replica."),
-        (true, false) => format!("{subject} can reach {own} of {all} replicas."),
+        (true, false) => format!("{subject} can reach {reachable} of {total} replicas."),
         (false, false) => format!("{subject} waits for other replicas."),
     };
     let (Some(ended), Some(outcome)) = (request.ended, request.outcome) else {
         return vec![Cue::new(request.invoked, journey)];
     };
-    let (took, cause) = (duration(took.as_us()), known.cause(request));
-    let cause = cause.map(|it| format!(", because {it}")).unwrap_or_default();
+    let (elapsed, cause) = (duration(elapsed.as_us()), report.cause(request));
+    let cause = cause.map(|cause| format!(", because {cause}")).unwrap_or_default();
     let (text, name) = match outcome {
         Outcome::Refused => (format!("It is refused{cause}."), format!("{verb} refused")),
         Outcome::Unknown => (format!("It times out{cause}."), format!("{verb} timed out")),
         Outcome::Read(..) if request.stale.is_some() => {
-            let cause = if own < all {
+            let cause = if reachable < total {
                 "writes cannot cross the partition"
             } else {
                 "a write has not arrived yet"
             };
-            (format!("It takes {took}, but is stale: {cause}."), "stale read".to_owned())
+            (format!("It takes {elapsed}, but is stale: {cause}."), "stale read".to_owned())
         }
-        _ if own < all => {
+        _ if reachable < total => {
             let text = format!("{}, and succeeds.", journey.trim_end_matches('.'));
             return vec![Cue::new(request.invoked, text).until(ended).outcome()];
         }
         Outcome::Read(..) => {
-            (format!("It returns the latest value, after {took}."), verb.to_owned())
+            (format!("It returns the latest value, after {elapsed}."), verb.to_owned())
         }
-        Outcome::Written => (format!("It is acknowledged after {took}."), verb.to_owned()),
+        Outcome::Written => (format!("It is acknowledged after {elapsed}."), verb.to_owned()),
     };
     vec![
         Cue::new(request.invoked, journey).until(ended),
@@ -95,32 +95,38 @@ fn narrate_request(
 }
 
 /// Returns the reason for the price that the result names, and highlights that price's leaf.
-pub fn reason(params: &Params, known: &ClusterReport<'_>, result: &Headline) -> Option<Reason> {
-    let phases = Phases::of(known.record);
-    let is_partitioned = |it: &&ClientOperation| phases.at(it.invoked) == Phase::Partitioned;
-    let ended =
-        || known.operations().iter().filter(|it| it.ended_by(known.now).is_some() && !it.astray);
+pub fn reason(params: &Params, report: &ClusterReport<'_>, result: &Headline) -> Option<Reason> {
+    let phases = Phases::of(report.record);
+    let is_partitioned =
+        |request: &&ClientOperation| phases.at(request.invoked) == Phase::Partitioned;
+    let ended = || {
+        report
+            .operations()
+            .iter()
+            .filter(|request| request.ended_by(report.now).is_some() && !request.astray)
+    };
     let (partitioned, text) = match result.verdict? {
         "available" => {
-            let (own, all) = side(known, ended().filter(is_partitioned).rfind(|it| has_failed(it))?);
+            let (reachable, total) = side_size(report, ended().filter(is_partitioned).rfind(|request| has_failed(request))?);
             let text = format!(
-                "A client whose request failed could reach {own} of the {all} replicas. Its side could not rule out a conflict with the others, so the store gave up the request to stay consistent."
+                "A client whose request failed could reach {reachable} of the {total} replicas. Its side could not rule out a conflict with the others, so the store gave up the request to stay consistent."
             );
-            (true, (own < all).then_some(text)?)
+            (true, (reachable < total).then_some(text)?)
         }
-        "linearizable" if ended().filter(is_partitioned).any(|it| it.stale.is_some()) => {
+        "linearizable" if ended().filter(is_partitioned).any(|request| request.stale.is_some()) => {
             (true, "The store kept answering reads during the partition. Writes could not cross the partition, so some of those reads returned old values.".to_owned())
         }
         "linearizable" if params.set.otherwise == Otherwise::Fast => {
             (false, "The store answers a read without waiting for the distant replicas. That is fast, but the answer can miss a write that has finished elsewhere.".to_owned())
         }
-        "linearizable" if !known.violates_linearizability() => {
+        "linearizable" if !report.violates_linearizability() => {
             (false, "A consistent read must not miss a write that has finished elsewhere. It therefore goes to the leader or to a quorum, even when the network is healthy.".to_owned())
         }
         _ => return None,
     };
     let class = params.set.switches();
     let mut leaves = super::leaf::ALL.iter();
-    let leaf = leaves.find(|it| it.partitioned == partitioned && it.applied_to(class) == class)?;
+    let leaf =
+        leaves.find(|leaf| leaf.partitioned == partitioned && leaf.applied_to(class) == class)?;
     Some(Reason::new(text, vec![PacelcTarget::Leaf(leaf.id).into()]))
 }

@@ -8,6 +8,14 @@ use crate::kit::setups::AnyStore;
 use machine::NodeId;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
+// The vertical positions of the three rows, as shares of the height.
+const QUESTION_ROW: f32 = 0.17;
+const REPLICAS_ROW: f32 = 0.51;
+const NAMES_ROW: f32 = 0.86;
+// Horizontal distances, in units of the distance between two replicas of one group.
+const GROUP_DISTANCE: f32 = 1.5;
+const MARGIN: f32 = 0.65;
+
 /// The replicas at the playhead.
 pub struct Network<'a> {
     /// The regions of the replicas.
@@ -15,24 +23,24 @@ pub struct Network<'a> {
     /// The run.
     pub run: &'a Run<AnyStore>,
     /// The monitor, which holds the state at the playhead.
-    pub watch: &'a ClusterMonitor,
+    pub monitor: &'a ClusterMonitor,
 }
 
 impl Network<'_> {
-    /// Draws the decision into `area`, and marks the replica that the client `waiting` has asked.
+    /// Draws the decision into `area`, and highlights the replica of the client that is `waiting`.
     pub fn draw(&self, area: Rect, waiting: Option<NodeId>, title: TextStyle, scene: &mut Scene) {
         scene.rect(area, 10.0, Style::fill(Token::Yellow).alpha(60));
         scene.rect(area, 10.0, Style::stroke(Token::Ink, 1.5));
         let line = |share: f32| Point::new(area.center().x, area.y + area.h * share);
         let question = "Network partitioned?";
-        scene.text_middle(line(0.17), question, title.middle());
+        scene.text_middle(line(QUESTION_ROW), question, title.middle());
         scene.add_hit(Hit::pointer_only(PacelcTarget::Question, question, area).symbol("question"));
-        let (order, places) = self.arrange(area, line(0.51).y);
-        let cuts = &self.watch.snapshot().cuts;
+        let (order, positions) = self.arrange(area, line(REPLICAS_ROW).y);
+        let links = &self.monitor.snapshot().cuts;
         for pair in order.windows(2) {
-            let (from, to) = (places[pair[0]], places[pair[1]]);
+            let (from, to) = (positions[pair[0]], positions[pair[1]]);
             let [a, b] = [pair[0], pair[1]].map(|server| NodeId(server as u8));
-            if cuts.is_blocked(a, b) || cuts.is_blocked(b, a) {
+            if links.is_blocked(a, b) || links.is_blocked(b, a) {
                 let zigzag = (0..7_u8).map(|step| {
                     let dx = if step % 2 == 0 { -3.0 } else { 3.0 };
                     from.lerp(to, 0.5).offset(dx, (f32::from(step) - 3.0) * area.h * 0.068)
@@ -43,13 +51,13 @@ impl Network<'_> {
             }
         }
         if let Some(client) = waiting {
-            let home = self.watch.snapshot().nodes[client.index()].home;
-            scene.circle(places[home.index()], 19.0, Style::fill(Token::Cyan).alpha(110));
+            let home = self.monitor.snapshot().nodes[client.index()].home;
+            scene.circle(positions[home.index()], 19.0, Style::fill(Token::Cyan).alpha(110));
         }
-        self.watch.draw_servers(self.run, &places, scene);
+        self.monitor.draw_servers(self.run, &positions, scene);
         for group in order.chunk_by(|a, b| self.group(*a) == self.group(*b)) {
-            let x = places[group[0]].x.midpoint(places[group[group.len() - 1]].x);
-            let at = Point { x, ..line(0.86) };
+            let x = positions[group[0]].x.midpoint(positions[group[group.len() - 1]].x);
+            let at = Point { x, ..line(NAMES_ROW) };
             first_fit(scene, area, at, &[self.group(group[0])], TextStyle::new(13.0).middle());
         }
     }
@@ -61,19 +69,23 @@ impl Network<'_> {
         own.filter(|_| is_spread).unwrap_or_else(|| sites.region_name(server))
     }
 
-    /// Returns the replicas from west to east, and the position of each replica. Groups are apart.
+    /// Returns the replicas from west to east, and the position of each replica. Neighbours from
+    /// different groups are farther apart.
     fn arrange(&self, area: Rect, y: f32) -> (Vec<usize>, Vec<Point>) {
         let sites = self.sites;
         let mut order: Vec<usize> = (0..sites.servers.len()).collect();
-        let place = |server: usize| sites.matrix.regions()[sites.servers[server]].place;
-        machine::sort_by_key(&mut order, |it| place(*it).map(|place| place.longitude as i32));
+        let location = |server: usize| sites.matrix.regions()[sites.servers[server]].place;
+        machine::sort_by_key(&mut order, |server| {
+            location(*server).map(|location| location.longitude as i32)
+        });
         let (mut offsets, mut last) = (vec![0.0; order.len()], 0.0);
         for pair in order.windows(2) {
-            last += if self.group(pair[0]) == self.group(pair[1]) { 1.0 } else { 1.5 };
+            last += if self.group(pair[0]) == self.group(pair[1]) { 1.0 } else { GROUP_DISTANCE };
             offsets[pair[1]] = last;
         }
-        let step = area.w / (last + 1.3);
-        let places = offsets.iter().map(|offset| Point::new(area.x + step * (offset + 0.65), y));
-        (order, places.collect())
+        let step = area.w / (last + 2.0 * MARGIN);
+        let positions =
+            offsets.iter().map(|offset| Point::new(area.x + step * (offset + MARGIN), y));
+        (order, positions.collect())
     }
 }

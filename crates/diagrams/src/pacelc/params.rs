@@ -40,19 +40,19 @@ params! {
         /// The yearly revenue of the service, in million dollars. Illustrative.
         "revenue" revenue: Rate("M$") = rate(100), in rate(1)..=rate(100_000), log, label "yearly revenue", group "Your costs";
         /// The share of revenue that is lost if every request takes 100 ms longer. Illustrative: measure your own.
-        "slow" slow: Share = percent(1), in 0..=percent(20), label "revenue lost per 100 ms", group "Your costs";
+        "slow" revenue_loss: Share = percent(1), in 0..=percent(20), label "revenue lost per 100 ms", group "Your costs";
         /// The cost of one refused request. Illustrative.
-        "refusal" refusal: Rate("$") = 50, in 0..=rate(100), label "price of a refused request", group "Your costs";
+        "refusal" refusal_price: Rate("$") = 50, in 0..=rate(100), label "price of a refused request", group "Your costs";
         /// The cost of one stale read. Illustrative.
-        "wrong" wrong: Rate("$") = 500, in 0..=rate(1_000), label "price of a stale read", group "Your costs";
+        "wrong" stale_read_price: Rate("$") = 500, in 0..=rate(1_000), label "price of a stale read", group "Your costs";
         /// The cost of losing one acknowledged write. Illustrative.
-        "lost-write" lost_write: Rate("$") = rate(5), in 0..=rate(10_000), label "price of a lost write", group "Your costs";
+        "lost-write" lost_write_price: Rate("$") = rate(5), in 0..=rate(10_000), label "price of a lost write", group "Your costs";
         /// The request rate of all users together. Illustrative.
         "load" load: Count("requests/s") = 1_000, in 1..=1_000_000, log, label "total request rate", group "Your costs";
         /// The number of partitions in a year. Illustrative.
-        "cuts" cuts: Count("partitions") = 12, in 0..=1_000, label "partitions per year", group "Your costs";
+        "cuts" partitions_per_year: Count("partitions") = 12, in 0..=1_000, label "partitions per year", group "Your costs";
         /// The typical duration of a partition. Illustrative.
-        "cut" cut: Duration = secs(600), in secs(1)..=secs(86_400), log, label "typical partition duration", group "Your costs";
+        "cut" partition_duration: Duration = secs(600), in secs(1)..=secs(86_400), log, label "typical partition duration", group "Your costs";
         /// The length of the run.
         "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
@@ -86,8 +86,28 @@ impl Settings {
 
     /// Returns the settings with the prices of `other`.
     pub fn with_prices_of(&self, other: &Self) -> Self {
-        let Self { revenue, slow, refusal, wrong, lost_write, load, cuts, cut, .. } = *other;
-        Self { revenue, slow, refusal, wrong, lost_write, load, cuts, cut, ..self.clone() }
+        let Self {
+            revenue,
+            revenue_loss,
+            refusal_price,
+            stale_read_price,
+            lost_write_price,
+            load,
+            partitions_per_year,
+            partition_duration,
+            ..
+        } = *other;
+        Self {
+            revenue,
+            revenue_loss,
+            refusal_price,
+            stale_read_price,
+            lost_write_price,
+            load,
+            partitions_per_year,
+            partition_duration,
+            ..self.clone()
+        }
     }
 }
 
@@ -114,34 +134,40 @@ impl Parameters for Coupled {
     const SPECS: &'static [Spec] = Settings::SPECS;
     const PLACES: &'static [usize] = Settings::PLACES;
 
-    fn read(&self, place: usize) -> u64 {
-        self.0.read(place)
+    fn read(&self, index: usize) -> u64 {
+        self.0.read(index)
     }
 
-    fn write(&mut self, place: usize, value: u64) {
-        self.0.write(place, value);
+    fn write(&mut self, index: usize, value: u64) {
+        self.0.write(index, value);
     }
 
     /// A store in the link overrides the switches.
     fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<Warning>) {
-        let (mut set, mut warnings) = Settings::from_pairs(pairs);
-        let has = |key: &str, value: &str| pairs.iter().any(|it| it.0 == key && it.1 == value);
-        let named = set.store != Settings::default().store || has("store", set.store.id());
-        let linked = [("p", set.partitioned.id()), ("e", set.otherwise.id())];
-        set.select(if named { set.store } else { class::representative(set.switches()) });
-        for ((key, value), now) in
-            linked.into_iter().zip([set.partitioned.id(), set.otherwise.id()])
+        let (mut settings, mut warnings) = Settings::from_pairs(pairs);
+        let has =
+            |key: &str, value: &str| pairs.iter().any(|pair| pair.0 == key && pair.1 == value);
+        let names_store =
+            settings.store != Settings::default().store || has("store", settings.store.id());
+        let linked = [("p", settings.partitioned.id()), ("e", settings.otherwise.id())];
+        settings.select(if names_store {
+            settings.store
+        } else {
+            class::representative(settings.switches())
+        });
+        for ((key, value), actual) in
+            linked.into_iter().zip([settings.partitioned.id(), settings.otherwise.id()])
         {
-            if value != now && has(key, value) {
+            if value != actual && has(key, value) {
                 let message = format!(
                     "{key}={value} contradicts store={}, which is designed as {}. The figure runs that store and ignores {key}.",
-                    set.store.id(),
-                    class::name(set.switches()),
+                    settings.store.id(),
+                    class::name(settings.switches()),
                 );
                 warnings.push(Warning { key: key.to_owned(), message });
             }
         }
-        (Self(set), warnings)
+        (Self(settings), warnings)
     }
 
     /// Names the switches if they imply the store, and the store otherwise.

@@ -42,12 +42,12 @@ impl Phases {
 
     /// Returns the phase at a time.
     pub fn at(&self, time: Time) -> Phase {
-        self.0.iter().rfind(|change| change.0 <= time).map_or(Phase::Healthy, |change| change.1)
+        self.0.iter().rfind(|(start, _)| *start <= time).map_or(Phase::Healthy, |&(_, phase)| phase)
     }
 
     /// Returns the start of the phase that contains a time.
     pub fn start(&self, time: Time) -> Time {
-        self.0.iter().rfind(|change| change.0 <= time).map_or(Time::ZERO, |change| change.0)
+        self.0.iter().rfind(|(start, _)| *start <= time).map_or(Time::ZERO, |&(start, _)| start)
     }
 
     /// Returns the finished requests that count for a leaf. Requests that start during a recovery,
@@ -62,8 +62,8 @@ impl Phases {
                 Op::Read(_) => Outcome::FreshRead,
             };
             let (latency, partitioned) = (ended - op.invoked, phase == Phase::Partitioned);
-            let counts = phase != Phase::Recovering && !op.astray;
-            counts.then_some(Request { ended, latency, partitioned, outcome })
+            let is_counted = phase != Phase::Recovering && !op.astray;
+            is_counted.then_some(Request { ended, latency, partitioned, outcome })
         };
         operations.iter().filter_map(request).collect()
     }
@@ -88,20 +88,21 @@ pub struct Request {
 }
 
 impl Request {
-    /// Converts the request to integers.
+    /// Converts the request to two integers. The second packs the latency, one bit for the
+    /// partition and two bits for the outcome.
     pub fn encode(self) -> [u64; 2] {
         let flags = u64::from(self.partitioned) * 4 + self.outcome as u64;
         [self.ended.as_us(), self.latency.as_us() * 8 + flags]
     }
 
     /// Reverses [`Request::encode`].
-    pub fn decode([ended, rest]: [u64; 2]) -> Self {
+    pub fn decode([ended, packed]: [u64; 2]) -> Self {
         let outcomes = [Outcome::Failed, Outcome::Written, Outcome::FreshRead, Outcome::StaleRead];
         Self {
             ended: Time::us(ended),
-            latency: Time::us(rest / 8),
-            partitioned: rest & 4 != 0,
-            outcome: outcomes[(rest % 4) as usize],
+            latency: Time::us(packed / 8),
+            partitioned: packed & 4 != 0,
+            outcome: outcomes[(packed % 4) as usize],
         }
     }
 }
@@ -126,7 +127,9 @@ impl Tally {
     /// those that started on a healthy network.
     pub fn of(requests: &[Request], partitioned: bool, now: Time) -> Self {
         let (mut tally, mut latencies) = (Self::default(), BinaryHeap::new());
-        for request in requests.iter().filter(|it| it.partitioned == partitioned && it.ended <= now)
+        for request in requests
+            .iter()
+            .filter(|request| request.partitioned == partitioned && request.ended <= now)
         {
             tally.requests += 1;
             tally.failed += usize::from(request.outcome == Outcome::Failed);

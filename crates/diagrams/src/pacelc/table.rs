@@ -26,13 +26,20 @@ const COLUMNS: [([&str; 2], [f32; 2]); 8] = [
     (["Yearly cost,", "million $"], [0.11, 0.25]),
 ];
 
+/// The width below which the table uses its narrow layout.
+const NARROW_WIDTH: f32 = 800.0;
+const HEADER_HEIGHT: f32 = 36.0;
+const ROW_HEIGHT_MAX: f32 = 36.0;
+
 /// Draws one row for each store, grouped by the class that the store is designed for.
-pub fn draw(set: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut Scene) {
+pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut Scene) {
     let inner = area.inset(12.0, 8.0);
-    let narrow = inner.w < 800.0;
-    let height = ((inner.h - 36.0) / class::listed(set.store).count() as f32).clamp(1.0, 36.0);
-    let text = TextStyle::new(if height < 22.0 || inner.w < 400.0 { 12.0 } else { 13.0 });
-    let row = |y: f32, cells: [&str; 8], style: TextStyle, scene: &mut Scene| {
+    let narrow = inner.w < NARROW_WIDTH;
+    let rows = class::listed(settings.store).count();
+    let row_height = ((inner.h - HEADER_HEIGHT) / rows as f32).clamp(1.0, ROW_HEIGHT_MAX);
+    let is_cramped = row_height < 22.0 || inner.w < 400.0;
+    let text = TextStyle::new(if is_cramped { 12.0 } else { 13.0 });
+    let draw_row = |y: f32, cells: [&str; 8], style: TextStyle, scene: &mut Scene| {
         let mut x = inner.x + 4.0;
         for (cell, (_, shares)) in cells.into_iter().zip(COLUMNS) {
             let width = inner.w * shares[usize::from(narrow)];
@@ -43,29 +50,33 @@ pub fn draw(set: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut Scene
             x += width;
         }
     };
-    row(inner.y + 8.0, COLUMNS.map(|column| column.0[0]), text.muted(), scene);
-    row(inner.y + 24.0, COLUMNS.map(|column| column.0[1]), text.muted(), scene);
-    let mut y = inner.y + 36.0;
+    draw_row(inner.y + 8.0, COLUMNS.map(|([upper, _], _)| upper), text.muted(), scene);
+    draw_row(inner.y + 24.0, COLUMNS.map(|([_, lower], _)| lower), text.muted(), scene);
+    let mut y = inner.y + HEADER_HEIGHT;
     for leaf in LEAVES {
         let rule = Style::stroke(Token::Line, 1.0);
         scene.line(Point::new(inner.x, y), Point::new(inner.right(), y), rule);
-        for store in class::listed(set.store).filter(|store| class::intended(*store) == leaf) {
-            let (place, found) = (Rect::new(inner.x, y, inner.w, height), auxiliary.of(store));
-            let chosen = store == set.store;
+        for store in class::listed(settings.store).filter(|store| class::intended(*store) == leaf) {
+            let (rect, measurement) =
+                (Rect::new(inner.x, y, inner.w, row_height), auxiliary.of(store));
+            let chosen = store == settings.store;
             if chosen {
-                scene.rect(place, 0.0, Style::fill(Token::Gray).alpha(40));
+                scene.rect(rect, 0.0, Style::fill(Token::Gray).alpha(40));
             }
-            let results = found.map(|found| results(found, set));
+            let results = measurement.map(|measurement| results(measurement, settings));
             let mut cells = ["\u{2026}"; 8];
             (cells[0], cells[1]) = (store.label(), product(store));
             for (cell, result) in cells[2..].iter_mut().zip(results.iter().flatten()) {
                 *cell = result;
             }
-            row(place.center().y, cells, if chosen { text.bold() } else { text }, scene);
-            let details = found.map_or_else(|| "being measured".to_owned(), |it| describe(it, set));
+            draw_row(rect.center().y, cells, if chosen { text.bold() } else { text }, scene);
+            let details = measurement.map_or_else(
+                || "being measured".to_owned(),
+                |measurement| describe(measurement, settings),
+            );
             let label = format!("{}: {details}", store.label());
-            scene.add_hit(Hit::new(PacelcTarget::Store(store.id()), label, place));
-            y += height;
+            scene.add_hit(Hit::new(PacelcTarget::Store(store.id()), label, rect));
+            y += row_height;
         }
     }
 }
@@ -87,34 +98,36 @@ fn product(store: Setup) -> &'static str {
     }
 }
 
-fn results(found: &Measurement, set: &Settings) -> [String; 6] {
+/// Returns the cells that follow the store's name and product.
+fn results(measurement: &Measurement, settings: &Settings) -> [String; 6] {
     let dash = || "\u{2013}".to_owned();
-    let share = |of: fn(Shares) -> f64| found.overall.map(of).map_or_else(dash, percent);
-    let linearizable = match found.class().map(|_| found.linearizable) {
+    let share =
+        |field: fn(Shares) -> f64| measurement.overall.map(field).map_or_else(dash, percent);
+    let linearizable = match measurement.class().map(|_| measurement.linearizable) {
         Some(VerdictStatus::Holds) => "yes",
         Some(VerdictStatus::Violated) => "no",
         _ => "not tested",
     };
     [
-        found.class().map_or("not tested", class::name).to_owned(),
-        found.latency.map_or_else(dash, |[median, _]| number::duration(median.as_us())),
-        share(|all| all.failed),
-        share(|all| all.stale),
+        measurement.class().map_or("not tested", class::name).to_owned(),
+        measurement.latency.map_or_else(dash, |[median, _]| number::duration(median.as_us())),
+        share(|shares| shares.failed),
+        share(|shares| shares.stale),
         linearizable.to_owned(),
-        found.cost(set).map_or_else(dash, Cost::text),
+        measurement.cost(settings).map_or_else(dash, Cost::text),
     ]
 }
 
 /// Describes all results of a store, for its tooltip.
-fn describe(found: &Measurement, set: &Settings) -> String {
-    let latency = found.latency.map(|times| times.map(|time| number::duration(time.as_us())));
-    let latency = latency.map(|[median, slow]| format!("median latency {median}, p90 {slow}; "));
-    let cost = found.cost(set).map(|cost| cost.text() + " million $ a year");
+fn describe(measurement: &Measurement, settings: &Settings) -> String {
+    let latency = measurement.latency.map(|times| times.map(|time| number::duration(time.as_us())));
+    let latency = latency.map(|[median, p90]| format!("median latency {median}, p90 {p90}; "));
+    let cost = measurement.cost(settings).map(|cost| cost.text() + " million $ a year");
     format!(
         "{}minority side {}; majority side {}; {}. The tests cut off the leader's region, and a quorum can be on either side",
         latency.unwrap_or_default(),
-        outcomes(found.sides[1]),
-        outcomes(found.sides[0]),
+        outcomes(measurement.sides[1]),
+        outcomes(measurement.sides[0]),
         cost.as_deref().unwrap_or("class not tested"),
     )
 }

@@ -16,24 +16,24 @@ pub fn percent(share: f64) -> String {
 }
 
 /// Returns a table with a row for each measured store.
-pub fn text_alternative(params: &Params, leaves: &Auxiliary) -> TextAlternative {
-    let row = |found: &Measurement| {
-        let latency = found.latency.map(|times| times.map(Time::as_us).map(number::duration));
+pub fn text_alternative(params: &Params, auxiliary: &Auxiliary) -> TextAlternative {
+    let row = |measurement: &Measurement| {
+        let latency = measurement.latency.map(|times| times.map(Time::as_us).map(number::duration));
         let dash = || "\u{2013}".to_owned();
-        let both = |share: fn(Shares) -> f64| {
+        let both_sides = |share: fn(Shares) -> f64| {
             let [majority, minority] =
-                found.sides.map(|side| side.map(share).map_or_else(dash, percent));
+                measurement.sides.map(|side| side.map(share).map_or_else(dash, percent));
             format!("{minority}, {majority}")
         };
         vec![
-            found.store.label().to_owned(),
-            found.class().map_or("not tested", class::name).to_owned(),
-            latency.map_or_else(dash, |[median, slow]| format!("{median} to {slow}")),
-            both(|side| side.failed),
-            both(|side| side.stale),
-            found.linearizable.as_str().to_owned(),
-            found.cost(&params.set).map_or_else(dash, Cost::text),
-            both(|side| side.lost),
+            measurement.store.label().to_owned(),
+            measurement.class().map_or("not tested", class::name).to_owned(),
+            latency.map_or_else(dash, |[median, p90]| format!("{median} to {p90}")),
+            both_sides(|side| side.failed),
+            both_sides(|side| side.stale),
+            measurement.linearizable.as_str().to_owned(),
+            measurement.cost(&params.set).map_or_else(dash, Cost::text),
+            both_sides(|side| side.lost),
         ]
     };
     TextAlternative {
@@ -50,6 +50,6 @@ pub fn text_alternative(params: &Params, leaves: &Auxiliary) -> TextAlternative 
         ]
         .map(str::to_owned)
         .into(),
-        rows: leaves.shown(params.set.store).map(row).collect(),
+        rows: auxiliary.shown(params.set.store).map(row).collect(),
     }
 }

@@ -16,7 +16,7 @@ use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols of the tree.
-pub const SIGNS: &[LegendSymbol] = &[
+pub const SYMBOLS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "question",
         name: words("decision"),
@@ -41,9 +41,15 @@ const OUTLINE: Style = Style::stroke(Token::Ink, 1.5);
 const REQUEST: Style = Style::fill(Token::Gray).outlined(Token::Surface, 1.0);
 
 /// The time that a request's dot takes from the root to its leaf.
-const TRAVEL: Time = Time::ms(700);
+const TRAVEL_TIME: Time = Time::ms(700);
 /// The least distance between two dots, in pixels. A dot that would be closer is left out.
 const DOT_SPACING: f32 = 40.0;
+/// The width below which the two leaves of a branch are stacked.
+const NARROW_WIDTH: f32 = 640.0;
+/// The width from which the edges to the leaves have labels.
+const EDGE_LABELS_WIDTH: f32 = 800.0;
+/// The distance from its leaf at which a followed request stops.
+const STOP_DISTANCE: f32 = 14.0;
 
 /// The positions of the parts of the tree.
 struct Layout {
@@ -57,26 +63,28 @@ struct Layout {
 
 impl Layout {
     fn new(area: Rect) -> Self {
-        let narrow = area.w < 640.0;
+        let narrow = area.w < NARROW_WIDTH;
         let inner = if narrow { area.inset(17.0, 4.0) } else { area.inset(16.0, 10.0) };
-        let (gap, middle) = if narrow { (8.0, 10.0) } else { (inner.w * 0.014, inner.w * 0.034) };
-        let (top, foot) = inner.split_top(inner.h * if narrow { 0.5 } else { 0.53 });
-        let half = (inner.w - middle) / 2.0;
-        let cards = [(0.0, 0.0), (0.0, 1.0), (1.0, 0.0), (1.0, 1.0)].map(|(side, second)| {
-            let x = foot.x + side * (half + middle);
+        let (card_gap, branch_gap) =
+            if narrow { (8.0, 10.0) } else { (inner.w * 0.014, inner.w * 0.034) };
+        let (top, bottom) = inner.split_top(inner.h * if narrow { 0.5 } else { 0.53 });
+        let branch_width = (inner.w - branch_gap) / 2.0;
+        // `side` is 0 for the left branch, and `sibling` is 0 for the first leaf of a branch.
+        let cards = [(0.0, 0.0), (0.0, 1.0), (1.0, 0.0), (1.0, 1.0)].map(|(side, sibling)| {
+            let x = bottom.x + side * (branch_width + branch_gap);
             if narrow {
-                let height = (foot.h - gap) / 2.0;
-                Rect::new(x, foot.y + second * (height + gap), half, height)
+                let height = (bottom.h - card_gap) / 2.0;
+                Rect::new(x, bottom.y + sibling * (height + card_gap), branch_width, height)
             } else {
-                let width = (half - gap) / 2.0;
-                Rect::new(x + second * (width + gap), foot.y, width, foot.h)
+                let width = (branch_width - card_gap) / 2.0;
+                Rect::new(x + sibling * (width + card_gap), bottom.y, width, bottom.h)
             }
         });
         let (dx, dy) = ((inner.w * 0.098).max(72.0), top.h * if narrow { 0.19 } else { 0.2 });
         let diamond = |x: f32, y: f32| Rect::around(Point::new(x, y), dx, dy);
-        let level = top.y + top.h * if narrow { 0.68 } else { 0.64 };
-        let decisions =
-            [inner.x + half / 2.0, inner.right() - half / 2.0].map(|x| diamond(x, level));
+        let decisions_y = top.y + top.h * if narrow { 0.68 } else { 0.64 };
+        let decisions = [inner.x + branch_width / 2.0, inner.right() - branch_width / 2.0]
+            .map(|x| diamond(x, decisions_y));
         let (width, height) =
             if narrow { (168.0, top.h * 0.47) } else { (inner.w * 0.3, top.h * 0.45) };
         let root = Rect::new(inner.center().x - width / 2.0, top.y, width, height);
@@ -87,22 +95,25 @@ impl Layout {
     fn branch(&self, side: usize) -> Vec<Point> {
         let (from, to) = (self.root, self.decisions[side]);
         let start = Point::new([from.x, from.right()][side], from.y + from.h * 0.45);
+        // In a narrow picture, the line ends on the diamond's outer slope instead of its tip.
         let outward = if self.narrow { [-16.0, 16.0][side] } else { 0.0 };
         let end = Point::new(to.center().x + outward, to.y + outward.abs() * to.h / to.w);
         vec![start, Point::new(end.x, start.y), end]
     }
 
     /// Returns the line from a decision to the leaf with this index.
-    fn twig(&self, index: usize) -> Vec<Point> {
-        let (side, second) = (index / 2, index % 2);
+    fn leaf_edge(&self, index: usize) -> Vec<Point> {
+        let (side, sibling) = (index / 2, index % 2);
         let (from, card) = (self.decisions[side], self.cards[index]);
-        let corner = |which: usize| Point::new([from.x, from.right()][which], from.center().y);
+        let corner =
+            |corner_side: usize| Point::new([from.x, from.right()][corner_side], from.center().y);
         if !self.narrow {
-            let (start, outward) = (corner(second), [-1.0, 1.0][second]);
+            let (start, outward) = (corner(sibling), [-1.0, 1.0][sibling]);
             let x = start.x + outward * ((card.center().x - start.x) * outward).max(14.0);
             return vec![start, Point::new(x, start.y), Point::new(x, card.y)];
         }
-        if second == 0 {
+        // The upper of two stacked cards is straight below. The line to the lower goes around it.
+        if sibling == 0 {
             return [from.bottom(), card.y].map(|y| Point::new(from.center().x, y)).to_vec();
         }
         let end = Point::new([card.x, card.right()][side], card.center().y);
@@ -114,7 +125,7 @@ impl Layout {
 /// The data for the decision tree.
 pub struct Tree<'a> {
     /// The settings.
-    pub set: &'a Settings,
+    pub settings: &'a Settings,
     /// The results of the runs with the other choices.
     pub auxiliary: &'a Auxiliary,
     /// The operations of the main run.
@@ -134,40 +145,42 @@ impl Tree<'_> {
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         let layout = Layout::new(area);
-        let size = if layout.decisions[0].h >= 84.0 && layout.decisions[0].w >= 160.0 {
-            15.0
-        } else {
-            13.0
-        };
-        let text = TextStyle::new(size);
-        let own = self.phases.requests(self.operations);
+        let has_large_diamonds = layout.decisions[0].h >= 84.0 && layout.decisions[0].w >= 160.0;
+        let text = TextStyle::new(if has_large_diamonds { 15.0 } else { 13.0 });
+        let main_requests = self.phases.requests(self.operations);
         let mut routes = Vec::new();
         for (index, leaf) in leaf::ALL.iter().enumerate() {
-            let class = leaf.applied_to(self.set.switches());
-            let chosen = class == self.set.switches();
-            let (card, twig) = (layout.cards[index], layout.twig(index));
-            if let [.., from, tip] = twig[..] {
+            let class = leaf.applied_to(self.settings.switches());
+            let chosen = class == self.settings.switches();
+            let (card, leaf_edge) = (layout.cards[index], layout.leaf_edge(index));
+            if let [.., from, tip] = leaf_edge[..] {
                 let token = if chosen { Token::Ink } else { Token::Gray };
                 scene.arrow_head(from, tip.toward(from, 1.0), 5.0, Style::fill(token));
             }
             if chosen {
                 self.draw_branch(&layout, index, scene);
-                routes.push([layout.branch(index / 2), twig]);
+                routes.push([layout.branch(index / 2), leaf_edge]);
             } else {
-                scene.path().polyline(twig).draw(Style::stroke(Token::Gray, 1.25).dashed());
+                scene.path().polyline(leaf_edge).draw(Style::stroke(Token::Gray, 1.25).dashed());
             }
-            let requests = if chosen { Some(&*own) } else { self.auxiliary.repeated(class) };
-            let tally = requests.map(|all| Tally::of(all, leaf.partitioned, self.now));
-            leaf.draw(card, tally, self.set.switches(), scene);
-            leaf.draw_products(card, self.set.store, scene);
+            let requests =
+                if chosen { Some(&*main_requests) } else { self.auxiliary.repeated(class) };
+            let tally = requests.map(|requests| Tally::of(requests, leaf.partitioned, self.now));
+            leaf.draw(card, tally, self.settings.switches(), scene);
+            leaf.draw_products(card, self.settings.store, scene);
         }
         let pending = self
             .followed
             .iter()
-            .rfind(|it| it.invoked <= self.now && it.ended_by(self.now).is_none());
-        self.network.draw(layout.root, pending.map(|it| it.id.client), text.bold(), scene);
-        decision(layout.decisions[0], ["Consistent", "or available?"], text, scene);
-        decision(layout.decisions[1], ["Consistent", "or fast?"], text, scene);
+            .rfind(|request| request.invoked <= self.now && request.ended_by(self.now).is_none());
+        self.network.draw(
+            layout.root,
+            pending.map(|request| request.id.client),
+            text.bold(),
+            scene,
+        );
+        draw_decision(layout.decisions[0], ["Consistent", "or available?"], text, scene);
+        draw_decision(layout.decisions[1], ["Consistent", "or fast?"], text, scene);
         for (side, route) in routes.iter().enumerate() {
             self.draw_requests(side, route, scene);
         }
@@ -175,8 +188,8 @@ impl Tree<'_> {
         for (side, route) in routes.iter().enumerate() {
             self.draw_followed(side, route, scene);
         }
-        if area.w >= 800.0 {
-            label_twigs(&layout, text, scene);
+        if area.w >= EDGE_LABELS_WIDTH {
+            label_leaf_edges(&layout, text, scene);
         }
         if !layout.narrow {
             let corner = Rect { w: layout.root.x - area.x, ..area };
@@ -194,7 +207,8 @@ impl Tree<'_> {
     /// Draws the lines from the root to the chosen leaf with this index.
     fn draw_branch(&self, layout: &Layout, index: usize, scene: &mut Scene) {
         let width = if self.side_at(self.now) == index / 2 { 3.0 } else { 1.5 };
-        let path = scene.path().polyline(layout.branch(index / 2)).polyline(layout.twig(index));
+        let path =
+            scene.path().polyline(layout.branch(index / 2)).polyline(layout.leaf_edge(index));
         path.draw(Style::stroke(Token::Ink, width));
     }
 
@@ -214,17 +228,24 @@ impl Tree<'_> {
     /// Draws the latest followed request of this side. It travels from the root to the leaf while
     /// its client waits, and then stays there with its outcome.
     fn draw_followed(&self, side: usize, route: &[Vec<Point>; 2], scene: &mut Scene) {
-        let mut started = self.followed.iter().filter(|it| it.invoked <= self.now);
-        let Some(request) = started.rfind(|it| self.side_at(it.invoked) == side) else { return };
+        let mut started = self.followed.iter().filter(|request| request.invoked <= self.now);
+        let Some(request) = started.rfind(|request| self.side_at(request.invoked) == side) else {
+            return;
+        };
         let share = progress(request.invoked, request.ended.unwrap_or(Time::MAX), self.now);
-        let at = along(route, share * (length(route) - 14.0));
-        let (words, token) = followed::label(request, self.now);
-        let full = format!("{}: {words}", self.network.sites.region_name_of(request.id.client));
-        let texts = [&*full, &*words];
-        let place =
-            traveller(scene, at, &texts[usize::from(scene.width < 640.0)..], token, share < 1.0);
+        let at = point_along(route, share * (length(route) - STOP_DISTANCE));
+        let (label, token) = followed::label(request, self.now);
+        let full = format!("{}: {label}", self.network.sites.region_name_of(request.id.client));
+        let texts = [&*full, &*label];
+        let rect = traveller(
+            scene,
+            at,
+            &texts[usize::from(scene.width < NARROW_WIDTH)..],
+            token,
+            share < 1.0,
+        );
         scene.add_hit(
-            Hit::pointer_only(PacelcTarget::Followed(side), full, place).symbol("tree-request"),
+            Hit::pointer_only(PacelcTarget::Followed(side), full, rect).symbol("tree-request"),
         );
     }
 
@@ -232,18 +253,19 @@ impl Tree<'_> {
     fn draw_requests(&self, side: usize, route: &[Vec<Point>; 2], scene: &mut Scene) {
         let length = length(route);
         let started = self.operations.iter().filter(|op| op.invoked <= self.now);
-        let recent = started.filter(|op| self.now - op.invoked < TRAVEL);
-        let mut ahead = f32::MAX;
+        let recent = started.filter(|op| self.now - op.invoked < TRAVEL_TIME);
+        let mut previous_distance = f32::MAX;
         for op in recent.filter(|op| self.side_at(op.invoked) == side) {
-            let rest = length * (self.now - op.invoked).as_us() as f32 / TRAVEL.as_us() as f32;
-            if ahead - rest < DOT_SPACING {
+            let distance =
+                length * (self.now - op.invoked).as_us() as f32 / TRAVEL_TIME.as_us() as f32;
+            if previous_distance - distance < DOT_SPACING {
                 continue;
             }
-            ahead = rest;
-            let at = along(route, rest);
+            previous_distance = distance;
+            let at = point_along(route, distance);
             scene.circle(at, 4.0, REQUEST);
-            let place = Rect::around(at, 5.0, 5.0);
-            let hit = Hit::pointer_only(PacelcTarget::Request, "A recent request", place);
+            let rect = Rect::around(at, 5.0, 5.0);
+            let hit = Hit::pointer_only(PacelcTarget::Request, "A recent request", rect);
             scene.add_hit(hit.symbol("tree-request"));
         }
     }
@@ -259,37 +281,43 @@ fn length(route: &[Vec<Point>; 2]) -> f32 {
 }
 
 /// Returns the point at a distance from the start of a route.
-fn along(route: &[Vec<Point>; 2], mut distance: f32) -> Point {
+fn point_along(route: &[Vec<Point>; 2], mut distance: f32) -> Point {
     let mut at = route[0][0];
     for ends in segments(route) {
-        let part = ends[0].distance(ends[1]);
-        if distance >= 0.0 && part > 0.0 {
-            at = ends[0].lerp(ends[1], (distance / part).min(1.0));
+        let segment_length = ends[0].distance(ends[1]);
+        if distance >= 0.0 && segment_length > 0.0 {
+            at = ends[0].lerp(ends[1], (distance / segment_length).min(1.0));
         }
-        distance -= part;
+        distance -= segment_length;
     }
     at
 }
 
 /// Writes the answers to the second questions, unless a request covers them.
-fn label_twigs(layout: &Layout, text: TextStyle, scene: &mut Scene) {
+fn label_leaf_edges(layout: &Layout, text: TextStyle, scene: &mut Scene) {
     for (index, answer) in ["consistent", "available", "consistent", "fast"].into_iter().enumerate()
     {
         let (dx, style) = if index % 2 == 0 { (-12.0, text.end()) } else { (12.0, text) };
-        first_fit(scene, scene.bounds(), layout.twig(index)[1].offset(dx, 16.0), &[answer], style);
+        first_fit(
+            scene,
+            scene.bounds(),
+            layout.leaf_edge(index)[1].offset(dx, 16.0),
+            &[answer],
+            style,
+        );
     }
 }
 
 /// Draws a diamond with a question of two lines.
-fn decision(place: Rect, lines: [&str; 2], text: TextStyle, scene: &mut Scene) {
-    let center = place.center();
-    let (dx, dy) = (place.w / 2.0, place.h / 2.0);
+fn draw_decision(rect: Rect, lines: [&str; 2], text: TextStyle, scene: &mut Scene) {
+    let center = rect.center();
+    let (dx, dy) = (rect.w / 2.0, rect.h / 2.0);
     let corners = [(-dx, 0.0), (0.0, -dy), (dx, 0.0), (0.0, dy)].map(|(x, y)| center.offset(x, y));
     scene.path().polyline(corners).close().draw(Style::fill(Token::Yellow).alpha(60));
     scene.path().polyline(corners).close().draw(OUTLINE);
     for (line, shift) in lines.into_iter().zip([-0.7, 0.5]) {
         scene.text_middle(center.offset(0.0, shift * text.font.size), line, text.middle());
     }
-    let hit = Hit::pointer_only(PacelcTarget::Question, lines.join(" "), place);
+    let hit = Hit::pointer_only(PacelcTarget::Question, lines.join(" "), rect);
     scene.add_hit(hit.symbol("question"));
 }
