@@ -1,6 +1,7 @@
 //! Narrates a run of the busy server, and answers "Why?".
 
 use super::params::{Load, QueueOrder};
+use super::report::requests_text;
 use super::run::LoadRun;
 use super::sample::{self, Conditions, Sample, per_second};
 use crate::modes::target::ModesTarget;
@@ -54,8 +55,8 @@ fn introduction(params: &Load) -> String {
         0 => format!("its clients send about {}", rate_text(params.load)),
         _ => "each client has at most one request outstanding".to_owned(),
     };
-    let capacity = rate_text(params.capacity);
-    format!("One server can answer {limit}{capacity} requests per second, and {clients}.")
+    let capacity = requests_text(&rate_text(params.capacity));
+    format!("One server can answer {limit}{capacity} per second, and {clients}.")
 }
 
 /// Returns the cue for a change of the conditions since `before`.
@@ -71,10 +72,16 @@ fn change_cue(params: &Load, before: Conditions, sample: &Sample) -> Option<Cue>
     } else if before.down && !after.down {
         ("The server restarts with an empty queue.".to_owned(), "restart")
     } else if after.load != before.load {
-        (format!("The load changes to {} requests per second.", rate_text(after.load)), "new load")
+        (
+            format!("The load changes to {} per second.", requests_text(&rate_text(after.load))),
+            "new load",
+        )
     } else if after.capacity != before.capacity {
         (
-            format!("The capacity changes to {} requests per second.", rate_text(after.capacity)),
+            format!(
+                "The capacity changes to {} per second.",
+                requests_text(&rate_text(after.capacity))
+            ),
             "new capacity",
         )
     } else {

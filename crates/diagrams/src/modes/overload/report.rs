@@ -20,12 +20,17 @@ fn rate_text(samples: &[Sample], total: Total) -> String {
     number::decimal(sample::rate(samples, total), 0)
 }
 
+/// Returns a formatted count with its noun, such as `1 request` or `280 requests`.
+pub fn requests_text(count: &str) -> String {
+    format!("{count} request{}", if count == "1" { "" } else { "s" })
+}
+
 /// Checks the share of the requests that succeeded in the last second.
 pub fn verdict(run: &LoadRun, now: Time) -> Verdict {
     let (samples, last) = (run.samples(now), run.sample(now));
     let why = format!(
-        "In the last second, {} requests succeeded, and clients gave up on {}.",
-        rate_text(samples, Total::Succeeded),
+        "In the last second, {} succeeded, and clients gave up on {}.",
+        requests_text(&rate_text(samples, Total::Succeeded)),
         rate_text(samples, Total::Failed)
     );
     if last.is_failing() {
@@ -125,7 +130,7 @@ fn failure(params: &Load, samples: &[Sample]) -> (&'static str, String) {
         }
         _ => {
             let title = if is_storm { "Retry storm" } else { "Requests fail" };
-            (title, format!("With {} requests in the queue,", last.queued))
+            (title, format!("With {} in the queue,", requests_text(&last.queued.to_string())))
         }
     }
 }
@@ -161,7 +166,8 @@ pub fn headline(run: &LoadRun, now: Time) -> Headline {
         };
         (Tone::Holds, "Recovered", sentence)
     } else {
-        (Tone::Holds, "Requests succeed", format!("With {queued} requests in the queue, {rates}."))
+        let requests = requests_text(&queued.to_string());
+        (Tone::Holds, "Requests succeed", format!("With {requests} in the queue, {rates}."))
     };
     Headline::new(tone, title, sentence).explained_by(SERVING.0)
 }
