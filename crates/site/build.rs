@@ -1,4 +1,4 @@
-//! Lists the Markdown files in `content/chapter/`, so that a new section needs no entry in the code.
+//! Lists the Markdown files in `content/chapter/`, so that the code need not name each section.
 
 use std::path::Path;
 use std::{env, fs, io};

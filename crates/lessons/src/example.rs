@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn a_moment_without_a_unit_and_an_unknown_key_are_refused() {
+    fn a_moment_without_a_unit_and_an_unknown_key_are_rejected() {
         for (old, new, message) in [
             ("\"1.8s\"", "1.8", "a time with its unit"),
             ("\"1.8s\"", "\"1.8\"", "a time with its unit"),

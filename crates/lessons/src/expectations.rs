@@ -71,7 +71,7 @@ impl Observed<'_> {
             readout.iter().map(|it| format!("expect.metric.{} = {:?}", it.id, metric::as_fact(it))),
         );
         let events = event::between(self.figure, self.since);
-        let events = event::listed(&events, EVENTS_MAX, event::is_notable);
+        let events = event::latest_patterns(&events, EVENTS_MAX, event::is_notable);
         if !events.is_empty() {
             lines.push("expect.event = [".to_owned());
             lines.extend(events.iter().map(|event| format!("  {event:?},")));
@@ -99,9 +99,11 @@ impl From<String> for Unmet {
 }
 
 impl Unmet {
-    /// Creates the report of a text that was not found. `key` expects the same as a fact.
-    fn wording(message: &str, key: &str) -> Self {
-        let message = format!("{message}. Wording can change between releases, so expect {key}");
+    /// Creates the report of a text that was not found. `alternative` names a kind of expectation
+    /// that does not depend on wording.
+    fn wording(message: &str, alternative: &str) -> Self {
+        let message =
+            format!("{message}. Wording can change between releases, so expect {alternative}");
         Self { message, is_warning: true }
     }
 }
@@ -204,8 +206,10 @@ fn tone_name(tone: Tone) -> &'static str {
     TONES.iter().find(|(_, known)| *known == tone).map_or("", |(name, _)| name)
 }
 
-fn tone<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Tone>, D::Error> {
-    Expectations::parse_tone(&String::deserialize(from)?).map(Some).map_err(de::Error::custom)
+fn tone<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Tone>, D::Error> {
+    Expectations::parse_tone(&String::deserialize(deserializer)?)
+        .map(Some)
+        .map_err(de::Error::custom)
 }
 
 #[cfg(test)]

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_malformed_incident_is_refused() {
+    fn a_malformed_incident_is_rejected() {
         let (id, text) = FILES[0];
         let stories = &text[text.find("[[examples]]").expect("a story")..];
         for (text, message) in [

@@ -1,4 +1,4 @@
-//! Reads `content/`, which holds the tours, the incidents, the challenges and each diagram's lesson.
+//! Reads the lessons, the tours, the incidents and the challenges in `content/`.
 //!
 //! The files are embedded at build time. No WebAssembly module includes this crate, so editing a
 //! lesson never rebuilds a module.

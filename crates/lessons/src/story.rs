@@ -22,7 +22,7 @@ use std::fmt;
 use toml::Spanned;
 
 /// The number of events to compute in one call.
-const SLICE: u32 = 65_536;
+const EVENTS_PER_SLICE: u32 = 65_536;
 
 /// A sequence of captioned moments in runs of one diagram.
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ pub struct Story {
     /// `verdicts`: ids separated by commas, or `none`.
     pub verdicts: Option<String>,
     /// The parameters whose controls are shown, as the value of the element's attribute `params`:
-    /// ids separated by commas, or `none`. The element's attribute `controls` is an unrelated switch.
+    /// ids separated by commas, or `none`. The element's attribute `controls` is unrelated.
     pub controls: Option<String>,
     /// The steps, each with its link. There is at least one. An opening moment with a caption is
     /// the first step.
@@ -139,7 +139,7 @@ pub(crate) fn parse_with_account(text: &str) -> Result<(Vec<Story>, Option<Accou
         let steps = outline.get_ref().steps.iter().map(Spanned::span);
         let spans = [outline.span()].into_iter().chain(steps);
         let lines = spans.map(|span| line_at(text, span.start)).collect();
-        Story::of(example, lines, outline.get_ref().key_lines(text))
+        Story::from_example(example, lines, outline.get_ref().key_lines(text))
     };
     let mut stories: Vec<Story> =
         examples.iter().zip(&outline.examples).map(read).collect::<Result<_, _>>()?;
@@ -167,13 +167,13 @@ fn line_at(text: &str, offset: usize) -> usize {
 
 impl Story {
     /// Converts an example. `lines` has the line of the example, and then those of its steps.
-    fn of(
+    fn from_example(
         example: &Example,
         mut lines: Vec<usize>,
         key_lines: BTreeMap<String, usize>,
     ) -> Result<Self, Problem> {
         let line = lines[0];
-        let names = link_value(example).map_err(|message| Problem::new(line, message))?;
+        let names = names_link_value(example).map_err(|message| Problem::new(line, message))?;
         let mut steps = example.opening_and_steps();
         if example.caption.is_empty() && steps.len() > 1 {
             if !steps[0].expect.is_empty() {
@@ -188,7 +188,7 @@ impl Story {
             if example.markdown {
                 read_markdown(step).map_err(|message| Problem::new(line, message))?;
             }
-            check_form(step, &diagram).map_err(|message| Problem::new(line, message))?;
+            validate_step(step, &diagram).map_err(|message| Problem::new(line, message))?;
         }
         let (id, title) = (example.id.clone(), example.title.clone());
         let list = |key: &str, ids: Option<&[String]>| {
@@ -265,7 +265,7 @@ fn read_markdown(step: &mut Step) -> Result<(), String> {
 }
 
 /// Returns an example's names as the value of the link key `names`.
-fn link_value(example: &Example) -> Result<String, String> {
+fn names_link_value(example: &Example) -> Result<String, String> {
     if let Some(name) = example.names.values().find(|name| name.contains(',')) {
         return Err(format!("names: {name:?} contains a comma, which a name cannot have"));
     }
@@ -275,7 +275,7 @@ fn link_value(example: &Example) -> Result<String, String> {
     warnings.pop().map_or(Ok(names.to_link_value()), |warning| Err(warning.message))
 }
 
-fn check_form(step: &Step, diagram: &str) -> Result<(), String> {
+fn validate_step(step: &Step, diagram: &str) -> Result<(), String> {
     let other = Link::parse(&step.link).0.diagram;
     if other != diagram {
         return Err(format!("this step opens {other:?}, but the story is about {diagram:?}"));
@@ -283,10 +283,10 @@ fn check_form(step: &Step, diagram: &str) -> Result<(), String> {
     if step.caption.trim().is_empty() {
         return Err("a caption is missing".to_owned());
     }
-    step.question.as_ref().map_or(Ok(()), check_question)
+    step.question.as_ref().map_or(Ok(()), validate_question)
 }
 
-fn check_question(Question { answers, correct, feedback, .. }: &Question) -> Result<(), String> {
+fn validate_question(Question { answers, correct, feedback, .. }: &Question) -> Result<(), String> {
     if answers.len() < 2 {
         return Err("a question needs at least two answers".to_owned());
     }

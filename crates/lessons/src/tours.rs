@@ -143,19 +143,19 @@ impl TryFrom<UncheckedStep> for TourStep {
     fn try_from(unchecked: UncheckedStep) -> Result<Self, String> {
         let UncheckedStep { id, title, question, shows, explanation, source, follow_up, step } =
             unchecked;
-        let refuse = |problem: &str| Err(format!("step {id}: {problem}"));
+        let reject = |problem: &str| Err(format!("step {id}: {problem}"));
         if step.link.is_empty() {
-            return refuse("a tour step needs its own `link`");
+            return reject("a tour step needs its own `link`");
         }
         if step.at != Time::ZERO || !step.highlight.is_empty() {
-            return refuse("a tour step plays its whole run, so it takes no `at` or `highlight`");
+            return reject("a tour step plays its whole run, so it takes no `at` or `highlight`");
         }
         if step.expect.verdict.contains_key(&shows) == step.expect.metric.contains_key(&shows) {
-            return refuse("`shows` must name exactly one verdict or metric in `expect`");
+            return reject("`shows` must name exactly one verdict or metric in `expect`");
         }
         let Some(correct_index) = question.answers.iter().position(|it| *it == question.correct)
         else {
-            return refuse("`question.correct` must be one of `question.answers`");
+            return reject("`question.correct` must be one of `question.answers`");
         };
         Ok(Self { id, title, step, question, correct_index, shows, explanation, source, follow_up })
     }

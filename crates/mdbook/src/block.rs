@@ -32,7 +32,8 @@ pub struct BlockOption {
 }
 
 /// The options that the preprocessor itself uses. All others are attributes of the element.
-const OWN: [&str; 6] = ["caption", "instruction", "expect", "label", "alt", "story"];
+const PREPROCESSOR_OPTIONS: [&str; 6] =
+    ["caption", "instruction", "expect", "label", "alt", "story"];
 
 /// The attributes that are on or off.
 const SWITCHES: [&str; 2] = ["autoplay", "controls"];
@@ -45,19 +46,19 @@ const CHOICES: [(&str, &[&str]); 3] = [
 ];
 
 /// The attributes that take any text.
-const TEXTS: [&str; 9] =
+const TEXT_ATTRIBUTES: [&str; 9] =
     ["against", "view", "verdicts", "params", "transport", "actions", "steps", "clock", "names"];
 
 impl Block {
-    /// Parses a block whose body starts at line number `first`.
+    /// Parses a block whose body starts at line number `first_line`.
     ///
     /// # Errors
     /// Fails if the link is missing, if an option is unknown, repeated or malformed, or if the
     /// steps are malformed.
-    pub fn read(body: &str, first: usize) -> Result<Self, BlockError> {
-        let mut block = Self { line: first, ..Self::default() };
+    pub fn read(body: &str, first_line: usize) -> Result<Self, BlockError> {
+        let mut block = Self { line: first_line, ..Self::default() };
         for (index, text) in body.lines().map(str::trim).enumerate() {
-            let line = first + index;
+            let line = first_line + index;
             let at_line = |message| BlockError::new(line, message);
             if text.starts_with('<') {
                 let html = body.lines().skip(index).collect::<Vec<_>>().join("\n");
@@ -71,7 +72,7 @@ impl Block {
                 block.line = line;
             }
             if is_first && text.split('=').next().map(str::trim) != Some("story") {
-                block.link = bare(text).map_err(at_line)?;
+                block.link = link_from_address(text).map_err(at_line)?;
             } else {
                 block.add_option(line, text).map_err(at_line)?;
             }
@@ -84,7 +85,7 @@ impl Block {
             None if block.link.is_empty() => {
                 let message = "a bivalent block must begin with a link, such as cap?n=5&seed=7, \
                                or with story = \"FILE.toml\"";
-                Err(BlockError::new(first, message))
+                Err(BlockError::new(first_line, message))
             }
             _ => Ok(block),
         }
@@ -117,7 +118,7 @@ impl Block {
     /// Returns the options that become attributes of the element.
     pub fn attributes(&self) -> impl Iterator<Item = &BlockOption> {
         let is_off = |it: &BlockOption| SWITCHES.contains(&it.key) && it.value == "false";
-        self.options.iter().filter(move |it| !OWN.contains(&it.key) && !is_off(it))
+        self.options.iter().filter(move |it| !PREPROCESSOR_OPTIONS.contains(&it.key) && !is_off(it))
     }
 
     fn add_option(&mut self, line: usize, text: &str) -> Result<(), String> {
@@ -125,14 +126,16 @@ impl Block {
             Some((key, value)) => (key.trim(), Some(unquoted(value.trim())?)),
             None => (text, None),
         };
-        let keys = [&OWN[..], &SWITCHES, &CHOICES.map(|(key, _)| key), &TEXTS].concat();
+        let keys =
+            [&PREPROCESSOR_OPTIONS[..], &SWITCHES, &CHOICES.map(|(key, _)| key), &TEXT_ATTRIBUTES]
+                .concat();
         let Some(&key) = keys.iter().find(|known| **known == key) else {
             return Err(format!("unknown option {key:?}; expected one of {}", keys.join(", ")));
         };
         if key != "expect" && self.option(key).is_some() {
             return Err(format!("{key} is given twice"));
         }
-        self.options.push(BlockOption { line, key, value: checked(key, value)? });
+        self.options.push(BlockOption { line, key, value: validate_value(key, value)? });
         Ok(())
     }
 }
@@ -145,7 +148,7 @@ impl BlockOption {
 }
 
 /// Checks the value of an option, and returns it in the form of [`BlockOption::value`].
-fn checked(key: &str, value: Option<String>) -> Result<String, String> {
+fn validate_value(key: &str, value: Option<String>) -> Result<String, String> {
     let invalid = |value: &str, expected: &str| {
         Err(format!("invalid value {value:?} for {key}; expected {expected}"))
     };
@@ -172,7 +175,7 @@ fn checked(key: &str, value: Option<String>) -> Result<String, String> {
 ///
 /// # Errors
 /// Fails if the fragment holds a story, which would otherwise be lost.
-pub fn bare(address: &str) -> Result<String, String> {
+pub fn link_from_address(address: &str) -> Result<String, String> {
     let (page, fragment) = address.split_once('#').unwrap_or((address, ""));
     let in_fragment = |key| fragment.split('&').find(|piece| piece.starts_with(key));
     if in_fragment("story=").is_some() {

@@ -56,7 +56,7 @@ impl<'a> Claim<'a> {
         }
         let key = |pair: &str| pair.split('=').next().unwrap_or_default().to_owned();
         let overridden: Vec<_> = self.overrides.split('&').map(key).collect();
-        // The fingerprint and the moment belong to the original run, and the variant may be shorter.
+        // The fingerprint and the moment belong to the original run. The variant may be shorter.
         let query = Link { fingerprint: None, moment: None, ..link.clone() }.query();
         let kept = query.split('&').filter(|pair| !overridden.contains(&key(pair)));
         Some(format!("{}?{}&{}", link.diagram, kept.collect::<Vec<_>>().join("&"), self.overrides))

@@ -16,18 +16,19 @@ use std::ops::Range;
 /// # Errors
 /// Returns one error for each invalid block.
 pub fn expand(chapter: &str, book: OutputTarget<'_>) -> Result<String, Vec<BlockError>> {
-    let parts = ReferenceWriter::new(book);
-    let mut writer = Writer { book, parts, script: true, labels: BTreeSet::new() };
+    let reference = ReferenceWriter::new(book);
+    let mut writer = Writer { book, reference, needs_script: true, labels: BTreeSet::new() };
     let linked = book.site.filter(|_| book.site_links).map(|site| links::to_site(chapter, site));
-    Ok(expand_with(linked.as_deref().unwrap_or(chapter), &mut writer)? + &writer.parts.answers())
+    Ok(expand_with(linked.as_deref().unwrap_or(chapter), &mut writer)?
+        + &writer.reference.answers())
 }
 
 /// The state that the blocks of one chapter share.
 struct Writer<'a> {
     book: OutputTarget<'a>,
-    parts: ReferenceWriter<'a>,
+    reference: ReferenceWriter<'a>,
     /// True until the `<script>` tag that loads the custom element has been written.
-    script: bool,
+    needs_script: bool,
     /// The labels of the chapter's figures so far.
     labels: BTreeSet<String>,
 }
@@ -35,11 +36,11 @@ struct Writer<'a> {
 impl Writer<'_> {
     /// Returns the replacement of a block whose body starts at this line.
     fn block(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
-        let Some(part) = self.parts.named(body) else {
+        let Some(part) = self.reference.render_named(body) else {
             return self.figure(body, line);
         };
         let part = part.map_err(|message| BlockError { line, message })?;
-        expand_with(&part, self).map_err(|mut all| BlockError { line, ..all.remove(0) })
+        expand_with(&part, self).map_err(|mut errors| BlockError { line, ..errors.remove(0) })
     }
 
     fn figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
@@ -62,7 +63,7 @@ impl Writer<'_> {
         }
         if !self.book.html {
             let base = self.book.site.map(Site::url);
-            return Ok(markup::print(&block, &pictures, base.as_deref(), &mut self.parts));
+            return Ok(markup::print(&block, &pictures, base.as_deref(), &mut self.reference));
         }
         if self.book.page.is_some() {
             return Ok(markup::element(&block, &pictures, Embedding::InHostPage));
@@ -72,31 +73,34 @@ impl Writer<'_> {
                            \"https://...\" under [preprocessor.bivalent]";
             return Err(BlockError::new(line, message));
         };
-        let script =
-            if std::mem::take(&mut self.script) { markup::script(site) } else { String::new() };
+        let script = if std::mem::take(&mut self.needs_script) {
+            markup::script(site)
+        } else {
+            String::new()
+        };
         Ok(markup::element(&block, &pictures, Embedding::Standalone { script: &script }))
     }
 }
 
 fn expand_with(chapter: &str, writer: &mut Writer<'_>) -> Result<String, Vec<BlockError>> {
-    let (mut out, mut done, mut wrong) = (String::new(), 0, Vec::new());
+    let (mut out, mut copied_until, mut errors) = (String::new(), 0, Vec::new());
     for (range, body) in blocks(chapter) {
         let line = chapter[..range.start].matches('\n').count() + 1;
-        let room = Spacing::round(chapter, &range);
-        out.push_str(&chapter[done..range.start]);
-        out.push_str(&room.before);
-        done = range.end;
+        let spacing = Spacing::around(chapter, &range);
+        out.push_str(&chapter[copied_until..range.start]);
+        out.push_str(&spacing.before);
+        copied_until = range.end;
         match writer.block(&body, line + 1) {
-            Ok(text) => out.push_str(&text.trim_end().replace('\n', &room.between)),
-            Err(error) => wrong.push(error),
+            Ok(text) => out.push_str(&text.trim_end().replace('\n', &spacing.between)),
+            Err(error) => errors.push(error),
         }
-        out.push_str(&room.after);
+        out.push_str(&spacing.after);
         if chapter[range].ends_with('\n') {
             out.push('\n');
         }
     }
-    out.push_str(&chapter[done..]);
-    if wrong.is_empty() { Ok(out) } else { Err(wrong) }
+    out.push_str(&chapter[copied_until..]);
+    if errors.is_empty() { Ok(out) } else { Err(errors) }
 }
 
 /// The blank lines and line prefixes around a block's replacement. A code fence needs no blank
@@ -109,19 +113,27 @@ struct Spacing {
 }
 
 impl Spacing {
-    fn round(chapter: &str, range: &Range<usize>) -> Self {
-        // What begins each line of the list or quotation that the block stands in.
-        let marks = |line: &str| line.trim_start_matches([' ', '\t', '>']).len();
-        let is_blank = |line: &str| marks(line.trim_end()) == 0;
+    fn around(chapter: &str, range: &Range<usize>) -> Self {
+        // The length of a line without the prefix of an enclosing list or quotation.
+        let content_len = |line: &str| line.trim_start_matches([' ', '\t', '>']).len();
+        let is_blank = |line: &str| content_len(line.trim_end()) == 0;
         let start = chapter[..range.start].rfind('\n').map_or(0, |at| at + 1);
-        let head = &chapter[start..range.start];
+        let opening_prefix = &chapter[start..range.start];
         let above = chapter[..start].lines().next_back().unwrap_or_default();
-        let before =
-            if is_blank(head) && !is_blank(above) { format!("\n{head}") } else { String::new() };
+        let before = if is_blank(opening_prefix) && !is_blank(above) {
+            format!("\n{opening_prefix}")
+        } else {
+            String::new()
+        };
         let block = chapter[range.clone()].trim_end();
         let last = block.lines().next_back().unwrap_or_default();
-        let prefix = if block.contains('\n') { &last[..last.len() - marks(last)] } else { head };
+        let prefix = if block.contains('\n') {
+            &last[..last.len() - content_len(last)]
+        } else {
+            opening_prefix
+        };
         let rest = &chapter[range.end..];
+        // Skip the newline after the closing fence, unless the range already includes it.
         let rest = if block.len() < range.len() {
             rest
         } else {
@@ -134,12 +146,12 @@ impl Spacing {
     }
 }
 
-/// Where the blocks stand, and what is in them. Markdown's own reader finds them, so that what
-/// stands in another fence is left alone.
+/// Returns the byte range and the body of each `bivalent` block. A Markdown parser finds them, so
+/// that a block inside another code block is left alone.
 fn blocks(chapter: &str) -> Vec<(Range<usize>, String)> {
     let mut blocks = Vec::new();
     let mut open: Option<(Range<usize>, String)> = None;
-    // As mdBook reads a chapter, so that a block in a footnote is found.
+    // These are mdBook's extensions. Without them, a block in a footnote would be missed.
     let options = Options::ENABLE_FOOTNOTES | Options::ENABLE_TABLES | Options::ENABLE_TASKLISTS;
     for (event, range) in Parser::new_ext(chapter, options).into_offset_iter() {
         match event {
@@ -183,12 +195,12 @@ mod tests {
     pub(super) const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
 
     pub(super) fn error(chapter: &str) -> (usize, String) {
-        let wrong = expand(chapter, HTML).expect_err("it is wrong").remove(0);
-        (wrong.line, wrong.message)
+        let first = expand(chapter, HTML).expect_err("an invalid block").remove(0);
+        (first.line, first.message)
     }
 
     #[test]
-    fn a_block_takes_every_key_of_release_0_1_0() {
+    fn a_block_accepts_every_key_of_release_0_1_0() {
         let attributes = [
             ("autoplay", ""),
             ("controls", ""),
@@ -228,7 +240,7 @@ mod tests {
     #[test]
     fn a_block_is_a_live_figure_in_html() {
         let chapter = "# One\n\n```bivalent\ncap?n=3&len=2s\ncaption = \"Three <replicas>\"\ncontrols\nview = \"cluster\"\n```\n\nEnd\n";
-        let html = expand(chapter, HTML).expect("it is right");
+        let html = expand(chapter, HTML).expect("a valid block");
         assert!(html.starts_with(
             "# One\n\n<div><script type=\"module\" src=\"https://example.org/atlas/bivalent.js\">"
         ));
@@ -244,11 +256,11 @@ mod tests {
     }
 
     #[test]
-    fn an_address_is_taken_as_its_link() {
+    fn a_full_address_is_reduced_to_its_link() {
         let block = "```bivalent\nhttps://example.com/atlas/cap/?v=1&len=2s\n```\n";
-        let html = expand(block, HTML).expect("it is right");
+        let html = expand(block, HTML).expect("a valid block");
         assert!(html.contains("<bivalent-figure src=\"cap?v=1&amp;len=2s\">"), "{html}");
-        let paper = expand(block, PAPER).expect("it is right");
+        let paper = expand(block, PAPER).expect("a valid block");
         assert!(
             paper.ends_with("(<https://example.org/atlas/cap/?v=1&len=2s&fp=yd2azprw>)\n"),
             "{paper}"
@@ -256,8 +268,8 @@ mod tests {
     }
 
     #[test]
-    fn every_other_form_has_a_still_and_a_link() {
-        let paper = expand("```bivalent\ncap?len=2s\n```\n", PAPER).expect("it is right");
+    fn print_has_a_static_image_and_a_link() {
+        let paper = expand("```bivalent\ncap?len=2s\n```\n", PAPER).expect("a valid block");
         assert!(
             paper.starts_with("![CAP: what a partition forces](data:image/svg+xml;base64,"),
             "{paper}"
@@ -271,13 +283,13 @@ mod tests {
     }
 
     #[test]
-    fn a_caption_is_text_in_every_form() {
+    fn a_caption_is_escaped_in_every_format() {
         let block = r#"```bivalent
 cap?len=1s
 caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
 ```
 "#;
-        let paper = expand(block, PAPER).expect("it is right");
+        let paper = expand(block, PAPER).expect("a valid block");
         let mut text = String::new();
         for event in Parser::new(&paper) {
             match event {
@@ -289,15 +301,15 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
         }
         let caption = "say \"x\" *now* <script>alert(1)</script> [a](b)";
         assert_eq!(text, format!("{caption} {caption}"));
-        let html = expand(block, HTML).expect("it is right");
+        let html = expand(block, HTML).expect("a valid block");
         assert!(html.contains("say &quot;x&quot; *now* &lt;script&gt;"), "{html}");
     }
 
-    /// What stands next to a block is still what it was: CommonMark needs no blank line there.
+    /// CommonMark needs no blank line next to a code fence, but the fence's replacement does.
     #[test]
-    fn what_stands_next_to_a_block_stays_what_it_was() {
+    fn markdown_adjacent_to_a_block_keeps_its_structure() {
         let chapter = "Above.\n```bivalent\ncap?len=1s\n```\n**Bold** and\n\n> Quoted.\n> ```bivalent\n> cap?len=1s\n> ```\n> - item\n\n- one\n  ```Bivalent\n  cap?len=1s\n  ```\n  *two*\n";
-        let of = |text: &str| {
+        let structure = |text: &str| {
             let tags = Parser::new(text).filter_map(|event| match event {
                 Event::Start(Tag::Strong | Tag::Emphasis | Tag::BlockQuote(_) | Tag::Item) => {
                     Some(format!("{event:?}"))
@@ -307,28 +319,31 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
             tags.collect::<Vec<_>>()
         };
         for book in [HTML, PAPER] {
-            let text = expand(chapter, book).expect("it is right");
+            let text = expand(chapter, book).expect("a valid block");
             let captions = if book.html { 0 } else { 3 };
-            let mut tags = of(&text);
-            assert_eq!(tags.len(), of(chapter).len() + captions, "{text}");
+            let mut tags = structure(&text);
+            assert_eq!(tags.len(), structure(chapter).len() + captions, "{text}");
             tags.retain(|tag| !tag.contains("Emphasis"));
             assert_eq!(
                 tags,
-                of(chapter).into_iter().filter(|tag| !tag.contains("Emphasis")).collect::<Vec<_>>()
+                structure(chapter)
+                    .into_iter()
+                    .filter(|tag| !tag.contains("Emphasis"))
+                    .collect::<Vec<_>>()
             );
             assert!(!text.contains("Bold** and</div>"), "{text}");
         }
     }
 
     #[test]
-    fn a_stop_folds_its_answers_away_and_has_them_at_the_end() {
+    fn a_tour_step_collapses_its_answers_and_lists_them_at_the_end() {
         let chapter = "```bivalent\nstop refuse\n```\n\nThe end.\n";
-        let html = expand(chapter, HTML).expect("it is right");
+        let html = expand(chapter, HTML).expect("a valid block");
         assert_eq!(
             ["<details>", "<bivalent-figure", "<script"].map(|tag| html.matches(tag).count()),
             [2, 1, 1]
         );
-        let paper = expand(chapter, PAPER).expect("it is right");
+        let paper = expand(chapter, PAPER).expect("a valid block");
         let (before, after) = paper.split_once("The end.").expect("the end");
         assert!(before.contains("See answer 2.") && !before.contains("CAP theorem"), "{before}");
         assert!(
@@ -338,8 +353,8 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
     }
 
     #[test]
-    fn a_table_stays_in_its_quotation_and_one_that_is_none_names_the_others() {
-        let text = expand("> ```bivalent\n> table results\n> ```\n", PAPER).expect("it is right");
+    fn a_table_stays_in_its_quotation_and_an_unknown_id_lists_the_valid_ids() {
+        let text = expand("> ```bivalent\n> table results\n> ```\n", PAPER).expect("a valid block");
         assert!(
             text.lines().all(|line| line.starts_with('>')) && text.contains("> |---|"),
             "{text}"
@@ -349,8 +364,9 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
     }
 
     #[test]
-    fn a_comparison_has_two_stills_of_one_diagram() {
-        let paper = expand("```bivalent\nduality availability\n```\n", PAPER).expect("it is right");
+    fn a_comparison_has_two_images_of_one_diagram() {
+        let paper =
+            expand("```bivalent\nduality availability\n```\n", PAPER).expect("a valid block");
         assert_eq!(paper.matches("data:image").count(), 2);
         let (_, message) = error("```bivalent\ncap?len=1s\nagainst = hol\n```\n");
         assert!(message.contains("cap and hol are different diagrams"), "{message}");
@@ -359,19 +375,19 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
     #[test]
     fn one_script_serves_a_chapter() {
         let block = "> ```bivalent\r\n> cap?len=1s\r\n> ```\r\n\r\n";
-        let html = expand(&block.repeat(2), HTML).expect("it is right");
+        let html = expand(&block.repeat(2), HTML).expect("a valid block");
         assert_eq!(html.matches("<script").count(), 1);
         assert_eq!(html.matches("<bivalent-figure").count(), 2);
     }
 
     #[test]
-    fn what_is_shown_as_text_stays_text() {
+    fn a_block_inside_another_code_block_is_not_expanded() {
         let chapter = "````md\n```bivalent\nnowhere\n```\n````\n\n    ```bivalent\n    nowhere\n    ```\n\n```rust\nbivalent\n```\n";
         assert_eq!(expand(chapter, HTML).expect("nothing to do"), chapter);
     }
 
     #[test]
-    fn a_claim_is_held_against_the_run() {
+    fn a_claim_is_checked_against_the_run() {
         let claim = |mode: &str| {
             format!(
                 "\n```bivalent\ncap?mode={mode}&len=6s\n\nexpect = \"linearizable: violated\"\n```\n"
@@ -387,23 +403,26 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
     }
 
     #[test]
-    fn what_is_wrong_is_said_with_its_line() {
-        let says = |body: &str| error(&format!("one\n\n```bivalent\n{body}\n```\n"));
-        let (line, message) = says("nowhere?n=3");
+    fn an_error_reports_its_line() {
+        let block_error = |body: &str| error(&format!("one\n\n```bivalent\n{body}\n```\n"));
+        let (line, message) = block_error("nowhere?n=3");
         assert_eq!(line, 4);
         assert!(message.starts_with("unknown diagram \"nowhere\"; expected one of "), "{message}");
         assert!(message.ends_with(ENTRIES[ENTRIES.len() - 1].id), "{message}");
-        assert_eq!(says("cap?n=3\ncolour = red").0, 5);
+        assert_eq!(block_error("cap?n=3\ncolour = red").0, 5);
         assert_eq!(
-            says("cap\ntheme = pink"),
+            block_error("cap\ntheme = pink"),
             (5, "invalid value \"pink\" for theme; expected auto, light, dark".into())
         );
-        assert_eq!(says("cap\ncaption = \"open").0, 5);
-        assert_eq!(says("cap\ntheme = dark\ntheme = light"), (6, "theme is given twice".into()));
-        assert_eq!(says("cap\nexpect = \"beautiful: holds\"").0, 5);
-        assert_eq!(says("").0, 4);
-        assert!(says("cap?v=99").1.contains("v: "), "{:?}", says("cap?v=99"));
-        assert!(says("cap?n=three").1.contains("n: "), "{:?}", says("cap?n=three"));
+        assert_eq!(block_error("cap\ncaption = \"open").0, 5);
+        assert_eq!(
+            block_error("cap\ntheme = dark\ntheme = light"),
+            (6, "theme is given twice".into())
+        );
+        assert_eq!(block_error("cap\nexpect = \"beautiful: holds\"").0, 5);
+        assert_eq!(block_error("").0, 4);
+        assert!(block_error("cap?v=99").1.contains("v: "), "{:?}", block_error("cap?v=99"));
+        assert!(block_error("cap?n=three").1.contains("n: "), "{:?}", block_error("cap?n=three"));
         let no_base = expand("```bivalent\ncap?len=1s\n```", OutputTarget { site: None, ..HTML });
         assert!(no_base.expect_err("no base")[0].message.contains("[preprocessor.bivalent]"));
     }

@@ -9,9 +9,9 @@ use std::ops::Range;
 /// Returns the chapter with each link that leaves the book resolved against the site's URL.
 pub fn to_site(chapter: &str, site: Site<'_>) -> String {
     let prefix = "../".repeat(site.depth + 1);
-    // Returns the position of the destination that follows the last `mark` in a span.
-    let destination = |span: Range<usize>, mark: &str| {
-        let (_, rest) = chapter[span.clone()].rsplit_once(mark)?;
+    // Returns the position of the destination that follows the last `delimiter` in a span.
+    let destination = |span: Range<usize>, delimiter: &str| {
+        let (_, rest) = chapter[span.clone()].rsplit_once(delimiter)?;
         let rest = rest.trim_start().trim_start_matches('<');
         rest.starts_with(&prefix).then(|| span.end - rest.len())
     };

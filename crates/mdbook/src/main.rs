@@ -32,22 +32,22 @@ enum Command {
 
 fn main() -> ExitCode {
     if let Some(Command::Supports { .. }) = Args::parse().command {
-        // Every renderer gets something.
+        // Every renderer is supported: HTML gets live figures, and the others get static images.
         return ExitCode::SUCCESS;
     }
     match run() {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            say(&format!("{error:#}"));
+            log(&format!("{error:#}"));
             ExitCode::FAILURE
         }
     }
 }
 
-/// Writes a line to standard error, if that is possible; a book's own control characters stay out of it.
-fn say(words: &str) {
-    let plain = words.replace(|char: char| char.is_control() && char != '\n', "\u{fffd}");
-    // There is nobody left to tell.
+/// Writes a line to standard error. Control characters, which may come from the book, are replaced.
+fn log(message: &str) {
+    let plain = message.replace(|char: char| char.is_control() && char != '\n', "\u{fffd}");
+    // A failure to write to standard error cannot be reported anywhere.
     _ = writeln!(io::stderr(), "mdbook-bivalent: {plain}");
 }
 
@@ -74,14 +74,14 @@ fn run() -> Result<()> {
     if site_links && base.is_none() {
         bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
     }
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     book.for_each_chapter_mut(|chapter| {
         let file = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
         let file = context.config.book.src.join(file);
         let source = context.root.join(&file);
         let folders = chapter.path.as_deref().map(folders).unwrap_or_default();
         let base = base.as_deref().map(|base| base_from_root(base, &sources, &folders));
-        let to = OutputTarget {
+        let target = OutputTarget {
             html: context.renderer == "html",
             site: base.as_deref().map(|from_root| Site { from_root, depth: folders.len() }),
             folder: source.parent(),
@@ -90,15 +90,15 @@ fn run() -> Result<()> {
             page: None,
             warnings: warnings.as_ref(),
         };
-        let expanded = expand(&chapter.content, to);
+        let expanded = expand(&chapter.content, target);
         let located = |it: &BlockError| format!("{}:{}: {}", file.display(), it.line, it.message);
         for warning in warnings.iter().flat_map(RefCell::take) {
-            say(&format!("warning: {}", located(&warning)));
+            log(&format!("warning: {}", located(&warning)));
         }
         match expanded {
             Ok(content) => {
                 if chapter.content.replace("\\{{#include", "").contains("{{#include") {
-                    say(&format!(
+                    log(&format!(
                         "{}: {{{{#include}}}} is expanded after this preprocessor, so bivalent \
                          blocks in included files remain code blocks; add after = [\"links\"] \
                          under [preprocessor.bivalent]",
@@ -107,11 +107,11 @@ fn run() -> Result<()> {
                 }
                 chapter.content = content;
             }
-            Err(errors) => wrong.extend(errors.iter().map(located)),
+            Err(errors) => failures.extend(errors.iter().map(located)),
         }
     });
-    if !wrong.is_empty() {
-        bail!("{}", wrong.join("\n"));
+    if !failures.is_empty() {
+        bail!("{}", failures.join("\n"));
     }
     serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")
 }
@@ -151,7 +151,7 @@ mod tests {
     use super::is_address;
 
     #[test]
-    fn a_base_is_an_address_of_the_web_or_beside_the_book() {
+    fn a_base_is_a_web_address_or_a_relative_path() {
         assert!(
             ["https://example.org/atlas", "http://127.0.0.1:8080", "../atlas", ""]
                 .iter()

@@ -112,16 +112,16 @@ pub fn print(
         let alt = format!("{}{suffix}", block.value("alt").unwrap_or(caption));
         parts.push(captioned(picture, &alt, &format!("{number}{caption}{suffix}")));
     }
-    for (number, (it, picture)) in (1..).zip(block.steps.iter().zip(&pictures.steps)) {
-        let alt = it.alt.as_ref().unwrap_or(&picture.description);
-        parts.push(if it.step.spans.is_empty() {
-            captioned(picture, alt, &format!("Step {number}. {}", it.step.caption))
+    for (number, (block_step, picture)) in (1..).zip(block.steps.iter().zip(&pictures.steps)) {
+        let alt = block_step.alt.as_ref().unwrap_or(&picture.description);
+        parts.push(if block_step.step.spans.is_empty() {
+            captioned(picture, alt, &format!("Step {number}. {}", block_step.step.caption))
         } else {
-            // The caption's own emphasis and links cannot stand inside the link to the run.
+            // The caption's own emphasis and links cannot be nested in the link to the run.
             let lead = captioned(picture, alt, &format!("Step {number}."));
-            format!("{lead} {}", markdown::caption(&it.step))
+            format!("{lead} {}", markdown::caption(&block_step.step))
         });
-        if let Some(question) = &it.step.question {
+        if let Some(question) = &block_step.step.question {
             let reference = answers.answer(markdown::answer(question));
             parts.push(format!("{}\n\n{}", markdown::question(question), reference.trim_end()));
         }

@@ -42,7 +42,7 @@ pub struct Site<'a> {
 }
 
 impl Site<'_> {
-    /// Returns true if the site's URL depends on the place of the page that uses it.
+    /// Returns true if the site's URL is relative to the page that uses it.
     pub fn is_relative(self) -> bool {
         !["/", "http:", "https:"].iter().any(|start| self.from_root.starts_with(start))
     }

@@ -1,6 +1,6 @@
 //! Simulation of a block's runs: checks the block against them, and draws its static images.
 
-use crate::block::{Block, BlockOption, bare};
+use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim::{self, Claim};
 use crate::error::BlockError;
 use crate::output::OutputTarget;
@@ -91,7 +91,7 @@ impl Pictures {
                     let error = at_line(format!("expect: {}", unmet.message));
                     claim::report(error, unmet.is_warning, book)?;
                 }
-            } else if let Err(unknown) = run.check(option).map_err(at_line) {
+            } else if let Err(unknown) = run.check_option_ids(option).map_err(at_line) {
                 let Some(warnings) = book.warnings else { return Err(unknown) };
                 warnings.borrow_mut().push(unknown);
             }
@@ -156,17 +156,17 @@ impl Run {
 
     /// Computes another run of the same diagram, with the same names.
     fn other(&self, address: &str) -> Result<Self, String> {
-        let other = Self::new(&bare(address)?, &self.link.names)?;
-        let (one, two) = (&self.link.diagram, &other.link.diagram);
-        if one != two {
+        let other = Self::new(&link_from_address(address)?, &self.link.names)?;
+        let (first, second) = (&self.link.diagram, &other.link.diagram);
+        if first != second {
             let rule = "both runs must use the same diagram";
-            return Err(format!("{one} and {two} are different diagrams; {rule}"));
+            return Err(format!("{first} and {second} are different diagrams; {rule}"));
         }
         Ok(other)
     }
 
     /// Checks that the run has each id that an option names.
-    fn check(&mut self, option: &BlockOption) -> Result<(), String> {
+    fn check_option_ids(&mut self, option: &BlockOption) -> Result<(), String> {
         self.figure.seek(self.figure.end());
         let entry = self.figure.entry();
         let known: Vec<_> = match option.key {
@@ -177,7 +177,7 @@ impl Run {
             "verdicts" => self.figure.report().verdicts.iter().map(|it| it.id).collect(),
             _ => return Ok(()),
         };
-        option.ids().try_for_each(|id| one_of(option.key, id, &known))
+        option.ids().try_for_each(|id| require_one_of(option.key, id, &known))
     }
 
     /// Gives the view "Many runs" the sliders that the live figure shows, and checks that the
@@ -212,10 +212,10 @@ impl Run {
             return claim.check(self.figure.as_mut());
         };
         let checked = match variants.entry(link) {
-            Entry::Occupied(known) => claim.check(known.into_mut().figure.as_mut()),
-            Entry::Vacant(new) => {
-                let run = Self::new(new.key(), "")?;
-                claim.check(new.insert(run).figure.as_mut())
+            Entry::Occupied(cached) => claim.check(cached.into_mut().figure.as_mut()),
+            Entry::Vacant(slot) => {
+                let run = Self::new(slot.key(), "")?;
+                claim.check(slot.insert(run).figure.as_mut())
             }
         };
         checked.map_err(|it| Unmet {
@@ -245,7 +245,7 @@ impl Run {
         let view = self.figure.entry().view_index(view.or(self.link.view.as_deref()));
         let options = PrintOptions { view: view.map_err(|it| it.message)?, ..style.clone() };
         let mut link = self.link.clone();
-        // The other views show the link's own run, but its main picture has no curve.
+        // The link would otherwise open the main picture, which shows the run but not its curve.
         if self.figure.entry().is_many_runs(options.view) {
             link.view = Some("runs".to_owned());
         }
@@ -253,7 +253,7 @@ impl Run {
     }
 }
 
-fn one_of(key: &str, id: &str, known: &[&str]) -> Result<(), String> {
+fn require_one_of(key: &str, id: &str, known: &[&str]) -> Result<(), String> {
     if known.contains(&id) {
         return Ok(());
     }

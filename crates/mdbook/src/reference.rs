@@ -22,20 +22,20 @@ impl<'a> ReferenceWriter<'a> {
 
     /// Renders the part that a block names, or returns `None` if the block is a link. If the id is
     /// unknown, the error lists the valid ids of that kind.
-    pub fn named(&mut self, body: &str) -> Option<Result<String, String>> {
+    pub fn render_named(&mut self, body: &str) -> Option<Result<String, String>> {
         let (kind, id) = body.trim().split_once(char::is_whitespace).unwrap_or((body.trim(), ""));
-        let asked = (kind, id.trim());
+        let request = (kind, id.trim());
         let tables = TABLES.iter().chain([&DEBUGGING]);
         Some(match kind {
-            "table" => find(asked, tables.map(|it| (it.id, it))).map(|it| self.table(it)),
-            "insight" => find(asked, (1..).zip(INSIGHTS)).map(|it| self.insight(it)),
+            "table" => find(request, tables.map(|it| (it.id, it))).map(|it| self.table(it)),
+            "insight" => find(request, (1..).zip(INSIGHTS)).map(|it| self.insight(it)),
             "stop" => {
-                find(asked, tours::all_steps().map(|it| (&it.id, it))).map(|it| self.step(it))
+                find(request, tours::all_steps().map(|it| (&it.id, it))).map(|it| self.step(it))
             }
             "tour" => {
-                find(asked, tours::all().iter().map(|it| (&it.id, it))).map(|it| self.tour(it))
+                find(request, tours::all().iter().map(|it| (&it.id, it))).map(|it| self.tour(it))
             }
-            "duality" => find(asked, DUALITIES.iter().map(|it| (it.id, it))).map(duality),
+            "duality" => find(request, DUALITIES.iter().map(|it| (it.id, it))).map(duality),
             "quiz" if id.is_empty() => Ok(tours::quiz().iter().map(|it| self.step(it)).collect()),
             _ => return None,
         })
@@ -57,11 +57,11 @@ impl<'a> ReferenceWriter<'a> {
         };
         let row = |row: &Row| format!("{}|\n", cells(row.cells));
         let note = |row: &Row| {
-            let said = lessons::erratum(row.said);
-            let said = said.map(|it| {
+            let erratum = lessons::erratum(row.said);
+            let erratum = erratum.map(|it| {
                 format!("Common misconception: {} Correction: {} ", it.claim, it.correction)
             });
-            let [name, said] = [row.cells[0], &said.unwrap_or_default()].map(literal);
+            let [name, erratum] = [row.cells[0], &erratum.unwrap_or_default()].map(literal);
             let field = |(name, text): (&&str, &&str)| {
                 format!("  - **{}:** {}\n", literal(name), literal(text))
             };
@@ -71,7 +71,7 @@ impl<'a> ReferenceWriter<'a> {
             } else {
                 String::new()
             };
-            format!("- *{name}.*{lead} {said}{}\n", self.shown(row.runs, row.sources))
+            format!("- *{name}.*{lead} {erratum}{}\n", self.runs_and_sources(row.runs, row.sources))
         };
         let grid = format!(
             "{}|\n{}|\n{}\n",
@@ -88,12 +88,12 @@ impl<'a> ReferenceWriter<'a> {
         )
     }
 
-    fn insight(&mut self, it: &Insight) -> String {
-        let [thesis, why, model] = [it.thesis, it.why, it.model].map(literal);
-        let question = self.question(it.question, it.answer);
+    fn insight(&mut self, insight: &Insight) -> String {
+        let [thesis, why, model] = [insight.thesis, insight.why, insight.model].map(literal);
+        let question = self.question(insight.question, insight.answer);
         format!(
             "> **{thesis}.** {why} *{model}*\n>\n> {}\n\n{question}",
-            self.shown(it.runs, it.sources)
+            self.runs_and_sources(insight.runs, insight.sources)
         )
     }
 
@@ -106,27 +106,29 @@ impl<'a> ReferenceWriter<'a> {
         format!("{}\n\n{steps}### Transfer tests\n\n{transfer}", literal(&tour.about))
     }
 
-    fn step(&mut self, it: &TourStep) -> String {
-        let TourStep { step, question, follow_up, .. } = it;
+    fn step(&mut self, tour_step: &TourStep) -> String {
+        let TourStep { step, question, follow_up, .. } = tour_step;
         let [title, caption, prediction, correct, explanation, source] = [
-            &it.title,
+            &tour_step.title,
             &step.caption,
             &question.text,
             &question.correct,
-            &it.explanation,
-            &it.source,
+            &tour_step.explanation,
+            &tour_step.source,
         ]
         .map(|text| literal(text));
         let choices: String =
             question.answers.iter().map(|answer| format!("- {}\n", literal(answer))).collect();
-        let link =
-            self.book.site.map(|site| format!("[Open the run](<{}{}>). ", site.url(), it.page()));
+        let link = self
+            .book
+            .site
+            .map(|site| format!("[Open the run](<{}{}>). ", site.url(), tour_step.page()));
         let link = link.unwrap_or_default();
         let answer = self.answer(format!("**{correct}.** {explanation} {link}({source})"));
         let figure = format!(
             "```bivalent\n{}\ncaption = {}\n{}reveal = interaction\n```",
             step.link,
-            it.title,
+            tour_step.title,
             view(step.view.as_deref())
         );
         let follow_up = self.question(&follow_up.question, &follow_up.answer);
@@ -144,14 +146,14 @@ impl<'a> ReferenceWriter<'a> {
     /// reference is a collapsed copy of the answer.
     pub fn answer(&mut self, answer: String) -> String {
         let number = self.answers.len() + 1;
-        let folded =
+        let collapsed =
             format!("<details><summary>Answer {number}</summary>\n\n{answer}\n\n</details>\n\n");
         self.answers.push(answer);
-        if self.book.html { folded } else { format!("*See answer {number}.*\n\n") }
+        if self.book.html { collapsed } else { format!("*See answer {number}.*\n\n") }
     }
 
     /// Returns links to the runs, followed by the names of the sources.
-    fn shown(&self, runs: &[Run], sources: &[Source]) -> String {
+    fn runs_and_sources(&self, runs: &[Run], sources: &[Source]) -> String {
         let run = |run: &Run| match self.book.site.map(Site::url) {
             Some(base) => format!("[{}](<{base}{}>). ", literal(&run.sentence()), run.page()),
             None => format!("{}. ", literal(&run.sentence())),
@@ -167,22 +169,23 @@ fn view(id: Option<&str>) -> String {
 }
 
 fn duality(duality: &Duality) -> String {
-    let poles = duality.poles.map(|it| {
-        format!("- **{}.** {} {}.\n", it.name, literal(it.words), literal(&it.run.sentence()))
+    let poles = duality.poles.map(|pole| {
+        format!("- **{}.** {} {}.\n", pole.name, literal(pole.words), literal(&pole.run.sentence()))
     });
-    let [one, other] = duality.poles.map(|pole| pole.run.link);
+    let [first, second] = duality.poles.map(|pole| pole.run.link);
     let (poles, title, view) = (poles.concat(), duality.title(), view(duality.poles[0].run.view));
     format!(
-        "{poles}\n```bivalent\n{one}\nagainst = {other}\ncaption = {title}\n\
+        "{poles}\n```bivalent\n{first}\nagainst = {second}\ncaption = {title}\n\
          {view}actions = none\nreveal = interaction\n```\n"
     )
 }
 
+/// Returns the item with the requested id, or an error that lists the valid ids.
 fn find<T>(
     (kind, id): (&str, &str),
     all: impl Iterator<Item = (impl ToString, T)>,
 ) -> Result<T, String> {
     let (ids, mut all): (Vec<_>, Vec<_>) = all.map(|(id, it)| (id.to_string(), it)).unzip();
-    let found = ids.iter().position(|known| known == id).map(|at| all.swap_remove(at));
+    let found = ids.iter().position(|known| known == id).map(|index| all.swap_remove(index));
     found.ok_or_else(|| format!("unknown {kind} {id:?}; expected one of {}", ids.join(", ")))
 }

@@ -10,7 +10,7 @@ use machine::Time;
 use std::cell::RefCell;
 
 /// The elements that separate words.
-const BLOCKS: [&str; 20] = [
+const BLOCK_ELEMENTS: [&str; 20] = [
     "br",
     "hr",
     "p",
@@ -44,12 +44,12 @@ pub struct BlockStep {
     pub alt: Option<String>,
 }
 
-/// Parses a list of steps that starts at line number `first`. A caption keeps its emphasis and
+/// Parses a list of steps that starts at line number `first_line`. A caption keeps its emphasis and
 /// links. Of other markup, only the text is kept.
 ///
 /// # Errors
 /// Fails if the text is not one complete list, or if a step or its question is malformed.
-pub fn parse(html: &str, first: usize) -> Result<Vec<BlockStep>, BlockError> {
+pub fn parse(html: &str, first_line: usize) -> Result<Vec<BlockStep>, BlockError> {
     let input = BufferQueue::default();
     input.push_back(html.into());
     let tokenizer = Tokenizer::new(Tokens::default(), TokenizerOpts::default());
@@ -58,14 +58,14 @@ pub fn parse(html: &str, first: usize) -> Result<Vec<BlockStep>, BlockError> {
     tokenizer.end();
     let mut parser = Parser::default();
     for (line, token) in tokenizer.sink.0.take() {
-        let line = first + line - 1;
-        parser.take(&token, line).map_err(|message| BlockError::new(line, message))?;
+        let line = first_line + line - 1;
+        parser.consume(&token, line).map_err(|message| BlockError::new(line, message))?;
     }
-    if parser.place != Place::After {
-        return Err(BlockError::new(first, "the list of steps has no closing </ol>"));
+    if parser.state != State::After {
+        return Err(BlockError::new(first_line, "the list of steps has no closing </ol>"));
     }
     if parser.drafts.is_empty() {
-        return Err(BlockError::new(first, "the list of steps has no <li>"));
+        return Err(BlockError::new(first_line, "the list of steps has no <li>"));
     }
     parser.drafts.into_iter().map(Draft::finish).collect()
 }
@@ -85,7 +85,7 @@ impl TokenSink for Tokens {
 
 /// The part of the list that the parser is in.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-enum Place {
+enum State {
     #[default]
     Before,
     List,
@@ -98,14 +98,14 @@ enum Place {
 
 #[derive(Default)]
 struct Parser {
-    place: Place,
+    state: State,
     drafts: Vec<Draft>,
     /// The name of the element that holds the latest question.
     question_element: String,
 }
 
 impl Parser {
-    fn take(&mut self, token: &Token, line: usize) -> Result<(), String> {
+    fn consume(&mut self, token: &Token, line: usize) -> Result<(), String> {
         match token {
             Token::TagToken(tag) if tag.kind == TagKind::StartTag => self.open(tag, line),
             Token::TagToken(tag) => self.close(&tag.name),
@@ -118,72 +118,72 @@ impl Parser {
         if let Some(draft) = self.drafts.last_mut() {
             draft.caption.close(name);
         }
-        self.place = match (self.place, name) {
-            (Place::List | Place::Caption, "ol") => Place::After,
-            (Place::Caption | Place::Question, "li") => Place::List,
-            (Place::Question, _) if name == self.question_element => Place::Caption,
-            (Place::Answers | Place::Answer, "ul" | "ol") => Place::Caption,
-            (Place::Answer, "li") => Place::Answers,
-            (place, _) => place,
+        self.state = match (self.state, name) {
+            (State::List | State::Caption, "ol") => State::After,
+            (State::Caption | State::Question, "li") => State::List,
+            (State::Question, _) if name == self.question_element => State::Caption,
+            (State::Answers | State::Answer, "ul" | "ol") => State::Caption,
+            (State::Answer, "li") => State::Answers,
+            (state, _) => state,
         };
-        self.separate(name)
+        self.separate_words(name)
     }
 
-    fn separate(&mut self, name: &str) -> Result<(), String> {
-        if BLOCKS.contains(&name) { self.text(" ") } else { Ok(()) }
+    fn separate_words(&mut self, name: &str) -> Result<(), String> {
+        if BLOCK_ELEMENTS.contains(&name) { self.text(" ") } else { Ok(()) }
     }
 
     fn open(&mut self, tag: &Tag, line: usize) -> Result<(), String> {
-        self.separate(&tag.name)?;
-        match (self.place, &*tag.name, self.drafts.last_mut()) {
-            (Place::Before, "ol", _) if attribute(tag, "slot").as_deref() == Some("steps") => {
-                self.place = Place::List;
+        self.separate_words(&tag.name)?;
+        match (self.state, &*tag.name, self.drafts.last_mut()) {
+            (State::Before, "ol", _) if attribute(tag, "slot").as_deref() == Some("steps") => {
+                self.state = State::List;
             }
-            (Place::Before, ..) => return Err("expected <ol slot=\"steps\">".to_owned()),
-            (Place::List | Place::Caption, "li", _) => {
+            (State::Before, ..) => return Err("expected <ol slot=\"steps\">".to_owned()),
+            (State::List | State::Caption, "li", _) => {
                 self.drafts.push(Draft::new(tag, line)?);
-                self.place = Place::Caption;
+                self.state = State::Caption;
             }
-            (Place::List | Place::After, name, _) | (_, name, None) => {
+            (State::List | State::After, name, _) | (_, name, None) => {
                 return Err(format!("<{name}> is outside a step"));
             }
-            (Place::Caption, name, Some(draft)) if attribute(tag, "data-question").is_some() => {
+            (State::Caption, name, Some(draft)) if attribute(tag, "data-question").is_some() => {
                 if draft.question.replace(String::new()).is_some() {
                     return Err("a step can have only one question".to_owned());
                 }
                 name.clone_into(&mut self.question_element);
-                self.place = Place::Question;
+                self.state = State::Question;
             }
-            (Place::Caption | Place::Question, "ul" | "ol", _) => self.place = Place::Answers,
-            (Place::Answers | Place::Answer, "li", Some(draft)) => {
+            (State::Caption | State::Question, "ul" | "ol", _) => self.state = State::Answers,
+            (State::Answers | State::Answer, "li", Some(draft)) => {
                 draft.answers.push(Answer {
                     text: String::new(),
                     is_correct: attribute(tag, "data-correct").is_some(),
                     feedback: attribute(tag, "data-feedback").unwrap_or_default(),
                 });
-                self.place = Place::Answer;
+                self.state = State::Answer;
             }
             (_, "img", Some(draft)) => draft.alt = attribute(tag, "alt"),
-            (Place::Caption, name, Some(draft)) => draft.caption.open(name, attribute(tag, "href")),
+            (State::Caption, name, Some(draft)) => draft.caption.open(name, attribute(tag, "href")),
             _ => {}
         }
         Ok(())
     }
 
     fn text(&mut self, text: &str) -> Result<(), String> {
-        if let (Place::Caption, Some(draft)) = (self.place, self.drafts.last_mut()) {
+        if let (State::Caption, Some(draft)) = (self.state, self.drafts.last_mut()) {
             draft.caption.push(text);
             return Ok(());
         }
-        let target = self.drafts.last_mut().and_then(|draft| match self.place {
-            Place::Question => draft.question.as_mut(),
-            Place::Answer => draft.answers.last_mut().map(|answer| &mut answer.text),
+        let target = self.drafts.last_mut().and_then(|draft| match self.state {
+            State::Question => draft.question.as_mut(),
+            State::Answer => draft.answers.last_mut().map(|answer| &mut answer.text),
             _ => None,
         });
         match target {
             Some(target) => target.push_str(text),
             None if text.trim().is_empty() => {}
-            None if self.place == Place::After => {
+            None if self.state == State::After => {
                 return Err("text follows the steps; put the options before <ol>".to_owned());
             }
             None => return Err(format!("the text {:?} is outside an <li>", text.trim())),

@@ -1,6 +1,6 @@
 //! The story of a block, which comes from a story file or from the block's own list of steps.
 
-use crate::block::{Block, BlockOption, bare};
+use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim;
 use crate::error::BlockError;
 use crate::output::OutputTarget;
@@ -23,7 +23,7 @@ pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, B
         Some(BlockOption { line, value, .. }) => {
             let line = *line;
             let story = read(value, folder).map_err(|message| BlockError::new(line, message))?;
-            adopt(block, &story, line)?;
+            copy_into_block(block, &story, line)?;
             story
         }
         None if block.steps.is_empty() => return Ok(None),
@@ -90,8 +90,10 @@ fn in_file(name: &str, problem: &Problem) -> String {
 }
 
 /// Copies a story from a file into its block. `line` is the line of the option `story`.
-fn adopt(block: &mut Block, story: &Story, line: usize) -> Result<(), BlockError> {
-    let link = |address: &str| bare(address).map_err(|message| BlockError::new(line, message));
+fn copy_into_block(block: &mut Block, story: &Story, line: usize) -> Result<(), BlockError> {
+    let link = |address: &str| {
+        link_from_address(address).map_err(|message| BlockError::new(line, message))
+    };
     let mut previous = &story.steps[0].link;
     block.link = link(previous)?;
     for original in &story.steps {
@@ -127,11 +129,11 @@ fn from_steps(block: &Block) -> Result<Story, BlockError> {
             "{{ at = '{at}s', link = {link}, caption = {caption}, highlight = {highlight}{view} }},\n"
         )
     };
-    let head = format!("[[examples]]\ntitle = ''\nlink = {}\nsteps = [\n", json!(block.link));
-    let file = format!("{head}{}]", block.steps.iter().map(table).collect::<String>());
+    let header = format!("[[examples]]\ntitle = ''\nlink = {}\nsteps = [\n", json!(block.link));
+    let file = format!("{header}{}]", block.steps.iter().map(table).collect::<String>());
     story::parse(&file).map(|mut stories| stories.remove(0)).map_err(
         |Problem { line, message, .. }| {
-            let index = line.checked_sub(head.lines().count() + 1);
+            let index = line.checked_sub(header.lines().count() + 1);
             let step = index.and_then(|index| block.steps.get(index));
             BlockError::new(step.map_or(block.line, |step| step.line), message)
         },

@@ -32,13 +32,12 @@ pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
     let defaults = ENTRIES.iter().map(|it| (normalized(it, it.id), images::default_path(it)));
     let examples = examples()
         .map(|(entry, it)| (normalized(entry, &it.link), images::example_path(entry, it)));
-    let stills = defaults.chain(examples);
     let version = env!("CARGO_PKG_VERSION");
     let release = format!("{RELEASES_FOLDER}/{version}/");
     let catalogue = Catalogue {
         figures: ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect(),
         weights: sizes.collect::<Result<_>>()?,
-        stills: stills.collect(),
+        stills: defaults.chain(examples).collect(),
         version,
         pinned: dir.join(&release).is_dir().then_some(release),
     };

@@ -96,7 +96,7 @@ impl Builder<'_> {
         write(&file, bytes)
     }
 
-    /// Writes a file that the site's scripts load from the assets, and that also has a public address.
+    /// Writes a file twice: among the assets for the site's scripts, and at its public address.
     fn write_public_asset(&self, path: &str, text: &str) -> Result<()> {
         self.write(&self.site.assets.path(path), text)?;
         self.write(path, text)

@@ -140,7 +140,8 @@ fn assign_heading_ids(
 }
 
 fn github_slug(heading: &str) -> String {
-    let is_kept = |letter: &char| letter.is_alphanumeric() || matches!(letter, ' ' | '-' | '_');
+    let is_kept =
+        |character: &char| character.is_alphanumeric() || matches!(character, ' ' | '-' | '_');
     heading.to_lowercase().chars().filter(is_kept).collect::<String>().replace(' ', "-")
 }
 

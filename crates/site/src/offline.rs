@@ -15,7 +15,7 @@ use std::path::Path;
 const WORKER: &str = "sw.js";
 
 /// The start of the generated first line of the service worker.
-const HEAD: &str = "const VERSION=";
+const HEADER_PREFIX: &str = "const VERSION=";
 
 /// The digest of each file, by its path within the site.
 type Files = BTreeMap<String, String>;
@@ -45,9 +45,9 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
     let [files, extras, on_demand] = lists.map(|list| serde_json::json!(list));
     let build = &assets.build;
     let lists = format!("BUILD=\"{build}\",FILES={files},EXTRAS={extras},ON_DEMAND={on_demand}");
-    let head = format!("{HEAD}\"{}\",{lists};\n", &digest(lists.as_bytes())[..12]);
-    let worker = script.strip_prefix(HEAD).and_then(|rest| Some(rest.split_once('\n')?.1));
-    let script = [&head, worker.unwrap_or(&script)].concat();
+    let header = format!("{HEADER_PREFIX}\"{}\",{lists};\n", &digest(lists.as_bytes())[..12]);
+    let worker = script.strip_prefix(HEADER_PREFIX).and_then(|rest| Some(rest.split_once('\n')?.1));
+    let script = [&header, worker.unwrap_or(&script)].concat();
     fs::write(&path, script).with_context(|| path.display().to_string())
 }
 

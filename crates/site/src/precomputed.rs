@@ -6,6 +6,9 @@ use figure::curves::SampledRun;
 use params::Link;
 use std::collections::BTreeMap;
 
+/// The number of work items to compute at a time.
+const BATCH_SIZE: usize = 64;
+
 /// Computes the sampled runs for the curves of the diagram's opening.
 #[must_use]
 pub fn opening_curves(entry: &Entry) -> Vec<SampledRun> {
@@ -32,17 +35,17 @@ impl Precomputed {
     pub fn of(entry: &Entry) -> Self {
         let steps = lessons::of(entry.id).first_example().opening_and_steps();
         let links = steps.iter().map(|step| Link::parse(&step.link).0).chain([Link::default()]);
-        let mut all = Self::default();
+        let mut precomputed = Self::default();
         for link in links {
             let mut figure = entry.open(&link);
             let link = figure.link(false).to_string();
-            if all.index.contains_key(&link) {
+            if precomputed.index.contains_key(&link) {
                 continue;
             }
             let Some(items) = figure.work_items() else { continue };
             let mut bytes = Vec::new();
             loop {
-                let pending = items.next_pending(64);
+                let pending = items.next_pending(BATCH_SIZE);
                 if pending.is_empty() {
                     break;
                 }
@@ -50,10 +53,10 @@ impl Precomputed {
                 items.add_results(&results);
                 bytes.extend(results.iter().flat_map(|value| value.to_le_bytes()));
             }
-            let name = all.add_file(bytes);
-            all.index.insert(link, name);
+            let name = precomputed.add_file(bytes);
+            precomputed.index.insert(link, name);
         }
-        all
+        precomputed
     }
 
     /// Returns the name of the file with these contents, and adds that file if it is new.

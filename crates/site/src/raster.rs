@@ -42,7 +42,7 @@ pub struct Animation<'a> {
     pub description: &'a str,
 }
 
-/// Renders pictures. A letter that the embedded fonts lack comes from an installed font.
+/// Renders pictures. A character that the embedded fonts lack comes from an installed font.
 pub struct Rasterizer {
     fonts: Fonts,
 }
@@ -54,9 +54,10 @@ impl Default for Rasterizer {
 }
 
 impl Rasterizer {
-    /// Returns the letters that have been drawn as boxes so far, in the order of their code points.
+    /// Returns the characters that have been drawn as boxes so far, sorted by code point.
+    // RENAME missing_letters missing_characters
     pub fn missing_letters(&self) -> impl Iterator<Item = char> {
-        self.fonts.missing_letters()
+        self.fonts.missing_characters()
     }
 
     /// Renders `svg` with `scale` pixels per CSS pixel, and stores `description` in the metadata.

@@ -12,8 +12,8 @@ use lessons::tours::{self, TourStep};
 /// A search entry: its title, its kind, its address within the site, and extra keywords.
 type Item = [String; 4];
 
-fn item(title: &str, kind: &str, address: String, words: &str) -> Item {
-    [title.to_owned(), kind.to_owned(), address, words.to_owned()]
+fn item(title: &str, kind: &str, address: String, keywords: &str) -> Item {
+    [title.to_owned(), kind.to_owned(), address, keywords.to_owned()]
 }
 
 /// Returns all search entries, with the most important first.
@@ -38,7 +38,7 @@ pub fn index() -> Vec<Item> {
         .chain(steps)
         .chain(quiz)
         .chain(examples())
-        .chain(reference())
+        .chain(reference_items())
         .chain(manual_pages())
         .collect()
 }
@@ -53,8 +53,8 @@ fn manual_pages() -> impl Iterator<Item = Item> {
 fn incident_items() -> impl Iterator<Item = Item> {
     lessons::incidents::all().iter().map(|incident| {
         let account = &incident.account;
-        let words = format!("{} {} {}", account.kind.label(), account.date, account.fix);
-        item(&account.title, "Incident", incidents::path(incident), &words)
+        let keywords = format!("{} {} {}", account.kind.label(), account.date, account.fix);
+        item(&account.title, "Incident", incidents::path(incident), &keywords)
     })
 }
 
@@ -66,13 +66,13 @@ fn chapter_headings() -> impl Iterator<Item = Item> {
 }
 
 fn examples() -> impl Iterator<Item = Item> {
-    catalogue::examples().map(|(entry, preset)| {
-        let address = format!("{}/?{}", entry.id, preset.query().replace('%', "%25"));
-        item(&preset.title, &format!("Example in {}", entry.title), address, "")
+    catalogue::examples().map(|(entry, example)| {
+        let address = format!("{}/?{}", entry.id, example.query().replace('%', "%25"));
+        item(&example.title, &format!("Example in {}", entry.title), address, "")
     })
 }
 
-fn reference() -> Vec<Item> {
+fn reference_items() -> Vec<Item> {
     let mut all =
         SECTIONS.map(|(id, title)| item(title, "Reference", format!("chapter/#{id}"), "")).to_vec();
     for table in TABLES.iter().chain([&DEBUGGING]) {
@@ -98,12 +98,12 @@ fn reference() -> Vec<Item> {
     for duality in DUALITIES {
         all.push(item(&duality.title(), "Duality", format!("chapter/#duality-{}", duality.id), ""));
     }
-    for place in chapter::layers::PLACES {
+    for node in chapter::layers::PLACES {
         all.push(item(
-            place.name,
+            node.name,
             "Map of theorems and designs",
-            format!("layers/?at={}", place.id),
-            place.kind,
+            format!("layers/?at={}", node.id),
+            node.kind,
         ));
     }
     for (page, kind) in

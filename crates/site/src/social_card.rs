@@ -13,12 +13,23 @@ use svg::{Coloring, Options};
 /// The width and height in pixels that Open Graph consumers recommend.
 pub const SIZE: (u16, u16) = (1200, 630);
 
-/// The left edge and the width of the text column.
-const COLUMN: (f32, f32) = (56.0, 416.0);
+const TEXT_LEFT: f32 = 56.0;
+const TEXT_WIDTH: f32 = 416.0;
+const FIGURE_LEFT: f32 = 512.0;
 
-/// The left edge and the zoom of the figure. It is enlarged because previews are shown at half
-/// size.
-const FIGURE: (f32, f32) = (512.0, 1.5);
+/// The figure is enlarged because previews are shown at half size.
+const FIGURE_ZOOM: f32 = 1.5;
+
+const TITLE_SIZE: f32 = 54.0;
+const TITLE_BASELINE: f32 = 108.0;
+const SUBTITLE_SIZE: f32 = 27.0;
+const SUBTITLE_GAP: f32 = 12.0;
+
+/// A title that ends below this line has more than two lines, and leaves the subtitle less room.
+const SHORT_TITLE_BOTTOM: f32 = 250.0;
+
+const SITE_NAME_SIZE: f32 = 26.0;
+const BOTTOM_MARGIN: f32 = 48.0;
 
 /// The distance between baselines, as a multiple of the font size.
 const LINE_HEIGHT: f32 = 1.3;
@@ -33,32 +44,31 @@ pub fn for_diagram(figure: &mut dyn Figure) -> Result<Vec<u8>> {
 /// Returns the site's card as PNG: its headline next to a sketch of the figure.
 pub fn for_site(figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let mut panel = text_panel();
-    let bottom = paragraph(&mut panel, 108.0, ABOUT.0, TextStyle::new(54.0).bold());
-    paragraph(&mut panel, bottom + 12.0, ABOUT.1, TextStyle::new(27.0).token(Token::Muted));
+    let bottom =
+        paragraph(&mut panel, TITLE_BASELINE, SITE_TITLE, TextStyle::new(TITLE_SIZE).bold());
+    let subtitle = TextStyle::new(SUBTITLE_SIZE).token(Token::Muted);
+    paragraph(&mut panel, bottom + SUBTITLE_GAP, SITE_SUBTITLE, subtitle);
     compose(&panel, figure)
 }
 
-/// The headline and subtitle of the site's card.
-const ABOUT: (&str, &str) = (
-    "What distributed systems cannot do",
-    "Fifteen interactive diagrams that run real protocols in your browser.",
-);
+const SITE_TITLE: &str = "What distributed systems cannot do";
+const SITE_SUBTITLE: &str = "Fifteen interactive diagrams that run real protocols in your browser.";
 
 /// Draws the background of the text column and the site's name.
 fn text_panel() -> Scene {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
     let mut panel = Scene::default();
     panel.clear(width, height);
-    panel.rect(Rect::new(0.0, 0.0, FIGURE.0, height), 0.0, Style::fill(Token::Ground));
-    let name = TextStyle::new(26.0).bold().token(Token::Blue);
-    panel.text(Point::new(COLUMN.0, height - 48.0), "Bivalent", name);
+    panel.rect(Rect::new(0.0, 0.0, FIGURE_LEFT, height), 0.0, Style::fill(Token::Ground));
+    let name = TextStyle::new(SITE_NAME_SIZE).bold().token(Token::Blue);
+    panel.text(Point::new(TEXT_LEFT, height - BOTTOM_MARGIN), "Bivalent", name);
     panel
 }
 
 /// Places the figure next to the text panel and returns the PNG.
 fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
-    let (left, zoom) = FIGURE;
+    let (left, zoom) = (FIGURE_LEFT, FIGURE_ZOOM);
     let mut picture = Scene::default();
     let frame =
         Frame { width: (width - left) / zoom, height: height / zoom, view: Some(0), zoom: 1.0 };
@@ -100,17 +110,22 @@ fn neutral(token: Token) -> Token {
 
 /// Draws the diagram's title and purpose.
 fn draw_summary(entry: &Entry, panel: &mut Scene) {
-    let title = TextStyle::new(54.0).bold();
-    let bottom = paragraph(panel, 108.0, entry.title, title);
-    let purpose = TextStyle::new(27.0).token(Token::Muted);
-    let max_lines = if bottom > 250.0 { 6 } else { 7 };
-    paragraph(panel, bottom + 12.0, sentences(entry.purpose, max_lines, purpose), purpose);
+    let title = TextStyle::new(TITLE_SIZE).bold();
+    let bottom = paragraph(panel, TITLE_BASELINE, entry.title, title);
+    let subtitle = TextStyle::new(SUBTITLE_SIZE).token(Token::Muted);
+    let max_lines = if bottom > SHORT_TITLE_BOTTOM { 6 } else { 7 };
+    paragraph(
+        panel,
+        bottom + SUBTITLE_GAP,
+        sentences(entry.purpose, max_lines, subtitle),
+        subtitle,
+    );
 }
 
 /// Returns the leading sentences that fit into `max_lines`, and always at least one.
-fn sentences(text: &str, max_lines: usize, lettering: TextStyle) -> &str {
+fn sentences(text: &str, max_lines: usize, style: TextStyle) -> &str {
     let mut text = text;
-    while wrap(text, lettering.font, COLUMN.1).len() > max_lines {
+    while wrap(text, style.font, TEXT_WIDTH).len() > max_lines {
         let Some(end) = text.trim_end_matches('.').rfind(". ") else { break };
         text = &text[..=end];
     }
@@ -118,12 +133,11 @@ fn sentences(text: &str, max_lines: usize, lettering: TextStyle) -> &str {
 }
 
 /// Draws wrapped text with its first baseline at `y`. Returns the next free baseline.
-fn paragraph(panel: &mut Scene, y: f32, text: &str, lettering: TextStyle) -> f32 {
-    let (left, width) = COLUMN;
+fn paragraph(panel: &mut Scene, y: f32, text: &str, style: TextStyle) -> f32 {
     let mut baseline = y;
-    for line in wrap(text, lettering.font, width) {
-        panel.text(Point::new(left, baseline), line, lettering);
-        baseline += lettering.font.size * LINE_HEIGHT;
+    for line in wrap(text, style.font, TEXT_WIDTH) {
+        panel.text(Point::new(TEXT_LEFT, baseline), line, style);
+        baseline += style.font.size * LINE_HEIGHT;
     }
     baseline
 }

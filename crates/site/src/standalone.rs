@@ -3,7 +3,7 @@
 //! The template is `web/standalone.html`, which the build copies among the site's assets.
 //! `web/js/export/offline-file.js` fills the same template in the browser. Its fields are:
 //!
-//! - `{{title}}`, `{{diagram}}` and `{{figure}}`: the story's title, its diagram's id and its element.
+//! - `{{title}}`, `{{diagram}}` and `{{figure}}`: the story's title, diagram id and element.
 //! - `{{text PATH}}`: an asset, escaped as HTML text.
 //! - `{{code PATH}}`: an asset, as the content of a script or a style sheet.
 //! - `{{data PATH}}`: an asset, compressed with gzip and written in Base64.
@@ -61,7 +61,7 @@ pub fn html(dir: &Path, story: &Story, pictures: &[String]) -> Result<String> {
             ("figure", _) => story.element_html(image),
             ("text", path) => escaped(&String::from_utf8(read(path)?)?),
             ("code", path) => inline_code(&String::from_utf8(read(path)?)?),
-            ("data", path) => packed(&read(path)?)?,
+            ("data", path) => gzip_base64(&read(path)?)?,
             _ => bail!("the site in {} is from a newer release than this command", dir.display()),
         };
         html += rest;
@@ -78,7 +78,7 @@ fn inline_code(code: &str) -> String {
     code.replace("</script", "\\x3C/script").replace("<!--", "\\x3C!--")
 }
 
-fn packed(bytes: &[u8]) -> Result<String> {
+fn gzip_base64(bytes: &[u8]) -> Result<String> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
     encoder.write_all(bytes)?;
     Ok(STANDARD.encode(encoder.finish()?))

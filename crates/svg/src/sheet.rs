@@ -204,9 +204,9 @@ impl StyleSheet {
     }
 }
 
-/// Writes a letter and a number, as in a class name.
-fn push_key(out: &mut String, letter: char, number: u32) {
-    out.push(letter);
+/// Writes one part of a class name, such as `f7`.
+fn push_key(out: &mut String, prefix: char, number: u32) {
+    out.push(prefix);
     push_pixels(out, number as f32);
 }
 

@@ -129,7 +129,7 @@ impl<'a> Body<'a> {
         push_attribute(&mut self.out, "x", at.x);
         push_attribute(&mut self.out, "y", at.y);
         // The layout used this width, and the reader's font may have another. An estimated width
-        // would stretch the letters.
+        // would stretch the glyphs.
         if text.len() > 1 && is_measured(text) {
             push_attribute(&mut self.out, "textLength", text_width(text, font));
             self.out.push_str(" lengthAdjust=\"spacingAndGlyphs\"");
@@ -188,6 +188,7 @@ fn push_command(out: &mut String, command: char, points: &[Point]) {
     for (index, value) in points.iter().flat_map(|point| [point.x, point.y]).enumerate() {
         let before = out.len();
         push_pixels(out, value);
+        // A minus sign already separates two numbers.
         if index > 0 && out.as_bytes().get(before) != Some(&b'-') {
             out.insert(before, ' ');
         }

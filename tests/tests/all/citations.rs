@@ -23,7 +23,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 /// the help texts of parameters. Consecutive comment lines form one text.
 fn texts(mut code: &str) -> Vec<String> {
     let mut texts = Vec::new();
-    while let Some(letter) = code.chars().next() {
+    while let Some(character) = code.chars().next() {
         let mut text = String::new();
         if code.starts_with("///") {
             while let Some(rest) = code.strip_prefix("///") {
@@ -38,7 +38,7 @@ fn texts(mut code: &str) -> Vec<String> {
         } else if let Some(rest) = code.strip_prefix('"') {
             (text, code) = string_literal(rest);
         } else {
-            code = &code[letter.len_utf8()..];
+            code = &code[character.len_utf8()..];
         }
         texts.extend(Some(text).filter(|text| !text.is_empty()));
     }
@@ -48,24 +48,24 @@ fn texts(mut code: &str) -> Vec<String> {
 /// Reads up to the closing quote, and returns the text and the remaining code. An escape other than
 /// `\u{..}` becomes a space.
 fn string_literal(code: &str) -> (String, &str) {
-    let (mut text, mut letters) = (String::new(), code.chars());
-    while let Some(letter) = letters.next().filter(|letter| *letter != '"') {
-        if letter != '\\' {
-            text.push(letter);
-        } else if letters.as_str().starts_with("u{") {
-            let digits: String = letters.by_ref().skip(2).take_while(|it| *it != '}').collect();
+    let (mut text, mut characters) = (String::new(), code.chars());
+    while let Some(character) = characters.next().filter(|character| *character != '"') {
+        if character != '\\' {
+            text.push(character);
+        } else if characters.as_str().starts_with("u{") {
+            let digits: String = characters.by_ref().skip(2).take_while(|it| *it != '}').collect();
             text.extend(u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32));
         } else {
-            letters.next();
+            characters.next();
             text.push(' ');
         }
     }
-    (text, letters.as_str())
+    (text, characters.as_str())
 }
 
 /// Removes the punctuation around a word, and a possessive ending.
 fn bare(word: &str) -> &str {
-    word.trim_matches(|letter: char| !letter.is_alphanumeric()).trim_end_matches("'s")
+    word.trim_matches(|character: char| !character.is_alphanumeric()).trim_end_matches("'s")
 }
 
 fn is_year(word: &str) -> bool {
@@ -81,10 +81,10 @@ fn names_at_end<'a>(words: &[&'a str]) -> Vec<&'a str> {
         // A number with a dot is the version of a product, as in "Kubernetes 1.30, 2024".
         let is_number = word.starts_with(|it: char| it.is_ascii_digit()) && !word.contains('.');
         let is_volume = is_number && word.ends_with(',');
-        let is_link =
+        let is_connective =
             ["et", "al"].contains(&bare(word)) || distance > 0 && ["&", "and"].contains(word);
-        let ends_clause = word.ends_with([';', ':', '.', ')', ']']) && !is_link;
-        if ends_clause || !(is_name || is_volume || is_link) {
+        let ends_clause = word.ends_with([';', ':', '.', ')', ']']) && !is_connective;
+        if ends_clause || !(is_name || is_volume || is_connective) {
             break;
         }
         if is_name {
@@ -122,21 +122,22 @@ impl Bibliography {
     /// forms "Name 1996", "Name et al." and "RFC 9000".
     fn citations(&self, text: &str) -> Vec<(String, bool)> {
         let words: Vec<_> = text.split_whitespace().collect();
-        let citation = |at: usize| {
-            let (word, next) = (bare(words[at]), words.get(at + 1).map_or("", |next| bare(next)));
+        let citation = |index: usize| {
+            let (word, next) =
+                (bare(words[index]), words.get(index + 1).map_or("", |next| bare(next)));
             if word == "RFC" && next.parse::<u16>().is_ok() {
                 let name = format!("RFC {next}");
                 let is_listed = self.0.iter().any(|source| source.name == name);
                 return Some((name, is_listed));
             }
-            if next == "et" && words.get(at + 2).is_some_and(|word| bare(word) == "al") {
+            if next == "et" && words.get(index + 2).is_some_and(|word| bare(word) == "al") {
                 return Some((format!("{word} et al."), !self.by_first_author(word).is_empty()));
             }
             // The authors of an RFC are listed under its number.
-            if !is_year(word) || words.get(at + 1) == Some(&"(RFC") {
+            if !is_year(word) || words.get(index + 1) == Some(&"(RFC") {
                 return None;
             }
-            let names = names_at_end(&words[..at]);
+            let names = names_at_end(&words[..index]);
             let is_date = DATE_WORDS.split(' ').any(|word| names.last() == Some(&word));
             let is_citation = !names.is_empty() && !is_date;
             is_citation.then(|| (format!("{} {word}", names.join(" ")), self.has(&names, word)))

@@ -6,14 +6,14 @@ use ts_rs::{Config, TS};
 use figure::{metric, report, wire};
 use lab::{compare, sweep, why};
 
-/// Where they stand, beside those of the classes, which wasm-bindgen makes.
+/// The file of the declarations. wasm-bindgen generates the declarations of the classes separately.
 const FILE: &str = "web/types/wire.d.ts";
 
-const HEAD: &str =
+const HEADER: &str =
     "// Made from the Rust types by `UPDATE=1 cargo test --test all declarations`.\n";
 
-/// A declaration, with its documentation. Every number is a double: `Spec` and links hold none
-/// above 2^53 - 1.
+/// Returns a type's declaration with its documentation. Every integer becomes a `number`, because
+/// `Spec` and links hold no integer above 2^53 - 1.
 fn declared<T: TS>() -> String {
     let config = Config::new().with_large_int("number");
     let docs = T::docs().unwrap_or_default();
@@ -22,7 +22,7 @@ fn declared<T: TS>() -> String {
 }
 
 fn declarations() -> String {
-    [HEAD, &page_types(), &worker_types(), &challenge_types()].concat()
+    [HEADER, &page_types(), &worker_types(), &challenge_types()].concat()
 }
 
 fn challenge_types() -> String {
@@ -128,12 +128,12 @@ fn worker_types() -> String {
 }
 
 #[test]
-fn scripts_are_checked_against_the_types_there_are() {
+fn the_typescript_declarations_match_the_rust_types() {
     let file = xtask::root().join(FILE);
-    let made = declarations();
+    let generated = declarations();
     if std::env::var_os("UPDATE").is_some() {
-        fs::write(&file, &made).expect("the declarations are written");
+        fs::write(&file, &generated).expect("the declarations are written");
     }
-    let known = fs::read_to_string(&file).unwrap_or_default();
-    assert!(known == made, "{FILE} is not what the types are: UPDATE=1 rewrites it");
+    let committed = fs::read_to_string(&file).unwrap_or_default();
+    assert!(committed == generated, "{FILE} is out of date; run this test with UPDATE=1");
 }

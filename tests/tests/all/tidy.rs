@@ -1,4 +1,4 @@
-//! Rules about the source tree: allowed dependencies, file lengths, and the paths in ARCHITECTURE.md.
+//! Rules about the source tree: allowed dependencies, file lengths and ARCHITECTURE.md's paths.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,7 +30,7 @@ const CORE: [(&str, &str); 18] = [
 ];
 
 /// The other packages, which may use files, threads or a browser, with their allowed dependencies.
-const EDGES: [(&str, &str); 8] = [
+const PROGRAMS: [(&str, &str); 8] = [
     ("site", "chapter check diagrams figure lab lessons mdbook-bivalent params scene svg"),
     (
         "bivalent",
@@ -62,8 +62,8 @@ const BROWSER: [&str; 5] =
 /// Libraries that only `scene` may depend on, because all charts are drawn there.
 const CHARTS: [&str; 2] = ["plotters", "plotters-backend"];
 
-/// Words that no crate in [`CORE`] may contain: files, threads, sockets, clocks and the environment.
-const OUTSIDE: [&str; 7] = [
+/// The APIs that no crate in [`CORE`] may use: files, threads, sockets, clocks and the environment.
+const IMPURE_APIS: [&str; 7] = [
     "std::fs",
     "std::net",
     "std::thread",
@@ -77,27 +77,32 @@ const OUTSIDE: [&str; 7] = [
 const MODULE_LINES_MAX: usize = 500;
 
 #[test]
-fn packages_see_only_what_they_may() {
+fn packages_have_only_their_allowed_dependencies() {
     let packages = packages();
     let names = packages.iter().map(|package| text(&package["name"])).collect::<Vec<_>>();
-    let rules: BTreeMap<_, _> = CORE.into_iter().chain(EDGES).collect();
+    let rules: BTreeMap<_, _> = CORE.into_iter().chain(PROGRAMS).collect();
     assert_eq!(rules.len(), packages.len(), "each package has one rule");
     for (name, package) in names.iter().zip(&packages) {
         let allowed = rules.get(name.as_str()).unwrap_or_else(|| panic!("no rule for {name}"));
-        for seen in dependencies(package).iter().filter(|seen| names.contains(seen)) {
-            assert!(allowed.split(' ').any(|it| it == seen), "{name} must not see {seen}");
+        for dependency in
+            dependencies(package).iter().filter(|dependency| names.contains(dependency))
+        {
+            assert!(
+                allowed.split(' ').any(|it| it == dependency),
+                "{name} must not depend on {dependency}"
+            );
         }
     }
 }
 
 #[test]
-fn a_diagram_sees_no_other_diagram_and_the_kit_sees_none() {
+fn neither_a_diagram_nor_the_kit_imports_another_diagram() {
     let diagrams: Vec<_> = diagrams::ENTRIES.iter().map(|it| it.id.replace('-', "_")).collect();
     let imports = module_imports(&root().join("crates/diagrams/src"));
     assert!(diagrams.iter().any(|diagram| imports[diagram].contains("kit")));
     for (module, imported) in &imports {
-        let seen = imported.iter().find(|other| diagrams.contains(other));
-        assert_eq!(seen, None, "{module} must not see a diagram");
+        let dependency = imported.iter().find(|other| diagrams.contains(other));
+        assert_eq!(dependency, None, "{module} must not depend on a diagram");
     }
 }
 
@@ -124,31 +129,35 @@ fn top_level_modules_form_no_cycles() {
 }
 
 #[test]
-fn only_web_knows_a_browser() {
+fn only_web_depends_on_browser_libraries() {
     for package in packages().iter().filter(|package| package["name"] != "bivalent_web") {
-        for seen in dependencies(package) {
-            assert!(!BROWSER.contains(&seen.as_str()), "{} must not see {seen}", package["name"]);
+        for dependency in dependencies(package) {
+            assert!(
+                !BROWSER.contains(&dependency.as_str()),
+                "{} must not depend on {dependency}",
+                package["name"]
+            );
         }
     }
 }
 
 #[test]
-fn only_scene_knows_plotters() {
+fn only_scene_depends_on_plotters() {
     for package in packages() {
-        let seen = dependencies(&package);
-        let known = CHARTS.iter().filter(|name| seen.iter().any(|seen| seen == **name)).count();
+        let dependencies = dependencies(&package);
+        let count = CHARTS.iter().filter(|name| dependencies.iter().any(|it| it == **name)).count();
         let expected = if package["name"] == "scene" { CHARTS.len() } else { 0 };
-        assert_eq!(known, expected, "{} and plotters", package["name"]);
+        assert_eq!(count, expected, "the number of chart libraries in {}", package["name"]);
     }
 }
 
 #[test]
-fn the_core_touches_nothing_outside() {
+fn the_core_uses_no_impure_api() {
     for (name, _) in CORE {
         for file in files(&root().join("crates").join(name).join("src"), &["rs"]) {
             let text = without_tests(&read(&file));
-            for word in OUTSIDE {
-                assert!(!text.contains(word), "{} mentions {word}", file.display());
+            for api in IMPURE_APIS {
+                assert!(!text.contains(api), "{} mentions {api}", file.display());
             }
         }
     }
@@ -166,33 +175,33 @@ fn modules_are_short() {
 }
 
 #[test]
-fn nothing_is_left_undone() {
+fn no_source_has_a_marker_of_unfinished_work() {
     // Written in two parts, so that this file does not find itself.
-    let words = [concat!("to", "do!("), concat!("unimple", "mented!("), concat!("FIX", "ME")];
-    let words = words.into_iter().chain([concat!("TO", "DO")]);
-    let words = words.collect::<Vec<_>>();
+    let markers = [concat!("to", "do!("), concat!("unimple", "mented!("), concat!("FIX", "ME")];
+    let markers = markers.into_iter().chain([concat!("TO", "DO")]);
+    let markers = markers.collect::<Vec<_>>();
     for file in sources().into_iter().chain(files(&root().join("web"), &["js", "css", "html"])) {
         let text = read(&file);
-        for word in &words {
-            assert!(!text.contains(word), "{} has {word}", file.display());
+        for marker in &markers {
+            assert!(!text.contains(marker), "{} has {marker}", file.display());
         }
     }
 }
 
 #[test]
-fn the_shell_names_no_diagram() {
-    let named = |text: &str, id: &str| {
-        let inside = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
+fn the_web_code_names_no_diagram() {
+    let mentions = |text: &str, id: &str| {
+        let is_id_char = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
         text.match_indices(id).any(|(at, _)| {
             let before = text[..at].chars().next_back();
             let after = text[at + id.len()..].chars().next();
-            before.is_some_and(|c| "\"'`/.#".contains(c)) && !after.is_some_and(inside)
+            before.is_some_and(|c| "\"'`/.#".contains(c)) && !after.is_some_and(is_id_char)
         })
     };
     for file in files(&root().join("web"), &["js", "css", "html", "rs"]) {
         let text = without_tests(&read(&file));
         for entry in diagrams::ENTRIES {
-            assert!(!named(&text, entry.id), "{} names `{}`", file.display(), entry.id);
+            assert!(!mentions(&text, entry.id), "{} names `{}`", file.display(), entry.id);
         }
     }
 }
@@ -211,9 +220,9 @@ fn style_sheets_avoid_the_forms_that_webkit_ignores() {
 }
 
 #[test]
-fn the_map_names_every_package_and_only_existing_paths() {
-    let map = read(&root().join("ARCHITECTURE.md"));
-    let quoted = map.split('`').skip(1).step_by(2).collect::<Vec<_>>();
+fn the_architecture_page_names_every_package_and_only_existing_paths() {
+    let page = read(&root().join("ARCHITECTURE.md"));
+    let quoted = page.split('`').skip(1).step_by(2).collect::<Vec<_>>();
     let is_path = |word: &&&str| {
         let top = word.split_once('/').map_or("", |(top, _)| top);
         ["content", "crates", "docs", "static", "tests", "web"].contains(&top)
@@ -239,21 +248,21 @@ fn packages() -> Vec<Value> {
     metadata["packages"].as_array().expect("packages").clone()
 }
 
-/// What a package is built with; what only its tests use is not counted.
+/// Returns the names of a package's dependencies, without its dev- and build-dependencies.
 fn dependencies(package: &Value) -> Vec<String> {
     let all = package["dependencies"].as_array().expect("dependencies");
     let built = all.iter().filter(|dependency| dependency["kind"].is_null());
     built.map(|dependency| text(&dependency["name"])).collect()
 }
 
-/// Every Rust file of a library or program.
+/// Returns every Rust file of a library or program.
 fn sources() -> Vec<PathBuf> {
     let manifests = packages();
     let manifests = manifests.iter().map(|package| PathBuf::from(text(&package["manifest_path"])));
     manifests.flat_map(|manifest| files(&manifest.with_file_name("src"), &["rs"])).collect()
 }
 
-/// The files below `folder` with one of these extensions, in order of name.
+/// Returns the files below `folder` with one of these extensions, sorted by name.
 fn files(folder: &Path, extensions: &[&str]) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let entries =
@@ -286,7 +295,7 @@ fn module_imports(source: &Path) -> BTreeMap<String, BTreeSet<String>> {
     imports
 }
 
-/// Returns the first segment of the path at the start of `code`, or of each path in a `{...}` group.
+/// Returns the first segment of the path that starts `code`, or of each path in a `{...}` group.
 fn first_segments(code: &str) -> Vec<&str> {
     let paths = match code.strip_prefix('{') {
         Some(group) => group.split(';').next().unwrap_or_default().split(',').collect(),

@@ -16,9 +16,9 @@ fn runs() -> BTreeSet<Run> {
     of_rows.chain(of_insights).chain(of_poles).chain([&BOARD]).copied().collect()
 }
 
-fn computed(link: &str) -> Box<dyn Figure> {
-    let (mut figure, issues) = lab::open::link(link).expect(link);
-    assert_eq!(issues, [], "{link}");
+fn complete_run(link: &str) -> Box<dyn Figure> {
+    let (mut figure, warnings) = lab::open::link(link).expect(link);
+    assert_eq!(warnings, [], "{link}");
     assert_eq!(image::run_to_end(figure.as_mut()), None, "{link}");
     figure
 }
@@ -55,10 +55,10 @@ fn false_claims(run: &Run, figure: &dyn Figure) -> Vec<String> {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn every_run_shows_what_is_said_of_it() {
+fn every_run_has_its_expected_results() {
     let (runs, mut failures) = (runs(), Vec::new());
     for link in runs.iter().map(|run| run.link).collect::<BTreeSet<_>>() {
-        let mut figure = computed(link);
+        let mut figure = complete_run(link);
         figure.seek(figure.end());
         for run in runs.iter().filter(|run| run.link == link) {
             let messages = false_claims(run, figure.as_ref());
@@ -72,14 +72,14 @@ fn every_run_shows_what_is_said_of_it() {
 #[test]
 fn no_request_is_answered_during_the_hang() {
     let step = lessons::tours::all_steps().find(|step| step.id == "hang").expect("the first step");
-    let mut figure = computed(&step.step.link);
-    let [frozen, waking, end] = [Time::s(5), Time::s(52), figure.end()].map(|at| {
+    let mut figure = complete_run(&step.step.link);
+    let [at_pause, at_resume, end] = [Time::s(5), Time::s(52), figure.end()].map(|at| {
         figure.seek(at);
         let report = figure.report();
         ["reads", "writes"].map(|id| metric(&report, id).expect(id))
     });
-    assert_eq!(frozen, waking);
-    assert_ne!(waking, end);
+    assert_eq!(at_pause, at_resume);
+    assert_ne!(at_resume, end);
 }
 
 #[test]

@@ -29,6 +29,7 @@ fn every_source_is_listed_in_the_reference() {
 /// Readers' browsers store a prediction as the position of an answer, so the answers must not move.
 #[test]
 fn the_correct_answers_keep_their_positions() {
+    // The ids of the steps whose correct answer is the second, the first and the third.
     let second = "hang wait-for-all answer-anyway adversary on-time rounds lease late-write \
                   fencing retry mode streams frontier pick-two longer-timeout a-bug";
     let first = "wait-for-one majority by-chance coin liars nearby cache impossible quorums-meet \

@@ -347,7 +347,7 @@ fn agreement_possible(params: &Settings) -> Verdict {
 fn map_verdicts(params: &Settings) -> Vec<Verdict> {
     // A theorem that applies is not a failure of the run.
     let theorem = |id: &'static str, applies: &str, (_, label): Claim| {
-        let node = map_node(id).expect("it is on the map");
+        let node = map_node(id).expect("a node of the map");
         let unmet = missing(params, node);
         if unmet.is_empty() {
             let why = format!("{} ({})", node.words, node.source);

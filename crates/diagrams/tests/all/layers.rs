@@ -10,7 +10,7 @@ use scene::{Scene, Target};
 
 struct Page(Box<dyn Figure>);
 
-/// The figure of a query, at the end of its run.
+/// Opens the figure of a query at the end of its run.
 fn page(query: &str) -> Page {
     let mut page = Page(diagrams::layers::ENTRY.open(&Link::parse(&format!("layers?{query}")).0));
     page.finish();
@@ -23,12 +23,12 @@ impl Page {
         self.0.seek(self.0.end());
     }
 
-    fn reads(&self, id: &str) -> f64 {
-        let reading = self.0.report().readout.into_iter().find(|it| it.id == id);
-        reading.and_then(|it| it.amount).expect(id).get()
+    fn metric(&self, id: &str) -> f64 {
+        let metric = self.0.report().readout.into_iter().find(|it| it.id == id);
+        metric.and_then(|it| it.amount).expect(id).get()
     }
 
-    fn standing(&self, id: &str) -> VerdictStatus {
+    fn status(&self, id: &str) -> VerdictStatus {
         self.0.report().verdicts.iter().find(|it| it.id == id).expect(id).standing
     }
 
@@ -38,10 +38,11 @@ impl Page {
         assert_eq!(self.0.apply_action(&choice.action), Ok(()), "{target}");
     }
 
-    fn has_done(&self, task: &str) -> bool {
+    fn is_task_done(&self, task: &str) -> bool {
         self.0.report().tasks.contains(&(task, true))
     }
 
+    /// Draws the figure, and returns the targets whose text starts with `kind`.
     fn targets(&mut self, (width, height): (f32, f32), kind: &str) -> Vec<String> {
         let mut scene = Scene::default();
         self.0.draw(Frame { width, height, view: None, zoom: 1.0 }, &mut scene);
@@ -55,7 +56,7 @@ impl Page {
     }
 }
 
-const DESK: (f32, f32) = (915.0, 460.0);
+const DESKTOP: (f32, f32) = (915.0, 460.0);
 const PHONE: (f32, f32) = (296.0, 330.0);
 
 #[test]
@@ -69,20 +70,20 @@ fn messages_per_decision_equal_the_closed_forms_from_4_to_100_processes() {
             ("hotstuff&views=chained", linear, 7.0),
         ] {
             let page = page(&format!("show={show}&f=0&n={n}"));
-            let found = ["messages", "usual", "steps"].map(|id| page.reads(id) as u64);
+            let found = ["messages", "usual", "steps"].map(|id| page.metric(id) as u64);
             assert_eq!(found, [messages, messages, steps].map(|it| it as u64), "{show}, n = {n}");
         }
     }
 }
 
 #[test]
-fn counts_after_an_intervention_are_those_of_its_link() {
-    let mut by_hand = page("show=pbft&f=0");
-    by_hand.0.seek(Time::ms(500));
-    by_hand.0.apply_action(&Action::Intervene("xD".to_owned())).expect("a crash");
-    by_hand.finish();
-    for page in [by_hand, page("show=pbft&f=0&ev=xD@0.5")] {
-        assert_eq!(page.reads("messages") as u64, 3 + 2 * 3 + 3 * 3);
+fn an_intervention_gives_the_same_counts_by_click_and_by_link() {
+    let mut interactive = page("show=pbft&f=0");
+    interactive.0.seek(Time::ms(500));
+    interactive.0.apply_action(&Action::Intervene("xD".to_owned())).expect("a crash");
+    interactive.finish();
+    for page in [interactive, page("show=pbft&f=0&ev=xD@0.5")] {
+        assert_eq!(page.metric("messages") as u64, 3 + 2 * 3 + 3 * 3);
     }
 }
 
@@ -92,14 +93,14 @@ fn faults_and_schedulers_cost_time_but_not_agreement() {
         ["f=0&down=1", "how=late", "how=twice&sched=random", "f=0&sched=adversary", "f=0&drop=20%"]
     {
         let page = page(&format!("show=hotstuff&len=400&{faults}"));
-        assert_eq!((page.0.warnings(), page.standing("agreement")), (&[][..], Holds), "{faults}");
+        assert_eq!((page.0.warnings(), page.status("agreement")), (&[][..], Holds), "{faults}");
         assert!(
-            page.standing("termination") == Unknown || (page.reads("steps") - 7.0).abs() > 0.1,
+            page.status("termination") == Unknown || (page.metric("steps") - 7.0).abs() > 0.1,
             "{faults}"
         );
     }
-    assert_eq!(page("show=pbft&f=0&down=2").standing("termination"), Unknown);
-    assert_eq!(page("show=pbft").targets(DESK, "band:"), ["band:0", "band:1"]);
+    assert_eq!(page("show=pbft&f=0&down=2").status("termination"), Unknown);
+    assert_eq!(page("show=pbft").targets(DESKTOP, "band:"), ["band:0", "band:1"]);
 }
 
 #[test]
@@ -107,14 +108,14 @@ fn with_the_timer_of_the_paper_an_isolated_pbft_replica_stays_in_view_1() {
     for requests in [1, 4] {
         let view = |timer| {
             let query = format!("show=pbft&f=0&requests={requests}&len=200&ev=pD@0&timer={timer}");
-            page(&query).reads("rounds") as u32
+            page(&query).metric("rounds") as u32
         };
         assert_eq!([view("request"), view("quorum")], [4, 1], "{requests} requests");
         // The leaders of views 0 and 1 crash, so the timer of view 1 must start and expire.
         let page = page(&format!(
             "show=pbft&n=7&f=0&down=2&requests={requests}&timer=quorum&len=99&ev=pA@0"
         ));
-        assert_eq!((page.standing("termination"), page.reads("rounds") as u32), (Holds, 2));
+        assert_eq!((page.status("termination"), page.metric("rounds") as u32), (Holds, 2));
     }
 }
 
@@ -129,12 +130,12 @@ fn every_protocol_runs_outside_its_model() {
 }
 
 #[test]
-fn monitors_find_what_breaks() {
-    assert_eq!(page("show=bracha").standing("totality"), Holds);
-    assert_eq!(page("show=bracha&f=0&ev=pD@0.5").standing("totality"), Violated);
-    assert_eq!(page("show=bank").standing("covered"), Holds);
-    assert_eq!(page("show=bank&pay=merge").standing("covered"), Violated);
-    assert_eq!(page("show=chain&f=0&deep=6").standing("agreement"), Unknown, "never certain");
+fn monitors_detect_violations() {
+    assert_eq!(page("show=bracha").status("totality"), Holds);
+    assert_eq!(page("show=bracha&f=0&ev=pD@0.5").status("totality"), Violated);
+    assert_eq!(page("show=bank").status("covered"), Holds);
+    assert_eq!(page("show=bank&pay=merge").status("covered"), Violated);
+    assert_eq!(page("show=chain&f=0&deep=6").status("agreement"), Unknown, "never certain");
 }
 
 #[test]
@@ -157,23 +158,23 @@ fn a_check_waits_until_the_run_has_tested_it() {
 }
 
 #[test]
-fn many_attacks_agree_with_the_closed_forms_wherever_they_run() {
-    for (query, measured, closed) in
+fn attacks_shared_between_page_and_worker_agree_with_the_closed_forms() {
+    for (query, measured, closed_form) in
         [("f=3&deep=6", "undone", "risk"), ("f=4&attack=selfish", "earned", "selfish")]
     {
         let [mut shown, mut worker] = [0; 2].map(|_| page(&format!("show=chain&n=10&{query}")));
-        let units = shown.0.work_items().expect("units");
-        let results = worker.0.work_items().expect("units").run(&units.next_pending(50));
-        units.add_results(&results);
+        let items = shown.0.work_items().expect("work items");
+        let results = worker.0.work_items().expect("work items").run(&items.next_pending(50));
+        items.add_results(&results);
         assert_eq!((0..100).filter(|_| shown.0.work_auxiliary(1)).count(), 50);
-        let (found, known) = (shown.reads(measured), shown.reads(closed));
-        assert!((found - known).abs() < 1.2, "{query}: {found} %, {known} %");
+        let (found, expected) = (shown.metric(measured), shown.metric(closed_form));
+        assert!((found - expected).abs() < 1.2, "{query}: {found} %, {expected} %");
     }
 }
 
 #[test]
-fn bad_input_says_what_was_taken_instead() {
-    for (query, key, taken, why) in [
+fn an_invalid_parameter_warns_and_falls_back() {
+    for (query, key, fallback, message) in [
         ("show=pbft&n=6&f=2", "f", "2", "needs 7 processes. These 6 use thresholds for f = 1"),
         ("show=rabin", "f", "1", "needs 11 processes"),
         ("show=pbft&f=9", "f", "3", "is honest"),
@@ -189,22 +190,22 @@ fn bad_input_says_what_was_taken_instead() {
     ] {
         let figure =
             diagrams::layers::ENTRY.open_with_limit(1, &Link::parse(&format!("layers?{query}")).0);
-        assert_eq!(figure.param_value(key).unwrap_or_default(), taken, "{query}");
-        let said = figure.warnings();
+        assert_eq!(figure.param_value(key).unwrap_or_default(), fallback, "{query}");
+        let warnings = figure.warnings();
         assert!(
-            said.iter().any(|it| it.key == key && it.message.contains(why)),
-            "{query}: {said:?}"
+            warnings.iter().any(|it| it.key == key && it.message.contains(message)),
+            "{query}: {warnings:?}"
         );
     }
 }
 
 #[test]
-fn the_tasks_of_the_map_are_done_by_their_last_taps() {
+fn each_map_task_is_completed_by_its_last_tap() {
     let mut page = page("");
     for switch in ["async", "crash", "det"] {
-        for (value, standing) in [("off", Holds), ("on", Violated)] {
+        for (value, status) in [("off", Holds), ("on", Violated)] {
             page.0.set_param(switch, value).expect(switch);
-            assert_eq!(page.standing("flp"), standing, "{switch}");
+            assert_eq!(page.status("flp"), status, "{switch}");
         }
     }
     for (task, taps) in [
@@ -214,45 +215,45 @@ fn the_tasks_of_the_map_are_done_by_their_last_taps() {
         ("code", "timeouts hotstuff"),
     ] {
         for id in taps.split(' ') {
-            assert!(!page.has_done(task), "{task} before {id}");
+            assert!(!page.is_task_done(task), "{task} before {id}");
             page.tap(&format!("place:{id}"));
         }
-        assert!(page.has_done(task), "{task}");
+        assert!(page.is_task_done(task), "{task}");
     }
     page.finish();
-    assert!(page.has_done("among"), "HotStuff agrees, though one of four lies");
+    assert!(page.is_task_done("among"), "HotStuff agrees with one Byzantine node among four");
 }
 
 #[test]
-fn every_place_has_a_link_to_its_card_with_its_run_and_rows() {
-    for place in PLACES {
-        let mut page = page(&format!("at={}&f=3&how=deny", place.id));
-        for size in [DESK, PHONE] {
-            let offered = page.targets(size, &format!("choice:{}:", place.id));
-            assert_eq!(offered.len(), 1 + place.mentions().count(), "{}, {size:?}", place.id);
+fn the_card_of_every_node_offers_its_run_and_its_table_rows() {
+    for node in PLACES {
+        let mut page = page(&format!("at={}&f=3&how=deny", node.id));
+        for size in [DESKTOP, PHONE] {
+            let offered = page.targets(size, &format!("choice:{}:", node.id));
+            assert_eq!(offered.len(), 1 + node.mentions().count(), "{}, {size:?}", node.id);
         }
-        page.tap(&format!("choice:{}:0", place.id));
+        page.tap(&format!("choice:{}:0", node.id));
     }
 }
 
 #[test]
-fn a_phone_lists_every_place_under_its_layer() {
+fn a_phone_lists_every_node_under_its_layer() {
     let mut page = page("");
     let list = |layer| {
         page.tap(&format!("layer:{layer}"));
         page.targets(PHONE, "place:")
     };
-    assert_eq!([0, 1, 2].map(list).concat(), page.targets(DESK, "place:"));
+    assert_eq!([0, 1, 2].map(list).concat(), page.targets(DESKTOP, "place:"));
 }
 
 #[test]
-fn a_search_offers_places_and_another_beginning_drops_the_selection() {
+fn a_search_offers_nodes_and_choosing_another_limit_clears_the_selection() {
     let mut page = page("find=BRACHA");
     let found = page.0.menu(&Target::default());
     assert!(found.iter().map(|it| &it.label).eq(["Go to reliable broadcast", "Go to local coins"]));
-    page.0.apply_action(&found[1].action).expect("a place");
+    page.0.apply_action(&found[1].action).expect("a node");
     assert_eq!(page.0.param_value("at").as_deref(), Some("local-coin"));
-    page.0.set_param("from", "cap").expect("a truth");
+    page.0.set_param("from", "cap").expect("a limit");
     assert_eq!(page.0.param_value("at"), None);
 }
 
@@ -265,12 +266,12 @@ fn the_main_picture_shows_only_the_path_of_the_selected_node() {
         let targets = scene.hits.iter().map(|it| it.target.to_string());
         targets.filter_map(|it| it.strip_prefix("place:").map(str::to_owned)).collect::<Vec<_>>()
     };
-    for size in [DESK, (698.0, 340.0), (368.0, 330.0)] {
+    for size in [DESKTOP, (698.0, 340.0), (368.0, 330.0)] {
         assert_eq!(shown("from=cap", size), ["cap", "refuse", "answer", "raft", "paxos", "dynamo"]);
-        for place in PLACES {
+        for node in PLACES {
             for assumptions in ["", "&async=off&lie=on&det=off&loss=off"] {
-                let ids = shown(&format!("at={}{assumptions}", place.id), size);
-                assert!(ids.iter().any(|id| id == place.id), "{}: {ids:?}", place.id);
+                let ids = shown(&format!("at={}{assumptions}", node.id), size);
+                assert!(ids.iter().any(|id| id == node.id), "{}: {ids:?}", node.id);
             }
         }
     }

@@ -35,8 +35,10 @@ fn status(figure: &dyn Figure, id: &str) -> VerdictStatus {
 /// Returns the link of every combination of assumptions, with the faults that it allows.
 fn combinations() -> Vec<(String, Model)> {
     let mut all = Vec::new();
-    for (bits, (faulty, k)) in (0..1 << SWITCHES.len()).flat_map(|it| BOUNDS.map(|by| (it, by))) {
-        let on: [bool; 8] = std::array::from_fn(|at| bits >> at & 1 == 1);
+    for (bits, (faulty, k)) in
+        (0..1 << SWITCHES.len()).flat_map(|it| BOUNDS.map(|bound| (it, bound)))
+    {
+        let on: [bool; 8] = std::array::from_fn(|index| bits >> index & 1 == 1);
         let [asynchrony, crashes, byzantine, _, _, losses, clocks, bounded] = on;
         let pairs = SWITCHES.iter().zip(on);
         let pairs: Vec<_> =
@@ -49,7 +51,7 @@ fn combinations() -> Vec<(String, Model)> {
 }
 
 /// Returns the ids of the nodes that the map shows as applying.
-fn applying(map: &dyn Figure) -> Vec<&'static str> {
+fn applicable_nodes(map: &dyn Figure) -> Vec<&'static str> {
     let rows = PLACES.iter().zip(map.text_alternative().rows);
     rows.filter(|(_, row)| row[2] == "yes").map(|(node, _)| node.id).collect()
 }
@@ -60,10 +62,11 @@ fn every_protocol_works_under_all_assumptions_for_which_the_map_offers_it() {
     // Of the combinations that differ only in the bound on faults, the loosest bound is the worst.
     let mut worst = BTreeMap::new();
     for (link, model) in combinations() {
-        for id in applying(open(&link).as_ref()) {
-            let known = worst.entry((id, Model { k: 0, ..model })).or_insert((model, link.clone()));
-            if model.k < known.0.k {
-                *known = (model, link.clone());
+        for id in applicable_nodes(open(&link).as_ref()) {
+            let loosest =
+                worst.entry((id, Model { k: 0, ..model })).or_insert((model, link.clone()));
+            if model.k < loosest.0.k {
+                *loosest = (model, link.clone());
             }
         }
     }
@@ -73,8 +76,8 @@ fn every_protocol_works_under_all_assumptions_for_which_the_map_offers_it() {
         assert!(!offers.is_empty(), "no combination offers {}", protocol.id);
         for (_, (model, map)) in offers {
             let runs = (0..SEEDS).map(|seed| benches::Trial::new(protocol.id, *model, seed));
-            let mut new = runs.filter(|trial| tried.insert((protocol.id, trial.key())));
-            if let Some(why) = new.find_map(|trial| trial.run().err()) {
+            let mut untried = runs.filter(|trial| tried.insert((protocol.id, trial.key())));
+            if let Some(why) = untried.find_map(|trial| trial.run().err()) {
                 failures.push(format!("{map} offers {}, but {why}", protocol.id));
             }
         }
@@ -94,7 +97,7 @@ fn the_map_never_promises_agreement_against_a_theorem() {
         if flp || split_brain {
             assert_eq!(status(map.as_ref(), "possible"), Violated, "{link}");
         }
-        assert_eq!(applying(map.as_ref()).contains(&"generals"), model.losses, "{link}");
+        assert_eq!(applicable_nodes(map.as_ref()).contains(&"generals"), model.losses, "{link}");
     }
 }
 
@@ -127,7 +130,7 @@ fn the_run_of_the_two_generals_disagrees_without_a_crash() {
 fn lost_messages_keep_the_limits_of_partial_synchrony() {
     for (query, limit) in [("lie=on&sign=on", "liars"), ("crash=on", "silence")] {
         let applies = |loss| {
-            applying(open(&format!("layers?async=off&{query}&loss={loss}")).as_ref())
+            applicable_nodes(open(&format!("layers?async=off&{query}&loss={loss}")).as_ref())
                 .contains(&limit)
         };
         assert!(applies("on") && !applies("off"), "{limit}");

@@ -53,9 +53,9 @@ impl EventPattern {
         if events.iter().any(matches) {
             return None;
         }
-        let mut latest = listed(events, LISTED_MAX, |fact| fact.kind == self.kind);
+        let mut latest = latest_patterns(events, LISTED_MAX, |fact| fact.kind == self.kind);
         if latest.is_empty() {
-            latest = listed(events, LISTED_MAX, is_notable);
+            latest = latest_patterns(events, LISTED_MAX, is_notable);
         }
         Some(format!("event: expected {:?}; the latest events are {latest:?}", self.text))
     }
@@ -67,7 +67,7 @@ pub fn is_notable(fact: &Fact) -> bool {
 }
 
 /// Returns a pattern for each of the last `count` events that are `wanted`.
-pub fn listed(
+pub fn latest_patterns(
     events: &[(Time, Fact)],
     count: usize,
     wanted: impl Fn(&Fact) -> bool,
@@ -89,8 +89,10 @@ pub fn between(figure: &dyn Figure, since: Time) -> Vec<(Time, Fact)> {
 }
 
 /// Reads one pattern, or a list of them.
-pub fn one_or_more<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<EventPattern>, D::Error> {
-    let values = match toml::Value::deserialize(from)? {
+pub fn one_or_more<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Vec<EventPattern>, D::Error> {
+    let values = match toml::Value::deserialize(deserializer)? {
         toml::Value::Array(values) => values,
         value => vec![value],
     };

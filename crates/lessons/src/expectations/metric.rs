@@ -14,10 +14,10 @@ pub fn unmet(metric: &Metric, expected: &str) -> Option<Unmet> {
         Some(("=", value)) => (has_value(metric, value.trim()), false),
         Some((sign @ (">" | "<"), bound)) => {
             let meets = |amount: Option<Amount>| {
-                let pair = amount.zip(parsed(bound.trim()));
-                pair.is_some_and(
-                    |(it, bound)| if sign == ">" { it.get() > bound } else { it.get() < bound },
-                )
+                let pair = amount.zip(parse_number(bound.trim()));
+                pair.is_some_and(|(amount, bound)| {
+                    if sign == ">" { amount.get() > bound } else { amount.get() < bound }
+                })
             };
             // Version 0.2.0 compared a bound with the estimate that the figure displays.
             (meets(metric.amount), meets(metric.rounded))
@@ -48,10 +48,10 @@ fn has_value(metric: &Metric, text: &str) -> bool {
     let Some(amount) = metric.amount else { return ["none", "\u{2013}"].contains(&text) };
     let decimals = text.split_once('.').map_or(0, |(_, digits)| digits.len()).min(DECIMALS_MAX);
     let rounded = |value| number::decimal(value, decimals as u32);
-    parsed(text).is_some_and(|value| rounded(value) == rounded(amount.get()))
+    parse_number(text).is_some_and(|value| rounded(value) == rounded(amount.get()))
 }
 
-fn parsed(text: &str) -> Option<f64> {
+fn parse_number(text: &str) -> Option<f64> {
     plain(text).parse().ok().filter(|value: &f64| value.is_finite())
 }
 
@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_another_number_is_a_false_fact() {
+    fn a_different_number_is_an_error_and_different_wording_is_a_warning() {
         let (met, wording, fact) = (None, Some(true), Some(false));
         let latency = Metric::ms("p50", "", Some(12_450.0)).decimals(1);
         let cost = Metric::new("cost", "", Some(12_740.2)).displayed_as((13_000.0, 0)).unit("$");

@@ -112,7 +112,7 @@ impl TryFrom<String> for Date {
     }
 }
 
-/// Writes the date in words, as in `21 October 2018`.
+/// Writes the date with the name of its month, as in `21 October 2018`.
 impl fmt::Display for Date {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(day) = self.day {
@@ -129,17 +129,17 @@ impl fmt::Display for Date {
 mod tests {
     use super::*;
 
-    fn in_words(text: &str) -> Option<String> {
+    fn formatted(text: &str) -> Option<String> {
         Date::try_from(text.to_owned()).ok().map(|date| date.to_string())
     }
 
     #[test]
     fn a_date_is_a_year_a_month_or_a_day() {
-        assert_eq!(in_words("2014").as_deref(), Some("2014"));
-        assert_eq!(in_words("2015-07").as_deref(), Some("July 2015"));
-        assert_eq!(in_words("2020-11-02").as_deref(), Some("2 November 2020"));
+        assert_eq!(formatted("2014").as_deref(), Some("2014"));
+        assert_eq!(formatted("2015-07").as_deref(), Some("July 2015"));
+        assert_eq!(formatted("2020-11-02").as_deref(), Some("2 November 2020"));
         for invalid in ["", "21-10-2018", "2018-00", "2018-13-01", "2018-10-32", "October 2018"] {
-            assert_eq!(in_words(invalid), None, "{invalid}");
+            assert_eq!(formatted(invalid), None, "{invalid}");
         }
     }
 }

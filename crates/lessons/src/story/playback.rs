@@ -1,6 +1,6 @@
 //! Computes a story's runs, and compares its steps with them.
 
-use super::{Problem, SLICE, Story};
+use super::{EVENTS_PER_SLICE, Problem, Story};
 use crate::{Observed, Step, Unmet};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
@@ -37,7 +37,8 @@ impl Story {
         entries: &[&Entry],
         mut visit: impl FnMut(ReachedStep<'_>),
     ) -> Result<Vec<Problem>, Problem> {
-        let (mut unmet, mut number) = ([self.warnings.clone(), self.form_warnings()].concat(), 0);
+        let (mut problems, mut number) =
+            ([self.warnings.clone(), self.static_warnings()].concat(), 0);
         for steps in self.steps.chunk_by(|a, b| a.link == b.link) {
             let line = self.lines[number];
             let mut figure =
@@ -45,7 +46,7 @@ impl Story {
             let (figure, mut previous) = (figure.as_mut(), Time::ZERO);
             if number == 0 {
                 self.check_choices(figure)?;
-                unmet.extend(self.unused_names(figure.entry()));
+                problems.extend(self.unused_names(figure.entry()));
             }
             for step in steps {
                 let line = self.lines[number];
@@ -57,13 +58,13 @@ impl Story {
                 let log = figure.take_log_lines();
                 let found = step.expect.unmet(Observed { figure, since, log: &log }).into_iter();
                 let problem = |Unmet { message, is_warning }| Problem { line, message, is_warning };
-                unmet.extend(found.map(problem));
+                problems.extend(found.map(problem));
                 (previous, number) = (step.at, number + 1);
                 visit(ReachedStep { number, step, figure, view, since, log });
             }
         }
-        unmet.sort_by_key(|problem| problem.line);
-        Ok(unmet)
+        problems.sort_by_key(|problem| problem.line);
+        Ok(problems)
     }
 
     /// Computes the whole run of a step, with the story's names.
@@ -77,7 +78,7 @@ impl Story {
             return Err(format!("unknown diagram {:?}; the diagrams are {ids}", link.diagram));
         };
         let mut figure = entry.open(&link);
-        while figure.work(SLICE) || figure.work_auxiliary(SLICE) {}
+        while figure.work(EVENTS_PER_SLICE) || figure.work_auxiliary(EVENTS_PER_SLICE) {}
         match Link::parse(&step.link).1.iter().chain(figure.warnings()).next() {
             Some(warning) => Err(format!("link: {}", warning.message)),
             None => Ok(figure),
@@ -102,7 +103,7 @@ impl Story {
         Ok(())
     }
 
-    /// Moves a figure to a step's moment and highlights the step's objects. Returns the step's view.
+    /// Moves a figure to a step's moment and highlights its objects. Returns the step's view.
     fn show(&self, figure: &mut dyn Figure, step: &Step) -> Result<Option<usize>, String> {
         if step.at > figure.end() {
             return Err(format!(

@@ -42,7 +42,7 @@ pub fn caption(step: &Step) -> String {
             _ => text,
         }
     };
-    step.spans.chunk_by(|one, other| one.href == other.href).map(link).collect()
+    step.spans.chunk_by(|a, b| a.href == b.href).map(link).collect()
 }
 
 /// Returns an address as the destination of a link or an image.
@@ -71,7 +71,7 @@ type Emphasis = (&'static str, fn(&Span) -> bool);
 
 /// Encloses spans in each kind of emphasis. The first kind is the outermost.
 fn emphasised(spans: &[Span], kinds: &[Emphasis]) -> String {
-    let Some(((mark, applies), inner)) = kinds.split_first() else {
+    let Some(((delimiter, applies), inner)) = kinds.split_first() else {
         let text = |span: &Span| if span.code { code(&span.text) } else { literal(&span.text) };
         return spans.iter().map(text).collect();
     };
@@ -79,13 +79,14 @@ fn emphasised(spans: &[Span], kinds: &[Emphasis]) -> String {
         let text = emphasised(spans, inner);
         // A delimiter next to a space is not emphasis.
         match text.trim() {
-            words if words.is_empty() || !applies(&spans[0]) => text,
-            words => text.replacen(words, &format!("{mark}{words}{mark}"), 1),
+            trimmed if trimmed.is_empty() || !applies(&spans[0]) => text,
+            trimmed => text.replacen(trimmed, &format!("{delimiter}{trimmed}{delimiter}"), 1),
         }
     };
-    spans.chunk_by(|one, other| applies(one) == applies(other)).map(group).collect()
+    spans.chunk_by(|a, b| applies(a) == applies(b)).map(group).collect()
 }
 
+/// Returns a code span whose fence is longer than any run of backticks in the text.
 fn code(text: &str) -> String {
     let longest = text.split(|char| char != '`').map(str::len).max().unwrap_or(0);
     let (fence, padding) = ("`".repeat(longest + 1), if longest > 0 { " " } else { "" });

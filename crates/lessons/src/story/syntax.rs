@@ -9,7 +9,7 @@ pub(super) fn explain(text: &str, error: &Error) -> Problem {
     let number = line_at(text, span.start);
     let line = text.lines().nth(number - 1).unwrap_or_default();
     let message = error.message();
-    let advice = header(line).or_else(|| match DeTable::parse(text) {
+    let advice = misspelled_header(line).or_else(|| match DeTable::parse(text) {
         Ok(_) => wrong_type(message, text.get(..span.start)?, text.get(span)?),
         Err(_) => malformed(message, line.trim_matches([' ', '\t'])),
     });
@@ -17,16 +17,17 @@ pub(super) fn explain(text: &str, error: &Error) -> Problem {
 }
 
 /// Explains a misspelled heading of a story or a step.
-fn header(line: &str) -> Option<String> {
+fn misspelled_header(line: &str) -> Option<String> {
     let written: String = line.split('#').next()?.split_ascii_whitespace().collect();
-    let (what, right) = match written.strip_prefix('[')?.trim_matches(['[', ']']) {
+    let (section, correct) = match written.strip_prefix('[')?.trim_matches(['[', ']']) {
         "examples" | "example" => ("story", "[[examples]]"),
         "examples.steps" | "examples.step" | "example.steps" | "steps" | "step" => {
             ("step", "[[examples.steps]]")
         }
         _ => return None,
     };
-    (written != right).then(|| format!("write {right} instead of {written} to start each {what}"))
+    (written != correct)
+        .then(|| format!("write {correct} instead of {written} to start each {section}"))
 }
 
 /// Explains a value of the wrong type, or a story's key in a step. `found` is the text that the
@@ -91,11 +92,11 @@ fn malformed(message: &str, line: &str) -> Option<String> {
     }
     let (outside, unclosed) = outside_quotes(line);
     let last = line.chars().next_back().filter(|_| unclosed);
-    let odd = outside
+    let lookalike = outside
         .chars()
-        .find_map(odd_character)
-        .or(last.filter(|c| is_curly(*c)).and_then(odd_character));
-    odd.or_else(|| malformed_pair(line, &outside, unclosed))
+        .find_map(explain_lookalike)
+        .or(last.filter(|c| is_curly(*c)).and_then(explain_lookalike));
+    lookalike.or_else(|| malformed_pair(line, &outside, unclosed))
 }
 
 /// Returns a line without its comment and the contents of its strings, and true if the last string
@@ -122,7 +123,7 @@ fn is_curly(c: char) -> bool {
 }
 
 /// Names a character that word processors and input methods put in place of TOML's own.
-fn odd_character(c: char) -> Option<String> {
+fn explain_lookalike(c: char) -> Option<String> {
     let code = format!("U+{:04X}", u32::from(c));
     Some(match c {
         _ if is_curly(c) => format!("{c} is a curly quote; put the text in straight quotes (\")"),
@@ -136,6 +137,7 @@ fn odd_character(c: char) -> Option<String> {
             format!("this line has an invisible character ({code}); remove it")
         }
         '\u{ff01}'..='\u{ff5e}' => {
+            // Unicode's full-width forms mirror ASCII at this offset.
             let plain = char::from_u32(u32::from(c) - 0xfee0)?;
             format!("{c} is a full-width character ({code}); write {plain} instead")
         }

@@ -1,6 +1,6 @@
 //! Finds the likely mistakes in a story file that is valid.
 
-use super::{Problem, SLICE, Story, line_at};
+use super::{EVENTS_PER_SLICE, Problem, Story, line_at};
 use crate::Step;
 use figure::names::Names;
 use figure::{Entry, Figure, Frame};
@@ -38,6 +38,7 @@ pub(super) fn control_characters(text: &str) -> Vec<Problem> {
 
 /// Describes the first control character in a string. `source` is the string as it is written.
 fn control_character(source: &str, decoded: &str) -> Option<String> {
+    // Only a string in double quotes has escapes, and an escaped backslash is harmless.
     let source = if source.starts_with('"') { source.replace("\\\\", " ") } else { String::new() };
     let mut words = source
         .split('\\')
@@ -59,7 +60,7 @@ fn control_character(source: &str, decoded: &str) -> Option<String> {
 }
 
 /// Returns the first item that equals an earlier one.
-fn repeated<'a>(items: &[&'a str]) -> Option<&'a str> {
+fn first_duplicate<'a>(items: &[&'a str]) -> Option<&'a str> {
     items
         .iter()
         .enumerate()
@@ -74,12 +75,15 @@ impl Story {
     }
 
     /// Returns the warnings about names and questions that need no run.
-    pub(super) fn form_warnings(&self) -> Vec<Problem> {
+    pub(super) fn static_warnings(&self) -> Vec<Problem> {
         let (mut warnings, named) = (Vec::new(), self.named_ids());
-        // Two writes may well write the same amount.
-        let own = || named.iter().filter(|(id, _)| !id.starts_with(|c: char| c.is_ascii_digit()));
-        if let Some(name) = repeated(&own().map(|(_, name)| *name).collect::<Vec<_>>()) {
-            let ids: Vec<_> = own().filter(|it| it.1 == name).map(|(id, _)| *id).collect();
+        // A numeric id names a written value, and two values may share a name, such as an amount.
+        let non_values =
+            || named.iter().filter(|(id, _)| !id.starts_with(|c: char| c.is_ascii_digit()));
+        if let Some(name) =
+            first_duplicate(&non_values().map(|(_, name)| *name).collect::<Vec<_>>())
+        {
+            let ids: Vec<_> = non_values().filter(|it| it.1 == name).map(|(id, _)| *id).collect();
             let message = format!("names: {} have the same name, {name:?}", ids.join(" and "));
             warnings.push(Problem::warning(self.line_of(ids[1]), message));
         }
@@ -100,7 +104,7 @@ impl Story {
             if question.text.trim().is_empty() || answers.contains(&"") {
                 warnings
                     .push(Problem::warning(line, "the question or one of its answers is empty"));
-            } else if let Some(answer) = repeated(&answers) {
+            } else if let Some(answer) = first_duplicate(&answers) {
                 warnings.push(Problem::warning(
                     line,
                     format!("question.answers: {answer:?} is repeated"),
@@ -150,7 +154,7 @@ fn id_advice(id: &str) -> String {
 /// Returns the texts of a run: its event log, the names of its processes, and its pictures and
 /// verdicts at the start, at each step and at the end.
 fn all_text(figure: &mut dyn Figure, steps: &[Step]) -> String {
-    while figure.work(SLICE) {}
+    while figure.work(EVENTS_PER_SLICE) {}
     figure.seek(Time::ZERO);
     figure.seek(figure.end());
     let mut texts: Vec<String> =

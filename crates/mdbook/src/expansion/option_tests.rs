@@ -297,20 +297,20 @@ fn a_story_file_supplies_the_link_the_names_and_the_steps() {
          [[examples.steps]]\nat = \"1.5s\"\ncaption = \"Paris is alone.\"\n\
          expect.log = \"steps down\"\n"
     );
-    let with = |text: &str, book| {
+    let expand_story = |text: &str, book| {
         fs::write(folder.join("raft.toml"), text).expect("a file");
         expand(&block("story = \"raft.toml\""), OutputTarget { folder: Some(&folder), ..book })
     };
-    let html = with(&story, HTML).expect("a valid story");
+    let html = expand_story(&story, HTML).expect("a valid story");
     for part in ["B:Paris", ">A lost leader</div>", "<li data-t=\"1.5s\">Paris is alone."] {
         assert!(html.contains(part), "{part}");
     }
-    let paper = with(&story, PAPER).expect("a valid story");
+    let paper = expand_story(&story, PAPER).expect("a valid story");
     assert!(images(&paper)[0].contains("Paris") && paper.contains(". Paris is alone."));
     for (old, new, message) in
         [("steps down", "abdicates", "raft.toml"), ("at = \"1.5s\"", "at = 1.5", "raft.toml:9: ")]
     {
-        let found = with(&story.replace(old, new), HTML).expect_err(new).remove(0);
+        let found = expand_story(&story.replace(old, new), HTML).expect_err(new).remove(0);
         assert!(found.line == 2 && found.message.contains(message), "{found:?}");
     }
     fs::remove_dir_all(&folder).expect("the folder");

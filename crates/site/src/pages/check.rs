@@ -36,5 +36,6 @@ pub fn render(site: &Site<'_>) -> Result<String> {
     let examples = EXAMPLES.map(|(file, model, label)| context! { file, model, label });
     let models = ModelName::ALL.map(|(name, _)| name);
     let levels = IsolationLevel::ALL.map(IsolationLevel::name);
-    site.render(&PAGE, context! { examples => examples.to_vec(), models => models.to_vec(), levels => levels.to_vec() })
+    let (examples, models, levels) = (examples.to_vec(), models.to_vec(), levels.to_vec());
+    site.render(&PAGE, context! { examples, models, levels })
 }

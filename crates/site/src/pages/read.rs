@@ -1,5 +1,5 @@
-//! The chapter, as one long page. Its source is the mdBook in `content/chapter/`, and the library of
-//! the mdBook preprocessor expands its figures.
+//! The chapter, as one long page. Its source is the mdBook in `content/chapter/`, and the library
+//! of the mdBook preprocessor expands its figures.
 
 use super::{Page, Site};
 use crate::images;

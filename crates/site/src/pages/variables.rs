@@ -14,7 +14,7 @@ use params::Link;
 /// Converts a name to an HTML id.
 pub fn slug(name: &str) -> String {
     let words =
-        name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+        name.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-").to_lowercase()
 }
 

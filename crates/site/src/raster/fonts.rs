@@ -1,4 +1,4 @@
-//! The fonts of a PNG or GIF: the embedded ones, and installed ones for the letters that they lack.
+//! The fonts of a PNG or GIF: the embedded fonts, with installed fonts as fallbacks.
 
 use anyhow::Result;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Stretch, Style, Weight};
@@ -19,18 +19,18 @@ const EMBEDDED: [&[u8]; 3] = [
     include_bytes!("../../../../static/fonts/BivalentSymbols-Regular.ttf"),
 ];
 
-/// The replacement of a letter that no font has. The renderer gives up on the rest of a line at
-/// such a letter, even if it has fonts for the rest.
+/// The replacement of a character that no font has. The renderer gives up on the rest of a line at
+/// such a character, even if it has fonts for the rest.
 const BOX: &str = "□";
 
 pub struct Fonts {
     /// The options whose database holds the embedded fonts, and the installed ones needed so far.
     options: Options<'static>,
-    /// All installed fonts. They are read only if the embedded fonts lack a letter.
+    /// All installed fonts. They are read only if the embedded fonts lack a character.
     installed: LazyCell<Database>,
-    /// The letters that no font has.
+    /// The characters that no font has.
     absent: BTreeSet<char>,
-    /// The letters that the renderer has failed to draw with the font that has them.
+    /// The characters that the renderer has failed to draw with the font that has them.
     undrawn: BTreeSet<char>,
 }
 
@@ -54,17 +54,17 @@ impl Fonts {
         let fonts = options.fontdb_mut();
         EMBEDDED.iter().for_each(|font| fonts.load_font_data(font.to_vec()));
         fonts.set_sans_serif_family(FAMILY);
-        options.font_resolver.select_fallback = Box::new(|letter, tried, fonts| {
+        options.font_resolver.select_fallback = Box::new(|character, tried, fonts| {
             let weight = fonts.face(*tried.first()?)?.weight;
             let faces = fonts.faces().filter(|face| !tried.contains(&face.id));
-            let faces = faces.filter(|face| has_letter(fonts, face.id, letter));
+            let faces = faces.filter(|face| has_glyph(fonts, face.id, character));
             Some(faces.min_by_key(|face| face.weight.0.abs_diff(weight.0))?.id)
         });
         let (absent, undrawn) = Default::default();
         Self { options, installed: LazyCell::new(installed), absent, undrawn }
     }
 
-    pub fn missing_letters(&self) -> impl Iterator<Item = char> {
+    pub fn missing_characters(&self) -> impl Iterator<Item = char> {
         self.absent.union(&self.undrawn).copied()
     }
 
@@ -74,35 +74,35 @@ impl Fonts {
         if lacking.is_subset(&self.undrawn) {
             return Ok(tree);
         }
-        lacking.into_iter().for_each(|letter| self.add_font_for(letter));
+        lacking.into_iter().for_each(|character| self.add_font_for(character));
         let (tree, mut lacking) = self.parse(svg)?;
         self.undrawn.append(&mut lacking);
         Ok(tree)
     }
 
-    /// Returns the picture, and the letters in it that have no glyph.
+    /// Returns the picture, and the characters in it that have no glyph.
     fn parse(&self, svg: &str) -> Result<(Tree, BTreeSet<char>)> {
-        let svg = svg.replace(|letter| self.absent.contains(&letter), BOX);
+        let svg = svg.replace(|character| self.absent.contains(&character), BOX);
         let (tree, mut lacking) = (Tree::from_str(&svg, &self.options)?, BTreeSet::new());
         collect_lacking(tree.root(), &mut lacking);
         Ok((tree, lacking))
     }
 
-    /// Adds the regular and the bold installed font that suit a letter best.
-    fn add_font_for(&mut self, letter: char) {
-        let has = |fonts: &Database| fonts.faces().any(|face| has_letter(fonts, face.id, letter));
+    /// Adds the regular and the bold installed font that suit a character best.
+    fn add_font_for(&mut self, character: char) {
+        let has = |fonts: &Database| fonts.faces().any(|face| has_glyph(fonts, face.id, character));
         if has(&self.options.fontdb) {
             return;
         }
         let installed: &Database = &self.installed;
         let faces: Vec<&FaceInfo> = installed
             .faces()
-            // This font of macOS has a placeholder for every letter.
+            // This font of macOS has a placeholder for every character.
             .filter(|face| !face.post_script_name.contains("LastResort"))
-            .filter(|face| has_letter(installed, face.id, letter))
+            .filter(|face| has_glyph(installed, face.id, character))
             .collect();
         if faces.is_empty() {
-            self.absent.insert(letter);
+            self.absent.insert(character);
         }
         for weight in [Weight::NORMAL, Weight::BOLD] {
             if let Some(face) = faces.iter().copied().min_by_key(|face| rank(face, weight)) {
@@ -116,16 +116,16 @@ impl Fonts {
 fn rank(face: &FaceInfo, weight: Weight) -> ([bool; 4], u16, &str) {
     let name = face.post_script_name.as_str();
     let is_sans = ["Sans", "Arial", "Gothic"].iter().any(|word| name.contains(word));
-    let faults =
+    let mismatches =
         [face.style != Style::Normal, face.monospaced, !is_sans, face.stretch != Stretch::Normal];
-    (faults, face.weight.0.abs_diff(weight.0), name)
+    (mismatches, face.weight.0.abs_diff(weight.0), name)
 }
 
-/// Returns true if a font has an outline for a letter. The renderer cannot draw bitmap fonts.
-fn has_letter(fonts: &Database, id: ID, letter: char) -> bool {
+/// Returns true if a font has an outline for a character. The renderer cannot draw bitmap fonts.
+fn has_glyph(fonts: &Database, id: ID, character: char) -> bool {
     let outline = |data: &[u8], index| {
         let font = FontRef::from_index(data, index).ok()?;
-        font.outline_glyphs().get(font.charmap().map(letter)?)?;
+        font.outline_glyphs().get(font.charmap().map(character)?)?;
         font.table_data(Tag::new(b"sbix")).is_none().then_some(())
     };
     fonts.with_face_data(id, outline).flatten().is_some()
@@ -137,8 +137,10 @@ fn collect_lacking(group: &Group, lacking: &mut BTreeSet<char>) {
             Node::Group(inner) => collect_lacking(inner, lacking),
             Node::Text(text) => {
                 let glyphs = text.layouted().iter().flat_map(|span| &span.positioned_glyphs);
-                let letters = glyphs.filter(|glyph| glyph.id.0 == 0).flat_map(|it| it.text.chars());
-                lacking.extend(letters.filter(|letter| !letter.is_ascii()));
+                // Glyph 0 is `.notdef`, a font's placeholder for a missing character.
+                let characters =
+                    glyphs.filter(|glyph| glyph.id.0 == 0).flat_map(|it| it.text.chars());
+                lacking.extend(characters.filter(|character| !character.is_ascii()));
             }
             Node::Path(_) | Node::Image(_) => {}
         }

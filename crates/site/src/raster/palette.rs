@@ -21,7 +21,7 @@ pub struct Palette {
     /// At most 256 colours. The first is a placeholder for [`TRANSPARENT`].
     colors: Vec<Color>,
     /// The index for each 24-bit colour, or [`TRANSPARENT`] if it has not been needed yet.
-    known: Vec<u8>,
+    cache: Vec<u8>,
 }
 
 impl Palette {
@@ -47,7 +47,7 @@ impl Palette {
                 colors.push(color);
             }
         }
-        Self { colors, known: vec![TRANSPARENT; 1 << 24] }
+        Self { colors, cache: vec![TRANSPARENT; 1 << 24] }
     }
 
     /// Returns the colour table of the file.
@@ -62,15 +62,15 @@ impl Palette {
 
     fn index(&mut self, color: Color) -> u8 {
         let [red, green, blue] = color;
-        let known = &mut self.known[u32::from_be_bytes([0, red, green, blue]) as usize];
-        if *known == TRANSPARENT {
+        let cached = &mut self.cache[u32::from_be_bytes([0, red, green, blue]) as usize];
+        if *cached == TRANSPARENT {
             let distance = |index: &usize| -> u32 {
                 let pairs = color.iter().zip(self.colors[*index]);
                 pairs.map(|(a, b)| u32::from(a.abs_diff(b)).pow(2)).sum()
             };
-            *known = (1..self.colors.len()).min_by_key(distance).unwrap_or_default() as u8;
+            *cached = (1..self.colors.len()).min_by_key(distance).unwrap_or_default() as u8;
         }
-        *known
+        *cached
     }
 }
 
@@ -80,6 +80,8 @@ fn channels(pixel: PremultipliedColorU8) -> Color {
 
 /// Returns the colour that lies `share` of [`SHADES`] steps from `from` towards `to`.
 fn blend(from: Color, to: Color, share: u32) -> Color {
-    let mix = |at: usize| u32::from(from[at]) * (SHADES - share) + u32::from(to[at]) * share;
-    [0, 1, 2].map(|at| (mix(at) / SHADES) as u8)
+    let mix = |channel: usize| {
+        u32::from(from[channel]) * (SHADES - share) + u32::from(to[channel]) * share
+    };
+    [0, 1, 2].map(|channel| (mix(channel) / SHADES) as u8)
 }

@@ -103,8 +103,8 @@ impl Trial {
         let mut add = |when: bool, part: &str| parts.extend(when.then(|| part.to_owned()));
         let (asynchrony, adversary) = (self.model.asynchrony, has_adversary(seed));
         if base.starts_with("layers") {
-            let how = ["two-faced", "twice", "silent"][seed as usize / 2 % 3];
-            add(byzantine > 0, &format!("how={how}"));
+            let behaviour = ["two-faced", "twice", "silent"][seed as usize / 2 % 3];
+            add(byzantine > 0, &format!("how={behaviour}"));
             add(true, if base.contains("show=data") { "len=60" } else { "len=400" });
             add(!asynchrony, "sched=random");
             add(asynchrony, if adversary { "sched=adversary" } else { "sched=random&gst=60" });
@@ -134,7 +134,7 @@ impl Trial {
         if let Some(warning) = warnings.find(|it| !["sched", "how"].contains(&it.key.as_str())) {
             return Err(format!("{link} warns: {}", warning.message));
         }
-        match promises.iter().find(|promise| !keeps(figure.as_mut(), **promise)) {
+        match promises.iter().find(|promise| !keeps_promise(figure.as_mut(), **promise)) {
             Some(promise) => Err(format!("{link} breaks {promise:?}")),
             None => Ok(()),
         }
@@ -145,21 +145,21 @@ impl Trial {
         let lone_zero = self.seed as usize % n;
         let inputs: Vec<Bit> = (0..n).map(|node| Bit::from(node != lone_zero)).collect();
         match self.id {
-            "ben-or" => self.decides(BenOr::new(inputs, (n as u8 - 1) / 2, Coin::Local)),
+            "ben-or" => self.check_consensus(BenOr::new(inputs, (n as u8 - 1) / 2, Coin::Local)),
             "flood-set" => {
                 let rounds = Rounds::new(FloodSet { inputs, rounds: crashes as u32 + 1 });
-                self.decides(Rounds { length: STEP * 5 / 4, ..rounds })
+                self.check_consensus(Rounds { length: STEP * 5 / 4, ..rounds })
             }
             _ => {
                 let detector = Detector::Heartbeats { beat: STEP, patience: STEP * 5 / 2 };
                 let (proposers, retry) = (Proposers::Leader(detector), STEP * 5..=STEP * 6);
-                self.decides(Paxos { proposers, retry, ..Paxos::new(inputs) })
+                self.check_consensus(Paxos { proposers, retry, ..Paxos::new(inputs) })
             }
         }
     }
 
     /// Checks that all surviving processes decide the same value.
-    fn decides<M: Consensus>(&self, machine: M) -> Result<(), String> {
+    fn check_consensus<M: Consensus>(&self, machine: M) -> Result<(), String> {
         let delay = if self.model.asynchrony {
             Delay::Exponential { floor: STEP / 10, mean: STEP * 3 }
         } else {
@@ -178,7 +178,7 @@ impl Trial {
     }
 }
 
-fn keeps(figure: &mut dyn Figure, promise: Promise) -> bool {
+fn keeps_promise(figure: &mut dyn Figure, promise: Promise) -> bool {
     let metric = |figure: &dyn Figure, id| {
         figure.report().readout.into_iter().find(|it| it.id == id).expect(id)
     };
