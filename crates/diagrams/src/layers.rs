@@ -3,11 +3,11 @@
 //! implement those patterns. The user changes the assumptions and sees which nodes still apply.
 //!
 //! Every node links to a run that demonstrates it. Protocols without a diagram of their own, such
-//! as PBFT and HotStuff, run here on the *workbench*, which replaces the main picture. The map's
-//! content is in `chapter::layers`.
+//! as PBFT and HotStuff, run here on the *workbench*, which replaces the main picture.
 //!
 //! The map:
 //!
+//! - `map` lists the nodes, the edges, and the rows of the reference that mention each node.
 //! - `route` determines which nodes apply, and the route from a limit to its implementations.
 //! - `path` selects the nodes of the main picture, and `summary` has their short texts.
 //! - `focus` holds the selected node and the search text. `navigation` handles clicks and tasks.
@@ -32,6 +32,7 @@ mod diagram;
 mod draw;
 mod focus;
 mod labels;
+pub mod map;
 mod narration;
 mod navigation;
 mod normalize;

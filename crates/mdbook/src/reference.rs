@@ -2,10 +2,8 @@
 //! expands to Markdown, in which figures are ordinary `bivalent` blocks.
 
 use crate::output::{OutputTarget, Site, literal};
-use chapter::reference::{
-    DEBUGGING, DUALITIES, Duality, INSIGHTS, Insight, Row, Run, Source, TABLES, Table,
-};
 use lessons::tours::{self, Tour, TourStep, TransferQuestion};
+use reference::{Duality, Insight, Row, Run, Source, Table, all_tables, dualities, insights};
 
 /// A writer that renders reference material as Markdown for one chapter of a book.
 pub struct ReferenceWriter<'a> {
@@ -25,17 +23,16 @@ impl<'a> ReferenceWriter<'a> {
     pub fn render_named(&mut self, body: &str) -> Option<Result<String, String>> {
         let (kind, id) = body.trim().split_once(char::is_whitespace).unwrap_or((body.trim(), ""));
         let request = (kind, id.trim());
-        let tables = TABLES.iter().chain([&DEBUGGING]);
         Some(match kind {
-            "table" => find(request, tables.map(|it| (it.id, it))).map(|it| self.table(it)),
-            "insight" => find(request, (1..).zip(INSIGHTS)).map(|it| self.insight(it)),
+            "table" => find(request, all_tables().map(|it| (&it.id, it))).map(|it| self.table(it)),
+            "insight" => find(request, (1..).zip(insights())).map(|it| self.insight(it)),
             "stop" => {
                 find(request, tours::all_steps().map(|it| (&it.id, it))).map(|it| self.step(it))
             }
             "tour" => {
                 find(request, tours::all().iter().map(|it| (&it.id, it))).map(|it| self.tour(it))
             }
-            "duality" => find(request, DUALITIES.iter().map(|it| (it.id, it))).map(duality),
+            "duality" => find(request, dualities().iter().map(|it| (&it.id, it))).map(duality),
             "quiz" if id.is_empty() => Ok(tours::quiz().iter().map(|it| self.step(it)).collect()),
             _ => return None,
         })
@@ -49,34 +46,37 @@ impl<'a> ReferenceWriter<'a> {
         if lines.is_empty() { lines } else { format!("\n\n## Answers\n\n{lines}") }
     }
 
-    fn table(&self, Table { title, about, head, rows, .. }: &Table) -> String {
+    fn table(&self, Table { title, about, columns, rows, .. }: &Table) -> String {
         // A table with more columns is too narrow to read in a book, so each row becomes a list.
-        let is_wide = head.len() > 5;
-        let cells = |cells: &[&str]| {
+        let is_wide = columns.len() > 5;
+        let cells = |cells: &[String]| {
             cells.iter().map(|it| format!("| {} ", literal(it))).collect::<String>()
         };
-        let row = |row: &Row| format!("{}|\n", cells(row.cells));
+        let row = |row: &Row| format!("{}|\n", cells(&row.cells));
         let note = |row: &Row| {
-            let erratum = lessons::erratum(row.said);
+            let erratum = lessons::erratum(&row.misconception);
             let erratum = erratum.map(|it| {
                 format!("Common misconception: {} Correction: {} ", it.claim, it.correction)
             });
-            let [name, erratum] = [row.cells[0], &erratum.unwrap_or_default()].map(literal);
-            let field = |(name, text): (&&str, &&str)| {
+            let [name, erratum] = [literal(&row.cells[0]), literal(&erratum.unwrap_or_default())];
+            let field = |(name, text): (&String, &String)| {
                 format!("  - **{}:** {}\n", literal(name), literal(text))
             };
-            let fields = head.iter().zip(row.cells).skip(1).map(field);
+            let fields = columns.iter().zip(&row.cells).skip(1).map(field);
             let lead = if is_wide {
                 format!("\n{}  -", fields.collect::<String>())
             } else {
                 String::new()
             };
-            format!("- *{name}.*{lead} {erratum}{}\n", self.runs_and_sources(row.runs, row.sources))
+            format!(
+                "- *{name}.*{lead} {erratum}{}\n",
+                self.runs_and_sources(&row.runs, &row.sources)
+            )
         };
         let grid = format!(
             "{}|\n{}|\n{}\n",
-            cells(head),
-            "|---".repeat(head.len()),
+            cells(columns),
+            "|---".repeat(columns.len()),
             rows.iter().map(row).collect::<String>()
         );
         format!(
@@ -89,11 +89,12 @@ impl<'a> ReferenceWriter<'a> {
     }
 
     fn insight(&mut self, insight: &Insight) -> String {
-        let [thesis, why, model] = [insight.thesis, insight.why, insight.model].map(literal);
-        let question = self.question(insight.question, insight.answer);
+        let [thesis, why, model] =
+            [&insight.thesis, &insight.why, &insight.model].map(|text| literal(text));
+        let question = self.question(&insight.question, &insight.answer);
         format!(
             "> **{thesis}.** {why} *{model}*\n>\n> {}\n\n{question}",
-            self.runs_and_sources(insight.runs, insight.sources)
+            self.runs_and_sources(&insight.runs, &insight.sources)
         )
     }
 
@@ -153,12 +154,12 @@ impl<'a> ReferenceWriter<'a> {
     }
 
     /// Returns links to the runs, followed by the names of the sources.
-    fn runs_and_sources(&self, runs: &[Run], sources: &[Source]) -> String {
-        let run = |run: &Run| match self.book.site.map(Site::url) {
+    fn runs_and_sources(&self, runs: &[&Run], sources: &[&Source]) -> String {
+        let run = |run: &&Run| match self.book.site.map(Site::url) {
             Some(base) => format!("[{}](<{base}{}>). ", literal(&run.sentence()), run.page()),
             None => format!("{}. ", literal(&run.sentence())),
         };
-        let sources: Vec<_> = sources.iter().map(|source| literal(source.name)).collect();
+        let sources: Vec<_> = sources.iter().map(|source| literal(&source.name)).collect();
         format!("{}({})", runs.iter().map(run).collect::<String>(), sources.join("; "))
     }
 }
@@ -169,11 +170,17 @@ fn view(id: Option<&str>) -> String {
 }
 
 fn duality(duality: &Duality) -> String {
-    let poles = duality.poles.map(|pole| {
-        format!("- **{}.** {} {}.\n", pole.name, literal(pole.words), literal(&pole.run.sentence()))
+    let poles = duality.poles.each_ref().map(|pole| {
+        format!(
+            "- **{}.** {} {}.\n",
+            pole.name,
+            literal(&pole.description),
+            literal(&pole.run.sentence())
+        )
     });
-    let [first, second] = duality.poles.map(|pole| pole.run.link);
-    let (poles, title, view) = (poles.concat(), duality.title(), view(duality.poles[0].run.view));
+    let [first, second] = duality.runs().map(|run| &run.link);
+    let (poles, title, view) =
+        (poles.concat(), duality.title(), view(duality.poles[0].run.view.as_deref()));
     format!(
         "{poles}\n```bivalent\n{first}\nagainst = {second}\ncaption = {title}\n\
          {view}actions = none\nreveal = interaction\n```\n"

@@ -6,7 +6,6 @@ use crate::pages::{self, Site, manual};
 use crate::precomputed::{Precomputed, opening_curves};
 use crate::{catalogue, images, metadata, offline, search, social_card};
 use anyhow::{Context, Result};
-use chapter::glossary;
 use diagrams::ENTRIES;
 use figure::{Entry, Figure, image};
 use lessons::incidents::{self, Incident};
@@ -47,7 +46,7 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
     let builder = Builder { dir, options, site: Site::new(options.base, Assets::find(dir)?)? };
     let assets = &builder.site.assets;
     builder.write_public_asset("tokens.css", &tokens::css())?;
-    builder.write_public_asset("glossary.json", &serde_json::to_string(glossary::TERMS)?)?;
+    builder.write_public_asset("glossary.json", &serde_json::to_string(reference::terms())?)?;
     builder.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
     builder.write_retired_scripts()?;
     catalogue::write(dir, assets)?;

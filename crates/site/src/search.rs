@@ -4,8 +4,6 @@ use crate::catalogue;
 use crate::markdown::Section;
 use crate::pages::reference::{SECTIONS, row_id, slug};
 use crate::pages::{attempt, check, compare, incidents, manual, read};
-use chapter::glossary;
-use chapter::reference::{DEBUGGING, DUALITIES, INSIGHTS, TABLES};
 use diagrams::ENTRIES;
 use lessons::tours::{self, TourStep};
 
@@ -22,8 +20,8 @@ pub fn index() -> Vec<Item> {
         let question = &lessons::of(it.id).question;
         item(it.title, "Diagram", format!("{}/", it.id), &[it.id, question, it.purpose].join(" "))
     });
-    let terms = glossary::TERMS.iter().map(|it| {
-        item(it.name, "Term", format!("chapter/#term-{}", slug(it.name)), &it.forms.join(" "))
+    let terms = reference::terms().iter().map(|it| {
+        item(&it.name, "Term", format!("chapter/#term-{}", slug(&it.name)), &it.forms.join(" "))
     });
     let step = |kind, page, it: &TourStep| {
         item(&it.title, kind, format!("{page}/#{}", it.id), &it.step.caption)
@@ -75,30 +73,30 @@ fn examples() -> impl Iterator<Item = Item> {
 fn reference_items() -> Vec<Item> {
     let mut all =
         SECTIONS.map(|(id, title)| item(title, "Reference", format!("chapter/#{id}"), "")).to_vec();
-    for table in TABLES.iter().chain([&DEBUGGING]) {
-        all.push(item(table.title, "Table", format!("chapter/#{}", table.id), ""));
+    for table in reference::all_tables() {
+        all.push(item(&table.title, "Table", format!("chapter/#{}", table.id), ""));
         all.extend(table.rows.iter().map(|row| {
             let address = format!("chapter/#{}", row_id(table, row));
             item(
-                row.cells[0],
+                &row.cells[0],
                 &format!("Row in {}", table.title),
                 address,
                 &row.cells[1..].join(" "),
             )
         }));
     }
-    for (number, insight) in (1..).zip(INSIGHTS) {
+    for (number, insight) in (1..).zip(reference::insights()) {
         all.push(item(
-            insight.thesis,
+            &insight.thesis,
             "Insight",
             format!("chapter/#insight-{number}"),
-            insight.why,
+            &insight.why,
         ));
     }
-    for duality in DUALITIES {
+    for duality in reference::dualities() {
         all.push(item(&duality.title(), "Duality", format!("chapter/#duality-{}", duality.id), ""));
     }
-    for node in chapter::layers::PLACES {
+    for node in diagrams::layers::map::NODES {
         all.push(item(
             node.name,
             "Map of theorems and designs",
@@ -111,12 +109,12 @@ fn reference_items() -> Vec<Item> {
     {
         all.push(item(page.title, kind, page.path.to_owned(), page.description));
     }
-    for source in chapter::reference::cited() {
+    for source in reference::sources() {
         all.push(item(
-            source.name,
+            &source.name,
             "Source",
-            format!("chapter/#{}", slug(source.name)),
-            source.title,
+            format!("chapter/#{}", slug(&source.name)),
+            &source.title,
         ));
     }
     all

@@ -1,14 +1,14 @@
-//! Every work that reader-facing text cites is in the chapter's list of sources.
+//! Every work that reader-facing text cites is in `content/reference/sources.toml`.
 
-use chapter::reference::{self, Source};
+use reference::Source;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use xtask::root;
 
 /// The folders with text for readers.
-const FOLDERS: [&str; 5] =
-    ["content", "crates/chapter/src", "crates/diagrams/src", "crates/geo/src", "crates/models/src"];
+const FOLDERS: [&str; 4] =
+    ["content", "crates/diagrams/src", "crates/geo/src", "crates/models/src"];
 
 /// Capitalised words that precede a year in a date.
 const DATE_WORDS: &str = "January February March April May June July August September October \
@@ -97,12 +97,12 @@ fn names_at_end<'a>(words: &[&'a str]) -> Vec<&'a str> {
     names
 }
 
-struct Bibliography(BTreeSet<&'static Source>);
+struct Bibliography(&'static [Source]);
 
 impl Bibliography {
     fn by_first_author(&self, author: &str) -> Vec<&'static Source> {
         let is_first = |source: &&Source| source.name.split(' ').next().map(bare) == Some(author);
-        self.0.iter().copied().filter(is_first).collect()
+        self.0.iter().filter(is_first).collect()
     }
 
     /// A work is identified by its first author and year. A single name may also be a word of its
@@ -113,8 +113,8 @@ impl Bibliography {
         if let Some(works) = works.find(|works| !works.is_empty()) {
             return works.iter().any(is_of_year);
         }
-        let sources = self.0.iter().copied().filter(is_of_year);
-        let mut words = sources.flat_map(|it| it.title.split(' ').chain(it.place.split(' ')));
+        let sources = self.0.iter().filter(is_of_year);
+        let mut words = sources.flat_map(|it| it.title.split(' ').chain(it.venue.split(' ')));
         words.any(|word| names == [bare(word)])
     }
 
@@ -148,10 +148,10 @@ impl Bibliography {
 
 #[test]
 fn every_cited_work_is_among_the_sources() {
-    let bibliography = Bibliography(reference::cited());
+    let bibliography = Bibliography(reference::sources());
     let (mut count, mut missing) = (0, BTreeSet::new());
     for file in FOLDERS.iter().flat_map(|folder| files(&root().join(folder))) {
-        if file.ends_with("reference/sources.rs") || file.ends_with("further_sources.rs") {
+        if file.ends_with("reference/sources.toml") {
             continue;
         }
         let texts = texts(&fs::read_to_string(&file).expect("a text file"));
@@ -162,7 +162,7 @@ fn every_cited_work_is_among_the_sources() {
             }
         }
     }
-    assert!(missing.is_empty(), "add these works to further_sources.rs: {missing:#?}");
+    assert!(missing.is_empty(), "add these works to content/reference/sources.toml: {missing:#?}");
     assert!(count > 500, "only {count} citations were found");
 }
 
@@ -176,7 +176,7 @@ fn the_scan_finds_each_form_of_citation() {
         f("See RFC 1, RFC 9000 and Most\u{e9}faoui \
            2015, measured in April 2024. (Stranger, OSDI 2012; Abadi, IEEE Computer 45(2), 2013)");
     "#;
-    let bibliography = Bibliography(reference::cited());
+    let bibliography = Bibliography(reference::sources());
     let found: Vec<_> = texts(code).iter().flat_map(|text| bibliography.citations(text)).collect();
     let expected = [
         ("Unlisted Other 1991", false),
@@ -195,6 +195,6 @@ fn the_scan_finds_each_form_of_citation() {
 
 #[test]
 fn no_source_is_listed_twice() {
-    let names: Vec<_> = reference::cited().iter().map(|source| source.name).collect();
+    let names: Vec<_> = reference::sources().iter().map(|source| &source.name).collect();
     assert_eq!(names.windows(2).find(|pair| pair[0] == pair[1]), None);
 }

@@ -47,7 +47,7 @@ fn page_types() -> String {
         declared::<wire::DiagramSummary>(),
         declared::<wire::Schema>(),
         declared::<lessons::Erratum>(),
-        declared::<chapter::glossary::Term>(),
+        declared::<reference::Term>(),
         declared::<wire::Parameter>(),
         declared::<wire::KindName>(),
         declared::<params::Scale>(),

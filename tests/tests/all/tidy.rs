@@ -13,7 +13,7 @@ const CORE: [(&str, &str); 18] = [
     ("input", ""),
     ("geo", "input"),
     ("params", ""),
-    ("chapter", ""),
+    ("reference", ""),
     ("scene", ""),
     ("svg", "scene"),
     ("protocols", "machine"),
@@ -22,7 +22,7 @@ const CORE: [(&str, &str); 18] = [
     ("explore", "machine"),
     ("models", "check explore machine params protocols"),
     ("figure", "check machine params scene sim svg"),
-    ("diagrams", "chapter check explore figure geo machine models params protocols scene sim"),
+    ("diagrams", "check explore figure geo machine models params protocols scene sim"),
     ("lessons", "figure machine params scene"),
     ("adversary", "check diagrams explore machine scene sim"),
     ("histories", "check figure input machine scene svg"),
@@ -31,13 +31,13 @@ const CORE: [(&str, &str); 18] = [
 
 /// The other packages, which may use files, threads or a browser, with their allowed dependencies.
 const PROGRAMS: [(&str, &str); 8] = [
-    ("site", "chapter check diagrams figure lab lessons mdbook-bivalent params scene svg"),
+    ("site", "check diagrams figure lab lessons mdbook-bivalent params reference scene svg"),
     (
         "bivalent",
-        "adversary chapter check diagrams explore figure geo histories input lab lessons machine models params protocols scene \
-         server sim site svg",
+        "adversary check diagrams explore figure geo histories input lab lessons machine \
+         models params protocols reference scene server sim site svg",
     ),
-    ("mdbook-bivalent", "chapter diagrams figure input lessons machine params svg"),
+    ("mdbook-bivalent", "diagrams figure input lessons machine params reference svg"),
     (
         "bivalent_web",
         "adversary check diagrams figure geo histories input lab machine models params scene svg",
@@ -47,13 +47,16 @@ const PROGRAMS: [(&str, &str); 8] = [
     ("bindgen-command", ""),
     (
         "suite",
-        "adversary chapter check diagrams explore figure histories lab lessons machine models params protocols scene \
-         sim site svg xtask",
+        "adversary check diagrams explore figure histories lab lessons machine \
+         models params protocols reference scene sim site svg xtask",
     ),
 ];
 
 /// Crates in which a few modules form one unit and may import each other.
 const MAY_HAVE_CYCLES: [&str; 3] = ["explore", "figure", "models"];
+
+/// The crates that embed the files in `content/`, and the parser of those files.
+const CONTENT: [&str; 4] = ["lessons", "reference", "site", "toml"];
 
 /// Libraries that only `web` may depend on.
 const BROWSER: [&str; 5] =
@@ -91,6 +94,22 @@ fn packages_have_only_their_allowed_dependencies() {
                 allowed.split(' ').any(|it| it == dependency),
                 "{name} must not depend on {dependency}"
             );
+        }
+    }
+}
+
+/// Editing a text must not recompile the diagrams, and no page should download a TOML parser.
+#[test]
+fn the_diagrams_and_the_webassembly_modules_do_not_depend_on_content() {
+    let graph: BTreeMap<_, _> =
+        packages().iter().map(|package| (text(&package["name"]), dependencies(package))).collect();
+    let (mut pending, mut visited) = (vec!["diagrams", "bivalent_web"], BTreeSet::new());
+    while let Some(name) = pending.pop() {
+        for dependency in graph[name].iter().map(String::as_str) {
+            assert!(!CONTENT.contains(&dependency), "{name} must not depend on {dependency}");
+            if graph.contains_key(dependency) && visited.insert(dependency) {
+                pending.push(dependency);
+            }
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The regions of the manual that list the models and the terms of the glossary.
 
-use chapter::glossary::{TERMS, Term};
 use models::MODELS;
+use reference::Term;
 use std::fmt::Write;
 
 /// Returns one section for each model of the model checker.
@@ -22,7 +22,7 @@ pub fn models() -> String {
 /// Returns one paragraph for each term.
 pub fn glossary() -> String {
     let mut out = String::new();
-    for Term { name, meaning, source, .. } in TERMS {
+    for Term { name, meaning, source, .. } in reference::terms() {
         let _ = writeln!(out, "\n**{name}**: {meaning} ({source})");
     }
     out

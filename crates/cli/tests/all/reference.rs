@@ -1,20 +1,11 @@
-//! Each link in the reference chapter opens without warnings, and its run shows the claimed result.
+//! Each link in the reference opens without warnings, and its run shows the claimed result.
 
-use chapter::reference::{BOARD, DEBUGGING, DUALITIES, Expectation, INSIGHTS, Run, TABLES};
 use figure::image;
 use figure::{Figure, Report};
 use lessons::{Expectations, Observed};
 use machine::Time;
+use reference::{Expectation, Run, dualities, numbered_tables, runs};
 use std::collections::BTreeSet;
-
-/// Each run that the page leads to, once.
-fn runs() -> BTreeSet<Run> {
-    let of_rows =
-        TABLES.iter().chain([&DEBUGGING]).flat_map(|table| table.rows).flat_map(|row| row.runs);
-    let of_insights = INSIGHTS.iter().flat_map(|insight| insight.runs);
-    let of_poles = DUALITIES.iter().flat_map(|duality| &duality.poles).map(|pole| &pole.run);
-    of_rows.chain(of_insights).chain(of_poles).chain([&BOARD]).copied().collect()
-}
 
 fn complete_run(link: &str) -> Box<dyn Figure> {
     let (mut figure, warnings) = lab::open::link(link).expect(link);
@@ -32,22 +23,21 @@ fn metric(report: &Report, id: &str) -> Option<String> {
 /// Returns a message for each claim about a run that is false at the figure's playhead.
 fn false_claims(run: &Run, figure: &dyn Figure) -> Vec<String> {
     let mut messages = Vec::new();
-    for &claim in run.also.iter().chain([&run.shows]) {
+    for claim in run.also.iter().chain([&run.shows]) {
         let mut expected = Expectations::default();
         let (map, id, value) = match claim {
             Expectation::Holds(id) => (&mut expected.verdict, id, "holds"),
             Expectation::Violated(id) => (&mut expected.verdict, id, "violated"),
-            Expectation::Says(id, label) => (&mut expected.verdict, id, label),
-            Expectation::Reads(id, text) => (&mut expected.metric, id, text),
+            Expectation::Label(id, label) => (&mut expected.verdict, id, label.as_str()),
+            Expectation::Metric(id, text) => (&mut expected.metric, id, text.as_str()),
         };
         map.insert(id.to_owned(), value.to_owned());
         let unmet = expected.unmet(Observed { figure, since: Time::ZERO, log: &[] });
         messages.extend(unmet.into_iter().map(|it| it.message));
     }
-    if let Expectation::Holds(id) | Expectation::Violated(id) | Expectation::Says(id, _) = run.shows
-    {
+    if let Some(id) = run.shows.verdict_id() {
         let verdicts = figure.report().verdicts.into_iter();
-        let wrong = verdicts.filter(|it| it.id == id && !it.why.contains(run.reason));
+        let wrong = verdicts.filter(|it| it.id == id && !it.why.contains(&run.reason));
         messages.extend(wrong.map(|it| format!("expected {:?} in {:?}", run.reason, it.why)));
     }
     messages
@@ -56,11 +46,11 @@ fn false_claims(run: &Run, figure: &dyn Figure) -> Vec<String> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_run_has_its_expected_results() {
-    let (runs, mut failures) = (runs(), Vec::new());
-    for link in runs.iter().map(|run| run.link).collect::<BTreeSet<_>>() {
+    let mut failures = Vec::new();
+    for link in runs().map(|run| run.link.as_str()).collect::<BTreeSet<_>>() {
         let mut figure = complete_run(link);
         figure.seek(figure.end());
-        for run in runs.iter().filter(|run| run.link == link) {
+        for run in runs().filter(|run| run.link == link) {
             let messages = false_claims(run, figure.as_ref());
             failures.extend(messages.iter().map(|message| format!("{link}\n  {message}")));
         }
@@ -84,11 +74,14 @@ fn no_request_is_answered_during_the_hang() {
 
 #[test]
 fn each_store_links_only_to_runs_of_a_class_that_its_row_names() {
-    let table = TABLES.iter().find(|table| table.id == "systems").expect("the table of stores");
+    let table =
+        numbered_tables().iter().find(|table| table.id == "systems").expect("the table of stores");
     let mut checked = 0;
-    for row in table.rows {
+    for row in &table.rows {
         for expected in row.runs.iter().flat_map(|run| run.also.iter().chain([&run.shows])) {
-            if let Expectation::Says("class", label) = expected {
+            if let Expectation::Label(id, label) = expected
+                && id == "class"
+            {
                 let class = label.rsplit(' ').next().expect("a class");
                 assert!(row.cells.iter().any(|cell| cell.contains(class)), "{}: {class}", row.id);
                 checked += 1;
@@ -101,9 +94,9 @@ fn each_store_links_only_to_runs_of_a_class_that_its_row_names() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_slider_leads_from_one_pole_of_each_duality_to_the_other() {
-    for duality in DUALITIES {
-        let pair = lab::compare::Comparison::new(duality.poles.map(|pole| pole.run.link));
-        let (mut pair, _) = pair.expect(duality.id);
+    for duality in dualities() {
+        let pair = lab::compare::Comparison::new(duality.runs().map(|run| run.link.as_str()));
+        let (mut pair, _) = pair.expect(&duality.id);
         while pair.work() {}
         assert!(pair.interpolation().is_some() && pair.divergence().is_some(), "{}", duality.id);
     }

@@ -22,7 +22,7 @@ fn a_tour_has_six_to_ten_steps_and_every_id_is_unique() {
 #[test]
 fn every_source_is_listed_in_the_reference() {
     for TourStep { id, source, .. } in tours::all_steps() {
-        assert!(chapter::reference::source_named(source).is_some(), "{id}: {source}");
+        assert!(reference::source_named(source).is_some(), "{id}: {source}");
     }
 }
 

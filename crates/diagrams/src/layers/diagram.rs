@@ -5,6 +5,7 @@ use super::ENTRY;
 use super::attacks::AttackTrials;
 use super::draw::MapView;
 use super::focus::Settings;
+use super::map::{Assumption, Layer, MapNode, NODES, map_node};
 use super::narration::{map_reason, route_cues};
 use super::navigation::{Navigation, results};
 use super::normalize::normalize;
@@ -17,7 +18,6 @@ use super::target::LayersTarget;
 use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench};
 use crate::kit::agreement::DECIDED;
 use crate::kit::parts::text as common;
-use chapter::layers::{Assumption, Layer, MapNode, PLACES, map_node};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::work_items::WorkItems;
@@ -239,15 +239,15 @@ impl Diagram for Layers {
 
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         let count = |id, label, layer: Layer| {
-            let all = PLACES.iter().filter(move |node| node.layer == layer);
+            let all = NODES.iter().filter(move |node| node.layer == layer);
             let left = all.clone().filter(|node| applies(at.params, node)).count();
             Metric::count(id, label, left as u64).note(format!("of {}", all.count()))
         };
         match current_view(at) {
             CurrentView::Map(_) => vec![
-                count("truths", "limits that apply", Layer::Truth),
-                count("designs", "usable design patterns", Layer::Design),
-                count("running", "usable implementations", Layer::Running),
+                count("truths", "limits that apply", Layer::Limit),
+                count("designs", "usable design patterns", Layer::Pattern),
+                count("running", "usable implementations", Layer::Implementation),
                 Metric::count("escapes", "ways around FLP found", self.navigation.escapes())
                     .note("of 4"),
             ],
@@ -278,7 +278,9 @@ impl Diagram for Layers {
     fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
         let row = |node: &MapNode| {
             let applies_text = if applies(at.params, node) { "yes" } else { "no" };
-            [node.name, node.kind, applies_text, node.words, node.source].map(str::to_owned).into()
+            [node.name, node.kind, applies_text, node.statement, node.source]
+                .map(str::to_owned)
+                .into()
         };
         if let CurrentView::Bench(bench) = current_view(at) {
             return bench.text_alternative();
@@ -286,7 +288,7 @@ impl Diagram for Layers {
         TextAlternative {
             caption: "Limits, design patterns and implementations under the assumptions".to_owned(),
             head: ["name", "kind", "applies", "statement", "source"].map(str::to_owned).into(),
-            rows: PLACES.iter().map(row).collect(),
+            rows: NODES.iter().map(row).collect(),
         }
     }
 
@@ -350,7 +352,7 @@ fn map_verdicts(params: &Settings) -> Vec<Verdict> {
         let node = map_node(id).expect("a node of the map");
         let unmet = missing(params, node);
         if unmet.is_empty() {
-            let why = format!("{} ({})", node.words, node.source);
+            let why = format!("{} ({})", node.statement, node.source);
             let verdict = Verdict::new(id, applies, VerdictStatus::Violated, why);
             return Verdict { asked: false, ..verdict };
         }
@@ -366,10 +368,10 @@ fn map_verdicts(params: &Settings) -> Vec<Verdict> {
 /// Returns a node's statement, and the reason if it does not apply.
 fn describe_node(params: &Settings, node: &MapNode) -> String {
     let unmet = missing(params, node);
-    let MapNode { name, kind, words, source, .. } = node;
+    let MapNode { name, kind, statement, source, .. } = node;
     let why = match unmet.as_slice() {
         [] => String::new(),
         unmet => format!(" The assumptions rule it out, because it needs {}.", unmet.join(" and ")),
     };
-    format!("{name}, {kind}. {words} ({source}){why}")
+    format!("{name}, {kind}. {statement} ({source}){why}")
 }

@@ -5,12 +5,12 @@ mod bands;
 mod card;
 
 use super::focus::Settings;
+use super::map::{EDGES, Layer, MapNode, NODES, Relation};
 use super::route::{Route, applies, assumptions};
 use super::target::LayersTarget;
 use super::workbench::{self, Phase};
 use crate::kit::agreement::{across, glyph};
 use crate::kit::parts::symbols::MIDDLE;
-use chapter::layers::{EDGES, Layer, MapNode, PLACES, Relation};
 use figure::{LegendSymbol, SAMPLE, words};
 use machine::Time;
 use scene::metrics::{ellipsize, text_width, wrap};
@@ -21,22 +21,22 @@ pub const SIGNS: &[LegendSymbol] = &[
     LegendSymbol {
         id: "truth",
         name: words("limit: a theorem, physics or a definition"),
-        draw: |s| node_box(s, BOX, Layer::Truth, true),
+        draw: |s| node_box(s, BOX, Layer::Limit, true),
     },
     LegendSymbol {
         id: "design",
         name: words("design pattern"),
-        draw: |s| node_box(s, BOX, Layer::Design, true),
+        draw: |s| node_box(s, BOX, Layer::Pattern, true),
     },
     LegendSymbol {
         id: "running",
         name: words("implementation"),
-        draw: |s| node_box(s, BOX, Layer::Running, true),
+        draw: |s| node_box(s, BOX, Layer::Implementation, true),
     },
     LegendSymbol {
         id: "gone",
         name: words("ruled out by the assumptions"),
-        draw: |s| node_box(s, BOX, Layer::Truth, false),
+        draw: |s| node_box(s, BOX, Layer::Limit, false),
     },
     LegendSymbol {
         id: "forces",
@@ -211,7 +211,7 @@ fn cells(
     layer: usize,
     columns: usize,
 ) -> impl Iterator<Item = (&'static MapNode, Rect)> {
-    let nodes = PLACES.iter().filter(move |node| node.layer as usize == layer);
+    let nodes = NODES.iter().filter(move |node| node.layer as usize == layer);
     let (w, h) = (area.w / columns as f32, area.h / nodes.clone().count().div_ceil(columns) as f32);
     nodes.enumerate().map(move |(at, node)| {
         (
@@ -354,7 +354,7 @@ impl MapView<'_> {
                 style,
             );
         }
-        if node.layer == Layer::Truth {
+        if node.layer == Layer::Limit {
             self.draw_assumption_chips(
                 scene,
                 node,
@@ -362,7 +362,7 @@ impl MapView<'_> {
             );
         }
         let symbol = if possible { SYMBOLS[node.layer as usize] } else { "gone" };
-        let label = format!("{}: {}", node.name, node.words);
+        let label = format!("{}: {}", node.name, node.statement);
         scene.add_hit(Hit::new(LayersTarget::Place(node.id), label, cell).symbol(symbol));
     }
 

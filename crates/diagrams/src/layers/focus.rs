@@ -1,7 +1,7 @@
 //! The selected node and the search text, which a link stores along with the parameters.
 
+use super::map::{MapNode, NODES};
 use super::params::{Params, RouteStart};
-use chapter::layers::{MapNode, PLACES};
 use figure::words;
 use params::{TextParams, TextSpec, WithTexts};
 
@@ -11,7 +11,7 @@ pub type Settings = WithTexts<Params, Focus>;
 /// The selected node and the search text.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Focus {
-    /// The selected node, as an index into [`PLACES`].
+    /// The selected node, as an index into [`NODES`].
     at: Option<usize>,
     /// The start of the route at the time of the selection.
     from: Option<RouteStart>,
@@ -22,7 +22,7 @@ pub struct Focus {
 impl Focus {
     /// Returns the selected node.
     pub fn node(&self) -> Option<&'static MapNode> {
-        PLACES.get(self.at?)
+        NODES.get(self.at?)
     }
 
     /// Clears the selection if the user has since chosen another limit as the start of the route.
@@ -34,14 +34,14 @@ impl Focus {
 
     /// Returns true if the search text occurs in the node's name, kind, statement or source.
     pub fn finds(&self, node: &MapNode) -> bool {
-        [node.name, node.kind, node.words, node.source]
+        [node.name, node.kind, node.statement, node.source]
             .into_iter()
             .any(|text| self.matches_text(text))
     }
 
     /// Returns the search results, starting with the nodes whose name matches.
     pub fn found(&self) -> Vec<&'static MapNode> {
-        let mut found: Vec<_> = PLACES.iter().filter(|node| self.finds(node)).collect();
+        let mut found: Vec<_> = NODES.iter().filter(|node| self.finds(node)).collect();
         machine::sort_by_key(&mut found, |node| !self.matches_text(node.name));
         found
     }
@@ -71,7 +71,7 @@ impl TextParams for Focus {
         if index == 1 {
             self.find = text.trim().to_owned();
         } else {
-            (self.at, self.from) = (PLACES.iter().position(|node| node.id == text), None);
+            (self.at, self.from) = (NODES.iter().position(|node| node.id == text), None);
         }
         let found = if index == 1 { !self.found().is_empty() } else { self.at.is_some() };
         if found || text.trim().is_empty() {

@@ -1,13 +1,13 @@
 //! Narrates the route through the map and the runs of the workbench, and answers "Why?" for both.
 
 use super::focus::Settings;
+use super::map::{EDGES, Layer, MapNode};
 use super::params::Subject;
 use super::path::Path;
 use super::route::{LEAD, Route, applies, assumptions, missing};
 use super::summary::{summary, title};
 use super::target::LayersTarget;
 use super::workbench::Workbench;
-use chapter::layers::{EDGES, Layer, MapNode};
 use figure::{Cue, Reason, RunTarget, VerdictStatus};
 use machine::{NodeSet, Time};
 use scene::Target;
@@ -20,13 +20,13 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
     let cues = route.nodes.iter().enumerate().map(|(step, node)| {
         let (until, before) = (Time::s(step as u64), &route.nodes[..step]);
         let text = match route.parent(step) {
-            _ if node.layer == Layer::Truth && !applies(params, node) => cause(params, node),
-            _ if node.layer == Layer::Truth => format!("{} {}", cause(params, node), summary(node)),
-            Some(pattern) if node.layer == Layer::Running => {
+            _ if node.layer == Layer::Limit && !applies(params, node) => cause(params, node),
+            _ if node.layer == Layer::Limit => format!("{} {}", cause(params, node), summary(node)),
+            Some(pattern) if node.layer == Layer::Implementation => {
                 format!("{} uses “{}”. {}.", title(node), pattern.name, summary(node))
             }
             _ if before.len() > 1 => format!("Another way: {}. {}.", node.name, summary(node)),
-            _ if node.layer == Layer::Design => {
+            _ if node.layer == Layer::Pattern => {
                 format!("One way to cope: {}. {}.", node.name, summary(node))
             }
             _ => format!("{}. {}.", title(node), summary(node)),

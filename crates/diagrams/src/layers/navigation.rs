@@ -1,11 +1,11 @@
 //! Handles clicks on the map, and tracks which tasks the user has completed with them.
 
 use super::focus::Settings;
+use super::map::{Layer, MapNode, map_node};
 use super::params::{RouteStart, Subject};
 use super::path::Path;
 use super::route::{applies, is_weaker};
 use super::target::LayersTarget;
-use chapter::layers::{Layer, MapNode, map_node};
 use figure::{Action, MenuItem};
 use params::Parameters;
 use scene::Target;
@@ -60,7 +60,7 @@ impl Navigation {
             from.zip(to).is_some_and(|(from, to)| from.edges().any(|edge| edge.to().id == to.id))
         };
         let always_applies = |it: &MapNode| {
-            it.layer == Layer::Truth && it.kind != "definition" && it.needs[0].is_empty()
+            it.layer == Layer::Limit && it.kind != "definition" && it.needs[0].is_empty()
         };
         let pair = [before, last].map(|it| it.map_or("", |it| it.id));
         vec![
@@ -99,7 +99,7 @@ impl Navigation {
             }
             // Selecting a workbench protocol starts its run immediately.
             LayersTarget::Place(id) => match map_node(id).map(|it| (it.layer, run(params, it)))? {
-                (Layer::Running, run @ Action::Set(_)) => run,
+                (Layer::Implementation, run @ Action::Set(_)) => run,
                 _ => select(id),
             },
             _ => return None,
@@ -136,7 +136,7 @@ fn choices(params: &Settings, node: &MapNode) -> Vec<MenuItem> {
     let mut all = vec![MenuItem::in_menu(run(params, node), RUN_LABEL)];
     for row in node.mentions() {
         all.push(MenuItem::in_menu(
-            Action::Open(format!("chapter?#{}-{}", row.ids.0, row.ids.1)),
+            Action::Open(format!("chapter?#{}-{}", row.table_id, row.row_id)),
             row.label(),
         ));
     }

@@ -1,6 +1,6 @@
 //! The parameters: the assumptions of the map, and the configuration of the workbench.
 
-use chapter::layers::Assumption;
+use super::map::Assumption;
 use machine::Ratio;
 use models::CrdtType;
 use params::{Link, Parameters, choice, params, percent};
@@ -163,7 +163,7 @@ choice! {
         /// Reischuk 1985]
         Messages "messages" => "message bound",
         /// Tolerating f Byzantine nodes needs more than 3f processes. [Pease 1980]
-        Liars "liars" => "Byzantine bound",
+        Byzantine "liars" => "Byzantine bound",
         /// A read and a write together take at least one message delay. [Lipton & Sandberg 1988]
         Waiting "waiting" => "read-write bound",
         /// No message travels faster than light.
@@ -402,7 +402,7 @@ impl Params {
         match assumption {
             Assumption::Asynchrony => self.asynchrony,
             Assumption::Crashes => self.crashes,
-            Assumption::Liars => self.byzantine_faults,
+            Assumption::Byzantine => self.byzantine_faults,
             Assumption::Signatures => self.signatures,
             Assumption::Determinism => self.determinism,
             Assumption::Losses => self.losses,
@@ -433,8 +433,8 @@ pub fn assumption_label(assumption: Assumption, holds: bool) -> &'static str {
         (Assumption::Asynchrony, false) => "bounded delays",
         (Assumption::Crashes, true) => "crashes",
         (Assumption::Crashes, false) => "no crashes",
-        (Assumption::Liars, true) => "Byzantine nodes",
-        (Assumption::Liars, false) => "honest nodes",
+        (Assumption::Byzantine, true) => "Byzantine nodes",
+        (Assumption::Byzantine, false) => "honest nodes",
         (Assumption::Signatures, true) => "signatures",
         (Assumption::Signatures, false) => "unsigned messages",
         (Assumption::Determinism, true) => "determinism",

@@ -2,9 +2,9 @@
 //! implementations.
 
 use super::focus::Settings;
+use super::map::{Edge, MapNode, NODES};
 use super::route::applies;
 use super::summary::title;
-use chapter::layers::{Edge, MapNode, PLACES};
 use figure::{Headline, Tone};
 
 /// The longest title that fits the result's box, in characters.
@@ -30,11 +30,11 @@ impl Path {
     /// the first path through the selected node instead.
     pub fn new(params: &Settings) -> Self {
         let selected = params.told.node();
-        let chosen = PLACES.iter().filter(|node| node.id == params.set.from.id());
+        let chosen = NODES.iter().filter(|node| node.id == params.set.from.id());
         let limit = chosen
-            .chain(PLACES)
+            .chain(NODES)
             .find(|limit| selected.is_none_or(|node| reaches(limit, node)))
-            .unwrap_or(&PLACES[0]);
+            .unwrap_or(&NODES[0]);
         let patterns: Vec<_> = limit.edges().collect();
         let mut implementations: Vec<&MapNode> = Vec::new();
         for pattern in patterns.iter().map(|edge| edge.to()) {
@@ -75,7 +75,7 @@ impl Path {
         let is_other = |node: &&MapNode| node.layer == self.limit.layer && node.id != self.limit.id;
         let follows = |node: &&MapNode| !node.needs[0].is_empty() && applies(params, node);
         let names: Vec<_> =
-            PLACES.iter().filter(is_other).filter(follows).map(|it| it.name).collect();
+            NODES.iter().filter(is_other).filter(follows).map(|it| it.name).collect();
         let short = match names.len() {
             0 => return vec!["No other limit follows".to_owned()],
             1 => "1 other limit follows".to_owned(),

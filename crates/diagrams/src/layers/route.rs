@@ -2,8 +2,8 @@
 //! to its implementations.
 
 use super::focus::Settings;
+use super::map::{Edge, MapNode, map_node};
 use super::params::assumption_label;
-use chapter::layers::{Edge, MapNode, map_node};
 use figure::LogLine;
 use figure::run::Run;
 use machine::Time;
@@ -88,7 +88,8 @@ impl Route {
     pub fn log_lines(&self, (from, to): (Time, Time)) -> Vec<LogLine> {
         let all = (0..).map(Time::s).zip(&self.nodes);
         let new = all.filter(|(at, _)| *at > from && *at <= to);
-        let text = |node: &MapNode| format!("{}: {}", node.name, node.words.trim_end_matches('.'));
+        let text =
+            |node: &MapNode| format!("{}: {}", node.name, node.statement.trim_end_matches('.'));
         new.map(|(at, node)| LogLine::new(at, text(node))).collect()
     }
 

@@ -1,9 +1,9 @@
 //! The short texts that explain each node in the main picture.
 
-use chapter::layers::MapNode;
+use super::map::{MapNode, NODES};
 
 /// The id and the summary of each node, in the order of the map.
-const SUMMARIES: [(&str, &str); chapter::layers::PLACES.len()] = [
+const SUMMARIES: [(&str, &str); NODES.len()] = [
     ("flp", "No deterministic consensus protocol terminates in every run."),
     ("f-rounds", "Consensus with f faults needs f + 1 rounds in the worst case."),
     ("messages", "Tolerating f Byzantine nodes can take on the order of n + f² messages."),
@@ -52,7 +52,7 @@ const SUMMARIES: [(&str, &str); chapter::layers::PLACES.len()] = [
 
 /// Returns the summary of a node.
 pub fn summary(node: &MapNode) -> &'static str {
-    SUMMARIES.iter().find(|(id, _)| *id == node.id).map_or(node.words, |(_, text)| text)
+    SUMMARIES.iter().find(|(id, _)| *id == node.id).map_or(node.statement, |(_, text)| text)
 }
 
 /// Returns a well-known use of an implementation, or an empty text.

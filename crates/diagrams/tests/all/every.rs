@@ -339,7 +339,7 @@ fn a_game_that_is_too_large_is_said() {
 
 #[test]
 fn every_place_of_the_map_opens_a_run() {
-    for place in chapter::layers::PLACES {
+    for place in diagrams::layers::map::NODES {
         let (link, _) = Link::parse(place.run);
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram);
         let figure = entry.unwrap_or_else(|| panic!("{}: {}", place.id, place.run)).open(&link);

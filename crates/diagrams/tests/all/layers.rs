@@ -1,6 +1,6 @@
 //! The map and its workbench, as a reader uses them.
 
-use chapter::layers::PLACES;
+use diagrams::layers::map::NODES;
 use figure::Figure;
 use figure::VerdictStatus::{self, Holds, Unknown, Violated};
 use figure::{Action, Frame};
@@ -226,7 +226,7 @@ fn each_map_task_is_completed_by_its_last_tap() {
 
 #[test]
 fn the_card_of_every_node_offers_its_run_and_its_table_rows() {
-    for node in PLACES {
+    for node in NODES {
         let mut page = page(&format!("at={}&f=3&how=deny", node.id));
         for size in [DESKTOP, PHONE] {
             let offered = page.targets(size, &format!("choice:{}:", node.id));
@@ -268,7 +268,7 @@ fn the_main_picture_shows_only_the_path_of_the_selected_node() {
     };
     for size in [DESKTOP, (698.0, 340.0), (368.0, 330.0)] {
         assert_eq!(shown("from=cap", size), ["cap", "refuse", "answer", "raft", "paxos", "dynamo"]);
-        for node in PLACES {
+        for node in NODES {
             for assumptions in ["", "&async=off&lie=on&det=off&loss=off"] {
                 let ids = shown(&format!("at={}{assumptions}", node.id), size);
                 assert!(ids.iter().any(|id| id == node.id), "{}: {ids:?}", node.id);

@@ -3,7 +3,7 @@
 mod benches;
 mod faults;
 
-use chapter::layers::{Layer, PLACES};
+use diagrams::layers::map::{Layer, NODES};
 use faults::Model;
 use figure::Figure;
 use figure::VerdictStatus::{self, Holds, Violated};
@@ -52,7 +52,7 @@ fn combinations() -> Vec<(String, Model)> {
 
 /// Returns the ids of the nodes that the map shows as applying.
 fn applicable_nodes(map: &dyn Figure) -> Vec<&'static str> {
-    let rows = PLACES.iter().zip(map.text_alternative().rows);
+    let rows = NODES.iter().zip(map.text_alternative().rows);
     rows.filter(|(_, row)| row[2] == "yes").map(|(node, _)| node.id).collect()
 }
 
@@ -71,7 +71,7 @@ fn every_protocol_works_under_all_assumptions_for_which_the_map_offers_it() {
         }
     }
     let (mut tried, mut failures) = (BTreeSet::new(), Vec::new());
-    for protocol in PLACES.iter().filter(|node| node.layer == Layer::Running) {
+    for protocol in NODES.iter().filter(|node| node.layer == Layer::Implementation) {
         let offers: Vec<_> = worst.iter().filter(|((id, _), _)| *id == protocol.id).collect();
         assert!(!offers.is_empty(), "no combination offers {}", protocol.id);
         for (_, (model, map)) in offers {
@@ -118,7 +118,7 @@ fn the_map_finds_agreement_where_a_protocol_reaches_it() {
 
 #[test]
 fn the_run_of_the_two_generals_disagrees_without_a_crash() {
-    let link = chapter::layers::map_node("generals").expect("a node").run;
+    let link = diagrams::layers::map::map_node("generals").expect("a node").run;
     let mut run = open(link);
     assert_eq!(status(run.as_ref(), "agreement"), Violated);
     assert!(run.text_alternative().rows.iter().all(|row| row[3] != "crashed"));

@@ -5,15 +5,11 @@ use super::variables::{run, source, step};
 use super::{Page, Site};
 use crate::templates::{list, strings};
 use anyhow::Result;
-use chapter::glossary::{TERMS, Term};
-use chapter::reference::{
-    BOARD, DEBUGGING, DUALITIES, Duality, Expectation, INSIGHTS, Insight, Pole, Row, TABLES, Table,
-    cited,
-};
 use diagrams::ENTRIES;
 use figure::Entry;
 use lessons::{Erratum, tours};
 use minijinja::{Value, context};
+use reference::{Duality, Insight, Pole, Row, Table, Term};
 
 /// The page's address, title and description.
 pub const PAGE: Page<'_> = Page {
@@ -41,16 +37,16 @@ pub const SECTIONS: [(&str, &str); 9] = [
 pub fn render(site: &Site<'_>) -> Result<String> {
     let content = context! {
         sections => list(SECTIONS, |(id, title)| context! { id, title }),
-        tables => list(TABLES, table),
-        insights => list(INSIGHTS, insight),
-        dualities => list(DUALITIES, duality),
+        tables => list(reference::numbered_tables(), table),
+        insights => list(reference::insights(), insight),
+        dualities => list(reference::dualities(), duality),
         quiz => list(tours::quiz(), step),
-        debugging => table(&DEBUGGING),
-        board => run(&BOARD),
+        debugging => table(reference::debugging_table()),
+        board => run(reference::dashboard_run()),
         diagram_errata => list(ENTRIES.iter().copied(), diagram_errata),
         table_errata => table_errata(),
-        terms => list(TERMS, term),
-        sources => list(cited(), source),
+        terms => list(reference::terms(), term),
+        sources => list(reference::sources(), source),
     };
     site.render(&PAGE, content)
 }
@@ -64,41 +60,40 @@ fn table(table: &Table) -> Value {
     let row = |row: &Row| {
         context! {
             id => row_id(table, row),
-            cells => strings(row.cells),
-            runs => list(row.runs, run),
-            sources => list(row.sources, source),
-            unmeasured => row.unmeasured,
-            erratum => lessons::erratum(row.said).map(erratum),
+            cells => strings(&row.cells),
+            runs => list(row.runs.iter().copied(), run),
+            sources => list(row.sources.iter().copied(), source),
+            unmeasured => &row.unmeasured,
+            erratum => lessons::erratum(&row.misconception).map(erratum),
         }
     };
     context! {
-        id => table.id,
-        title => table.title,
-        about => table.about,
-        columns => strings(table.head),
-        rows => list(table.rows, row),
+        id => &table.id,
+        title => &table.title,
+        about => &table.about,
+        columns => strings(&table.columns),
+        rows => list(&table.rows, row),
     }
 }
 
-fn insight(&Insight { thesis, why, model, question, answer, sources, runs }: &Insight) -> Value {
-    let (sources, runs) = (list(sources, source), list(runs, run));
+fn insight(Insight { thesis, why, model, question, answer, sources, runs }: &Insight) -> Value {
+    let sources = list(sources.iter().copied(), source);
+    let runs = list(runs.iter().copied(), run);
     context! { thesis, why, model, question, answer, sources, runs }
 }
 
 fn duality(duality: &Duality) -> Value {
     let Duality { id, poles } = duality;
-    let pole = |it: &Pole| context! { name => it.name, text => it.words, run => run(&it.run) };
-    let [a, b] = poles.map(|pole| pole.run.link.replace('%', "%25").replace('&', "%26"));
-    let verdicts = poles.map(|pole| match pole.run.shows {
-        Expectation::Holds(id) | Expectation::Violated(id) | Expectation::Says(id, _) => id,
-        Expectation::Reads(..) => "none",
-    });
+    let pole =
+        |it: &Pole| context! { name => &it.name, text => &it.description, run => run(it.run) };
+    let [a, b] = duality.runs().map(|run| run.link.replace('%', "%25").replace('&', "%26"));
+    let verdicts = duality.runs().map(|run| run.shows.verdict_id().unwrap_or("none"));
     context! {
-        id => *id,
+        id,
         title => duality.title(),
         poles => list(poles, pole),
         verdicts => verdicts.join(","),
-        view => poles[0].run.view.unwrap_or_default(),
+        view => poles[0].run.view.as_deref().unwrap_or_default(),
         query => format!("a={a}&b={b}"),
     }
 }
@@ -114,12 +109,17 @@ fn diagram_errata(&Entry { id, title, .. }: &Entry) -> Value {
 
 /// Lists the errata that belong to a table row and not to a diagram.
 fn table_errata() -> Value {
-    let rows = TABLES.iter().flat_map(|table| table.rows.iter().map(move |row| (table, row)));
-    let rows =
-        rows.filter(|(_, row)| lessons::table_errata().iter().any(|it| it.claim == row.said));
-    list(rows, |(table, row)| context! { row_id => row_id(table, row), claim => row.said })
+    let rows = reference::numbered_tables()
+        .iter()
+        .flat_map(|table| table.rows.iter().map(move |row| (table, row)));
+    let rows = rows
+        .filter(|(_, row)| lessons::table_errata().iter().any(|it| it.claim == row.misconception));
+    list(
+        rows,
+        |(table, row)| context! { row_id => row_id(table, row), claim => &row.misconception },
+    )
 }
 
-fn term(&Term { name, meaning, source, .. }: &Term) -> Value {
+fn term(Term { name, meaning, source, .. }: &Term) -> Value {
     context! { id => slug(name), name, meaning, source }
 }

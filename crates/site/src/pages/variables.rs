@@ -4,12 +4,12 @@ use super::Site;
 use crate::images;
 use crate::modules::LAB;
 use crate::templates::{list, strings};
-use chapter::reference::{Run, Source, source_named};
 use figure::Entry;
 use lessons::Step;
 use lessons::tours::{Tour, TourStep, TransferQuestion};
 use minijinja::{Value, context};
 use params::Link;
+use reference::{Run, Source, source_named};
 
 /// Converts a name to an HTML id.
 pub fn slug(name: &str) -> String {
@@ -43,10 +43,10 @@ pub fn run(run: &Run) -> Value {
 /// Describes a cited publication.
 pub fn source(source: &Source) -> Value {
     context! {
-        id => slug(source.name),
-        name => source.name,
-        title => source.title,
-        venue => source.place,
+        id => slug(&source.name),
+        name => &source.name,
+        title => &source.title,
+        venue => &source.venue,
         address => source.url(),
     }
 }

@@ -3,11 +3,11 @@
 
 use super::{COLOURS, MapView, SYMBOLS, TITLES};
 use crate::kit::parts::label::first_fit;
+use crate::layers::map::{EDGES, Edge, Layer, MapNode, Relation};
 use crate::layers::path::Path;
 use crate::layers::route::{applies, assumptions, missing};
 use crate::layers::summary::{known_use, summary, title};
 use crate::layers::target::LayersTarget;
-use chapter::layers::{EDGES, Edge, Layer, MapNode, Relation};
 use figure::run::Run as _;
 use machine::Time;
 use scene::metrics::{ellipsize, text_width, wrap};
@@ -384,13 +384,13 @@ impl MapView<'_> {
         }
         let assumed: Vec<_> = assumptions(self.params, node).iter().map(|it| it.0).collect();
         let status = match (node.layer, unmet.first()) {
-            (Layer::Truth, Some(_)) if !layout.narrow => "Does not apply".to_owned(),
-            (Layer::Truth, Some(_)) => format!("Does not apply: it needs {}", unmet.join(", ")),
-            (Layer::Truth, None) if !layout.narrow => String::new(),
-            (Layer::Truth, None) if assumed.is_empty() => {
+            (Layer::Limit, Some(_)) if !layout.narrow => "Does not apply".to_owned(),
+            (Layer::Limit, Some(_)) => format!("Does not apply: it needs {}", unmet.join(", ")),
+            (Layer::Limit, None) if !layout.narrow => String::new(),
+            (Layer::Limit, None) if assumed.is_empty() => {
                 "Applies under all assumptions".to_owned()
             }
-            (Layer::Truth, None) => format!("You assume {}", assumed.join(", ")),
+            (Layer::Limit, None) => format!("You assume {}", assumed.join(", ")),
             (_, Some(assumption)) => format!("Needs {assumption}"),
             (_, None) if rect.w > KNOWN_USE_BOX.0 && rect.h > KNOWN_USE_BOX.1 => {
                 known_use(node).to_owned()
@@ -398,7 +398,7 @@ impl MapView<'_> {
             (_, None) => String::new(),
         };
         let details = [(summary(node), !possible), (status.as_str(), true)];
-        let details = &details[usize::from(!possible && node.layer != Layer::Truth)..];
+        let details = &details[usize::from(!possible && node.layer != Layer::Limit)..];
         let ink = if possible { Token::Ink } else { Token::Muted };
         layout.draw_box_text(scene, rect, (&title(node), ink), details);
         // During playback, a node is pale until the narration reaches it.
@@ -409,7 +409,7 @@ impl MapView<'_> {
                 Style::fill(Token::Surface).alpha(VEIL_ALPHA),
             );
         }
-        let label = format!("{}: {}", node.name, node.words);
+        let label = format!("{}: {}", node.name, node.statement);
         let symbol = if possible { SYMBOLS[layer] } else { "gone" };
         scene.add_hit(Hit::new(LayersTarget::Place(node.id), label, rect).symbol(symbol));
     }

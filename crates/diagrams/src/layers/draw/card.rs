@@ -1,9 +1,9 @@
 //! The card for the selected node or chosen limit: its assumptions, statement, source and links.
 
 use super::{MapView, ROW, button, chip, chip_width};
+use crate::layers::map::Relation;
 use crate::layers::route::{applies, assumptions};
 use crate::layers::target::LayersTarget;
-use chapter::layers::Relation;
 use scene::metrics::{text_width, wrap};
 use scene::{Point, Rect, Scene, TextStyle};
 
@@ -52,7 +52,7 @@ impl MapView<'_> {
                 chip(scene, Point::new(cell.x, cell.center().y), assumption);
             }
         }
-        for line in wrap(&format!("{} ({})", node.words, node.source), plain.font, area.w) {
+        for line in wrap(&format!("{} ({})", node.statement, node.source), plain.font, area.w) {
             flow.text(scene, line, (area.w, 17.0), plain);
         }
         if scene.print {

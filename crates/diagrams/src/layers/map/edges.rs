@@ -1,6 +1,6 @@
 //! The edges of the map, each from one layer to the next.
 
-use super::{MapNode, PLACES, same};
+use super::{MapNode, NODES};
 use Relation::{Classifies, Enables, Escapes, Forces};
 
 /// The relation between a node and a node of the next layer.
@@ -26,7 +26,7 @@ impl Relation {
 
 /// An edge of the map.
 pub struct Edge {
-    /// The two nodes, as indices into [`PLACES`].
+    /// The two nodes, as indices into [`NODES`].
     pub ends: (usize, usize),
     /// The relation between the nodes.
     pub relation: Relation,
@@ -36,13 +36,13 @@ impl Edge {
     /// Returns the node in the earlier layer.
     #[must_use]
     pub fn from(&self) -> &'static MapNode {
-        &PLACES[self.ends.0]
+        &NODES[self.ends.0]
     }
 
     /// Returns the node in the later layer.
     #[must_use]
     pub fn to(&self) -> &'static MapNode {
-        &PLACES[self.ends.1]
+        &NODES[self.ends.1]
     }
 
     /// Returns the edge as a sentence, such as `“random choices” escapes “FLP”`.
@@ -56,11 +56,12 @@ impl Edge {
 
 /// Returns the index of a node. An unknown id fails to compile.
 const fn index(id: &str) -> usize {
-    let mut at = 0;
-    while !same(PLACES[at].id, id) {
-        at += 1;
+    let mut index = 0;
+    // `==` cannot compare strings in a `const fn`.
+    while !NODES[index].id.eq_ignore_ascii_case(id) {
+        index += 1;
     }
-    at
+    index
 }
 
 const fn edge(from: &str, relation: Relation, to: &str) -> Edge {

@@ -1,5 +1,5 @@
-//! The layered map of the atlas: theorems, the designs that respond to them, and the protocols that
-//! implement those designs.
+//! The content of the map: limits, the design patterns that cope with them, and the protocols that
+//! implement those patterns.
 
 mod edges;
 mod mentions;
@@ -7,7 +7,7 @@ mod nodes;
 
 pub use edges::{EDGES, Edge, Relation};
 pub use mentions::{MENTIONS, Mention};
-pub use nodes::PLACES;
+pub use nodes::NODES;
 
 /// An assumption about the processes and their network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub enum Assumption {
     /// Processes may crash.
     Crashes,
     /// Some processes may be Byzantine.
-    Liars,
+    Byzantine,
     /// Signatures cannot be forged.
     Signatures,
     /// Processes make no random choices.
@@ -34,11 +34,11 @@ pub enum Assumption {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
     /// Theorems and other limits that hold for every design.
-    Truth,
-    /// Designs that cope with those limits.
-    Design,
+    Limit,
+    /// Design patterns that cope with those limits.
+    Pattern,
     /// Protocols that run in this atlas.
-    Running,
+    Implementation,
 }
 
 /// A node of the map.
@@ -52,7 +52,7 @@ pub struct MapNode {
     /// The kind of node, such as a theorem, physics, a definition, a design or a protocol.
     pub kind: &'static str,
     /// A one-sentence statement of the node.
-    pub words: &'static str,
+    pub statement: &'static str,
     /// The source of the statement.
     pub source: &'static str,
     /// The assumptions under which the node applies or is possible. All conditions of at least one
@@ -68,21 +68,16 @@ impl MapNode {
         EDGES.iter().filter(|edge| edge.from().id == self.id)
     }
 
-    /// Iterates over the rows of the chapter's tables that mention this node.
+    /// Iterates over the rows of the reference tables that mention this node.
     pub fn mentions(&self) -> impl Iterator<Item = &'static Mention> {
-        MENTIONS.iter().filter(|row| row.places.contains(&self.id))
+        MENTIONS.iter().filter(|row| row.nodes.contains(&self.id))
     }
-}
-
-/// Compares two ids at compile time.
-const fn same(one: &str, other: &str) -> bool {
-    one.eq_ignore_ascii_case(other)
 }
 
 /// Returns the node with this id.
 #[must_use]
 pub fn map_node(id: &str) -> Option<&'static MapNode> {
-    PLACES.iter().find(|place| place.id == id)
+    NODES.iter().find(|node| node.id == id)
 }
 
 #[cfg(test)]
@@ -94,13 +89,18 @@ mod tests {
         for edge in EDGES {
             assert_eq!(edge.to().layer as u8, edge.from().layer as u8 + 1, "{}", edge.sentence());
         }
-        for one in PLACES {
-            assert_eq!(one.edges().next().is_none(), one.layer == Layer::Running, "{}", one.id);
-            let reached = EDGES.iter().any(|edge| edge.to().id == one.id);
-            assert_eq!(reached, one.layer != Layer::Truth, "{}", one.id);
-            assert!(!one.source.is_empty() && one.words.ends_with(['.', '?']), "{}", one.id);
+        for node in NODES {
+            assert_eq!(
+                node.edges().next().is_none(),
+                node.layer == Layer::Implementation,
+                "{}",
+                node.id
+            );
+            let reached = EDGES.iter().any(|edge| edge.to().id == node.id);
+            assert_eq!(reached, node.layer != Layer::Limit, "{}", node.id);
+            assert!(!node.source.is_empty() && node.statement.ends_with(['.', '?']), "{}", node.id);
         }
-        assert!(PLACES.is_sorted_by_key(|one| one.layer as u8));
+        assert!(NODES.is_sorted_by_key(|node| node.layer as u8));
     }
 
     #[test]
@@ -111,13 +111,8 @@ mod tests {
     }
 
     #[test]
-    fn every_row_of_the_tables_of_results_belongs_to_a_node() {
-        for table in [1, 7, 8, 9].map(|number| crate::reference::TABLES[number - 1]) {
-            for row in table.rows {
-                assert!(MENTIONS.iter().any(|it| it.ids == (table.id, row.id)), "{}", row.id);
-            }
-        }
-        for id in MENTIONS.iter().flat_map(|row| row.places) {
+    fn every_mentioned_node_exists() {
+        for id in MENTIONS.iter().flat_map(|row| row.nodes) {
             assert!(map_node(id).is_some(), "{id}");
         }
     }

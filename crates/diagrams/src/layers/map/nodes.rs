@@ -1,9 +1,9 @@
 //! The nodes of the map.
 
 use super::Assumption::{
-    Asynchrony, Clocks, Crashes, Determinism, FaultyBelow, Liars, Losses, Signatures,
+    Asynchrony, Byzantine, Clocks, Crashes, Determinism, FaultyBelow, Losses, Signatures,
 };
-use super::Layer::{Design, Running, Truth};
+use super::Layer::{Implementation, Limit, Pattern};
 use super::{Assumption, MapNode};
 
 const ALWAYS: &[&[(Assumption, bool)]] = &[&[]];
@@ -13,67 +13,67 @@ const TWO_THIRDS: (Assumption, bool) = (FaultyBelow(3), true);
 const RELIABLE: (Assumption, bool) = (Losses, false);
 
 /// All nodes, ordered by layer.
-pub static PLACES: &[MapNode] = &[
+pub static NODES: &[MapNode] = &[
     MapNode {
         id: "flp",
         name: "FLP",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "If messages may take any time and one process may crash, no deterministic \
+        statement: "If messages may take any time and one process may crash, no deterministic \
             consensus protocol terminates in every run.",
         source: "Fischer, Lynch & Paterson 1985",
         needs: &[
             &[(Asynchrony, true), (Crashes, true), (Determinism, true)],
-            &[(Asynchrony, true), (Liars, true), (Determinism, true)],
+            &[(Asynchrony, true), (Byzantine, true), (Determinism, true)],
         ],
         run: "flp-triangle",
     },
     MapNode {
         id: "f-rounds",
         name: "round bound",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "In synchronous rounds, a deterministic consensus protocol that tolerates f faults \
-            among n > f + 1 processes needs f + 1 rounds in the worst case.",
+        statement: "In synchronous rounds, a deterministic consensus protocol that tolerates f \
+            faults among n > f + 1 processes needs f + 1 rounds in the worst case.",
         source: "Fischer & Lynch 1982; Dolev & Strong 1983",
         needs: &[
             &[(Asynchrony, false), (Crashes, true), (Determinism, true)],
-            &[(Asynchrony, false), (Liars, true), (Determinism, true)],
+            &[(Asynchrony, false), (Byzantine, true), (Determinism, true)],
         ],
         run: "flp-triangle?async=off&time=always&n=5",
     },
     MapNode {
         id: "messages",
         name: "message bound",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "A deterministic protocol that tolerates f Byzantine nodes sends on the order of n \
-            + f² messages in the worst case, even with signatures.",
+        statement: "A deterministic protocol that tolerates f Byzantine nodes sends on the order \
+            of n + f² messages in the worst case, even with signatures.",
         source: "Dolev & Reischuk 1985",
-        needs: &[&[(Liars, true), (Determinism, true)]],
+        needs: &[&[(Byzantine, true), (Determinism, true)]],
         run: "layers?show=pbft&n=13&f=4",
     },
     MapNode {
         id: "liars",
         name: "Byzantine bound",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "Consensus with f Byzantine nodes needs n > 3f processes, unless messages are \
+        statement: "Consensus with f Byzantine nodes needs n > 3f processes, unless messages are \
             signed and always arrive within a known time.",
         source: "Pease, Shostak & Lamport 1980; Dwork, Lynch & Stockmeyer 1988",
         needs: &[
-            &[(Liars, true), (Signatures, false)],
-            &[(Liars, true), (Asynchrony, true)],
-            &[(Liars, true), (Losses, true)],
+            &[(Byzantine, true), (Signatures, false)],
+            &[(Byzantine, true), (Asynchrony, true)],
+            &[(Byzantine, true), (Losses, true)],
         ],
         run: "guardian?guard=pbft&on=on&n=6&f=2",
     },
     MapNode {
         id: "silence",
         name: "slow or crashed",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "If messages may take any time or be lost, no timeout can distinguish a crashed \
+        statement: "If messages may take any time or be lost, no timeout can distinguish a crashed \
             process from a slow one.",
         source: "Chandra & Toueg 1996",
         needs: &[&[(Asynchrony, true), (Crashes, true)], &[(Losses, true), (Crashes, true)]],
@@ -82,9 +82,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "waiting",
         name: "read-write bound",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "In a sequentially consistent store, the worst-case latencies of a read and a \
+        statement: "In a sequentially consistent store, the worst-case latencies of a read and a \
             write add up to at least one message delay.",
         source: "Lipton & Sandberg 1988; Attiya & Welch 1994",
         needs: ALWAYS,
@@ -93,9 +93,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "light",
         name: "speed of light",
-        layer: Truth,
+        layer: Limit,
         kind: "physics",
-        words: "No message is faster than light. A round trip from New York to London takes at \
+        statement: "No message is faster than light. A round trip from New York to London takes at \
             least 55 ms in fibre.",
         source: "geodesic on WGS-84, index of refraction 1.468",
         needs: ALWAYS,
@@ -104,10 +104,10 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "generals",
         name: "two generals",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "If any message may be lost, no protocol can guarantee that two processes agree by \
-            a deadline, even if neither crashes.",
+        statement: "If any message may be lost, no protocol can guarantee that two processes agree \
+            by a deadline, even if neither crashes.",
         source: "Akkoyunlu, Ekanadham & Huber 1975; Gray 1978",
         needs: &[&[(Losses, true)]],
         run: "layers?show=flood&bad=0&drop=50%25&seed=1",
@@ -115,9 +115,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "cap",
         name: "CAP",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "If the network can be partitioned, a replicated register cannot both be \
+        statement: "If the network can be partitioned, a replicated register cannot both be \
             linearizable and answer every request at every running replica.",
         source: "Gilbert & Lynch 2002",
         needs: &[&[(Losses, true)]],
@@ -126,9 +126,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "pacelc",
         name: "PACELC",
-        layer: Truth,
+        layer: Limit,
         kind: "definition",
-        words: "During a partition, a store chooses availability or consistency. Otherwise, it \
+        statement: "During a partition, a store chooses availability or consistency. Otherwise, it \
             chooses low latency or consistency.",
         source: "Abadi 2012",
         needs: ALWAYS,
@@ -137,9 +137,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "calm",
         name: "CALM",
-        layer: Truth,
+        layer: Limit,
         kind: "theorem",
-        words: "A problem has a consistent solution without coordination exactly if it is \
+        statement: "A problem has a consistent solution without coordination exactly if it is \
             monotonic: more input never retracts an output.",
         source: "Hellerstein & Alvaro 2020",
         needs: ALWAYS,
@@ -148,9 +148,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "weaker",
         name: "weaker problem",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "FLP does not apply to weaker problems than consensus, such as approximate \
+        statement: "FLP does not apply to weaker problems than consensus, such as approximate \
             agreement, broadcast or a register.",
         source: "Dolev et al. 1986; Attiya, Bar-Noy & Dolev 1995",
         needs: ALWAYS,
@@ -159,9 +159,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "rounds",
         name: "lockstep rounds",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "If every message arrives within a known time, a process that is silent for a \
+        statement: "If every message arrives within a known time, a process that is silent for a \
             whole round is faulty.",
         source: "Lynch 1996, section 6.2",
         needs: &[&[(Asynchrony, false), RELIABLE]],
@@ -170,9 +170,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "coins",
         name: "random choices",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "Processes break ties at random, so an adversary cannot plan its schedule.",
+        statement: "Processes break ties at random, so an adversary cannot plan its schedule.",
         source: "Ben-Or 1983",
         needs: &[&[(Determinism, false), MAJORITY]],
         run: "flp-triangle?det=off",
@@ -180,21 +180,21 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "outvote",
         name: "Byzantine quorums",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "Make quorums so large that any two share an honest process (n > 3f). To mask \
+        statement: "Make quorums so large that any two share an honest process (n > 3f). To mask \
             unsigned data, they must share f + 1 honest processes (n > 4f).",
         source: "Malkhi & Reiter 1998",
-        needs: &[&[(Liars, true), TWO_THIRDS]],
+        needs: &[&[(Byzantine, true), TWO_THIRDS]],
         run: "guardian?guard=masking",
     },
     MapNode {
         id: "timeouts",
         name: "timeouts",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "Suspect a silent process, but stay safe if the suspicion is wrong. The protocol \
-            terminates once messages arrive on time.",
+        statement: "Suspect a silent process, but stay safe if the suspicion is wrong. The \
+            protocol terminates once messages arrive on time.",
         source: "Chandra & Toueg 1996",
         needs: &[&[(Asynchrony, false), MAJORITY]],
         run: "partitions?raft=on",
@@ -202,19 +202,19 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "majorities",
         name: "majority quorums",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "Any two majorities share a process, which knows the earlier decision.",
+        statement: "Any two majorities share a process, which knows the earlier decision.",
         source: "Gifford 1979",
-        needs: &[&[MAJORITY, (Liars, false)]],
+        needs: &[&[MAJORITY, (Byzantine, false)]],
         run: "quorums",
     },
     MapNode {
         id: "leases",
         name: "leases",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "One process may act alone for a limited time, if clock drift is bounded.",
+        statement: "One process may act alone for a limited time, if clock drift is bounded.",
         source: "Gray & Cheriton 1989",
         needs: &[&[(Clocks, true)]],
         run: "evidence",
@@ -222,9 +222,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "refuse",
         name: "stay consistent (CP)",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "A partitioned replica refuses requests rather than return stale data.",
+        statement: "A partitioned replica refuses requests rather than return stale data.",
         source: "Gilbert & Lynch 2002",
         needs: ALWAYS,
         run: "modes",
@@ -232,9 +232,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "answer",
         name: "stay available (AP)",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "A partitioned replica answers from its own data, and reconciles later.",
+        statement: "A partitioned replica answers from its own data, and reconciles later.",
         source: "DeCandia et al. 2007",
         needs: ALWAYS,
         run: "modes?mode=ap",
@@ -242,9 +242,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "merge",
         name: "merge updates",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "Replicas with the same updates converge, in any order of arrival.",
+        statement: "Replicas with the same updates converge, in any order of arrival.",
         source: "Shapiro et al. 2011",
         needs: ALWAYS,
         run: "cap?mode=ap&part=middle",
@@ -252,10 +252,10 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "escrow",
         name: "coordinate or escrow",
-        layer: Design,
+        layer: Pattern,
         kind: "design pattern",
-        words: "A shared limit needs coordination. With escrow, a replica coordinates only after \
-            it has used up its own share.",
+        statement: "A shared limit needs coordination. With escrow, a replica coordinates only \
+            after it has used up its own share.",
         source: "O'Neil 1986; Bailis et al. 2014",
         needs: ALWAYS,
         run: "layers?show=bank",
@@ -263,9 +263,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "close",
         name: "approximate agreement",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Processes end with nearly equal values, without clocks or randomness. FLP does \
+        statement: "Processes end with nearly equal values, without clocks or randomness. FLP does \
             not forbid this weaker problem.",
         source: "Dolev et al. 1986",
         needs: &[&[(FaultyBelow(5), true), RELIABLE]],
@@ -274,10 +274,10 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "broadcast",
         name: "reliable broadcast",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "If one honest process delivers a value, all honest processes deliver that value, \
-            even if the sender is Byzantine. No clock is needed.",
+        statement: "If one honest process delivers a value, all honest processes deliver that \
+            value, even if the sender is Byzantine. No clock is needed.",
         source: "Bracha 1987",
         needs: &[&[TWO_THIRDS, RELIABLE]],
         run: "layers?show=bracha",
@@ -285,41 +285,41 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "flood-set",
         name: "FloodSet",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "For f + 1 rounds, each process sends all inputs that it knows to all others.",
+        statement: "For f + 1 rounds, each process sends all inputs that it knows to all others.",
         source: "Lynch 1996, section 6.2",
-        needs: &[&[(Asynchrony, false), (Liars, false), RELIABLE]],
+        needs: &[&[(Asynchrony, false), (Byzantine, false), RELIABLE]],
         run: "flp-triangle?async=off&time=always&n=4",
     },
     MapNode {
         id: "flood-min",
         name: "k-set agreement",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "At most k values are decided. That takes one round for every k crashes plus one, \
-            and fewer rounds if fewer processes crash.",
+        statement: "At most k values are decided. That takes one round for every k crashes plus \
+            one, and fewer rounds if fewer processes crash.",
         source: "Chaudhuri et al. 2000; Dolev, Reischuk & Strong 1990",
-        needs: &[&[(Asynchrony, false), (Liars, false), RELIABLE]],
+        needs: &[&[(Asynchrony, false), (Byzantine, false), RELIABLE]],
         run: "layers?show=flood",
     },
     MapNode {
         id: "ben-or",
         name: "Ben-Or",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "A process that sees no proposal in a round flips a coin. The protocol terminates \
-            with probability 1.",
+        statement: "A process that sees no proposal in a round flips a coin. The protocol \
+            terminates with probability 1.",
         source: "Ben-Or 1983",
-        needs: &[&[(Determinism, false), MAJORITY, (Liars, false), RELIABLE]],
+        needs: &[&[(Determinism, false), MAJORITY, (Byzantine, false), RELIABLE]],
         run: "bivalence?player=chance",
     },
     MapNode {
         id: "rabin",
         name: "Rabin's protocol",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Byzantine agreement for n > 10f. A coin from a trusted dealer selects the vote \
+        statement: "Byzantine agreement for n > 10f. A coin from a trusted dealer selects the vote \
             threshold of each round.",
         source: "Rabin 1983",
         needs: &[&[(Determinism, false), (Signatures, true), (FaultyBelow(10), true), RELIABLE]],
@@ -328,10 +328,10 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "common-coin",
         name: "common coin",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Byzantine agreement without clocks. All processes see the same random coin, which \
-            must stay secret until the round's candidate value is fixed.",
+        statement: "Byzantine agreement without clocks. All processes see the same random coin, \
+            which must stay secret until the round's candidate value is fixed.",
         source: "Cachin, Kursawe & Shoup 2000; Mostéfaoui et al. 2014",
         needs: &[&[(Determinism, false), TWO_THIRDS, RELIABLE]],
         run: "layers?show=coin&bound=on",
@@ -339,10 +339,10 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "local-coin",
         name: "local coins",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Byzantine agreement in which each process flips its own coin. It ends when enough \
-            coins match, which takes longer with more processes.",
+        statement: "Byzantine agreement in which each process flips its own coin. It ends when \
+            enough coins match, which takes longer with more processes.",
         source: "Bracha 1987",
         needs: &[&[(Determinism, false), TWO_THIRDS, RELIABLE]],
         run: "layers?show=local",
@@ -350,9 +350,9 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "chain",
         name: "longest chain",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Miners add blocks to the longest chain at random times. A deep block is rarely \
+        statement: "Miners add blocks to the longest chain at random times. A deep block is rarely \
             reverted, but it is never final.",
         source: "Nakamoto 2008",
         needs: &[&[(Determinism, false), (Asynchrony, false), MAJORITY, RELIABLE]],
@@ -361,20 +361,20 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "byzantine",
         name: "masking register",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "A register that tolerates f Byzantine replicas. A read accepts only a value that \
-            f + 1 replicas report.",
+        statement: "A register that tolerates f Byzantine replicas. A read accepts only a value \
+            that f + 1 replicas report.",
         source: "Malkhi & Reiter 1998",
-        needs: &[&[(Liars, true), (FaultyBelow(4), true)]],
+        needs: &[&[(Byzantine, true), (FaultyBelow(4), true)]],
         run: "quorums?system=masking&liars=1",
     },
     MapNode {
         id: "pbft",
         name: "PBFT",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Byzantine agreement in which all replicas exchange two rounds of votes.",
+        statement: "Byzantine agreement in which all replicas exchange two rounds of votes.",
         source: "Castro & Liskov 1999",
         needs: &[&[(Asynchrony, false), TWO_THIRDS]],
         run: "layers?show=pbft",
@@ -382,10 +382,10 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "hotstuff",
         name: "HotStuff",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Byzantine agreement with few messages. Replicas send signed votes to the leader, \
-            which combines them into one certificate.",
+        statement: "Byzantine agreement with few messages. Replicas send signed votes to the \
+            leader, which combines them into one certificate.",
         source: "Yin et al. 2019",
         needs: &[&[(Asynchrony, false), (Signatures, true), TWO_THIRDS]],
         run: "layers?show=hotstuff",
@@ -393,107 +393,107 @@ pub static PLACES: &[MapNode] = &[
     MapNode {
         id: "raft",
         name: "Raft",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "One leader per term replicates a log, and a majority commits each entry.",
+        statement: "One leader per term replicates a log, and a majority commits each entry.",
         source: "Ongaro 2014",
-        needs: &[&[(Asynchrony, false), MAJORITY, (Liars, false)]],
+        needs: &[&[(Asynchrony, false), MAJORITY, (Byzantine, false)]],
         run: "cap?mode=cp",
     },
     MapNode {
         id: "paxos",
         name: "Paxos",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "A higher ballot adopts any value that a lower ballot may have chosen.",
+        statement: "A higher ballot adopts any value that a lower ballot may have chosen.",
         source: "Lamport 1998",
-        needs: &[&[(Asynchrony, false), MAJORITY, (Liars, false)]],
+        needs: &[&[(Asynchrony, false), MAJORITY, (Byzantine, false)]],
         run: "flp-triangle?async=off",
     },
     MapNode {
         id: "lock",
         name: "lock service",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Locks are leases. Fencing tokens stop a holder that has paused too long.",
+        statement: "Locks are leases. Fencing tokens stop a holder that has paused too long.",
         source: "Burrows 2006",
-        needs: &[&[(Clocks, true), (Liars, false)]],
+        needs: &[&[(Clocks, true), (Byzantine, false)]],
         run: "evidence?check=storage",
     },
     MapNode {
         id: "register",
         name: "ABD register",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "A linearizable register without a leader, a clock or consensus. Each read writes \
-            its value back to a majority.",
+        statement: "A linearizable register without a leader, a clock or consensus. Each read \
+            writes its value back to a majority.",
         source: "Attiya, Bar-Noy & Dolev 1995",
-        needs: &[&[MAJORITY, (Liars, false)]],
+        needs: &[&[MAJORITY, (Byzantine, false)]],
         run: "guardian?guard=write-back&on=on&n=3",
     },
     MapNode {
         id: "breaker",
         name: "circuit breaker",
-        layer: Running,
+        layer: Implementation,
         kind: "mechanism",
-        words: "After repeated failures, a service rejects calls at once and retries later.",
+        statement: "After repeated failures, a service rejects calls at once and retries later.",
         source: "Nygard 2007",
-        needs: &[&[(Liars, false)]],
+        needs: &[&[(Byzantine, false)]],
         run: "modes?callers=1",
     },
     MapNode {
         id: "dynamo",
         name: "Dynamo",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Any replica answers. Hinted handoff, read repair and Merkle trees make the \
+        statement: "Any replica answers. Hinted handoff, read repair and Merkle trees make the \
             replicas converge.",
         source: "DeCandia et al. 2007",
-        needs: &[&[(Liars, false)]],
+        needs: &[&[(Byzantine, false)]],
         run: "cap?mode=ap",
     },
     MapNode {
         id: "gossip",
         name: "gossip",
-        layer: Running,
+        layer: Implementation,
         kind: "protocol",
-        words: "Each process passes updates to a random peer. All soon have them, but no process \
-            knows when.",
+        statement: "Each process passes updates to a random peer. All soon have them, but no \
+            process knows when.",
         source: "Demers et al. 1987",
-        needs: &[&[(Liars, false)]],
+        needs: &[&[(Byzantine, false)]],
         run: "layers?show=gossip&n=30&meet=push",
     },
     MapNode {
         id: "data",
         name: "CRDTs",
-        layer: Running,
+        layer: Implementation,
         kind: "data types",
-        words: "Conflict-free replicated data types accept concurrent updates. Any two states can \
-            be merged, in any order.",
+        statement: "Conflict-free replicated data types accept concurrent updates. Any two states \
+            can be merged, in any order.",
         source: "Shapiro et al. 2011; Roh et al. 2011",
-        needs: &[&[(Liars, false)]],
+        needs: &[&[(Byzantine, false)]],
         run: "layers?show=data",
     },
     MapNode {
         id: "bank",
         name: "bounded counter",
-        layer: Running,
+        layer: Implementation,
         kind: "data type",
-        words: "Each bank branch pays from its own share of a balance, and asks the other \
+        statement: "Each bank branch pays from its own share of a balance, and asks the other \
             branches when that share runs out.",
         source: "Balegas et al. 2015",
-        needs: &[&[(Liars, false)]],
+        needs: &[&[(Byzantine, false)]],
         run: "layers?show=bank",
     },
     MapNode {
         id: "clocks",
         name: "vector clocks",
-        layer: Running,
+        layer: Implementation,
         kind: "data type",
-        words: "Vector clocks show exactly which events can have caused which. Lamport clocks and \
-            hybrid clocks also order concurrent events.",
+        statement: "Vector clocks show exactly which events can have caused which. Lamport clocks \
+            and hybrid clocks also order concurrent events.",
         source: "Fidge 1988; Mattern 1989; Kulkarni et al. 2014",
-        needs: &[&[(Liars, false)]],
+        needs: &[&[(Byzantine, false)]],
         run: "layers?show=data&seed=8",
     },
 ];
