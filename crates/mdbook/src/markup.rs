@@ -1,12 +1,12 @@
 //! The text that replaces a block: a live figure in HTML, and static images in every other format.
 
 use crate::block::Block;
-use crate::output::{Site, literal};
+use crate::output::Site;
 use crate::pictures::{POSTER, Picture, Pictures};
 use crate::reference::ReferenceWriter;
 use crate::steps::BlockStep;
 use lessons::story::html::Syntax;
-use lessons::story::print as markdown;
+use lessons::story::print::{self as markdown, literal};
 use std::fmt::Write;
 
 /// The script that loads the element from a relative `base`.
@@ -146,7 +146,7 @@ fn attribute(name: &str, value: &str) -> String {
     format!(" {name}=\"{}\"", escaped(value))
 }
 
+/// Escapes text, and keeps it on the one line of its [`element`].
 fn escaped(text: &str) -> String {
-    let text = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-    text.replace('"', "&quot;").replace('\n', " ")
+    svg::escape(text).replace('\n', " ")
 }

@@ -1,4 +1,4 @@
-//! The kind of book that is being written, and the escaping of text in its Markdown.
+//! The kind of book that is being written, and the site that its figures refer to.
 
 use crate::error::BlockError;
 use std::cell::{Cell, RefCell};
@@ -51,16 +51,4 @@ impl Site<'_> {
     pub fn url(self) -> String {
         "../".repeat(if self.is_relative() { self.depth } else { 0 }) + self.from_root
     }
-}
-
-/// Escapes text so that Markdown renders it literally, without emphasis, links or HTML.
-pub fn literal(text: &str) -> String {
-    let mut out = String::new();
-    for char in text.chars() {
-        if char.is_ascii_punctuation() && !",.:;".contains(char) {
-            out.push('\\');
-        }
-        out.push(char);
-    }
-    out
 }

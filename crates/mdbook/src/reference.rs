@@ -1,7 +1,8 @@
 //! Blocks that name a part of the reference or of the tours, such as `table results`. Each block
 //! expands to Markdown, in which figures are ordinary `bivalent` blocks.
 
-use crate::output::{OutputTarget, Site, literal};
+use crate::output::{OutputTarget, Site};
+use lessons::story::print::literal;
 use lessons::tours::{self, Tour, TourStep, TransferQuestion};
 use reference::{Duality, Insight, Row, Run, Source, Table, all_tables, dualities, insights};
 

@@ -56,10 +56,10 @@ pub fn html(dir: &Path, story: &Story, pictures: &[String]) -> Result<String> {
     for part in parts {
         let (field, rest) = part.split_once("}}").context("the template is damaged")?;
         html += &match field.split_once(' ').unwrap_or((field, "")) {
-            ("title", _) => escaped(&story.title),
-            ("diagram", _) => escaped(&diagram),
+            ("title", _) => svg::escape_content(&story.title),
+            ("diagram", _) => svg::escape_content(&diagram),
             ("figure", _) => story.element_html(image),
-            ("text", path) => escaped(&String::from_utf8(read(path)?)?),
+            ("text", path) => svg::escape_content(&String::from_utf8(read(path)?)?),
             ("code", path) => inline_code(&String::from_utf8(read(path)?)?),
             ("data", path) => gzip_base64(&read(path)?)?,
             _ => bail!("the site in {} is from a newer release than this command", dir.display()),
@@ -67,10 +67,6 @@ pub fn html(dir: &Path, story: &Story, pictures: &[String]) -> Result<String> {
         html += rest;
     }
     Ok(html)
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;")
 }
 
 /// Escapes the sequences that would end a script element, or keep it from ending.

@@ -4,7 +4,7 @@ use crate::images::POSTER_SIZE;
 use crate::social_card;
 use anyhow::{Context, Result};
 use minijinja::syntax::SyntaxConfig;
-use minijinja::{Environment, Error, HtmlEscape, Output, State, UndefinedBehavior, Value, context};
+use minijinja::{Environment, Error, Output, State, UndefinedBehavior, Value, context};
 use std::collections::BTreeMap;
 
 /// The content security policy of every page. The development server sends the same file as a
@@ -79,10 +79,7 @@ impl Templates {
 /// file paths.
 fn write_value(out: &mut Output, state: &mut State, value: &Value) -> Result<(), Error> {
     match value.as_str() {
-        Some(text) if !value.is_safe() => {
-            let escaped = HtmlEscape(text).to_string();
-            Ok(out.write_str(&escaped.replace("&#x2f;", "/").replace("&#x27;", "'"))?)
-        }
+        Some(text) if !value.is_safe() => Ok(out.write_str(&svg::escape(text))?),
         _ => minijinja::escape_formatter(out, state, value),
     }
 }

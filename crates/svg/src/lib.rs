@@ -3,13 +3,17 @@
 //! The same scene and options always give the same text. This crate never computes a layout or
 //! chooses a colour. It writes the scene's items with the colours of the token table.
 
+mod escape;
 mod sheet;
 mod write;
 
+pub use escape::{escape, escape_content};
+
+use escape::push_escaped;
 use scene::number::push_pixels;
 use scene::{Hit, Scene, Style, Token};
 use sheet::StyleSheet;
-use write::{Body, push_attribute, push_escaped};
+use write::{Body, push_attribute};
 
 /// The source of a picture's colours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -4,6 +4,7 @@ use scene::metrics::{is_measured, text_width};
 use scene::number::push_pixels;
 use scene::{Anchor, Font, Item, Point, Pose, Rect, Scene, Segment, Shape, Style, Token};
 
+use crate::escape::push_escaped;
 use crate::sheet::StyleSheet;
 
 /// The elements written so far.
@@ -165,21 +166,6 @@ pub(crate) fn push_box(out: &mut String, rect: Rect) {
     push_attribute(out, "y", rect.y);
     push_attribute(out, "width", rect.w);
     push_attribute(out, "height", rect.h);
-}
-
-/// Escapes text for XML content or an attribute value. Drops characters that XML 1.0 forbids.
-pub(crate) fn push_escaped(out: &mut String, text: &str) {
-    for c in text.chars() {
-        match c {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\0'..='\u{1f}' if !matches!(c, '\t' | '\n' | '\r') => {}
-            '\u{fffe}' | '\u{ffff}' => {}
-            _ => out.push(c),
-        }
-    }
 }
 
 /// Writes a path command with its points.

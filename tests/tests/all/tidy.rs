@@ -23,7 +23,7 @@ const CORE: [(&str, &str); 18] = [
     ("models", "check explore machine params protocols"),
     ("figure", "check machine params scene sim svg"),
     ("diagrams", "check explore figure geo machine models params protocols scene sim"),
-    ("lessons", "figure machine params scene"),
+    ("lessons", "figure machine params scene svg"),
     ("adversary", "check diagrams explore machine scene sim"),
     ("histories", "check figure input machine scene svg"),
     ("lab", "check diagrams explore figure histories input machine models params scene svg"),

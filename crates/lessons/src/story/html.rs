@@ -132,8 +132,7 @@ fn attribute(name: &str, value: &str) -> String {
 /// Escapes text, and puts it on one line, because a blank line would end HTML inside Markdown.
 #[must_use]
 pub fn escaped(text: &str) -> String {
-    let line = single_spaced(text).replace('&', "&amp;");
-    line.replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    svg::escape(&single_spaced(text))
 }
 
 /// Replaces each run of white space with one space, as a browser does.

@@ -18,12 +18,12 @@ fn dark_theme() {
 }
 
 #[test]
-fn theme_of_the_readers_system() {
+fn system_theme() {
     golden("auto.svg", &to_svg(&sample(), &options(Coloring::Auto, true)));
 }
 
 #[test]
-fn inside_a_page() {
+fn inline_svg() {
     golden("inline.svg", &to_svg(&sample(), &options(Coloring::Auto, false)));
 }
 
