@@ -2,7 +2,7 @@
 
 use crate::content::load;
 use crate::runs::{self, Run};
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer, de};
 use std::sync::LazyLock;
 
 /// One side of a duality.
@@ -27,6 +27,7 @@ pub struct Duality {
     pub id: String,
     /// The two sides. Their links differ in one parameter, so that a slider leads from one to the
     /// other.
+    #[serde(deserialize_with = "two_poles")]
     pub poles: [Pole; 2],
 }
 
@@ -55,4 +56,24 @@ struct File {
 pub fn dualities() -> &'static [Duality] {
     static FILE: LazyLock<File> = LazyLock::new(|| load!("reference/dualities.toml"));
     &FILE.dualities
+}
+
+/// Reads exactly two poles. Deserializing an array directly would ignore a third.
+fn two_poles<'de, D: Deserializer<'de>>(deserializer: D) -> Result<[Pole; 2], D::Error> {
+    let poles = Vec::deserialize(deserializer)?;
+    poles.try_into().map_err(|_| de::Error::custom("a duality needs exactly two poles"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_duality_needs_exactly_two_poles() {
+        let pole = "[[poles]]\nname = ''\ndescription = ''\nrun = 'stale'\n";
+        for count in 1..=3 {
+            let parsed = toml::from_str::<Duality>(&format!("id = ''\n{}", pole.repeat(count)));
+            assert_eq!(parsed.is_ok(), count == 2, "{count} poles");
+        }
+    }
 }
