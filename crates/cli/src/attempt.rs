@@ -1,7 +1,8 @@
 //! `bivalent try`: searches for a run that breaks a protocol.
 
-use crate::ExitStatus;
-use crate::text::{self, read_input, wrapped};
+use crate::input_file::read_input;
+use crate::text::wrapped;
+use crate::{ExitStatus, parsers, terminal};
 use adversary::{Attack, Challenge, Report, Status};
 use anyhow::Result;
 use machine::{Progress, Time};
@@ -17,7 +18,7 @@ pub struct Args {
     /// The protocol, as a Rhai script; - reads standard input
     file: String,
     /// The time after which the search ends with an unknown result
-    #[arg(long, value_name = "TIME", default_value = "120s", value_parser = text::duration)]
+    #[arg(long, value_name = "TIME", default_value = "120s", value_parser = parsers::duration)]
     timeout: Time,
     /// Print the result as one JSON object
     #[arg(long)]
@@ -49,7 +50,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         print(&report, out)?;
     }
     if let Some(error) = &report.error {
-        text::say(&format!("bivalent: {}: {error}\n", args.file));
+        terminal::print_stderr(&format!("bivalent: {}: {error}\n", args.file));
     }
     Ok(match report.status {
         Status::Won => ExitStatus::Holds,

@@ -3,7 +3,7 @@
 mod schema;
 
 use crate::ExitStatus;
-use crate::text::read_input;
+use crate::input_file::read_input;
 use anyhow::{Context, Result};
 use serde_json::Value;
 use std::io::Write;
@@ -40,15 +40,15 @@ fn check(text: &str, out: &mut dyn Write) -> Result<ExitStatus> {
     for capsule in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
         count += 1;
         let capsule = capsule.with_context(|| format!("capsule {count} is not valid JSON"))?;
-        let mut wrong = schema::violations(&capsule, "");
-        if wrong.is_empty() {
-            wrong.extend(unsupported(&capsule));
+        let mut problems = schema::violations(&capsule, "");
+        if problems.is_empty() {
+            problems.extend(evidence_problem(&capsule));
         }
-        for what in &wrong {
-            writeln!(out, "✗ capsule {count}: {what}")?;
+        for problem in &problems {
+            writeln!(out, "✗ capsule {count}: {problem}")?;
             status = ExitStatus::Violated;
         }
-        if wrong.is_empty() {
+        if problems.is_empty() {
             writeln!(out, "✓ capsule {count}")?;
         }
     }
@@ -61,9 +61,9 @@ fn check(text: &str, out: &mut dyn Write) -> Result<ExitStatus> {
 
 /// Returns a message if the replica's evidence is impossible, or does not support target mode. The
 /// capsule must match the schema.
-fn unsupported(capsule: &Value) -> Option<String> {
+fn evidence_problem(capsule: &Value) -> Option<String> {
     if let Some(calls) = capsule.get("calls") {
-        return unsupported(calls);
+        return evidence_problem(calls);
     }
     let names = capsule["heard"].as_array()?;
     let heard = names.len() as u64;
@@ -89,20 +89,20 @@ mod tests {
     use figure::{Figure, Frame};
     use scene::Scene;
 
-    fn checked(text: &str) -> (ExitStatus, String) {
+    fn check_text(text: &str) -> (ExitStatus, String) {
         let mut out = Vec::new();
         let status = check(text, &mut out).expect("it is JSON");
         (status, String::from_utf8(out).expect("text"))
     }
 
-    /// What the picture of modes tells of services in front of replicas, each moment of the example.
+    /// Checks the capsules that the example `chain` of the diagram `modes` shows on its calls.
     #[test]
     fn capsules_of_a_run_are_valid() {
         let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == "modes").expect("modes");
         let example = lessons::of(entry.id)
             .examples
             .iter()
-            .find(|preset| preset.id == "chain")
+            .find(|example| example.id == "chain")
             .expect("chain");
         let link = format!("modes?{}", example.query());
         let mut figure: Box<dyn Figure> = entry.open(&params::Link::parse(&link).0);
@@ -112,9 +112,12 @@ mod tests {
         figure.draw(Frame { width: 900.0, height: 480.0, view: None, zoom: 4.0 }, &mut scene);
         let capsules = scene.hits.iter().filter(|hit| hit.sign == "call");
         let capsules: Vec<&str> = capsules.map(|hit| hit.label.as_ref()).collect();
-        assert!(capsules.iter().any(|one| one.contains(r#""mode":"half-open""#)), "{capsules:?}");
-        let (status, said) = checked(&capsules.join("\n"));
-        assert_eq!(status, ExitStatus::Holds, "{said}");
+        assert!(
+            capsules.iter().any(|capsule| capsule.contains(r#""mode":"half-open""#)),
+            "{capsules:?}"
+        );
+        let (status, output) = check_text(&capsules.join("\n"));
+        assert_eq!(status, ExitStatus::Holds, "{output}");
     }
 
     #[test]
@@ -127,11 +130,11 @@ mod tests {
             (r#""A","B","C","D""#, "3", "impossible evidence: it has heard from 4 of 3"),
             (r#""A","B""#, "3", "must include the replica itself"),
         ] {
-            let (status, said) = checked(&format!(
+            let (status, output) = check_text(&format!(
                 r#"{{"replica":"D","mode":"target","since":2,"heard":[{heard}],"members":{members}}}"#
             ));
-            assert!(said.contains(expected), "{said}");
-            assert_eq!(status == ExitStatus::Holds, expected == "✓", "{said}");
+            assert!(output.contains(expected), "{output}");
+            assert_eq!(status == ExitStatus::Holds, expected == "✓", "{output}");
         }
     }
 
@@ -141,30 +144,30 @@ mod tests {
         let rest = r#""mode":"target","since":2,"heard":["D"],"members":1"#;
         for first in [format!(r#""replica":"{forged}""#), format!(r#""replica":"D","{forged}":1"#)]
         {
-            let (_, said) = checked(&format!("{{{first},{rest}}}"));
-            assert!(said.lines().count() == 1 && said.len() < 200, "{said}");
+            let (_, output) = check_text(&format!("{{{first},{rest}}}"));
+            assert!(output.lines().count() == 1 && output.len() < 200, "{output}");
         }
     }
 
     #[test]
-    fn what_is_missing_is_named() {
+    fn a_missing_property_or_majority_is_reported() {
         let replica = r#"{"replica":"D","mode":"target","since":2,"heard":["D","E"]"#;
-        let (status, said) = checked(&format!("{replica}}}"));
+        let (status, output) = check_text(&format!("{replica}}}"));
         assert_eq!(
-            (status, said.contains("\"members\" is a required property")),
+            (status, output.contains("\"members\" is a required property")),
             (ExitStatus::Violated, true),
-            "{said}"
+            "{output}"
         );
-        let (status, said) = checked(&format!("{replica},\"members\":5}}"));
+        let (status, output) = check_text(&format!("{replica},\"members\":5}}"));
         assert_eq!(
-            (status, said.contains("it has heard from 2 of 5 members")),
+            (status, output.contains("it has heard from 2 of 5 members")),
             (ExitStatus::Violated, true),
-            "{said}"
+            "{output}"
         );
-        assert_eq!(checked(&format!("{replica},\"members\":3}}")).0, ExitStatus::Holds);
-        assert_eq!(checked(&format!("{replica},\"members\":5.0}}")).0, ExitStatus::Violated);
+        assert_eq!(check_text(&format!("{replica},\"members\":3}}")).0, ExitStatus::Holds);
+        assert_eq!(check_text(&format!("{replica},\"members\":5.0}}")).0, ExitStatus::Violated);
         let nested = format!(r#"{{"service":"D.1","mode":"open","since":1,"calls":{replica}}}}}"#);
-        assert!(checked(&nested).1.contains("in /calls"));
+        assert!(check_text(&nested).1.contains("in /calls"));
         assert!(check("{", &mut Vec::new()).is_err());
     }
 }

@@ -26,27 +26,27 @@ Examples:
 
 /// Computes both runs and prints their differences.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let begun = Comparison::new([&args.one, &args.other]).map_err(|error| {
-        let none = if let Error::NoDiagram(none) = &error { Some(none) } else { None };
-        open::explained(&error, none)
+    let opened = Comparison::new([&args.one, &args.other]).map_err(|error| {
+        let unknown = if let Error::NoDiagram(unknown) = &error { Some(unknown) } else { None };
+        open::with_suggestion(&error, unknown)
     });
-    let (mut compare, issues) = begun?;
-    issues.iter().for_each(open::note);
-    while compare.work() {}
-    compare.replay_warnings().for_each(open::note);
-    let parting = compare.divergence();
-    let mut differences = compare.differences();
-    if parting.is_none() && differences.rows.is_empty() {
+    let (mut comparison, warnings) = opened?;
+    warnings.iter().for_each(open::print_warning);
+    while comparison.work() {}
+    comparison.replay_warnings().for_each(open::print_warning);
+    let divergence = comparison.divergence();
+    let mut differences = comparison.differences();
+    if divergence.is_none() && differences.rows.is_empty() {
         writeln!(out, "The two runs are the same.")?;
         return Ok(ExitStatus::Holds);
     }
-    if let Some(parting) = parting {
-        let ended = |event: &str| {
+    if let Some(divergence) = divergence {
+        let describe = |event: &str| {
             if event.is_empty() { "(this run has ended)".into() } else { event.to_owned() }
         };
         writeln!(out, "The first event that differs:")?;
-        for event in &parting.events {
-            write!(out, "{}", wrapped(&ended(event), 2))?;
+        for event in &divergence.events {
+            write!(out, "{}", wrapped(&describe(event), 2))?;
         }
     } else {
         writeln!(out, "Both runs have the same events.")?;

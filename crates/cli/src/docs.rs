@@ -10,7 +10,7 @@ mod limits;
 mod reference;
 mod verdicts;
 
-use crate::{ExitStatus, STATUSES, helps};
+use crate::{ExitStatus, STATUSES, help_texts};
 use anyhow::{Context, Result};
 use diagram_pages::DiagramPage;
 use std::fmt::Write as _;
@@ -114,7 +114,7 @@ fn generate(name: &str) -> Option<String> {
 }
 
 fn help() -> String {
-    let (overview, commands) = helps();
+    let (overview, commands) = help_texts();
     let mut out = format!("```text\n{overview}```\n");
     // Every help text ends with the same exit statuses, which the page shows only once.
     let statuses = overview.rfind("\nExit status:").map_or("", |start| &overview[start..]);

@@ -2,7 +2,8 @@
 
 use crate::ExitStatus;
 use crate::interrupt::Interrupt;
-use crate::text::{self, Align, say, table, wrapped};
+use crate::terminal::print_stderr;
+use crate::text::{self, Align, table, wrapped};
 use anyhow::{Result, anyhow};
 use explore::Job;
 use machine::Progress;
@@ -50,6 +51,9 @@ Examples:
   bivalent explore pbft n=3
   bivalent explore flood-set n=4 f=2 rounds=2";
 
+/// The number of states or executions between two checks for an interrupt.
+const BATCH_SIZE: u32 = 1 << 16;
+
 /// Checks a model, or lists the models.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.list {
@@ -90,25 +94,25 @@ fn run_in_parallel(jobs: Vec<Job<'_>>) {
 
 /// Runs the search until it ends or is interrupted. Shows progress if stderr is a terminal.
 fn search(exploration: &mut Exploration, start: Instant, interrupt: &Interrupt) {
-    let shows = io::stderr().is_terminal();
-    let mut said = start;
-    while exploration.work_on(1 << 16, &run_in_parallel) == Progress::Working
+    let is_terminal = io::stderr().is_terminal();
+    let mut last_update = start;
+    while exploration.work_on(BATCH_SIZE, &run_in_parallel) == Progress::Working
         && !interrupt.is_requested()
     {
-        if shows && said.elapsed() > Duration::from_millis(200) {
-            said = Instant::now();
-            let far = exploration.stats();
-            let what = if far.executions > 0 {
-                format!("{} executions", far.executions)
+        if is_terminal && last_update.elapsed() > Duration::from_millis(200) {
+            last_update = Instant::now();
+            let stats = exploration.stats();
+            let counts = if stats.executions > 0 {
+                format!("{} executions", stats.executions)
             } else {
-                format!("{} states, depth {}, {} queued", far.states, far.depth, far.frontier)
+                format!("{} states, depth {}, {} queued", stats.states, stats.depth, stats.frontier)
             };
-            let line = format!("{what}, {:.0} s", start.elapsed().as_secs_f64());
-            say(&format!("\r{line:<60}"));
+            let line = format!("{counts}, {:.0} s", start.elapsed().as_secs_f64());
+            print_stderr(&format!("\r{line:<60}"));
         }
     }
-    if shows {
-        say(&format!("\r{:60}\r", ""));
+    if is_terminal {
+        print_stderr(&format!("\r{:60}\r", ""));
     }
 }
 
@@ -126,8 +130,8 @@ fn with_suggestion(error: SpecError) -> anyhow::Error {
 /// Formats the report as text.
 fn format_report(report: &Report, seconds: &str) -> String {
     let mut out = format!("{}\n", report.model);
-    if let Some((all, _)) = report.executions {
-        out.push_str(&format!("{all} executions in {seconds} s\n"));
+    if let Some((executions, _)) = report.executions {
+        out.push_str(&format!("{executions} executions in {seconds} s\n"));
     } else {
         let Report { states, edges, depth, deadlocks, .. } = report;
         out.push_str(&format!("{states} states, {edges} edges, depth {depth}, in {seconds} s; "));
@@ -160,11 +164,11 @@ fn format_report(report: &Report, seconds: &str) -> String {
 }
 
 fn format_violation(violation: &Violation, report: &Report) -> String {
-    let what = if report.executions.is_some() { "execution" } else { "state" };
-    let count = text::pluralize(violation.count, what);
+    let noun = if report.executions.is_some() { "execution" } else { "state" };
+    let count = text::pluralize(violation.count, noun);
     let mut out = format!("✗ {} ({count})\n", violation.property);
-    for (at, line) in violation.witness.iter().enumerate() {
-        if violation.cycle == Some(at) {
+    for (index, line) in violation.witness.iter().enumerate() {
+        if violation.cycle == Some(index) {
             out.push_str("    the following steps repeat forever:\n");
         }
         out.push_str(&format!("    {line}\n"));

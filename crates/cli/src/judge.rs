@@ -1,16 +1,21 @@
 //! `bivalent judge`: checks an imported history.
 
+mod output;
 mod upgrade;
 
-use crate::ExitStatus;
+pub use output::SHOWN_MAX;
+
+use crate::input_file::read_input;
 use crate::interrupt::Interrupt;
-use crate::text::{self, Align, duration, pluralize, read_input, table, wrapped};
+use crate::parsers::{self, duration};
+use crate::text::wrapped;
+use crate::{ExitStatus, terminal};
 use anyhow::{Result, anyhow, bail};
 use check::history::transactions::IsolationLevel as Isolation;
-use check::import::{CheckOptions, CheckResult, Format, ModelName, OpDescription};
+use check::import::{CheckOptions, Format, ModelName};
 use check::{Budget, Status};
 use figure::VerdictStatus;
-use histories::{CheckedHistory, ImportError, ImportedHistory, JsonReport, KnownVerdict};
+use histories::{ImportError, ImportedHistory, JsonReport, KnownVerdict};
 use machine::Progress;
 use machine::Time;
 use std::io::{self, BufWriter, Write};
@@ -44,7 +49,7 @@ pub struct Args {
     /// The file format: jepsen-edn (operation maps), jepsen-log (lines with
     /// :invoke, :ok, :fail or :info), json or csv. With auto, the format is
     /// detected from the contents
-    #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = text::one_of(&FORMATS))]
+    #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = parsers::one_of(&FORMATS))]
     format: Format,
     /// Time limit of the check, which starts when the input has been read. A
     /// bare number means seconds. The check also stops when it uses
@@ -116,17 +121,11 @@ const FORMATS: [(&str, Format); 5] = [
 /// Memory limit of the check, in bytes. Only the time limit bounds the number of steps.
 pub const BYTES_MAX: usize = 1 << 30;
 
-/// Maximum number of counterexample operations in the text output.
-pub const SHOWN_MAX: usize = 50;
-
 /// Target duration of the work between two checks of the time limit.
 const SLICE: Duration = Duration::from_millis(20);
 
 /// The time that the check may overrun its limit or a stop signal before it is abandoned.
 const GRACE_PERIOD: Duration = Duration::from_millis(600);
-
-/// The maximum number of violated keys that the text output names.
-const KEYS_MAX: usize = 20;
 
 impl Args {
     fn options(&self) -> CheckOptions<'_> {
@@ -198,27 +197,29 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let interrupt = Interrupt::watch()?;
     let deadline = Deadline { start: Instant::now(), budget: args.budget, interrupt };
     let (sender, messages) = mpsc::sync_channel(4);
-    let job = (args.clone(), deadline.clone());
+    let (thread_args, thread_deadline) = (args.clone(), deadline.clone());
     thread::Builder::new().spawn(move || {
-        let status = check(&job.0, text, &job.1, &sender);
+        let status = check(&thread_args, text, &thread_deadline, &sender);
         _ = sender.send(Message::Finished(status));
     })?;
-    let (mut is_searching, mut passed_at, mut printed) = (true, None, None);
+    let (mut is_searching, mut expired_at, mut printed_status) = (true, None, None);
     loop {
         match messages.recv_timeout(SLICE) {
             Ok(Message::Verdict(KnownVerdict { status, label, .. })) => {
                 writeln!(out, "{} {label}", lab::glyph(status))?;
                 out.flush()?;
-                printed = Some(status);
+                printed_status = Some(status);
             }
             Ok(Message::Searched) => is_searching = false,
             Ok(Message::Output(bytes)) => out.write_all(&bytes)?,
             Ok(Message::Finished(status)) => return status,
             Err(RecvTimeoutError::Disconnected) => bail!("the check ended without a result"),
             Err(RecvTimeoutError::Timeout) if is_searching && deadline.has_passed() => {
-                if passed_at.get_or_insert_with(Instant::now).elapsed() >= GRACE_PERIOD {
-                    let why = format!("the check {}", deadline.reason());
-                    let Some(status) = printed else { return unfinished(args, "time", why, out) };
+                if expired_at.get_or_insert_with(Instant::now).elapsed() >= GRACE_PERIOD {
+                    let reason = format!("the check {}", deadline.reason());
+                    let Some(status) = printed_status else {
+                        return print_unfinished(args, "time", reason, out);
+                    };
                     writeln!(out, "  The check {} before it had the details.", deadline.reason())?;
                     return Ok(exit_status(status));
                 }
@@ -236,9 +237,10 @@ fn check(
     sender: &SyncSender<Message>,
 ) -> Result<ExitStatus> {
     let mut out = BufWriter::with_capacity(1 << 16, Pipe(sender.clone()));
-    let mut watch =
+    let mut check_deadline =
         |_| if deadline.has_passed() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };
-    let mut history = ImportedHistory::read(&text, args.format, &args.options(), &mut watch);
+    let mut history =
+        ImportedHistory::read(&text, args.format, &args.options(), &mut check_deadline);
     drop(text);
     let mut is_announced = false;
     let mut announce =
@@ -252,32 +254,34 @@ fn check(
         // The process is about to end, which frees the memory much faster.
         Ok(history) => std::mem::ManuallyDrop::new(history),
         Err(ImportError::Stopped) => {
-            let why = format!("the check {} before the history was loaded", deadline.reason());
-            return unfinished(args, "time", why, &mut out);
+            let reason = format!("the check {} before the history was loaded", deadline.reason());
+            return print_unfinished(args, "time", reason, &mut out);
         }
         Err(error @ ImportError::Memory) => {
-            return unfinished(args, "memory", error.to_string(), &mut out);
+            return print_unfinished(args, "memory", error.to_string(), &mut out);
         }
-        Err(ImportError::At(at)) => bail!("{name}:{}:{}: {}", at.line, at.column, at.message),
+        Err(ImportError::At(error)) => {
+            bail!("{name}:{}:{}: {}", error.line, error.column, error.message)
+        }
         Err(error @ ImportError::Init(_)) => bail!("--init: {error}"),
         Err(error @ ImportError::Isolation(_)) if args.isolation.is_some() => {
             bail!("{name}: {error}; remove or change --isolation")
         }
         Err(error) => bail!("{name}: {error}"),
     };
-    let found = history.result();
-    if let Some(warning) = upgrade::warning(args, history.model(), &found) {
-        text::say(&format!("warning: {warning}\n"));
+    let result = history.result();
+    if let Some(warning) = upgrade::warning(args, history.model(), &result) {
+        terminal::print_stderr(&format!("warning: {warning}\n"));
     }
     if args.json {
-        serde_json::to_writer(&mut out, &found.json_report())?;
+        serde_json::to_writer(&mut out, &result.json_report())?;
         writeln!(out)?;
     } else {
         if !is_announced {
-            writeln!(out, "{} {}", lab::glyph(found.status()), found.label())?;
+            writeln!(out, "{} {}", lab::glyph(result.status()), result.label())?;
         }
-        let spent = format!("The search {}.", deadline.reason());
-        write!(out, "{}", format_details(&found, &spent))?;
+        let stop_message = format!("The search {}.", deadline.reason());
+        write!(out, "{}", output::format_details(&result, &stop_message))?;
         if is_cut_short {
             let limit = args.witness_budget;
             writeln!(
@@ -286,7 +290,7 @@ fn check(
             )?;
         }
     }
-    Ok(exit_status(found.status()))
+    Ok(exit_status(result.status()))
 }
 
 fn exit_status(status: VerdictStatus) -> ExitStatus {
@@ -298,19 +302,19 @@ fn exit_status(status: VerdictStatus) -> ExitStatus {
 }
 
 /// Prints the result of a check that reached `limit` before it had anything to report.
-fn unfinished(
+fn print_unfinished(
     args: &Args,
     limit: &'static str,
-    why: String,
+    reason: String,
     out: &mut dyn Write,
 ) -> Result<ExitStatus> {
     if args.json {
-        let notes = [why];
+        let notes = [reason];
         let report = JsonReport::unfinished(&args.options(), limit, &notes);
         writeln!(out, "{}", serde_json::to_string(&report)?)?;
     } else {
         let glyph = lab::glyph(histories::verdict_status(Status::Unknown(machine::Limit::Slice)));
-        write!(out, "{glyph} unknown\n{}", wrapped(&histories::sentence(&why), 2))?;
+        write!(out, "{glyph} unknown\n{}", wrapped(&histories::sentence(&reason), 2))?;
     }
     Ok(ExitStatus::Unknown)
 }
@@ -346,87 +350,4 @@ fn search(
         }
     }
     false
-}
-
-/// Formats the lines that follow the verdict. `spent` is the message for a search that was stopped
-/// early.
-fn format_details(found: &CheckedHistory<'_>, spent: &str) -> String {
-    let CheckResult { operations, steps, witness, turned_line, keys, .. } = &found.judged;
-    let count = pluralize(*operations as u64, "operation");
-    let mut out = format!("  {count}, {}\n", pluralize(*steps, "step"));
-    match found.limit() {
-        Some("memory") => out.push_str("  The search reached its memory limit.\n"),
-        Some("empty") => {
-            out.push_str(&wrapped(&found.empty_reason(), 2));
-        }
-        Some("inconclusive") | None => {}
-        Some(_) => out.push_str(&format!("  {spent}\n")),
-    }
-    out.extend(found.coverage().iter().map(|sentence| wrapped(sentence, 2)));
-    let bad = keys.iter().filter(|(_, standing)| *standing == Status::Violated);
-    let bad = bad.map(|(key, _)| key.as_str()).collect::<Vec<_>>();
-    if keys.len() > 1 && !bad.is_empty() {
-        let more = if bad.len() > KEYS_MAX { ", …" } else { "" };
-        let (of, bad) = (keys.len(), bad[..bad.len().min(KEYS_MAX)].join(", ") + more);
-        out.push_str(&wrapped(
-            &format!("Keys that are not {} (out of {of}): {bad}", found.criterion()),
-            2,
-        ));
-    }
-    out.push_str(&isolation(found));
-    if let Some(heading) = found.heading() {
-        out.push_str(&format!("\n{heading}:\n"));
-        let nearest = nearest(witness, *turned_line);
-        let rows = nearest.iter().map(|op| found.row(op).to_vec()).collect::<Vec<_>>();
-        let rows = table(&[Align::Left; 4], &rows);
-        rows.lines().for_each(|line| out.push_str(&format!("  {line}\n")));
-        if witness.len() > nearest.len() {
-            let more = witness.len() - nearest.len();
-            out.push_str(&format!(
-                "  and {more} more, farther from line {}\n",
-                turned_line.unwrap_or(0)
-            ));
-        }
-    }
-    if let Some(why) = found.explanation() {
-        out.push('\n');
-        out.push_str(&wrapped(&format!("Why: {why}."), 0));
-    }
-    let notes = found.notes().join(" ");
-    if !notes.is_empty() {
-        out.push('\n');
-        out.push_str(&wrapped(&notes, 0));
-    }
-    out
-}
-
-/// The counterexample operations that end closest to the line where the violation first appears.
-fn nearest(witness: &[OpDescription], turned: Option<usize>) -> Vec<&OpDescription> {
-    let far = |op: &&OpDescription| turned.unwrap_or(0).abs_diff(op.end_line.unwrap_or(op.line));
-    let mut nearest: Vec<&OpDescription> = witness.iter().collect();
-    nearest.sort_by_key(far);
-    nearest.truncate(SHOWN_MAX);
-    nearest.sort_by_key(|op| op.line);
-    nearest
-}
-
-/// Formats the result for each isolation level, and the anomalies found.
-fn isolation(found: &CheckedHistory<'_>) -> String {
-    let CheckResult { models, anomalies, .. } = &found.judged;
-    if models.is_empty() {
-        return String::new();
-    }
-    let mut out = "\nIsolation:\n".to_owned();
-    for &(model, standing) in models {
-        out.push_str(&format!(
-            "  {} {}\n",
-            lab::glyph(histories::verdict_status(standing)),
-            model.name()
-        ));
-    }
-    if !anomalies.is_empty() {
-        let names: Vec<&str> = anomalies.iter().map(|anomaly| anomaly.name).collect();
-        out.push_str(&wrapped(&format!("Anomalies: {}", names.join(", ")), 2));
-    }
-    out
 }

@@ -1,7 +1,6 @@
 //! `bivalent list`: prints the catalogue of diagrams.
 
-use crate::ExitStatus;
-use crate::text;
+use crate::{ExitStatus, text};
 use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::wire::DiagramSummary;
@@ -26,8 +25,8 @@ Examples:
 
 /// The catalogue as JSON.
 pub fn catalogue() -> serde_json::Result<String> {
-    let listed: Vec<_> = ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect();
-    serde_json::to_string(&listed)
+    let summaries: Vec<_> = ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect();
+    serde_json::to_string(&summaries)
 }
 
 /// Lists the diagrams.

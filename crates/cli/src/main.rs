@@ -3,7 +3,7 @@
 //! This crate only parses arguments, reads and writes files, and prints. Logic that the web pages
 //! also need belongs in the crates that both share.
 
-// `eprint!` panics if standard error is closed. Use `text::say` instead.
+// `eprint!` panics if standard error is closed. Use `terminal::print_stderr` instead.
 #![deny(clippy::print_stderr)]
 
 mod completions;
@@ -27,9 +27,12 @@ mod docs;
 mod serve;
 mod site;
 
+mod input_file;
 mod interrupt;
 mod open;
+mod parsers;
 mod pipe;
+mod terminal;
 mod text;
 
 use anyhow::{Result, bail};
@@ -119,13 +122,13 @@ const STATUSES: &str = "\
 
 fn main() -> ExitCode {
     let stdout = pipe::DiscardWhenClosed::new(io::stdout().lock());
-    let mut out = text::Sanitized(BufWriter::new(stdout));
-    let done = bivalent(&mut out).and_then(|status| {
+    let mut out = terminal::Sanitized(BufWriter::new(stdout));
+    let result = bivalent(&mut out).and_then(|status| {
         out.flush()?;
         Ok(status)
     });
-    let status = done.unwrap_or_else(|error| {
-        text::say(&format!("bivalent: {error:#}\n"));
+    let status = result.unwrap_or_else(|error| {
+        terminal::print_stderr(&format!("bivalent: {error:#}\n"));
         ExitStatus::BadInput
     });
     ExitCode::from(status as u8)
@@ -152,8 +155,8 @@ fn usage_error(error: &clap::Error) -> String {
             "no command was given; run `bivalent --help` to list the commands".to_owned()
         }
         (_, Some(ContextValue::String(name))) => {
-            let all = Cli::command();
-            let names = all.get_subcommands().map(clap::Command::get_name);
+            let cli = Cli::command();
+            let names = cli.get_subcommands().map(clap::Command::get_name);
             format!("unknown command {name:?}{}", text::suggestion(name, names))
         }
         _ => message.to_owned(),
@@ -170,14 +173,14 @@ fn command() -> clap::Command {
 }
 
 /// The top-level help, and the name and help of each subcommand.
-fn helps() -> (String, Vec<(String, String)>) {
-    let mut all = command();
-    all.build();
+fn help_texts() -> (String, Vec<(String, String)>) {
+    let mut cli = command();
+    cli.build();
     let help = |command: &mut clap::Command| {
         (command.get_name().to_owned(), command.render_help().to_string())
     };
-    let overview = all.render_help().to_string();
-    let commands = all.get_subcommands_mut().filter(|command| command.get_name() != "help");
+    let overview = cli.render_help().to_string();
+    let commands = cli.get_subcommands_mut().filter(|command| command.get_name() != "help");
     (overview, commands.map(help).collect())
 }
 

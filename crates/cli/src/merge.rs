@@ -1,7 +1,7 @@
 //! `bivalent merge`: combines the shards of a sweep.
 
 use crate::sweep::OutputArgs;
-use crate::{ExitStatus, text};
+use crate::{ExitStatus, input_file, terminal};
 use anyhow::{Context, Result};
 use lab::sweep::ShardMerger;
 use std::io::Write;
@@ -29,17 +29,17 @@ Example:
 /// Merges the shard files and prints the result.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let Args { files, output } = args;
-    let mut merge = ShardMerger::default();
+    let mut merger = ShardMerger::default();
     for file in files {
         let name = file.display().to_string();
         // A shard of a large sweep may exceed the size limit of other input files.
         let bytes = std::fs::read(file).with_context(|| name.clone())?;
-        merge.add(&name, &text::decode_input(bytes, &name)?)?;
+        merger.add(&name, &input_file::decode_input(bytes, &name)?)?;
     }
-    let earlier = merge.earlier_writer().map(str::to_owned);
-    let (plan, outcomes) = merge.finish()?;
-    if let Some(writer) = earlier {
-        text::say(&format!(
+    let earlier_writer = merger.earlier_writer().map(str::to_owned);
+    let (plan, outcomes) = merger.finish()?;
+    if let Some(writer) = earlier_writer {
+        terminal::print_stderr(&format!(
             "note: These results were measured by {writer}, which wrote the shards.\n"
         ));
     }

@@ -1,6 +1,6 @@
 //! Opens links and reports their warnings on standard error.
 
-use crate::text;
+use crate::{terminal, text};
 use anyhow::{Result, anyhow};
 use diagrams::ENTRIES;
 use figure::{Figure, image};
@@ -11,16 +11,19 @@ use params::Warning;
 ///
 /// # Errors
 /// The link names no known diagram.
-pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Warning>)> {
-    let (figure, issues) =
-        lab::open::link(typed).map_err(|error| explained(&error, Some(&error)))?;
-    issues.iter().for_each(note);
-    Ok((figure, issues))
+pub fn link(link: &str) -> Result<(Box<dyn Figure>, Vec<Warning>)> {
+    let (figure, warnings) =
+        lab::open::link(link).map_err(|error| with_suggestion(&error, Some(&error)))?;
+    warnings.iter().for_each(print_warning);
+    Ok((figure, warnings))
 }
 
 /// Converts an error, and adds a suggestion if its cause is an unknown diagram id.
-pub fn explained(error: &dyn std::error::Error, none: Option<&UnknownDiagram>) -> anyhow::Error {
-    let suggestion = match none {
+pub fn with_suggestion(
+    error: &dyn std::error::Error,
+    unknown: Option<&UnknownDiagram>,
+) -> anyhow::Error {
+    let suggestion = match unknown {
         Some(UnknownDiagram::Unknown(id)) => {
             text::suggestion(id, ENTRIES.iter().map(|entry| entry.id))
         }
@@ -32,14 +35,14 @@ pub fn explained(error: &dyn std::error::Error, none: Option<&UnknownDiagram>) -
 /// Computes and checks the whole run. Warns if a limit ends it early, or if it differs from the
 /// fingerprint in its link.
 pub fn complete(figure: &mut dyn Figure) -> Vec<Warning> {
-    let stopped = image::run_to_end(figure);
-    let issues: Vec<Warning> =
-        stopped.into_iter().chain(figure.replay_warning().cloned()).collect();
-    issues.iter().for_each(note);
-    issues
+    let limit_warning = image::run_to_end(figure);
+    let warnings: Vec<Warning> =
+        limit_warning.into_iter().chain(figure.replay_warning().cloned()).collect();
+    warnings.iter().for_each(print_warning);
+    warnings
 }
 
 /// Prints a warning on standard error.
-pub fn note(issue: &Warning) {
-    text::say(&format!("note: {}\n", issue.message));
+pub fn print_warning(warning: &Warning) {
+    terminal::print_stderr(&format!("note: {}\n", warning.message));
 }

@@ -1,7 +1,9 @@
 //! `bivalent quorum`: analyses a quorum system.
 
 use crate::ExitStatus;
-use crate::text::{Align, pluralize, read_input, say, table};
+use crate::input_file::read_input;
+use crate::terminal::print_stderr;
+use crate::text::{Align, pluralize, table};
 use anyhow::{Result, anyhow, bail};
 use check::analysis::quorum::{
     AccessStrategy, Availability, Capacity, NODES_MAX, fastest_quorum, optimal_strategy,
@@ -36,10 +38,10 @@ pub struct Args {
     #[arg(long, value_name = "REGION")]
     from: Option<String>,
     /// Fraction of operations that are reads
-    #[arg(long, value_name = "SHARE", default_value = "0.5", value_parser = share, allow_hyphen_values = true)]
+    #[arg(long, value_name = "SHARE", default_value = "0.5", value_parser = parse_share, allow_hyphen_values = true)]
     reads: f64,
     /// Probability that a node is down; nodes fail independently
-    #[arg(long, value_name = "SHARE", default_value = "0.01", value_parser = share, allow_hyphen_values = true)]
+    #[arg(long, value_name = "SHARE", default_value = "0.01", value_parser = parse_share, allow_hyphen_values = true)]
     p: f64,
     /// Print the result as one JSON object
     #[arg(long)]
@@ -123,80 +125,84 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         Some(writes) => nodes.parse(writes).map_err(|error| anyhow!("--writes, {error}"))?,
         None => reads.dual(),
     };
-    let many = || anyhow!("the system is too large: it has more than 25,000 quorums");
-    let meeting = QuorumSystem::smallest_intersection(&reads, &writes).ok_or_else(many)?;
+    let too_large = || anyhow!("the system is too large: it has more than 25,000 quorums");
+    let smallest = QuorumSystem::smallest_intersection(&reads, &writes).ok_or_else(too_large)?;
     let system = MinimalQuorums {
-        reads: reads.minimal_quorums().ok_or_else(many)?,
-        writes: writes.minimal_quorums().ok_or_else(many)?,
+        reads: reads.minimal_quorums().ok_or_else(too_large)?,
+        writes: writes.minimal_quorums().ok_or_else(too_large)?,
     };
-    let mut found = analyse(args, &nodes, &system)?;
-    found.meeting = [meeting.read, meeting.write].map(|set| nodes.of(set));
-    found.intersection = nodes.of(meeting.intersection());
+    let mut analysis = analyse(args, &nodes, &system)?;
+    analysis.meeting = [smallest.read, smallest.write].map(|set| nodes.names_of(set));
+    analysis.intersection = nodes.names_of(smallest.intersection());
     if args.json {
-        writeln!(out, "{}", serde_json::to_string(&found)?)?;
+        writeln!(out, "{}", serde_json::to_string(&analysis)?)?;
     } else {
-        write!(out, "{}", format_analysis(&found))?;
+        write!(out, "{}", format_analysis(&analysis))?;
     }
-    Ok(if found.intersection.is_empty() { ExitStatus::Violated } else { ExitStatus::Holds })
+    Ok(if analysis.intersection.is_empty() { ExitStatus::Violated } else { ExitStatus::Holds })
 }
 
 fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analysis> {
-    let (share, all) = (args.reads, NodeSet::first(nodes.names.len()));
-    let survival = |quorums| {
-        Availability::new(quorums, all)
+    let (read_share, all_nodes) = (args.reads, NodeSet::first(nodes.names.len()));
+    let availability_of = |quorums| {
+        Availability::new(quorums, all_nodes)
             .ok_or_else(|| anyhow!("the system has more than {NODES_MAX} nodes"))
     };
-    let survivals = [survival(&system.reads)?, survival(&system.writes)?];
-    let [read_resilience, write_resilience] = survivals.each_ref().map(Availability::resilience);
-    let up = survivals.map(|survival| 1.0 - survival.failure_probability(|_| args.p));
+    let failure_models = [availability_of(&system.reads)?, availability_of(&system.writes)?];
+    let [read_resilience, write_resilience] =
+        failure_models.each_ref().map(Availability::resilience);
+    let availabilities = failure_models.map(|model| 1.0 - model.failure_probability(|_| args.p));
     let capacity = |node: NodeId| nodes.capacities[node.index()].unwrap_or_default();
-    let strategy = optimal_strategy(&system.reads, &system.writes, share, capacity);
-    if !is_consistent(&strategy, share, nodes) {
+    let strategy = optimal_strategy(&system.reads, &system.writes, read_share, capacity);
+    if !is_consistent(&strategy, read_share, nodes) {
         bail!(
             "the capacities, or the shares of reads and writes, are too extreme to compute the \
              load reliably; use less extreme values"
         );
     }
     let AccessStrategy { load, reads, writes } = strategy;
-    let used = |strategy: Vec<(NodeSet, f64)>| {
+    let to_shares = |strategy: Vec<(NodeSet, f64)>| {
         strategy
             .iter()
-            .map(|(set, share)| QuorumShare { quorum: nodes.of(*set), share: *share })
+            .map(|(set, share)| QuorumShare { quorum: nodes.names_of(*set), share: *share })
             .collect()
     };
-    let named = |sets: &[NodeSet]| sets.iter().map(|set| nodes.of(*set)).collect();
+    let to_names = |sets: &[NodeSet]| sets.iter().map(|set| nodes.names_of(*set)).collect();
     Ok(Analysis {
         nodes: nodes.names.clone(),
-        read_quorums: named(&system.reads),
-        write_quorums: named(&system.writes),
+        read_quorums: to_names(&system.reads),
+        write_quorums: to_names(&system.writes),
         intersection: Vec::new(),
         meeting: Default::default(),
         resilience: read_resilience.min(write_resilience),
         read_resilience,
         write_resilience,
-        availability: share * up[0] + (1.0 - share) * up[1],
-        read_availability: up[0],
-        write_availability: up[1],
+        availability: read_share * availabilities[0] + (1.0 - read_share) * availabilities[1],
+        read_availability: availabilities[0],
+        write_availability: availabilities[1],
         load,
         capacity: 1.0 / load,
-        read_strategy: used(reads),
-        write_strategy: used(writes),
+        read_strategy: to_shares(reads),
+        write_strategy: to_shares(writes),
         latency: latency(args, nodes, system)?,
     })
 }
 
 /// Returns true if the strategy serves all operations and causes the load that it reports.
-fn is_consistent(strategy: &AccessStrategy, share: f64, nodes: &Nodes) -> bool {
-    let load = |(at, capacity): (usize, &Option<Capacity>)| {
-        let used = |of: &[(NodeSet, f64)]| {
-            of.iter().filter(|it| it.0.contains(NodeId(at as u8))).map(|it| it.1).sum::<f64>()
+fn is_consistent(strategy: &AccessStrategy, read_share: f64, nodes: &Nodes) -> bool {
+    let load = |(index, capacity): (usize, &Option<Capacity>)| {
+        let node_share = |shares: &[(NodeSet, f64)]| {
+            let with_node =
+                shares.iter().filter(|(quorum, _)| quorum.contains(NodeId(index as u8)));
+            with_node.map(|(_, share)| share).sum::<f64>()
         };
         let Capacity { reads, writes } = capacity.unwrap_or_default();
-        share * used(&strategy.reads) / reads + (1.0 - share) * used(&strategy.writes) / writes
+        read_share * node_share(&strategy.reads) / reads
+            + (1.0 - read_share) * node_share(&strategy.writes) / writes
     };
     let busiest = nodes.capacities.iter().enumerate().map(load).fold(0.0, f64::max);
-    (share <= 0.0 || !strategy.reads.is_empty())
-        && (share >= 1.0 || !strategy.writes.is_empty())
+    (read_share <= 0.0 || !strategy.reads.is_empty())
+        && (read_share >= 1.0 || !strategy.writes.is_empty())
         && strategy.capacity().is_finite()
         && (busiest / strategy.load - 1.0).abs() < 1e-4
 }
@@ -207,10 +213,11 @@ fn latency(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Option
         Some(file) => times_in_file(file, from, &nodes.names)?,
         None => built_in_times(from, &nodes.names)?,
     };
-    let far = |node: NodeId| times[node.index()].as_us();
-    let (Some((read, read_us)), Some((write, write_us))) =
-        (fastest_quorum(&system.reads, far), fastest_quorum(&system.writes, far))
-    else {
+    let round_trip_us = |node: NodeId| times[node.index()].as_us();
+    let (Some((read, read_us)), Some((write, write_us))) = (
+        fastest_quorum(&system.reads, round_trip_us),
+        fastest_quorum(&system.writes, round_trip_us),
+    ) else {
         bail!("the system has no quorums");
     };
     let [read_latency_ms, write_latency_ms] = [read_us, write_us].map(|us| us as f64 / 1e3);
@@ -218,8 +225,8 @@ fn latency(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Option
         latency_ms: args.reads * read_latency_ms + (1.0 - args.reads) * write_latency_ms,
         read_latency_ms,
         write_latency_ms,
-        fastest_read: nodes.of(read),
-        fastest_write: nodes.of(write),
+        fastest_read: nodes.names_of(read),
+        fastest_write: nodes.names_of(write),
     }))
 }
 
@@ -241,15 +248,15 @@ fn built_in_times(client: &str, nodes: &[String]) -> Result<Vec<Rtt>> {
 fn times_in_file(file: &str, client: &str, nodes: &[String]) -> Result<Vec<Rtt>> {
     let name = if file == "-" { "standard input" } else { file };
     let error = |message: String| anyhow!("{name}: {message}");
-    let note = |message: &str| say(&format!("note: {name}: {message}\n"));
+    let note = |message: &str| print_stderr(&format!("note: {name}: {message}\n"));
     let table = RttTable::read(&read_input(file, name)?).map_err(error)?;
     note(table.summary());
-    table.notes().iter().for_each(|it| note(it));
-    let spelled = |region: usize| quote(&table.names()[region]);
-    let find = |typed: &str| {
-        let region = table.find(typed).map_err(error)?;
-        if !table.names()[region].eq_ignore_ascii_case(typed) {
-            note(&format!("{} is the region {}.", quote(typed), spelled(region)));
+    table.notes().iter().for_each(|message| note(message));
+    let region_name = |region: usize| quote(&table.names()[region]);
+    let find = |requested: &str| {
+        let region = table.find(requested).map_err(error)?;
+        if !table.names()[region].eq_ignore_ascii_case(requested) {
+            note(&format!("{} is the region {}.", quote(requested), region_name(region)));
         }
         anyhow::Ok(region)
     };
@@ -257,16 +264,16 @@ fn times_in_file(file: &str, client: &str, nodes: &[String]) -> Result<Vec<Rtt>>
     let time = |node: &String| {
         let to = if node == client { from } else { find(node)? };
         let Some(time) = table.round_trip(from, to) else {
-            let (from, to) = (spelled(from), spelled(to));
+            let (from, to) = (region_name(from), region_name(to));
             bail!("{name}: there is no round-trip time between {from} and {to}");
         };
         if from == to && table.rtt(from, to).is_none() {
             note(&format!(
                 "The table has no time within {}, so {time} ms is assumed.",
-                spelled(to)
+                region_name(to)
             ));
         }
-        table.implausible(from, to).inspect(|it| note(it));
+        table.implausible(from, to).inspect(|message| note(message));
         Ok(time)
     };
     nodes.iter().map(time).collect()
@@ -283,44 +290,45 @@ impl Nodes {
 
     /// Finds or adds the node for a word such as `a` or `a:100/50`.
     fn node(&mut self, word: &str) -> Result<NodeId, String> {
-        let (name, given) =
-            word.split_once(':').map_or((word, None), |(name, of)| (name, Some(of)));
-        let at = self.names.iter().position(|known| known == name).unwrap_or(self.names.len());
-        if at == machine::NODES_MAX {
-            return Err(format!("the system has more than {at} nodes"));
+        let (name, capacity_text) =
+            word.split_once(':').map_or((word, None), |(name, suffix)| (name, Some(suffix)));
+        let index = self.names.iter().position(|known| known == name).unwrap_or(self.names.len());
+        if index == machine::NODES_MAX {
+            return Err(format!("the system has more than {index} nodes"));
         }
-        if at == self.names.len() {
+        if index == self.names.len() {
             self.names.push(name.to_owned());
             self.capacities.push(None);
         }
-        if let Some(given) = given {
-            let capacity = capacity(given).ok_or_else(|| {
-                format!("invalid capacity {given:?}; expected a form such as {name}:100/50")
+        if let Some(capacity_text) = capacity_text {
+            let capacity = parse_capacity(capacity_text).ok_or_else(|| {
+                format!("invalid capacity {capacity_text:?}; expected a form such as {name}:100/50")
             })?;
-            if self.capacities[at].is_some_and(|known| known != capacity) {
+            if self.capacities[index].is_some_and(|known| known != capacity) {
                 return Err(format!("{name} is given two different capacities"));
             }
-            self.capacities[at] = Some(capacity);
+            self.capacities[index] = Some(capacity);
         }
-        Ok(NodeId(at as u8))
+        Ok(NodeId(index as u8))
     }
 
-    fn of(&self, set: NodeSet) -> Vec<String> {
+    fn names_of(&self, set: NodeSet) -> Vec<String> {
         set.iter().map(|node| self.names[node.index()].clone()).collect()
     }
 }
 
 /// Parses `100/50` as reads and writes per second. A single number applies to both.
-fn capacity(text: &str) -> Option<Capacity> {
+fn parse_capacity(text: &str) -> Option<Capacity> {
     let (reads, writes) = text.split_once('/').unwrap_or((text, text));
-    let number = |text: &str| text.parse().ok().filter(|of: &f64| of.is_finite() && *of > 0.0);
+    let number =
+        |text: &str| text.parse().ok().filter(|rate: &f64| rate.is_finite() && *rate > 0.0);
     Some(Capacity { reads: number(reads)?, writes: number(writes)? })
 }
 
 /// Parses a fraction such as `0.5` or `50%`.
-fn share(typed: &str) -> Result<f64, String> {
-    let (number, per) = typed.strip_suffix('%').map_or((typed, 1.0), |number| (number, 100.0));
-    let share = number.trim().parse::<f64>().map(|number| number / per);
+fn parse_share(text: &str) -> Result<f64, String> {
+    let (number, divisor) = text.strip_suffix('%').map_or((text, 1.0), |number| (number, 100.0));
+    let share = number.trim().parse::<f64>().map(|number| number / divisor);
     share
         .ok()
         .filter(|share| (0.0..=1.0).contains(share))
@@ -330,17 +338,17 @@ fn share(typed: &str) -> Result<f64, String> {
 /// Maximum number of quorums in each list of the text output.
 pub const SHOWN_MAX: usize = 12;
 
-fn format_analysis(found: &Analysis) -> String {
-    let quorums = |name: &str, of: &[Vec<String>]| {
-        let shown = of.iter().take(SHOWN_MAX).map(|set| set.join(" ")).collect::<Vec<_>>();
-        let more = of.len().saturating_sub(SHOWN_MAX);
+fn format_analysis(analysis: &Analysis) -> String {
+    let quorums = |name: &str, sets: &[Vec<String>]| {
+        let shown = sets.iter().take(SHOWN_MAX).map(|set| set.join(" ")).collect::<Vec<_>>();
+        let more = sets.len().saturating_sub(SHOWN_MAX);
         let more = if more > 0 { format!(", and {more} more") } else { String::new() };
         format!("{name}: {}{more}\n", shown.join(", "))
     };
-    let mut out = quorums("read quorums", &found.read_quorums);
-    out.push_str(&quorums("write quorums", &found.write_quorums));
-    let [read, write] = found.meeting.each_ref().map(|set| set.join(" "));
-    out.push_str(&match found.intersection.as_slice() {
+    let mut out = quorums("read quorums", &analysis.read_quorums);
+    out.push_str(&quorums("write quorums", &analysis.write_quorums));
+    let [read, write] = analysis.meeting.each_ref().map(|set| set.join(" "));
+    out.push_str(&match analysis.intersection.as_slice() {
         [] => format!("✗ read quorum {{{read}}} and write quorum {{{write}}} do not intersect\n\n"),
         shared => {
             let nodes = pluralize(shared.len() as u64, "node");
@@ -348,19 +356,23 @@ fn format_analysis(found: &Analysis) -> String {
         }
     });
     let row = |name: &str, cells: [String; 3]| [vec![name.to_owned()], cells.to_vec()].concat();
-    let heads = ["reads", "writes", "both"].map(str::to_owned);
-    let mut rows = vec![row("", heads)];
-    let resilience = [found.read_resilience, found.write_resilience, found.resilience];
+    let header = ["reads", "writes", "both"].map(str::to_owned);
+    let mut rows = vec![row("", header)];
+    let resilience = [analysis.read_resilience, analysis.write_resilience, analysis.resilience];
     rows.push(row("failures tolerated", resilience.map(|count| count.to_string())));
-    let up = [found.read_availability, found.write_availability, found.availability];
-    rows.push(row("availability", up.map(percent)));
-    if let Some(latency) = &found.latency {
-        let of = [latency.read_latency_ms, latency.write_latency_ms, latency.latency_ms];
-        rows.push(row("latency (ms)", of.map(|ms| format!("{ms:.1}"))));
+    let availabilities =
+        [analysis.read_availability, analysis.write_availability, analysis.availability];
+    rows.push(row("availability", availabilities.map(percent)));
+    if let Some(latency) = &analysis.latency {
+        let latencies = [latency.read_latency_ms, latency.write_latency_ms, latency.latency_ms];
+        rows.push(row("latency (ms)", latencies.map(|ms| format!("{ms:.1}"))));
     }
-    let none = || String::new();
-    rows.push(row("load", [none(), none(), format!("{:.3}", found.load)]));
-    rows.push(row("capacity (operations/s)", [none(), none(), format!("{:.3}", found.capacity)]));
+    let blank = || String::new();
+    rows.push(row("load", [blank(), blank(), format!("{:.3}", analysis.load)]));
+    rows.push(row(
+        "capacity (operations/s)",
+        [blank(), blank(), format!("{:.3}", analysis.capacity)],
+    ));
     out.push_str(&table(&[Align::Left, Align::Right, Align::Right, Align::Right], &rows));
     out
 }

@@ -4,12 +4,12 @@ pub mod caption;
 pub mod options;
 pub mod slides;
 
-use crate::{ExitStatus, open, text};
+use crate::{ExitStatus, open, parsers, terminal};
 use anyhow::{Result, anyhow, bail, ensure};
 use figure::Figure;
 use figure::image::{self, PrintOptions};
 use machine::Time;
-use options::{PictureArgs, check_pixels, warn_of_missing_letters};
+use options::{PictureArgs, check_pixels, warn_of_missing_characters};
 use site::files;
 use site::raster::Rasterizer;
 use slides::Part;
@@ -24,15 +24,15 @@ pub struct Args {
     link: String,
     /// The time to draw: 3s, 200ms, or a bare number of seconds. The default is
     /// the time in the link, or else the moment that makes the run's point
-    #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::duration, allow_hyphen_values = true)]
+    #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::duration, allow_hyphen_values = true)]
     at: Option<Time>,
     /// The time at which the time axis starts. The default is the view's usual
     /// span, multiplied by the zoom in the link
-    #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::duration, allow_hyphen_values = true)]
+    #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::duration, allow_hyphen_values = true)]
     from: Option<Time>,
     /// The output file, whose name must end in .svg, .png or .gif; - writes SVG to
     /// standard output
-    #[arg(short = 'o', verbatim_doc_comment, long = "output", value_name = "FILE", default_value = "-", value_parser = file)]
+    #[arg(short = 'o', verbatim_doc_comment, long = "output", value_name = "FILE", default_value = "-", value_parser = parse_file_name)]
     file: String,
     #[command(flatten)]
     picture: PictureArgs,
@@ -59,7 +59,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (mut figure, _) = open::link(&args.link)?;
     let (figure, (parsed, _)) = (figure.as_mut(), params::Link::parse(&args.link));
     let view = args.picture.view_index(figure.entry(), parsed.view.as_deref())?;
-    // A run of many events is not at its link's moment before it is computed.
+    // Opening a link computes only the start of a long run, so the playhead may not have reached
+    // the link's time yet.
     let moment = parsed.moment.map(|us| Time::us(us).min(figure.end()));
     if let Some(at) = args.at.filter(|at| *at > figure.end()) {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
@@ -71,14 +72,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         args.animation(figure, &options, &mut rasterizer)?
     } else {
         figure.seek(args.at.or(moment).unwrap_or_else(|| lessons::opening_time(figure)));
-        args.still(figure, options, png_scale, &mut rasterizer)?
+        args.static_image(figure, options, png_scale, &mut rasterizer)?
     };
     if args.file == "-" {
         out.write_all(&picture)?;
     } else {
         files::write(Path::new(&args.file), picture)?;
     }
-    warn_of_missing_letters(&rasterizer);
+    warn_of_missing_characters(&rasterizer);
     Ok(ExitStatus::Holds)
 }
 
@@ -99,7 +100,7 @@ impl Args {
     }
 
     /// Draws the figure at its playhead.
-    fn still(
+    fn static_image(
         &self,
         figure: &mut dyn Figure,
         mut options: PrintOptions,
@@ -111,7 +112,7 @@ impl Args {
                 .map_err(|reason| anyhow!("--from {from} s: {reason}"))?;
             options.zoom = span.zoom;
             if let Some(note) = span.note {
-                text::say(&format!("note: {note}\n"));
+                terminal::print_stderr(&format!("note: {note}\n"));
             }
         }
         let address = options.replay_url(figure, &self.link);
@@ -149,8 +150,8 @@ pub fn checked_svg(figure: &mut dyn Figure, options: &PrintOptions, scale: f32) 
     Ok(image::render_print(figure, options))
 }
 
-fn file(name: &str) -> Result<String> {
-    if name != "-" && ![".svg", ".png", ".gif"].iter().any(|end| name.ends_with(end)) {
+fn parse_file_name(name: &str) -> Result<String> {
+    if name != "-" && ![".svg", ".png", ".gif"].iter().any(|extension| name.ends_with(extension)) {
         bail!("expected a file name that ends in .svg, .png or .gif, or - for standard output");
     }
     Ok(name.to_owned())

@@ -1,6 +1,7 @@
 //! `bivalent run`: simulates the run of a link and checks its properties.
 
-use crate::text::{self, Align, RunLength, table, wrapped};
+use crate::parsers::{self, RunLength};
+use crate::text::{self, Align, table, wrapped};
 use crate::{ExitStatus, open};
 use anyhow::{Result, anyhow, bail};
 use figure::Figure;
@@ -19,7 +20,7 @@ pub struct Args {
     link: String,
     /// The length of the run: 20s, 1.5s, 200ms. A bare number means seconds,
     /// or steps in a diagram that counts steps
-    #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = text::until, allow_hyphen_values = true)]
+    #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::run_length, allow_hyphen_values = true)]
     until: Option<RunLength>,
     /// Base the exit status on this verdict only
     #[arg(long, value_name = "ID")]
@@ -32,12 +33,12 @@ pub struct Args {
     /// for the ShiViz visualizer
     #[arg(long, group = "form", value_name = "FORM", verbatim_doc_comment, hide_possible_values = true, num_args = 0..=1,
           require_equals = true, default_missing_value = "text",
-          value_parser = text::one_of(&trace::FORMS))]
+          value_parser = parsers::one_of(&trace::FORMS))]
     trace: Option<trace::TraceFormat>,
     /// Print the history of client operations as edn (Jepsen), json or csv.
     /// `bivalent judge` reads all three formats
     #[arg(long, group = "form", value_name = "FORM", verbatim_doc_comment,
-          hide_possible_values = true, value_parser = text::one_of(&history::FORMS))]
+          hide_possible_values = true, value_parser = parsers::one_of(&history::FORMS))]
     history: Option<history::HistoryFormat>,
 }
 
@@ -59,23 +60,23 @@ Examples:
 
 /// Simulates the run and prints it in the requested format.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let (mut figure, mut issues) = open::link(&args.link)?;
+    let (mut figure, mut warnings) = open::link(&args.link)?;
     let mut until = Time::MAX;
     if let Some(length) = args.until {
-        let (moment, issue) = set_length(figure.as_mut(), length)?;
+        let (moment, warning) = set_length(figure.as_mut(), length)?;
         until = moment;
-        issues.extend(issue);
+        warnings.extend(warning);
     }
-    issues.extend(open::complete(figure.as_mut()));
+    warnings.extend(open::complete(figure.as_mut()));
     figure.seek(until.min(figure.end()));
     let report = figure.report();
     let status = status(&report, args.verdict.as_deref())?;
-    if let Some(form) = args.trace {
-        lines(out, |line| trace::write(figure.as_ref(), form, line))?;
-    } else if let Some(form) = args.history {
-        lines(out, |line| history::write(&figure.history(), form, line))?;
+    if let Some(format) = args.trace {
+        write_lines(out, |line| trace::write(figure.as_ref(), format, line))?;
+    } else if let Some(format) = args.history {
+        write_lines(out, |line| history::write(&figure.history(), format, line))?;
     } else if args.json {
-        let json = RunJson::of(figure.as_mut(), &report, &issues);
+        let json = RunJson::of(figure.as_mut(), &report, &warnings);
         writeln!(out, "{}", serde_json::to_string(&json)?)?;
     } else {
         write!(out, "{}", format_report(figure.as_mut(), &report))?;
@@ -97,7 +98,7 @@ pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Op
         (_, RunLength::Time(until)) => (until.as_us(), until),
         (_, RunLength::Bare(count)) => (seconds(count).as_us(), seconds(count)),
     };
-    let issue = match figure.entry().specs.iter().find(|spec| spec.id == "len") {
+    let warning = match figure.entry().specs.iter().find(|spec| spec.id == "len") {
         Some(spec) if length > spec.link_max => {
             bail!("--until: the maximum run length is {}", spec.display(spec.link_max));
         }
@@ -108,43 +109,44 @@ pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Op
         }),
         None => None,
     };
-    issue.iter().for_each(open::note);
-    Ok((end, issue))
+    warning.iter().for_each(open::print_warning);
+    Ok((end, warning))
 }
 
-fn status(report: &Report, about: Option<&str>) -> Result<ExitStatus> {
+fn status(report: &Report, verdict_id: Option<&str>) -> Result<ExitStatus> {
     let verdicts = &report.verdicts;
-    if let Some(id) = about {
-        let found = verdicts.iter().find(|verdict| verdict.id == id);
+    if let Some(id) = verdict_id {
+        let selected = verdicts.iter().find(|verdict| verdict.id == id);
         let ids = || verdicts.iter().map(|verdict| verdict.id);
-        let found = found.ok_or_else(|| {
+        let selected = selected.ok_or_else(|| {
             anyhow!("this run has no verdict {id:?}{}", text::suggestion(id, ids()))
         })?;
-        return Ok(match found.standing {
+        return Ok(match selected.standing {
             VerdictStatus::Holds => ExitStatus::Holds,
             VerdictStatus::Violated => ExitStatus::Violated,
             VerdictStatus::Unknown => ExitStatus::Unknown,
         });
     }
-    let stands = |standing| move |it: &Verdict| it.asked && it.standing == standing;
-    Ok(if verdicts.iter().any(stands(VerdictStatus::Violated)) {
+    // A property that the configuration does not promise has no effect on the exit status.
+    let has_status = |status| move |verdict: &Verdict| verdict.asked && verdict.standing == status;
+    Ok(if verdicts.iter().any(has_status(VerdictStatus::Violated)) {
         ExitStatus::Violated
-    } else if verdicts.first().is_some_and(stands(VerdictStatus::Unknown)) {
+    } else if verdicts.first().is_some_and(has_status(VerdictStatus::Unknown)) {
         ExitStatus::Unknown
     } else {
         ExitStatus::Holds
     })
 }
 
-/// Writes each line that `hand_out` produces, and returns the first write error.
-fn lines(out: &mut dyn Write, hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> io::Result<()> {
-    let mut written = Ok(());
-    hand_out(&mut |line| {
-        if written.is_ok() {
-            written = writeln!(out, "{line}");
+/// Writes each line that `produce` emits, and returns the first write error.
+fn write_lines(out: &mut dyn Write, produce: impl FnOnce(&mut dyn FnMut(&str))) -> io::Result<()> {
+    let mut result = Ok(());
+    produce(&mut |line| {
+        if result.is_ok() {
+            result = writeln!(out, "{line}");
         }
     });
-    written
+    result
 }
 
 /// The output of `--json`.
@@ -215,10 +217,10 @@ fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
         out.push_str(&wrapped(&verdict.why, 4));
     }
     out.push('\n');
-    let row = |reading: &Metric| {
-        // What was not measured has no unit.
-        let unit = reading.amount.map(|_| reading.unit_text()).unwrap_or_default();
-        vec![reading.label.to_owned(), reading.text(), unit]
+    let row = |metric: &Metric| {
+        // A metric without a value has no unit.
+        let unit = metric.amount.map(|_| metric.unit_text()).unwrap_or_default();
+        vec![metric.label.to_owned(), metric.text(), unit]
     };
     let rows: Vec<_> = report.readout.iter().map(row).collect();
     out + table(&[Align::Left, Align::Right, Align::Left], &rows).as_str()

@@ -34,7 +34,8 @@ Examples:
 pub fn run(Args { folder, port, base }: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let name = input::escape(&folder.display().to_string());
     ensure!(folder.is_dir(), "{name} is not a folder");
-    let is_path = !base.contains([':', '?', '#']) && !base.split('/').any(|it| it.starts_with('.'));
+    let is_path =
+        !base.contains([':', '?', '#']) && !base.split('/').any(|segment| segment.starts_with('.'));
     ensure!(is_path, "--base must be a path such as /book/, but it is {base:?}");
     let server = Server::start_preview(folder, *port, base).context(name.clone())?;
     writeln!(out, "Serving {name} at {}", server.url())?;

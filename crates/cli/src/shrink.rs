@@ -1,7 +1,7 @@
 //! `bivalent shrink`: reduces a run to a minimal counterexample.
 
 use crate::interrupt::Interrupt;
-use crate::{ExitStatus, open, text};
+use crate::{ExitStatus, open, terminal};
 use anyhow::Result;
 use lab::shrink::{Error, Shrinker};
 use std::io::Write;
@@ -32,22 +32,22 @@ Examples:
 
 /// Shrinks the run and prints the link of the result.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let begun = Shrinker::new(&args.link, args.verdict.as_deref()).map_err(|error| {
-        let none = if let Error::NoDiagram(none) = &error { Some(none) } else { None };
-        open::explained(&error, none)
+    let opened = Shrinker::new(&args.link, args.verdict.as_deref()).map_err(|error| {
+        let unknown = if let Error::NoDiagram(unknown) = &error { Some(unknown) } else { None };
+        open::with_suggestion(&error, unknown)
     });
-    let (mut shrink, issues) = begun?;
-    issues.iter().for_each(open::note);
+    let (mut shrinker, warnings) = opened?;
+    warnings.iter().for_each(open::print_warning);
     let interrupt = Interrupt::watch()?;
-    let done = loop {
+    let is_finished = loop {
         if interrupt.is_requested() {
             break false;
         }
-        if !shrink.work() {
+        if !shrinker.work() {
             break true;
         }
     };
-    writeln!(out, "{}", shrink.link())?;
-    text::say(&format!("{}\n", shrink.summary()));
-    Ok(if done { ExitStatus::Holds } else { ExitStatus::Unknown })
+    writeln!(out, "{}", shrinker.link())?;
+    terminal::print_stderr(&format!("{}\n", shrinker.summary()));
+    Ok(if is_finished { ExitStatus::Holds } else { ExitStatus::Unknown })
 }

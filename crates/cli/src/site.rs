@@ -1,6 +1,6 @@
 //! `bivalent site`: the command line of the static site generator.
 
-use crate::{ExitStatus, open, text};
+use crate::{ExitStatus, open, terminal};
 use anyhow::{Result, bail};
 use diagrams::ENTRIES;
 use std::io::Write;
@@ -73,9 +73,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         return site::update_lists(dir).map(|()| ExitStatus::Holds);
     }
     if let Some(id) = only {
-        lab::open::entry(id).map_err(|error| open::explained(&error, Some(&error)))?;
+        lab::open::entry(id).map_err(|error| open::with_suggestion(&error, Some(&error)))?;
     }
-    let warn = |message: &str| text::say(&format!("note: {message}\n"));
+    let warn = |message: &str| terminal::print_stderr(&format!("note: {message}\n"));
     site::build(dir, site::Options { base, only, warn: &warn })?;
     for entry in ENTRIES {
         writeln!(out, "{}", dir.join(entry.id).display())?;

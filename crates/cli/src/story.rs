@@ -6,7 +6,7 @@ mod link;
 mod render;
 mod slides;
 
-use crate::{ExitStatus, text};
+use crate::{ExitStatus, input_file, terminal, text};
 use anyhow::{Result, anyhow, bail};
 use diagrams::ENTRIES;
 use figure::{Report, Verdict};
@@ -141,7 +141,9 @@ fn summary(
     let Some(ids) = story.verdict_ids() else {
         return format!("{text}     Result: {}. {}\n", headline.title, headline.sentence);
     };
-    for Verdict { id, label, why, .. } in verdicts.iter().filter(|it| ids.contains(&it.id)) {
+    for Verdict { id, label, why, .. } in
+        verdicts.iter().filter(|verdict| ids.contains(&verdict.id))
+    {
         text += &format!("     Verdict {id}: {label}. {why}\n");
     }
     text
@@ -159,7 +161,7 @@ impl StoryFile {
     /// Returns the file's stories, or the one that `--example` selects.
     fn stories(&self) -> Result<Vec<Story>> {
         let name = self.name();
-        let text = text::read_input(&self.file, name)?;
+        let text = input_file::read_input(&self.file, name)?;
         let mut stories = story::parse(&text).map_err(|problem| anyhow!("{name}:{problem}"))?;
         if let Some(id) = &self.example {
             if stories.iter().all(|story| story.id != *id) {
@@ -201,7 +203,7 @@ impl StoryFile {
                 true => (Outcome::Warned, "warning: "),
                 false => (Outcome::Failed, ""),
             };
-            text::say(&format!("{prefix}{name}:{problem}\n"));
+            terminal::print_stderr(&format!("{prefix}{name}:{problem}\n"));
             worst = worst.max(outcome);
         }
         Ok(worst)

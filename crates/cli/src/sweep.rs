@@ -7,7 +7,7 @@ mod runner;
 pub use output::OutputArgs;
 
 use crate::interrupt::Interrupt;
-use crate::text::RunLength;
+use crate::parsers::{self, RunLength};
 use crate::{ExitStatus, open, run, text};
 use anyhow::{Result, anyhow, bail};
 use lab::sweep::{self, Error, Plan, Shard};
@@ -21,7 +21,7 @@ pub struct Args {
     /// A link such as cap or cap?n=7&seed=3, or the full URL of a diagram's page
     link: String,
     /// The seeds, from A (inclusive) to B (exclusive), such as 0..1000
-    #[arg(long, value_name = "A..B", value_parser = seeds, allow_hyphen_values = true,
+    #[arg(long, value_name = "A..B", value_parser = parse_seeds, allow_hyphen_values = true,
           required_unless_present = "curve")]
     seeds: Option<Range<u64>>,
     /// Print the curve that a page draws on this slider, such as loss
@@ -30,16 +30,16 @@ pub struct Args {
     curve: Option<String>,
     /// A parameter and the values to try. Repeat the option to try every
     /// combination of several parameters
-    #[arg(long, verbatim_doc_comment, value_name = "KEY=V,V...", value_parser = vary)]
+    #[arg(long, verbatim_doc_comment, value_name = "KEY=V,V...", value_parser = parse_vary)]
     vary: Vec<(String, Vec<String>)>,
     /// The length of each run; equivalent to len=TIME in the link
-    #[arg(long, value_name = "TIME", value_parser = text::until, allow_hyphen_values = true)]
+    #[arg(long, value_name = "TIME", value_parser = parsers::run_length, allow_hyphen_values = true)]
     until: Option<RunLength>,
     #[command(flatten)]
     output: OutputArgs,
     /// Run only shard I of N, counted from 0, and print a shard file for
     /// `bivalent merge`
-    #[arg(long, value_name = "I/N", verbatim_doc_comment, value_parser = shard)]
+    #[arg(long, value_name = "I/N", verbatim_doc_comment, value_parser = parse_shard)]
     shard: Option<Shard>,
 }
 
@@ -81,22 +81,22 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (seeds, vary) = (args.seeds.clone().unwrap_or_default(), args.vary.clone());
     let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
     let plan = Plan::new(figure.as_ref(), request).map_err(option_error)?;
-    plan.issues.iter().for_each(open::note);
+    plan.issues.iter().for_each(open::print_warning);
     args.output.check(&plan)?;
     let interrupt = Interrupt::watch()?;
     let outcomes = runner::run_shard(&plan, args.shard.unwrap_or(Shard::WHOLE), &interrupt)?;
-    let done = match args.shard {
+    let output = match args.shard {
         Some(shard) => sweep::format_shard(&plan, shard, &outcomes) + "\n",
         None => args.output.format(&plan, &outcomes)?,
     };
-    out.write_all(done.as_bytes())?;
+    out.write_all(output.as_bytes())?;
     Ok(if interrupt.is_requested() { ExitStatus::Unknown } else { ExitStatus::Holds })
 }
 
 /// Adds the name of the offending option to an error, and a suggestion where possible.
 fn option_error(error: Error) -> anyhow::Error {
     let suggestion =
-        |typed: &str, there: &[String]| text::suggestion(typed, there.iter().map(String::as_str));
+        |id: &str, known_ids: &[String]| text::suggestion(id, known_ids.iter().map(String::as_str));
     match &error {
         Error::NoParameter { diagram, key } => {
             let specs = lab::open::entry(diagram).map(|entry| entry.specs).unwrap_or_default();
@@ -112,12 +112,12 @@ fn option_error(error: Error) -> anyhow::Error {
 }
 
 /// Parses a range such as `0..1000`.
-fn seeds(typed: &str) -> Result<Range<u64>> {
-    let read = typed.split_once("..").and_then(|(from, to)| {
-        let whole = |text: &str| text.parse().ok().filter(|seed| *seed <= params::LARGEST);
-        Some(whole(from)?..whole(to)?)
+fn parse_seeds(text: &str) -> Result<Range<u64>> {
+    let parsed = text.split_once("..").and_then(|(from, to)| {
+        let parse_seed = |text: &str| text.parse().ok().filter(|seed| *seed <= params::LARGEST);
+        Some(parse_seed(from)?..parse_seed(to)?)
     });
-    let seeds = read.ok_or_else(|| {
+    let seeds = parsed.ok_or_else(|| {
         anyhow!("expected a range such as 0..1000, with seeds up to {}", params::LARGEST)
     })?;
     if seeds.is_empty() {
@@ -127,16 +127,17 @@ fn seeds(typed: &str) -> Result<Range<u64>> {
 }
 
 /// Parses a parameter and its values, such as `et=100ms,150ms`.
-fn vary(typed: &str) -> Result<(String, Vec<String>)> {
-    sweep::SweepRequest::parse_vary(typed)
+fn parse_vary(text: &str) -> Result<(String, Vec<String>)> {
+    sweep::SweepRequest::parse_vary(text)
         .ok_or_else(|| anyhow!("expected a parameter and its values, such as n=3,5"))
 }
 
 /// Parses a shard such as `3/8`.
-fn shard(typed: &str) -> Result<Shard> {
-    let read = typed
+fn parse_shard(text: &str) -> Result<Shard> {
+    let parsed = text
         .split_once('/')
         .and_then(|(index, of)| Some(Shard { index: index.parse().ok()?, of: of.parse().ok()? }));
-    read.filter(|shard| shard.index < shard.of)
+    parsed
+        .filter(|shard| shard.index < shard.of)
         .ok_or_else(|| anyhow!("expected I/N with I less than N, such as 0/8 or 7/8"))
 }

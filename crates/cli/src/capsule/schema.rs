@@ -37,22 +37,22 @@ const REPLICA: &Properties = &[
 
 /// One message for each violation of the schema. `path` is the capsule's JSON pointer.
 pub(super) fn violations(capsule: &Value, path: &str) -> Vec<String> {
-    let place = if path.is_empty() { String::new() } else { format!(", in {path}") };
+    let location = if path.is_empty() { String::new() } else { format!(", in {path}") };
     let Some(object) = capsule.as_object() else {
-        return vec![format!("a capsule must be an object{place}")];
+        return vec![format!("a capsule must be an object{location}")];
     };
     let properties = if object.contains_key("service") { SERVICE } else { REPLICA };
-    let mut found = Vec::new();
+    let mut messages = Vec::new();
     for (name, rule) in properties {
         match object.get(*name) {
-            Some(value) => found.extend(rule.violations(value, &format!("{path}/{name}"))),
-            None => found.push(format!("{name:?} is a required property{place}")),
+            Some(value) => messages.extend(rule.violations(value, &format!("{path}/{name}"))),
+            None => messages.push(format!("{name:?} is a required property{location}")),
         }
     }
     let unknown = object.keys().filter(|key| properties.iter().all(|(name, _)| name != key));
     let quoted = unknown.map(|key| input::quote(key));
-    found.extend(quoted.map(|key| format!("the property \"{key}\" is not allowed{place}")));
-    found
+    messages.extend(quoted.map(|key| format!("the property \"{key}\" is not allowed{location}")));
+    messages
 }
 
 impl Rule {
@@ -60,24 +60,27 @@ impl Rule {
         let (valid, expected) = match self {
             Self::Capsule => return violations(value, path),
             Self::Text => (value.is_string(), "a string".to_owned()),
-            Self::OneOf(words) => (
-                value.as_str().is_some_and(|word| words.contains(&word)),
-                format!("one of {}", words.join(", ")),
+            Self::OneOf(allowed) => (
+                value.as_str().is_some_and(|text| allowed.contains(&text)),
+                format!("one of {}", allowed.join(", ")),
             ),
-            Self::Seconds => {
-                (value.as_f64().is_some_and(|it| it >= 0.0), "a number of at least 0".to_owned())
-            }
+            Self::Seconds => (
+                value.as_f64().is_some_and(|number| number >= 0.0),
+                "a number of at least 0".to_owned(),
+            ),
             Self::Count => (
-                value.as_f64().is_some_and(|it| it >= 1.0 && it.fract() == 0.0),
+                value.as_f64().is_some_and(|number| number >= 1.0 && number.fract() == 0.0),
                 "an integer of at least 1".to_owned(),
             ),
-            Self::Names => (are_names(value), "a non-empty array of distinct strings".to_owned()),
+            Self::Names => {
+                (is_name_list(value), "a non-empty array of distinct strings".to_owned())
+            }
         };
         if valid { Vec::new() } else { vec![format!("expected {expected}, in {path}")] }
     }
 }
 
-fn are_names(value: &Value) -> bool {
+fn is_name_list(value: &Value) -> bool {
     let Some(items) = value.as_array() else { return false };
     let distinct: BTreeSet<&str> = items.iter().filter_map(Value::as_str).collect();
     !items.is_empty() && distinct.len() == items.len()
@@ -89,9 +92,9 @@ mod tests {
     use serde_json::{Map, json};
 
     fn as_json_schema(properties: &Properties) -> Value {
-        let rule = |rule: Rule| match rule {
+        let rule_schema = |rule: Rule| match rule {
             Rule::Text => json!({ "type": "string" }),
-            Rule::OneOf(words) => json!({ "enum": words }),
+            Rule::OneOf(allowed) => json!({ "enum": allowed }),
             Rule::Seconds => json!({ "$ref": "#/$defs/since" }),
             Rule::Count => json!({ "type": "integer", "minimum": 1 }),
             Rule::Names => {
@@ -99,8 +102,10 @@ mod tests {
             }
             Rule::Capsule => json!({ "$ref": "#/$defs/capsule" }),
         };
-        let rules: Map<_, _> =
-            properties.iter().map(|(name, it)| ((*name).to_owned(), rule(*it))).collect();
+        let rules: Map<_, _> = properties
+            .iter()
+            .map(|(name, rule)| ((*name).to_owned(), rule_schema(*rule)))
+            .collect();
         let required: Vec<_> = properties.iter().map(|(name, _)| name).collect();
         json!({ "type": "object", "properties": rules, "required": required, "additionalProperties": false })
     }

@@ -56,7 +56,7 @@ pub fn index() -> String {
 
 fn details(entry: &Entry) -> String {
     let Entry { id, specs, texts, .. } = entry;
-    let presets = &lessons::of(id).examples;
+    let examples = &lessons::of(id).examples;
     let mut out = String::new();
     let views: Vec<_> =
         entry.tabs().map(|view| format!("`{}` ({})", view.id, view.label)).collect();
@@ -80,11 +80,11 @@ fn details(entry: &Entry) -> String {
     for text in *texts {
         let _ = writeln!(out, "- `{}`: {}", text.id, text.help);
     }
-    if !presets.is_empty() {
+    if !examples.is_empty() {
         out.push_str("\n**Examples:**\n");
     }
-    for preset in presets {
-        let _ = writeln!(out, "\n{}:\n\n```text\n{id}?{}\n```", preset.title, preset.query());
+    for example in examples {
+        let _ = writeln!(out, "\n{}:\n\n```text\n{id}?{}\n```", example.title, example.query());
     }
     out
 }

@@ -1,7 +1,7 @@
 //! The values in `docs/limits.md`, taken from the constants that enforce them.
 
 use crate::render::options;
-use crate::{judge, quorum, text};
+use crate::{input_file, judge, quorum};
 use check::history::{transactions, witness};
 use machine::Time;
 use protocols::store::{client, services};
@@ -54,7 +54,7 @@ fn in_diagrams(name: &str) -> Option<String> {
 fn in_commands(name: &str) -> Option<String> {
     let [width, height] = options::SIZES;
     Some(match name {
-        "file-size" => size(text::FILE_MAX),
+        "file-size" => size(input_file::FILE_MAX),
         "history-nesting" => count(check::import::DEPTH_MAX),
         "judge-time" => default_of("judge", "budget")?,
         "judge-memory" => size(judge::BYTES_MAX as u64),
@@ -84,8 +84,8 @@ fn in_commands(name: &str) -> Option<String> {
 
 /// Returns the default value of a command's option.
 fn default_of(command: &str, option: &str) -> Option<String> {
-    let all = crate::command();
-    let mut options = all.find_subcommand(command)?.get_arguments();
+    let cli = crate::command();
+    let mut options = cli.find_subcommand(command)?.get_arguments();
     let option = options.find(|argument| argument.get_long() == Some(option))?;
     Some(option.get_default_values().first()?.to_str()?.to_owned())
 }
@@ -93,8 +93,8 @@ fn default_of(command: &str, option: &str) -> Option<String> {
 /// Formats a whole number with a comma between groups of three digits.
 fn count(number: impl Display) -> String {
     let mut text = number.to_string();
-    for place in (1..text.len()).rev().skip(2).step_by(3) {
-        text.insert(place, ',');
+    for position in (1..text.len()).rev().skip(2).step_by(3) {
+        text.insert(position, ',');
     }
     text
 }

@@ -30,7 +30,8 @@ pub fn page(pages: &[(&str, &str)], diagrams: &[DiagramPage]) -> String {
             None => text.to_owned(),
         };
         let mut is_code = false;
-        // The section's heading replaces the page's title, and the other headings move down a level.
+        // The section's heading replaces the page's title, and the other headings move down a
+        // level.
         for line in text.lines().skip(1) {
             is_code ^= line.starts_with("```");
             out.extend([if !is_code && line.starts_with('#') { "#" } else { "" }, line, "\n"]);

@@ -12,11 +12,11 @@ const EVENTS: u32 = 200;
 
 /// Returns the ids in the order of their first appearance, starting with the default run.
 pub fn ids(entry: &Entry) -> Vec<&'static str> {
-    let examples = lessons::of(entry.id).examples.iter().map(|preset| preset.query().to_owned());
+    let examples = lessons::of(entry.id).examples.iter().map(|example| example.query().to_owned());
     let variants = entry.specs.iter().flat_map(variants);
     let queries = [String::new()].into_iter().chain(examples).chain(variants);
     let mut ids = Vec::new();
-    for id in queries.flat_map(|query| reported(entry, &query)) {
+    for id in queries.flat_map(|query| reported_ids(entry, &query)) {
         if !ids.contains(&id) {
             ids.push(id);
         }
@@ -43,7 +43,7 @@ fn variants(spec: &Spec) -> Vec<String> {
     values.iter().map(|value| format!("{}={value}{condition}", spec.id)).collect()
 }
 
-fn reported(entry: &Entry, query: &str) -> Vec<&'static str> {
+fn reported_ids(entry: &Entry, query: &str) -> Vec<&'static str> {
     let (link, _) = Link::parse(&format!("{}?{query}", entry.id));
     let mut figure = entry.open_with_limit(EVENTS.into(), &link);
     figure.work(EVENTS);

@@ -16,12 +16,16 @@ level of version 0.1.0, which did not. For that answer, use --isolation causal-w
 or that key of models in JSON.";
 
 /// Returns a warning if version 0.1.0 gave another exit status or verdict for the same arguments.
-pub fn warning(args: &Args, model: ModelName, found: &CheckedHistory<'_>) -> Option<&'static str> {
-    // The verdicts of the two models have different names, so they differ even if the status agrees.
-    if args.model == ModelName::Auto && model == ModelName::GSet && found.limit() != Some("empty") {
+pub fn warning(args: &Args, model: ModelName, result: &CheckedHistory<'_>) -> Option<&'static str> {
+    // The two models name their verdicts differently, so the output differs even if the exit status
+    // is the same.
+    if args.model == ModelName::Auto && model == ModelName::GSet && result.limit() != Some("empty")
+    {
         return Some(SET);
     }
-    let status = |level| found.judged.models.iter().find(|(it, _)| *it == level).map(|it| it.1);
+    let levels = &result.judged.models;
+    let status =
+        |wanted| levels.iter().find(|(level, _)| *level == wanted).map(|(_, status)| *status);
     let is_reported = args.json || args.isolation == Some(Causal);
     let differs = status(CausalWithoutSessions) == Some(check::Status::Holds)
         && status(Causal) == Some(check::Status::Violated);

@@ -5,8 +5,15 @@ use machine::Time;
 use scene::metrics::text_width;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 
-/// The distance of the text from the sides, and from the top and bottom of the band.
-const MARGIN: (f32, f32) = (20.0, 9.0);
+/// The distance of the text from the sides of the band.
+const MARGIN_X: f32 = 20.0;
+/// The distance of the text from the top and bottom of the band.
+const MARGIN_Y: f32 = 9.0;
+/// The width of a slide as a multiple of the font size, which stays within the two limits below.
+const SLIDE_WIDTH_EMS: f32 = 48.0;
+const FONT_SIZE_MIN: f32 = 13.0;
+const FONT_SIZE_MAX: f32 = 18.0;
+const NUMBER_FONT_SIZE: f32 = 13.0;
 /// The width that is kept free for a caption's number.
 const NUMBER_WIDTH: f32 = 64.0;
 /// The distance between lines, as a multiple of the font size.
@@ -17,23 +24,23 @@ const HEIGHT_SHARE_MAX: f32 = 0.2;
 const FIRST_CJK: char = '\u{2e80}';
 
 #[derive(Clone, Copy)]
-struct Letter {
-    letter: char,
+struct Glyph {
+    character: char,
     is_bold: bool,
 }
 
 /// A text in which some words are bold.
 #[derive(Clone, Default)]
-pub struct Caption(Vec<Letter>);
+pub struct Caption(Vec<Glyph>);
 
 impl Caption {
     /// Appends text. Each run of white space becomes one space.
     pub fn with(mut self, text: &str, is_bold: bool) -> Self {
-        for letter in text.chars() {
-            if !letter.is_whitespace() {
-                self.0.push(Letter { letter, is_bold });
-            } else if self.0.last().is_some_and(|last| !last.letter.is_whitespace()) {
-                self.0.push(Letter { letter: ' ', is_bold });
+        for character in text.chars() {
+            if !character.is_whitespace() {
+                self.0.push(Glyph { character, is_bold });
+            } else if self.0.last().is_some_and(|last| !last.character.is_whitespace()) {
+                self.0.push(Glyph { character: ' ', is_bold });
             }
         }
         self
@@ -41,13 +48,13 @@ impl Caption {
 
     /// Starts a new line.
     pub fn with_break(mut self) -> Self {
-        self.0.push(Letter { letter: '\n', is_bold: false });
+        self.0.push(Glyph { character: '\n', is_bold: false });
         self
     }
 }
 
 /// The lines of a caption that are shown together.
-pub struct Page(Vec<Vec<Letter>>);
+pub struct Page(Vec<Vec<Glyph>>);
 
 impl Page {
     /// Returns the time that a reader needs for the page, in milliseconds.
@@ -65,17 +72,20 @@ pub struct Band {
 
 impl Band {
     /// Makes room for the longest caption in a slide of this size, up to [`HEIGHT_SHARE_MAX`].
-    pub fn new<'a>((width, height): (f32, f32), all: impl Iterator<Item = &'a Caption>) -> Self {
-        let font_size = (width / 48.0).clamp(13.0, 18.0);
+    pub fn new<'a>(
+        (width, height): (f32, f32),
+        captions: impl Iterator<Item = &'a Caption>,
+    ) -> Self {
+        let font_size = (width / SLIDE_WIDTH_EMS).clamp(FONT_SIZE_MIN, FONT_SIZE_MAX);
         let lines = (height * HEIGHT_SHARE_MAX / (font_size * LINE_SPACING)) as usize;
-        let band = Self { font_size, text_width: width - 2.0 * MARGIN.0 - NUMBER_WIDTH, lines };
-        let longest = all.map(|caption| band.wrap(caption).len()).max().unwrap_or_default();
+        let band = Self { font_size, text_width: width - 2.0 * MARGIN_X - NUMBER_WIDTH, lines };
+        let longest = captions.map(|caption| band.wrap(caption).len()).max().unwrap_or_default();
         Self { lines: longest.min(lines).max(1), ..band }
     }
 
     /// Returns the height.
     pub fn height(&self) -> f32 {
-        (self.lines as f32 * self.font_size * LINE_SPACING + 2.0 * MARGIN.1).ceil()
+        (self.lines as f32 * self.font_size * LINE_SPACING + 2.0 * MARGIN_Y).ceil()
     }
 
     /// Divides a caption into pages that fit. There is at least one.
@@ -91,14 +101,14 @@ impl Band {
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         scene.rect(Rect { h: 1.0, ..area }, 0.0, Style::fill(Token::Line));
         let (spacing, middle) = (self.font_size * LINE_SPACING, area.center().y);
-        let corner = Point::new(area.right() - MARGIN.0, middle);
-        scene.text_middle(corner, number, TextStyle::new(13.0).muted().end());
-        let first = middle - spacing * (page.0.len() as f32 - 1.0) / 2.0;
+        let corner = Point::new(area.right() - MARGIN_X, middle);
+        scene.text_middle(corner, number, TextStyle::new(NUMBER_FONT_SIZE).muted().end());
+        let first_line_y = middle - spacing * (page.0.len() as f32 - 1.0) / 2.0;
         for (row, line) in page.0.iter().enumerate() {
-            let mut at = Point::new(MARGIN.0, first + spacing * row as f32);
+            let mut at = Point::new(MARGIN_X, first_line_y + spacing * row as f32);
             for run in line.chunk_by(|a, b| a.is_bold == b.is_bold) {
                 // SVG drops the spaces at both ends of a text.
-                let indent = self.width(&run[..usize::from(run[0].letter == ' ')]);
+                let indent = self.width(&run[..usize::from(run[0].character == ' ')]);
                 let (text, style) = (text_of(run), self.style(run[0]));
                 scene.text_middle(at.offset(indent, 0.0), text.trim(), style);
                 at.x += self.width(run);
@@ -106,28 +116,31 @@ impl Band {
         }
     }
 
-    fn style(&self, letter: Letter) -> TextStyle {
+    fn style(&self, glyph: Glyph) -> TextStyle {
         let style = TextStyle::new(self.font_size);
-        if letter.is_bold { style.bold() } else { style }
+        if glyph.is_bold { style.bold() } else { style }
     }
 
-    fn width(&self, letters: &[Letter]) -> f32 {
-        let width = |it: &Letter| text_width(&String::from(it.letter), self.style(*it).font);
-        letters.iter().map(width).sum()
+    fn width(&self, glyphs: &[Glyph]) -> f32 {
+        let width =
+            |glyph: &Glyph| text_width(&String::from(glyph.character), self.style(*glyph).font);
+        glyphs.iter().map(width).sum()
     }
 
     /// Breaks a caption into lines: between words if possible, and otherwise between letters.
-    fn wrap(&self, caption: &Caption) -> Vec<Vec<Letter>> {
+    fn wrap(&self, caption: &Caption) -> Vec<Vec<Glyph>> {
         let mut lines = Vec::new();
-        for paragraph in caption.0.split(|it| it.letter == '\n') {
-            let (mut start, mut opportunity) = (0, 0);
-            for (index, it) in paragraph.iter().enumerate() {
-                let follows_space = index > 0 && paragraph[index - 1].letter == ' ';
-                if follows_space || it.letter >= FIRST_CJK && it.letter.is_alphabetic() {
-                    opportunity = index;
+        for paragraph in caption.0.split(|glyph| glyph.character == '\n') {
+            let (mut start, mut last_break) = (0, 0);
+            for (index, glyph) in paragraph.iter().enumerate() {
+                let follows_space = index > 0 && paragraph[index - 1].character == ' ';
+                if follows_space || glyph.character >= FIRST_CJK && glyph.character.is_alphabetic()
+                {
+                    last_break = index;
                 }
-                if it.letter != ' ' && self.width(&paragraph[start..=index]) > self.text_width {
-                    let end = if opportunity > start { opportunity } else { index };
+                if glyph.character != ' ' && self.width(&paragraph[start..=index]) > self.text_width
+                {
+                    let end = if last_break > start { last_break } else { index };
                     lines.push(paragraph[start..end].to_vec());
                     start = end;
                 }
@@ -138,6 +151,6 @@ impl Band {
     }
 }
 
-fn text_of(letters: &[Letter]) -> String {
-    letters.iter().map(|it| it.letter).collect()
+fn text_of(glyphs: &[Glyph]) -> String {
+    glyphs.iter().map(|glyph| glyph.character).collect()
 }

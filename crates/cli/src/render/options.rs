@@ -1,6 +1,6 @@
 //! The options that `render` and `story render` share, and the limits of their pictures.
 
-use crate::text;
+use crate::{parsers, terminal, text};
 use anyhow::{Result, anyhow, bail, ensure};
 use figure::Entry;
 use figure::image::PrintOptions;
@@ -12,15 +12,15 @@ use svg::Coloring;
 pub struct PictureArgs {
     /// The colour theme: light, dark or auto. With auto, an SVG follows the
     /// reader's system setting and a PNG or GIF is light
-    #[arg(long, verbatim_doc_comment, hide_possible_values = true, default_value = "auto", value_parser = text::one_of(&THEMES))]
+    #[arg(long, verbatim_doc_comment, hide_possible_values = true, default_value = "auto", value_parser = parsers::one_of(&THEMES))]
     theme: Coloring,
     /// Image size in CSS pixels, from 160x120 to 8192x8192 [default: 640x440,
     /// or 915x472 for all views, or 1280x720 for a GIF]
-    #[arg(long, verbatim_doc_comment, value_name = "WxH", value_parser = size)]
+    #[arg(long, verbatim_doc_comment, value_name = "WxH", value_parser = parse_size)]
     pub size: Option<(f32, f32)>,
     /// PNG or GIF pixels per CSS pixel, from 0.1 to 10. A PNG is limited to 16384
     /// pixels per side and 67 million pixels in total [default: 1]
-    #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = scale)]
+    #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = parse_scale)]
     pub scale: Option<f32>,
     /// The view to draw, or all for all views side by side. The default is the
     /// view in the link, or else the main picture
@@ -55,8 +55,8 @@ pub const AREA_MAX: f32 = 8192.0 * 8192.0;
 /// Maximum number of pixels in one frame of an animation, without its legend.
 pub const FRAME_AREA_MAX: f32 = 3840.0 * 2160.0;
 
-/// The largest number of missing letters that a warning lists.
-const LISTED_LETTERS_MAX: usize = 20;
+/// The largest number of missing characters that a warning lists.
+const LISTED_CHARACTERS_MAX: usize = 20;
 
 impl PictureArgs {
     /// Returns the value of [`PrintOptions::view`] for `--view`, or else for the id `fallback`.
@@ -68,9 +68,9 @@ impl PictureArgs {
             .map_err(|_| anyhow!("{} has no view {id:?}{}", entry.id, suggestion()))
     }
 
-    /// Returns the options for a picture of the link `opened`, without the link below it.
-    pub fn print_options(&self, view: Option<usize>, opened: &str) -> PrintOptions {
-        let defaults = PrintOptions::for_view(view, opened);
+    /// Returns the options for a picture of `link`, without the link printed below it.
+    pub fn print_options(&self, view: Option<usize>, link: &str) -> PrintOptions {
+        let defaults = PrintOptions::for_view(view, link);
         let size = self.size.unwrap_or(defaults.size);
         PrintOptions { size, theme: self.theme, legend: self.legend, ..defaults }
     }
@@ -104,39 +104,40 @@ pub fn check_frame_pixels(size: (f32, f32), scale: f32) -> Result<()> {
     check_pixels(size, scale)
 }
 
-/// Warns on standard error if some letters have been drawn as boxes.
-pub fn warn_of_missing_letters(rasterizer: &Rasterizer) {
-    let mut letters: Vec<String> = rasterizer.missing_letters().map(String::from).collect();
-    if letters.len() > LISTED_LETTERS_MAX {
-        let more = letters.split_off(LISTED_LETTERS_MAX).len();
-        letters.push(format!("and {more} more"));
+/// Warns on standard error if some characters were drawn as boxes, because no font has them.
+pub fn warn_of_missing_characters(rasterizer: &Rasterizer) {
+    let mut characters: Vec<String> = rasterizer.missing_letters().map(String::from).collect();
+    if characters.len() > LISTED_CHARACTERS_MAX {
+        let more = characters.split_off(LISTED_CHARACTERS_MAX).len();
+        characters.push(format!("and {more} more"));
     }
-    if !letters.is_empty() {
-        text::say(&format!(
+    if !characters.is_empty() {
+        terminal::print_stderr(&format!(
             "warning: these letters appear as boxes in PNG and GIF files: {}\nInstall a font that \
              has them, or use SVG, which is drawn with the reader's fonts.\n",
-            letters.join(" ")
+            characters.join(" ")
         ));
     }
 }
 
-fn size(typed: &str) -> Result<(f32, f32)> {
-    let [(least_width, most_width), (least_height, most_height)] = SIZES;
-    let read = typed.split_once('x').and_then(|(width, height)| {
-        let width = width.parse().ok().filter(|width| (least_width..=most_width).contains(width));
-        let height = height.parse().ok().filter(|at| (least_height..=most_height).contains(at));
+fn parse_size(text: &str) -> Result<(f32, f32)> {
+    let [(min_width, max_width), (min_height, max_height)] = SIZES;
+    let parsed = text.split_once('x').and_then(|(width, height)| {
+        let width = width.parse().ok().filter(|width| (min_width..=max_width).contains(width));
+        let height =
+            height.parse().ok().filter(|height| (min_height..=max_height).contains(height));
         Some((width? as f32, height? as f32))
     });
-    read.ok_or_else(|| {
+    parsed.ok_or_else(|| {
         anyhow!(
-            "expected a size such as 915x472, from {least_width}x{least_height} to \
-             {most_width}x{most_height}"
+            "expected a size such as 915x472, from {min_width}x{min_height} to \
+             {max_width}x{max_height}"
         )
     })
 }
 
-fn scale(typed: &str) -> Result<f32> {
-    let (least, most) = SCALES;
-    let read = typed.parse().ok().filter(|scale| (least..=most).contains(scale));
-    read.ok_or_else(|| anyhow!("expected a number from {least} to {most}"))
+fn parse_scale(text: &str) -> Result<f32> {
+    let (min, max) = SCALES;
+    let parsed = text.parse().ok().filter(|scale| (min..=max).contains(scale));
+    parsed.ok_or_else(|| anyhow!("expected a number from {min} to {max}"))
 }

@@ -2,7 +2,7 @@
 
 use super::caption::{Band, Caption, Page};
 use super::options::{PictureArgs, check_frame_pixels};
-use crate::text;
+use crate::terminal;
 use anyhow::{Result, ensure};
 use figure::image::{self, PrintOptions};
 use figure::{Entry, Figure, Narration};
@@ -79,6 +79,7 @@ impl<'a> Slides<'a> {
             picture_size: (width, height - band.height() - link_height),
             band,
             scale: scale * zoom,
+            // A GIF stores its delays in hundredths of a second.
             frame_ms: FRAME_MS.max((playing_ms / FRAMES_MAX).next_multiple_of(10)),
             number: String::new(),
             scenes: Vec::new(),
@@ -129,13 +130,13 @@ impl<'a> Slides<'a> {
         let frame = |(scene, ms)| Frame { svg: to_svg(&scene, theme), ms };
         let frames: Vec<Frame> =
             self.scenes.into_iter().zip(self.durations_ms).map(frame).collect();
-        let (total, is_watched) = (frames.len(), io::stderr().is_terminal());
+        let (total, is_terminal) = (frames.len(), io::stderr().is_terminal());
         let animation = Animation { frames: &frames, scale: self.scale, theme, description };
         rasterizer.gif(&animation, |done| {
             let line = format!("Drawing picture {done} of {total}");
-            if is_watched {
+            if is_terminal {
                 let line = if done < total { line } else { " ".repeat(line.len()) };
-                text::say(&format!("{line}\r"));
+                terminal::print_stderr(&format!("{line}\r"));
             }
         })
     }
@@ -173,8 +174,10 @@ impl Part<'_> {
     /// The inverse of [`Narration::time_after`].
     fn ms_until(&self, at: Time) -> u32 {
         let pair = self.narration.pace.windows(2).find(|pair| at < pair[1].0);
-        let Some(&[(from, start), (to, stop)]) = pair else { return self.narration.duration_ms() };
-        start + (u64::from(stop - start) * (at - from).as_us() / (to - from).as_us()) as u32
+        let Some(&[(from, from_ms), (to, to_ms)]) = pair else {
+            return self.narration.duration_ms();
+        };
+        from_ms + (u64::from(to_ms - from_ms) * (at - from).as_us() / (to - from).as_us()) as u32
     }
 }
 

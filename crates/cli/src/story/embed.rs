@@ -64,8 +64,8 @@ const QUARTO_PRINTED: &str = r#"::: {.content-visible unless-format="html:js"}"#
 
 /// Keeps an answer that starts with `=` or `+` from becoming a heading or a list in Typst.
 fn guard_answers(question: &str) -> String {
-    ['=', '+', '-', '/'].iter().fold(question.to_owned(), |text, sign| {
-        text.replace(&format!("\n- \\{sign}"), &format!("\n- `#none;`{{=typst}}\\{sign}"))
+    ['=', '+', '-', '/'].iter().fold(question.to_owned(), |text, marker| {
+        text.replace(&format!("\n- \\{marker}"), &format!("\n- `#none;`{{=typst}}\\{marker}"))
     })
 }
 
@@ -101,8 +101,9 @@ impl Embed<'_> {
     /// figure cannot continue on the next page.
     fn quarto(&self) -> String {
         let source = |address: String| format!(" src=\"{}\"", html::escaped(&address));
-        let element =
-            self.story.element(Syntax::Html, " hidden", |it| self.image(it, "png").map(source));
+        let element = self
+            .story
+            .element(Syntax::Html, " hidden", |number| self.image(number, "png").map(source));
         let (label, script) = (self.label(), self.script_tag());
         let (title, picture) = (print::literal(self.story.title.trim()), self.quarto_picture(1));
         let (mut steps, mut answers) = (Vec::new(), Vec::new());

@@ -12,8 +12,8 @@ use std::path::{Path, PathBuf};
 /// The folder into which the site's archive unpacks.
 const RELEASE: &str = concat!("bivalent-", env!("CARGO_PKG_VERSION"));
 
-/// The usual places of the site: the release, the npm package and a build from the source code.
-const PLACES: [&str; 4] = [RELEASE, "node_modules/bivalent-figure", "dist", "."];
+/// The usual folders of the site: the release, the npm package and a build from the source code.
+const SITE_FOLDERS: [&str; 4] = [RELEASE, "node_modules/bivalent-figure", "dist", "."];
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -52,7 +52,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 
 fn find_site() -> Option<PathBuf> {
     let command = env::current_exe().unwrap_or_default();
-    let beside_command = command.ancestors().skip(1).take(2).map(|folder| folder.join(RELEASE));
-    let here = PLACES.iter().map(|place| Path::new(place).to_owned());
-    here.chain(beside_command).find(|folder| standalone::has_template(folder))
+    let near_command = command.ancestors().skip(1).take(2).map(|folder| folder.join(RELEASE));
+    let in_current_folder = SITE_FOLDERS.iter().map(|folder| Path::new(folder).to_owned());
+    in_current_folder.chain(near_command).find(|folder| standalone::has_template(folder))
 }

@@ -2,9 +2,9 @@
 
 use super::{StoryFile, slides};
 use crate::render::checked_svg;
-use crate::render::options::{PictureArgs, check_frame_pixels, warn_of_missing_letters};
+use crate::render::options::{PictureArgs, check_frame_pixels, warn_of_missing_characters};
 use crate::render::slides::to_svg;
-use crate::{ExitStatus, text};
+use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
 use diagrams::ENTRIES;
 use figure::image::{self, PrintOptions};
@@ -53,10 +53,10 @@ pub struct Args {
     #[arg(long, verbatim_doc_comment, conflicts_with_all = ["from", "to", "no_animation"])]
     gif: bool,
     /// The start of the animated PNG. The default is the earliest step
-    #[arg(long, value_name = "TIME", value_parser = text::duration)]
+    #[arg(long, value_name = "TIME", value_parser = parsers::duration)]
     from: Option<Time>,
     /// The end of the animated PNG. The default is the last step
-    #[arg(long, value_name = "TIME", value_parser = text::duration)]
+    #[arg(long, value_name = "TIME", value_parser = parsers::duration)]
     to: Option<Time>,
     /// Write no animation
     #[arg(long, conflicts_with_all = ["from", "to"])]
@@ -95,7 +95,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         files::write(&file, bytes)?;
         writeln!(out, "{}", file.display())?;
     }
-    warn_of_missing_letters(&rasterizer);
+    warn_of_missing_characters(&rasterizer);
     Ok(outcome.status())
 }
 

@@ -36,8 +36,11 @@ pub fn animate<'a>(story: &Story, args: &'a PictureArgs) -> Result<Slides<'a>> {
         slides.number = format!("{number} of {}", story.steps.len());
         let highlighted = slides.draw(figure, &options);
         let previous = story.steps[..number - 1].last();
-        let is_reached = previous.is_some_and(|it| it.link == step.link && it.at == step.at);
+        let is_reached =
+            previous.is_some_and(|previous| previous.link == step.link && previous.at == step.at);
         let tab = view.and_then(|view| figure.entry().tabs().nth(view));
+        // Playback is skipped if the previous step shows the same moment, or if the view does not
+        // change over time.
         if !is_reached && since < step.at && !tab.is_some_and(|tab| tab.timeless) {
             figure.set_highlights(Vec::new());
             let narration = figure.narration();
@@ -62,12 +65,14 @@ fn cards(step: &Step) -> Vec<Card> {
     let empty = Caption::default;
     let caption = match &step.spans[..] {
         [] => empty().with(&step.caption, false),
-        spans => spans.iter().fold(empty(), |it, span| it.with(&span.text, span.em || span.strong)),
+        spans => spans
+            .iter()
+            .fold(empty(), |caption, span| caption.with(&span.text, span.em || span.strong)),
     };
     let Some(question) = &step.question else { return vec![(caption, 0)] };
-    let asked = empty().with(&question.text, true).with_break();
-    let choices = asked.clone().with(&question.answers.join(" • "), false);
-    let mut answer = asked.with("The answer is: ", false).with(&question.correct, true);
+    let prompt = empty().with(&question.text, true).with_break();
+    let choices = prompt.clone().with(&question.answers.join(" • "), false);
+    let mut answer = prompt.with("The answer is: ", false).with(&question.correct, true);
     if let Some(feedback) = question.feedback.get(&question.correct) {
         answer = answer.with_break().with(feedback, false);
     }

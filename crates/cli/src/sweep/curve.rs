@@ -14,7 +14,7 @@ use std::io::Write;
 /// The format of the output.
 #[derive(Clone, Copy)]
 pub enum Format {
-    /// A table, with the curve's gist and the measure at the link's own settings.
+    /// A table, with a summary of the curve and the measure at the link's own settings.
     Text,
     /// An array with one object for each point.
     Json,
@@ -73,7 +73,8 @@ pub fn run(
         Format::Text => format_text(curves, &curve),
         Format::Csv => format_csv(curves, &curve),
         Format::Json => {
-            let points: Vec<_> = curve.points.iter().map(|it| json(curves, &curve, it)).collect();
+            let points: Vec<_> =
+                curve.points.iter().map(|point| json(curves, &curve, point)).collect();
             serde_json::to_string(&points)? + "\n"
         }
     };
@@ -106,18 +107,20 @@ fn json<'a>(curves: &Curves, curve: &SliderCurve, point: &'a CurvePoint) -> Poin
 }
 
 fn bounds(estimate: Option<Estimate>) -> [Option<f64>; 3] {
-    estimate.map_or([None; 3], |it| [it.mean, it.low, it.high].map(Some))
+    estimate.map_or([None; 3], |estimate| [estimate.mean, estimate.low, estimate.high].map(Some))
 }
 
 fn format_csv(curves: &Curves, curve: &SliderCurve) -> String {
     let series = &curves.plan().measure.series;
-    let columns =
-        series.iter().flat_map(|it| ["mean", "low", "high"].map(|end| format!("{}_{end}", it.id)));
-    let head = [curve.spec.id.to_owned(), "runs".to_owned()].into_iter().chain(columns);
-    let mut out = lab::csv(head) + "\n";
+    let columns = series.iter().flat_map(|series| {
+        ["mean", "low", "high"].map(|statistic| format!("{}_{statistic}", series.id))
+    });
+    let header = [curve.spec.id.to_owned(), "runs".to_owned()].into_iter().chain(columns);
+    let mut out = lab::csv(header) + "\n";
     for CurvePoint { value, link } in &curve.points {
         let numbers = (0..series.len()).flat_map(|index| bounds(curves.estimate(link, index)));
-        let cells = numbers.map(|number| number.map(|it| it.to_string()).unwrap_or_default());
+        let cells =
+            numbers.map(|number| number.map(|number| number.to_string()).unwrap_or_default());
         let first = [curve.spec.text(*value), curves.runs(link).count().to_string()];
         out += &(lab::csv(first.into_iter().chain(cells)) + "\n");
     }
@@ -134,6 +137,6 @@ fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
         "Each cell has the mean, and its 95 % confidence interval in parentheses.\n".to_owned(),
         wrapped(&alternative.caption, 0),
     ];
-    // Only a page needs spaces at which a line cannot break.
+    // No-break spaces are needed only on a web page.
     parts.concat().replace('\u{a0}', " ")
 }

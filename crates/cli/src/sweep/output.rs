@@ -26,7 +26,7 @@ pub struct OutputArgs {
 }
 
 impl OutputArgs {
-    fn shown(&self) -> ResultOptions {
+    fn result_options(&self) -> ResultOptions {
         let ids = |ids: &Vec<String>| ids.iter().map(|id| id.trim().to_owned()).collect();
         ResultOptions {
             readout: self.readout.as_ref().map(ids),
@@ -53,7 +53,7 @@ impl OutputArgs {
     /// # Errors
     /// An option names a metric or verdict that the sweep does not have.
     pub fn check(&self, plan: &Plan) -> Result<()> {
-        self.shown().check(plan).map_err(option_error)
+        self.result_options().check(plan).map_err(option_error)
     }
 
     /// Formats the result.
@@ -61,14 +61,14 @@ impl OutputArgs {
     /// # Errors
     /// A link in the plan names an unknown diagram.
     pub fn format(&self, plan: &Plan, outcomes: &Outcomes) -> Result<String> {
-        let shown = self.shown();
-        let rows = shown.rows(plan, outcomes)?;
+        let options = self.result_options();
+        let rows = options.rows(plan, outcomes)?;
         Ok(if self.json {
-            serde_json::to_string(&shown.result(plan, &rows))? + "\n"
+            serde_json::to_string(&options.result(plan, &rows))? + "\n"
         } else if self.csv {
-            shown.csv(plan, &rows)
+            options.csv(plan, &rows)
         } else {
-            format_text(plan, &shown.worst_criterion(plan, 0), &rows)
+            format_text(plan, &options.worst_criterion(plan, 0), &rows)
         })
     }
 }
@@ -80,27 +80,24 @@ fn format_text(plan: &Plan, worst: &WorstCriterion, rows: &[Row<'_>]) -> String 
         let values = plan.vary.iter().zip(row.values);
         let setting: String = values.map(|((key, _), value)| format!("{key}={value}, ")).collect();
         out.push_str(&format!("\n{setting}n = {}\n", row.n));
-        row.summary().iter().for_each(|says| out.push_str(&format!("  {says}\n")));
-        out.push_str(&readout_table(row));
+        row.summary().iter().for_each(|sentence| out.push_str(&format!("  {sentence}\n")));
+        out.push_str(&metric_table(row));
         out.push_str(&verdict_table(row));
-        if let Some(found) = &row.worst {
-            out.push_str(&format!(
-                "  worst run ({} {}):\n    {}\n",
-                worst.id, found.what, found.link
-            ));
+        if let Some(run) = &row.worst {
+            out.push_str(&format!("  worst run ({} {}):\n    {}\n", worst.id, run.what, run.link));
         }
     }
     out
 }
 
-fn readout_table(row: &Row<'_>) -> String {
-    let head = ["  metric", "mean", "\u{b1} 95 %", "p50", "p99", "", "runs"];
-    let mut rows = vec![head.map(str::to_owned).to_vec()];
+fn metric_table(row: &Row<'_>) -> String {
+    let header = ["  metric", "mean", "\u{b1} 95 %", "p50", "p99", "", "runs"];
+    let mut rows = vec![header.map(str::to_owned).to_vec()];
     for (column, summary) in &row.readout {
         let mut cells = vec![format!("  {}", column.label)];
         let dash = |cell: String| if cell.is_empty() { "\u{2013}".to_owned() } else { cell };
         cells.extend(format_rounded(summary.of).map(dash));
-        // What was not measured has no unit.
+        // A metric without a value has no unit.
         cells.push(summary.of.map(|_| column.unit.clone()).unwrap_or_default());
         cells.push(summary.n.to_string());
         rows.push(cells);
@@ -110,8 +107,8 @@ fn readout_table(row: &Row<'_>) -> String {
 }
 
 fn verdict_table(row: &Row<'_>) -> String {
-    let head = ["  verdict", "holds", "violated", "unknown"];
-    let mut rows = vec![head.map(str::to_owned).to_vec()];
+    let header = ["  verdict", "holds", "violated", "unknown"];
+    let mut rows = vec![header.map(str::to_owned).to_vec()];
     for (column, counts) in &row.verdicts {
         let mut cells = vec![format!("  {}", column.label)];
         cells.extend(counts.map(|count| count.to_string()));

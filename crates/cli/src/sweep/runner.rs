@@ -1,7 +1,7 @@
 //! Executes the runs of a sweep on all cores.
 
 use crate::interrupt::Interrupt;
-use crate::text::say;
+use crate::terminal::print_stderr;
 use anyhow::Result;
 use figure::Entry;
 use figure::curves::SampledRun;
@@ -17,18 +17,21 @@ use std::time::{Duration, Instant};
 /// # Errors
 /// A link in the plan names an unknown diagram.
 pub fn run_shard(plan: &Plan, shard: Shard, interrupt: &Interrupt) -> Result<Outcomes> {
-    let part = plan.shard_runs(shard);
+    let indices = plan.shard_runs(shard);
     let mut outcomes = vec![None; plan.run_count()];
-    let mut short = 0;
-    for (index, done) in on_all_cores(&part, interrupt, |index| (*index, sweep::run(plan, *index)))
+    let mut incomplete = 0;
+    for (index, result) in
+        on_all_cores(&indices, interrupt, |index| (*index, sweep::run(plan, *index)))
     {
-        let outcome = done?;
-        short += usize::from(!outcome.complete);
+        let outcome = result?;
+        incomplete += usize::from(!outcome.complete);
         outcomes[index] = Some(outcome);
     }
-    if short > 0 {
-        let of = part.len();
-        say(&format!("note: {short} of {of} runs reached a size limit and stopped early.\n"));
+    if incomplete > 0 {
+        let total = indices.len();
+        print_stderr(&format!(
+            "note: {incomplete} of {total} runs reached a size limit and stopped early.\n"
+        ));
     }
     Ok(outcomes)
 }
@@ -64,7 +67,7 @@ fn on_all_cores<T: Sync, R: Send>(
         }
         drop(sender);
         let mut progress = Progress::new(runs.len());
-        let results = receiver.into_iter().inspect(|_| progress.one_more()).collect();
+        let results = receiver.into_iter().inspect(|_| progress.advance()).collect();
         progress.end();
         results
     })
@@ -73,36 +76,41 @@ fn on_all_cores<T: Sync, R: Send>(
 /// Reports progress on stderr: one updating line on a terminal, otherwise a line every 10 seconds.
 struct Progress {
     done: usize,
-    of: usize,
-    live: bool,
-    told: Instant,
+    total: usize,
+    is_terminal: bool,
+    last_report: Instant,
 }
 
 impl Progress {
-    fn new(of: usize) -> Self {
-        Self { done: 0, of, live: io::stderr().is_terminal(), told: Instant::now() }
+    fn new(total: usize) -> Self {
+        Self {
+            done: 0,
+            total,
+            is_terminal: io::stderr().is_terminal(),
+            last_report: Instant::now(),
+        }
     }
 
-    fn one_more(&mut self) {
+    fn advance(&mut self) {
         self.done += 1;
-        let pause = Duration::from_millis(if self.live { 100 } else { 10_000 });
-        if self.told.elapsed() < pause {
+        let interval = Duration::from_millis(if self.is_terminal { 100 } else { 10_000 });
+        if self.last_report.elapsed() < interval {
             return;
         }
-        self.told = Instant::now();
-        let (begin, end) = if self.live { ("\r", "") } else { ("", "\n") };
-        say(&format!("{begin}{} of {} runs{end}", self.done, self.of));
+        self.last_report = Instant::now();
+        let (begin, end) = if self.is_terminal { ("\r", "") } else { ("", "\n") };
+        print_stderr(&format!("{begin}{} of {} runs{end}", self.done, self.total));
     }
 
     fn end(&self) {
-        if self.live {
+        if self.is_terminal {
             // The line is overwritten with blanks.
-            say(&format!("\r{:40}\r", ""));
+            print_stderr(&format!("\r{:40}\r", ""));
         }
-        if self.done < self.of {
-            say(&format!(
+        if self.done < self.total {
+            print_stderr(&format!(
                 "note: The sweep was interrupted after {} of {} runs.\n",
-                self.done, self.of
+                self.done, self.total
             ));
         }
     }

@@ -1,0 +1,97 @@
+//! Formats the details of a checked history as text.
+
+use crate::text::{Align, pluralize, table, wrapped};
+use check::Status;
+use check::import::{CheckResult, OpDescription};
+use histories::CheckedHistory;
+
+/// Maximum number of counterexample operations in the text output.
+pub const SHOWN_MAX: usize = 50;
+
+/// The maximum number of violated keys that the text output names.
+const KEYS_MAX: usize = 20;
+
+/// Formats the lines that follow the verdict. `stop_message` explains a search that ended early.
+pub fn format_details(result: &CheckedHistory<'_>, stop_message: &str) -> String {
+    let CheckResult { operations, steps, witness, turned_line, keys, .. } = &result.judged;
+    let count = pluralize(*operations as u64, "operation");
+    let mut out = format!("  {count}, {}\n", pluralize(*steps, "step"));
+    match result.limit() {
+        Some("memory") => out.push_str("  The search reached its memory limit.\n"),
+        Some("empty") => {
+            out.push_str(&wrapped(&result.empty_reason(), 2));
+        }
+        Some("inconclusive") | None => {}
+        Some(_) => out.push_str(&format!("  {stop_message}\n")),
+    }
+    out.extend(result.coverage().iter().map(|sentence| wrapped(sentence, 2)));
+    let violated = keys.iter().filter(|(_, status)| *status == Status::Violated);
+    let violated = violated.map(|(key, _)| key.as_str()).collect::<Vec<_>>();
+    if keys.len() > 1 && !violated.is_empty() {
+        let more = if violated.len() > KEYS_MAX { ", …" } else { "" };
+        let (total, violated) =
+            (keys.len(), violated[..violated.len().min(KEYS_MAX)].join(", ") + more);
+        out.push_str(&wrapped(
+            &format!("Keys that are not {} (out of {total}): {violated}", result.criterion()),
+            2,
+        ));
+    }
+    out.push_str(&format_isolation(result));
+    if let Some(heading) = result.heading() {
+        out.push_str(&format!("\n{heading}:\n"));
+        let nearest = nearest(witness, *turned_line);
+        let rows = nearest.iter().map(|op| result.row(op).to_vec()).collect::<Vec<_>>();
+        let rows = table(&[Align::Left; 4], &rows);
+        rows.lines().for_each(|line| out.push_str(&format!("  {line}\n")));
+        if witness.len() > nearest.len() {
+            let more = witness.len() - nearest.len();
+            out.push_str(&format!(
+                "  and {more} more, farther from line {}\n",
+                turned_line.unwrap_or(0)
+            ));
+        }
+    }
+    if let Some(reason) = result.explanation() {
+        out.push('\n');
+        out.push_str(&wrapped(&format!("Why: {reason}."), 0));
+    }
+    let notes = result.notes().join(" ");
+    if !notes.is_empty() {
+        out.push('\n');
+        out.push_str(&wrapped(&notes, 0));
+    }
+    out
+}
+
+/// Returns the counterexample operations that end closest to `violation_line`, the line at which
+/// the history first becomes invalid.
+fn nearest(witness: &[OpDescription], violation_line: Option<usize>) -> Vec<&OpDescription> {
+    let distance =
+        |op: &&OpDescription| violation_line.unwrap_or(0).abs_diff(op.end_line.unwrap_or(op.line));
+    let mut nearest: Vec<&OpDescription> = witness.iter().collect();
+    nearest.sort_by_key(distance);
+    nearest.truncate(SHOWN_MAX);
+    nearest.sort_by_key(|op| op.line);
+    nearest
+}
+
+/// Formats the result for each isolation level, and the anomalies found.
+fn format_isolation(result: &CheckedHistory<'_>) -> String {
+    let CheckResult { models, anomalies, .. } = &result.judged;
+    if models.is_empty() {
+        return String::new();
+    }
+    let mut out = "\nIsolation:\n".to_owned();
+    for &(level, status) in models {
+        out.push_str(&format!(
+            "  {} {}\n",
+            lab::glyph(histories::verdict_status(status)),
+            level.name()
+        ));
+    }
+    if !anomalies.is_empty() {
+        let names: Vec<&str> = anomalies.iter().map(|anomaly| anomaly.name).collect();
+        out.push_str(&wrapped(&format!("Anomalies: {}", names.join(", ")), 2));
+    }
+    out
+}
