@@ -2,33 +2,21 @@
 
 use std::fmt::Write;
 
+/// The number of characters of an unknown name that are compared, which bounds the time.
+const COMPARED_CHARS_MAX: usize = 64;
+
 /// The end of an "unknown name" message: `: did you mean "cap"?` if a name is similar, or else the
 /// list of all names.
 pub fn suggestion<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> String {
     let names: Vec<_> = names.collect();
-    let nearest = names.iter().map(|name| (distance(input, name), *name)).min();
+    let prefix: String = input.chars().take(COMPARED_CHARS_MAX).collect();
+    let nearest = names.iter().map(|name| (strsim::levenshtein(&prefix, name), *name)).min();
     match nearest {
         Some((distance, name)) if distance <= 2 && distance < name.len() => {
             format!(": did you mean {name:?}?")
         }
         _ => format!("; expected one of {}", names.join(", ")),
     }
-}
-
-/// The Levenshtein distance between two strings.
-fn distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, letter) in a.chars().take(64).enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, other) in b.iter().enumerate() {
-            let change = diagonal + usize::from(letter != *other);
-            diagonal = row[j + 1];
-            row[j + 1] = change.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[b.len()]
 }
 
 /// `1 operation`, `2 operations`.
