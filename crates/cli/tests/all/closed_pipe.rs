@@ -23,13 +23,13 @@ fn a_closed_pipe_keeps_the_exit_status_and_prints_no_error() {
         ("completions bash", 0),
         ("--help", 0),
     ] {
-        let words = line.split_whitespace().map(|word| if word == "FILE" { capsule } else { word });
-        let words: Vec<_> = words.collect();
-        assert_eq!(call(&words, b"").status, status, "{line}");
+        let args = line.split_whitespace().map(|word| if word == "FILE" { capsule } else { word });
+        let args: Vec<_> = args.collect();
+        assert_eq!(call(&args, b"").status, status, "{line}");
         let (reader, writer) = io::pipe().expect("a pipe");
         drop(reader);
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
-        command.args(words).current_dir(root()).stdout(writer);
+        command.args(args).current_dir(root()).stdout(writer);
         let output = command.output().expect("the command runs");
         assert_eq!((output.status.code(), output.stderr), (Some(status), Vec::new()), "{line}");
     }

@@ -9,11 +9,11 @@ fn a_different_text_parameter_is_listed_with_status_1() {
         ("guarantees?len=1s", "chain", ["gateway,store", "gateway:rekey,store"]),
         ("latency?len=2s", "in", ["iad.dub.syd", "iad.dub.tyo"]),
     ] {
-        let [one, other] = values.map(|value| format!("{link}&{key}={value}"));
-        let called = bivalent(&format!("compare {one} {other}"));
+        let [first, second] = values.map(|value| format!("{link}&{key}={value}"));
+        let output = bivalent(&format!("compare {first} {second}"));
         let is_row = |line: &str| line.split_whitespace().eq([key, values[0], values[1]]);
-        assert!(called.status == 1 && called.out.lines().any(is_row), "{}", called.out);
-        let same = bivalent(&format!("compare {one} {one}"));
+        assert!(output.status == 1 && output.out.lines().any(is_row), "{}", output.out);
+        let same = bivalent(&format!("compare {first} {first}"));
         assert_eq!((same.status, same.out.as_str()), (0, "The two runs are the same.\n"));
     }
 }

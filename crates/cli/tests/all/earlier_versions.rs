@@ -4,7 +4,7 @@ use crate::call::{bivalent, call, folder, root};
 use crate::manual::read;
 use std::fs;
 
-fn part(version: &str, index: u8) -> String {
+fn shard_path(version: &str, index: u8) -> String {
     format!("tests/compatibility/sweeps/part-{version}-{index}.json")
 }
 
@@ -34,10 +34,10 @@ fn a_history_without_operations_is_unknown() {
     ];
     for history in histories {
         for model in ["auto", "register", "list-append"] {
-            let called = call(&["judge", "-", "--model", model], history.as_bytes());
-            assert_eq!(called.status, 2, "{history:?}, {model}");
-            assert!(called.out.contains("there was nothing to check"), "{}", called.out);
-            assert!(!called.out.contains('✓'), "{}", called.out);
+            let output = call(&["judge", "-", "--model", model], history.as_bytes());
+            assert_eq!(output.status, 2, "{history:?}, {model}");
+            assert!(output.out.contains("there was nothing to check"), "{}", output.out);
+            assert!(!output.out.contains('✓'), "{}", output.out);
         }
         let json = call(&["judge", "-", "--json"], history.as_bytes()).json();
         assert_eq!([&json["verdict"], &json["limit"]], ["unknown", "empty"]);
@@ -45,15 +45,19 @@ fn a_history_without_operations_is_unknown() {
 }
 
 #[test]
-fn sweep_parts_of_the_first_form_merge() {
-    let merged = bivalent(&format!("merge {} {} --json", part("5b3ff4b", 0), part("5b3ff4b", 1)));
+fn shards_in_the_first_format_merge() {
+    let merged = bivalent(&format!(
+        "merge {} {} --json",
+        shard_path("5b3ff4b", 0),
+        shard_path("5b3ff4b", 1)
+    ));
     assert_eq!(merged.status, 0, "{}", merged.err);
     assert!(merged.err.contains("bivalent 0.1.0 (first form)"), "{}", merged.err);
     let row = &merged.json()["rows"][0];
     let find = |list: &str, id: &str| {
-        row[list].as_array().expect(list).iter().find(|it| it["id"] == id).expect(id).clone()
+        row[list].as_array().expect(list).iter().find(|item| item["id"] == id).expect(id).clone()
     };
-    // The parts hold 71, 68, 63 and 67 reads, and oldest answers of 0.28, 0.98, 0.73 and 0.8 s.
+    // The shards hold 71, 68, 63 and 67 reads, and oldest answers of 0.28, 0.98, 0.73 and 0.8 s.
     assert_eq!(find("readout", "reads")["mean"], 67.25);
     assert_eq!(find("readout", "oldest")["p99"], 0.98);
     assert_eq!(find("verdicts", "linearizable")["violated"], 4);
@@ -61,9 +65,10 @@ fn sweep_parts_of_the_first_form_merge() {
 }
 
 #[test]
-fn sweep_parts_of_the_second_form_merge_as_they_did() {
+fn shards_in_the_second_format_merge_to_the_recorded_csv() {
     for version in ["1d4fb72", "bca6c739"] {
-        let merged = bivalent(&format!("merge {} {} --csv", part(version, 0), part(version, 1)));
+        let merged =
+            bivalent(&format!("merge {} {} --csv", shard_path(version, 0), shard_path(version, 1)));
         let before = read(&format!("tests/compatibility/sweeps/merged-{version}.csv"));
         let [now, before] = [merged.out, before].map(|csv| csv.replace("%25", "%"));
         assert_eq!((merged.status, now), (0, before), "{version}");
@@ -87,27 +92,31 @@ fn story_lesson_and_incident_files_of_0_2_0_pass_their_check() {
 }
 
 #[test]
-fn sweep_parts_of_mixed_or_later_versions_are_refused() {
+fn shards_of_mixed_or_later_versions_are_rejected() {
     let folder = folder("versions");
-    let written = |name: &str, text: String| {
+    let write_file = |name: &str, text: String| {
         fs::write(folder.join(name), text).expect("a file");
         folder.join(name).display().to_string()
     };
-    let second = fs::read_to_string(root().join(part("1d4fb72", 1))).expect("a part");
+    let second = fs::read_to_string(root().join(shard_path("1d4fb72", 1))).expect("a shard");
     let unsigned = format!("{}}}", second.split(",\"sum\"").next().expect("a start"));
     let current = bivalent("sweep cap --seeds 0..4 --shard 1/2").out;
     for (other, reason) in [
-        (part("1d4fb72", 1), "mixed versions"),
-        (written("current.json", current), "mixed versions"),
-        (written("later.json", second.replace("0.1.0", "99.0.0")), "that release or a later one"),
-        (written("unsigned.json", unsigned), "modified after it was written"),
+        (shard_path("1d4fb72", 1), "mixed versions"),
+        (write_file("current.json", current), "mixed versions"),
+        (
+            write_file("later.json", second.replace("0.1.0", "99.0.0")),
+            "that release or a later one",
+        ),
+        (write_file("unsigned.json", unsigned), "modified after it was written"),
     ] {
-        let refused = call(&["merge", &part("5b3ff4b", 0), &other], b"");
+        let refused = call(&["merge", &shard_path("5b3ff4b", 0), &other], b"");
         assert!(refused.status == 3 && refused.err.contains(reason), "{other}: {}", refused.err);
     }
 }
 
-/// Returns a history in which one process performs the operations in order.
+/// Returns a history in which one process performs the operations in order. Each operation has a
+/// function, an argument and a result.
 fn history(operations: &[(&str, &str, &str)]) -> String {
     let event =
         |kind, f, value| format!("{{:process 0, :type :{kind}, :f :{f}, :value {value}}}\n");
@@ -118,22 +127,30 @@ fn history(operations: &[(&str, &str, &str)]) -> String {
 #[test]
 fn judge_names_the_flag_that_restores_the_answer_of_0_1_0() {
     let (add, fresh) = (("add", "1", "1"), ("read", "nil", "[1]"));
-    let is_final = history(&[add, ("read", "nil, :final? true", "[1], :final? true")]);
+    let with_final_read = history(&[add, ("read", "nil, :final? true", "[1], :final? true")]);
     let append = ("txn", "[[:append :x 1]]", "[[:append :x 1]]");
     let read = |list| ("txn", "[[:r :x nil]]", list);
-    let forgets = history(&[append, read("[[:r :x []]]"), read("[[:r :x [1]]]")]);
+    let misses_own_write = history(&[append, read("[[:r :x []]]"), read("[[:r :x [1]]]")]);
     let (stale, causal) = (history(&[add, ("read", "nil", "[]"), fresh]), "--isolation causal");
-    for (history, flags, now, restoring, before) in [
+    // `now` and `before` are the exit status and the verdict in this version and in 0.1.0.
+    for (history, flags, now, legacy_flags, before) in [
         (stale, "", (0, "holds"), "--model set", (1, "not-linearizable")),
-        (is_final, "", (0, "holds"), "--model set", (0, "linearizable")),
+        (with_final_read, "", (0, "holds"), "--model set", (0, "linearizable")),
         (history(&[add]), "", (2, "unknown"), "--model set", (0, "linearizable")),
-        (forgets, causal, (1, "violated"), "--isolation causal-without-sessions", (0, "holds")),
+        (
+            misses_own_write,
+            causal,
+            (1, "violated"),
+            "--isolation causal-without-sessions",
+            (0, "holds"),
+        ),
     ] {
-        for (flags, (status, verdict), warns) in [(flags, now, true), (restoring, before, false)] {
+        for (flags, (status, verdict), warns) in [(flags, now, true), (legacy_flags, before, false)]
+        {
             let args = format!("judge - --json {flags}");
-            let called = call(&args.split_whitespace().collect::<Vec<_>>(), history.as_bytes());
-            assert_eq!((called.status, &called.json()["verdict"]), (status, &verdict.into()));
-            assert_eq!(called.err.contains(restoring), warns, "{flags}: {}", called.err);
+            let output = call(&args.split_whitespace().collect::<Vec<_>>(), history.as_bytes());
+            assert_eq!((output.status, &output.json()["verdict"]), (status, &verdict.into()));
+            assert_eq!(output.err.contains(legacy_flags), warns, "{flags}: {}", output.err);
         }
     }
     for (history, args) in [
@@ -151,7 +168,8 @@ fn only_the_text_of_an_estimate_is_rounded() {
     for id in ["cost", "best", "dead"] {
         let metrics = run["readout"].as_array().expect("metrics");
         let metric = metrics.iter().find(|metric| metric["id"] == id).expect(id);
-        let text: f64 = metric["text"].as_str().and_then(|it| it.parse().ok()).expect("a number");
+        let text: f64 =
+            metric["text"].as_str().and_then(|text| text.parse().ok()).expect("a number");
         let error = (metric["value"].as_f64().expect("a number") / text - 1.0).abs();
         assert!(error > 0.0 && error < 0.05, "{metric}");
     }

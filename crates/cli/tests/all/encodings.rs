@@ -5,7 +5,7 @@ use std::fs;
 
 /// Returns `text` as Windows programs save it: with a byte order mark, and in UTF-16 with and
 /// without one.
-fn windows_forms(text: &str) -> [Vec<u8>; 3] {
+fn windows_encodings(text: &str) -> [Vec<u8>; 3] {
     let plain = text.replace('\n', "\r\n");
     let marked = format!("\u{feff}{plain}");
     let utf_16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -20,13 +20,13 @@ fn shard(version: &str, index: u8) -> String {
 #[test]
 fn capsules_are_read_in_any_encoding() {
     let capsule = "{\"replica\":\"Köln\",\"mode\":\"target\",\"since\":2,\n\"heard\":[\"Köln\"],\"members\":1}";
-    for file in windows_forms(capsule) {
-        let called = call(&["capsule", "-"], &file);
-        assert_eq!((called.status, &*called.out, &*called.err), (0, "✓ capsule 1\n", ""));
+    for file in windows_encodings(capsule) {
+        let output = call(&["capsule", "-"], &file);
+        assert_eq!((output.status, &*output.out, &*output.err), (0, "✓ capsule 1\n", ""));
     }
-    let code_page: Vec<u8> = capsule.chars().map(|letter| letter as u8).collect();
-    let called = call(&["capsule", "-"], &code_page);
-    assert!(called.status == 0 && called.err.starts_with("note: "), "{}", called.err);
+    let code_page: Vec<u8> = capsule.chars().map(|character| character as u8).collect();
+    let output = call(&["capsule", "-"], &code_page);
+    assert!(output.status == 0 && output.err.starts_with("note: "), "{}", output.err);
 }
 
 #[test]
@@ -36,10 +36,10 @@ fn shards_are_read_in_any_encoding() {
     fs::write(&first, shard("1d4fb72", 0)).expect("a file");
     fs::write(&second, shard("1d4fb72", 1)).expect("a file");
     let expected = call(&["merge", &first, &second], b"").out;
-    for file in windows_forms(&shard("1d4fb72", 1)) {
+    for file in windows_encodings(&shard("1d4fb72", 1)) {
         fs::write(&second, file).expect("a file");
-        let called = call(&["merge", &first, &second], b"");
-        assert_eq!((called.status, &called.out), (0, &expected), "{}", called.err);
+        let output = call(&["merge", &first, &second], b"");
+        assert_eq!((output.status, &output.out), (0, &expected), "{}", output.err);
     }
 }
 
@@ -48,8 +48,8 @@ fn a_log_may_have_a_line_in_a_code_page() {
     let log = b"INFO  jepsen.util - 0\t:invoke\t:write\t1\n\
                 WARN  Verbindung zur\xfcckgesetzt\n\
                 INFO  jepsen.util - 0\t:ok\t:write\t1\n";
-    let called = call(&["judge", "-"], log);
-    assert!(called.status == 0 && called.err.contains("note: "), "{}", called.err);
+    let output = call(&["judge", "-"], log);
+    assert!(output.status == 0 && output.err.contains("note: "), "{}", output.err);
 }
 
 #[test]
@@ -66,9 +66,10 @@ fn an_error_is_one_short_line() {
         fs::write(&file, text).expect("a file");
         call(&["merge", &file], b"")
     });
-    let quorums = [format!("a {long}"), format!("a:{long}")].map(|it| call(&["quorum", &it], b""));
-    for called in merges.iter().chain(&quorums) {
-        let is_short = called.err.lines().count() == 1 && called.err.len() < 500;
-        assert!(called.status == 3 && is_short, "{}", called.err);
+    let quorums = [format!("a {long}"), format!("a:{long}")]
+        .map(|expression| call(&["quorum", &expression], b""));
+    for output in merges.iter().chain(&quorums) {
+        let is_short = output.err.lines().count() == 1 && output.err.len() < 500;
+        assert!(output.status == 3 && is_short, "{}", output.err);
     }
 }

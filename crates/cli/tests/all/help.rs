@@ -1,6 +1,7 @@
-//! The help of every command fits a terminal of 100 columns.
+//! The help of every command has an example, and fits a terminal of 100 columns.
 
-use crate::call::bivalent;
+use crate::call::{bivalent, root};
+use std::fs;
 
 #[test]
 fn no_line_of_help_exceeds_100_columns() {
@@ -16,5 +17,28 @@ fn no_line_of_help_exceeds_100_columns() {
         for line in help.out.lines() {
             assert!(line.chars().count() <= 100, "{call}: {line}");
         }
+    }
+}
+
+#[test]
+fn every_command_has_help_with_an_example() {
+    let overview = bivalent("--help");
+    assert_eq!(overview.status, 0);
+    for command in ["list", "run", "judge", "explore", "quorum", "render", "site", "docs"] {
+        assert!(overview.out.contains(&format!("\n  {command} ")), "{}", overview.out);
+        let help = bivalent(&format!("{command} --help"));
+        assert_eq!((help.status, help.err.as_str()), (0, ""));
+        assert!(help.out.contains(&format!("Usage: bivalent {command}")), "{}", help.out);
+        assert!(help.out.contains("\nExample"), "{}", help.out);
+        assert!(help.out.lines().all(|line| line.chars().count() <= 100), "{}", help.out);
+        assert_eq!(bivalent(&format!("help {command}")).out, help.out);
+    }
+}
+
+#[test]
+fn no_help_shows_a_raw_unicode_escape() {
+    for page in ["docs/command-line.md", "docs/diagrams.md", "docs/model-checking.md"] {
+        let text = fs::read_to_string(root().join(page)).expect(page);
+        assert!(!text.contains("\\u{"), "{page}: an escape in a doc comment is not interpreted");
     }
 }

@@ -71,7 +71,11 @@ fn every_step_meets_its_expectations() {
             let played = story.play(ENTRIES, |step| {
                 let verdicts = step.figure.report().verdicts;
                 for id in &incident.account.verdicts {
-                    assert!(verdicts.iter().any(|it| it.id == id), "{}: {id}", incident.id);
+                    assert!(
+                        verdicts.iter().any(|verdict| verdict.id == id),
+                        "{}: {id}",
+                        incident.id
+                    );
                 }
             });
             let unmet = played.unwrap_or_else(|problem| vec![problem]);

@@ -15,8 +15,8 @@ fn options(command: &str) -> BTreeMap<String, String> {
     let mut options = BTreeMap::new();
     for option in lines.chunk_by(|_, next| !next.starts_with('-') && !next.is_empty()) {
         // An option's line starts with its flags, and two spaces end them.
-        let head = option[0].split("  ").next().unwrap_or_default();
-        let flags = head.split([' ', ',', '[']).filter(|word| word.starts_with('-'));
+        let synopsis = option[0].split("  ").next().unwrap_or_default();
+        let flags = synopsis.split([' ', ',', '[']).filter(|word| word.starts_with('-'));
         flags.for_each(|flag| _ = options.entry(flag.to_owned()).or_insert(option.join(" ")));
     }
     options
@@ -25,16 +25,16 @@ fn options(command: &str) -> BTreeMap<String, String> {
 #[test]
 fn every_command_keeps_its_flags_and_their_defaults() {
     for (command, flags) in recorded_entries("flags") {
-        let offered = options(&command);
+        let current = options(&command);
         for flag in strings(&flags) {
-            assert!(offered.contains_key(flag), "{command} has lost {flag}");
+            assert!(current.contains_key(flag), "{command} has lost {flag}");
         }
     }
     for (command, defaults) in recorded_entries("flag defaults") {
-        let offered = options(&command);
+        let current = options(&command);
         for (flag, default) in defaults.as_object().expect("flags") {
             let default = format!("[default: {}]", default.as_str().expect("a text"));
-            assert!(offered[flag].contains(&default), "{command} {flag} has lost {default}");
+            assert!(current[flag].contains(&default), "{command} {flag} has lost {default}");
         }
     }
 }
@@ -43,17 +43,17 @@ fn every_command_keeps_its_flags_and_their_defaults() {
 fn every_call_keeps_its_status_fields_and_columns() {
     for recorded in &recorded_items("calls") {
         let args = strings(&recorded["args"]);
-        let called = call(&args, recorded["stdin"].as_str().unwrap_or_default().as_bytes());
-        assert_eq!(called.status, recorded["status"], "{args:?}: {}", called.err);
+        let output = call(&args, recorded["stdin"].as_str().unwrap_or_default().as_bytes());
+        assert_eq!(output.status, recorded["status"], "{args:?}: {}", output.err);
         if recorded["json"].is_array() {
-            assert_eq!(missing_fields(&recorded["json"], &called.out), [""; 0], "{args:?}");
+            assert_eq!(missing_fields(&recorded["json"], &output.out), [""; 0], "{args:?}");
         }
         if let Some(text) = recorded["contains"].as_str() {
-            assert!(called.out.contains(text), "{args:?} no longer prints {text}");
+            assert!(output.out.contains(text), "{args:?} no longer prints {text}");
         }
         if let Some(columns) = recorded["columns"].as_str() {
             // Programs may read columns by position, so new columns come after the recorded ones.
-            let header = called.out.lines().next().unwrap_or_default();
+            let header = output.out.lines().next().unwrap_or_default();
             let first: Vec<&str> = header.split(',').take(columns.split(',').count()).collect();
             assert_eq!(first.join(","), columns, "{args:?}");
         }

@@ -61,8 +61,8 @@ fn section<'a>(markdown: &'a str, heading: &str) -> &'a str {
 }
 
 fn write_manual(dir: &Path) {
-    let called = call(&["docs", dir.to_str().expect("a path in UTF-8")], b"");
-    assert_eq!(called.status, 0, "{}", called.err);
+    let output = call(&["docs", dir.to_str().expect("a path in UTF-8")], b"");
+    assert_eq!(output.status, 0, "{}", output.err);
 }
 
 #[test]
@@ -117,8 +117,8 @@ fn a_damaged_region_is_an_error() {
     let dir = folder("manual-damaged");
     for page in ["<!-- generated: nothing --><!-- end -->", "<!-- generated: help --> My text"] {
         fs::write(dir.join("getting-started.md"), page).expect("a file");
-        let called = call(&["docs", dir.to_str().expect("a path in UTF-8")], b"");
-        assert_eq!(called.status, 3, "{page}");
+        let output = call(&["docs", dir.to_str().expect("a path in UTF-8")], b"");
+        assert_eq!(output.status, 3, "{page}");
         assert_eq!(fs::read_to_string(dir.join("getting-started.md")).expect("the file"), page);
     }
 }
@@ -157,8 +157,8 @@ fn every_diagram_has_a_page_and_keeps_its_anchor_in_the_index() {
 /// Returns the fragment that GitHub gives each heading.
 fn anchors(markdown: &str) -> Vec<String> {
     let anchor = |heading: &str| {
-        let words = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
-        words.chars().filter(|c| c.is_alphanumeric() || "-_".contains(*c)).collect()
+        let slug = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+        slug.chars().filter(|c| c.is_alphanumeric() || "-_".contains(*c)).collect()
     };
     split(markdown).0.into_iter().filter(|line| line.starts_with('#')).map(anchor).collect()
 }
@@ -175,7 +175,10 @@ fn relative_links_resolve() {
             assert!(target.exists(), "{page}: {link} names no file");
             if !fragment.is_empty() {
                 let anchors = anchors(&fs::read_to_string(target).expect(link));
-                assert!(anchors.iter().any(|it| it == fragment), "{page}: {link} names no heading");
+                assert!(
+                    anchors.iter().any(|anchor| anchor == fragment),
+                    "{page}: {link} names no heading"
+                );
             }
         }
     }
@@ -194,9 +197,10 @@ fn quoted_limits_match_their_source() {
     assert!(!quotes.is_empty());
     for quote in quotes {
         let (dir, declaration) = quote.split_once(' ').expect(quote);
-        let has_it = |file| fs::read_to_string(file).is_ok_and(|it| it.contains(declaration));
+        let has_declaration =
+            |file| fs::read_to_string(file).is_ok_and(|source| source.contains(declaration));
         assert!(
-            files_below(root().join(dir)).into_iter().any(has_it),
+            files_below(root().join(dir)).into_iter().any(has_declaration),
             "{dir} no longer has `{declaration}`: update the limit in docs/limits.md"
         );
     }
@@ -209,7 +213,10 @@ fn every_documented_intervention_code_parses() {
     assert!(!codes.is_empty());
     let names = sim::NodeNames { servers: 5, nodes: 8 };
     for code in codes {
-        assert_eq!(names.read(code).map(|it| names.write(&it)).as_deref(), Ok(code));
+        assert_eq!(
+            names.read(code).map(|intervention| names.write(&intervention)).as_deref(),
+            Ok(code)
+        );
     }
 }
 
@@ -227,7 +234,7 @@ fn every_verdict_of_the_link_corpus_is_documented() {
         let listed = between(&page, "**Verdicts:**", "\n")[0];
         for (id, _) in verdicts.split(' ').filter_map(|verdict| verdict.split_once('=')) {
             let is_listed =
-                [listed, log_invariants].iter().any(|it| it.contains(&format!("`{id}`")));
+                [listed, log_invariants].iter().any(|list| list.contains(&format!("`{id}`")));
             assert!(is_listed, "docs/diagram-{diagram}.md lacks {id} of {link}");
         }
     }

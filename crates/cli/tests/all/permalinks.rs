@@ -8,8 +8,8 @@ fn permalink() -> String {
     bivalent("run cap?loss=2% --json").json()["permalink"].as_str().expect("a link").to_owned()
 }
 
-/// The link as a release with another run would have written it.
-fn of_another_run() -> String {
+/// Returns the permalink with a wrong fingerprint, as if another release had made a different run.
+fn mismatched_permalink() -> String {
     let link = permalink();
     format!("{}0000", &link[..link.len() - 4])
 }
@@ -17,21 +17,21 @@ fn of_another_run() -> String {
 #[test]
 fn every_command_that_replays_a_link_compares_its_fingerprint() {
     for command in ["run LINK", "render LINK", "shrink LINK", "compare cap LINK"] {
-        let [same, other] =
-            [permalink(), of_another_run()].map(|link| bivalent(&command.replace("LINK", &link)));
+        let [same, other] = [permalink(), mismatched_permalink()]
+            .map(|link| bivalent(&command.replace("LINK", &link)));
         assert!(!same.err.contains(WARNING), "{command}: {}", same.err);
         assert_eq!(other.err.matches(WARNING).count(), 1, "{command}: {}", other.err);
         assert_eq!(same.status, other.status, "{command}");
     }
     assert_eq!(
-        bivalent(&format!("run {} --json", of_another_run())).json()["issues"][0]["key"],
+        bivalent(&format!("run {} --json", mismatched_permalink())).json()["issues"][0]["key"],
         "fp"
     );
 }
 
 #[test]
-fn a_changed_run_raises_no_alarm() {
-    let link = of_another_run();
+fn changing_a_setting_disables_the_fingerprint_warning() {
+    let link = mismatched_permalink();
     for line in
         [format!("run {}", link.replace("loss=2", "loss=3")), format!("run {link} --until 2")]
     {

@@ -1,48 +1,40 @@
-//! `bivalent quorum` as its users call it.
+//! `bivalent quorum`.
 
+use crate::call::{Output, call};
 use serde_json::{Value, json};
-use std::io::Write;
-use std::process::{Command, Stdio};
 
-/// The status, what is printed, and what is said besides.
-fn quorum(words: &[&str], input: &str) -> (i32, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
-    command.arg("quorum").args(words);
-    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("the command starts");
-    // A command that needs no input closes it unread.
-    let _ = child.stdin.take().expect("piped").write_all(input.as_bytes());
-    let output = child.wait_with_output().expect("the command ends");
-    let text = |bytes| String::from_utf8(bytes).expect("text");
-    (output.status.code().expect("a status"), text(output.stdout), text(output.stderr))
+/// Returns the exit status, standard output and standard error.
+fn quorum(args: &[&str], input: &str) -> (i32, String, String) {
+    let Output { status, out, err } = call(&[&["quorum"], args].concat(), input.as_bytes());
+    (status, out, err)
 }
 
-fn found(words: &[&str], input: &str) -> Value {
-    let (_, out, errors) = quorum(&[words, &["--json"]].concat(), input);
-    serde_json::from_str(&out).unwrap_or_else(|_| panic!("{words:?}: {errors}"))
+fn analyse(args: &[&str], input: &str) -> Value {
+    let (_, out, errors) = quorum(&[args, &["--json"]].concat(), input);
+    serde_json::from_str(&out).unwrap_or_else(|_| panic!("{args:?}: {errors}"))
 }
 
-fn is_near(found: &Value, expected: f64) -> bool {
-    found.as_f64().is_some_and(|found| (found / expected - 1.0).abs() < 0.001)
+fn is_near(actual: &Value, expected: f64) -> bool {
+    actual.as_f64().is_some_and(|actual| (actual / expected - 1.0).abs() < 0.001)
 }
 
 #[test]
-fn a_majority_of_five() {
-    let five = found(&["majority(a, b, c, d, e)"], "");
+fn a_majority_of_five_has_the_known_resilience_load_and_availability() {
+    let five = analyse(&["majority(a, b, c, d, e)"], "");
     assert_eq!(five["read_quorums"].as_array().map(Vec::len), Some(10));
     assert_eq!(
         (&five["resilience"], &five["nodes"]),
         (&json!(2), &json!(["a", "b", "c", "d", "e"]))
     );
     assert!(is_near(&five["load"], 0.6) && is_near(&five["capacity"], 1.0 / 0.6), "{five}");
-    let fails = 1.0 - five["availability"].as_f64().expect("a number");
-    assert!(is_near(&json!(fails), 9.851e-6), "{fails}");
+    let failure_probability = 1.0 - five["availability"].as_f64().expect("a number");
+    assert!(is_near(&json!(failure_probability), 9.851e-6), "{failure_probability}");
     assert_eq!(five.get("latency_ms"), None);
 }
 
 #[test]
-fn writes_are_the_least_that_meet_all_reads() {
-    let rows = found(&["a*b + c*d", "--reads", "100%"], "");
+fn default_write_quorums_are_the_minimal_sets_that_intersect_all_reads() {
+    let rows = analyse(&["a*b + c*d", "--reads", "100%"], "");
     assert_eq!(rows["write_quorums"], json!([["a", "c"], ["b", "c"], ["a", "d"], ["b", "d"]]));
     assert!(is_near(&rows["load"], 0.5), "{rows}");
     let (status, out, _) = quorum(&["a*b + c*d", "--writes", "a*b + c*d"], "");
@@ -51,28 +43,30 @@ fn writes_are_the_least_that_meet_all_reads() {
 }
 
 #[test]
-fn capacities_are_counted() {
-    let words = ["2 of (a:100/50, b:100/50, c:400/200)", "--reads", "1"];
+fn node_capacities_determine_the_system_capacity() {
+    let args = ["2 of (a:100/50, b:100/50, c:400/200)", "--reads", "1"];
     // Each read uses c and one of the others.
-    assert!(is_near(&found(&words, "")["capacity"], 200.0));
+    assert!(is_near(&analyse(&args, "")["capacity"], 200.0));
 }
 
 #[test]
-fn latency_is_that_of_the_near_nodes() {
-    let planet = found(&["2 of (iad, dub, sin)", "--from", "dub"], "");
+fn latency_comes_from_the_fastest_quorum() {
+    let planet = analyse(&["2 of (iad, dub, sin)", "--from", "dub"], "");
     assert!(is_near(&planet["latency_ms"], 69.0), "{planet}");
     let matrix = ";Paris;Tokyo\nParis;0,5;220,5\nTokyo;220,5;0,4\n";
-    let words = ["tokyo + paris", "--matrix", "-", "--from", "Tokyo"];
-    let own = found(&words, matrix);
-    assert!(is_near(&own["read_latency_ms"], 0.4) && is_near(&own["write_latency_ms"], 220.5));
+    let args = ["tokyo + paris", "--matrix", "-", "--from", "Tokyo"];
+    let custom = analyse(&args, matrix);
+    assert!(
+        is_near(&custom["read_latency_ms"], 0.4) && is_near(&custom["write_latency_ms"], 220.5)
+    );
 }
 
 #[test]
 fn only_the_named_regions_of_a_table_need_times() {
-    let pairs: String = (1..40).map(|at| format!("my_client;zone_{at};{at},5\n")).collect();
-    let words = ["choose(2, [zone_1, zone_20, zone_39])", "--matrix", "-", "--from", "my_client"];
-    assert!(is_near(&found(&words, &pairs)["latency_ms"], 20.5));
-    let (_, _, notes) = quorum(&words, &pairs);
+    let pairs: String = (1..40).map(|zone| format!("my_client;zone_{zone};{zone},5\n")).collect();
+    let args = ["choose(2, [zone_1, zone_20, zone_39])", "--matrix", "-", "--from", "my_client"];
+    assert!(is_near(&analyse(&args, &pairs)["latency_ms"], 20.5));
+    let (_, _, notes) = quorum(&args, &pairs);
     assert!(
         notes.contains("Read 40 regions and 39 times from a semicolon-separated list"),
         "{notes}"
@@ -85,10 +79,10 @@ fn only_the_named_regions_of_a_table_need_times() {
 }
 
 #[test]
-fn very_unequal_capacities_give_whole_strategies_or_a_refusal() {
-    let unequal = found(&["majority(a:1e9, b:1, c:1)"], "");
+fn very_unequal_capacities_give_complete_strategies_or_an_error() {
+    let unequal = analyse(&["majority(a:1e9, b:1, c:1)"], "");
     for kind in ["read_strategy", "write_strategy"] {
-        let shares = unequal[kind].as_array().expect("a list").iter().map(|it| &it["share"]);
+        let shares = unequal[kind].as_array().expect("a list").iter().map(|entry| &entry["share"]);
         assert!(is_near(&json!(shares.filter_map(Value::as_f64).sum::<f64>()), 1.0), "{unequal}");
     }
     assert!(is_near(&unequal["capacity"], 2.0));
@@ -96,8 +90,8 @@ fn very_unequal_capacities_give_whole_strategies_or_a_refusal() {
 }
 
 #[test]
-fn mistakes_are_named_with_their_place() {
-    for (words, input, expected) in [
+fn an_error_reports_its_cause_and_position() {
+    for (args, input, expected) in [
         (&["a * (b + "][..], "", "EXPR, column 10: expected a node or (, found the end"),
         (&["a", "--writes", "b c"], "", "--writes, column 3: expected + or * before \"c\""),
         (&["a:fast"], "", "EXPR, column 1: invalid capacity \"fast\"; expected a form such as a:"),
@@ -110,9 +104,9 @@ fn mistakes_are_named_with_their_place() {
         (&["a", "--from", "a", "--matrix", "-"], "x", "standard input: This is not a table"),
         (&["majority(a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,q,r,s,t,u)"], "", "more than 25,000 quorums"),
     ] {
-        let (status, _, errors) = quorum(words, input);
-        assert_eq!(status, 3, "{words:?}");
-        assert!(errors.contains(expected), "{words:?}: {errors}");
+        let (status, _, errors) = quorum(args, input);
+        assert_eq!(status, 3, "{args:?}");
+        assert!(errors.contains(expected), "{args:?}: {errors}");
     }
     let (status, _, errors) = quorum(
         &["a + b", "--from", "a", "--matrix", "-"],

@@ -6,7 +6,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 
-/// A running preview of a book with the base `/book/`. A private file lies beside its folder.
+/// A running preview of a book with the base `/book/`. Its parent folder holds a private file.
 struct Preview {
     process: Child,
     address: String,
@@ -101,8 +101,8 @@ fn a_bad_folder_or_base_is_refused() {
         ("serve README.md", "README.md is not a folder"),
         ("serve docs --base https://example.org/", "--base must be a path"),
     ] {
-        let called = bivalent(line);
-        assert_eq!(called.status, 3, "{line}");
-        assert!(called.err.contains(message), "{}", called.err);
+        let output = bivalent(line);
+        assert_eq!(output.status, 3, "{line}");
+        assert!(output.err.contains(message), "{}", output.err);
     }
 }

@@ -41,9 +41,9 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
         let texts: Value = serde_json::from_str(&read("texts.json")).expect("JSON");
         assert!(texts["errata"][0]["said"].is_string(), "{texts}");
         let preload = format!("href=\"../assets/b1/modules/{id}_bg.wasm\"");
-        assert!(head.contains(&preload), "its module is late: {head}");
-        for words in [entry.purpose, &lessons::of(entry.id).prompt, "./poster.svg", "<caption>"] {
-            assert!(page.contains(words), "{words} is not in {page}");
+        assert!(head.contains(&preload), "the module is not preloaded: {head}");
+        for text in [entry.purpose, &lessons::of(entry.id).prompt, "./poster.svg", "<caption>"] {
+            assert!(page.contains(text), "{text} is not in {page}");
         }
         // The policy forbids inline scripts and styles. Their files are one folder up.
         for inline in ["<style", "style=", "<script>", "javascript:", " onclick", "href=\"./"] {
@@ -52,34 +52,34 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
         assert!(page.contains("<script type=\"module\" src=\"../assets/b1/page.js\">"), "{page}");
         assert!(poster.contains("@media (prefers-color-scheme:dark)"), "one file, both themes");
         assert!(poster.contains("<desc>"), "{poster}");
-        assert!(worker.contains(&format!("\"{id}/poster.svg\"")), "not kept: {worker}");
+        assert!(worker.contains(&format!("\"{id}/poster.svg\"")), "not cached: {worker}");
     }
     assert!(!worker.contains("\"docs/"), "the manual is not cached: {worker}");
     // The gallery has a social card, and shows each diagram once.
     let gallery = fs::read_to_string(dir.join("index.html")).expect("the gallery");
-    assert_eq!(content(&gallery, "property=\"og:title\""), "Bivalent");
+    assert_eq!(value_after(&gallery, "property=\"og:title\""), "Bivalent");
     for entry in diagrams::ENTRIES {
-        assert!(dir.join(content(&gallery, "og:image\"")).is_file(), "{gallery}");
-        let plate = format!("<img src=\"./{}/poster.svg?build=b1\"", entry.id);
+        assert!(dir.join(value_after(&gallery, "og:image\"")).is_file(), "{gallery}");
+        let poster_tag = format!("<img src=\"./{}/poster.svg?build=b1\"", entry.id);
         let (_, cards) = gallery.split_once(" id=\"diagrams\"").expect("the list of diagrams");
-        assert_eq!(cards.matches(&plate).count(), 1, "{gallery}");
+        assert_eq!(cards.matches(&poster_tag).count(), 1, "{gallery}");
     }
     let tokens = fs::read_to_string(dir.join("tokens.css")).expect("tokens.css");
     assert_eq!(tokens, scene::tokens::css());
-    has_an_image_of_every_example_and_default_run(&dir);
-    has_the_reference(&dir);
+    assert_every_example_and_default_run_has_an_image(&dir);
+    assert_reference_is_valid(&dir);
     assert_links_resolve(&dir.join("read/index.html"));
     assert!(gallery.contains("href=\"./read/\">Read the chapter<"), "{gallery}");
-    has_cards_with_text_beside_a_picture(&dir);
-    has_metadata(&dir, None);
-    assert!(worker.contains("\"chapter/\""), "not kept: {worker}");
+    assert_cards_have_a_title_and_a_picture(&dir);
+    assert_metadata(&dir, None);
+    assert!(worker.contains("\"chapter/\""), "not cached: {worker}");
     for absolute in ["sitemap.xml", "404.html"] {
         assert!(!dir.join(absolute).exists(), "{absolute} needs the site's address");
     }
 }
 
 /// Checks that the reference page has no inline code and no broken links.
-fn has_the_reference(dir: &Path) {
+fn assert_reference_is_valid(dir: &Path) {
     let page = fs::read_to_string(dir.join("chapter/index.html")).expect("the page");
     for inline in ["<style", "style=", "<script>", "javascript:", " onclick", "href=\"./"] {
         assert!(!page.contains(inline), "{inline} in {page}");
@@ -99,13 +99,13 @@ fn has_the_reference(dir: &Path) {
     }
     for from in ["index.html", "cap/index.html"] {
         let from = fs::read_to_string(dir.join(from)).expect(from);
-        assert!(from.contains("/chapter/\">"), "nothing leads to it: {from}");
+        assert!(from.contains("/chapter/\">"), "no link to the reference: {from}");
     }
 }
 
 /// Checks that the catalogue maps the link of each example and of each default run to an image of
 /// that run. An example's image takes precedence if the example is the default run.
-fn has_an_image_of_every_example_and_default_run(dir: &Path) {
+fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
     let catalogue = fs::read_to_string(dir.join("catalogue.json")).expect("the catalogue");
     let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
     let open = |link: &str| lab::open::link(link).expect(link).0;
@@ -113,7 +113,8 @@ fn has_an_image_of_every_example_and_default_run(dir: &Path) {
     for entry in diagrams::ENTRIES {
         let id = entry.id;
         let examples = lessons::of(id).examples.iter();
-        let examples = examples.map(|it| (&*it.link, format!("stills/{}", it.id), Some(it)));
+        let examples = examples
+            .map(|example| (&*example.link, format!("stills/{}", example.id), Some(example)));
         for (link, name, example) in [(id, "default".to_owned(), None)].into_iter().chain(examples)
         {
             let path = format!("{id}/{name}.svg");
@@ -122,8 +123,10 @@ fn has_an_image_of_every_example_and_default_run(dir: &Path) {
             expected.insert(figure.link(false).to_string(), path.into());
             if id == "cap" {
                 image::run_to_end(figure.as_mut());
-                figure.seek(example.map_or_else(|| figure.representative_time(), |it| it.at));
-                let view = example.and_then(|it| it.opening().view);
+                figure.seek(
+                    example.map_or_else(|| figure.representative_time(), |example| example.at),
+                );
+                let view = example.and_then(|example| example.opening().view);
                 let view = entry.view_index(view.as_deref()).expect("a known view");
                 let frame = Frame { width: 816.0, height: 459.0, view, zoom: 1.0 };
                 let drawn = image::render_svg(figure.as_mut(), frame, svg::Coloring::Auto);
@@ -134,31 +137,32 @@ fn has_an_image_of_every_example_and_default_run(dir: &Path) {
     assert_eq!(catalogue["stills"], Value::Object(expected));
     let count = |entry: &&figure::Entry| lessons::of(entry.id).examples.len();
     let files = catalogue["stills"].as_object().expect("a map").values();
-    let of_examples = files.filter(|file| file.as_str().is_some_and(|it| it.contains("/stills/")));
+    let of_examples =
+        files.filter(|file| file.as_str().is_some_and(|path| path.contains("/stills/")));
     assert_eq!(of_examples.count(), diagrams::ENTRIES.iter().map(count).sum::<usize>());
 }
 
-/// Returns the first attribute value that follows `words` in `page`.
-fn content<'a>(page: &'a str, words: &str) -> &'a str {
-    let (_, rest) = page.split_once(words).expect(words);
+/// Returns the first attribute value that follows `marker` in `page`.
+fn value_after<'a>(page: &'a str, marker: &str) -> &'a str {
+    let (_, rest) = page.split_once(marker).expect(marker);
     rest.split('"').nth(1).expect("a value")
 }
 
 /// Checks each diagram's metadata. Its addresses start with `base`, or are relative.
-fn has_metadata(dir: &Path, base: Option<&str>) {
+fn assert_metadata(dir: &Path, base: Option<&str>) {
     let site = base.unwrap_or("..");
     for entry in diagrams::ENTRIES {
         let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
         let page = read("index.html");
-        let here = format!("{site}/{}/", entry.id);
-        let canonical = page.contains("canonical").then(|| content(&page, "rel=\"canonical\""));
-        assert_eq!(canonical, base.map(|_| &*here));
-        assert_eq!(content(&page, "property=\"og:title\""), entry.title);
-        assert_eq!(content(&page, "property=\"og:image\""), here.clone() + "card.png");
-        assert_eq!(content(&page, "json+oembed\""), here.clone() + "oembed-link.json");
+        let page_url = format!("{site}/{}/", entry.id);
+        let canonical = page.contains("canonical").then(|| value_after(&page, "rel=\"canonical\""));
+        assert_eq!(canonical, base.map(|_| &*page_url));
+        assert_eq!(value_after(&page, "property=\"og:title\""), entry.title);
+        assert_eq!(value_after(&page, "property=\"og:image\""), page_url.clone() + "card.png");
+        assert_eq!(value_after(&page, "json+oembed\""), page_url.clone() + "oembed-link.json");
         assert!(!page.contains("og:url"), "it would replace the address of a shared run");
         let alt = format!("The title “{}” next to a sketch of the diagram.", entry.title);
-        assert_eq!(content(&page, "property=\"og:image:alt\""), alt);
+        assert_eq!(value_after(&page, "property=\"og:image:alt\""), alt);
         let advertised: Value = serde_json::from_str(&read("oembed-link.json")).expect("JSON");
         assert_eq!((&advertised["type"], &advertised["html"]), (&"link".into(), &Value::Null));
         assert!(page.contains(concat!("content=\"Bivalent ", env!("CARGO_PKG_VERSION"), "+")));
@@ -166,12 +170,12 @@ fn has_metadata(dir: &Path, base: Option<&str>) {
         let data = page.split("<script type=\"application/ld+json\">").nth(1).expect("data");
         let data = data.split("</script>").next().expect("its end");
         let data: Value = serde_json::from_str(data).expect("JSON");
-        assert_eq!((&data["name"], &data["url"]), (&entry.title.into(), &here.clone().into()));
+        assert_eq!((&data["name"], &data["url"]), (&entry.title.into(), &page_url.clone().into()));
 
         let oembed: Value = serde_json::from_str(&read("oembed.json")).expect("JSON");
         assert_eq!((&oembed["version"], &oembed["title"]), (&"1.0".into(), &entry.title.into()));
         let frame = oembed["html"].as_str().unwrap_or_default();
-        assert_eq!(frame.contains(&format!("<iframe src=\"{here}?embed\"")), base.is_some());
+        assert_eq!(frame.contains(&format!("<iframe src=\"{page_url}?embed\"")), base.is_some());
         assert_eq!(oembed["type"], if base.is_some() { "rich" } else { "link" });
         assert_eq!(frame.contains("width=\"700\" height=\"560\""), base.is_some());
     }
@@ -180,16 +184,16 @@ fn has_metadata(dir: &Path, base: Option<&str>) {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_base_url_makes_the_metadata_absolute() {
-    let dir = site_folder("machines");
+    let dir = site_folder("base-url");
     fs::write(dir.join("sw.js"), "listen();\n").expect("written");
     let path = dir.to_str().expect("text");
-    let words = ["site", path, "--only", "cap", "--base", "https://example.org/atlas/"];
+    let args = ["site", path, "--only", "cap", "--base", "https://example.org/atlas/"];
     let [first, second] = [(); 2].map(|()| {
-        assert_eq!(call(&words, b"").status, 0);
+        assert_eq!(call(&args, b"").status, 0);
         fs::read_to_string(dir.join("sw.js")).expect("the service worker")
     });
     assert_eq!(first, second, "a second run writes the same files");
-    has_metadata(&dir, Some("https://example.org/atlas"));
+    assert_metadata(&dir, Some("https://example.org/atlas"));
     // A host can serve 404.html in any folder, so its links must be absolute.
     let missing = fs::read_to_string(dir.join("404.html")).expect("a page");
     assert!(missing.contains("<a href=\"https://example.org/atlas/cap/\">"), "{missing}");
@@ -204,24 +208,26 @@ fn a_base_url_makes_the_metadata_absolute() {
     }
 }
 
-fn has_cards_with_text_beside_a_picture(dir: &Path) {
+fn assert_cards_have_a_title_and_a_picture(dir: &Path) {
     for entry in diagrams::ENTRIES {
         let card = Pixmap::load_png(dir.join(entry.id).join("card.png")).expect("a PNG");
         assert_eq!((card.width(), card.height()), (1200, 630));
         // Each half has its own background colour, which its top left pixel shows.
-        let inked = |columns: Range<u32>| {
-            let ground = card.pixel(columns.start, 0);
-            let all = columns.flat_map(|x| (0..630).map(move |y| (x, y)));
-            all.filter(|&(x, y)| card.pixel(x, y) != ground).count()
+        let count_foreground = |columns: Range<u32>| {
+            let background = card.pixel(columns.start, 0);
+            let positions = columns.flat_map(|x| (0..630).map(move |y| (x, y)));
+            positions.filter(|&(x, y)| card.pixel(x, y) != background).count()
         };
-        assert!(inked(0..512) > 1000, "{}: the title's letters", entry.id);
-        assert!(inked(512..1200) > 1000, "{}: the picture", entry.id);
-        // A card stands for every run. Only the site's name, at the bottom left, has a colour.
-        let all = (0..1200).flat_map(|x| (0..630).map(move |y| (x, y)));
+        assert!(count_foreground(0..512) > 1000, "{}: the title's letters", entry.id);
+        assert!(count_foreground(512..1200) > 1000, "{}: the picture", entry.id);
+        // One card represents every run, so it must not show the colour of a verdict. Only the
+        // site's name, at the bottom left, has a colour.
+        let positions = (0..1200).flat_map(|x| (0..630).map(move |y| (x, y)));
         let pixels =
-            all.filter(|&(x, y)| x >= 512 || y < 550).filter_map(|(x, y)| card.pixel(x, y));
-        let colours = pixels
-            .filter(|it| it.red().abs_diff(it.green()).max(it.red().abs_diff(it.blue())) > 32);
+            positions.filter(|&(x, y)| x >= 512 || y < 550).filter_map(|(x, y)| card.pixel(x, y));
+        let colours = pixels.filter(|pixel| {
+            pixel.red().abs_diff(pixel.green()).max(pixel.red().abs_diff(pixel.blue())) > 32
+        });
         assert_eq!(colours.count(), 0, "{}: the colour of a verdict", entry.id);
     }
 }

@@ -61,8 +61,12 @@ fn a_problem_has_its_status_file_and_line() {
         ("\"Rome\"", "\"Rome, Italy\"", 3, "raft.toml:1: names: "),
         ("title = \"", "title = ", 3, "raft.toml:2: "),
     ] {
-        let (found, _, errors) = story(&dir, manual_story().replacen(old, new, 1), &["check"]);
-        assert!(found == status && errors.contains(message), "{new}: {found}: {errors}");
+        let (actual_status, _, errors) =
+            story(&dir, manual_story().replacen(old, new, 1), &["check"]);
+        assert!(
+            actual_status == status && errors.contains(message),
+            "{new}: {actual_status}: {errors}"
+        );
     }
     assert!(story(&dir, "", &["check"]).2.contains("raft.toml:1: the file has no story"));
 }

@@ -1,6 +1,6 @@
-//! The keys that make a story the author's own, its link, and the mistakes that authors make.
+//! The optional keys of a story file, its link, and the messages for common mistakes.
 
-use crate::call::{Called, call};
+use crate::call::{Output, call};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
@@ -28,16 +28,16 @@ at = "0.9s"
 caption = "The write is done."
 "#;
 
-fn story(action: &[&str], file: &str) -> Called {
+fn story(action: &[&str], file: &str) -> Output {
     call(&[&["story"], action, &["-"]].concat(), file.as_bytes())
 }
 
-fn changed(old: &str, new: &str) -> String {
+fn edited_story(old: &str, new: &str) -> String {
     assert!(STORY.contains(old), "{old}");
     STORY.replacen(old, new, 1)
 }
 
-fn linked(file: &str) -> Value {
+fn decode_link(file: &str) -> Value {
     let link = story(&["link"], file).out;
     let data = link.trim_end().strip_prefix("/bivalent/cap/#story=").expect(&link);
     let json = decompress_to_vec_zlib(&URL_SAFE_NO_PAD.decode(data).expect("base64url"));
@@ -54,7 +54,7 @@ fn check_prints_the_chosen_verdicts_instead_of_the_result() {
         "{}",
         checked.out
     );
-    let out = story(&["check"], &changed("[\"no-lost-write\"]", "[]")).out;
+    let out = story(&["check"], &edited_story("[\"no-lost-write\"]", "[]")).out;
     assert!(
         out.contains("The write is done.") && !out.contains("Verdict") && !out.contains("Result:")
     );
@@ -62,9 +62,9 @@ fn check_prints_the_chosen_verdicts_instead_of_the_result() {
 
 #[test]
 fn a_link_holds_the_whole_story() {
-    let story = linked(STORY);
-    let head = ["v", "title", "verdicts", "controls"].map(|key| story[key].clone());
-    assert_eq!(head, [json!(1), json!("A deposit"), json!("no-lost-write"), json!("mode,lat")]);
+    let story = decode_link(STORY);
+    let header = ["v", "title", "verdicts", "controls"].map(|key| story[key].clone());
+    assert_eq!(header, [json!(1), json!("A deposit"), json!("no-lost-write"), json!("mode,lat")]);
     let (first, second) = (&story["steps"][0], &story["steps"][1]);
     assert_eq!(first["caption"], "1. Alice will pay <b>in</b> cash to x.");
     let spans = json!([
@@ -78,8 +78,10 @@ fn a_link_holds_the_whole_story() {
     let link = params::Link::parse(second["link"].as_str().expect("a link")).0;
     assert_eq!(link.names, "0:$100,1:$150,c1:Alice,x:balance");
 
-    let plain =
-        linked(&changed("controls = [\"mode\", \"lat\"]\nmarkdown = true", "controls = []"));
+    let plain = decode_link(&edited_story(
+        "controls = [\"mode\", \"lat\"]\nmarkdown = true",
+        "controls = []",
+    ));
     assert_eq!((&plain["controls"], plain["steps"][0].get("spans")), (&json!("none"), None));
 }
 
@@ -98,13 +100,13 @@ fn a_link_has_its_base_its_step_and_its_limits() {
         (&["link", "--step", "0"], STORY.to_owned(), "no step 0"),
         (&["link", "--base", "https://example.org/?a"], STORY.to_owned(), "without ? or #"),
         (&["link"], with_steps(49), "at most 50 steps"),
-        (&["link"], changed("is done", &"x".repeat(33_000)), "32 KiB"),
+        (&["link"], edited_story("is done", &"x".repeat(33_000)), "32 KiB"),
     ] {
-        let called = story(action, &file);
+        let output = story(action, &file);
         assert!(
-            called.status == 3 && called.out.is_empty() && called.err.contains(message),
+            output.status == 3 && output.out.is_empty() && output.err.contains(message),
             "{}",
-            called.err
+            output.err
         );
     }
 }
@@ -112,7 +114,7 @@ fn a_link_has_its_base_its_step_and_its_limits() {
 #[test]
 fn an_error_names_its_cause_and_what_to_write() {
     let (caption, step) = ("\"The write is done.\"", "[[examples.steps]]\nat = \"0.9s\"");
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for (old, new, message) in [
         (
             "no-lost-write",
@@ -172,12 +174,12 @@ fn an_error_names_its_cause_and_what_to_write() {
             "16: question.feedback takes a text for each",
         ),
     ] {
-        let called = story(&["check"], &changed(old, new));
-        if called.status != 3 || !called.err.contains(&format!("standard input:{message}")) {
-            wrong.push(format!("{new}: {}", called.err));
+        let output = story(&["check"], &edited_story(old, new));
+        if output.status != 3 || !output.err.contains(&format!("standard input:{message}")) {
+            failures.push(format!("{new}: {}", output.err));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.concat());
+    assert!(failures.is_empty(), "{}", failures.concat());
 }
 
 #[test]
@@ -199,14 +201,15 @@ fn a_likely_mistake_is_a_warning_that_fails_only_a_strict_check() {
         ("\"No\"]", "\"No\", \"Yes\"]", "9: question.answers: \"Yes\" is repeated"),
         ("Is it safe?", "", "9: the question or one of its answers is empty"),
     ] {
-        let file = changed(old, new);
-        let called = story(&["check"], &file);
+        let file = edited_story(old, new);
+        let output = story(&["check"], &file);
         let warning = format!("warning: standard input:{message}");
-        assert!(called.status == 0 && called.err.starts_with(&warning), "{new}: {}", called.err);
+        assert!(output.status == 0 && output.err.starts_with(&warning), "{new}: {}", output.err);
         assert_eq!(story(&["check", "--strict"], &file).status, 1, "{new}");
     }
     for caption in ["'$\\frac{n}{2}$'", "\"$\\\\frac{n}{2}$\"", "\"One\\nnot two\""] {
-        let called = story(&["check", "--strict"], &changed("\"The write is done.\"", caption));
-        assert_eq!((called.status, &*called.err), (0, ""), "{caption}");
+        let output =
+            story(&["check", "--strict"], &edited_story("\"The write is done.\"", caption));
+        assert_eq!((output.status, &*output.err), (0, ""), "{caption}");
     }
 }

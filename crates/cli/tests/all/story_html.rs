@@ -1,4 +1,5 @@
-//! `bivalent story html`, on a site whose assets hold their own names. The browser tests open a real file.
+//! `bivalent story html`, on a mock site in which each asset contains its own path. The browser
+//! tests open a real exported file.
 
 use crate::call::{folder, root};
 use std::fs;
@@ -40,11 +41,11 @@ fn export(dir: &Path, story: &str, args: &[&str]) -> (i32, String) {
 #[test]
 fn the_site_is_found_in_its_usual_places_and_fills_the_template() {
     let release = concat!("bivalent-", env!("CARGO_PKG_VERSION"));
-    for (place, module) in
+    for (location, module) in
         [(release, "cap"), ("node_modules/bivalent-figure", "cap"), ("dist", "lab")]
     {
         let dir = folder("story-html");
-        write_site(&dir.join(place), module);
+        write_site(&dir.join(location), module);
         assert_eq!(export(&dir, STORY, &[]), (0, "a-offline.html\n".to_owned()));
         let html = fs::read_to_string(dir.join("a-offline.html")).expect("the file");
         for part in [
@@ -52,7 +53,7 @@ fn the_site_is_found_in_its_usual_places_and_fills_the_template() {
             "[standalone/licences.txt &lt;/script>&lt;!--]",
             &format!("[modules/{module}.js \\x3C/script>\\x3C!--]"),
         ] {
-            assert!(html.contains(part), "{part} is not in the file from {place}");
+            assert!(html.contains(part), "{part} is not in the file from {location}");
         }
         assert_eq!(html.matches("<img src=\"data:image/svg+xml;base64,").count(), 2);
     }

@@ -11,10 +11,14 @@ fn each_outcome_has_its_exit_status() {
         (solution, "0s", 2, "unknown"),
         ("\nfn on_propose(value) { loop { } }", "120s", 3, "invalid"),
     ];
-    for (script, timeout, status, word) in cases {
-        let called =
+    for (script, timeout, status, outcome) in cases {
+        let output =
             call(&["try", "rounds", "-", "--json", "--timeout", timeout], script.as_bytes());
-        assert_eq!((called.status, &called.json()["status"]), (status, &word.into()), "{script}");
+        assert_eq!(
+            (output.status, &output.json()["status"]),
+            (status, &outcome.into()),
+            "{script}"
+        );
     }
 }
 

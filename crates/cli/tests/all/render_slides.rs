@@ -1,6 +1,6 @@
 //! Pictures of stories, captioned GIFs, and the fonts of PNG and GIF files.
 
-use crate::call::{Called, call, folder};
+use crate::call::{Output, call, folder};
 use diagrams::ENTRIES;
 use figure::image::{self, PrintOptions};
 use resvg::tiny_skia::Pixmap;
@@ -23,10 +23,10 @@ question = { text = "Two?", answers = ["Yes", "No"], correct = "No" }
 caption = "Three."
 "#;
 
-fn render_story(dir: &Path, story: &str, options: &str) -> Called {
-    let mut words = vec!["story", "render", "-", "-o", dir.to_str().expect("a path")];
-    words.extend(options.split_whitespace());
-    call(&words, story.as_bytes())
+fn render_story(dir: &Path, story: &str, options: &str) -> Output {
+    let mut args = vec!["story", "render", "-", "-o", dir.to_str().expect("a path")];
+    args.extend(options.split_whitespace());
+    call(&args, story.as_bytes())
 }
 
 /// A decoded GIF, with each frame as a viewer shows it.
@@ -47,8 +47,8 @@ fn read_gif(file: &Path) -> Gif {
     let mut canvas = vec![[0; 3]; size.0 * size.1];
     while let Some(frame) = decoder.read_next_frame().expect("a frame") {
         let [left, top, width] = [frame.left, frame.top, frame.width].map(usize::from);
-        for (at, pixel) in frame.buffer.chunks(4).enumerate().filter(|(_, pixel)| pixel[3] > 0) {
-            canvas[(top + at / width) * size.0 + left + at % width] =
+        for (index, pixel) in frame.buffer.chunks(4).enumerate().filter(|(_, pixel)| pixel[3] > 0) {
+            canvas[(top + index / width) * size.0 + left + index % width] =
                 [pixel[0], pixel[1], pixel[2]];
         }
         gif.pictures.push(canvas.clone());
@@ -58,6 +58,7 @@ fn read_gif(file: &Path) -> Gif {
     gif
 }
 
+/// Returns true if the picture has a pixel in the yellow of a highlight.
 fn has_highlight(picture: &[[u8; 3]]) -> bool {
     picture.iter().any(|&[red, green, blue]| red > 225 && green > 210 && blue < 160)
 }
@@ -66,8 +67,8 @@ fn has_highlight(picture: &[[u8; 3]]) -> bool {
 fn the_steps_take_the_options_of_render() {
     let dir = folder("slides-options");
     let first = |options: &str| {
-        let called = render_story(&dir, SHORT, &format!("--no-animation {options}"));
-        assert_eq!((called.status, &*called.err), (0, ""), "{options}");
+        let output = render_story(&dir, SHORT, &format!("--no-animation {options}"));
+        assert_eq!((output.status, &*output.err), (0, ""), "{options}");
         fs::read_to_string(dir.join("story-1.svg")).expect("a picture")
     };
     let plain = first("");
@@ -94,7 +95,7 @@ fn impossible_options_are_refused_and_write_nothing() {
         ("--gif --scale 4", "5120x2880 exceeds the limit"),
         ("--size 4000x4000", "add --no-animation"),
     ] {
-        let Called { status, err, .. } = render_story(&dir, SHORT, options);
+        let Output { status, err, .. } = render_story(&dir, SHORT, options);
         assert!(status == 3 && err.contains(message) && !dir.exists(), "{options}: {err}");
     }
 }
@@ -103,16 +104,16 @@ fn impossible_options_are_refused_and_write_nothing() {
 #[ignore = "slow: cargo xtask test"]
 fn a_gif_holds_each_caption_question_and_answer_for_its_reading_time() {
     let dir = folder("slides-story");
-    let called = render_story(&dir, SHORT, "--gif");
+    let output = render_story(&dir, SHORT, "--gif");
     assert!(
-        called.err.is_empty() && called.out.ends_with("story-animation.gif\n"),
+        output.err.is_empty() && output.out.ends_with("story-animation.gif\n"),
         "{}",
-        called.err
+        output.err
     );
     let gif = read_gif(&dir.join("story-animation.gif"));
     assert_eq!((gif.size, &gif.delays_ms[..]), ((1280, 720), &[1_600, 4_600, 1_600, 3_600][..]));
     assert!(gif.tops[1] > 600 && gif.tops[2] > 600, "only the caption changes: {:?}", gif.tops);
-    let highlights: Vec<bool> = gif.pictures.iter().map(|it| has_highlight(it)).collect();
+    let highlights: Vec<bool> = gif.pictures.iter().map(|picture| has_highlight(picture)).collect();
     assert_eq!((highlights, gif.pictures[0][0]), (vec![true, true, true, false], [255; 3]));
 }
 
@@ -122,8 +123,8 @@ fn a_step_plays_without_highlights_and_a_long_caption_takes_several_pages() {
     let dir = folder("slides-pages");
     let long: String = (0..60).map(|number| format!("word{number} ")).collect();
     let story = SHORT.replace("caption = \"One.\"", &format!("at = \"5ms\"\ncaption = {long:?}"));
-    let called = render_story(&dir, &story, "--gif --size 480x270 --legend");
-    assert_eq!((called.status, &*called.err), (0, ""));
+    let output = render_story(&dir, &story, "--gif --size 480x270 --legend");
+    assert_eq!((output.status, &*output.err), (0, ""));
     let gif = read_gif(&dir.join("story-animation.gif"));
     assert!(gif.size.0 == 480 && gif.size.1 > 270, "{:?}", gif.size);
     assert!(!has_highlight(&gif.pictures[0]));
@@ -136,11 +137,11 @@ fn a_step_plays_without_highlights_and_a_long_caption_takes_several_pages() {
 fn a_gif_of_a_run_plays_the_chosen_part() {
     let file = folder("slides-run").join("run.gif");
     let render = |options: &str| {
-        let words = ["render", "cap", "-o", file.to_str().expect("a path")];
-        call(&words.into_iter().chain(options.split(' ')).collect::<Vec<_>>(), b"")
+        let args = ["render", "cap", "-o", file.to_str().expect("a path")];
+        call(&args.into_iter().chain(options.split(' ')).collect::<Vec<_>>(), b"")
     };
-    let called = render("--from 1s --at 1.02s --theme dark --size 640x360 --scale 0.5");
-    assert_eq!((called.status, &*called.err), (0, ""));
+    let output = render("--from 1s --at 1.02s --theme dark --size 640x360 --scale 0.5");
+    assert_eq!((output.status, &*output.err), (0, ""));
     let gif = read_gif(&file);
     assert_eq!((gif.size, gif.pictures[0][0]), ((320, 180), [0x1c, 0x20, 0x27]));
     let total: u32 = gif.delays_ms.iter().sum();
@@ -158,7 +159,8 @@ fn the_steps_of_a_story_share_one_layout_and_stay_readable() {
         step.figure.set_highlights(Vec::new());
         let plain = image::print_scene(step.figure, &PrintOptions::default());
         let added = highlighted.items.strip_prefix(&plain.items[..]).expect("the same picture");
-        let is_frame = |it: &Item| matches!(it, Item::Rect { style, .. } if style.fill.is_none());
+        let is_frame =
+            |item: &Item| matches!(item, Item::Rect { style, .. } if style.fill.is_none());
         assert!(added.iter().all(is_frame), "a highlight covers nothing: {added:?}");
         assert_eq!(added.is_empty(), step.step.highlight.is_empty());
         scenes.push(highlighted);
@@ -166,7 +168,7 @@ fn the_steps_of_a_story_share_one_layout_and_stay_readable() {
     assert_eq!((played, scenes.len()), (Ok(Vec::new()), 5));
     let layout = |scene: &Scene| {
         let nodes =
-            scene.hits.iter().filter(|it| it.focusable && it.target.as_str().starts_with("n:"));
+            scene.hits.iter().filter(|hit| hit.focusable && hit.target.as_str().starts_with("n:"));
         (nodes.map(|hit| hit.rect).collect::<Vec<_>>(), scene.time_axis)
     };
     assert_eq!(layout(&scenes[0]).0.len(), 5);
@@ -179,8 +181,8 @@ fn the_steps_of_a_story_share_one_layout_and_stay_readable() {
 fn a_png_takes_other_scripts_from_installed_fonts_but_the_site_does_not() {
     let (dir, link) = (folder("slides-fonts"), "cap?names=A:Київ");
     let file = dir.join("names.png");
-    let called = call(&["render", link, "--no-link", "-o", file.to_str().expect("a path")], b"");
-    assert_eq!((called.status, &*called.err), (0, ""));
+    let output = call(&["render", link, "--no-link", "-o", file.to_str().expect("a path")], b"");
+    assert_eq!((output.status, &*output.err), (0, ""));
     let svg = call(&["render", link, "--no-link"], b"").out;
     let embedded = |svg: &str| site::raster::png(svg, 1.0, "").expect("an image");
     let boxes = embedded(&svg.replace("Київ", "□□□□"));

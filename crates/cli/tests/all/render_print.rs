@@ -31,27 +31,29 @@ fn controls(scene: &Scene) -> Vec<String> {
         kinds.iter().any(|kind| hit.target.as_str().starts_with(kind))
             || ["tool", "spot", "region"].contains(&hit.sign)
     });
-    let orders = texts(scene).filter(|text| {
+    let instructions = texts(scene).filter(|text| {
         let text = text.to_lowercase();
         ["click", "drag", "zoom", "point at"].iter().any(|word| text.contains(word))
     });
-    buttons.map(|hit| hit.target.as_str()).chain(orders).map(str::to_owned).collect()
+    buttons.map(|hit| hit.target.as_str()).chain(instructions).map(str::to_owned).collect()
 }
 
 #[test]
 fn every_view_prints_without_controls_and_at_a_chosen_span() {
     let mut problems = Vec::new();
     for mut figure in first_examples() {
-        let (figure, mut found) = (figure.as_mut(), Vec::new());
+        let (figure, mut diagram_problems) = (figure.as_mut(), Vec::new());
         let (entry, from) = (figure.entry(), figure.now() - figure.now() / 5);
         for view in (0..entry.views.len()).map(Some).chain([None]) {
             let options = PrintOptions { legend: true, ..PrintOptions::for_view(view, "") };
             let scene = image::print_scene(figure, &options);
-            found.extend(scene.validate().err().map(|error| format!("{view:?}: {error:?}")));
-            found.extend(controls(&scene).iter().map(|control| format!("{view:?}: {control}")));
+            diagram_problems
+                .extend(scene.validate().err().map(|error| format!("{view:?}: {error:?}")));
+            diagram_problems
+                .extend(controls(&scene).iter().map(|control| format!("{view:?}: {control}")));
             if view == Some(0) {
                 let plain = image::print_scene(figure, &PrintOptions::default());
-                found.extend(plain.illegible_texts(13.0));
+                diagram_problems.extend(plain.illegible_texts(13.0));
             }
             let span = image::span_from(figure, &options, from);
             assert_eq!(span.is_ok(), scene.time_axis.is_some(), "{} {view:?}", entry.id);
@@ -63,10 +65,10 @@ fn every_view_prints_without_controls_and_at_a_chosen_span() {
             let zoomed = image::print_scene(figure, &PrintOptions { zoom: span.zoom, ..options });
             let start = Time::us(zoomed.time_axis.expect("an axis").0);
             if start > from || from - start > figure.now() / 400 {
-                found.push(format!("{view:?} starts at {start}, not at {from}"));
+                diagram_problems.push(format!("{view:?} starts at {start}, not at {from}"));
             }
         }
-        problems.extend(found.iter().map(|problem| format!("{}: {problem}", entry.id)));
+        problems.extend(diagram_problems.iter().map(|problem| format!("{}: {problem}", entry.id)));
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
@@ -97,9 +99,9 @@ fn the_span_reaches_the_start_of_the_run_and_is_kept_in_the_link() {
 
 #[test]
 fn a_span_that_cannot_be_drawn_is_reported() {
-    let none = bivalent("render quorums --from 0");
-    assert_eq!(none.status, 3);
-    assert!(none.err.contains("no time axis; the views with one are: "), "{}", none.err);
+    let no_axis = bivalent("render quorums --from 0");
+    assert_eq!(no_axis.status, 3);
+    assert!(no_axis.err.contains("no time axis; the views with one are: "), "{}", no_axis.err);
     let late = bivalent("render cap --at 1s --from 2s");
     assert!(late.status == 3 && late.err.contains("must start before"), "{}", late.err);
     // The run keeps only its recent messages.
@@ -110,13 +112,16 @@ fn a_span_that_cannot_be_drawn_is_reported() {
 #[test]
 fn the_legend_and_the_link_are_optional() {
     let cap = diagrams::ENTRIES.iter().find(|entry| entry.id == "cap").expect("cap");
-    let explained = |svg: &str| {
+    let count_legend_entries = |svg: &str| {
         cap.legend.iter().filter(|symbol| svg.contains(&format!(">{}</text>", symbol.name))).count()
     };
-    let (plain, other) =
+    let (plain, with_legend) =
         (bivalent("render cap").out, bivalent("render cap --legend --no-link").out);
-    assert!(plain.contains("cap?v=1") && !other.contains("cap?v=1"));
-    // The main picture does not colour the sides, as the sample of that symbol does.
-    assert!(!other.contains("blue if CP"));
-    assert!(explained(&plain) < explained(&other) && explained(&other) < cap.legend.len() / 2);
+    assert!(plain.contains("cap?v=1") && !with_legend.contains("cap?v=1"));
+    // The legend omits this symbol, because the main picture does not colour the partition's sides.
+    assert!(!with_legend.contains("blue if CP"));
+    assert!(
+        count_legend_entries(&plain) < count_legend_entries(&with_legend)
+            && count_legend_entries(&with_legend) < cap.legend.len() / 2
+    );
 }

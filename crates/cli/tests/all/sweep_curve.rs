@@ -1,4 +1,4 @@
-//! `sweep --curve`, and the result that `run` prints.
+//! `bivalent sweep --curve`.
 
 use crate::call::bivalent;
 
@@ -15,7 +15,7 @@ fn a_curve_is_an_array_of_points_that_the_page_also_has() {
     let points = json.as_array().expect("an array");
     assert_eq!((points.len(), &points[12]["value"]), (13, &"50%".into()));
     for (printed, point) in points.iter().zip(&curves.plan().curves[0].points) {
-        let mean = curves.estimate(&point.link, 0).map(|it| it.mean);
+        let mean = curves.estimate(&point.link, 0).map(|estimate| estimate.mean);
         assert_eq!(printed["measures"]["failed"]["mean"].as_f64(), mean);
         assert_eq!(printed["runs"], 16);
     }
@@ -39,16 +39,4 @@ fn a_curve_that_does_not_exist_is_refused_with_the_reason() {
         assert_eq!((printed.status, printed.out.as_str()), (3, ""), "{line}");
         assert!(printed.err.contains(reason), "{line}: {}", printed.err);
     }
-}
-
-#[test]
-fn run_prints_the_result() {
-    let result = bivalent("run cap --json").json()["result"].take();
-    assert_eq!(
-        (&result["tone"], &result["title"]),
-        (&"violated".into(), &"Not linearizable".into())
-    );
-    let sentence = result["sentence"].as_str().expect("a sentence");
-    let words = bivalent("run cap").out.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(words.contains(&format!("Result: Not linearizable. {sentence}")), "{words}");
 }
