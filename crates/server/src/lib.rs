@@ -30,8 +30,8 @@ const PORTS_TRIED: u16 = 50;
 /// The characters that are percent-encoded in a folder's name.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
 
-/// Paths that get a fixed response, or no file, regardless of the folder's contents.
-pub type Instead = &'static [(&'static str, Option<&'static str>)];
+/// Paths with a fixed response, regardless of the folder's contents: a body, or `None` for 404.
+pub type Overrides = &'static [(&'static str, Option<&'static str>)];
 
 /// The name and the value of a response header.
 type Header = (&'static str, &'static str);
@@ -63,8 +63,8 @@ impl Server {
     ///
     /// # Errors
     /// No port is free.
-    pub fn start_with(root: &Path, port: u16, instead: Instead) -> Result<Self> {
-        Self::spawn(root, port, Kind::Site { instead, caching: NO_CACHE })
+    pub fn start_with(root: &Path, port: u16, overrides: Overrides) -> Result<Self> {
+        Self::spawn(root, port, Kind::Site { overrides, caching: NO_CACHE })
     }
 
     /// Like `start`, but for an author's own site or book, which appears under the path `base`.
@@ -86,7 +86,7 @@ impl Server {
     /// No port is free.
     pub fn start_without_cache_control(root: &Path) -> Result<Self> {
         let caching = ("last-modified", "Wed, 01 Jan 2020 00:00:00 GMT");
-        Self::spawn(root, 0, Kind::Site { instead: &[], caching })
+        Self::spawn(root, 0, Kind::Site { overrides: &[], caching })
     }
 
     fn spawn(root: &Path, port: u16, kind: Kind) -> Result<Self> {
@@ -105,7 +105,7 @@ impl Server {
     /// Returns the files served so far, to pages and to their workers.
     #[must_use]
     pub fn served(&self) -> BTreeSet<PathBuf> {
-        self.served.lock().expect("no holder panics").clone()
+        self.served.lock().expect("the lock is not poisoned").clone()
     }
 
     /// Returns the site's address, with a trailing slash.
@@ -126,17 +126,18 @@ fn listen(port: u16) -> Result<TcpListener> {
 #[derive(Debug, PartialEq, Eq)]
 enum Reply {
     File(PathBuf),
+    /// An override: its path, which determines the content type, and its body.
     Text(&'static str, &'static str),
-    Moved(String),
-    Missing,
-    Refused,
+    Redirect(String),
+    NotFound,
+    MethodNotAllowed,
 }
 
 /// The kind of folder that is served.
 #[derive(Clone)]
 enum Kind {
     /// Bivalent's own site. The header `caching` determines how long a browser reuses a file.
-    Site { instead: Instead, caching: Header },
+    Site { overrides: Overrides, caching: Header },
     /// An author's folder, under a path without a final slash.
     Preview { base: String },
 }
@@ -163,46 +164,53 @@ impl Site {
         loop {
             let Ok((stream, _)) = listener.accept().await else { continue };
             let site = self.clone();
-            let service = service_fn(move |request| ready(site.answer(&request)));
+            let service = service_fn(move |request| ready(site.respond(&request)));
             // An error only means that the client has closed the connection.
             tokio::spawn(http1::Builder::new().serve_connection(TokioIo::new(stream), service));
         }
     }
 
-    fn answer(&self, request: &Request<Incoming>) -> Result<Response<Full<Bytes>>> {
-        let head = self.headers();
+    fn respond(&self, request: &Request<Incoming>) -> Result<Response<Full<Bytes>>> {
+        let builder = self.headers();
         let plain = "text/plain".to_owned();
-        let (head, kind, body) =
-            match self.reply(request.method().as_str(), &request.uri().to_string()) {
-                Reply::File(file) => {
-                    self.served.lock().expect("no holder panics").insert(file.clone());
-                    let kind = content_type(&file);
-                    match self.compressed(&file) {
-                        Some(bytes) => (head.header(header::CONTENT_ENCODING, "gzip"), kind, bytes),
-                        None => (head, kind, fs::read(file)?),
+        let (builder, mime_type, body) = match self
+            .reply(request.method().as_str(), &request.uri().to_string())
+        {
+            Reply::File(file) => {
+                self.served.lock().expect("the lock is not poisoned").insert(file.clone());
+                let mime_type = content_type(&file);
+                match self.compressed(&file) {
+                    Some(bytes) => {
+                        (builder.header(header::CONTENT_ENCODING, "gzip"), mime_type, bytes)
                     }
+                    None => (builder, mime_type, fs::read(file)?),
                 }
-                Reply::Text(path, text) => (head, content_type(Path::new(path)), text.into()),
-                Reply::Moved(to) => {
-                    (head.status(StatusCode::FOUND).header(header::LOCATION, to), plain, vec![])
-                }
-                Reply::Missing => (head.status(StatusCode::NOT_FOUND), plain, "Not here.\n".into()),
-                Reply::Refused => (head.status(StatusCode::METHOD_NOT_ALLOWED), plain, vec![]),
-            };
-        Ok(head.header(header::CONTENT_TYPE, kind).body(body.into())?)
+            }
+            Reply::Text(path, text) => (builder, content_type(Path::new(path)), text.into()),
+            Reply::Redirect(to) => {
+                (builder.status(StatusCode::FOUND).header(header::LOCATION, to), plain, vec![])
+            }
+            Reply::NotFound => (builder.status(StatusCode::NOT_FOUND), plain, "Not here.\n".into()),
+            Reply::MethodNotAllowed => {
+                (builder.status(StatusCode::METHOD_NOT_ALLOWED), plain, vec![])
+            }
+        };
+        Ok(builder.header(header::CONTENT_TYPE, mime_type).body(body.into())?)
     }
 
     /// Returns the headers of every response.
     fn headers(&self) -> Builder {
-        let head = Response::builder()
+        let builder = Response::builder()
             .header(header::X_CONTENT_TYPE_OPTIONS, "nosniff")
             .header(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*");
         let Kind::Site { caching, .. } = self.kind else {
-            return head.header(NO_CACHE.0, NO_CACHE.1);
+            return builder.header(NO_CACHE.0, NO_CACHE.1);
         };
-        // In a sandboxed frame, WebKit does not match 'self' with the site, so its address is added.
-        let own = format!("'self' http://{}", self.address);
-        head.header(header::CONTENT_SECURITY_POLICY, POLICY.replace("'self'", &own))
+        // In a sandboxed frame, WebKit does not match 'self' with the site, so the policy also
+        // names the site's address.
+        let allowed_sources = format!("'self' http://{}", self.address);
+        builder
+            .header(header::CONTENT_SECURITY_POLICY, POLICY.replace("'self'", &allowed_sources))
             .header(caching.0, caching.1)
     }
 
@@ -216,22 +224,24 @@ impl Site {
 
     fn reply(&self, method: &str, target: &str) -> Reply {
         if !matches!(method, "GET" | "HEAD") {
-            return Reply::Refused;
+            return Reply::MethodNotAllowed;
         }
         let path = target.split('?').next();
         match &self.kind {
-            Kind::Site { instead, .. } => match instead.iter().find(|it| path == Some(it.0)) {
-                Some((path, Some(text))) => Reply::Text(path, text),
-                Some((_, None)) => Reply::Missing,
-                None => find(&self.root, target),
-            },
+            Kind::Site { overrides, .. } => {
+                match overrides.iter().find(|(overridden, _)| path == Some(*overridden)) {
+                    Some((path, Some(text))) => Reply::Text(path, text),
+                    Some((_, None)) => Reply::NotFound,
+                    None => resolve(&self.root, target),
+                }
+            }
             Kind::Preview { base } => match target.strip_prefix(base.as_str()) {
-                Some(rest) if rest.starts_with('/') => match find(&self.root, rest) {
-                    Reply::File(file) if !self.is_public(&file) => Reply::Missing,
+                Some(rest) if rest.starts_with('/') => match resolve(&self.root, rest) {
+                    Reply::File(file) if !self.is_public(&file) => Reply::NotFound,
                     reply => reply,
                 },
-                _ if path == Some("/") || path == Some(base) => Reply::Moved(format!("{base}/")),
-                _ => Reply::Missing,
+                _ if path == Some("/") || path == Some(base) => Reply::Redirect(format!("{base}/")),
+                _ => Reply::NotFound,
             },
         }
     }
@@ -244,38 +254,38 @@ impl Site {
     }
 }
 
-/// The file a request's target means; never one outside `root`.
-fn find(root: &Path, target: &str) -> Reply {
+/// Resolves a request's target to a file below `root`. A path that could leave `root` is not found.
+fn resolve(root: &Path, target: &str) -> Reply {
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    let Ok(path) = percent_decode_str(path).decode_utf8() else { return Reply::Missing };
+    let Ok(path) = percent_decode_str(path).decode_utf8() else { return Reply::NotFound };
     let mut file = root.to_path_buf();
     for part in path.split('/').filter(|part| !part.is_empty()) {
         if part == ".." || part == "." || part.contains(['\\', '\0', ':', '%']) {
-            return Reply::Missing;
+            return Reply::NotFound;
         }
         file.push(part);
     }
     if file.is_dir() && !path.ends_with('/') {
-        // Relative, and so never to another host.
+        // The redirect is relative, so it can never lead to another host.
         let name = path.rsplit('/').next().unwrap_or_default();
         let name = utf8_percent_encode(name, ESCAPED);
-        let mark = if query.is_empty() { "" } else { "?" };
-        return Reply::Moved(format!("{name}/{mark}{query}"));
+        let separator = if query.is_empty() { "" } else { "?" };
+        return Reply::Redirect(format!("{name}/{separator}{query}"));
     }
     if file.is_dir() {
         file.push("index.html");
     }
-    if file.is_file() { Reply::File(file) } else { Reply::Missing }
+    if file.is_file() { Reply::File(file) } else { Reply::NotFound }
 }
 
 fn content_type(file: &Path) -> String {
-    let kind = mime_guess::from_path(file).first_raw().unwrap_or("application/octet-stream");
-    match kind {
+    let mime_type = mime_guess::from_path(file).first_raw().unwrap_or("application/octet-stream");
+    match mime_type {
         // A browser would download Markdown instead of showing it.
         "text/markdown" | "text/x-markdown" => "text/plain; charset=utf-8".to_owned(),
         "application/javascript" => "text/javascript; charset=utf-8".to_owned(),
-        _ if kind.starts_with("text/") => format!("{kind}; charset=utf-8"),
-        _ => kind.to_owned(),
+        _ if mime_type.starts_with("text/") => format!("{mime_type}; charset=utf-8"),
+        _ => mime_type.to_owned(),
     }
 }
 
@@ -286,15 +296,15 @@ mod tests {
     use std::net::TcpStream;
 
     #[test]
-    fn what_is_answered_instead_hides_a_file() {
-        let site = Folder::new("instead");
+    fn an_override_replaces_or_hides_a_file() {
+        let site = Folder::new("overrides");
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
-        let instead: Instead = &[("/cap/", None), ("/new.js", Some("text"))];
-        let kind = Kind::Site { instead, caching: NO_CACHE };
+        let overrides: Overrides = &[("/cap/", None), ("/new.js", Some("text"))];
+        let kind = Kind::Site { overrides, caching: NO_CACHE };
         let served = Site { root: site.0.clone(), kind, address, served: Served::default() };
-        assert_eq!(served.reply("GET", "/cap/?n=5"), Reply::Missing);
+        assert_eq!(served.reply("GET", "/cap/?n=5"), Reply::NotFound);
         assert_eq!(served.reply("GET", "/new.js"), Reply::Text("/new.js", "text"));
-        assert_eq!(served.reply("POST", "/"), Reply::Refused);
+        assert_eq!(served.reply("POST", "/"), Reply::MethodNotAllowed);
     }
 
     /// A folder with `index.html` and `cap/index.html`, removed when dropped.
@@ -305,7 +315,7 @@ mod tests {
             let root = std::env::temp_dir().join(format!("bivalent-{name}-{}", std::process::id()));
             fs::create_dir_all(root.join("cap")).expect("a folder for the test");
             fs::write(root.join("index.html"), "gallery").expect("a page");
-            fs::write(root.join("cap/index.html"), "plate").expect("a page");
+            fs::write(root.join("cap/index.html"), "diagram").expect("a page");
             Self(root)
         }
     }
@@ -317,41 +327,42 @@ mod tests {
     }
 
     #[test]
-    fn folders_mean_their_index() {
+    fn a_folder_resolves_to_its_index_page() {
         let site = Folder::new("index");
-        assert_eq!(find(&site.0, "/"), Reply::File(site.0.join("index.html")));
-        assert_eq!(find(&site.0, "/cap/?n=5"), Reply::File(site.0.join("cap/index.html")));
-        assert_eq!(find(&site.0, "/cap?n=5"), Reply::Moved("cap/?n=5".into()));
-        assert_eq!(find(&site.0, "/cab/"), Reply::Missing);
+        assert_eq!(resolve(&site.0, "/"), Reply::File(site.0.join("index.html")));
+        assert_eq!(resolve(&site.0, "/cap/?n=5"), Reply::File(site.0.join("cap/index.html")));
+        assert_eq!(resolve(&site.0, "/cap?n=5"), Reply::Redirect("cap/?n=5".into()));
+        assert_eq!(resolve(&site.0, "/cab/"), Reply::NotFound);
     }
 
     #[test]
     fn nothing_outside_the_root_is_served() {
         let site = Folder::new("outside");
         for target in ["/../index.html", "/cap/../../x", "/%2e%2e/x", "/..%2fx", "/%zz", "/a%00b"] {
-            assert_eq!(find(&site.0, target), Reply::Missing, "{target}");
+            assert_eq!(resolve(&site.0, target), Reply::NotFound, "{target}");
         }
-        assert_eq!(find(&site.0.join("cap"), "/%2e%2e/index.html"), Reply::Missing);
+        assert_eq!(resolve(&site.0.join("cap"), "/%2e%2e/index.html"), Reply::NotFound);
     }
 
     #[test]
-    fn answers_carry_the_policy() {
+    fn responses_have_the_security_policy_and_the_cors_header() {
         let site = Folder::new("answers");
         let server = Server::start(&site.0, 0).expect("a free port");
         let url = server.url();
         let address = url.trim_start_matches("http://").trim_end_matches('/');
-        // A connection that says nothing holds up no other.
+        // An idle connection must not block other connections.
         let _idle = TcpStream::connect(address).expect("the server");
         let mut stream = TcpStream::connect(address).expect("the server");
         let request = b"GET /cap/ HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
         stream.write_all(request).expect("a request");
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).expect("an answer");
-        assert!(answer.starts_with("HTTP/1.1 200 OK\r\n"), "{answer}");
-        let own = format!("script-src 'self' http://{address} 'wasm-unsafe-eval';");
-        assert!(answer.contains(&own), "{answer}");
-        // Pages of others load the element's modules, and sandboxed frames the page's own.
-        assert!(answer.contains("\r\naccess-control-allow-origin: *\r\n"), "{answer}");
-        assert!(answer.ends_with("\r\n\r\nplate"), "{answer}");
+        let mut response = String::new();
+        stream.read_to_string(&mut response).expect("a response");
+        assert!(response.starts_with("HTTP/1.1 200 OK\r\n"), "{response}");
+        let allowed_sources = format!("script-src 'self' http://{address} 'wasm-unsafe-eval';");
+        assert!(response.contains(&allowed_sources), "{response}");
+        // Other sites need CORS to load the element's modules, and sandboxed frames need it to load
+        // the page's modules.
+        assert!(response.contains("\r\naccess-control-allow-origin: *\r\n"), "{response}");
+        assert!(response.ends_with("\r\n\r\ndiagram"), "{response}");
     }
 }

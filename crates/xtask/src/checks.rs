@@ -1,7 +1,7 @@
-//! The checks of `cargo xtask test` and `cargo xtask check`. They run cheapest first, and stop at the
-//! first failure.
+//! The checks of `cargo xtask test` and `cargo xtask check`. They run cheapest first, and stop at
+//! the first failure.
 
-use crate::{browser, built, release, scripts, size};
+use crate::{browser, build_site, release, scripts, size};
 use anyhow::{Context, Result};
 use clap::ValueEnum;
 use std::fmt::Write;
@@ -56,7 +56,7 @@ impl Step {
         self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 
-    fn needs(self, all_browsers: bool) -> Vec<Requirement> {
+    fn requirements(self, all_browsers: bool) -> Vec<Requirement> {
         let browser = |engine| vec![Requirement::Browser(engine), Requirement::Epub];
         match self {
             Self::Scripts | Self::Html => vec![Requirement::Npm],
@@ -73,7 +73,7 @@ impl Step {
 
     /// Runs the step. A step that needs the site or the release builds it unless it is up to date.
     fn run(self, all_browsers: bool) -> Result<()> {
-        let site_then = |check: &dyn Fn() -> Result<()>| built().and_then(|()| check());
+        let site_then = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
         let browse = |engine, all_tests| {
             site_then(&release::pack_for_tests).and_then(|()| browser::in_engine(engine, all_tests))
         };
@@ -86,9 +86,9 @@ impl Step {
             Self::Lints => lint_native().and_then(|()| lint_modules()),
             Self::Tests => tools::run(cargo(NATIVE_TESTS).args(["--", "--include-ignored"])),
             Self::Docs => docs(),
-            Self::Site => built(),
+            Self::Site => build_site(),
             Self::Size => site_then(&size::check),
-            Self::Types => site_then(&scripts::declared),
+            Self::Types => site_then(&scripts::check_declarations),
             Self::Html => site_then(&html),
             Self::Spelling => site_then(&spelling),
             Self::Release => site_then(&release::pack_for_tests),
@@ -104,7 +104,9 @@ impl Step {
 pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
     let mut steps = Step::value_variants().to_vec();
     steps.retain(|step| only.is_empty() && *step != Step::Hosts || only.contains(step));
-    tools::install(&steps.iter().flat_map(|step| step.needs(all_browsers)).collect::<Vec<_>>())?;
+    tools::install(
+        &steps.iter().flat_map(|step| step.requirements(all_browsers)).collect::<Vec<_>>(),
+    )?;
     let _modules = steps.contains(&Step::Site).then(site::compile_in_background).transpose()?;
     let mut times = Times::default();
     steps.iter().try_for_each(|step| times.run(&step.name(), || step.run(all_browsers)))?;
@@ -166,7 +168,7 @@ fn lint_modules() -> Result<()> {
 
 fn docs() -> Result<()> {
     tools::run(&mut cargo("test --doc"))?;
-    // With the features of the lints, so that their checked dependencies are reused.
+    // These are the same features as in the lints, so Cargo reuses the checked dependencies.
     tools::run(cargo("doc --workspace --all-features --no-deps").env("RUSTDOCFLAGS", "-D warnings"))
 }
 

@@ -98,7 +98,8 @@ impl Engine {
     }
 }
 
-/// Distributions keep WebKitGTK's browser beside its library, in a folder named after the machine.
+/// Finds WebKitGTK's browser, which distributions install in the library folder of the
+/// architecture, such as `/usr/lib/x86_64-linux-gnu`.
 fn mini_browser() -> Option<PathBuf> {
     let folders = fs::read_dir("/usr/lib").ok()?.flatten().map(|entry| entry.path());
     let folders = folders.chain([PathBuf::from("/usr/libexec")]);

@@ -44,22 +44,23 @@ pub fn command_folders() -> [PathBuf; 2] {
 pub fn install() -> Result<()> {
     npm_install("hosts/npm", "Docusaurus, MyST, Vite and the other hosts from npm", NPM, NPM_LOCK)
         .context("the host tests need Node.js 20.19 or later with npm")?;
-    python_packages().context("the host tests need Python 3.11 or later with the module venv")?;
-    conda_packages().context("the host tests need micromamba, which installs Quarto")
+    install_python_packages()
+        .context("the host tests need Python 3.11 or later with the module venv")?;
+    install_conda_packages().context("the host tests need micromamba, which installs Quarto")
 }
 
-fn conda_packages() -> Result<()> {
+fn install_conda_packages() -> Result<()> {
     let dir = conda_environment();
     // Written last, so that an interrupted installation is repeated.
-    let done = dir.join("installed");
-    if fs::read_to_string(&done).is_ok_and(|installed| installed == CONDA) {
+    let marker = dir.join("installed");
+    if fs::read_to_string(&marker).is_ok_and(|installed| installed == CONDA) {
         return Ok(());
     }
     announce("Quarto from conda-forge", || {
         let mut micromamba = command("micromamba");
         micromamba.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
         run(micromamba.arg(&dir).args(CONDA.lines().filter(|line| !line.starts_with('#'))))?;
-        fs::write(&done, CONDA).context("cannot record the conda installation")
+        fs::write(&marker, CONDA).context("cannot record the conda installation")
     })
 }
 
@@ -67,11 +68,11 @@ fn python_environment() -> PathBuf {
     cache().join("hosts/python")
 }
 
-fn python_packages() -> Result<()> {
+fn install_python_packages() -> Result<()> {
     let dir = python_environment();
     // Written last, so that an interrupted installation is repeated.
-    let done = dir.join("installed");
-    if fs::read_to_string(&done).is_ok_and(|installed| installed == REQUIREMENTS) {
+    let marker = dir.join("installed");
+    if fs::read_to_string(&marker).is_ok_and(|installed| installed == REQUIREMENTS) {
         return Ok(());
     }
     announce("MkDocs Material and Sphinx from PyPI", || {
@@ -80,6 +81,6 @@ fn python_packages() -> Result<()> {
         fs::write(&requirements, REQUIREMENTS)?;
         let mut pip = command(&dir.join("bin/pip").to_string_lossy());
         run(pip.args(["install", "--quiet", "--no-deps", "--requirement"]).arg(requirements))?;
-        fs::write(&done, REQUIREMENTS).context("cannot record the Python installation")
+        fs::write(&marker, REQUIREMENTS).context("cannot record the Python installation")
     })
 }

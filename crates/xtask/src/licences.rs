@@ -60,12 +60,12 @@ struct DependencyKind {
 /// # Errors
 /// Fails if `cargo metadata` fails, or if a file cannot be read or written.
 pub fn write(out: &Path) -> Result<()> {
-    let texts = [of(&[MODULES], "wasm32-unknown-unknown")?, of_scripts()?];
+    let texts = [of_programs(&[MODULES], "wasm32-unknown-unknown")?, of_scripts()?];
     fs::write(out.join(FILE), texts.join(&separator())).context(FILE)
 }
 
-/// The npm packages that are bundled into the scripts, each with the heading of its licence. The code
-/// editor's packages all have the same author and text.
+/// The npm packages that are bundled into the scripts, each with the heading of its licence. The
+/// code editor's packages all have the same author and text.
 const BUNDLED: [(&str, &str); 4] = [
     ("@codemirror/view", "CodeMirror, with Lezer, style-mod, w3c-keyname and crelt (MIT)"),
     ("marked", "marked (MIT)"),
@@ -88,25 +88,25 @@ fn of_scripts() -> Result<String> {
 ///
 /// # Errors
 /// Fails if `cargo metadata` fails, or if a file cannot be read.
-pub fn of(programs: &[&str], target: &str) -> Result<String> {
+pub fn of_programs(programs: &[&str], target: &str) -> Result<String> {
     let mut cargo = tools::command("cargo");
     cargo.args(["metadata", "--format-version", "1", "--filter-platform"]);
     let output = cargo.arg(target).output().context("cannot start cargo")?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let told: Metadata = serde_json::from_slice(&output.stdout)?;
-    let linked = linked(&told, programs);
+    let metadata: Metadata = serde_json::from_slice(&output.stdout)?;
+    let linked = linked(&metadata, programs);
     let mut texts: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for package in told.packages.iter().filter(|package| linked.contains(&*package.id)) {
+    for package in metadata.packages.iter().filter(|package| linked.contains(&*package.id)) {
         let Package { name, version, license, .. } = package;
-        let words = format!("{name} {version} ({})", license.as_deref().unwrap_or("see below"));
+        let heading = format!("{name} {version} ({})", license.as_deref().unwrap_or("see below"));
         // The Mozilla Public License requires a pointer to the source.
-        let words = match license.as_deref() {
+        let heading = match license.as_deref() {
             Some(id) if id.starts_with("MPL") => {
-                format!("{words}, source at https://crates.io/crates/{name}/{version}")
+                format!("{heading}, source at https://crates.io/crates/{name}/{version}")
             }
-            _ => words,
+            _ => heading,
         };
-        texts.entry(text(package)?).or_default().push(words);
+        texts.entry(licence_text(package)?).or_default().push(heading);
     }
     let parts = texts.iter().map(|(text, names)| format!("{}\n\n{text}\n", names.join("\n")));
     Ok(parts.collect::<Vec<_>>().join(&separator()))
@@ -118,28 +118,30 @@ pub fn separator() -> String {
 }
 
 /// Returns the ids of the third-party packages that are linked into `programs`.
-fn linked<'a>(told: &'a Metadata, programs: &[&str]) -> BTreeSet<&'a str> {
-    let roots = told.packages.iter().filter(|package| programs.contains(&&*package.name));
-    let mut next: Vec<&str> = roots.map(|package| &*package.id).collect();
+fn linked<'a>(metadata: &'a Metadata, programs: &[&str]) -> BTreeSet<&'a str> {
+    let roots = metadata.packages.iter().filter(|package| programs.contains(&&*package.name));
+    let mut pending: Vec<&str> = roots.map(|package| &*package.id).collect();
     let mut found = BTreeSet::new();
-    while let Some(id) = next.pop() {
+    while let Some(id) = pending.pop() {
         if !found.insert(id) {
             continue;
         }
-        let nodes = told.resolve.nodes.iter().filter(|node| node.id == id);
+        let nodes = metadata.resolve.nodes.iter().filter(|node| node.id == id);
         let is_linked =
             |dependency: &&Dependency| dependency.dep_kinds.iter().any(|kind| kind.kind.is_none());
-        next.extend(nodes.flat_map(|node| &node.deps).filter(is_linked).map(|each| &*each.pkg));
+        pending.extend(
+            nodes.flat_map(|node| &node.deps).filter(is_linked).map(|dependency| &*dependency.pkg),
+        );
     }
-    let own = told.packages.iter().filter(|package| package.source.is_none());
-    for package in own {
+    let members = metadata.packages.iter().filter(|package| package.source.is_none());
+    for package in members {
         found.remove(&*package.id);
     }
     found
 }
 
-/// The text of a package's licence: of several to choose from, MIT's.
-fn text(package: &Package) -> Result<String> {
+/// Returns the text of a package's licence. Prefers MIT if the package offers several.
+fn licence_text(package: &Package) -> Result<String> {
     let folder = package.manifest_path.parent().context("the manifest has no parent folder")?;
     let files = fs::read_dir(folder).with_context(|| folder.display().to_string())?;
     let mut files: Vec<PathBuf> = files.flatten().map(|entry| entry.path()).collect();
@@ -159,12 +161,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_linked_is_named_with_its_licence() {
+    fn only_linked_third_party_packages_are_listed_with_their_licences() {
         let out = std::env::temp_dir().join(format!("bivalent-licences-{}", std::process::id()));
         fs::create_dir_all(&out).expect("a folder");
         write(&out).expect("licences");
         let text = fs::read_to_string(out.join(FILE)).expect("the file");
-        fs::remove_dir_all(&out).expect("the end of the folder");
+        fs::remove_dir_all(&out).expect("the folder is removed");
         assert!(text.contains("\nwasm-bindgen 0.2."), "{text}");
         assert!(text.contains("Permission is hereby granted"));
         assert!(!text.contains("bivalent_web") && !text.contains("proptest"));

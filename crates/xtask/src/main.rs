@@ -84,7 +84,7 @@ enum Task {
 
 fn main() -> ExitCode {
     let result = match Task::parse() {
-        Task::Serve { diagram } => serve::forever(diagram.as_deref()),
+        Task::Serve { diagram } => serve::run(diagram.as_deref()),
         Task::Check => checks::check(),
         Task::Test { mut only, all_browsers, hosts } => {
             only.extend(hosts.then_some(checks::Step::Hosts));
@@ -92,14 +92,14 @@ fn main() -> ExitCode {
         }
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
-        Task::Types => built().and_then(|()| scripts::declared()),
-        Task::Size => built().and_then(|()| size::check()),
+        Task::Types => build_site().and_then(|()| scripts::check_declarations()),
+        Task::Size => build_site().and_then(|()| size::check()),
         Task::Shots { pages } => shots(&pages),
         Task::Dist { into, commands } => {
-            built().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))
+            build_site().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))
         }
         Task::Book { base } => book(&base),
-        Task::Build => built(),
+        Task::Build => build_site(),
         Task::CompleteSite => complete_site(),
     };
     match result {
@@ -121,8 +121,8 @@ fn diagram(id: &str) -> Result<String, &'static str> {
         .ok_or("there is no such diagram; `bivalent list` prints the ids")
 }
 
-fn built() -> Result<()> {
-    site::build(BuildMode::Whole)
+fn build_site() -> Result<()> {
+    site::build(BuildMode::Production)
 }
 
 fn complete_site() -> Result<()> {
@@ -137,7 +137,7 @@ fn book(base: &str) -> Result<()> {
 }
 
 fn shots(pages: &[String]) -> Result<()> {
-    built()?;
+    build_site()?;
     tools::install(&[Requirement::Browser(Engine::Chromium)])?;
     tools::run(tools::command("cargo").args(["run", "-q", "--example", "shots", "--"]).args(pages))
 }

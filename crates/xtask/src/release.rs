@@ -74,17 +74,18 @@ pub(crate) fn pack_for_tests() -> Result<()> {
 fn pack(profile: Profile, others: &[Commands]) -> Result<()> {
     let root = xtask::root();
     let sources = SOURCES.iter().chain(&["dist"]).map(|path| root.join(path));
-    let sources = sources.chain(others.iter().map(|it| it.folder.clone())).collect();
+    let sources = sources.chain(others.iter().map(|commands| commands.folder.clone())).collect();
     let file = root.join("target/dist.stamp");
-    let ways: &[&str] = match profile {
+    let modes: &[&str] = match profile {
         Profile::Development => &["development", "release"],
         Profile::Release => &["release"],
     };
-    BuildStamp { file, sources, output: &out(), ways }
+    BuildStamp { file, sources, output: &out(), modes }
         .build(|| pack_into(&out(), &Commands::build(profile)?, others))
 }
 
-/// Copies a site into a hosted folder. The top level is replaced, and earlier releases in `v/` stay.
+/// Copies a site into a hosted folder. The top level is replaced, and earlier releases in `v/`
+/// stay.
 fn add_to(hosted: &Path, site: &Path) -> Result<()> {
     let [old, new] = [hosted, site].map(|folder| folder.join("v").join(VERSION));
     ensure!(
@@ -97,12 +98,12 @@ fn add_to(hosted: &Path, site: &Path) -> Result<()> {
     run(command("cp").arg("-R").arg(site.join(".")).arg(std::path::absolute(hosted)?))
 }
 
-/// Writes all archives and their checksums. `own` are the commands that run on this machine.
-fn pack_into(out: &Path, own: &Commands, others: &[Commands]) -> Result<()> {
+/// Writes all archives and their checksums. `native` are the commands that run on this machine.
+fn pack_into(out: &Path, native: &Commands, others: &[Commands]) -> Result<()> {
     ensure!(
-        others.iter().all(|other| other.target != own.target),
+        others.iter().all(|other| other.target != native.target),
         "the commands for {} are built here: remove their folder from --commands",
-        own.target
+        native.target
     );
     if out.exists() {
         fs::remove_dir_all(out).with_context(|| out.display().to_string())?;
@@ -112,8 +113,8 @@ fn pack_into(out: &Path, own: &Commands, others: &[Commands]) -> Result<()> {
     copy(&xtask::site::dist(), &site)?;
     add_documents(&site)?;
     let package = npm::pack(&site, out)?;
-    let mut files = vec![pack_site(out, own)?, pack_source(out)?, package];
-    for commands in [own].into_iter().chain(others) {
+    let mut files = vec![pack_site(out, native)?, pack_source(out)?, package];
+    for commands in [native].into_iter().chain(others) {
         files.push(commands.pack(out)?);
     }
     let sum =
@@ -141,7 +142,7 @@ fn pack_site(out: &Path, commands: &Commands) -> Result<String> {
     copy(&site, &pinned)?;
     fs::create_dir(site.join("v"))?;
     fs::rename(&pinned, site.join("v").join(VERSION))?;
-    // Share offers the copy in `v/` once the top-level catalogue names it.
+    // The Share dialog offers the copy in `v/` once the top-level catalogue lists it.
     run(Command::new(commands.folder.join("bivalent")).args(["site", "--lists-only"]).arg(&site))?;
     let archive = format!("{}.tar.gz", name());
     run(command("tar").current_dir(out).args(["-czf", &archive, &name()]))?;
@@ -182,7 +183,8 @@ mod tests {
         fs::remove_dir_all(&out).expect("the folder");
 
         let folder = format!("bivalent-{VERSION}-source/");
-        let packed: Vec<_> = listing.lines().filter_map(|it| it.strip_prefix(&folder)).collect();
+        let packed: Vec<_> =
+            listing.lines().filter_map(|line| line.strip_prefix(&folder)).collect();
         assert!(packed.contains(&"Cargo.lock") && packed.contains(&"crates/cli/Cargo.toml"));
         assert!(packed.contains(&".github/workflows/release.yml"));
         // Outside a Git checkout, this list is empty.
@@ -216,8 +218,8 @@ mod tests {
         );
 
         write(site.join(&pinned), "changed");
-        let refusal = add_to(&hosted, &site).expect_err("another build").to_string();
-        assert!(refusal.contains("must never change"), "{refusal}");
+        let error = add_to(&hosted, &site).expect_err("another build").to_string();
+        assert!(error.contains("must never change"), "{error}");
         assert_eq!(read(&pinned), "new");
         fs::remove_dir_all(&root).expect("the folder");
     }

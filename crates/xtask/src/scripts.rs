@@ -12,11 +12,11 @@ use xtask::tools::{self, command};
 const FOLDER: &str = "web/types";
 
 /// The start of wasm-bindgen's declarations of module internals, which are left out.
-const INSIDE: &str = "export type InitInput";
+const INTERNALS_START: &str = "export type InitInput";
 
-/// The text that precedes the class declarations. `STARTED` follows them.
-const TYPES: &str = "import type * as wire from \"./wire\";\n\n";
-const STARTED: &str = "\n\nexport default function init(): Promise<unknown>;\n";
+/// The text that precedes the class declarations. `FOOTER` follows them.
+const HEADER: &str = "import type * as wire from \"./wire\";\n\n";
+const FOOTER: &str = "\n\nexport default function init(): Promise<unknown>;\n";
 
 /// Checks the scripts' sources, and runs their unit tests. This needs no built site.
 pub(crate) fn check() -> Result<()> {
@@ -28,13 +28,14 @@ pub(crate) fn check() -> Result<()> {
     for project in ["web/tsconfig.json", "web/tsconfig.sw.json"] {
         tools::run(command("tsc").args(["--project", project]))?;
     }
-    // Node.js 20 expands no patterns, and later versions accept no folder, so it searches by itself.
+    // Node.js 20 expands no patterns, and later versions accept no folder. Without an argument,
+    // every version searches the current folder.
     tools::run(command("node").arg("--test").current_dir(xtask::root().join("web/tests")))
 }
 
 /// Checks that the committed declarations match the modules. The site must be built first.
 /// `UPDATE=1` rewrites the declarations.
-pub(crate) fn declared() -> Result<()> {
+pub(crate) fn check_declarations() -> Result<()> {
     // The module `lab` has the classes of all diagrams and of their workers.
     compare_declarations("release/lab.wasm", "module")?;
     STANDALONE
@@ -49,15 +50,18 @@ fn compare_declarations(program: &str, name: &str) -> Result<()> {
     let options = ["--target", "web", "--out-name", name, "--out-dir"];
     tools::run(command("wasm-bindgen").args(options).args([&out, &built]))?;
     let name = format!("{name}.d.ts");
-    let made =
+    let generated =
         fs::read_to_string(out.join(&name)).with_context(|| format!("cannot read {name}"))?;
-    let classes = made.split(INSIDE).next().unwrap_or_default();
-    let made = [TYPES, classes.trim_end(), STARTED].concat();
+    let classes = generated.split(INTERNALS_START).next().unwrap_or_default();
+    let generated = [HEADER, classes.trim_end(), FOOTER].concat();
     let file = root.join(FOLDER).join(&name);
     if env::var_os("UPDATE").is_some() {
-        fs::write(&file, &made).with_context(|| file.display().to_string())?;
+        fs::write(&file, &generated).with_context(|| file.display().to_string())?;
     }
-    let known = fs::read_to_string(&file).unwrap_or_default();
-    ensure!(known == made, "{FOLDER}/{name} is out of date; rerun with UPDATE=1 to rewrite it");
+    let committed = fs::read_to_string(&file).unwrap_or_default();
+    ensure!(
+        committed == generated,
+        "{FOLDER}/{name} is out of date; rerun with UPDATE=1 to rewrite it"
+    );
     Ok(())
 }

@@ -8,20 +8,20 @@ use xtask::server::Server;
 use xtask::site::{self, BuildMode};
 
 /// The debounce interval. Changes that are closer together trigger a single rebuild.
-const QUIET: Duration = Duration::from_millis(300);
+const DEBOUNCE: Duration = Duration::from_millis(300);
 
 /// Builds a draft and serves it until interrupted. With `only`, only that diagram gets complete
 /// static images.
-pub(crate) fn forever(only: Option<&str>) -> Result<()> {
+pub(crate) fn run(only: Option<&str>) -> Result<()> {
     site::build(BuildMode::Draft(only))?;
     let server = Server::start(&site::dist(), 8080)?;
     println!("\nBivalent is at {} (press Ctrl-C to stop)", server.url());
-    let (tell, told) = channel();
-    let mut watcher = notify::recommended_watcher(tell)?;
+    let (sender, events) = channel();
+    let mut watcher = notify::recommended_watcher(sender)?;
     for source in site::sources() {
         watcher.watch(&source, RecursiveMode::Recursive)?;
     }
-    while is_changed(&told) {
+    while wait_for_change(&events) {
         println!("a source changed: building");
         match site::build(BuildMode::Draft(only)) {
             Ok(()) => println!("built: reload {}", server.url()),
@@ -31,13 +31,13 @@ pub(crate) fn forever(only: Option<&str>) -> Result<()> {
     Ok(())
 }
 
-/// Waits for a change and for the quiet after it; false when nothing is watched any more.
-fn is_changed(told: &Receiver<notify::Result<Event>>) -> bool {
+/// Waits for a change, and then until the changes pause. Returns false if the watcher has stopped.
+fn wait_for_change(events: &Receiver<notify::Result<Event>>) -> bool {
     let is_change = |event: notify::Result<Event>| event.is_ok_and(|event| !event.kind.is_access());
     loop {
-        let Ok(event) = told.recv() else { return false };
+        let Ok(event) = events.recv() else { return false };
         if is_change(event) {
-            while told.recv_timeout(QUIET).is_ok() {}
+            while events.recv_timeout(DEBOUNCE).is_ok() {}
             return true;
         }
     }

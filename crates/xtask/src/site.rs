@@ -1,5 +1,5 @@
-//! Builds the site. Trunk compiles the module `lab`, and then calls [`complete`], which adds the other
-//! modules, the scripts and the pages.
+//! Builds the site. Trunk compiles the module `lab`, and then calls [`complete`], which adds the
+//! other modules, the scripts and the pages.
 
 mod bundle;
 mod modules;
@@ -28,8 +28,8 @@ pub fn dist() -> PathBuf {
     crate::root().join("dist")
 }
 
-/// Returns the folder of the draft that the tests open. It is [`dist`], unless that folder holds the
-/// production build.
+/// Returns the folder of the draft that the tests open. It is [`dist`], unless that folder holds
+/// the production build.
 #[must_use]
 pub fn tested_draft() -> PathBuf {
     let module = |assets| dist().join(assets).join(modules::FOLDER).join("all_bg.wasm");
@@ -52,7 +52,7 @@ pub fn assets_path(site: &Path) -> Result<String> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BuildMode<'a> {
     /// The production build, in which each diagram has a small module of its own.
-    Whole,
+    Production,
     /// A fast build, in which one lightly optimised module runs all diagrams. If a diagram is
     /// named, only that diagram gets complete static images.
     Draft(Option<&'a str>),
@@ -60,7 +60,8 @@ pub enum BuildMode<'a> {
     TestedDraft,
 }
 
-/// The environment variable that requests a draft from Trunk's hook. Its value is the Cargo profile.
+/// The environment variable that requests a draft from Trunk's hook. Its value is the Cargo
+/// profile.
 const DRAFT: &str = "BIVALENT_DRAFT";
 
 /// The environment variable that names the only diagram that gets complete static images.
@@ -104,21 +105,21 @@ impl Drop for Background {
 /// # Errors
 /// Fails if a build step fails.
 pub fn build(mode: BuildMode<'_>) -> Result<()> {
-    let (output, stamp, ways): (_, _, &[&str]) = match mode {
-        BuildMode::Whole => (dist(), "site", &["whole"]),
+    let (output, stamp, modes): (_, _, &[&str]) = match mode {
+        BuildMode::Production => (dist(), "site", &["whole"]),
         BuildMode::Draft(None) => (dist(), "site", &["draft", "whole"]),
         BuildMode::Draft(Some(id)) => (dist(), "site", &[&format!("draft:{id}"), "draft", "whole"]),
         BuildMode::TestedDraft => (tested_draft(), "draft-site", &["draft"]),
     };
     let file = crate::root().join(format!("target/{stamp}.stamp"));
-    let stamp = BuildStamp { file, sources: sources(), output: &output, ways };
+    let stamp = BuildStamp { file, sources: sources(), output: &output, modes };
     stamp.build(|| compile(mode).and_then(|()| trunk(mode, &output)))
 }
 
 /// Returns the Cargo profile of a draft's modules.
 fn draft_profile(mode: BuildMode<'_>) -> Option<&'static str> {
     match mode {
-        BuildMode::Whole => None,
+        BuildMode::Production => None,
         BuildMode::Draft(_) => Some("draft"),
         BuildMode::TestedDraft => Some(LAB_PROFILE),
     }
@@ -135,7 +136,8 @@ fn compile(mode: BuildMode<'_>) -> Result<()> {
         &|| draft.map_or_else(|| modules::compile(WEB_PROFILE, &["--bins"]).map(drop), |_| Ok(())),
         &|| tools::install(&[Requirement::Site]),
     ];
-    // Each job has its own thread, because installing the tools mostly waits for one core or the network.
+    // Each job has its own thread, because installing the tools mostly waits for one core or the
+    // network.
     thread::scope(|scope| {
         let threads = jobs.map(|job| scope.spawn(job));
         threads.into_iter().try_for_each(|thread| thread.join().expect("no panic"))

@@ -23,7 +23,7 @@ pub(crate) fn check() -> Result<()> {
     Ok(())
 }
 
-/// The size of each page with all that it loads, by the page's address.
+/// Returns the compressed size of each page, including the files that it loads, by its address.
 fn page_sizes(dist: &Path) -> Result<BTreeMap<String, usize>> {
     let entries = fs::read_dir(dist).with_context(|| format!("cannot read {}", dist.display()))?;
     let folders = entries.flatten().map(|entry| format!("{}/", entry.file_name().display()));
@@ -32,7 +32,7 @@ fn page_sizes(dist: &Path) -> Result<BTreeMap<String, usize>> {
         let page = dist.join(&folder).join("index.html");
         if page.is_file() {
             let files = loaded_by(&page)?;
-            let bytes = files.iter().map(|file| gzipped(&fs::read(file)?));
+            let bytes = files.iter().map(|file| gzipped_size(&fs::read(file)?));
             sizes.insert(folder, bytes.sum::<Result<usize>>()?);
         }
     }
@@ -51,7 +51,7 @@ fn loaded_by(page: &Path) -> Result<BTreeSet<PathBuf>> {
     Ok(files.chain([page.to_path_buf()]).collect())
 }
 
-fn gzipped(bytes: &[u8]) -> Result<usize> {
+fn gzipped_size(bytes: &[u8]) -> Result<usize> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes)?;
     Ok(encoder.finish()?.len())
@@ -76,7 +76,7 @@ mod tests {
             ("p_bg.wasm", "wasm"),
             ("unused.js", ""),
         ];
-        let size = |text: &str| gzipped(text.as_bytes()).expect("a size");
+        let size = |text: &str| gzipped_size(text.as_bytes()).expect("a size");
         for (name, text) in files {
             fs::write(dir.join(name), text).expect("a file");
         }

@@ -14,7 +14,7 @@ pub struct BuildStamp<'a> {
     /// The output folder.
     pub output: &'a Path,
     /// The requested build mode, followed by the other modes whose output is also acceptable.
-    pub ways: &'a [&'a str],
+    pub modes: &'a [&'a str],
 }
 
 impl BuildStamp<'_> {
@@ -24,11 +24,13 @@ impl BuildStamp<'_> {
     /// # Errors
     /// Fails if the build fails, or if a file cannot be read or written.
     pub fn build(&self, build: impl FnOnce() -> Result<()>) -> Result<()> {
-        // Before it is built: a source that changes meanwhile makes another digest next time.
+        // The sources are hashed first, so that an edit during the build causes another build.
         let sources = digest(&self.sources)?;
-        let line = |way: &str| Ok::<_, anyhow::Error>(format!("{way} {sources} {}", self.built()?));
-        let kept = fs::read_to_string(&self.file).unwrap_or_default();
-        if self.ways.iter().any(|way| line(way).is_ok_and(|line| line == kept)) {
+        let line = |mode: &str| {
+            Ok::<_, anyhow::Error>(format!("{mode} {sources} {}", self.output_digest()?))
+        };
+        let stored = fs::read_to_string(&self.file).unwrap_or_default();
+        if self.modes.iter().any(|mode| line(mode).is_ok_and(|line| line == stored)) {
             println!("{} is up to date", self.output.display());
             return Ok(());
         }
@@ -38,10 +40,10 @@ impl BuildStamp<'_> {
         build()?;
         let folder = self.file.parent().context("the stamp file has no parent folder")?;
         fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
-        fs::write(&self.file, line(self.ways[0])?).with_context(|| self.file.display().to_string())
+        fs::write(&self.file, line(self.modes[0])?).with_context(|| self.file.display().to_string())
     }
 
-    fn built(&self) -> Result<String> {
+    fn output_digest(&self) -> Result<String> {
         digest(&[self.output.to_path_buf()])
     }
 }
@@ -53,18 +55,18 @@ impl BuildStamp<'_> {
 pub fn digest(paths: &[PathBuf]) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     for path in paths {
-        fold(path, &mut hasher).with_context(|| path.display().to_string())?;
+        hash_tree(path, &mut hasher).with_context(|| path.display().to_string())?;
     }
     Ok(format!("{:016x}", hasher.finish()))
 }
 
-fn fold(path: &Path, hasher: &mut DefaultHasher) -> Result<()> {
+fn hash_tree(path: &Path, hasher: &mut DefaultHasher) -> Result<()> {
     path.file_name().hash(hasher);
     if path.is_dir() {
-        let mut below =
+        let mut children =
             fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
-        below.sort();
-        below.iter().try_for_each(|path| fold(path, hasher))
+        children.sort();
+        children.iter().try_for_each(|path| hash_tree(path, hasher))
     } else {
         fs::read(path)?.hash(hasher);
         Ok(())
@@ -77,7 +79,7 @@ mod tests {
     use std::cell::Cell;
 
     #[test]
-    fn what_has_not_changed_is_not_built_again() {
+    fn a_build_repeats_only_if_its_sources_output_or_mode_change() {
         let root = std::env::temp_dir().join(format!("bivalent-fresh-{}", std::process::id()));
         let (source, output) = (root.join("web"), root.join("dist"));
         for folder in [&source, &output] {
@@ -85,12 +87,12 @@ mod tests {
         }
         fs::write(source.join("a.js"), "1").expect("a source");
         let builds = Cell::new(0);
-        let built_in = |ways: &[&str]| {
+        let count_after_build = |modes: &[&str]| {
             let stamp = BuildStamp {
                 file: root.join("target/stamp"),
                 sources: vec![source.clone()],
                 output: &output,
-                ways,
+                modes,
             };
             let build = || {
                 builds.set(builds.get() + 1);
@@ -99,17 +101,25 @@ mod tests {
             stamp.build(build).expect("a build");
             builds.get()
         };
-        let built = || built_in(&["whole"]);
-        assert_eq!([built(), built()], [1, 1]);
+        let production = || count_after_build(&["whole"]);
+        assert_eq!([production(), production()], [1, 1]);
         fs::write(source.join("a.js"), "2").expect("a source");
-        assert_eq!([built(), built()], [2, 2], "a source has changed");
-        fs::write(output.join("a.js"), "spoilt").expect("what was built");
-        assert_eq!([built(), built()], [3, 3], "somebody has changed what was built");
+        assert_eq!([production(), production()], [2, 2], "a source has changed");
+        fs::write(output.join("a.js"), "modified").expect("an output file");
+        assert_eq!([production(), production()], [3, 3], "the output has changed");
         fs::rename(source.join("a.js"), source.join("b.js")).expect("another name");
-        assert_eq!([built(), built()], [4, 4], "a source has another name");
-        assert_eq!(built_in(&["draft", "whole"]), 4, "what is whole does for a draft");
+        assert_eq!([production(), production()], [4, 4], "a source has another name");
+        assert_eq!(
+            count_after_build(&["draft", "whole"]),
+            4,
+            "a production build serves as a draft"
+        );
         fs::write(source.join("b.js"), "3").expect("a source");
-        assert_eq!([built_in(&["draft", "whole"]), built()], [5, 6], "and not the other way");
+        assert_eq!(
+            [count_after_build(&["draft", "whole"]), production()],
+            [5, 6],
+            "a draft does not serve as a production build"
+        );
         fs::remove_dir_all(&root).expect("the folder");
     }
 }

@@ -20,8 +20,8 @@ pub fn which(name: &str) -> Option<PathBuf> {
 
 /// Returns the `PATH` with the tool cache in front.
 pub(crate) fn path() -> OsString {
-    let own = [cache().join("bin"), cache().join("npm/node_modules/.bin")];
+    let cached = [cache().join("bin"), cache().join("npm/node_modules/.bin")];
     let system = env::var_os("PATH").unwrap_or_default();
-    let all = own.into_iter().chain(env::split_paths(&system));
-    env::join_paths(all).unwrap_or(system)
+    let folders = cached.into_iter().chain(env::split_paths(&system));
+    env::join_paths(folders).unwrap_or(system)
 }

@@ -19,39 +19,45 @@ struct Tool {
     version: &'static str,
     /// True to build with default features. Without them Trunk cannot download tools, which it
     /// never needs to do.
-    whole: bool,
+    default_features: bool,
     /// True if conda-forge has a build of this version, which micromamba installs in seconds.
-    built: bool,
+    prebuilt: bool,
 }
 
-const CARGO: [Tool; 3] = [
-    // The newest that Rust 1.95 builds.
-    Tool { package: "trunk", program: "trunk", version: "0.21.14", whole: false, built: true },
+const CARGO_TOOLS: [Tool; 3] = [
+    // This is the newest version that compiles with Rust 1.95.
+    Tool {
+        package: "trunk",
+        program: "trunk",
+        version: "0.21.14",
+        default_features: false,
+        prebuilt: true,
+    },
     Tool {
         package: "cargo-deny",
         program: "cargo-deny",
         version: "0.19.0",
-        whole: true,
-        built: true,
+        default_features: true,
+        prebuilt: true,
     },
     Tool {
         package: "geckodriver",
         program: "geckodriver",
         version: "0.37.1",
-        whole: true,
-        built: false,
+        default_features: true,
+        prebuilt: false,
     },
 ];
 
 /// The version of the wasm-bindgen library in Cargo.lock. The command must have the same version.
-const BINDGEN: &str = "0.2.126";
+const BINDGEN_VERSION: &str = "0.2.126";
 
 /// The revision that crates/xtask/bindgen prints after its version.
 const BINDGEN_REVISION: &str = "revision-2";
 
 /// The profile settings for building tools quickly. An optimised Trunk takes ten minutes to compile
 /// on two cores and saves only half a second per build.
-const QUICKLY: [(&str, &str); 5] = [
+const FAST_BUILD_PROFILE: [(&str, &str); 5] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
     ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "256"),
@@ -84,39 +90,40 @@ pub enum Requirement {
     Spelling,
 }
 
-/// Installs the missing tools of `needs`, and prints a message for each installation.
+/// Installs the missing tools of `requirements`, and prints a message for each installation.
 ///
 /// # Errors
 /// Fails if a tool cannot be installed. The error names the tool and, where possible, explains how
 /// to install it manually.
-pub fn install(needs: &[Requirement]) -> Result<()> {
-    let site = needs.contains(&Requirement::Site);
-    if site || needs.contains(&Requirement::WasmTarget) {
-        wasm_target()?;
+pub fn install(requirements: &[Requirement]) -> Result<()> {
+    let needs_site = requirements.contains(&Requirement::Site);
+    if needs_site || requirements.contains(&Requirement::WasmTarget) {
+        install_wasm_target()?;
     }
     type Job = Box<dyn Fn() -> Result<()> + Sync>;
-    let tool = |package: &'static str| -> Job { Box::new(move || cargo_tool(package)) };
-    // One tool by itself seldom keeps two cores busy; the longest comes first.
+    let tool = |package: &'static str| -> Job { Box::new(move || install_cargo_tool(package)) };
+    // One installation seldom keeps two cores busy, so they run in parallel, slowest first.
     let mut jobs: Vec<Job> = Vec::new();
-    if site {
-        jobs.extend([tool("trunk"), Box::new(bindgen)]);
+    if needs_site {
+        jobs.extend([tool("trunk"), Box::new(install_bindgen)]);
     }
-    if needs.contains(&Requirement::Deny) {
+    if requirements.contains(&Requirement::Deny) {
         jobs.push(tool("cargo-deny"));
     }
-    let wanted = |engine: &Engine| needs.contains(&Requirement::Browser(*engine));
+    let wanted = |engine: &Engine| requirements.contains(&Requirement::Browser(*engine));
     let engines: Vec<Engine> = Engine::ALL.into_iter().filter(wanted).collect();
-    if site || needs.contains(&Requirement::Npm) || !engines.is_empty() {
-        jobs.push(Box::new(npm_packages));
+    if needs_site || requirements.contains(&Requirement::Npm) || !engines.is_empty() {
+        jobs.push(Box::new(install_npm_packages));
     }
-    // One after the other: the system's packages have one lock.
+    // All system packages are installed in one job, because the package manager has a global lock.
     let programs =
         [(Requirement::Epub, "pandoc"), (Requirement::Spelling, "codespell")].into_iter();
-    let missing = programs.filter(|(need, name)| needs.contains(need) && which(name).is_none());
+    let missing = programs
+        .filter(|(requirement, name)| requirements.contains(requirement) && which(name).is_none());
     let missing: Vec<_> = missing.map(|(_, name)| name).collect();
     jobs.push(Box::new(move || {
-        engines.iter().try_for_each(|engine| browser(*engine))?;
-        if missing.is_empty() { Ok(()) } else { system(&missing, &missing) }
+        engines.iter().try_for_each(|engine| install_browser(*engine))?;
+        if missing.is_empty() { Ok(()) } else { install_system_packages(&missing, &missing) }
     }));
     in_parallel(&jobs, |job| job())
 }
@@ -136,8 +143,8 @@ pub fn command(program: &str) -> Command {
 /// Fails if the command cannot be started or exits with a non-zero status.
 pub fn run(command: &mut Command) -> Result<()> {
     let name = command.get_program().to_string_lossy().into_owned();
-    let words = command.get_args().map(|arg| arg.to_string_lossy().into_owned());
-    let line = [name].into_iter().chain(words).collect::<Vec<_>>().join(" ");
+    let args = command.get_args().map(|arg| arg.to_string_lossy().into_owned());
+    let line = [name].into_iter().chain(args).collect::<Vec<_>>().join(" ");
     let status = command.status().with_context(|| format!("cannot start `{line}`"))?;
     ensure!(status.success(), "`{line}` failed: {status}");
     Ok(())
@@ -147,11 +154,11 @@ pub fn run(command: &mut Command) -> Result<()> {
 ///
 /// # Errors
 /// Returns one of the errors if any call fails.
-pub fn in_parallel<T: Sync>(all: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
+pub fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
     let next = AtomicUsize::new(0);
     let worker = || -> Result<()> {
-        while let Some(one) = all.get(next.fetch_add(1, Ordering::Relaxed)) {
-            work(one)?;
+        while let Some(item) = items.get(next.fetch_add(1, Ordering::Relaxed)) {
+            work(item)?;
         }
         Ok(())
     };
@@ -168,51 +175,52 @@ pub fn npm_file(package: &str, file: &str) -> PathBuf {
     cache().join("npm/node_modules").join(package).join(file)
 }
 
-fn wasm_target() -> Result<()> {
+fn install_wasm_target() -> Result<()> {
     let target = "wasm32-unknown-unknown";
-    let has = |sysroot: &str| Path::new(sysroot.trim()).join("lib/rustlib").join(target).is_dir();
-    if output("rustc", &["--print", "sysroot"]).is_some_and(|sysroot| has(&sysroot)) {
+    let has_target =
+        |sysroot: &str| Path::new(sysroot.trim()).join("lib/rustlib").join(target).is_dir();
+    if output("rustc", &["--print", "sysroot"]).is_some_and(|sysroot| has_target(&sysroot)) {
         return Ok(());
     }
     announce(target, || run(command("rustup").args(["target", "add", target])))
         .with_context(|| format!("install the Rust target {target} manually"))
 }
 
-fn cargo_tool(package: &str) -> Result<()> {
-    let Some(tool) = CARGO.iter().find(|tool| tool.package == package) else {
+fn install_cargo_tool(package: &str) -> Result<()> {
+    let Some(tool) = CARGO_TOOLS.iter().find(|tool| tool.package == package) else {
         bail!("{package} is not among the pinned tools");
     };
     let version = tool.version;
-    if output(tool.program, &["--version"]).is_some_and(|text| names_version(&text, version)) {
+    if output(tool.program, &["--version"]).is_some_and(|text| contains_version(&text, version)) {
         return Ok(());
     }
     let root = cache();
     announce(&format!("{package} {version}"), || {
-        if tool.built && which("micromamba").is_some() {
-            match unpack(tool) {
+        if tool.prebuilt && which("micromamba").is_some() {
+            match install_prebuilt(tool) {
                 Ok(()) => return Ok(()),
                 Err(error) => println!("{error:#}: building {package} instead"),
             }
         }
         let mut cargo = command("cargo");
         cargo.args(["install", "--locked", "--force", package, "--version", version, "--root"]);
-        cargo.arg(&root).args((!tool.whole).then_some("--no-default-features"));
-        // A folder of its own, so that neither waits for the other's lock.
-        run(cargo.env_remove("CARGO_TARGET_DIR").envs(QUICKLY))
+        cargo.arg(&root).args((!tool.default_features).then_some("--no-default-features"));
+        // Without a shared target folder, parallel installations do not wait for each other's lock.
+        run(cargo.env_remove("CARGO_TARGET_DIR").envs(FAST_BUILD_PROFILE))
     })
 }
 
 /// Builds crates/xtask/bindgen. It runs after every edit, so it is worth optimising a little.
-fn bindgen() -> Result<()> {
+fn install_bindgen() -> Result<()> {
     let installed = output("wasm-bindgen", &["--version"]).unwrap_or_default();
-    if [BINDGEN, BINDGEN_REVISION].iter().all(|word| names_version(&installed, word)) {
+    if [BINDGEN_VERSION, BINDGEN_REVISION].iter().all(|word| contains_version(&installed, word)) {
         return Ok(());
     }
-    announce(&format!("wasm-bindgen {BINDGEN}"), || {
+    announce(&format!("wasm-bindgen {BINDGEN_VERSION}"), || {
         let mut cargo = command("cargo");
         cargo.args(["install", "--locked", "--force", "--path", "crates/xtask/bindgen", "--root"]);
         cargo.arg(cache()).arg("--target-dir").arg(crate::root().join("target/tools"));
-        run(cargo.envs(QUICKLY).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"))
+        run(cargo.envs(FAST_BUILD_PROFILE).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"))
     })
 }
 
@@ -222,8 +230,8 @@ pub fn is_root() -> bool {
     output("id", &["-u"]).is_some_and(|id| id.trim() == "0")
 }
 
-/// Gets a program that is built already, in a folder of its own, and puts it among the others.
-fn unpack(tool: &Tool) -> Result<()> {
+/// Installs a tool from conda-forge into its own environment, and links it into the cache's `bin`.
+fn install_prebuilt(tool: &Tool) -> Result<()> {
     let (folder, bin) = (cache().join("conda").join(tool.program), cache().join("bin"));
     let package = format!("{}={}", tool.package, tool.version);
     let mut micromamba = command("micromamba");
@@ -235,43 +243,49 @@ fn unpack(tool: &Tool) -> Result<()> {
     std::os::unix::fs::symlink(&from, &to).with_context(|| format!("cannot link {}", to.display()))
 }
 
-fn npm_packages() -> Result<()> {
+fn install_npm_packages() -> Result<()> {
     npm_install("npm", "esbuild, axe-core and the linters from npm", NPM, NPM_LOCK)
         .context("Node.js 20.19 or later with npm is needed for esbuild and axe-core")
 }
 
 /// Installs the packages of a lock file into a folder of the cache, unless they are already there.
-pub(crate) fn npm_install(folder: &str, what: &str, manifest: &str, lock: &str) -> Result<()> {
+pub(crate) fn npm_install(
+    folder: &str,
+    description: &str,
+    manifest: &str,
+    lock: &str,
+) -> Result<()> {
     let dir = cache().join(folder);
-    // Written last, so that what was broken off is installed again.
-    let done = dir.join("installed");
-    if fs::read_to_string(&done).is_ok_and(|installed| installed == lock) {
+    // Written last, so that an interrupted installation is repeated.
+    let marker = dir.join("installed");
+    if fs::read_to_string(&marker).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
     fs::create_dir_all(&dir).with_context(|| format!("cannot make {}", dir.display()))?;
-    announce(what, || {
+    announce(description, || {
         fs::write(dir.join("package.json"), manifest)?;
         fs::write(dir.join("package-lock.json"), lock)?;
-        let quietly = ["--no-audit", "--no-fund", "--ignore-scripts", "--prefix"];
-        run(command("npm").arg("ci").args(quietly).arg(&dir))?;
-        fs::write(&done, lock).context("cannot record the npm installation")
+        let flags = ["--no-audit", "--no-fund", "--ignore-scripts", "--prefix"];
+        run(command("npm").arg("ci").args(flags).arg(&dir))?;
+        fs::write(&marker, lock).context("cannot record the npm installation")
     })
 }
 
-fn browser(engine: Engine) -> Result<()> {
+fn install_browser(engine: Engine) -> Result<()> {
     if engine == Engine::Firefox {
-        cargo_tool("geckodriver")?;
+        install_cargo_tool("geckodriver")?;
     }
     if engine.is_present() {
         return Ok(());
     }
-    system(engine.packages(), engine.programs())?;
+    install_system_packages(engine.packages(), engine.programs())?;
     ensure!(engine.is_present(), "{} was installed but cannot be found", engine.title());
     Ok(())
 }
 
-/// Installs the system's packages that bring these programs.
-fn system(packages: &[&str], programs: &[&str]) -> Result<()> {
+/// Installs the Debian `packages`. If that is not possible, the error lists the `programs` that
+/// they provide.
+fn install_system_packages(packages: &[&str], programs: &[&str]) -> Result<()> {
     if !is_root() || which("apt-get").is_none() {
         bail!(
             "A program is missing. On Debian or Ubuntu: sudo apt-get install {}; \
@@ -296,20 +310,22 @@ fn system(packages: &[&str], programs: &[&str]) -> Result<()> {
     })
 }
 
-pub(crate) fn announce(what: &str, install: impl FnOnce() -> Result<()>) -> Result<()> {
-    println!("installing {what} (once; building a tool takes minutes) ...");
+/// Runs an installation, and prints its start and its duration.
+pub(crate) fn announce(description: &str, install: impl FnOnce() -> Result<()>) -> Result<()> {
+    println!("installing {description} (once; building a tool takes minutes) ...");
     let start = Instant::now();
-    install().with_context(|| format!("could not install {what}"))?;
-    println!("installed {what} in {} s", start.elapsed().as_secs());
+    install().with_context(|| format!("could not install {description}"))?;
+    println!("installed {description} in {} s", start.elapsed().as_secs());
     Ok(())
 }
 
+/// Returns a program's standard output, or `None` if the program is missing or fails.
 fn output(program: &str, args: &[&str]) -> Option<String> {
     let output = command(program).args(args).stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-fn names_version(text: &str, version: &str) -> bool {
+fn contains_version(text: &str, version: &str) -> bool {
     text.split_whitespace().any(|word| word == version)
 }
 
@@ -319,23 +335,23 @@ mod tests {
 
     #[test]
     fn a_version_is_a_whole_word() {
-        assert!(names_version("trunk 0.21.14\n", "0.21.14"));
-        assert!(!names_version("trunk 0.21.141\n", "0.21.14"));
-        assert!(!names_version("", "0.21.14"));
+        assert!(contains_version("trunk 0.21.14\n", "0.21.14"));
+        assert!(!contains_version("trunk 0.21.141\n", "0.21.14"));
+        assert!(!contains_version("", "0.21.14"));
     }
 
     #[test]
-    fn own_tools_come_first_on_the_path() {
+    fn the_tool_cache_comes_first_on_the_path() {
         let first = std::env::split_paths(&path()).next();
         assert_eq!(first, Some(cache().join("bin")));
     }
 
     #[test]
-    fn all_are_done_and_a_failure_is_told() {
+    fn in_parallel_processes_every_item_and_returns_a_failure() {
         let sum = AtomicUsize::new(0);
-        let add = |one: &usize| {
-            sum.fetch_add(*one, Ordering::Relaxed);
-            ensure!(*one != 7, "seven");
+        let add = |item: &usize| {
+            sum.fetch_add(*item, Ordering::Relaxed);
+            ensure!(*item != 7, "seven");
             Ok(())
         };
         assert!(in_parallel(&[1, 2, 3], add).is_ok());

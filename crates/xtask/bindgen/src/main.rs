@@ -1,7 +1,7 @@
 //! The part of the `wasm-bindgen` command that Trunk and `cargo xtask` use.
 //!
-//! The official package also compiles a test runner with an HTTP server and a TLS client, which takes
-//! most of its build time. This program calls the same library with the same defaults.
+//! The official package also compiles a test runner with an HTTP server and a TLS client, which
+//! takes most of its build time. This program calls the same library with the same defaults.
 
 use anyhow::{Context, Result, bail, ensure};
 use wasm_bindgen_cli_support::Bindgen;

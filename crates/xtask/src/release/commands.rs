@@ -44,7 +44,8 @@ impl Commands {
     pub(super) fn build(profile: Profile) -> Result<Self> {
         let mut cargo = command("cargo");
         cargo.args(["build", "--locked", "--message-format", "json-render-diagnostics"]);
-        // Without --package, Cargo chooses the same features as for the tests, and reuses their build.
+        // Without --package, Cargo chooses the same features as for the tests, and reuses their
+        // build.
         let (flags, select): (&[&str], _) = match profile {
             Profile::Development => (&[], "--bin"),
             Profile::Release => (&["--release"], "--package"),
@@ -66,7 +67,7 @@ impl Commands {
 
     /// Returns the commands in each folder of `dir`. A folder's name is its Rust target.
     pub(super) fn find_all(dir: &Path) -> Result<Vec<Self>> {
-        let mut all = Vec::new();
+        let mut platforms = Vec::new();
         for entry in fs::read_dir(dir).with_context(|| dir.display().to_string())? {
             let entry = entry?;
             let target = entry.file_name().to_string_lossy().into_owned();
@@ -74,11 +75,11 @@ impl Commands {
             for file in commands.files().map(|file| commands.folder.join(file)) {
                 ensure!(file.is_file(), "{} is missing", file.display());
             }
-            all.push(commands);
+            platforms.push(commands);
         }
-        ensure!(!all.is_empty(), "{} has no folder of commands", dir.display());
-        all.sort_by(|a, b| a.target.cmp(&b.target));
-        Ok(all)
+        ensure!(!platforms.is_empty(), "{} has no folder of commands", dir.display());
+        platforms.sort_by(|a, b| a.target.cmp(&b.target));
+        Ok(platforms)
     }
 
     /// Returns the file names of the programs.
@@ -99,7 +100,7 @@ impl Commands {
             fs::set_permissions(&to, Permissions::from_mode(0o755))?;
         }
         add_documents(&folder)?;
-        let mut texts = vec![licences::of(&PROGRAMS, &self.target)?];
+        let mut texts = vec![licences::of_programs(&PROGRAMS, &self.target)?];
         for notice in NOTICES {
             texts.push(fs::read_to_string(xtask::root().join(notice)).context(notice)?);
         }
@@ -117,14 +118,14 @@ mod tests {
     #[test]
     fn each_platform_needs_both_programs() {
         let dir = std::env::temp_dir().join(format!("bivalent-commands-{}", std::process::id()));
-        let refusal = || Commands::find_all(&dir).expect_err("a refusal").to_string();
+        let error = || Commands::find_all(&dir).expect_err("a refusal").to_string();
         fs::create_dir_all(&dir).expect("a folder");
-        assert!(refusal().contains("has no folder of commands"));
+        assert!(error().contains("has no folder of commands"));
 
         let windows = dir.join("x86_64-pc-windows-msvc");
         fs::create_dir(&windows).expect("a folder");
         fs::write(windows.join("bivalent.exe"), "").expect("a file");
-        assert!(refusal().ends_with("mdbook-bivalent.exe is missing"));
+        assert!(error().ends_with("mdbook-bivalent.exe is missing"));
 
         fs::write(windows.join("mdbook-bivalent.exe"), "").expect("a file");
         let found = Commands::find_all(&dir).expect("one platform");

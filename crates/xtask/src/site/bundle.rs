@@ -37,7 +37,7 @@ const ENTRY_POINTS: &[&str] = &[
     "workers/worker",
 ];
 
-/// The browsers in which a script must run far enough to say that the browser is too old.
+/// The browsers in which a script must run far enough to report that the browser is too old.
 const OLD_BROWSERS: &str = "--target=chrome80,firefox78,safari14.1";
 
 /// The address of the assets in an offline file, which never requests it. It is absolute, because
@@ -94,7 +94,8 @@ fn bundle_assets(assets: &Path) -> Result<()> {
 }
 
 /// Writes the parts of a story's offline file into `out`: its script, its template and its licence
-/// notices. The template is not named `.html`, because development servers add scripts to such files.
+/// notices. The template is not named `.html`, because development servers add scripts to such
+/// files.
 fn bundle_standalone(site: &Path, out: &Path) -> Result<()> {
     let mut command = esbuild(out, STANDALONE_ASSETS);
     command.args(["web/js/standalone/standalone.js", "--inject:web/js/standalone/globals.js"]);
@@ -104,13 +105,15 @@ fn bundle_standalone(site: &Path, out: &Path) -> Result<()> {
     tools::run(command.arg("--format=esm"))?;
     let read = |file: PathBuf| fs::read_to_string(&file).context(file.display().to_string());
     fs::write(out.join("template.txt"), read(crate::root().join("web/standalone.html"))?)?;
-    let own = read(crate::root().join("LICENSE-MIT"))?;
+    let own_licence = read(crate::root().join("LICENSE-MIT"))?;
     let libraries = read(site.join("licences.txt"))?;
-    let notices = format!("Bivalent (MIT OR Apache-2.0)\n\n{own}\n{DATA_NOTICE}\n\n{libraries}");
+    let notices =
+        format!("Bivalent (MIT OR Apache-2.0)\n\n{own_licence}\n{DATA_NOTICE}\n\n{libraries}");
     Ok(fs::write(out.join("licences.txt"), notices)?)
 }
 
-/// Returns an esbuild command that writes into `out`. `assets` is the path from there to the assets.
+/// Returns an esbuild command that writes into `out`. `assets` is the path from there to the
+/// assets.
 fn esbuild(out: &Path, assets: &str) -> Command {
     let mut command = tools::command("esbuild");
     command.args(["--bundle", "--minify", "--entry-names=[name]", "--log-level=warning"]);

@@ -24,8 +24,8 @@ pub const WEB_PROFILE: &str = "web";
 /// 4 GiB.
 const MEMORY_MAX: u64 = 2 << 30;
 
-/// Sets the compiler's flags for WebAssembly. They remove this machine's paths, so that a module has
-/// the same bytes everywhere.
+/// Sets the compiler's flags for WebAssembly. They remove this machine's paths, so that a module
+/// has the same bytes everywhere.
 pub(super) fn with_flags(command: &mut Command) -> &mut Command {
     let home = || PathBuf::from(env::var_os("HOME").unwrap_or_default()).join(".cargo");
     let crates = env::var_os("CARGO_HOME").map_or_else(home, PathBuf::from).join("registry/src");
@@ -38,8 +38,8 @@ pub(super) fn with_flags(command: &mut Command) -> &mut Command {
 
 /// Writes a small module for each program that the cargo arguments select into `out`.
 ///
-/// wasm-opt is not used: it would save 3% of a page's download, and take almost as long as compiling
-/// the modules.
+/// wasm-opt is not used: it would save 3% of a page's download, and take almost as long as
+/// compiling the modules.
 pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
     let options = ["--remove-name-section"];
     in_parallel(&compile(WEB_PROFILE, programs)?, |program| bind(program, &options, out))
