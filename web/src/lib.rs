@@ -20,7 +20,7 @@ pub use lab::{Compare, Exploring, Shrink, Sweep, Whole};
 pub use paint::paint;
 pub use player::{Player, run, run_hash};
 
-/// 3 KB less over the wire than the standard library's own, and no slower.
+/// This allocator makes the download 3 KB smaller than the standard library's, and is no slower.
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();

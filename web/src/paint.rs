@@ -15,29 +15,41 @@ use web_sys::CanvasRenderingContext2d;
 /// `dpr` is the number of canvas pixels per CSS pixel. The canvas keeps its size. The scene's
 /// background is omitted, because the page provides it.
 pub fn paint(ctx: &CanvasRenderingContext2d, scene: &Scene, theme: Theme, dpr: f64) {
-    let mut pen = Pen::new(ctx, theme, dpr);
+    let mut painter = Painter::new(ctx, theme, dpr);
     // One unit of the canvas is one CSS pixel from here on.
     let _ = ctx.set_transform(dpr, 0.0, 0.0, dpr, 0.0, 0.0);
     ctx.clear_rect(0.0, 0.0, f64::from(scene.width), f64::from(scene.height));
     ctx.set_line_join("round");
-    let is_ground =
+    let is_background =
         |item: &Item| matches!(item, Item::Rect { rect, .. } if *rect == scene.bounds());
-    for run in scene.batches().filter(|run| !is_ground(&run[0])) {
-        pen.draw(scene, run);
+    for batch in scene.batches().filter(|batch| !is_background(&batch[0])) {
+        painter.draw(scene, batch);
     }
 }
 
-// How much goes into one path. Measured in Chromium without a GPU: 4,000 long lines take 72 ms to
-// rasterise as one path, 11 ms in fours and 10 ms one by one; 4,000 diamonds 9 ms as one path and
-// 3.3 ms in sixteens, where the calls from Rust still count for little.
-const LINES_A_PATH: usize = 4;
-const MARKS_A_PATH: usize = 16;
-/// Radius in pixels of the canvas up to which a disc is drawn as a box: 1.3 ms for 4,000, not 6.
+// The number of items in one canvas path, measured in Chromium without a GPU. Rasterising 4,000
+// long lines takes 72 ms as one path, 11 ms with four per path, and 10 ms with one per path. 4,000
+// diamonds take 9 ms as one path, and 3.3 ms with sixteen per path. At these sizes, the extra calls
+// from Rust still cost little.
+const LINES_PER_PATH: usize = 4;
+const MARKS_PER_PATH: usize = 16;
+/// The radius, in canvas pixels, up to which a disc is drawn as a square. This reduces the time for
+/// 4,000 discs from 6 ms to 1.3 ms.
 const DOT_RADIUS_MAX: f64 = 2.25;
+/// Half the side of a square mark of size 1, as in [`Shape::outline`].
+const SQUARE_HALF_SIDE: f32 = 0.9;
+/// Half the side of the square with the area of the unit disc: √π / 2.
+const DISC_HALF_SIDE: f32 = 0.886;
+/// A line counts as vertical or horizontal if it deviates by less than this many CSS pixels.
+const ALIGNMENT_TOLERANCE: f32 = 0.01;
+/// The number of CSS pixels by which a text may exceed its computed width.
+const TEXT_WIDTH_TOLERANCE: f64 = 0.5;
+/// The opacity of a dimmed series is divided by this number.
+const DIMMING_DIVISOR: u8 = 5;
 
 /// A canvas context and its cached state. A property is set only when it changes, because setting a
 /// colour or font for every item costs more than drawing the items.
-struct Pen<'a> {
+struct Painter<'a> {
     ctx: &'a CanvasRenderingContext2d,
     dpr: f64,
     palette: [String; tokens::COUNT],
@@ -46,7 +58,7 @@ struct Pen<'a> {
     /// The states to restore at the end of each open clip.
     saved: Vec<State>,
     /// True while the items belong to a dimmed series.
-    back: bool,
+    is_dimmed: bool,
 }
 
 /// The last value set for each property of the context, or `None` if it is unknown.
@@ -61,36 +73,36 @@ struct State {
     anchor: Option<Anchor>,
 }
 
-impl<'a> Pen<'a> {
+impl<'a> Painter<'a> {
     fn new(ctx: &'a CanvasRenderingContext2d, theme: Theme, dpr: f64) -> Self {
         let palette = tokens::ALL.map(|token| tokens::color(token, theme).hex());
         let (fonts, state, saved) = (Vec::new(), State::default(), Vec::new());
-        Self { ctx, dpr, palette, fonts, state, saved, back: false }
+        Self { ctx, dpr, palette, fonts, state, saved, is_dimmed: false }
     }
 
     /// Draws one batch from [`Scene::batches`]. Its items differ only in position.
-    fn draw(&mut self, scene: &Scene, run: &[Item]) {
-        match &run[0] {
+    fn draw(&mut self, scene: &Scene, batch: &[Item]) {
+        match &batch[0] {
             Item::Rect { rect, radius, style } => self.rect(*rect, *radius, *style),
             Item::Circle { center, radius, style } => {
                 self.ctx.begin_path();
                 self.arc(*center, *radius);
-                self.ink(*style);
+                self.fill_and_stroke(*style);
             }
-            Item::Line { style, .. } => self.lines(run, Style { fill: None, ..*style }),
+            Item::Line { style, .. } => self.lines(batch, Style { fill: None, ..*style }),
             Item::Path { path, style } => {
                 self.ctx.begin_path();
                 self.segments(&scene.segments[path.start as usize..path.end as usize]);
-                self.ink(*style);
+                self.fill_and_stroke(*style);
             }
             Item::Text { at, text, font, anchor, token } => {
-                self.letter(*font, *anchor, *token);
-                // The layout reckoned with this width: a wider system font is condensed to it.
+                self.set_text_style(*font, *anchor, *token);
+                // The layout assumed this width, so a wider system font is condensed to fit.
                 let (x, y) = (f64::from(at.x), f64::from(at.y));
-                let width = f64::from(text_width(text, *font)) + 0.5;
+                let width = f64::from(text_width(text, *font)) + TEXT_WIDTH_TOLERANCE;
                 let _ = self.ctx.fill_text_with_max_width(text, x, y, width);
             }
-            Item::Mark { shape, size, style, .. } => self.marks(run, *shape, *size, *style),
+            Item::Mark { shape, size, style, .. } => self.marks(batch, *shape, *size, *style),
             Item::Clip(rect) => {
                 self.ctx.save();
                 self.saved.push(self.state);
@@ -104,8 +116,8 @@ impl<'a> Pen<'a> {
                     self.state = state;
                 }
             }
-            Item::Series(id) => self.back = scene.is_dimmed(*id),
-            Item::EndSeries => self.back = false,
+            Item::Series(id) => self.is_dimmed = scene.is_dimmed(*id),
+            Item::EndSeries => self.is_dimmed = false,
         }
     }
 
@@ -123,45 +135,45 @@ impl<'a> Pen<'a> {
         } else {
             self.outline(rect);
         }
-        self.ink(style);
+        self.fill_and_stroke(style);
     }
 
-    fn lines(&mut self, run: &[Item], style: Style) {
-        for part in run.chunks(LINES_A_PATH) {
+    fn lines(&mut self, batch: &[Item], style: Style) {
+        for chunk in batch.chunks(LINES_PER_PATH) {
             self.ctx.begin_path();
-            for item in part {
+            for item in chunk {
                 if let Item::Line { from, to, .. } = item {
-                    let (from, to) = self.sharp(*from, *to, style.width);
+                    let (from, to) = self.snap_to_pixels(*from, *to, style.width);
                     self.move_to(from);
                     self.line_to(to);
                 }
             }
-            self.ink(style);
+            self.fill_and_stroke(style);
         }
     }
 
-    /// A line that runs along the pixels, moved by less than one so that its sides fall between
-    /// them and a hairline is not smeared over two; any other line as it is.
-    fn sharp(&self, mut from: Point, mut to: Point, width: f32) -> (Point, Point) {
+    /// Moves a horizontal or vertical line by less than a pixel, so that its edges lie on the pixel
+    /// grid and a thin line is not blurred across two pixels. Other lines are unchanged.
+    fn snap_to_pixels(&self, mut from: Point, mut to: Point, width: f32) -> (Point, Point) {
         let dpr = self.dpr as f32;
         let snap = |middle: f32| ((middle - width / 2.0) * dpr).round() / dpr + width / 2.0;
-        if (from.x - to.x).abs() < 0.01 {
+        if (from.x - to.x).abs() < ALIGNMENT_TOLERANCE {
             from.x = snap(from.x);
             to.x = from.x;
-        } else if (from.y - to.y).abs() < 0.01 {
+        } else if (from.y - to.y).abs() < ALIGNMENT_TOLERANCE {
             from.y = snap(from.y);
             to.y = from.y;
         }
         (from, to)
     }
 
-    fn marks(&mut self, run: &[Item], shape: Shape, size: f32, style: Style) {
+    fn marks(&mut self, batch: &[Item], shape: Shape, size: f32, style: Style) {
         if let (Some(token), None, Some(half)) =
-            (style.fill, style.stroke, self.box_of(shape, size, run))
+            (style.fill, style.stroke, self.square_half_side(shape, size, batch))
         {
             self.set_alpha(style.alpha);
             self.set_fill(token);
-            for item in run {
+            for item in batch {
                 if let Item::Mark { at, .. } = item {
                     let (x, y) = (f64::from(at.x - half), f64::from(at.y - half));
                     self.ctx.fill_rect(x, y, f64::from(2.0 * half), f64::from(2.0 * half));
@@ -169,26 +181,28 @@ impl<'a> Pen<'a> {
             }
             return;
         }
-        for part in run.chunks(MARKS_A_PATH) {
+        for chunk in batch.chunks(MARKS_PER_PATH) {
             self.ctx.begin_path();
-            for item in part {
+            for item in chunk {
                 let Item::Mark { at, turn, .. } = item else { continue };
                 match shape {
                     Shape::Circle => self.arc(*at, size),
                     _ => self.polylines(shape, Pose::new(*at, size, *turn), style),
                 }
             }
-            self.ink(style);
+            self.fill_and_stroke(style);
         }
     }
 
-    /// Half the side of the box that stands for a mark, if one can: a square's own, or one of a
-    /// disc's area if the disc is so small that nobody sees its corners.
-    fn box_of(&self, shape: Shape, size: f32, run: &[Item]) -> Option<f32> {
+    /// Returns half the side of a square that can replace each mark, because `fill_rect` is faster
+    /// than a path. This works for upright squares, and for discs so small that no corners show.
+    fn square_half_side(&self, shape: Shape, size: f32, batch: &[Item]) -> Option<f32> {
         let upright = |item: &Item| matches!(item, Item::Mark { turn, .. } if turn.abs() <= 0.0);
         match shape {
-            Shape::Square if run.iter().all(upright) => Some(size * 0.9),
-            Shape::Circle if f64::from(size) * self.dpr <= DOT_RADIUS_MAX => Some(size * 0.886),
+            Shape::Square if batch.iter().all(upright) => Some(size * SQUARE_HALF_SIDE),
+            Shape::Circle if f64::from(size) * self.dpr <= DOT_RADIUS_MAX => {
+                Some(size * DISC_HALF_SIDE)
+            }
             _ => None,
         }
     }
@@ -199,7 +213,8 @@ impl<'a> Pen<'a> {
             for &point in &line[1..] {
                 self.line_to(pose.transform(point));
             }
-            // A fill closes by itself, and Chromium's closePath is slow in a path of many pieces.
+            // Filling closes a path implicitly, and Chromium's closePath is slow in a path with
+            // many subpaths.
             if shape.is_closed() && style.stroke.is_some() {
                 self.ctx.close_path();
             }
@@ -238,22 +253,23 @@ impl<'a> Pen<'a> {
         self.ctx.line_to(f64::from(to.x), f64::from(to.y));
     }
 
-    /// Fills and strokes the path at hand.
-    fn ink(&mut self, style: Style) {
+    /// Fills and strokes the current path.
+    fn fill_and_stroke(&mut self, style: Style) {
         self.set_alpha(style.alpha);
         if let Some(token) = style.fill {
             self.set_fill(token);
             self.ctx.fill();
         }
         if let Some(token) = style.stroke {
-            if changed(&mut self.state.stroke, token) {
+            if update_cache(&mut self.state.stroke, token) {
                 self.ctx.set_stroke_style_str(&self.palette[token as usize]);
             }
-            if changed(&mut self.state.width, style.width.to_bits()) {
+            if update_cache(&mut self.state.width, style.width.to_bits()) {
                 self.ctx.set_line_width(f64::from(style.width));
             }
-            if changed(&mut self.state.dash, style.dash) {
-                // Not a typed array, which a canvas reads more slowly.
+            if update_cache(&mut self.state.dash, style.dash) {
+                // These are the lengths of a dash and a gap. A canvas reads a plain array faster
+                // than a typed array.
                 let lengths = match style.dash {
                     Dash::Solid => Array::new(),
                     Dash::Dashed => Array::of2(&4.0.into(), &3.0.into()),
@@ -265,20 +281,19 @@ impl<'a> Pen<'a> {
         }
     }
 
-    /// Makes ready for a text.
-    fn letter(&mut self, font: Font, anchor: Anchor, token: Token) {
+    fn set_text_style(&mut self, font: Font, anchor: Anchor, token: Token) {
         self.set_alpha(255);
         self.set_fill(token);
-        if changed(&mut self.state.anchor, anchor) {
+        if update_cache(&mut self.state.anchor, anchor) {
             self.ctx.set_text_align(match anchor {
                 Anchor::Start => "left",
                 Anchor::Middle => "center",
                 Anchor::End => "right",
             });
         }
-        if changed(&mut self.state.font, font) {
-            let known = self.fonts.iter().position(|(known, _)| *known == font);
-            let index = known.unwrap_or_else(|| {
+        if update_cache(&mut self.state.font, font) {
+            let cached = self.fonts.iter().position(|(cached, _)| *cached == font);
+            let index = cached.unwrap_or_else(|| {
                 self.fonts.push((font, css_font(font)));
                 self.fonts.len() - 1
             });
@@ -287,29 +302,29 @@ impl<'a> Pen<'a> {
     }
 
     fn set_fill(&mut self, token: Token) {
-        if changed(&mut self.state.fill, token) {
+        if update_cache(&mut self.state.fill, token) {
             self.ctx.set_fill_style_str(&self.palette[token as usize]);
         }
     }
 
     fn set_alpha(&mut self, alpha: u8) {
-        let alpha = if self.back { alpha / 5 } else { alpha };
-        if changed(&mut self.state.alpha, alpha) {
+        let alpha = if self.is_dimmed { alpha / DIMMING_DIVISOR } else { alpha };
+        if update_cache(&mut self.state.alpha, alpha) {
             self.ctx.set_global_alpha(f64::from(alpha) / 255.0);
         }
     }
 }
 
-/// Remembers a value; whether it is a new one.
-fn changed<T: PartialEq>(known: &mut Option<T>, value: T) -> bool {
-    let is_new = known.as_ref() != Some(&value);
+/// Stores `value`, and returns true if it differs from the cached value.
+fn update_cache<T: PartialEq>(cached: &mut Option<T>, value: T) -> bool {
+    let is_new = cached.as_ref() != Some(&value);
     if is_new {
-        *known = Some(value);
+        *cached = Some(value);
     }
     is_new
 }
 
-/// A font as CSS writes it: `600 12px system-ui,...`.
+/// Formats a font for CSS, such as `600 12px system-ui,...`.
 fn css_font(font: Font) -> String {
     let mut css = String::from(if font.bold { "600 " } else { "" });
     push_pixels(&mut css, font.size);

@@ -1,7 +1,7 @@
 //! The JavaScript interface to one live figure. Times are microseconds, and results have the types
 //! of [`wire`].
 
-use crate::js::{given, given_if};
+use crate::js::{to_js, to_js_or_undefined};
 use figure::curves::SampledRun;
 use figure::wire;
 use figure::{Action, Entry, Figure, Frame, Narration, Report, SAMPLE};
@@ -47,13 +47,16 @@ pub fn run_hash(link: &str) -> Result<String, JsError> {
 pub struct Player {
     figure: Box<dyn Figure>,
     /// The warnings from parsing the link.
-    issues: Vec<Warning>,
-    /// Two flags of the link: playback starts at once, and the link names a time.
-    opened: (bool, bool),
+    warnings: Vec<Warning>,
+    /// True if the link asks for playback to start at once.
+    autoplays: bool,
+    /// True if the link names a playhead time.
+    has_moment: bool,
     scene: Scene,
     frame: Frame,
+    /// The device pixel ratio.
     ratio: f64,
-    told: LastSent,
+    last_sent: LastSent,
 }
 
 /// The values last sent to the page, which are not sent again while they stay the same.
@@ -72,45 +75,45 @@ impl Player {
     /// Fails if this module does not contain the diagram.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str) -> Result<Player, JsError> {
-        let (link, issues) = Link::parse(link);
+        let (link, warnings) = Link::parse(link);
         let figure = entry(&link)?.open(&link);
-        let opened = (link.autoplays(), link.moment.is_some());
+        let (autoplays, has_moment) = (link.autoplays(), link.moment.is_some());
         let frame = Frame { width: 0.0, height: 0.0, view: None, zoom: 1.0 };
-        let (scene, told) = (Scene::default(), LastSent::default());
-        Ok(Self { figure, issues, opened, scene, frame, ratio: 1.0, told })
+        let (scene, last_sent) = (Scene::default(), LastSent::default());
+        Ok(Self { figure, warnings, autoplays, has_moment, scene, frame, ratio: 1.0, last_sent })
     }
 
     /// Returns the static description of the diagram.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Schema")]
     pub fn schema(&self) -> JsValue {
-        given(&wire::Schema::of(self.figure.entry()))
+        to_js(&wire::Schema::of(self.figure.entry()))
     }
 
     /// Returns the warnings about invalid link values and about limits that the run has hit.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Issue[]")]
     pub fn issues(&self) -> JsValue {
-        given(&[&self.issues, self.figure.warnings()].concat())
+        to_js(&[&self.warnings, self.figure.warnings()].concat())
     }
 
     /// Returns true if the link asks for playback to start at once.
     #[must_use]
     pub fn plays(&self) -> bool {
-        self.opened.0
+        self.autoplays
     }
 
     /// Returns true if the link names a playhead time.
     #[must_use]
     pub fn has_moment(&self) -> bool {
-        self.opened.1
+        self.has_moment
     }
 
     /// Returns the values of all parameters, in the schema's order.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Value[]")]
     pub fn values(&self) -> JsValue {
-        given(&wire::values(self.figure.as_ref()))
+        to_js(&wire::values(self.figure.as_ref()))
     }
 
     /// Returns the value of one parameter in link syntax.
@@ -122,19 +125,19 @@ impl Player {
     /// Sets a parameter and recomputes the run. Returns a warning if there is one.
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn set(&mut self, id: &str, text: &str) -> JsValue {
-        given_if(self.figure.set_param(id, text).err().as_ref())
+        to_js_or_undefined(self.figure.set_param(id, text).err().as_ref())
     }
 
     /// Sets a parameter as a reader's control does. See [`Figure::adjust`].
     #[wasm_bindgen(unchecked_return_type = "wire.Adjustment")]
     pub fn adjust(&mut self, id: &str, text: &str) -> JsValue {
-        given(&self.figure.adjust(id, text))
+        to_js(&self.figure.adjust(id, text))
     }
 
     /// Returns the curves of the sliders, as far as their runs are computed.
     #[wasm_bindgen(unchecked_return_type = "wire.CurvesView | undefined")]
     pub fn curves(&mut self) -> JsValue {
-        given_if(self.figure.curves().map(|curves| curves.view()).as_ref())
+        to_js_or_undefined(self.figure.curves().map(|curves| curves.view()).as_ref())
     }
 
     /// Chooses the sliders that have curves.
@@ -155,7 +158,7 @@ impl Player {
     /// Takes up to `count` of the runs that the curves still need.
     #[wasm_bindgen(unchecked_return_type = "wire.SampledRun[]")]
     pub fn take_pending_runs(&mut self, count: usize) -> JsValue {
-        given(&self.figure.curves().map(|curves| curves.take_pending(count)).unwrap_or_default())
+        to_js(&self.figure.curves().map(|curves| curves.take_pending(count)).unwrap_or_default())
     }
 
     /// Computes sampled runs of this diagram, usually in a worker. Each link has one seed.
@@ -165,7 +168,7 @@ impl Player {
         let run = |(link, &seed)| SampledRun { link, seed, values: Vec::new() };
         let mut runs: Vec<SampledRun> = links.into_iter().zip(seeds).map(run).collect();
         runs.iter_mut().for_each(|run| self.figure.entry().sample(run));
-        given(&runs)
+        to_js(&runs)
     }
 
     /// Stores the values of a sampled run, with NaN for a missing value.
@@ -212,11 +215,11 @@ impl Player {
 
     /// Stores the results of work items from workers, and returns up to `count` pending items.
     pub fn share(&mut self, results: &[f32], count: usize) -> Vec<usize> {
-        let units = self.figure.work_items().map(|units| {
-            units.add_results(results);
-            units.next_pending(count)
+        let pending = self.figure.work_items().map(|items| {
+            items.add_results(results);
+            items.next_pending(count)
         });
-        units.unwrap_or_default()
+        pending.unwrap_or_default()
     }
 
     /// Runs work items in a worker. Pass the results to [`Player::share`] on the page's player for
@@ -228,25 +231,25 @@ impl Player {
     /// Returns the time of the playhead.
     #[must_use]
     pub fn now(&self) -> f64 {
-        from_time(self.figure.now())
+        to_micros(self.figure.now())
     }
 
     /// Returns the end time of the run.
     #[must_use]
     pub fn end(&self) -> f64 {
-        from_time(self.figure.end())
+        to_micros(self.figure.end())
     }
 
     /// Returns a good time at which to show the computed run while it is paused.
     #[must_use]
     pub fn representative_time(&self) -> f64 {
-        from_time(self.figure.representative_time())
+        to_micros(self.figure.representative_time())
     }
 
     /// Returns the time up to which the run is computed.
     #[must_use]
     pub fn computed(&self) -> f64 {
-        from_time(self.figure.computed_until())
+        to_micros(self.figure.computed_until())
     }
 
     /// Returns the number of events computed so far.
@@ -268,15 +271,15 @@ impl Player {
     /// Applies an action, given its kind and its code. Returns a warning if there is one.
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn act(&mut self, kind: &str, code: &str) -> JsValue {
-        let done = Action::from_kind(kind, code).map(|action| self.figure.apply_action(&action));
-        given_if(done.and_then(Result::err).as_ref())
+        let result = Action::from_kind(kind, code).map(|action| self.figure.apply_action(&action));
+        to_js_or_undefined(result.and_then(Result::err).as_ref())
     }
 
     /// Returns the run's interventions in time order.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Intervened[]")]
     pub fn interventions(&self) -> JsValue {
-        given(&self.figure.interventions())
+        to_js(&self.figure.interventions())
     }
 
     /// Removes the intervention at `index`.
@@ -288,7 +291,7 @@ impl Player {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Choice[]")]
     pub fn menu(&self, target: &str) -> JsValue {
-        given(&self.figure.menu(&Target::parse(target)))
+        to_js(&self.figure.menu(&Target::parse(target)))
     }
 
     /// Returns the action for a pointer trail, given as alternating x and y coordinates.
@@ -297,7 +300,7 @@ impl Player {
     pub fn drawn(&self, trail: &[f32]) -> JsValue {
         let (points, _) = trail.as_chunks::<2>();
         let points: Vec<Point> = points.iter().map(|&[x, y]| Point { x, y }).collect();
-        given_if(self.figure.gesture_action(&points).as_ref())
+        to_js_or_undefined(self.figure.gesture_action(&points).as_ref())
     }
 
     /// Sets the size in CSS pixels, the device pixel ratio and the index of the view. A negative
@@ -323,19 +326,24 @@ impl Player {
     /// changed.
     #[wasm_bindgen(unchecked_return_type = "wire.Hit[] | undefined")]
     pub fn hits(&mut self) -> JsValue {
-        // What several marks stand for is one button.
+        // Marks with the same target share one button.
         let mut buttons: Vec<&Hit> = Vec::new();
         for hit in self.scene.hits.iter().filter(|hit| hit.focusable) {
             if buttons.iter().all(|button| button.target != hit.target) {
                 buttons.push(hit);
             }
         }
-        if self.told.hits.as_ref().is_some_and(|told| told.iter().eq(buttons.iter().copied())) {
+        if self
+            .last_sent
+            .hits
+            .as_ref()
+            .is_some_and(|last_sent| last_sent.iter().eq(buttons.iter().copied()))
+        {
             return JsValue::UNDEFINED;
         }
-        let answer = given(&buttons.iter().copied().map(wire::Hit::of).collect::<Vec<_>>());
-        self.told.hits = Some(buttons.into_iter().cloned().collect());
-        answer
+        let hits = to_js(&buttons.iter().copied().map(wire::Hit::of).collect::<Vec<_>>());
+        self.last_sent.hits = Some(buttons.into_iter().cloned().collect());
+        hits
     }
 
     /// Returns every item that can be highlighted in the picture at the playhead, with repetitions.
@@ -368,17 +376,17 @@ impl Player {
     /// Returns the indices of the legend symbols that appear in the last drawn picture.
     #[must_use]
     pub fn signs(&self) -> Vec<usize> {
-        let signs = self.figure.entry().legend.iter().enumerate();
+        let symbols = self.figure.entry().legend.iter().enumerate();
         let is_drawn = |id: &str| self.scene.hits.iter().any(|hit| hit.sign == id);
-        signs.filter(|(_, sign)| is_drawn(sign.id)).map(|(index, _)| index).collect()
+        symbols.filter(|(_, symbol)| is_drawn(symbol.id)).map(|(index, _)| index).collect()
     }
 
     /// Draws a sample of the legend symbol at `index`.
     pub fn sample(&self, context: &CanvasRenderingContext2d, index: usize, ratio: f64, dark: bool) {
         let mut scene = Scene::default();
         scene.clear(SAMPLE.0, SAMPLE.1);
-        if let Some(sign) = self.figure.entry().legend.get(index) {
-            (sign.draw)(&mut scene);
+        if let Some(symbol) = self.figure.entry().legend.get(index) {
+            (symbol.draw)(&mut scene);
         }
         crate::paint(context, &scene, theme(dark), ratio);
     }
@@ -388,27 +396,27 @@ impl Player {
     #[wasm_bindgen(unchecked_return_type = "wire.Hit | undefined")]
     pub fn hit(&self, x: f32, y: f32, touch: bool) -> JsValue {
         let reach = if touch { scene::REACH_TOUCH } else { scene::REACH_MOUSE };
-        given_if(self.scene.hit_test(Point { x, y }, reach).map(wire::Hit::of).as_ref())
+        to_js_or_undefined(self.scene.hit_test(Point { x, y }, reach).map(wire::Hit::of).as_ref())
     }
 
     /// Returns the report at the playhead, or `undefined` if it has not changed.
     #[wasm_bindgen(unchecked_return_type = "wire.Report | undefined")]
     pub fn report(&mut self) -> JsValue {
         let report = self.figure.report();
-        if self.told.report.as_ref() == Some(&report) {
+        if self.last_sent.report.as_ref() == Some(&report) {
             return JsValue::UNDEFINED;
         }
-        given(self.told.report.insert(report))
+        to_js(self.last_sent.report.insert(report))
     }
 
     /// Returns the narration of the computed part, or `undefined` if it has not changed.
     #[wasm_bindgen(unchecked_return_type = "wire.Narration | undefined")]
     pub fn narration(&mut self) -> JsValue {
         let narration = self.figure.narration();
-        if self.told.narration.as_ref() == Some(&narration) {
+        if self.last_sent.narration.as_ref() == Some(&narration) {
             return JsValue::UNDEFINED;
         }
-        given(self.told.narration.insert(narration))
+        to_js(self.last_sent.narration.insert(narration))
     }
 
     /// Returns the time at which the effect of an action at `from` is visible, according to the
@@ -416,28 +424,30 @@ impl Player {
     #[must_use]
     pub fn consequence(&self, from: f64) -> f64 {
         let from = Time::us(from.max(0.0) as u64);
-        from_time(self.told.narration.as_ref().map_or(from, |it| it.consequence(from)))
+        to_micros(
+            self.last_sent.narration.as_ref().map_or(from, |narration| narration.consequence(from)),
+        )
     }
 
     /// Returns the plain answer to "Why?" about the result at the playhead, if there is one.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Reason | undefined")]
     pub fn reason(&self) -> JsValue {
-        given_if(self.figure.reason().as_ref().map(wire::Reason::of).as_ref())
+        to_js_or_undefined(self.figure.reason().as_ref().map(wire::Reason::of).as_ref())
     }
 
     /// Returns the event log lines since the previous call, oldest first. After a forward step, the
     /// lines also cover routine events.
     #[wasm_bindgen(unchecked_return_type = "wire.FeedLine[]")]
     pub fn say(&mut self) -> JsValue {
-        given(&self.figure.take_log_lines())
+        to_js(&self.figure.take_log_lines())
     }
 
     /// Returns the content of the picture as a table.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.TextAlternative")]
     pub fn text_alternative(&self) -> JsValue {
-        given(&self.figure.text_alternative())
+        to_js(&self.figure.text_alternative())
     }
 
     /// Computes the rest of the run and returns its hash as 16 hexadecimal digits.
@@ -447,14 +457,14 @@ impl Player {
 }
 
 fn entry(link: &Link) -> Result<&'static Entry, JsError> {
-    let found = |entries: &Vec<&'static Entry>| {
+    let find_entry = |entries: &Vec<&'static Entry>| {
         entries.iter().find(|entry| entry.id == link.diagram).copied()
     };
-    ENTRIES.with_borrow(found).ok_or_else(|| JsError::new("there is no such figure"))
+    ENTRIES.with_borrow(find_entry).ok_or_else(|| JsError::new("there is no such figure"))
 }
 
-/// As a double, which holds any moment of a run exactly.
-fn from_time(time: Time) -> f64 {
+/// Converts a time to microseconds. A double represents every time in a run exactly.
+fn to_micros(time: Time) -> f64 {
     time.as_us() as f64
 }
 

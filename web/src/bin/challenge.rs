@@ -1,5 +1,5 @@
-//! The WebAssembly module of the page `try/`. It holds the script interpreter and the adversary, and
-//! does not use the library of this package.
+//! The WebAssembly module of the page `try/`. It holds the script interpreter and the adversary,
+//! and does not use the library of this package.
 
 use adversary::{Attack, Challenge, Replay, Report, ScriptLink};
 use js_sys::Date;
@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::*;
 mod js;
 
 /// The target time between two reports of progress, in milliseconds.
-const SLICE: f64 = 40.0;
+const SLICE_MS: f64 = 40.0;
 
 /// A smaller allocator than the standard library's.
 #[cfg(target_arch = "wasm32")]
@@ -59,7 +59,7 @@ impl Attempt {
     pub fn advance(&mut self) -> Option<f64> {
         let (attack, start) = (self.attack.as_mut()?, Date::now());
         while attack.work() == Progress::Working {
-            if Date::now() - start >= SLICE {
+            if Date::now() - start >= SLICE_MS {
                 return Some(attack.progress());
             }
         }
@@ -72,7 +72,7 @@ impl Attempt {
         if let Some((report, replays)) = self.attack.take().map(Attack::finish) {
             (self.report, self.replays) = (Some(report), replays);
         }
-        self.report.as_ref().map_or(JsValue::UNDEFINED, js::given)
+        self.report.as_ref().map_or(JsValue::UNDEFINED, js::to_js)
     }
 
     /// Opens a script link. Returns its challenge, its script and its steps.

@@ -14,11 +14,11 @@ use wasm_bindgen::prelude::*;
 #[path = "../js.rs"]
 mod js;
 
-/// The memory limit of the search, in bytes. A page has less room than a terminal.
+/// The memory limit of the search, in bytes. A page has less memory than the native command.
 const BYTES_MAX: usize = 400_000_000;
 
 /// The target time between two reports of progress, in milliseconds.
-const SLICE: f64 = 30.0;
+const SLICE_MS: f64 = 30.0;
 
 /// A smaller allocator than the standard library's.
 #[cfg(target_arch = "wasm32")]
@@ -70,17 +70,17 @@ impl HistoryCheck {
     /// Fails if an option is invalid, or if the history is empty or malformed.
     pub fn start(&mut self, model: &str, init: &str, isolation: &str) -> Result<(), JsError> {
         let invalid = |error: String| JsError::new(&error);
-        let given = |text| Some(str::trim(text)).filter(|text| !text.is_empty());
+        let non_empty = |text| Some(str::trim(text)).filter(|text| !text.is_empty());
         let options = CheckOptions {
             model: model.parse().map_err(invalid)?,
-            init: given(init),
-            isolation: given(isolation).map(str::parse).transpose().map_err(invalid)?,
+            init: non_empty(init),
+            isolation: non_empty(isolation).map(str::parse).transpose().map_err(invalid)?,
             budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
         };
-        let mut reported = Date::now();
+        let mut last_report = Date::now();
         let mut report = |fraction: f32| {
-            if Date::now() - reported >= SLICE {
-                reported = Date::now();
+            if Date::now() - last_report >= SLICE_MS {
+                last_report = Date::now();
                 let message = Object::new();
                 _ = Reflect::set(&message, &"fraction".into(), &fraction.into());
                 post_message(&message);
@@ -102,7 +102,7 @@ impl HistoryCheck {
     pub fn advance(&mut self) -> Option<f64> {
         let (history, start) = (self.history.as_mut()?, Date::now());
         let is_working = history.advance(self.steps) == Progress::Working;
-        let was_short = Date::now() - start < SLICE;
+        let was_short = Date::now() - start < SLICE_MS;
         self.steps = if was_short { self.steps * 2 } else { (self.steps / 2).max(1) };
         is_working.then(|| history.steps() as f64)
     }
@@ -112,7 +112,7 @@ impl HistoryCheck {
     #[wasm_bindgen(unchecked_return_type = "wire.KnownVerdict | undefined")]
     pub fn verdict(&self) -> JsValue {
         let verdict = self.history.as_ref().and_then(ImportedHistory::known_verdict);
-        verdict.map_or(JsValue::UNDEFINED, |verdict| js::given(&verdict))
+        verdict.map_or(JsValue::UNDEFINED, |verdict| js::to_js(&verdict))
     }
 
     /// Ends the search and returns its result.
@@ -125,7 +125,7 @@ impl HistoryCheck {
         let (display, mut summary) = HistoryDisplay::new(history);
         summary.coverage.extend(self.encoding_note.as_deref().map(histories::sentence));
         self.display = Some(display);
-        Ok(js::given(&summary))
+        Ok(js::to_js(&summary))
     }
 
     /// Draws a window of the history for the page.
@@ -137,8 +137,8 @@ impl HistoryCheck {
         &self,
         #[wasm_bindgen(unchecked_param_type = "wire.TimelineWindow")] window: JsValue,
     ) -> Result<JsValue, JsError> {
-        let (display, window) = self.shown(window)?;
-        Ok(js::given(&display.draw(window)))
+        let (display, window) = self.display_and_window(window)?;
+        Ok(js::to_js(&display.draw(window)))
     }
 
     /// Draws a window of the history as an SVG file.
@@ -150,7 +150,7 @@ impl HistoryCheck {
         #[wasm_bindgen(unchecked_param_type = "wire.TimelineWindow")] window: JsValue,
         is_dark: bool,
     ) -> Result<String, JsError> {
-        let (display, window) = self.shown(window)?;
+        let (display, window) = self.display_and_window(window)?;
         Ok(display.file(window, if is_dark { Coloring::Dark } else { Coloring::Light }))
     }
 
@@ -163,11 +163,14 @@ impl HistoryCheck {
         &self,
         #[wasm_bindgen(unchecked_param_type = "wire.TimelineWindow")] window: JsValue,
     ) -> Result<JsValue, JsError> {
-        let (display, window) = self.shown(window)?;
-        Ok(js::given(&display.table(window)))
+        let (display, window) = self.display_and_window(window)?;
+        Ok(js::to_js(&display.table(window)))
     }
 
-    fn shown(&self, window: JsValue) -> Result<(&HistoryDisplay, TimelineWindow), JsError> {
+    fn display_and_window(
+        &self,
+        window: JsValue,
+    ) -> Result<(&HistoryDisplay, TimelineWindow), JsError> {
         let display = self.display.as_ref().ok_or_else(|| JsError::new("no check has finished"))?;
         Ok((display, serde_wasm_bindgen::from_value(window)?))
     }

@@ -17,7 +17,7 @@ fn main() {}
 /// The result of reading the text of a paste box.
 #[derive(Default, Serialize)]
 struct Preview {
-    /// A summary of the values, a request for a choice, or the reason for a refusal.
+    /// A summary of the values, a request for a choice, or an error message.
     message: String,
     is_error: bool,
     /// Assumptions and skipped input.
@@ -37,7 +37,7 @@ struct Preview {
 }
 
 impl Preview {
-    fn refusal(message: String) -> Self {
+    fn error(message: String) -> Self {
         Self { message, is_error: true, ..Self::default() }
     }
 }
@@ -71,7 +71,7 @@ pub fn preview(
     unit: Option<String>,
 ) -> Result<JsValue, JsError> {
     let text = input::normalize(text);
-    let is_named = |it: &PasteBox| to_js(it).is_ok_and(|name| name == kind);
+    let is_named = |candidate: &PasteBox| to_js(candidate).is_ok_and(|name| name == kind);
     let kinds = [PasteBox::RoundTrips, PasteBox::Latencies, PasteBox::Quorums];
     let kind = kinds.into_iter().find(is_named);
     to_js(&match kind.ok_or_else(|| JsError::new("unknown kind of paste box"))? {
@@ -91,7 +91,7 @@ fn to_js(value: &impl Serialize) -> Result<JsValue, JsError> {
 fn round_trips(text: &str, chosen: Option<Vec<usize>>) -> Preview {
     let table = match RttTable::read(text) {
         Ok(table) => table,
-        Err(reason) => return Preview::refusal(reason),
+        Err(reason) => return Preview::error(reason),
     };
     let count = table.names().len();
     let mut preview = Preview {
@@ -135,7 +135,7 @@ fn with_matrix(mut preview: Preview, matrix: &Matrix) -> Preview {
 fn latencies(text: &str, choices: Choices) -> Preview {
     let samples::Reading { samples, options, chosen, lacks_unit } = samples::read(text, choices);
     let preview = match samples {
-        Err(reason) => Preview::refusal(reason),
+        Err(reason) => Preview::error(reason),
         Ok(samples) => {
             let count = samples.micros().len();
             let noun = if count == 1 { "sample" } else { "samples" };
@@ -170,7 +170,7 @@ fn latencies(text: &str, choices: Choices) -> Preview {
 
 fn quorums(text: &str) -> Preview {
     match TypedQuorums::parse(text) {
-        Err(reason) => Preview::refusal(reason),
+        Err(reason) => Preview::error(reason),
         Ok(TypedQuorums { reads, writes, keys }) => Preview {
             message: "The quorums are valid.".to_owned(),
             rows: vec![vec!["Reads".to_owned(), reads], vec!["Writes".to_owned(), writes]],

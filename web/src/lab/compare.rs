@@ -1,6 +1,6 @@
 //! Bindings for comparing two runs of one diagram.
 
-use crate::js::{given, given_if};
+use crate::js::{to_js, to_js_or_undefined};
 use wasm_bindgen::prelude::*;
 
 /// A comparison of two runs, which computes them incrementally.
@@ -27,20 +27,20 @@ impl Compare {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Between | undefined")]
     pub fn between(&self) -> JsValue {
-        given_if(self.0.interpolation().as_ref())
+        to_js_or_undefined(self.0.interpolation().as_ref())
     }
 
     /// Returns the first difference between the traces, if there is one.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Parting | undefined")]
     pub fn parting(&self) -> JsValue {
-        given_if(self.0.divergence().as_ref())
+        to_js_or_undefined(self.0.divergence().as_ref())
     }
 
     /// Returns a table of the parameters, interventions, verdicts and metrics that differ.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.TextAlternative")]
     pub fn differences(&self) -> JsValue {
-        given(&self.0.differences())
+        to_js(&self.0.differences())
     }
 }

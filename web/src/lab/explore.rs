@@ -1,12 +1,12 @@
 //! Bindings for the model checker, which explores every schedule of a model.
 
-use crate::js::given;
+use crate::js::to_js;
 use machine::Progress;
 use models::{Exploration, SpecError, Violation, WorkStatus};
 use wasm_bindgen::prelude::*;
 
-/// More states a page does not offer to keep, of about 100 bytes each: it has less room than a
-/// terminal.
+/// The maximum number of states, of about 100 bytes each. A page has less memory than the native
+/// command.
 const BUDGET_MAX: u32 = 5_000_000;
 
 /// An incremental search of a model's states, or an incremental count of its executions.
@@ -31,7 +31,7 @@ impl Exploring {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.ListedModel[]")]
     pub fn models(&self) -> JsValue {
-        given(&models::catalogue())
+        to_js(&models::catalogue())
     }
 
     /// Starts to explore a model and discards the previous one. `spec` has the command line's
@@ -47,8 +47,9 @@ impl Exploring {
             let message = "is not a whole number from 1 to";
             JsError::new(&format!("budget: {budget:?} {message} {BUDGET_MAX}"))
         })?;
-        let begun = models::start(spec, count).map_err(|error| JsError::new(&of_field(&error)))?;
-        self.exploration = Some(begun.with_node_names(lab::open::entry(diagram)?.process));
+        let exploration =
+            models::start(spec, count).map_err(|error| JsError::new(&field_message(&error)))?;
+        self.exploration = Some(exploration.with_node_names(lab::open::entry(diagram)?.process));
         Ok(())
     }
 
@@ -58,9 +59,9 @@ impl Exploring {
     /// Fails if no exploration has been started.
     #[wasm_bindgen(unchecked_return_type = "wire.Worked")]
     pub fn work(&mut self, steps: u32) -> Result<JsValue, JsError> {
-        let exploration = self.under_way()?;
+        let exploration = self.current_exploration()?;
         let done = exploration.work(steps) == Progress::Done;
-        Ok(given(&WorkStatus { far: exploration.stats(), done }))
+        Ok(to_js(&WorkStatus { far: exploration.stats(), done }))
     }
 
     /// Returns the results so far, as `bivalent explore --json` prints them. `seconds` is the
@@ -70,10 +71,10 @@ impl Exploring {
     /// Fails if no exploration has been started.
     #[wasm_bindgen(unchecked_return_type = "wire.Explored")]
     pub fn report(&mut self, seconds: f64) -> Result<JsValue, JsError> {
-        let report = self.under_way()?.report().with_links(diagrams::counterexample_link);
-        let explored = given(&report.as_json(seconds));
+        let report = self.current_exploration()?.report().with_links(diagrams::counterexample_link);
+        let json = to_js(&report.as_json(seconds));
         self.violations = report.violations;
-        Ok(explored)
+        Ok(json)
     }
 
     /// Renders the counterexample of the reported violation at index `at` as inline SVG.
@@ -85,18 +86,18 @@ impl Exploring {
         Ok(lab::counterexample::render_svg(&violation.run))
     }
 
-    fn under_way(&mut self) -> Result<&mut Exploration, JsError> {
+    fn current_exploration(&mut self) -> Result<&mut Exploration, JsError> {
         self.exploration.as_mut().ok_or_else(|| JsError::new("no model was begun"))
     }
 }
 
-/// What is wrong, beginning with the field that it is about.
-fn of_field(error: &SpecError) -> String {
+/// Returns an error's message. For an invalid value, the message starts with the field's key.
+fn field_message(error: &SpecError) -> String {
     match error {
-        SpecError::Value(_, spec, typed) => {
-            format!("{}: {typed:?} is not one of {}", spec.id, models::allowed_values(spec))
+        SpecError::Value(_, spec, value) => {
+            format!("{}: {value:?} is not one of {}", spec.id, models::allowed_values(spec))
         }
-        SpecError::Together(_, why) => (*why).to_owned(),
+        SpecError::Together(_, reason) => (*reason).to_owned(),
         SpecError::Model(_) | SpecError::Key(..) | SpecError::Twice(..) => error.to_string(),
     }
 }

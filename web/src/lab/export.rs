@@ -1,6 +1,6 @@
 //! Bindings for exporting a whole run: its picture, history, trace and causal pasts.
 
-use crate::js::given;
+use crate::js::to_js;
 use figure::Figure;
 use figure::image::{self, PrintOptions, Span};
 use js_sys::{Array, Function, Reflect};
@@ -12,8 +12,9 @@ use svg::Coloring;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, CanvasRenderingContext2d};
 
-/// A file is handed to the browser in parts of about so many bytes: no text can hold a long trace.
-const PART: usize = 4 << 20;
+/// The approximate size of the chunks in which a file is passed to the browser. A long trace
+/// exceeds the maximum length of a JavaScript string.
+const CHUNK_BYTES: usize = 4 << 20;
 
 /// A link's run, computed to its end for export.
 #[wasm_bindgen]
@@ -44,7 +45,7 @@ impl Whole {
     pub fn work(&mut self) -> f64 {
         if self.figure.work(image::SLICE) {
             let (computed, end) = (self.figure.computed_until().as_us(), self.figure.end().as_us());
-            // The last of it is judged after it is computed.
+            // The checkers may still have work after the last event is computed.
             return (computed as f64 / end.max(1) as f64).min(0.99);
         }
         self.figure.seek(self.now);
@@ -72,7 +73,8 @@ impl Whole {
         if let Some(seconds) = from {
             let from = Time::us((seconds * 1e6).round() as u64);
             let span = image::span_from(figure, &self.picture, from);
-            Span { zoom: self.picture.zoom, note } = span.map_err(|why| JsError::new(&why))?;
+            Span { zoom: self.picture.zoom, note } =
+                span.map_err(|reason| JsError::new(&reason))?;
         }
         self.picture.link = link.then(|| self.picture.replay_url(figure, &self.opened));
         Ok(note)
@@ -112,7 +114,7 @@ impl Whole {
     /// Fails if the query is malformed, or if its target has no event up to that time.
     #[wasm_bindgen(unchecked_return_type = "wire.Past")]
     pub fn why(&mut self, question: &str) -> Result<JsValue, JsError> {
-        Ok(given(&lab::why::causal_past(self.figure.as_mut(), question)?))
+        Ok(to_js(&lab::why::causal_past(self.figure.as_mut(), question)?))
     }
 
     /// Renders a link as a QR code in SVG.
@@ -128,8 +130,8 @@ impl Whole {
     /// # Errors
     /// Fails if the format is unknown, or if the browser cannot allocate the file.
     pub fn history(&self, form: &str) -> Result<Blob, JsError> {
-        let form = named(&history::FORMS, form)?;
-        file(|line| history::write(&self.figure.history(), form, line))
+        let format = find_format(&history::FORMS, form)?;
+        lines_to_blob(|line| history::write(&self.figure.history(), format, line))
     }
 
     /// Exports the trace as `text`, `json` or `shiviz`.
@@ -137,8 +139,8 @@ impl Whole {
     /// # Errors
     /// Fails if the format is unknown, or if the browser cannot allocate the file.
     pub fn trace(&self, form: &str) -> Result<Blob, JsError> {
-        let form = named(&trace::FORMS, form)?;
-        file(|line| trace::write(self.figure.as_ref(), form, line))
+        let format = find_format(&trace::FORMS, form)?;
+        lines_to_blob(|line| trace::write(self.figure.as_ref(), format, line))
     }
 }
 
@@ -148,29 +150,31 @@ fn method(object: &JsValue, name: &str) -> Result<Function, JsValue> {
     found.map_err(|_| JsError::new(&format!("this browser has no {name}")).into())
 }
 
-/// The lines that are handed out, as one file.
-fn file(hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> Result<Blob, JsError> {
-    let (parts, mut part, mut failed) = (Array::new(), String::new(), false);
-    let mut keep = |part: &mut String| {
-        match Blob::new_with_str_sequence(&Array::of1(&part.as_str().into())) {
-            Ok(blob) => drop(parts.push(&blob)),
+/// Collects the lines that `produce` emits into one file.
+fn lines_to_blob(produce: impl FnOnce(&mut dyn FnMut(&str))) -> Result<Blob, JsError> {
+    let (chunks, mut chunk, mut failed) = (Array::new(), String::new(), false);
+    let mut flush = |chunk: &mut String| {
+        match Blob::new_with_str_sequence(&Array::of1(&chunk.as_str().into())) {
+            Ok(blob) => drop(chunks.push(&blob)),
             Err(_) => failed = true,
         }
-        part.clear();
+        chunk.clear();
     };
-    hand_out(&mut |line| {
-        part.push_str(line);
-        part.push('\n');
-        if part.len() > PART {
-            keep(&mut part);
+    produce(&mut |line| {
+        chunk.push_str(line);
+        chunk.push('\n');
+        if chunk.len() > CHUNK_BYTES {
+            flush(&mut chunk);
         }
     });
-    keep(&mut part);
-    let whole = Blob::new_with_blob_sequence(&parts).ok().filter(|_| !failed);
-    whole.ok_or_else(|| JsError::new("the browser has no room for so large a file"))
+    flush(&mut chunk);
+    let file = Blob::new_with_blob_sequence(&chunks).ok().filter(|_| !failed);
+    file.ok_or_else(|| JsError::new("the browser has no room for so large a file"))
 }
 
-fn named<F: Copy>(forms: &[(&str, F)], name: &str) -> Result<F, JsError> {
-    let found = forms.iter().find(|(known, _)| *known == name);
-    found.map(|(_, form)| *form).ok_or_else(|| JsError::new(&format!("there is no form {name}")))
+fn find_format<F: Copy>(formats: &[(&str, F)], name: &str) -> Result<F, JsError> {
+    let found = formats.iter().find(|(known, _)| *known == name);
+    found
+        .map(|(_, format)| *format)
+        .ok_or_else(|| JsError::new(&format!("there is no form {name}")))
 }

@@ -1,7 +1,7 @@
 //! Bindings for sweeps. One object plans the sweep and summarizes it, while objects in other
 //! workers compute the runs.
 
-use crate::js::given;
+use crate::js::to_js;
 use figure::metric::Amount;
 use lab::sweep::{
     self, Outcome, Outcomes, Plan, PlotOptions, ResultOptions, Row, SuggestedParam, SweepRequest,
@@ -11,7 +11,7 @@ use params::Spec;
 use svg::Coloring;
 use wasm_bindgen::prelude::*;
 
-/// More runs a page does not offer to make: it would be at it for hours.
+/// The maximum number of runs. A larger sweep would take hours in a browser.
 const RUNS_MAX: u64 = 100_000;
 
 /// The plan of a sweep and its outcomes so far.
@@ -40,33 +40,35 @@ impl Sweep {
     /// Fails if the link names no known diagram.
     #[wasm_bindgen(unchecked_return_type = "wire.Offer[]")]
     pub fn parameters(&self, link: &str) -> Result<JsValue, JsError> {
-        let (figure, issues) = lab::open::link(link)?;
-        // What does not go with the rest of this run is not offered.
-        let fits = |id: &str, value: &String| {
+        let (figure, warnings) = lab::open::link(link)?;
+        // A value that causes a new warning conflicts with the run's other settings.
+        let is_compatible = |id: &str, value: &String| {
             let mut link = figure.link(false);
             link.pairs.retain(|(key, _)| key != id);
             link.pairs.push((id.to_owned(), value.clone()));
             let opened = lab::open::link(&link.to_string());
-            opened.is_ok_and(|(_, found)| found.len() <= issues.len())
+            opened.is_ok_and(|(_, new_warnings)| new_warnings.len() <= warnings.len())
         };
-        let holds =
-            |(id, value): (&str, &str)| figure.param_value(id).is_some_and(|now| now == value);
-        let specs = figure.entry().specs.iter().filter(|spec| spec.when.is_none_or(holds));
-        let offer = |spec: &Spec| {
+        let has_value = |(id, value): (&str, &str)| {
+            figure.param_value(id).is_some_and(|current| current == value)
+        };
+        let specs = figure.entry().specs.iter().filter(|spec| spec.when.is_none_or(has_value));
+        let suggest = |spec: &Spec| {
             let Spec { id, label, .. } = *spec;
             let mut values = sweep::suggested_values(spec);
-            values.retain(|value| fits(id, value));
+            values.retain(|value| is_compatible(id, value));
             SuggestedParam { id, label, unit: spec.unit(), values: values.join(", ") }
         };
-        let mut offers: Vec<SuggestedParam> = specs.map(offer).collect();
-        offers.retain(|offer| !offer.values.is_empty());
-        let first = figure.entry().charts.first().map(|chart| chart.over);
-        let at = first.and_then(|(id, _)| offers.iter().position(|offer| offer.id == id));
-        if let Some((at, (_, values))) = at.zip(first) {
-            offers[at].values = values.to_owned();
-            offers[..=at].rotate_right(1);
+        let mut suggestions: Vec<SuggestedParam> = specs.map(suggest).collect();
+        suggestions.retain(|suggestion| !suggestion.values.is_empty());
+        let chart_axis = figure.entry().charts.first().map(|chart| chart.over);
+        let index = chart_axis
+            .and_then(|(id, _)| suggestions.iter().position(|suggestion| suggestion.id == id));
+        if let Some((index, (_, values))) = index.zip(chart_axis) {
+            suggestions[index].values = values.to_owned();
+            suggestions[..=index].rotate_right(1);
         }
-        Ok(given(&offers))
+        Ok(to_js(&suggestions))
     }
 
     /// Plans a sweep and discards earlier outcomes. Every combination of the values in `vary` runs
@@ -75,8 +77,7 @@ impl Sweep {
     /// # Errors
     /// Fails if the sweep is invalid. If one field is at fault, the message starts with its
     /// parameter id (or `seeds`) and a colon.
-    // Scripts give what they hand over.
-    #[expect(clippy::needless_pass_by_value)]
+    #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot borrow a string array")]
     #[wasm_bindgen(unchecked_return_type = "wire.Planned")]
     pub fn plan(&mut self, link: &str, seeds: &str, vary: Vec<String>) -> Result<JsValue, JsError> {
         let (figure, _) = lab::open::link(link)?;
@@ -86,12 +87,12 @@ impl Sweep {
                 "seeds: {seeds:?} is not a number of seeds, like 40"
             )));
         };
-        let vary = vary.iter().filter_map(|typed| SweepRequest::parse_vary(typed)).collect();
-        let asked = SweepRequest { seeds: 0..count, vary, runs_max: RUNS_MAX };
-        let plan = self.plan.insert(Plan::new(figure.as_ref(), asked)?);
+        let vary = vary.iter().filter_map(|text| SweepRequest::parse_vary(text)).collect();
+        let request = SweepRequest { seeds: 0..count, vary, runs_max: RUNS_MAX };
+        let plan = self.plan.insert(Plan::new(figure.as_ref(), request)?);
         self.outcomes = vec![None; plan.run_count()];
         self.incomplete = 0;
-        Ok(given(&plan.summary()))
+        Ok(to_js(&plan.summary()))
     }
 
     /// Computes `count` runs, starting at position `from` of the execution order. For each run, the
@@ -101,14 +102,14 @@ impl Sweep {
     /// # Errors
     /// Fails if there is no plan.
     pub fn run(&self, from: u32, count: u32) -> Result<Vec<f64>, JsError> {
-        let plan = self.planned()?;
+        let plan = self.current_plan()?;
         let mut out = Vec::new();
-        for turn in from as usize..(from + count) as usize {
-            let index = plan.interleaved_index(turn);
+        for position in from as usize..(from + count) as usize {
+            let index = plan.interleaved_index(position);
             let run = sweep::run(plan, index)?;
             out.extend([index as f64, f64::from(u8::from(run.complete))]);
             out.extend(run.values.iter().map(|value| value.map_or(f64::NAN, Amount::get)));
-            out.extend(run.verdicts.iter().map(|standing| sweep::status_code(*standing) as f64));
+            out.extend(run.verdicts.iter().map(|status| sweep::status_code(*status) as f64));
         }
         Ok(out)
     }
@@ -119,15 +120,15 @@ impl Sweep {
     /// Fails if there is no plan, or if the outcomes do not fit the plan.
     pub fn take(&mut self, mut runs: &[f64]) -> Result<(), JsError> {
         while let [index, complete, rest @ ..] = runs {
-            let plan = self.plan.as_ref().ok_or_else(unplanned)?;
+            let plan = self.plan.as_ref().ok_or_else(plan_mismatch)?;
             let index = *index as usize;
             if index >= plan.run_count() {
-                return Err(unplanned());
+                return Err(plan_mismatch());
             }
             let (setting, _) = plan.setting_and_seed(index);
             let (values, verdicts) = (setting.readout.len(), setting.verdicts.len());
-            let (values, rest) = rest.split_at_checked(values).ok_or_else(unplanned)?;
-            let (verdicts, rest) = rest.split_at_checked(verdicts).ok_or_else(unplanned)?;
+            let (values, rest) = rest.split_at_checked(values).ok_or_else(plan_mismatch)?;
+            let (verdicts, rest) = rest.split_at_checked(verdicts).ok_or_else(plan_mismatch)?;
             self.incomplete += u32::from(*complete == 0.0);
             self.outcomes[index] = Some(Outcome {
                 values: values.iter().map(|value| Amount::new(*value)).collect(),
@@ -155,7 +156,7 @@ impl Sweep {
     /// Fails if there is no plan, or if `worst` is invalid for these runs.
     #[wasm_bindgen(unchecked_return_type = "wire.Swept")]
     pub fn rows(&self, worst: &str) -> Result<JsValue, JsError> {
-        self.shown(worst, |shown, plan, rows| Ok(given(&shown.result(plan, rows))))
+        self.with_rows(worst, |options, plan, rows| Ok(to_js(&options.result(plan, rows))))
     }
 
     /// Returns the result, as `bivalent sweep --csv` prints it.
@@ -163,7 +164,7 @@ impl Sweep {
     /// # Errors
     /// Fails in the same cases as [`Sweep::rows`].
     pub fn csv(&self, worst: &str) -> Result<String, JsError> {
-        self.shown(worst, |shown, plan, rows| Ok(shown.csv(plan, rows)))
+        self.with_rows(worst, |options, plan, rows| Ok(options.csv(plan, rows)))
     }
 
     /// Returns the command line that runs this sweep.
@@ -171,7 +172,7 @@ impl Sweep {
     /// # Errors
     /// Fails if there is no plan.
     pub fn command(&self, worst: &str) -> Result<String, JsError> {
-        Ok(format!("{} --worst {worst}", self.planned()?.command()))
+        Ok(format!("{} --worst {worst}", self.current_plan()?.command()))
     }
 
     /// Plots a metric's mean, or the share of runs in which a verdict holds, as inline SVG.
@@ -179,7 +180,7 @@ impl Sweep {
     /// # Errors
     /// Fails in the same cases as [`Sweep::rows`], or if `of` cannot be plotted.
     pub fn plot(&self, of: &str, worst: &str, width: f32) -> Result<String, JsError> {
-        self.shown(worst, |_, plan, rows| {
+        self.with_rows(worst, |_, plan, rows| {
             let scene = sweep::plot(plan, rows, PlotOptions { of, width })?;
             let options = svg::Options { theme: Coloring::Auto, ..svg::Options::default() };
             Ok(svg::to_svg(&scene, &options))
@@ -197,7 +198,7 @@ impl Sweep {
         width: f32,
         dark: bool,
     ) -> Result<String, JsError> {
-        self.shown(worst, |_, plan, rows| {
+        self.with_rows(worst, |_, plan, rows| {
             let scene = sweep::plot(plan, rows, PlotOptions { of, width })?;
             let theme = if dark { Coloring::Dark } else { Coloring::Light };
             let (title, description) = ("Sweep", &*plan.command());
@@ -205,23 +206,24 @@ impl Sweep {
         })
     }
 
-    fn shown<T>(
+    /// Summarizes the outcomes so far, and passes the rows to `format`.
+    fn with_rows<T>(
         &self,
         worst: &str,
-        show: impl FnOnce(&ResultOptions, &Plan, &[Row<'_>]) -> Result<T, sweep::Error>,
+        format: impl FnOnce(&ResultOptions, &Plan, &[Row<'_>]) -> Result<T, sweep::Error>,
     ) -> Result<T, JsError> {
-        let plan = self.planned()?;
-        let shown = ResultOptions { readout: None, worst: Some(WorstCriterion::parse(worst)) };
-        shown.check(plan)?;
-        let rows = shown.rows(plan, &self.outcomes)?;
-        Ok(show(&shown, plan, &rows)?)
+        let plan = self.current_plan()?;
+        let options = ResultOptions { readout: None, worst: Some(WorstCriterion::parse(worst)) };
+        options.check(plan)?;
+        let rows = options.rows(plan, &self.outcomes)?;
+        Ok(format(&options, plan, &rows)?)
     }
 
-    fn planned(&self) -> Result<&Plan, JsError> {
-        self.plan.as_ref().ok_or_else(unplanned)
+    fn current_plan(&self) -> Result<&Plan, JsError> {
+        self.plan.as_ref().ok_or_else(plan_mismatch)
     }
 }
 
-fn unplanned() -> JsError {
+fn plan_mismatch() -> JsError {
     JsError::new("these runs are of no sweep that was planned here")
 }
