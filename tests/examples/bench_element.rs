@@ -10,23 +10,23 @@ use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 use xtask::server::Server;
 
-/// Notes when a figure's still and its first live mark are in the picture, what its callbacks cost
-/// in each frame, and how many there were.
-const WATCH: &str = "
-    const ask = requestAnimationFrame.bind(window);
+/// Records when a figure's static image and its first live drawing appear, and the script time of
+/// each animation frame.
+const INSTRUMENTATION: &str = "
+    const requestFrame = requestAnimationFrame.bind(window);
     const frames = window.frames_ = new Map();
-    window.requestAnimationFrame = (callback) => ask((time) => {
+    window.requestAnimationFrame = (callback) => requestFrame((time) => {
         const start = performance.now();
         callback(time);
         frames.set(time, (frames.get(time) ?? 0) + performance.now() - start);
     });
-    const look = () => {
-        const still = document.querySelector('bivalent-figure')?.shadowRoot?.querySelector('img');
-        // Loaded, it is in the frame after this one.
-        if (still?.naturalWidth) ask(() => (window.stillAt ??= performance.now()));
-        else ask(look);
+    const pollImage = () => {
+        const image = document.querySelector('bivalent-figure')?.shadowRoot?.querySelector('img');
+        // A loaded image is painted in the next frame.
+        if (image?.naturalWidth) requestFrame(() => (window.imageAt ??= performance.now()));
+        else requestFrame(pollImage);
     };
-    ask(look);
+    requestFrame(pollImage);
     const canvas = CanvasRenderingContext2D.prototype;
     for (const name of ['fill', 'stroke', 'fillRect', 'fillText']) {
         const draw = canvas[name];
@@ -36,88 +36,98 @@ const WATCH: &str = "
         };
     }";
 
-/// What all figures hold, in bytes: the module's memory, and the canvases' pixels.
-const HELD: &str = "
+/// Returns the sizes in bytes of the WebAssembly memory and of the pixels of all canvases.
+const MEMORY_USAGE: &str = "
     const { source } = document.querySelector('bivalent-figure');
     const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
     const script = loaded.find((name) => name.endsWith(`/modules/${source.split('?')[0]}.js`));
     const { default: init } = await import(script);
-    const memory = Object.values(await init()).find((one) => one instanceof WebAssembly.Memory);
+    const memory = Object.values(await init()).find((item) => item instanceof WebAssembly.Memory);
     const canvases = [...document.querySelectorAll('bivalent-figure')]
         .map((figure) => figure.shadowRoot.querySelector('canvas'));
     const pixels = canvases.reduce((sum, el) => sum + (el ? el.width * el.height * 4 : 0), 0);
     return [memory.buffer.byteLength, pixels];";
 
-/// How many figures a page of many has.
-const MANY: usize = 20;
+/// The number of figures on the crowded page.
+const FIGURE_COUNT: usize = 20;
 
 fn main() {
     let diagram = diagrams::cap::ENTRY.id;
-    let (one, many) = (page("one", diagram, 1), page("many", diagram, MANY));
+    let (single, many) = (write_page("one", diagram, 1), write_page("many", diagram, FIGURE_COUNT));
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    browser.before_each_page(WATCH);
-    loading(&browser, &one);
+    browser.before_each_page(INSTRUMENTATION);
+    page_load(&browser, &single);
     frames(&browser, &many);
-    memory(&browser, &one, &many);
-    chapter(&browser);
-    comparing(&browser);
+    memory(&browser, &single, &many);
+    reference_and_tour(&browser);
+    comparison(&browser);
     book(&browser);
 }
 
-/// Measures the mdBook's download from the site, and the cost of a frame as its figures play in turn.
+/// Measures the mdBook's download from the site, and the cost of a frame as its figures play in
+/// turn.
 fn book(browser: &Browser) {
     let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
     browser.open(&BuiltBook::chapter(folder("bench"), &server.url()).whole());
     browser.run_async(VISIT, &[]);
-    let weigh = |file| {
+    let gzipped_size = |file| {
         io::copy(&mut GzEncoder::new(fs::File::open(file)?, Compression::best()), &mut io::sink())
     };
-    let bytes: io::Result<u64> = server.served().into_iter().map(weigh).sum();
-    print("chapter: over the wire", bytes.expect("its files") as f64 / 1024.0, "KB");
+    let bytes: io::Result<u64> = server.served().into_iter().map(gzipped_size).sum();
+    print(
+        "chapter: over the wire",
+        bytes.expect("the served files are readable") as f64 / 1024.0,
+        "KB",
+    );
     let play = "frames_.clear();
-        for (const one of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
-            one.scrollIntoView();
-            await one.seek(one.figure.call('end') / 2e6);
-            await one.play();
+        for (const element of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
+            element.scrollIntoView();
+            await element.seek(element.figure.call('end') / 2e6);
+            await element.play();
             await new Promise((done) => setTimeout(done, 1000));
-            await one.pause();
+            await element.pause();
         }
         return [...frames_.values()]";
     let mut costs = numbers(&browser.run_async(play, &[]));
-    print("chapter: script in a frame", share(&mut costs, 0.5), "ms");
-    print("chapter: script in a frame p95", share(&mut costs, 0.95), "ms");
+    print("chapter: script in a frame", quantile(&mut costs, 0.5), "ms");
+    print("chapter: script in a frame p95", quantile(&mut costs, 0.95), "ms");
 }
 
-/// How soon the reference is painted, and a tour's first stop live after the prediction.
-fn chapter(browser: &Browser) {
-    let (mut paints, mut lives) = (Vec::new(), Vec::new());
+/// Measures the first paint of the reference page, and the time from submitting a tour's
+/// prediction until its first step is live.
+fn reference_and_tour(browser: &Browser) {
+    let (mut paint_times, mut live_times) = (Vec::new(), Vec::new());
     for _ in 0..5 {
         browser.open(&format!("{}chapter/", site::url()));
         let painted = "return performance.getEntriesByName('first-contentful-paint')[0]?.startTime";
-        paints.push(number(&browser.wait_for("a first paint", painted)));
+        paint_times.push(number(&browser.wait_for("a first paint", painted)));
         browser.open(&format!("{}tours/#hang", site::url()));
         let predict = "const [form] = document.forms, now = performance.now(); \
                        form.choice.value = 0; form.requestSubmit(); return now";
-        let asked = number(&browser.run(predict, &[]));
-        lives.push(number(&browser.wait_for("a live figure", "return window.liveAt")) - asked);
+        let submitted = number(&browser.run(predict, &[]));
+        live_times
+            .push(number(&browser.wait_for("a live figure", "return window.liveAt")) - submitted);
     }
-    print("chapter: first paint", share(&mut paints, 0.5), "ms");
-    print("chapter: a stop is live", share(&mut lives, 0.5), "ms");
+    print("chapter: first paint", quantile(&mut paint_times, 0.5), "ms");
+    print("chapter: a stop is live", quantile(&mut live_times, 0.5), "ms");
 }
 
-/// What two runs of 51 replicas on one clock cost in a frame.
-fn comparing(browser: &Browser) {
+/// Measures the script time per frame of two synchronized runs of 51 replicas.
+fn comparison(browser: &Browser) {
     let run = "cap?mode=cp%26n=51%26t=0.5";
     browser.open(&format!("{}compare/?a={run}&b={run}%26seed=8", site::url()));
-    browser.wait_for("what differs", "return document.querySelector('.differs tr') != null");
+    browser.wait_for(
+        "the table of differences",
+        "return document.querySelector('.differs tr') != null",
+    );
     let play = "document.querySelector('bivalent-figure').play(); frames_.clear(); \
                 await new Promise((done) => setTimeout(done, 4000)); return [...frames_.values()]";
     let mut costs = numbers(&browser.run_async(play, &[]));
-    print("compare: frame p95", share(&mut costs, 0.95), "ms");
+    print("compare: frame p95", quantile(&mut costs, 0.95), "ms");
 }
 
-/// Writes a page of so many figures beside what else is measured, and gives its address.
-fn page(name: &str, diagram: &str, figures: usize) -> String {
+/// Writes a page with `figures` figures into the built site, and returns its URL.
+fn write_page(name: &str, diagram: &str, figures: usize) -> String {
     let figures = (0..figures)
         .map(|seed| {
             format!("<p>Prose.</p><bivalent-figure autoplay src=\"{diagram}?seed={seed}&len=60s\"></bivalent-figure>")
@@ -133,20 +143,20 @@ fn page(name: &str, diagram: &str, figures: usize) -> String {
     format!("{}bench/{name}.html", site::url())
 }
 
-/// How soon the still stands, and the live figure in its place: the middle of nine loads.
-fn loading(browser: &Browser, page: &str) {
-    let (mut stills, mut lives) = (Vec::new(), Vec::new());
+/// Measures the times to the static image and to the live figure, as medians of nine loads.
+fn page_load(browser: &Browser, page: &str) {
+    let (mut image_times, mut live_times) = (Vec::new(), Vec::new());
     for _ in 0..9 {
         browser.open(page);
-        lives.push(number(&browser.wait_for("a live figure", "return window.liveAt")));
-        stills.push(number(&browser.run("return window.stillAt", &[])));
+        live_times.push(number(&browser.wait_for("a live figure", "return window.liveAt")));
+        image_times.push(number(&browser.run("return window.imageAt", &[])));
     }
-    print("element: still", share(&mut stills, 0.5), "ms");
-    print("element: live", share(&mut lives, 0.5), "ms");
+    print("element: still", quantile(&mut image_times, 0.5), "ms");
+    print("element: live", quantile(&mut live_times, 0.5), "ms");
 }
 
-/// What twenty figures cost in a frame: those in sight while they compute, those in sight when
-/// they have, and when none is in sight.
+/// Measures the script time per frame on the crowded page: while the visible figures compute their
+/// runs, while they only play, and while no figure is visible.
 fn frames(browser: &Browser, page: &str) {
     browser.open(page);
     let costs = |script: &str| {
@@ -158,26 +168,26 @@ fn frames(browser: &Browser, page: &str) {
         );
         numbers(&browser.run_async(&script, &[]))
     };
-    let in_sight = "scrollTo(0, 0);";
-    let mut first = costs(in_sight);
-    print("element: script in a frame p95, computing", share(&mut first, 0.95), "ms");
+    let scroll_to_top = "scrollTo(0, 0);";
+    let mut computing = costs(scroll_to_top);
+    print("element: script in a frame p95, computing", quantile(&mut computing, 0.95), "ms");
     browser.run_async(VISIT, &[]);
-    let mut then = costs(in_sight);
-    print("element: script in a frame, playing", share(&mut then, 0.5), "ms");
-    print("element: script in a frame p95, playing", share(&mut then, 0.95), "ms");
-    let away = "document.getElementById('end').style.setProperty('height', '9000px'); \
+    let mut playing = costs(scroll_to_top);
+    print("element: script in a frame, playing", quantile(&mut playing, 0.5), "ms");
+    print("element: script in a frame p95, playing", quantile(&mut playing, 0.95), "ms");
+    let scroll_away = "document.getElementById('end').style.setProperty('height', '9000px'); \
                 scrollTo(0, 1e6); await new Promise((done) => setTimeout(done, 500));";
-    let rest = costs(away);
+    let off_screen = costs(scroll_away);
     print(
         "element: script out of sight",
-        rest.iter().fold(0.0, |sum, cost| sum + cost),
+        off_screen.iter().fold(0.0, |sum, cost| sum + cost),
         "ms in 3 s",
     );
 }
 
-/// What one more figure on a page holds.
-fn memory(browser: &Browser, one: &str, many: &str) {
-    let held = |page: &str| {
+/// Measures the memory that each additional figure on a page uses.
+fn memory(browser: &Browser, single: &str, many: &str) {
+    let usage = |page: &str| {
         browser.open(page);
         browser.run_async(VISIT, &[]);
         browser.devtools("HeapProfiler.collectGarbage", &json!({}));
@@ -185,16 +195,16 @@ fn memory(browser: &Browser, one: &str, many: &str) {
         let metrics = browser.devtools("Performance.getMetrics", &json!({}));
         let metrics = metrics["metrics"].as_array().expect("metrics");
         let heap = metrics.iter().find(|metric| metric["name"] == "JSHeapUsedSize");
-        let held = browser.run_async(HELD, &[]);
-        [number(&heap.expect("the heap")["value"]), number(&held[0]), number(&held[1])]
+        let usage = browser.run_async(MEMORY_USAGE, &[]);
+        [number(&heap.expect("the heap")["value"]), number(&usage[0]), number(&usage[1])]
     };
-    let (few, all) = (held(one), held(many));
+    let (with_one, with_many) = (usage(single), usage(many));
     let names = ["scripts", "the module", "pixels"];
     let mut sum = 0.0;
-    for ((name, few), all) in names.into_iter().zip(few).zip(all) {
-        let each = (all - few) / (MANY - 1) as f64 / 1024.0;
-        sum += each;
-        print(&format!("element: memory a figure, {name}"), each, "KB");
+    for ((name, with_one), with_many) in names.into_iter().zip(with_one).zip(with_many) {
+        let per_figure = (with_many - with_one) / (FIGURE_COUNT - 1) as f64 / 1024.0;
+        sum += per_figure;
+        print(&format!("element: memory a figure, {name}"), per_figure, "KB");
     }
     print("element: memory a figure", sum, "KB");
 }
@@ -211,8 +221,8 @@ fn number(value: &Value) -> f64 {
     value.as_f64().unwrap_or(f64::NAN)
 }
 
-/// The value that such a share of all does not pass.
-fn share(values: &mut [f64], share: f64) -> f64 {
+/// Returns the value that `fraction` of the values do not exceed.
+fn quantile(values: &mut [f64], fraction: f64) -> f64 {
     values.sort_by(f64::total_cmp);
-    values[((values.len() - 1) as f64 * share) as usize]
+    values[((values.len() - 1) as f64 * fraction) as usize]
 }

@@ -1,7 +1,8 @@
 //! Measures how quickly each diagram's page loads and responds, in Chromium, for
 //! `cargo xtask bench`. Prints one JSON object per line. Arguments select diagrams by id.
 //!
-//! `--baseline=DIR` also measures the built site in `DIR`, page by page, and prints each ratio to it.
+//! `--baseline=DIR` also measures the built site in `DIR`, page by page, and prints each ratio to
+//! it.
 
 use figure::{Entry, image};
 use flate2::{Compression, read::GzEncoder};
@@ -24,7 +25,7 @@ const SLOWDOWN: u32 = 4;
 
 fn main() -> io::Result<()> {
     let (options, wanted): (Vec<_>, Vec<_>) =
-        env::args().skip(1).partition(|it| it.starts_with('-'));
+        env::args().skip(1).partition(|arg| arg.starts_with('-'));
     let is_wanted = |entry: &&&Entry| wanted.is_empty() || wanted.iter().any(|id| id == entry.id);
     let copies = xtask::root().join("target/compressed-sites");
     let site = serve(&xtask::site::dist(), &copies.join("current"))?;
@@ -35,9 +36,10 @@ fn main() -> io::Result<()> {
     let sites: Vec<String> = [site].into_iter().chain(baseline.transpose()?).collect();
     let mut worst = BTreeMap::new();
     for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
-        let loads = loading(&sites, entry).into_iter().zip(&sites);
-        let mut all = loads.map(|(loads, site)| [loads, responding(site, entry)].concat());
-        let (times, before) = (all.next().expect("the site"), all.next().unwrap_or_default());
+        let loads = load_times(&sites, entry).into_iter().zip(&sites);
+        let mut per_site = loads.map(|(loads, site)| [loads, response_times(site, entry)].concat());
+        let (times, before) =
+            (per_site.next().expect("the site"), per_site.next().unwrap_or_default());
         // A page without sliders has no time for them.
         let pairs = times.iter().zip(before).filter(|(_, (_, before))| *before > 0.0);
         let ratios = pairs.map(|((name, now), (_, before))| {
@@ -92,9 +94,9 @@ fn instrumented_browser() -> Browser {
 }
 
 /// Returns the times to the first picture and to the live figure, without a cache, on a slow
-/// network and a slow CPU, for each site. Each is the median of five loads. The sites take turns, so
-/// that a busy moment of the machine affects them alike.
-fn loading(sites: &[String], entry: &Entry) -> Vec<[(&'static str, f64); 2]> {
+/// network and a slow CPU, for each site. Each is the median of five loads. The sites take turns,
+/// so that a busy moment of the machine affects them alike.
+fn load_times(sites: &[String], entry: &Entry) -> Vec<[(&'static str, f64); 2]> {
     let browser = instrumented_browser();
     let network = json!({
         "offline": false,
@@ -124,7 +126,7 @@ fn loading(sites: &[String], entry: &Entry) -> Vec<[(&'static str, f64); 2]> {
 /// Returns the 95th percentiles of a frame's script time and of the time from a slider's move to
 /// the new picture. Frames are measured in the default run, from the moment that a static image
 /// shows. Sliders are measured in the page's opening.
-fn responding(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
+fn response_times(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
     let mut figure = entry.open(&Link::default());
     while figure.work(image::SLICE) {}
     let opening = format!("{site}{}/", entry.id);
@@ -142,8 +144,8 @@ fn responding(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
     })
 }
 
-/// Returns the times from the first change of an opening to its coarse and to its final curves. They
-/// include the start of the workers.
+/// Returns the times from the first change of an opening to its coarse and to its final curves.
+/// They include the start of the workers.
 fn curves(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
     let browser = instrumented_browser();
     browser.open(&format!("{site}{}/", entry.id));
