@@ -7,7 +7,7 @@ use sim::{Delay, Rng, Setup, World};
 
 /// All Byzantine behaviours. The last is faulty only in protocols whose processes have locks to
 /// deny.
-pub const LIES: [ByzantineStrategy; 5] = [
+pub const STRATEGIES: [ByzantineStrategy; 5] = [
     ByzantineStrategy::Silence,
     ByzantineStrategy::TwoFaces,
     ByzantineStrategy::DoubleVotes,
@@ -16,38 +16,44 @@ pub const LIES: [ByzantineStrategy; 5] = [
 ];
 
 /// Pairs each behaviour with 10,000 seeds, or with fewer in the quick checks.
-pub fn trials(lies: &[ByzantineStrategy]) -> impl Iterator<Item = (ByzantineStrategy, u64)> {
-    lies.iter().flat_map(|lie| crate::seeds::seeds(10_000).map(|seed| (*lie, seed)))
+pub fn trials(strategies: &[ByzantineStrategy]) -> impl Iterator<Item = (ByzantineStrategy, u64)> {
+    strategies.iter().flat_map(|strategy| crate::seeds::seeds(10_000).map(|seed| (*strategy, seed)))
 }
 
 /// Picks `count` of `n` processes at random.
-pub fn pick(count: usize, n: usize, rng: &mut Rng) -> NodeSet {
-    let mut liars = NodeSet::default();
-    while liars.len() < count {
-        liars.insert(NodeId(rng.below(n as u32) as u8));
+pub fn pick_nodes(count: usize, n: usize, rng: &mut Rng) -> NodeSet {
+    let mut nodes = NodeSet::default();
+    while nodes.len() < count {
+        nodes.insert(NodeId(rng.below(n as u32) as u8));
     }
-    liars
+    nodes
 }
 
-/// Delays the messages of Byzantine processes by up to `most`, if their behaviour is `Lateness`.
-pub fn delay<M: ByzantineProtocol>(setup: &mut Setup<ByzantineSystem<M>>, most: Time) {
-    let ByzantineSystem { machine, liars, lie: ByzantineStrategy::Lateness } = &setup.machine
+/// Delays the messages of Byzantine processes by up to `max_delay`, if their behaviour is
+/// `Lateness`.
+pub fn delay_late_senders<M: ByzantineProtocol>(
+    setup: &mut Setup<ByzantineSystem<M>>,
+    max_delay: Time,
+) {
+    let ByzantineSystem { machine, liars: byzantine, lie: ByzantineStrategy::Lateness } =
+        &setup.machine
     else {
         return;
     };
     let n = machine.inputs().len();
-    setup.network.delays.push(Delay::Uniform(Time::s(1), most));
+    setup.network.delays.push(Delay::Uniform(Time::s(1), max_delay));
+    // Links from Byzantine senders use delay number 1, which was just added.
     setup.network.kinds =
-        (0..n * n).map(|link| liars.contains(NodeId((link / n) as u8)).into()).collect();
+        (0..n * n).map(|link| byzantine.contains(NodeId((link / n) as u8)).into()).collect();
 }
 
 /// Returns a description of an invariant that the honest processes currently violate, if any.
-pub fn fallen<M: ByzantineProtocol + Invariants>(
-    among: &ByzantineSystem<M>,
+pub fn first_violation<M: ByzantineProtocol + Invariants>(
+    system: &ByzantineSystem<M>,
     world: &World<ByzantineSystem<M>>,
 ) -> Option<String> {
-    let honest = NodeSet::first(world.size()).minus(among.liars).iter();
-    among.machine.first_violation(
+    let honest = NodeSet::first(world.size()).minus(system.liars).iter();
+    system.machine.first_violation(
         &honest.filter_map(|node| Some((node, world.state(node)?))).collect::<Vec<_>>(),
     )
 }
@@ -57,11 +63,11 @@ pub fn fallen<M: ByzantineProtocol + Invariants>(
 ///
 /// # Panics
 /// Panics if the run and the file differ.
-pub fn keep_witness(name: &str, lines: &[String]) -> String {
+pub fn check_witness(name: &str, lines: &[String]) -> String {
     let file = xtask::root().join(format!("tests/scripts/witnesses/{name}.txt"));
     let text = lines.join("\n") + "\n";
     if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(&file, &text).expect("a script is written");
+        std::fs::write(&file, &text).expect("the witness file is writable");
     }
     assert_eq!(std::fs::read_to_string(file).expect("UPDATE=1 writes it"), text, "{name}");
     text

@@ -26,11 +26,11 @@ impl ClientHistory {
     pub fn note(&mut self, at: Time, note: &ClientNote) {
         match *note {
             ClientNote::Invoked(id, op) => {
-                let (key, what) = match op {
+                let (key, action) = match op {
                     Op::Read(key) => (key, RegisterOp::Read(0)),
                     Op::Write(key, value) => (key, RegisterOp::Write(value)),
                 };
-                self.history.invoke(at, id.client.0.into(), key.into(), what);
+                self.history.invoke(at, id.client.0.into(), key.into(), action);
                 self.ids.push((id, op));
             }
             ClientNote::Returned(id, outcome) => self.returned(at, id, outcome),
@@ -38,7 +38,8 @@ impl ClientHistory {
     }
 
     fn returned(&mut self, at: Time, id: OpId, outcome: Outcome) {
-        let number = self.ids.iter().rposition(|it| it.0 == id).expect("it was invoked");
+        let number =
+            self.ids.iter().rposition(|entry| entry.0 == id).expect("the operation was invoked");
         let (op, number) = (self.ids[number].1, number as u32);
         match (op, outcome) {
             (Op::Write(_, value), Outcome::Written) => {
@@ -53,15 +54,19 @@ impl ClientHistory {
         }
     }
 
-    /// Returns true if the history satisfies a session guarantee. `place` gives the version that
-    /// the store assigned to each write.
+    /// Returns true if the history satisfies a session guarantee. `version_of` gives the version
+    /// that the store assigned to each write.
     ///
     /// # Panics
     /// Panics if the history is too large to check.
     #[must_use]
-    pub fn keep(&self, guarantee: Guarantee, place: &dyn Fn(OpId, Op) -> Option<u64>) -> bool {
-        let place = |op: usize| place(self.ids[op].0, self.ids[op].1);
-        match SessionChecker::new(self.history.ops()).with_versions(&place).check(guarantee) {
+    pub fn satisfies(
+        &self,
+        guarantee: Guarantee,
+        version_of: &dyn Fn(OpId, Op) -> Option<u64>,
+    ) -> bool {
+        let version_of = |op: usize| version_of(self.ids[op].0, self.ids[op].1);
+        match SessionChecker::new(self.history.ops()).with_versions(&version_of).check(guarantee) {
             Verdict::Holds => true,
             Verdict::Violated(_) => false,
             Verdict::Unknown(limit) => panic!("{limit:?}"),
@@ -73,7 +78,7 @@ impl ClientHistory {
     /// # Panics
     /// Panics if the history is too large to check.
     #[must_use]
-    pub fn are_linearizable(&self) -> bool {
+    pub fn is_linearizable(&self) -> bool {
         match check::check_linearizability(
             Register::default(),
             self.history.clone(),
@@ -91,27 +96,29 @@ impl ClientHistory {
     /// # Panics
     /// Panics if a value was written twice.
     #[must_use]
-    pub fn are_serializable(&self, operations: u32) -> Status {
+    pub fn serializability(&self, operations: u32) -> Status {
         let mut transactions = BTreeMap::<_, Vec<usize>>::new();
         for (number, (id, op)) in self.ids.iter().enumerate() {
             let write = matches!(op, Op::Write(..)).then_some(id.number);
             let name = (id.client, id.number.div_ceil(operations), write);
             transactions.entry(name).or_default().push(number);
         }
+        // (time, transaction, steps, status). An invocation has no status.
         let mut events = Vec::new();
         for (process, ops) in (0..).zip(transactions.values()) {
             let ops = ops.iter().map(|&number| self.history.op(number as u32));
-            let is_told = |op: &&check::Op<RegisterOp>| match op.what {
+            // A read counts only if it returned. A write counts unless it definitely failed.
+            let is_relevant = |op: &&check::Op<RegisterOp>| match op.what {
                 RegisterOp::Read(_) => op.end == OpStatus::Ok,
                 _ => op.end != OpStatus::Failed,
             };
-            let done = ops.filter(is_told).collect::<Vec<_>>();
-            let steps = done.iter().map(|op| match op.what {
+            let ops_kept = ops.filter(is_relevant).collect::<Vec<_>>();
+            let steps = ops_kept.iter().map(|op| match op.what {
                 RegisterOp::Write(value) => Step::Write(op.key, value),
                 RegisterOp::Read(value) => Step::Read(op.key, value),
                 _ => panic!("clients only read and write"),
             });
-            let (Some(first), Some(last)) = (done.first(), done.last()) else { continue };
+            let (Some(first), Some(last)) = (ops_kept.first(), ops_kept.last()) else { continue };
             let steps = steps.collect::<Vec<_>>();
             events.push((first.invoked, process, steps.clone(), None));
             events.push((last.ended.unwrap_or(Time::s(3_600)), process, steps, Some(last.end)));
@@ -125,14 +132,14 @@ impl ClientHistory {
                 Some(_) => history.info(numbers[&process], at),
             }
         }
-        let mut judge = IsolationChecker::new(history).expect("values are written once");
-        while judge.advance(100_000) == Progress::Working {}
-        judge.status(IsolationLevel::Serializable)
+        let mut checker = IsolationChecker::new(history).expect("values are written once");
+        while checker.advance(100_000) == Progress::Working {}
+        checker.status(IsolationLevel::Serializable)
     }
 
     /// Returns the number of operations that completed successfully.
     #[must_use]
-    pub fn answered(&self) -> usize {
+    pub fn success_count(&self) -> usize {
         self.history.ops().iter().filter(|op| op.end == OpStatus::Ok).count()
     }
 

@@ -5,11 +5,11 @@ use sim::{Input, Intervention, Rng};
 
 /// Returns a random sequence of one-way link failures, two-way link failures and partitions. Each
 /// heals before the next begins, and the last heals by `end`.
-pub fn cuts(rng: &mut Rng, servers: u8, end: Time) -> Vec<Input> {
+pub fn link_faults(rng: &mut Rng, servers: u8, end: Time) -> Vec<Input> {
     let (mut inputs, mut at) = (Vec::new(), Time::ms(500));
     while at < end {
-        let mut any = || NodeId(rng.below(servers.into()) as u8);
-        let (a, b) = (any(), any());
+        let mut random_server = || NodeId(rng.below(servers.into()) as u8);
+        let (a, b) = (random_server(), random_server());
         let what = match rng.below(4) {
             0 => Intervention::CutOneWay(a, b),
             1 => Intervention::CutLink(a, b),

@@ -52,7 +52,9 @@ fn add_fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
             "array"
         }
         Value::Object(fields) => {
-            fields.iter().for_each(|(key, it)| add_fields(it, &format!("{path}.{key}"), found));
+            fields
+                .iter()
+                .for_each(|(key, field)| add_fields(field, &format!("{path}.{key}"), found));
             "object"
         }
     };

@@ -30,24 +30,29 @@ pub struct CompletedOp {
     /// The result.
     pub outcome: Outcome,
     /// The latency.
-    pub took: Time,
+    pub latency: Time,
 }
 
 #[derive(Default)]
 struct OpRecorder {
-    begun: [Option<(Time, Op)>; 5],
-    ended: Vec<CompletedOp>,
+    pending: [Option<(Time, Op)>; 5],
+    completed: Vec<CompletedOp>,
 }
 
 impl<S: Server> Observer<System<S>> for OpRecorder {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<S>>) {
-        let SimEvent::Noted(client, Note::Client(note)) = what else { return };
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<S>>) {
+        let SimEvent::Noted(client, Note::Client(note)) = event else { return };
         let home = client.index() - 5;
         match note {
-            ClientNote::Invoked(_, op) => self.begun[home] = Some((at, *op)),
+            ClientNote::Invoked(_, op) => self.pending[home] = Some((at, *op)),
             ClientNote::Returned(_, outcome) => {
-                let (begun, op) = self.begun[home].take().expect("it was invoked");
-                self.ended.push(CompletedOp { home, op, outcome: *outcome, took: at - begun });
+                let (start, op) = self.pending[home].take().expect("the operation was invoked");
+                self.completed.push(CompletedOp {
+                    home,
+                    op,
+                    outcome: *outcome,
+                    latency: at - start,
+                });
             }
         }
     }
@@ -58,6 +63,7 @@ impl<S: Server> Observer<System<S>> for OpRecorder {
 #[must_use]
 pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<CompletedOp> {
     let workload = Workload { timeout: Time::s(9), attempts: 1, ..Workload::new(5, 5) };
+    // Nodes 0 to 4 are the servers and 5 to 9 their clients. A link's index is 10 * from + to.
     let delay = |link: usize| {
         let (from, to) = (link / 10 % 5, link % 10 % 5);
         Delay::Fixed(Time::us(ROUND_TRIPS[from][to] * 500))
@@ -70,7 +76,7 @@ pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<CompletedOp>
         what: Intervention::Command { node: NodeId(5 + home), code },
     };
     setup.inputs = commands.iter().map(input).collect();
-    let mut watch = OpRecorder::default();
-    World::new(&setup, &mut watch).run(&setup, Time::s(20), &mut watch);
-    watch.ended
+    let mut recorder = OpRecorder::default();
+    World::new(&setup, &mut recorder).run(&setup, Time::s(20), &mut recorder);
+    recorder.completed
 }

@@ -5,12 +5,13 @@ use figure::Figure;
 use params::Link;
 
 /// Returns links to every diagram with its defaults, with three seeds, and with each of its
-/// presets.
+/// examples.
 pub fn links() -> Vec<String> {
     let of_entry = |entry: &'static figure::Entry| {
         let seeds = (1..=3).map(|seed| format!("seed={seed}"));
-        let presets = lessons::of(entry.id).examples.iter().map(|preset| preset.query().to_owned());
-        let queries = [String::new()].into_iter().chain(seeds).chain(presets);
+        let examples =
+            lessons::of(entry.id).examples.iter().map(|example| example.query().to_owned());
+        let queries = [String::new()].into_iter().chain(seeds).chain(examples);
         queries.map(|query| format!("{}?{query}", entry.id))
     };
     assert!(!ENTRIES.is_empty(), "nothing to run");

@@ -19,7 +19,7 @@
 //! | `cut A B ..`, `heal` | Partitions these processes from the others, or heals the network. |
 //! | `clock 100 4`, `clock A 100 4` | Sets all clocks, or one, to 100 ms ± 4 ms. |
 //! | `show`, `show A` | Prints the state of all processes, or of one. |
-//! | `flying` | Prints the messages in flight. |
+//! | `in-flight` | Prints the messages in flight. |
 
 use machine::{ClockReading, Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::fmt::Write;
@@ -34,11 +34,11 @@ pub trait ScriptAdapter: Sized {
     ///
     /// # Errors
     /// Returns a message if the arguments are invalid.
-    fn new(words: &[&str]) -> Result<(Self, Self::M, u8, u8), String>;
+    fn new(args: &[&str]) -> Result<(Self, Self::M, u8, u8), String>;
     /// Returns the timer called `name`.
     fn timer(&self, node: NodeId, name: &str) -> Option<<Self::M as Machine>::Timer>;
     /// Parses a command into its code.
-    fn command(&self, words: &[&str]) -> Option<u32>;
+    fn command(&self, args: &[&str]) -> Option<u32>;
     /// Formats a message.
     fn message(&self, msg: &<Self::M as Machine>::Msg) -> String;
     /// Formats a note.
@@ -46,7 +46,7 @@ pub trait ScriptAdapter: Sized {
     /// Formats a state.
     fn state(&self, state: &<Self::M as Machine>::State) -> String;
     /// Checks the invariants after a step of `at`, and describes the violation if there is one.
-    fn judge(
+    fn check_invariants(
         &mut self,
         at: NodeId,
         states: &[Option<&<Self::M as Machine>::State>],
@@ -56,10 +56,10 @@ pub trait ScriptAdapter: Sized {
 /// Defines a test for each script, named after the script.
 #[macro_export]
 macro_rules! scripts {
-    ($($voice:ty: $($name:ident),+;)+) => {$($(
+    ($($adapter:ty: $($name:ident),+;)+) => {$($(
         #[test]
         fn $name() {
-            $crate::script::check::<$voice>(stringify!($name));
+            $crate::script::check::<$adapter>(stringify!($name));
         }
     )+)+};
 }
@@ -68,10 +68,10 @@ macro_rules! scripts {
 ///
 /// # Panics
 /// Panics if the traces differ. The message names the file and the line.
-pub fn check<V: ScriptAdapter>(name: &str) {
+pub fn check<A: ScriptAdapter>(name: &str) {
     let path = &Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scripts/{name}.txt"));
     let old = std::fs::read_to_string(path).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
-    let new = rerun::<V>(&old);
+    let new = rerun::<A>(&old);
     if old == new {
         return;
     }
@@ -79,12 +79,12 @@ pub fn check<V: ScriptAdapter>(name: &str) {
         std::fs::write(path, new).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
         return;
     }
-    let differs = old.lines().zip(new.lines()).position(|(old, new)| old != new);
-    let line = differs.unwrap_or_else(|| old.lines().count().min(new.lines().count()));
-    let of = |text: &str| text.lines().nth(line).unwrap_or("(end)").to_string();
-    let (was, is) = (of(&old), of(&new));
+    let first_difference = old.lines().zip(new.lines()).position(|(old, new)| old != new);
+    let line = first_difference.unwrap_or_else(|| old.lines().count().min(new.lines().count()));
+    let line_of = |text: &str| text.lines().nth(line).unwrap_or("(end)").to_string();
+    let (expected, actual) = (line_of(&old), line_of(&new));
     panic!(
-        "{}:{}: the trace differs (UPDATE=1 rewrites it)\n  was: {was}\n   is: {is}",
+        "{}:{}: the trace differs (UPDATE=1 rewrites it)\n  was: {expected}\n   is: {actual}",
         path.display(),
         line + 1
     );
@@ -92,16 +92,16 @@ pub fn check<V: ScriptAdapter>(name: &str) {
 
 /// Runs a script and returns its text with the current traces.
 #[must_use]
-pub fn rerun<V: ScriptAdapter>(script: &str) -> String {
-    let mut run: Option<Run<V>> = None;
+pub fn rerun<A: ScriptAdapter>(script: &str) -> String {
+    let mut run: Option<Run<A>> = None;
     let mut out = String::new();
     for block in script.split("\n\n").map(str::trim).filter(|block| !block.is_empty()) {
         let commands = block.split("\n----").next().unwrap_or_default();
         let mut trace = String::new();
         for line in commands.lines().filter(|line| !line.starts_with('#')) {
-            let words: Vec<&str> = line.split_whitespace().collect();
-            if let Err(wrong) = obey(&mut run, &words, &mut trace) {
-                let _ = writeln!(trace, "error: {line}: {wrong}");
+            let args: Vec<&str> = line.split_whitespace().collect();
+            if let Err(error) = execute(&mut run, &args, &mut trace) {
+                let _ = writeln!(trace, "error: {line}: {error}");
             }
         }
         if !out.is_empty() {
@@ -115,36 +115,38 @@ pub fn rerun<V: ScriptAdapter>(script: &str) -> String {
     out
 }
 
-fn obey<V: ScriptAdapter>(
-    run: &mut Option<Run<V>>,
-    words: &[&str],
+fn execute<A: ScriptAdapter>(
+    run: &mut Option<Run<A>>,
+    args: &[&str],
     trace: &mut String,
 ) -> Result<(), String> {
-    if let ["new", rest @ ..] = words {
+    if let ["new", rest @ ..] = args {
         *run = Some(Run::start(rest, trace)?);
         return Ok(());
     }
-    let run = run.as_mut().ok_or("a script begins with new")?;
+    let run = run.as_mut().ok_or("a script must begin with `new`")?;
     run.trace = std::mem::take(trace);
-    let done = run.obey(words);
+    let result = run.execute(args);
     *trace = std::mem::take(&mut run.trace);
-    done
+    result
 }
 
 /// The state of a machine's processes while a script runs.
-struct Run<V: ScriptAdapter> {
-    voice: V,
-    machine: V::M,
+struct Run<A: ScriptAdapter> {
+    adapter: A,
+    machine: A::M,
     servers: u8,
-    nodes: Vec<Node<V::M>>,
-    flying: Vec<PendingMessage<V::M>>,
-    cut: NodeSet,
-    out: Effects<V::M>,
+    nodes: Vec<Node<A::M>>,
+    in_flight: Vec<PendingMessage<A::M>>,
+    /// The processes on one side of the partition.
+    partitioned: NodeSet,
+    out: Effects<A::M>,
     trace: String,
 }
 
 struct Node<M: Machine> {
-    life: Result<M::State, M::Disk>,
+    /// The state of a running process, or the disk of a crashed process.
+    state_or_disk: Result<M::State, M::Disk>,
     timers: Vec<M::Timer>,
     clock: ClockReading,
 }
@@ -156,64 +158,75 @@ struct PendingMessage<M: Machine> {
     msg: M::Msg,
 }
 
-impl<V: ScriptAdapter> Run<V> {
-    fn start(words: &[&str], trace: &mut String) -> Result<Self, String> {
-        let (voice, machine, servers, count) = V::new(words)?;
+impl<A: ScriptAdapter> Run<A> {
+    fn start(args: &[&str], trace: &mut String) -> Result<Self, String> {
+        let (adapter, machine, servers, count) = A::new(args)?;
         let new = || Node {
-            life: Err(<V::M as Machine>::Disk::default()),
+            state_or_disk: Err(<A::M as Machine>::Disk::default()),
             timers: Vec::new(),
             clock: ClockReading::default(),
         };
         let nodes = (0..count).map(|_| new()).collect();
-        let (out, cut) = (Effects::default(), NodeSet::default());
-        let mut run =
-            Self { voice, machine, servers, nodes, flying: vec![], cut, out, trace: String::new() };
-        for at in 0..count {
-            run.boot(NodeId(at), <V::M as Machine>::Disk::default());
+        let (out, partitioned) = (Effects::default(), NodeSet::default());
+        let mut run = Self {
+            adapter,
+            machine,
+            servers,
+            nodes,
+            in_flight: vec![],
+            partitioned,
+            out,
+            trace: String::new(),
+        };
+        for id in 0..count {
+            run.boot(NodeId(id), <A::M as Machine>::Disk::default());
         }
         trace.push_str(&run.trace);
         Ok(run)
     }
 
-    fn obey(&mut self, words: &[&str]) -> Result<(), String> {
-        match words {
+    fn execute(&mut self, args: &[&str]) -> Result<(), String> {
+        match args {
             ["deliver", from, to, rest @ ..] => {
-                for flying in self.take(from, to, rest)? {
-                    self.arrive(flying);
+                for message in self.take(from, to, rest)? {
+                    self.deliver(message);
                 }
             }
             ["drop", from, to, rest @ ..] => {
-                for flying in self.take(from, to, rest)? {
-                    self.tell(&flying, "-/");
+                for message in self.take(from, to, rest)? {
+                    self.trace_message(&message, "-/");
                 }
             }
             ["copy", from, to] => {
-                let flying = self.flying[self.find(from, to, false)?].clone();
-                self.flying.push(flying);
+                let message = self.in_flight[self.find(from, to, false)?].clone();
+                self.in_flight.push(message);
             }
-            ["settle"] => self.settle()?,
-            ["timeout", at, name] => self.timeout(at, name)?,
-            ["request", at, rest @ ..] => {
-                let at = self.node(at)?;
-                let code = self.voice.command(rest).ok_or("no such command")?;
-                self.step(at, Event::Command(code));
+            ["settle"] => self.deliver_all()?,
+            ["timeout", node, name] => self.timeout(node, name)?,
+            ["request", node, rest @ ..] => {
+                let node = self.node(node)?;
+                let code = self.adapter.command(rest).ok_or("no such command")?;
+                self.step(node, Event::Command(code));
             }
-            ["choose", at, pick] => {
-                let at = self.node(at)?;
-                self.step(at, Event::Chosen(pick.parse().map_err(|_| "not a number")?));
+            ["choose", node, pick] => {
+                let node = self.node(node)?;
+                self.step(node, Event::Chosen(pick.parse().map_err(|_| "not a number")?));
             }
-            ["crash", at] => self.crash(at)?,
-            ["restart", at] => self.restart(at, false)?,
-            ["wipe", at] => self.restart(at, true)?,
+            ["crash", node] => self.crash(node)?,
+            ["restart", node] => self.restart(node, false)?,
+            ["wipe", node] => self.restart(node, true)?,
             ["cut", rest @ ..] => {
-                self.cut = rest.iter().map(|at| self.node(at)).collect::<Result<_, _>>()?;
+                self.partitioned =
+                    rest.iter().map(|node| self.node(node)).collect::<Result<_, _>>()?;
             }
-            ["heal"] => self.cut = NodeSet::default(),
-            ["clock", which @ .., shows, wrong] => self.set_clocks(which, (shows, wrong))?,
+            ["heal"] => self.partitioned = NodeSet::default(),
+            ["clock", names @ .., time, uncertainty] => {
+                self.set_clocks(names, (time, uncertainty))?;
+            }
             ["show", rest @ ..] => self.show(rest)?,
-            ["flying"] => {
-                for flying in self.flying.clone() {
-                    self.tell(&flying, "->");
+            ["in-flight"] => {
+                for message in self.in_flight.clone() {
+                    self.trace_message(&message, "->");
                 }
             }
             _ => return Err("no such command".into()),
@@ -221,155 +234,173 @@ impl<V: ScriptAdapter> Run<V> {
         Ok(())
     }
 
-    fn settle(&mut self) -> Result<(), String> {
+    fn deliver_all(&mut self) -> Result<(), String> {
         for _ in 0..10_000 {
-            if self.flying.is_empty() {
+            if self.in_flight.is_empty() {
                 return Ok(());
             }
-            let flying = self.flying.remove(0);
-            self.arrive(flying);
+            let message = self.in_flight.remove(0);
+            self.deliver(message);
         }
-        Err("does not settle".into())
+        Err("messages are still in flight after 10,000 deliveries".into())
     }
 
     fn take(
         &mut self,
         from: &str,
         to: &str,
-        which: &[&str],
-    ) -> Result<Vec<PendingMessage<V::M>>, String> {
-        let all = which == ["all"];
-        let mut taken = vec![self.flying.remove(self.find(from, to, which == ["last"])?)];
-        while let (true, Ok(at)) = (all, self.find(from, to, false)) {
-            taken.push(self.flying.remove(at));
+        selector: &[&str],
+    ) -> Result<Vec<PendingMessage<A::M>>, String> {
+        let all = selector == ["all"];
+        let mut taken = vec![self.in_flight.remove(self.find(from, to, selector == ["last"])?)];
+        while let (true, Ok(index)) = (all, self.find(from, to, false)) {
+            taken.push(self.in_flight.remove(index));
         }
         Ok(taken)
     }
 
     fn find(&self, from: &str, to: &str, last: bool) -> Result<usize, String> {
         let (from, to) = (self.node(from)?, self.node(to)?);
-        let is = |flying: &PendingMessage<V::M>| flying.from == from && flying.to == to;
-        let at =
-            if last { self.flying.iter().rposition(is) } else { self.flying.iter().position(is) };
-        at.ok_or_else(|| "no such message".into())
+        let is_on_link = |message: &PendingMessage<A::M>| message.from == from && message.to == to;
+        let index = if last {
+            self.in_flight.iter().rposition(is_on_link)
+        } else {
+            self.in_flight.iter().position(is_on_link)
+        };
+        index.ok_or_else(|| "no such message".into())
     }
 
-    fn set_clocks(&mut self, which: &[&str], (shows, wrong): (&str, &str)) -> Result<(), String> {
-        let ms = |text: &str| text.parse().map(Time::ms).map_err(|_| format!("no time: {text}"));
-        let (time, uncertainty) = (ms(shows)?, ms(wrong)?);
-        let of: NodeSet = which.iter().map(|at| self.node(at)).collect::<Result<_, _>>()?;
-        for (at, node) in self.nodes.iter_mut().enumerate() {
-            if of.is_empty() || of.contains(NodeId(at as u8)) {
+    fn set_clocks(
+        &mut self,
+        names: &[&str],
+        (time, uncertainty): (&str, &str),
+    ) -> Result<(), String> {
+        let ms =
+            |text: &str| text.parse().map(Time::ms).map_err(|_| format!("invalid time: {text}"));
+        let (time, uncertainty) = (ms(time)?, ms(uncertainty)?);
+        let selected: NodeSet =
+            names.iter().map(|name| self.node(name)).collect::<Result<_, _>>()?;
+        for (index, node) in self.nodes.iter_mut().enumerate() {
+            if selected.is_empty() || selected.contains(NodeId(index as u8)) {
                 node.clock = ClockReading { time, uncertainty };
             }
         }
         Ok(())
     }
 
-    fn timeout(&mut self, at: &str, name: &str) -> Result<(), String> {
-        let at = self.node(at)?;
-        let timer = self.voice.timer(at, name).ok_or("no such timer")?;
-        let timers = &mut self.nodes[at.index()].timers;
+    fn timeout(&mut self, id: &str, name: &str) -> Result<(), String> {
+        let id = self.node(id)?;
+        let timer = self.adapter.timer(id, name).ok_or("no such timer")?;
+        let timers = &mut self.nodes[id.index()].timers;
         let running = timers.iter().position(|&running| running == timer);
-        timers.remove(running.ok_or("that timer does not run")?);
-        self.step(at, Event::Timeout(timer));
+        timers.remove(running.ok_or("that timer is not running")?);
+        self.step(id, Event::Timeout(timer));
         Ok(())
     }
 
-    fn crash(&mut self, at: &str) -> Result<(), String> {
-        let at = self.node(at)?;
-        let node = &mut self.nodes[at.index()];
-        let Ok(state) = node.life.clone() else { return Err("it is down".into()) };
-        node.life = Err(self.machine.crash(state));
+    fn crash(&mut self, id: &str) -> Result<(), String> {
+        let id = self.node(id)?;
+        let node = &mut self.nodes[id.index()];
+        let Ok(state) = node.state_or_disk.clone() else {
+            return Err("the process is down".into());
+        };
+        node.state_or_disk = Err(self.machine.crash(state));
         node.timers.clear();
-        self.judge(at);
+        self.check_invariants(id);
         Ok(())
     }
 
-    fn restart(&mut self, at: &str, wipe: bool) -> Result<(), String> {
-        if self.nodes[self.node(at)?.index()].life.is_ok() {
-            self.crash(at)?;
+    fn restart(&mut self, id: &str, wipe: bool) -> Result<(), String> {
+        if self.nodes[self.node(id)?.index()].state_or_disk.is_ok() {
+            self.crash(id)?;
         }
-        let at = self.node(at)?;
-        let Err(disk) = self.nodes[at.index()].life.clone() else { return Ok(()) };
-        self.boot(at, if wipe { Default::default() } else { disk });
+        let id = self.node(id)?;
+        let Err(disk) = self.nodes[id.index()].state_or_disk.clone() else { return Ok(()) };
+        self.boot(id, if wipe { Default::default() } else { disk });
         Ok(())
     }
 
-    fn boot(&mut self, at: NodeId, disk: <V::M as Machine>::Disk) {
-        self.out.set_clock(self.nodes[at.index()].clock);
-        let state = self.machine.boot(at, disk, &mut self.out);
-        self.nodes[at.index()].life = Ok(state);
-        self.perform(at);
+    fn boot(&mut self, id: NodeId, disk: <A::M as Machine>::Disk) {
+        self.out.set_clock(self.nodes[id.index()].clock);
+        let state = self.machine.boot(id, disk, &mut self.out);
+        self.nodes[id.index()].state_or_disk = Ok(state);
+        self.apply_effects(id);
     }
 
-    fn arrive(&mut self, flying: PendingMessage<V::M>) {
-        let PendingMessage { from, to, .. } = flying;
-        let cut = self.cut.contains(from) != self.cut.contains(to);
-        if cut || self.nodes[to.index()].life.is_err() {
-            return self.tell(&flying, "-/");
+    fn deliver(&mut self, message: PendingMessage<A::M>) {
+        let PendingMessage { from, to, .. } = message;
+        let is_blocked = self.partitioned.contains(from) != self.partitioned.contains(to);
+        if is_blocked || self.nodes[to.index()].state_or_disk.is_err() {
+            return self.trace_message(&message, "-/");
         }
-        self.tell(&flying, "=>");
-        self.step(to, Event::Message { from, msg: flying.msg });
+        self.trace_message(&message, "=>");
+        self.step(to, Event::Message { from, msg: message.msg });
     }
 
-    fn step(&mut self, at: NodeId, event: Event<V::M>) {
-        self.out.set_clock(self.nodes[at.index()].clock);
-        if let Ok(state) = &mut self.nodes[at.index()].life {
-            self.machine.step(at, state, event, &mut self.out);
-            self.perform(at);
+    fn step(&mut self, id: NodeId, event: Event<A::M>) {
+        self.out.set_clock(self.nodes[id.index()].clock);
+        if let Ok(state) = &mut self.nodes[id.index()].state_or_disk {
+            self.machine.step(id, state, event, &mut self.out);
+            self.apply_effects(id);
         }
     }
 
-    fn perform(&mut self, at: NodeId) {
+    fn apply_effects(&mut self, id: NodeId) {
         for effect in self.out.drain().collect::<Vec<_>>() {
             match effect {
-                Effect::Send { to, msg } => self.flying.push(PendingMessage { from: at, to, msg }),
+                Effect::Send { to, msg } => {
+                    self.in_flight.push(PendingMessage { from: id, to, msg });
+                }
                 Effect::SetTimer(timer, _) => {
-                    let timers = &mut self.nodes[at.index()].timers;
+                    let timers = &mut self.nodes[id.index()].timers;
                     timers.retain(|&running| running != timer);
                     timers.push(timer);
                 }
                 Effect::CancelTimer(timer) => {
-                    self.nodes[at.index()].timers.retain(|&running| running != timer);
+                    self.nodes[id.index()].timers.retain(|&running| running != timer);
                 }
                 Effect::Choose { of } => {
-                    self.line(&format!("  {} chooses 1 of {of}", self.name(at)));
+                    self.trace_line(&format!("  {} chooses 1 of {of}", self.name(id)));
                 }
                 Effect::Note(note) => {
-                    self.line(&format!("  {} {}", self.name(at), self.voice.note(&note)));
+                    self.trace_line(&format!("  {} {}", self.name(id), self.adapter.note(&note)));
                 }
             }
         }
-        self.judge(at);
+        self.check_invariants(id);
     }
 
-    fn judge(&mut self, at: NodeId) {
-        let states: Vec<_> = self.nodes.iter().map(|node| node.life.as_ref().ok()).collect();
-        if let Some(wrong) = self.voice.judge(at, &states) {
-            self.line(&format!("  ! {wrong}"));
+    fn check_invariants(&mut self, id: NodeId) {
+        let states: Vec<_> =
+            self.nodes.iter().map(|node| node.state_or_disk.as_ref().ok()).collect();
+        if let Some(violation) = self.adapter.check_invariants(id, &states) {
+            self.trace_line(&format!("  ! {violation}"));
         }
     }
 
-    fn show(&mut self, which: &[&str]) -> Result<(), String> {
-        let asked: NodeSet = which.iter().map(|at| self.node(at)).collect::<Result<_, _>>()?;
-        for at in (0..self.nodes.len()).map(|at| NodeId(at as u8)) {
-            if asked.is_empty() || asked.contains(at) {
-                let life = &self.nodes[at.index()].life;
-                let words = life.as_ref().map_or("down".into(), |state| self.voice.state(state));
-                self.line(&format!("{}: {words}", self.name(at)));
+    fn show(&mut self, names: &[&str]) -> Result<(), String> {
+        let selected: NodeSet =
+            names.iter().map(|name| self.node(name)).collect::<Result<_, _>>()?;
+        for id in (0..self.nodes.len()).map(|id| NodeId(id as u8)) {
+            if selected.is_empty() || selected.contains(id) {
+                let state_or_disk = &self.nodes[id.index()].state_or_disk;
+                let text =
+                    state_or_disk.as_ref().map_or("down".into(), |state| self.adapter.state(state));
+                self.trace_line(&format!("{}: {text}", self.name(id)));
             }
         }
         Ok(())
     }
 
-    fn tell(&mut self, flying: &PendingMessage<V::M>, how: &str) {
-        let (from, to) = (self.name(flying.from), self.name(flying.to));
-        self.line(&format!("{from} {how} {to}: {}", self.voice.message(&flying.msg)));
+    /// Traces a message. The arrow is `=>` if delivered, `-/` if dropped and `->` if in flight.
+    fn trace_message(&mut self, message: &PendingMessage<A::M>, arrow: &str) {
+        let (from, to) = (self.name(message.from), self.name(message.to));
+        self.trace_line(&format!("{from} {arrow} {to}: {}", self.adapter.message(&message.msg)));
     }
 
-    /// Clients are `c1`, `c2`, ... here, wherever a machine calls them by their letter.
-    fn line(&mut self, text: &str) {
+    /// Appends a line to the trace. Machines name clients by letter in operation ids, so `D#1` is
+    /// rewritten to the script's `c1#1`.
+    fn trace_line(&mut self, text: &str) {
         let mut text = text.to_string();
         for client in self.servers..self.nodes.len() as u8 {
             text = text.replace(
@@ -381,15 +412,15 @@ impl<V: ScriptAdapter> Run<V> {
         self.trace.push('\n');
     }
 
-    fn name(&self, at: NodeId) -> String {
-        match at.0.checked_sub(self.servers) {
+    fn name(&self, id: NodeId) -> String {
+        match id.0.checked_sub(self.servers) {
             Some(client) => format!("c{}", client + 1),
-            None => at.to_string(),
+            None => id.to_string(),
         }
     }
 
     fn node(&self, name: &str) -> Result<NodeId, String> {
-        let all = (0..self.nodes.len()).map(|at| NodeId(at as u8));
-        all.into_iter().find(|&at| self.name(at) == name).ok_or(format!("no process {name}"))
+        let all = (0..self.nodes.len()).map(|id| NodeId(id as u8));
+        all.into_iter().find(|&id| self.name(id) == name).ok_or(format!("no process {name}"))
     }
 }

@@ -10,9 +10,9 @@ use models::Exploration;
 /// Panics if the threads cannot be started.
 pub fn finish(exploration: &mut Exploration, count: usize) {
     let threads = rayon_core::ThreadPoolBuilder::new().num_threads(count).build().expect("threads");
-    threads.install(|| while exploration.work_on(1 << 16, &together) == Progress::Working {});
+    threads.install(|| while exploration.work_on(1 << 16, &run_jobs) == Progress::Working {});
 }
 
-fn together(jobs: Vec<Job<'_>>) {
+fn run_jobs(jobs: Vec<Job<'_>>) {
     rayon_core::scope_fifo(|scope| jobs.into_iter().for_each(|job| scope.spawn_fifo(|_| job())));
 }

@@ -12,21 +12,21 @@ use suite::seeds::{all_seeds, seeds};
 const COINS: [Coin; 7] =
     [Coin::Zero, Coin::Parity, Coin::Own, Coin::Pid, Coin::Local, Coin::Common, Coin::CommonEarly];
 
-struct Watch {
+struct Recorder {
     inputs: Vec<Bit>,
     decided: Vec<Option<Bit>>,
     rounds: u32,
-    broken: Option<SafetyViolation>,
+    violation: Option<SafetyViolation>,
 }
 
-impl Observer<BenOr> for Watch {
-    fn on_event(&mut self, _: Time, what: &SimEvent<'_, BenOr>) {
-        match what {
+impl Observer<BenOr> for Recorder {
+    fn on_event(&mut self, _: Time, event: &SimEvent<'_, BenOr>) {
+        match event {
             SimEvent::Noted(node, Note::Decided(value)) => {
                 self.decided[node.index()] = Some(*value);
                 let decided = self.decided.iter().copied().flatten();
-                self.broken =
-                    self.broken.or(safety_violations(&self.inputs, decided).first().copied());
+                self.violation =
+                    self.violation.or(safety_violations(&self.inputs, decided).first().copied());
             }
             SimEvent::Noted(_, Note::Began(round)) => self.rounds = self.rounds.max(*round),
             _ => {}
@@ -34,8 +34,9 @@ impl Observer<BenOr> for Watch {
     }
 }
 
-/// A run with random inputs, delays and at most `f` crashes: who is up at its end.
-fn run(seed: u64, coin: Coin) -> (Watch, NodeSet) {
+/// Runs with random inputs, random delays and at most `f` crashes. Also returns the processes that
+/// are up at the end.
+fn run(seed: u64, coin: Coin) -> (Recorder, NodeSet) {
     let mut rng = Rng::new(seed);
     let (n, f) = [(3, 1), (3, 1), (4, 1), (5, 2), (5, 1), (7, 3)][rng.below(6) as usize];
     let inputs: Vec<Bit> = (0..n).map(|_| rng.below(2) as Bit).collect();
@@ -49,29 +50,30 @@ fn run(seed: u64, coin: Coin) -> (Watch, NodeSet) {
     }
     setup.inputs.sort_by_key(|input| input.at);
     setup.limits.events = 3_000;
-    let mut watch = Watch { inputs, decided: vec![None; n as usize], rounds: 0, broken: None };
-    let mut world = World::new(&setup, &mut watch);
-    world.run(&setup, Time::s(30), &mut watch);
+    let mut recorder =
+        Recorder { inputs, decided: vec![None; n as usize], rounds: 0, violation: None };
+    let mut world = World::new(&setup, &mut recorder);
+    world.run(&setup, Time::s(30), &mut recorder);
     let up = NodeSet::first(n as usize).iter().filter(|node| world.state(*node).is_some());
-    (watch, up.collect())
+    (recorder, up.collect())
 }
 
 #[test]
-fn nobody_disagrees_in_a_hundred_thousand_runs() {
-    let (mut ended, mut longest) = (0, 0);
+fn agreement_and_validity_hold_with_every_coin() {
+    let (mut terminated, mut longest) = (0, 0);
     for seed in seeds(100_000) {
         let coin = COINS[(seed % 7) as usize];
-        let (watch, up) = run(seed, coin);
-        assert_eq!(watch.broken, None, "seed {seed}, {coin:?}: {:?}", watch.decided);
-        let all = up.iter().all(|node| watch.decided[node.index()].is_some());
+        let (recorder, up) = run(seed, coin);
+        assert_eq!(recorder.violation, None, "seed {seed}, {coin:?}: {:?}", recorder.decided);
+        let all_decided = up.iter().all(|node| recorder.decided[node.index()].is_some());
         if matches!(coin, Coin::Local | Coin::Common) {
-            assert!(all, "seed {seed}, {coin:?}: with probability 1 everybody decides");
-            longest = longest.max(watch.rounds);
+            assert!(all_decided, "seed {seed}, {coin:?}: with probability 1 everybody decides");
+            longest = longest.max(recorder.rounds);
         }
-        ended += u32::from(all);
+        terminated += u32::from(all_decided);
     }
     if all_seeds() {
-        assert!(ended > 70_000, "only {ended} runs ended");
+        assert!(terminated > 70_000, "only {terminated} runs terminated");
         assert!((3..60).contains(&longest), "the longest took {longest} rounds");
     }
 }
@@ -87,8 +89,8 @@ fn unanimous_inputs_are_decided_in_round_1() {
         let setup =
             Setup { crashes: None::<RandomCrashes>, ..Setup::new(machine, nodes, seed, network) };
         let (inputs, decided) = (vec![value; 5], vec![None; 5]);
-        let mut watch = Watch { inputs, decided, rounds: 0, broken: None };
-        World::new(&setup, &mut watch).run(&setup, Time::s(30), &mut watch);
-        assert_eq!((watch.decided, watch.rounds), (vec![Some(value); 5], 2));
+        let mut recorder = Recorder { inputs, decided, rounds: 0, violation: None };
+        World::new(&setup, &mut recorder).run(&setup, Time::s(30), &mut recorder);
+        assert_eq!((recorder.decided, recorder.rounds), (vec![Some(value); 5], 2));
     }
 }

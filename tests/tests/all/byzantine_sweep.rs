@@ -15,147 +15,162 @@ use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem
 use protocols::consensus::{Bit, Note};
 use protocols::invariant::Invariants;
 use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
-use suite::byzantine_support::{self, LIES, trials};
+use suite::byzantine_support::{self, STRATEGIES, trials};
 use suite::seeds::all_seeds;
 
-/// A message takes at most a second, from this moment on; before it as long as it likes.
+/// The global stabilization time. Delays are unbounded before it, and at most a second after it.
 const GST: Time = Time::s(20);
 const END: Time = Time::s(4_000);
-const PATIENCE: Time = Time::s(8);
+const TIMEOUT: Time = Time::s(8);
 
-/// Up to this seed sizes vary, and small runs are judged after every step. Later seeds run four processes, which is
-/// fastest, and are judged at their end.
-const THOROUGH: u64 = 400;
+/// Seeds below this number vary the cluster size, and their small runs are checked after every
+/// step. Later seeds run four processes, which is fastest, and are checked only at the end.
+const THOROUGH_SEEDS: u64 = 400;
 
-trait Tried: ByzantineProtocol + Invariants {}
-impl<M: ByzantineProtocol + Invariants> Tried for M {}
+trait CheckedProtocol: ByzantineProtocol + Invariants {}
+impl<M: ByzantineProtocol + Invariants> CheckedProtocol for M {}
 
-/// Who decided what, and the first invariant that fell in the machine that is watched.
-struct Seen<'a, M> {
+/// Records each process's decision, and the first invariant violation.
+struct Recorder<'a, M> {
     decided: Vec<Option<Bit>>,
-    watched: Option<&'a ByzantineSystem<M>>,
-    fallen: Option<String>,
+    checked_each_step: Option<&'a ByzantineSystem<M>>,
+    violation: Option<String>,
 }
 
-impl<M: Tried> Observer<ByzantineSystem<M>> for Seen<'_, M> {
-    fn on_event(&mut self, _: Time, what: &SimEvent<'_, ByzantineSystem<M>>) {
-        if let SimEvent::Noted(node, Note::Decided(value)) = what {
+impl<M: CheckedProtocol> Observer<ByzantineSystem<M>> for Recorder<'_, M> {
+    fn on_event(&mut self, _: Time, event: &SimEvent<'_, ByzantineSystem<M>>) {
+        if let SimEvent::Noted(node, Note::Decided(value)) = event {
             assert_eq!(self.decided[node.index()].replace(*value), None, "{node} decides once");
         }
     }
 
     fn on_step(&mut self, world: &World<ByzantineSystem<M>>, _: NodeId) {
-        self.fallen =
-            self.fallen.take().or_else(|| byzantine_support::fallen(self.watched?, world));
+        self.violation = self
+            .violation
+            .take()
+            .or_else(|| byzantine_support::first_violation(self.checked_each_step?, world));
     }
 }
 
-/// What came of a run.
+/// The result of a run.
 #[derive(Debug)]
 struct Outcome {
-    /// The invariant that fell.
-    fallen: Option<String>,
-    /// What honest processes started with.
+    /// The first violated invariant.
+    violation: Option<String>,
+    /// The inputs of the honest processes.
     inputs: Vec<Bit>,
-    /// What they decided.
+    /// The decisions of the honest processes.
     decided: Vec<Option<Bit>>,
 }
 
 impl Outcome {
     fn agrees(&self) -> bool {
-        let mut all = self.decided.iter().flatten();
-        all.next().is_none_or(|first| all.all(|value| value == first))
+        let mut values = self.decided.iter().flatten();
+        values.next().is_none_or(|first| values.all(|value| value == first))
     }
 
     fn is_safe(&self) -> bool {
-        self.agrees() && self.fallen.is_none()
+        self.agrees() && self.violation.is_none()
     }
 
-    fn ends(&self) -> bool {
+    fn terminates(&self) -> bool {
         self.decided.iter().all(Option::is_some)
     }
 
-    /// Whether nothing was decided that no honest process started with.
+    /// Returns true if every decided value was the input of an honest process.
     fn is_valid(&self) -> bool {
         self.decided.iter().flatten().all(|value| self.inputs.contains(value))
     }
 }
 
-/// A run of so many processes with random inputs, liars and delays.
-fn run<M: Tried>(
+/// Runs `n` processes with random inputs and delays. A random `faulty` of them are Byzantine.
+fn run<M: CheckedProtocol>(
     n: usize,
-    liars: usize,
-    (lie, seed): (ByzantineStrategy, u64),
+    faulty: usize,
+    (strategy, seed): (ByzantineStrategy, u64),
     make: impl FnOnce(Vec<Bit>, &mut Rng) -> M,
 ) -> Outcome {
     let mut rng = Rng::new(seed);
     let inputs: Vec<Bit> = (0..n).map(|_| rng.below(2) as Bit).collect();
-    let lying = byzantine_support::pick(liars, n, &mut rng);
-    let machine = ByzantineSystem { machine: make(inputs.clone(), &mut rng), liars: lying, lie };
+    let byzantine = byzantine_support::pick_nodes(faulty, n, &mut rng);
+    let machine = ByzantineSystem {
+        machine: make(inputs.clone(), &mut rng),
+        liars: byzantine,
+        lie: strategy,
+    };
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(3) };
     network.unstable = (rng.below(2) == 0).then_some(UnstablePeriod { until: GST, delay });
     let mut setup = Setup::new(machine, n, seed, network);
-    byzantine_support::delay(&mut setup, PATIENCE * 2);
-    let watched = (seed < THOROUGH && n < 6).then_some(&setup.machine);
-    let mut seen = Seen { decided: vec![None; n], watched, fallen: None };
-    let mut world = World::new(&setup, &mut seen);
-    world.run(&setup, END, &mut seen);
-    let honest = || NodeSet::first(n).minus(lying).iter().map(NodeId::index);
+    byzantine_support::delay_late_senders(&mut setup, TIMEOUT * 2);
+    let checked_each_step = (seed < THOROUGH_SEEDS && n < 6).then_some(&setup.machine);
+    let mut recorder = Recorder { decided: vec![None; n], checked_each_step, violation: None };
+    let mut world = World::new(&setup, &mut recorder);
+    world.run(&setup, END, &mut recorder);
+    let honest = || NodeSet::first(n).minus(byzantine).iter().map(NodeId::index);
     Outcome {
-        inputs: honest().map(|at| inputs[at]).collect(),
-        decided: honest().map(|at| seen.decided[at]).collect(),
-        fallen: seen.fallen.or_else(|| byzantine_support::fallen(&setup.machine, &world)),
+        inputs: honest().map(|node| inputs[node]).collect(),
+        decided: honest().map(|node| recorder.decided[node]).collect(),
+        violation: recorder
+            .violation
+            .or_else(|| byzantine_support::first_violation(&setup.machine, &world)),
     }
 }
 
 const SIZES: [usize; 5] = [4, 5, 6, 7, 10];
 
-/// The first `varied` seeds take all sizes in turn; the others four processes, which run fastest.
+/// Returns the cluster size. The first `varied` seeds cycle through all sizes, and the rest use
+/// four processes, which run fastest.
 fn size(seed: u64, varied: u64) -> usize {
     if seed < varied { SIZES[seed as usize % SIZES.len()] } else { 4 }
 }
 
-/// All agree and all decide, with as many liars as are tolerated.
-fn is_right<M: Tried>(make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
-    for trial in trials(&LIES) {
-        let n = size(trial.1, THOROUGH);
+/// Asserts agreement and termination with the maximum tolerated number of Byzantine nodes.
+fn assert_safe_and_live<M: CheckedProtocol>(make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
+    for trial in trials(&STRATEGIES) {
+        let n = size(trial.1, THOROUGH_SEEDS);
         let outcome = run(n, max_faulty(n), trial, &make);
-        assert!(outcome.is_safe() && outcome.ends(), "{trial:?}: {outcome:?}");
+        assert!(outcome.is_safe() && outcome.terminates(), "{trial:?}: {outcome:?}");
     }
 }
 
-/// The same without leaders and locks, where no value is decided that only liars hold. `sized` gives processes and liars.
-fn is_right_and_valid<M: Tried>(
-    sized: fn(u64) -> (usize, usize),
+/// Asserts agreement, termination and validity for a protocol without leaders or locks. `sizes`
+/// maps a seed to the numbers of processes and of Byzantine nodes.
+fn assert_safe_live_and_valid<M: CheckedProtocol>(
+    sizes: fn(u64) -> (usize, usize),
     make: impl Fn(Vec<Bit>, &mut Rng) -> M,
 ) {
-    for trial in trials(&LIES[..4]) {
-        let (n, liars) = sized(trial.1);
-        let outcome = run(n, liars, trial, &make);
+    for trial in trials(&STRATEGIES[..4]) {
+        let (n, faulty) = sizes(trial.1);
+        let outcome = run(n, faulty, trial, &make);
         assert!(
-            outcome.is_safe() && outcome.ends() && outcome.is_valid(),
+            outcome.is_safe() && outcome.terminates() && outcome.is_valid(),
             "{trial:?}: {outcome:?}"
         );
     }
 }
 
-fn third(n: usize) -> (usize, usize) {
+fn with_max_faulty(n: usize) -> (usize, usize) {
     (n, max_faulty(n))
 }
 
-/// Whether, within a thousand runs, an invariant falls and two processes decide differently.
-fn breaks<M: Tried>(n: usize, liars: usize, make: impl Fn(Vec<Bit>, &mut Rng) -> M) -> bool {
-    let mut all = (0..1_000).map(|seed| run(n, liars, (ByzantineStrategy::TwoFaces, seed), &make));
-    all.any(|outcome| !outcome.agrees() && outcome.fallen.is_some())
+/// Returns true if one of 1,000 runs violates an invariant and has two different decisions.
+fn can_disagree<M: CheckedProtocol>(
+    n: usize,
+    faulty: usize,
+    make: impl Fn(Vec<Bit>, &mut Rng) -> M,
+) -> bool {
+    let mut outcomes =
+        (0..1_000).map(|seed| run(n, faulty, (ByzantineStrategy::TwoFaces, seed), &make));
+    outcomes.any(|outcome| !outcome.agrees() && outcome.violation.is_some())
 }
 
 fn pbft(inputs: Vec<Bit>, _: &mut Rng) -> Pbft {
-    Pbft::new(inputs, PATIENCE)
+    Pbft::new(inputs, TIMEOUT)
 }
 
 fn hotstuff(inputs: Vec<Bit>, _: &mut Rng) -> HotStuff {
-    HotStuff::new(inputs, PATIENCE)
+    HotStuff::new(inputs, TIMEOUT)
 }
 
 fn common_coin(inputs: Vec<Bit>, rng: &mut Rng) -> CommonCoin {
@@ -167,138 +182,147 @@ fn broadcast(inputs: Vec<Bit>, _: &mut Rng) -> ReliableBroadcast {
 }
 
 #[test]
-fn pbft_agrees_and_ends_among_f_liars() {
-    is_right(pbft);
+fn pbft_tolerates_f_byzantine_nodes() {
+    assert_safe_and_live(pbft);
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn pbft_agrees_and_ends_with_the_timer_of_its_paper() {
+fn pbft_is_safe_and_live_with_the_view_timer_of_its_paper() {
     // Short timeouts cause many view changes, which overlap with decisions.
-    for trial @ (_, seed) in trials(&LIES).filter(|(_, seed)| *seed < 1_000) {
-        let (n, patience) = (size(seed, THOROUGH), Time::s(1 + seed % 8));
+    for trial @ (_, seed) in trials(&STRATEGIES).filter(|(_, seed)| *seed < 1_000) {
+        let (n, timeout) = (size(seed, THOROUGH_SEEDS), Time::s(1 + seed % 8));
         let outcome = run(n, max_faulty(n), trial, |inputs, _| Pbft {
             timer: ViewTimer::AfterQuorum,
-            ..Pbft::new(inputs, patience)
+            ..Pbft::new(inputs, timeout)
         });
-        assert!(outcome.is_safe() && outcome.ends(), "{trial:?}: {outcome:?}");
+        assert!(outcome.is_safe() && outcome.terminates(), "{trial:?}: {outcome:?}");
     }
 }
 
 #[test]
-fn pbft_is_wrong_among_more_or_with_smaller_quorums() {
-    assert!(breaks(4, 2, pbft), "f + 1 liars");
-    let few = |inputs, rng: &mut Rng| Pbft { quorum: 2, ..pbft(inputs, rng) };
-    assert!(breaks(4, 1, few), "quorums of 2f");
+fn pbft_disagrees_with_more_faults_or_smaller_quorums() {
+    assert!(can_disagree(4, 2, pbft), "f + 1 Byzantine nodes");
+    let small_quorums = |inputs, rng: &mut Rng| Pbft { quorum: 2, ..pbft(inputs, rng) };
+    assert!(can_disagree(4, 1, small_quorums), "quorums of 2f");
 }
 
 #[test]
-fn hotstuff_agrees_and_ends_among_f_liars() {
-    is_right(hotstuff);
+fn hotstuff_tolerates_f_byzantine_nodes() {
+    assert_safe_and_live(hotstuff);
 }
 
 #[test]
-fn hotstuff_is_wrong_among_more_or_with_smaller_quorums() {
-    assert!(breaks(4, 2, hotstuff), "f + 1 liars");
-    let few = |inputs, rng: &mut Rng| HotStuff { quorum: 2, ..hotstuff(inputs, rng) };
-    assert!(breaks(4, 1, few), "quorums of 2f");
+fn hotstuff_disagrees_with_more_faults_or_smaller_quorums() {
+    assert!(can_disagree(4, 2, hotstuff), "f + 1 Byzantine nodes");
+    let small_quorums = |inputs, rng: &mut Rng| HotStuff { quorum: 2, ..hotstuff(inputs, rng) };
+    assert!(can_disagree(4, 1, small_quorums), "quorums of 2f");
 }
 
-/// Each leads for four views in a row: three to decide, and one to count the last votes.
+/// Each leader serves four views in a row: three to decide, and one to count the last votes.
 fn chained(inputs: Vec<Bit>, rng: &mut Rng) -> HotStuff {
     HotStuff { chained: true, tenure: 4, ..hotstuff(inputs, rng) }
 }
 
 #[test]
-fn chained_hotstuff_agrees_and_ends_among_f_liars() {
-    is_right(chained);
+fn chained_hotstuff_tolerates_f_byzantine_nodes() {
+    assert_safe_and_live(chained);
 }
 
 #[test]
-fn chained_hotstuff_is_wrong_among_more_or_with_smaller_quorums() {
-    assert!(breaks(4, 2, chained), "f + 1 liars");
-    let few = |inputs, rng: &mut Rng| HotStuff { quorum: 2, ..chained(inputs, rng) };
-    assert!(breaks(4, 1, few), "quorums of 2f");
+fn chained_hotstuff_disagrees_with_more_faults_or_smaller_quorums() {
+    assert!(can_disagree(4, 2, chained), "f + 1 Byzantine nodes");
+    let small_quorums = |inputs, rng: &mut Rng| HotStuff { quorum: 2, ..chained(inputs, rng) };
+    assert!(can_disagree(4, 1, small_quorums), "quorums of 2f");
 }
 
-/// With a new leader in each view four honest ones in a row are needed, and among four there is a liar.
+/// If the leader changes in every view, a decision needs four honest leaders in a row. One of the
+/// four processes is Byzantine, so that never happens.
 #[test]
-fn chained_hotstuff_may_never_end_if_leaders_change_with_every_view() {
-    let hasty = |inputs, rng: &mut Rng| HotStuff { tenure: 1, ..chained(inputs, rng) };
+fn chained_hotstuff_can_stall_if_the_leader_changes_in_every_view() {
+    let rotating = |inputs, rng: &mut Rng| HotStuff { tenure: 1, ..chained(inputs, rng) };
     for seed in 0..500 {
-        assert!(run(4, 0, (LIES[seed as usize % 5], seed), hasty).ends(), "seed {seed}");
-        assert!(run(4, 1, (LIES[seed as usize % 5], seed), hasty).agrees(), "seed {seed}");
+        assert!(
+            run(4, 0, (STRATEGIES[seed as usize % 5], seed), rotating).terminates(),
+            "seed {seed}"
+        );
+        assert!(run(4, 1, (STRATEGIES[seed as usize % 5], seed), rotating).agrees(), "seed {seed}");
     }
-    let stuck =
-        (0..500).filter(|&seed| !run(4, 1, (LIES[seed as usize % 3], seed), hasty).ends()).count();
+    let stuck = (0..500)
+        .filter(|&seed| !run(4, 1, (STRATEGIES[seed as usize % 3], seed), rotating).terminates())
+        .count();
     assert!(stuck > 100, "{stuck} of 500");
 }
 
 #[test]
-fn a_common_coin_agrees_and_ends_without_timing() {
-    is_right_and_valid(|seed| third(size(seed, 1_000)), common_coin);
-    assert!(breaks(4, 2, common_coin), "f + 1 liars");
+fn a_common_coin_is_safe_and_live_under_asynchrony() {
+    assert_safe_live_and_valid(|seed| with_max_faulty(size(seed, 1_000)), common_coin);
+    assert!(can_disagree(4, 2, common_coin), "f + 1 Byzantine nodes");
 }
 
-/// The same by coins that each tosses alone; each word is a broadcast, so the runs are long.
+/// Every protocol message is a reliable broadcast, so these runs are long.
 #[test]
-fn local_coins_agree_and_end_without_timing() {
+fn local_coins_are_safe_and_live_under_asynchrony() {
     let local_coin = |inputs, _: &mut Rng| LocalCoin::new(inputs);
-    is_right_and_valid(|seed| third(size(seed, 125)), local_coin);
-    assert!(breaks(4, 2, local_coin), "f + 1 liars");
+    assert_safe_live_and_valid(|seed| with_max_faulty(size(seed, 125)), local_coin);
+    assert!(can_disagree(4, 2, local_coin), "f + 1 Byzantine nodes");
 }
 
-/// What one honest process delivers, all do; who sends honestly is heard by all.
+/// If one honest process delivers a value, all do. An honest sender's value is always delivered.
 #[test]
 fn a_reliable_broadcast_reaches_all_or_nobody() {
-    let mut silent = 0;
-    for trial @ (_, seed) in trials(&LIES[..4]) {
+    let mut undelivered = 0;
+    for trial @ (_, seed) in trials(&STRATEGIES[..4]) {
         let n = size(seed, 500);
         let outcome = run(n, max_faulty(n), trial, broadcast);
         assert!(outcome.is_safe(), "seed {seed}: {:?}", outcome.decided);
-        let nobody = outcome.decided.iter().all(Option::is_none);
-        assert!(outcome.ends() || nobody, "seed {seed}: {:?}", outcome.decided);
-        silent += usize::from(nobody);
+        let none_delivered = outcome.decided.iter().all(Option::is_none);
+        assert!(outcome.terminates() || none_delivered, "seed {seed}: {:?}", outcome.decided);
+        undelivered += usize::from(none_delivered);
     }
     if all_seeds() {
-        assert!((1..10_000).contains(&silent), "only a liar leaves all without a value: {silent}");
+        assert!(
+            (1..10_000).contains(&undelivered),
+            "only a Byzantine sender prevents delivery: {undelivered}"
+        );
     }
-    assert!(breaks(4, 2, broadcast), "f + 1 liars");
+    assert!(can_disagree(4, 2, broadcast), "f + 1 Byzantine nodes");
 }
 
 #[test]
-fn a_coin_that_is_bound_first_agrees_and_ends() {
+fn a_common_coin_with_binding_is_safe_and_live() {
     let bound = |inputs, rng: &mut Rng| CommonCoin { bound: true, ..common_coin(inputs, rng) };
-    is_right_and_valid(|seed| third(size(seed, 500)), bound);
-    assert!(breaks(4, 2, bound), "f + 1 liars");
+    assert_safe_live_and_valid(|seed| with_max_faulty(size(seed, 500)), bound);
+    assert!(can_disagree(4, 2, bound), "f + 1 Byzantine nodes");
 }
 
-fn dealt(inputs: Vec<Bit>, rng: &mut Rng) -> Rabin {
+fn rabin(inputs: Vec<Bit>, rng: &mut Rng) -> Rabin {
     Rabin { inputs, coins: rng.bits() }
 }
 
 #[test]
-fn dealt_coins_agree_and_end_if_fewer_than_a_tenth_lie() {
-    is_right_and_valid(|seed| if seed < 25 { (21, 2) } else { (11, 1) }, dealt);
-    assert!(breaks(11, 2, dealt), "f + 1 liars");
+fn rabin_is_safe_and_live_if_under_a_tenth_are_byzantine() {
+    assert_safe_live_and_valid(|seed| if seed < 25 { (21, 2) } else { (11, 1) }, rabin);
+    assert!(can_disagree(11, 2, rabin), "f + 1 Byzantine nodes");
 }
 
-/// Three processes with one liar have no good quorum: two votes can be had for both values, and three for none.
+/// No quorum size works for three processes of which one is Byzantine: both values can get two
+/// votes, and neither may get three.
 #[test]
 fn with_3f_processes_each_protocol_disagrees_or_stalls() {
-    fn stalls<M: Tried>(name: &str, make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
+    fn assert_stalls<M: CheckedProtocol>(name: &str, make: impl Fn(Vec<Bit>, &mut Rng) -> M) {
         assert!(
-            (0..100).any(|seed| !run(3, 1, (ByzantineStrategy::Silence, seed), &make).ends()),
+            (0..100).any(|seed| !run(3, 1, (ByzantineStrategy::Silence, seed), &make).terminates()),
             "{name} stalls"
         );
     }
-    assert!(breaks(3, 1, pbft), "PBFT");
-    assert!(breaks(3, 1, hotstuff), "HotStuff");
-    assert!(breaks(3, 1, chained), "chained HotStuff");
-    assert!(breaks(3, 1, broadcast), "the broadcast");
-    stalls("local coins", |inputs, _| LocalCoin::new(inputs));
-    stalls("PBFT", |inputs, rng| Pbft { quorum: 3, ..pbft(inputs, rng) });
-    stalls("HotStuff", |inputs, rng| HotStuff { quorum: 3, ..hotstuff(inputs, rng) });
-    stalls("the common coin", common_coin);
-    stalls("dealt coins", dealt);
+    assert!(can_disagree(3, 1, pbft), "PBFT");
+    assert!(can_disagree(3, 1, hotstuff), "HotStuff");
+    assert!(can_disagree(3, 1, chained), "chained HotStuff");
+    assert!(can_disagree(3, 1, broadcast), "the broadcast");
+    assert_stalls("local coins", |inputs, _| LocalCoin::new(inputs));
+    assert_stalls("PBFT", |inputs, rng| Pbft { quorum: 3, ..pbft(inputs, rng) });
+    assert_stalls("HotStuff", |inputs, rng| HotStuff { quorum: 3, ..hotstuff(inputs, rng) });
+    assert_stalls("the common coin", common_coin);
+    assert_stalls("Rabin", rabin);
 }

@@ -26,7 +26,8 @@ fn prose_and_references() -> (String, String) {
 #[test]
 fn the_chapter_has_7_000_to_13_000_words() {
     let (prose, _) = prose_and_references();
-    let words = prose.split_whitespace().filter(|it| it.contains(char::is_alphanumeric)).count();
+    let words =
+        prose.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count();
     assert!((7_000..=13_000).contains(&words), "{words} words");
 }
 
@@ -42,7 +43,7 @@ fn every_released_anchor_exists_once() {
     }
     let released = include_str!("../../compatibility/chapter-anchors.txt").lines();
     let wrong: Vec<_> =
-        released.filter(|id| ids.iter().filter(|it| it == id).count() != 1).collect();
+        released.filter(|id| ids.iter().filter(|other| other == id).count() != 1).collect();
     assert_eq!(
         wrong, [""; 0],
         "use each once, as a heading, a label or a <span id=\"...\"></span>"
@@ -60,7 +61,7 @@ struct Citation {
 
 /// Returns true for a year such as `1985` or `1985b`.
 fn is_year(word: &str) -> bool {
-    let digits = word.strip_suffix(|it: char| it.is_ascii_lowercase()).unwrap_or(word);
+    let digits = word.strip_suffix(|c: char| c.is_ascii_lowercase()).unwrap_or(word);
     digits.parse().is_ok_and(|year: u16| (1900..2100).contains(&year))
 }
 
@@ -73,11 +74,11 @@ fn first_surnames(text: &str) -> Vec<String> {
     };
     let is_particle = |word: &&str| ["van", "von", "de", "der"].contains(word);
     let words: Vec<_> =
-        text.split_whitespace().rev().filter(|it| !is_particle(it)).take(9).collect();
+        text.split_whitespace().rev().filter(|word| !is_particle(word)).take(9).collect();
     match words[..] {
         [last, "et", first, ..] if last.starts_with("al.") => name(first).into_iter().collect(),
         [last, "and", first, ref rest @ ..] if name(last).and(name(first)).is_some() => {
-            let listed = rest.iter().map_while(|it| name(it).filter(|_| it.ends_with(',')));
+            let listed = rest.iter().map_while(|word| name(word).filter(|_| word.ends_with(',')));
             name(first).into_iter().chain(listed).collect()
         }
         [last, ..] => name(last).into_iter().collect(),
@@ -96,7 +97,8 @@ fn citations(text: &str) -> Vec<Citation> {
             let Some(first) = words.iter().position(|word| is_year(&bare(word))) else { continue };
             let authors = words[..first].join(" ");
             let surnames = first_surnames(if first == 0 { &text[..start] } else { &authors });
-            let years = words[first..].iter().map(|word| bare(word)).take_while(|it| is_year(it));
+            let years =
+                words[first..].iter().map(|word| bare(word)).take_while(|word| is_year(word));
             found.extend(years.map(|year| Citation { surnames: surnames.clone(), year }));
         }
     }
@@ -108,22 +110,24 @@ fn citations(text: &str) -> Vec<Citation> {
 /// "Gilbert, S., and Lynch, N. (2002). Title".
 fn surname_and_year(entry: &str) -> Option<(&str, &str)> {
     let surname = entry.split([',', '(']).next()?.split_whitespace().next_back()?;
-    Some((surname.trim_end_matches('.'), entry.split(['(', ')']).find(|it| is_year(it))?))
+    Some((surname.trim_end_matches('.'), entry.split(['(', ')']).find(|word| is_year(word))?))
 }
 
 #[test]
 fn every_citation_has_a_reference_and_every_reference_is_cited() {
     let (prose, references) = prose_and_references();
-    let entries = references.split("\n- ").skip(1).map(|it| surname_and_year(it).expect(it));
-    let (entries, mut uncited): (Vec<_>, BTreeSet<_>) = entries.map(|it| (it, it)).unzip();
+    let entries =
+        references.split("\n- ").skip(1).map(|entry| surname_and_year(entry).expect(entry));
+    let (entries, mut uncited): (Vec<_>, BTreeSet<_>) = entries.map(|entry| (entry, entry)).unzip();
     assert!(!entries.is_empty(), "the chapter has no list under \"## References\"");
     assert_eq!(entries.len(), uncited.len(), "tell works apart as 1985a and 1985b: {entries:?}");
     let blocks: String = pieces().into_iter().skip(1).step_by(2).collect();
     let captions: Vec<_> = blocks.lines().filter(|line| line.starts_with("caption = ")).collect();
     let mut unlisted = citations(&[prose, captions.join("\n")].concat());
     unlisted.retain(|Citation { surnames, year }| {
-        let entry =
-            surnames.iter().find_map(|name| entries.iter().find(|it| it.0 == name && it.1 == year));
+        let entry = surnames
+            .iter()
+            .find_map(|name| entries.iter().find(|entry| entry.0 == name && entry.1 == year));
         entry.inspect(|entry| _ = uncited.remove(*entry)).is_none()
     });
     assert!(unlisted.is_empty(), "these citations have no reference: {unlisted:?}");
@@ -135,8 +139,9 @@ fn each_form_of_citation_is_found() {
     let text = "It holds (Lamport 1978, 1998; Gilbert and\nLynch 2002; see Fischer et al. 1985a). \
                 Dwork, Lynch and Stockmeyer (1988) agree, and Abadi's (2012) rule and van Renesse \
                 and Schneider (2004) do too, unlike the outage (in 2020) of [Raft](../cap/).";
-    let found =
-        citations(text).into_iter().map(|it| format!("{} {}", it.surnames.join("/"), it.year));
+    let found = citations(text)
+        .into_iter()
+        .map(|cited| format!("{} {}", cited.surnames.join("/"), cited.year));
     let expected = "Lamport 1978, Lamport 1998, Gilbert 2002, Fischer 1985a, Lynch/Dwork 1988, \
                     Abadi 2012, Renesse 2004";
     assert_eq!(found.collect::<Vec<_>>().join(", "), expected);
@@ -146,7 +151,8 @@ fn each_form_of_citation_is_found() {
 #[test]
 fn the_chapter_uses_every_diagram_and_every_figure_has_an_expectation() {
     let pieces = pieces();
-    let blocks = pieces.iter().skip(1).step_by(2).filter_map(|it| it.strip_prefix("bivalent\n"));
+    let blocks =
+        pieces.iter().skip(1).step_by(2).filter_map(|block| block.strip_prefix("bivalent\n"));
     let mut used = BTreeSet::new();
     for block in blocks {
         assert!(block.contains("\nexpect = "), "this figure has no expectation: {block}");
@@ -161,11 +167,12 @@ fn the_text_refers_to_every_figure_by_its_number() {
     let (prose, _) = prose_and_references();
     let blocks: String = pieces().into_iter().skip(1).step_by(2).collect();
     let labels = blocks.lines().filter_map(|line| line.strip_prefix("label = "));
-    let links =
-        (1..).zip(labels).map(|(number, it)| format!("Figure {number}](#{}", it.trim_matches('"')));
+    let links = (1..)
+        .zip(labels)
+        .map(|(number, label)| format!("Figure {number}](#{}", label.trim_matches('"')));
     let starts = prose.match_indices("[Figure ").map(|(start, _)| &prose[start + 1..]);
     let found: BTreeSet<_> =
-        starts.filter_map(|it| Some(it.split_once(')')?.0.to_owned())).collect();
+        starts.filter_map(|rest| Some(rest.split_once(')')?.0.to_owned())).collect();
     assert_eq!(found, links.collect());
 }
 

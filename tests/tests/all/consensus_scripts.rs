@@ -18,15 +18,15 @@ use protocols::detector::{self, Detector};
 use std::fmt::Display;
 use suite::script::ScriptAdapter;
 
-/// A protocol that scripts can speak of.
-trait Spoken: Consensus<State: Display, Msg: Display> + Sized {
-    /// From the words after `new`.
-    fn read(words: &[&str]) -> Option<Self>;
-    /// How many processes there are.
+/// A consensus protocol that scripts can run.
+trait Scriptable: Consensus<State: Display, Msg: Display> + Sized {
+    /// Parses the arguments of `new`.
+    fn from_args(args: &[&str]) -> Option<Self>;
+    /// Returns the number of processes.
     fn processes(&self) -> usize {
         self.inputs().len()
     }
-    /// What may be decided.
+    /// Returns the values that validity allows as decisions.
     fn proposed(&self) -> Vec<Bit> {
         self.inputs().to_vec()
     }
@@ -34,31 +34,32 @@ trait Spoken: Consensus<State: Display, Msg: Display> + Sized {
     fn timer(name: &str) -> Option<Self::Timer>;
 }
 
-struct Speaker<M> {
+struct Adapter<M> {
     inputs: Vec<Bit>,
     decided: Vec<Option<Bit>>,
-    of: std::marker::PhantomData<M>,
+    protocol: std::marker::PhantomData<M>,
 }
 
-impl<M: Spoken> ScriptAdapter for Speaker<M> {
+impl<M: Scriptable> ScriptAdapter for Adapter<M> {
     type M = M;
 
-    fn new(words: &[&str]) -> Result<(Self, M, u8, u8), String> {
-        let machine = M::read(words).ok_or("no such configuration")?;
+    fn new(args: &[&str]) -> Result<(Self, M, u8, u8), String> {
+        let machine = M::from_args(args).ok_or("no such configuration")?;
         let (inputs, count) = (machine.proposed(), machine.processes());
-        let voice = Self { inputs, decided: vec![None; count], of: std::marker::PhantomData };
-        Ok((voice, machine, count as u8, count as u8))
+        let adapter =
+            Self { inputs, decided: vec![None; count], protocol: std::marker::PhantomData };
+        Ok((adapter, machine, count as u8, count as u8))
     }
 
     fn timer(&self, _: NodeId, name: &str) -> Option<M::Timer> {
         M::timer(name)
     }
 
-    /// `suspect B`, `trust B`.
-    fn command(&self, words: &[&str]) -> Option<u32> {
-        let [what, node] = words else { return None };
+    /// Parses `suspect B` or `trust B`.
+    fn command(&self, args: &[&str]) -> Option<u32> {
+        let [action, node] = args else { return None };
         let node = NodeId(node.bytes().next()? - b'A');
-        match *what {
+        match *action {
             "suspect" => Some(detector::suspect(node)),
             "trust" => Some(detector::trust(node)),
             _ => None,
@@ -77,37 +78,37 @@ impl<M: Spoken> ScriptAdapter for Speaker<M> {
         state.to_string()
     }
 
-    fn judge(&mut self, at: NodeId, states: &[Option<&M::State>]) -> Option<String> {
-        let now = states[at.index()].and_then(M::decision)?;
-        let before = self.decided[at.index()].replace(now);
-        if before == Some(now) {
+    fn check_invariants(&mut self, at: NodeId, states: &[Option<&M::State>]) -> Option<String> {
+        let decision = states[at.index()].and_then(M::decision)?;
+        let before = self.decided[at.index()].replace(decision);
+        if before == Some(decision) {
             return None;
         }
         assert_eq!(before, None, "{at} decides twice");
-        let broken =
+        let violations =
             consensus::safety_violations(&self.inputs, self.decided.iter().copied().flatten());
-        broken.first().map(|broken| match broken {
-            SafetyViolation::Agreement => "agreement falls".into(),
-            SafetyViolation::Validity => "validity falls".into(),
+        violations.first().map(|violation| match violation {
+            SafetyViolation::Agreement => "agreement is violated".into(),
+            SafetyViolation::Validity => "validity is violated".into(),
         })
     }
 }
 
-/// `1,1,0`.
-fn bits(word: &str) -> Option<Vec<Bit>> {
-    word.split(',').map(|bit| bit.parse().ok().filter(|bit| *bit < 2)).collect()
+/// Parses a list such as `1,1,0`.
+fn parse_bits(arg: &str) -> Option<Vec<Bit>> {
+    arg.split(',').map(|bit| bit.parse().ok().filter(|bit| *bit < 2)).collect()
 }
 
-impl Spoken for NaiveConsensus {
-    fn read(words: &[&str]) -> Option<Self> {
-        let [rule, inputs] = words else { return None };
+impl Scriptable for NaiveConsensus {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        let [rule, inputs] = args else { return None };
         let rule = match *rule {
             "wait-all" => Rule::WaitAll,
             "wait-one" => Rule::WaitOne,
             "always-zero" => Rule::AlwaysZero,
             _ => return None,
         };
-        Some(Self { rule, inputs: bits(inputs)? })
+        Some(Self { rule, inputs: parse_bits(inputs)? })
     }
 
     fn timer(_: &str) -> Option<()> {
@@ -115,10 +116,11 @@ impl Spoken for NaiveConsensus {
     }
 }
 
-/// `parity 1,1,0`: whoever comes after the processes deals a common coin.
-impl Spoken for BenOr {
-    fn read(words: &[&str]) -> Option<Self> {
-        let [coin, inputs] = words else { return None };
+/// Arguments: the coin and the inputs, as in `local 1,1,0`. An extra, last node deals a common
+/// coin.
+impl Scriptable for BenOr {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        let [coin, inputs] = args else { return None };
         let coin = match *coin {
             "zero" => Coin::Zero,
             "local" => Coin::Local,
@@ -126,7 +128,7 @@ impl Spoken for BenOr {
             "early" => Coin::CommonEarly,
             _ => return None,
         };
-        Some(Self::new(bits(inputs)?, 1, coin))
+        Some(Self::new(parse_bits(inputs)?, 1, coin))
     }
 
     fn processes(&self) -> usize {
@@ -138,11 +140,11 @@ impl Spoken for BenOr {
     }
 }
 
-impl Spoken for Paxos {
-    fn read(words: &[&str]) -> Option<Self> {
-        let mut paxos = Self::new(bits(words.first()?)?);
-        for word in &words[1..] {
-            match *word {
+impl Scriptable for Paxos {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        let mut paxos = Self::new(parse_bits(args.first()?)?);
+        for arg in &args[1..] {
+            match *arg {
                 "leader" => paxos.proposers = Proposers::Leader(Detector::Commanded),
                 "quiet" => paxos.nacks = false,
                 names => {
@@ -159,10 +161,10 @@ impl Spoken for Paxos {
     }
 }
 
-impl Spoken for ChandraToueg {
-    fn read(words: &[&str]) -> Option<Self> {
-        let [inputs] = words else { return None };
-        Some(Self { inputs: bits(inputs)?, detector: Detector::Commanded })
+impl Scriptable for ChandraToueg {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        let [inputs] = args else { return None };
+        Some(Self { inputs: parse_bits(inputs)?, detector: Detector::Commanded })
     }
 
     fn timer(_: &str) -> Option<chandra_toueg::Timer> {
@@ -170,77 +172,77 @@ impl Spoken for ChandraToueg {
     }
 }
 
-impl Spoken for TwoPhaseCommit {
-    fn read(words: &[&str]) -> Option<Self> {
-        let [votes] = words else { return None };
-        Some(Self::new(bits(votes)?))
+impl Scriptable for TwoPhaseCommit {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        let [votes] = args else { return None };
+        Some(Self::new(parse_bits(votes)?))
     }
 
     fn processes(&self) -> usize {
         self.processes()
     }
 
-    /// To abort is open to all.
+    /// Abort (0) is a valid decision for any votes.
     fn proposed(&self) -> Vec<Bit> {
         self.votes.iter().copied().chain([0]).collect()
     }
 
     fn timer(name: &str) -> Option<two_phase_commit::Timer> {
         match name {
-            "patience" => Some(two_phase_commit::Timer::Patience),
+            "deadline" => Some(two_phase_commit::Timer::Patience),
             "retry" => Some(two_phase_commit::Timer::Retry),
             _ => None,
         }
     }
 }
 
-/// A protocol in rounds: from its inputs, how many processes there are, and how many rounds.
-trait Scripted: SynchronousProtocol<State: Display, Msg: Display> {
-    fn read(inputs: Vec<Bit>, processes: usize, rounds: u32) -> Self;
+/// A synchronous protocol that is configured by its inputs, process count and round count.
+trait RoundBased: SynchronousProtocol<State: Display, Msg: Display> {
+    fn configure(inputs: Vec<Bit>, processes: usize, rounds: u32) -> Self;
 }
 
-impl Scripted for FloodSet {
-    fn read(inputs: Vec<Bit>, _: usize, rounds: u32) -> Self {
+impl RoundBased for FloodSet {
+    fn configure(inputs: Vec<Bit>, _: usize, rounds: u32) -> Self {
         Self { inputs, rounds }
     }
 }
 
-impl Scripted for OralMessages {
-    fn read(inputs: Vec<Bit>, processes: usize, rounds: u32) -> Self {
+impl RoundBased for OralMessages {
+    fn configure(inputs: Vec<Bit>, processes: usize, rounds: u32) -> Self {
         Self { order: [inputs[0]], processes, rounds }
     }
 }
 
-impl Scripted for DolevStrong {
-    fn read(inputs: Vec<Bit>, processes: usize, rounds: u32) -> Self {
+impl RoundBased for DolevStrong {
+    fn configure(inputs: Vec<Bit>, processes: usize, rounds: u32) -> Self {
         Self { value: [inputs[0]], processes, rounds }
     }
 }
 
-impl Scripted for PhaseKing {
-    fn read(inputs: Vec<Bit>, _: usize, rounds: u32) -> Self {
+impl RoundBased for PhaseKing {
+    fn configure(inputs: Vec<Bit>, _: usize, rounds: u32) -> Self {
         Self { inputs, f: 1, phases: rounds / 2 }
     }
 }
 
-/// `1,1,0 rounds=2 crash=AB`, `1 processes=4 rounds=2 liars=A`.
-impl<P: Scripted> Spoken for Rounds<P> {
-    fn read(words: &[&str]) -> Option<Self> {
-        let inputs = bits(words.first()?)?;
+/// Arguments: `1,1,0 rounds=2 crash=AB` or `1 processes=4 rounds=2 byzantine=A`.
+impl<P: RoundBased> Scriptable for Rounds<P> {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        let inputs = parse_bits(args.first()?)?;
         let (mut rounds, mut processes) = (1, inputs.len());
         let mut faults = Faults::Crash(NodeSet::default());
-        for word in &words[1..] {
-            let (key, value) = word.split_once('=')?;
+        for arg in &args[1..] {
+            let (key, value) = arg.split_once('=')?;
             let nodes = || value.bytes().map(|letter| NodeId(letter - b'A')).collect();
             match key {
                 "rounds" => rounds = value.parse().ok()?,
                 "processes" => processes = value.parse().ok()?,
                 "crash" => faults = Faults::Crash(nodes()),
-                "liars" => faults = Faults::Byzantine(nodes()),
+                "byzantine" => faults = Faults::Byzantine(nodes()),
                 _ => return None,
             }
         }
-        Some(Self { faults, ..Self::new(P::read(inputs, processes, rounds)) })
+        Some(Self { faults, ..Self::new(P::configure(inputs, processes, rounds)) })
     }
 
     fn processes(&self) -> usize {
@@ -257,13 +259,13 @@ impl<P: Scripted> Spoken for Rounds<P> {
 }
 
 suite::scripts! {
-    Speaker<NaiveConsensus>: naive_wait_all, naive_wait_one, naive_always_zero;
-    Speaker<BenOr>: ben_or, ben_or_coins;
-    Speaker<Paxos>: paxos_one_proposer, paxos_duel, paxos_value_survives, paxos_leader;
-    Speaker<ChandraToueg>: chandra_toueg;
-    Speaker<TwoPhaseCommit>: two_phase_commit;
-    Speaker<Rounds<FloodSet>>: flood_set;
-    Speaker<Rounds<OralMessages>>: oral_messages;
-    Speaker<Rounds<DolevStrong>>: dolev_strong;
-    Speaker<Rounds<PhaseKing>>: phase_king;
+    Adapter<NaiveConsensus>: naive_wait_all, naive_wait_one, naive_always_zero;
+    Adapter<BenOr>: ben_or, ben_or_coins;
+    Adapter<Paxos>: paxos_one_proposer, paxos_duel, paxos_value_survives, paxos_leader;
+    Adapter<ChandraToueg>: chandra_toueg;
+    Adapter<TwoPhaseCommit>: two_phase_commit;
+    Adapter<Rounds<FloodSet>>: flood_set;
+    Adapter<Rounds<OralMessages>>: oral_messages;
+    Adapter<Rounds<DolevStrong>>: dolev_strong;
+    Adapter<Rounds<PhaseKing>>: phase_king;
 }

@@ -17,45 +17,51 @@ use sim::{
     Delay, Input, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
     SimEvent, World,
 };
+use suite::byzantine_support::pick_nodes;
 use suite::seeds::{all_seeds, seeds};
 
-/// Until here messages are slow, lost and doubled, and processes crash; then the network keeps its
-/// bounds, and who is up stays up.
+/// The global stabilization time. Before it, messages are slow, lost and duplicated, and processes
+/// crash. After it, delays are bounded and no process crashes.
 const GST: Time = Time::s(3);
 const END: Time = Time::s(6);
 
-/// Everybody's decisions.
-struct Watch {
+/// Records every process's decision, and the first safety violation.
+struct Recorder {
     inputs: Vec<Bit>,
     decided: Vec<Option<Bit>>,
-    last: Time,
-    broken: Option<SafetyViolation>,
+    last_decision: Time,
+    violation: Option<SafetyViolation>,
 }
 
-impl<M: Consensus> Observer<M> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
-        if let SimEvent::Noted(node, Note::Decided(value)) = what {
+impl<M: Consensus> Observer<M> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
+        if let SimEvent::Noted(node, Note::Decided(value)) = event {
             self.decided[node.index()] = Some(*value);
-            self.last = at;
+            self.last_decision = at;
             let decided = self.decided.iter().copied().flatten();
-            self.broken = self.broken.or(safety_violations(&self.inputs, decided).first().copied());
+            self.violation =
+                self.violation.or(safety_violations(&self.inputs, decided).first().copied());
         }
     }
 }
 
-impl Watch {
-    /// A run through chaos, and then in peace; and who is up at its end.
-    fn run<M: Consensus>(chaos: &Setup<M>) -> (Self, NodeSet) {
-        let inputs = chaos.machine.inputs().to_vec();
-        let mut watch =
-            Self { inputs, decided: vec![None; chaos.nodes], last: Time::ZERO, broken: None };
-        let mut world = World::new(chaos, &mut watch);
-        world.run(chaos, GST, &mut watch);
+impl Recorder {
+    /// Runs with faults until GST, then without. Also returns the processes that are up at the end.
+    fn run<M: Consensus>(setup: &Setup<M>) -> (Self, NodeSet) {
+        let inputs = setup.machine.inputs().to_vec();
+        let mut recorder = Self {
+            inputs,
+            decided: vec![None; setup.nodes],
+            last_decision: Time::ZERO,
+            violation: None,
+        };
+        let mut world = World::new(setup, &mut recorder);
+        world.run(setup, GST, &mut recorder);
         let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(20)));
-        let peace = Setup { crashes: None, network, ..chaos.clone() };
-        world.run(&peace, END, &mut watch);
-        let all = NodeSet::first(chaos.nodes);
-        (watch, all.iter().filter(|&node| world.state(node).is_some()).collect())
+        let stable = Setup { crashes: None, network, ..setup.clone() };
+        world.run(&stable, END, &mut recorder);
+        let all = NodeSet::first(setup.nodes);
+        (recorder, all.iter().filter(|&node| world.state(node).is_some()).collect())
     }
 
     fn all_decided(&self, up: NodeSet) -> bool {
@@ -64,7 +70,7 @@ impl Watch {
 }
 
 /// A random system with random faults.
-fn chaos<M: Consensus>(machine: M, rng: &mut Rng, seed: u64) -> Setup<M> {
+fn with_random_faults<M: Consensus>(machine: M, rng: &mut Rng, seed: u64) -> Setup<M> {
     let nodes = machine.inputs().len();
     let slowest = Time::ms(u64::from(5 + rng.below(300)));
     let mut network = Network::uniform(Delay::Uniform(Time::ms(1), slowest));
@@ -95,7 +101,7 @@ fn paxos(rng: &mut Rng, seed: u64) -> Setup<Paxos> {
     let nodes = [3, 4, 5, 5, 7][rng.below(5) as usize];
     let mut paxos = Paxos::new(inputs(rng, nodes));
     paxos.nacks = rng.below(2) == 0;
-    chaos(paxos, rng, seed)
+    with_random_faults(paxos, rng, seed)
 }
 
 #[test]
@@ -104,20 +110,20 @@ fn paxos_is_safe_with_any_proposers() {
     for seed in seeds(3_000) {
         let mut setup = paxos(&mut Rng::new(seed), seed);
         setup.machine.retry = Time::ms(5)..=Time::ms(100);
-        let (watch, up) = Watch::run(&setup);
-        assert_eq!(watch.broken, None, "seed {seed}: {:?}", watch.decided);
-        decided += u32::from(watch.all_decided(up));
+        let (recorder, up) = Recorder::run(&setup);
+        assert_eq!(recorder.violation, None, "seed {seed}: {:?}", recorder.decided);
+        decided += u32::from(recorder.all_decided(up));
     }
     if all_seeds() {
-        assert!(decided > 2_900, "only {decided} of 3000 runs ended, though retries are drawn");
+        assert!(decided > 2_900, "only {decided} of 3000 runs terminated, despite random backoff");
     }
 }
 
-/// Quorums of phase 1 must meet those of phase 2; majorities are one way among many.
+/// Phase 1 quorums must intersect phase 2 quorums. Majorities are only one way to ensure that.
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn flexible_paxos_is_safe_while_its_quorums_meet() {
-    let fallen = |missing: u8| {
+fn flexible_paxos_is_safe_only_if_its_quorums_intersect() {
+    let violations = |missing: u8| {
         let run = |seed| {
             let mut rng = Rng::new(seed);
             let nodes = [5, 7][rng.below(2) as usize];
@@ -126,13 +132,13 @@ fn flexible_paxos_is_safe_while_its_quorums_meet() {
             let inputs = inputs(&mut rng, nodes.into());
             let (quorums, retry) = ([promises, votes], Time::ms(5)..=Time::ms(100));
             let machine = Paxos { quorums, retry, ..Paxos::new(inputs) };
-            Watch::run(&chaos(machine, &mut rng, seed)).0.broken
+            Recorder::run(&with_random_faults(machine, &mut rng, seed)).0.violation
         };
         (0..1_000).filter(|&seed| run(seed) == Some(SafetyViolation::Agreement)).count()
     };
-    assert_eq!(fallen(0), 0, "q1 + q2 = n + 1");
-    // One acceptor too few is seldom enough for a disjoint pair to come about.
-    assert!(fallen(1) > 0 && fallen(3) > 10 && fallen(4) > 100);
+    assert_eq!(violations(0), 0, "q1 + q2 = n + 1");
+    // With only one acceptor too few, a run rarely uses two disjoint quorums.
+    assert!(violations(1) > 0 && violations(3) > 10 && violations(4) > 100);
 }
 
 /// Termination: after GST one leader is trusted by all, and a majority hears it.
@@ -143,14 +149,15 @@ fn paxos_with_a_leader_decides_after_gst() {
         let mut rng = Rng::new(!seed);
         let mut setup = paxos(&mut rng, seed);
         setup.machine.nacks = true;
-        let (beat, patience) = (Time::ms(50), Time::ms(u64::from(80 + rng.below(100))));
-        setup.machine.proposers = Proposers::Leader(Detector::Heartbeats { beat, patience });
-        let (watch, up) = Watch::run(&setup);
-        assert_eq!(watch.broken, None, "seed {seed}: {:?}", watch.decided);
+        let (beat, timeout) = (Time::ms(50), Time::ms(u64::from(80 + rng.below(100))));
+        setup.machine.proposers =
+            Proposers::Leader(Detector::Heartbeats { beat, patience: timeout });
+        let (recorder, up) = Recorder::run(&setup);
+        assert_eq!(recorder.violation, None, "seed {seed}: {:?}", recorder.decided);
         if 2 * up.len() > setup.nodes {
-            assert!(watch.all_decided(up), "seed {seed}: {:?} of {up:?}", watch.decided);
-            late += u32::from(watch.last > GST);
-            slowest = slowest.max(watch.last);
+            assert!(recorder.all_decided(up), "seed {seed}: {:?} of {up:?}", recorder.decided);
+            late += u32::from(recorder.last_decision > GST);
+            slowest = slowest.max(recorder.last_decision);
         }
     }
     if all_seeds() {
@@ -159,12 +166,12 @@ fn paxos_with_a_leader_decides_after_gst() {
     assert!(slowest < GST + Time::s(2), "the slowest decided at {slowest} s");
 }
 
-/// Without faults and with one way of 50 ms: when the first has decided, and when the last has.
-fn in_peace<M: Consensus>(machine: M) -> [Option<Time>; 2] {
+/// Returns the times of the first and the last decision, with a one-way delay of 50 ms.
+fn fault_free_decision_times<M: Consensus>(machine: M) -> [Option<Time>; 2] {
     struct Decisions(Vec<Time>);
     impl<M: Consensus> Observer<M> for Decisions {
-        fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
-            if let SimEvent::Noted(_, Note::Decided(_)) = what {
+        fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
+            if let SimEvent::Noted(_, Note::Decided(_)) = event {
                 self.0.push(at);
             }
         }
@@ -177,25 +184,26 @@ fn in_peace<M: Consensus>(machine: M) -> [Option<Time>; 2] {
     [decisions.0.first().copied(), decisions.0.last().copied()]
 }
 
-/// Two round trips for Paxos, phases 1 and 2, from when it begins; three ways for a coordinator, which need not ask first
-/// whether it may; and one way more for the others.
+/// The Paxos proposer starts at 1 s and needs two round trips, for phases 1 and 2. A Chandra-Toueg
+/// coordinator sends no prepare request, so it needs three message delays. The other processes
+/// decide one delay later.
 #[test]
-fn in_peace_decisions_take_a_few_ways() {
+fn fault_free_decisions_take_the_expected_message_delays() {
     let mut paxos = Paxos::new(vec![1, 0, 0, 1, 0]);
     paxos.proposers = Proposers::Any([NodeId(0)].into_iter().collect());
     paxos.retry = Time::s(1)..=Time::s(1);
     let round_trips = [0, 100, 100, 100, 100].map(Time::ms);
     assert_eq!(paxos.latency(&round_trips), Some([Time::ms(100); 2]));
-    assert_eq!(in_peace(paxos), [Some(Time::ms(1_200)), Some(Time::ms(1_250))]);
+    assert_eq!(fault_free_decision_times(paxos), [Some(Time::ms(1_200)), Some(Time::ms(1_250))]);
     let (inputs, detector) = (vec![1, 0, 0, 1, 0], Detector::Commanded);
-    let last = [Some(Time::ms(150)), Some(Time::ms(200))];
-    assert_eq!(in_peace(ChandraToueg { inputs, detector }), last);
+    let expected = [Some(Time::ms(150)), Some(Time::ms(200))];
+    assert_eq!(fault_free_decision_times(ChandraToueg { inputs, detector }), expected);
 }
 
-/// Paxos rests on disks that keep what was written. The sweep sees it fall without.
+/// Paxos depends on stable storage, and the sweep must detect the violations without it.
 #[test]
 fn lost_disks_make_paxos_disagree() {
-    let mut fallen = 0;
+    let mut violations = 0;
     for seed in 0..500 {
         let mut rng = Rng::new(seed);
         let mut setup = paxos(&mut rng, seed);
@@ -208,82 +216,83 @@ fn lost_disks_make_paxos_disagree() {
             setup.inputs.push(Input { at: at + Time::ms(1), what });
         }
         setup.inputs.sort_by_key(|input| input.at);
-        fallen += u32::from(Watch::run(&setup).0.broken == Some(SafetyViolation::Agreement));
+        violations +=
+            u32::from(Recorder::run(&setup).0.violation == Some(SafetyViolation::Agreement));
     }
-    assert!(fallen > 10, "agreement fell in {fallen} of 500 runs");
+    assert!(violations > 10, "agreement was violated in {violations} of 500 runs");
 }
 
-/// The three rules over reliable channels, with or without one crash.
-fn naive(rule: Rule, seed: u64) -> (Watch, NodeSet) {
+/// Runs a naive rule over reliable channels. With an even seed, one process crashes.
+fn naive(rule: Rule, seed: u64) -> (Recorder, NodeSet) {
     let mut rng = Rng::new(seed);
     let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(50)));
     let mut setup =
         Setup::new(NaiveConsensus { rule, inputs: inputs(&mut rng, 4) }, 4, seed, network);
     if seed.is_multiple_of(2) {
-        // Before anything arrives, and so that what it has sent arrives all the same; or before it
-        // could send anything at all.
+        // The process crashes before it receives anything. Its own messages still arrive, unless
+        // the partition below drops them, as if it had crashed before sending.
         let node = NodeId(rng.below(4) as u8);
         setup.inputs = vec![Input { at: Time::us(1), what: Intervention::Crash(node) }];
         if seed.is_multiple_of(4) {
-            let cut = Intervention::Part(vec![[node].into_iter().collect()]);
-            setup.inputs.push(Input { at: Time::us(2), what: cut });
+            let partition = Intervention::Part(vec![[node].into_iter().collect()]);
+            setup.inputs.push(Input { at: Time::us(2), what: partition });
         }
     }
-    Watch::run(&setup)
+    Recorder::run(&setup)
 }
 
 #[test]
-fn wait_for_all_blocks_and_never_differs() {
+fn wait_for_all_can_block_but_never_disagrees() {
     for seed in seeds(2_000) {
-        let (watch, up) = naive(Rule::WaitAll, seed);
-        assert_eq!(watch.broken, None, "seed {seed}");
+        let (recorder, up) = naive(Rule::WaitAll, seed);
+        assert_eq!(recorder.violation, None, "seed {seed}");
         let silent = seed.is_multiple_of(4);
-        assert_eq!(watch.all_decided(up), !silent, "seed {seed}: {:?}", watch.decided);
+        assert_eq!(recorder.all_decided(up), !silent, "seed {seed}: {:?}", recorder.decided);
     }
 }
 
 #[test]
-fn wait_for_one_always_ends_and_differs() {
-    let mut differed = 0;
+fn wait_for_one_always_terminates_but_can_disagree() {
+    let mut disagreements = 0;
     for seed in 0..2_000 {
-        let (watch, up) = naive(Rule::WaitOne, seed);
-        assert!(watch.all_decided(up), "seed {seed}: {:?}", watch.decided);
-        assert_ne!(watch.broken, Some(SafetyViolation::Validity), "seed {seed}");
-        differed += u32::from(watch.broken.is_some());
+        let (recorder, up) = naive(Rule::WaitOne, seed);
+        assert!(recorder.all_decided(up), "seed {seed}: {:?}", recorder.decided);
+        assert_ne!(recorder.violation, Some(SafetyViolation::Validity), "seed {seed}");
+        disagreements += u32::from(recorder.violation.is_some());
     }
-    assert!(differed > 500, "two decided differently in {differed} of 2000 runs");
+    assert!(disagreements > 500, "two decided differently in {disagreements} of 2000 runs");
 }
 
 #[test]
 fn always_zero_is_invalid_just_when_all_propose_one() {
     for seed in 0..200 {
-        let (watch, up) = naive(Rule::AlwaysZero, seed);
-        assert!(watch.all_decided(up), "seed {seed}");
-        let invalid = !watch.inputs.contains(&0);
-        assert_eq!(watch.broken, invalid.then_some(SafetyViolation::Validity), "seed {seed}");
+        let (recorder, up) = naive(Rule::AlwaysZero, seed);
+        assert!(recorder.all_decided(up), "seed {seed}");
+        let invalid = !recorder.inputs.contains(&0);
+        assert_eq!(recorder.violation, invalid.then_some(SafetyViolation::Validity), "seed {seed}");
     }
 }
 
-/// Reliable channels, fewer than half crash, and before GST an adversary says whom to suspect.
+/// Reliable channels with a few crashes. Before GST, an adversary controls the failure detectors.
 fn chandra_toueg(seed: u64, crash_at_most: usize) -> Setup<ChandraToueg> {
     let mut rng = Rng::new(seed);
     let nodes = [3, 4, 5, 7][rng.below(4) as usize];
-    let (beat, patience) = (Time::ms(50), Time::ms(u64::from(60 + rng.below(200))));
-    let detector = Detector::Heartbeats { beat, patience };
+    let (beat, timeout) = (Time::ms(50), Time::ms(u64::from(60 + rng.below(200))));
+    let detector = Detector::Heartbeats { beat, patience: timeout };
     let machine = ChandraToueg { inputs: inputs(&mut rng, nodes), detector };
     let slowest = Time::ms(u64::from(5 + rng.below(400)));
     let network = Network::uniform(Delay::Uniform(Time::ms(1), slowest));
     let mut setup = Setup::new(machine, nodes, seed, network);
-    let any = |rng: &mut Rng| NodeId(rng.below(nodes as u32) as u8);
+    let random_node = |rng: &mut Rng| NodeId(rng.below(nodes as u32) as u8);
     for _ in 0..rng.below(60) {
-        let (node, of) = (any(&mut rng), any(&mut rng));
-        let code = [detector::suspect(of), detector::trust(of)][rng.below(2) as usize];
+        let (node, target) = (random_node(&mut rng), random_node(&mut rng));
+        let code = [detector::suspect(target), detector::trust(target)][rng.below(2) as usize];
         let at = Time::ms(u64::from(rng.below(3_000)));
         setup.inputs.push(Input { at, what: Intervention::Command { node, code } });
     }
     for _ in 0..rng.below(crash_at_most as u32 + 1) {
         let at = Time::ms(u64::from(rng.below(600)));
-        setup.inputs.push(Input { at, what: Intervention::Crash(any(&mut rng)) });
+        setup.inputs.push(Input { at, what: Intervention::Crash(random_node(&mut rng)) });
     }
     setup.inputs.sort_by_key(|input| input.at);
     setup
@@ -294,11 +303,11 @@ fn chandra_toueg_is_safe_and_decides_after_gst() {
     let (mut late, mut slowest) = (0, Time::ZERO);
     for seed in seeds(2_000) {
         let nodes = chandra_toueg(seed, 0).nodes;
-        let (watch, up) = Watch::run(&chandra_toueg(seed, (nodes - 1) / 2));
-        assert_eq!(watch.broken, None, "seed {seed}: {:?}", watch.decided);
-        assert!(watch.all_decided(up), "seed {seed}: {:?} of {up:?}", watch.decided);
-        late += u32::from(watch.last > Time::s(1));
-        slowest = slowest.max(watch.last);
+        let (recorder, up) = Recorder::run(&chandra_toueg(seed, (nodes - 1) / 2));
+        assert_eq!(recorder.violation, None, "seed {seed}: {:?}", recorder.decided);
+        assert!(recorder.all_decided(up), "seed {seed}: {:?} of {up:?}", recorder.decided);
+        late += u32::from(recorder.last_decision > Time::s(1));
+        slowest = slowest.max(recorder.last_decision);
     }
     if all_seeds() {
         assert!(late > 20, "the adversary made no difference: {late}");
@@ -306,35 +315,39 @@ fn chandra_toueg_is_safe_and_decides_after_gst() {
     assert!(slowest < GST + Time::s(2), "the slowest decided at {slowest} s");
 }
 
-/// Eventually perfect (CT96, 2.4), though patience is far too short for the delays at first: a beat
-/// comes at most 50 + 400 ms after the one before, so a patience of 60 ms that grows by 50 is wrong
-/// about nobody more than eight times; and the crashed is suspected by all in the end.
+/// The detector is eventually perfect (CT96, 2.4), although its first timeout is far too short.
+/// Heartbeats arrive at most 50 + 400 ms apart, so a 60 ms timeout that grows by 50 ms falsely
+/// suspects each process at most eight times. In the end, all suspect the crashed process.
 #[test]
 fn heartbeats_are_eventually_perfect() {
     #[derive(Default)]
     struct FalseSuspicions([[u32; 4]; 4]);
     impl Observer<ChandraToueg> for FalseSuspicions {
-        fn on_event(&mut self, _: Time, what: &SimEvent<'_, ChandraToueg>) {
-            if let SimEvent::Noted(me, Note::Suspects(node)) = what {
+        fn on_event(&mut self, _: Time, event: &SimEvent<'_, ChandraToueg>) {
+            if let SimEvent::Noted(me, Note::Suspects(node)) = event {
                 self.0[me.index()][node.index()] += 1;
             }
         }
     }
     for seed in 0..40 {
-        let (beat, patience) = (Time::ms(50), Time::ms(60));
-        let detector = Detector::Heartbeats { beat, patience };
+        let (beat, timeout) = (Time::ms(50), Time::ms(60));
+        let detector = Detector::Heartbeats { beat, patience: timeout };
         let machine = ChandraToueg { inputs: vec![1, 0, 0, 1], detector };
         let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(400)));
         let mut setup = Setup::new(machine, 4, seed, network);
         setup.inputs = vec![Input { at: Time::s(2), what: Intervention::Crash(NodeId(0)) }];
-        let mut wrong = FalseSuspicions::default();
-        let mut world = World::new(&setup, &mut wrong);
-        world.run(&setup, Time::s(60), &mut wrong);
-        // About the crashed it is also right once.
-        let times = |of: usize| wrong.0.iter().map(move |about| about[of]);
-        assert!(times(0).all(|times| times <= 9), "seed {seed}: {:?}", wrong.0);
-        assert!((1..4).all(|of| times(of).all(|times| times <= 8)), "seed {seed}: {:?}", wrong.0);
-        assert!((1..4).flat_map(times).sum::<u32>() > 20, "seed {seed}: {:?}", wrong.0);
+        let mut suspicions = FalseSuspicions::default();
+        let mut world = World::new(&setup, &mut suspicions);
+        world.run(&setup, Time::s(60), &mut suspicions);
+        // The crashed process is also suspected once correctly.
+        let counts = |target: usize| suspicions.0.iter().map(move |row| row[target]);
+        assert!(counts(0).all(|count| count <= 9), "seed {seed}: {:?}", suspicions.0);
+        assert!(
+            (1..4).all(|target| counts(target).all(|count| count <= 8)),
+            "seed {seed}: {:?}",
+            suspicions.0
+        );
+        assert!((1..4).flat_map(counts).sum::<u32>() > 20, "seed {seed}: {:?}", suspicions.0);
         for node in (1..4).map(NodeId) {
             let suspected = world.state(node).map(chandra_toueg::State::suspected);
             assert_eq!(suspected, Some([NodeId(0)].into_iter().collect()), "seed {seed}: {node}");
@@ -342,26 +355,27 @@ fn heartbeats_are_eventually_perfect() {
     }
 }
 
-/// With half of the processes gone it still does nothing wrong, and nothing at all.
+/// With half of the processes crashed, the protocol stays safe but never decides.
 #[test]
 fn chandra_toueg_blocks_without_a_majority() {
     for seed in seeds(300) {
         let mut setup = chandra_toueg(seed, 0);
-        let gone = NodeSet::first(setup.nodes.div_ceil(2));
+        let crashed = NodeSet::first(setup.nodes.div_ceil(2));
         let crash = |node| Input { at: Time::us(1), what: Intervention::Crash(node) };
-        setup.inputs.splice(0..0, gone.iter().map(crash));
-        // What they had sent is lost with them.
-        setup
-            .inputs
-            .insert(gone.len(), Input { at: Time::us(2), what: Intervention::Part(vec![gone]) });
-        let (watch, _) = Watch::run(&setup);
-        assert_eq!(watch.decided, vec![None; setup.nodes], "seed {seed}");
+        setup.inputs.splice(0..0, crashed.iter().map(crash));
+        // The partition drops the messages that the crashed processes had already sent.
+        setup.inputs.insert(
+            crashed.len(),
+            Input { at: Time::us(2), what: Intervention::Part(vec![crashed]) },
+        );
+        let (recorder, _) = Recorder::run(&setup);
+        assert_eq!(recorder.decided, vec![None; setup.nodes], "seed {seed}");
     }
 }
 
-/// A protocol in rounds, with faults drawn among all processes, over messages that take less than a
-/// round; and what is wrong with the decisions of the others.
-fn in_rounds<P: SynchronousProtocol>(
+/// Runs a synchronous protocol with delays shorter than a round. Asserts that all correct processes
+/// decide, and returns any safety violation.
+fn run_rounds<P: SynchronousProtocol>(
     protocol: P,
     faults: Faults,
     seed: u64,
@@ -370,116 +384,121 @@ fn in_rounds<P: SynchronousProtocol>(
     let (nodes, system) = (protocol.processes(), Rounds { faults, ..Rounds::new(protocol) });
     let proposed = system.proposed();
     let setup = Setup::new(system, nodes, seed, network);
-    let mut watch =
-        Watch { inputs: proposed, decided: vec![None; nodes], last: Time::ZERO, broken: None };
-    World::new(&setup, &mut watch).run(&setup, END, &mut watch);
+    let mut recorder = Recorder {
+        inputs: proposed,
+        decided: vec![None; nodes],
+        last_decision: Time::ZERO,
+        violation: None,
+    };
+    World::new(&setup, &mut recorder).run(&setup, END, &mut recorder);
     let correct = NodeSet::first(nodes).minus(faults.faulty_nodes());
-    assert!(watch.all_decided(correct), "seed {seed}: {:?}", watch.decided);
-    watch.broken
+    assert!(recorder.all_decided(correct), "seed {seed}: {:?}", recorder.decided);
+    recorder.violation
 }
 
-/// `f` of so many processes, drawn.
-fn some_of(rng: &mut Rng, nodes: usize, f: usize) -> NodeSet {
-    let mut some = NodeSet::default();
-    while some.len() < f {
-        some.insert(NodeId(rng.below(nodes as u32) as u8));
-    }
-    some
-}
-
-/// How many runs are wrong among so many seeds.
-fn wrong(seeds: u64, run: impl Fn(&mut Rng, u64) -> Option<SafetyViolation>) -> usize {
+/// Counts the seeds in `0..seeds` whose run violates safety.
+fn count_violations(seeds: u64, run: impl Fn(&mut Rng, u64) -> Option<SafetyViolation>) -> usize {
     (0..seeds).filter(|&seed| run(&mut Rng::new(seed), seed).is_some()).count()
 }
 
 #[test]
-fn flood_set_under_drawn_crashes() {
-    let runs = |rounds| {
-        wrong(3_000, |rng, seed| {
+fn flood_set_tolerates_f_crashes_in_f_plus_1_rounds() {
+    let violations = |rounds| {
+        count_violations(3_000, |rng, seed| {
             let protocol = FloodSet { inputs: inputs(rng, 6), rounds };
-            in_rounds(protocol, Faults::Crash(some_of(rng, 6, 3)), seed)
+            run_rounds(protocol, Faults::Crash(pick_nodes(3, 6, rng)), seed)
         })
     };
-    assert_eq!(runs(4), 0);
-    assert!(runs(1) > 30, "with one round only {} runs are wrong", runs(1));
+    assert_eq!(violations(4), 0);
+    assert!(violations(1) > 30, "with one round only {} runs violate safety", violations(1));
 }
 
 #[test]
-fn oral_messages_under_drawn_lies() {
-    let runs = |processes, rounds| {
-        wrong(500, |rng, seed| {
+fn oral_messages_needs_enough_processes_and_rounds() {
+    let violations = |processes, rounds| {
+        count_violations(500, |rng, seed| {
             let order = [rng.below(2) as Bit];
             let protocol = OralMessages { order, processes, rounds };
-            in_rounds(protocol, Faults::Byzantine(some_of(rng, processes, 2)), seed)
+            run_rounds(protocol, Faults::Byzantine(pick_nodes(2, processes, rng)), seed)
         })
     };
-    assert_eq!(runs(7, 3), 0);
-    assert_eq!(runs(8, 3), 0);
-    assert!(runs(7, 1) > 20 && runs(4, 3) > 20, "{} {}", runs(7, 1), runs(4, 3));
+    assert_eq!(violations(7, 3), 0);
+    assert_eq!(violations(8, 3), 0);
+    assert!(
+        violations(7, 1) > 20 && violations(4, 3) > 20,
+        "{} {}",
+        violations(7, 1),
+        violations(4, 3)
+    );
 }
 
 #[test]
-fn dolev_strong_under_drawn_lies() {
-    let runs = |rounds| {
-        wrong(2_000, |rng, seed| {
+fn dolev_strong_tolerates_f_byzantine_nodes_in_f_plus_1_rounds() {
+    let violations = |rounds| {
+        count_violations(2_000, |rng, seed| {
             let protocol = DolevStrong { value: [rng.below(2) as Bit], processes: 6, rounds };
-            in_rounds(protocol, Faults::Byzantine(some_of(rng, 6, 4)), seed)
+            run_rounds(protocol, Faults::Byzantine(pick_nodes(4, 6, rng)), seed)
         })
     };
-    assert_eq!(runs(5), 0);
-    assert!(runs(1) > 100, "with one round only {} runs are wrong", runs(1));
+    assert_eq!(violations(5), 0);
+    assert!(violations(1) > 100, "with one round only {} runs violate safety", violations(1));
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn phase_king_under_drawn_lies() {
-    let runs = |n, phases| {
-        wrong(2_000, |rng, seed| {
+fn phase_king_needs_enough_processes_and_phases() {
+    let violations = |n, phases| {
+        count_violations(2_000, |rng, seed| {
             let protocol = PhaseKing { inputs: inputs(rng, n), f: 2, phases };
-            in_rounds(protocol, Faults::Byzantine(some_of(rng, n, 2)), seed)
+            run_rounds(protocol, Faults::Byzantine(pick_nodes(2, n, rng)), seed)
         })
     };
-    assert_eq!(runs(9, 3), 0);
-    assert_eq!(runs(12, 3), 0);
-    assert!(runs(9, 1) > 100 && runs(6, 3) > 20, "{} {}", runs(9, 1), runs(6, 3));
+    assert_eq!(violations(9, 3), 0);
+    assert_eq!(violations(12, 3), 0);
+    assert!(
+        violations(9, 1) > 100 && violations(6, 3) > 20,
+        "{} {}",
+        violations(9, 1),
+        violations(6, 3)
+    );
 }
 
-/// The model is the bound on delays: with messages that may take longer than a round, FloodSet falls
-/// though nobody crashes.
+/// Synchrony is essential: if messages can take longer than a round, FloodSet violates safety even
+/// without crashes.
 #[test]
-fn flood_set_falls_where_messages_are_late() {
-    let fallen = wrong(2_000, |rng, seed| {
+fn flood_set_is_unsafe_if_messages_are_late() {
+    let violations = count_violations(2_000, |rng, seed| {
         let system = Rounds::new(FloodSet { inputs: inputs(rng, 4), rounds: 2 });
         let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(300)));
         let setup = Setup::new(system, 4, seed, network);
-        Watch::run(&setup).0.broken
+        Recorder::run(&setup).0.violation
     });
-    assert!(fallen > 100, "only {fallen} of 2000 runs fell");
+    assert!(violations > 100, "only {violations} of 2000 runs violated safety");
 }
 
-/// Commit is atomic and valid under any loss and any crashes, and everybody learns of it once the
-/// manager is up and heard.
+/// The decision is atomic and valid under any loss and any crashes. Every process learns it once
+/// the transaction manager is up and reachable.
 #[test]
 fn two_phase_commit_is_atomic() {
     let (mut commits, mut aborts) = (0, 0);
     for seed in seeds(3_000) {
         let mut rng = Rng::new(seed);
         let votes = (0..2 + rng.below(4)).map(|_| Bit::from(rng.below(8) > 0)).collect::<Vec<_>>();
-        let all_can = !votes.contains(&0);
+        let all_vote_yes = !votes.contains(&0);
         let mut machine = TwoPhaseCommit::new(votes);
         machine.patience = Time::ms(u64::from(100 + rng.below(900)));
         let nodes = machine.processes();
-        let mut setup = chaos(machine, &mut rng, seed);
+        let mut setup = with_random_faults(machine, &mut rng, seed);
         setup.nodes = nodes;
-        let (watch, up) = Watch::run(&setup);
-        let decided: Vec<Bit> = watch.decided.iter().copied().flatten().collect();
-        let one = decided.first().copied();
-        assert!(decided.iter().all(|&value| Some(value) == one), "seed {seed}: {decided:?}");
-        assert!(all_can || one != Some(1), "seed {seed}: committed against a vote");
+        let (recorder, up) = Recorder::run(&setup);
+        let decided: Vec<Bit> = recorder.decided.iter().copied().flatten().collect();
+        let first = decided.first().copied();
+        assert!(decided.iter().all(|&value| Some(value) == first), "seed {seed}: {decided:?}");
+        assert!(all_vote_yes || first != Some(1), "seed {seed}: committed against a vote");
         if up.len() == nodes {
-            assert!(watch.all_decided(up), "seed {seed}: {:?}", watch.decided);
+            assert!(recorder.all_decided(up), "seed {seed}: {:?}", recorder.decided);
         }
-        if one == Some(1) { commits += 1 } else { aborts += 1 }
+        if first == Some(1) { commits += 1 } else { aborts += 1 }
     }
     if all_seeds() {
         assert!(commits > 300 && aborts > 300, "{commits} commits, {aborts} aborts");

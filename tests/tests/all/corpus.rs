@@ -36,12 +36,12 @@ fn replayed(link: &str) -> String {
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let verdicts = figure.report().verdicts.into_iter().map(|verdict| {
-        let standing = match verdict.standing {
+        let status = match verdict.standing {
             VerdictStatus::Holds => "holds",
             VerdictStatus::Violated => "violated",
             VerdictStatus::Unknown => "unknown",
         };
-        format!("{}={standing}", verdict.id)
+        format!("{}={status}", verdict.id)
     });
     let fingerprint = figure.fingerprint().expect("a complete run");
     format!("{link}\t{fingerprint}\t{}", verdicts.collect::<Vec<_>>().join(" "))
@@ -55,7 +55,7 @@ fn matches(recorded: &str, replayed: &str) -> bool {
 
 fn replay(wanted: impl Fn(&str) -> bool) {
     let lines = corpus().filter(|line| wanted(line));
-    let corrected = |line| CORRECTIONS.lines().find(|it| link_of(it) == link_of(line));
+    let corrected = |line| CORRECTIONS.lines().find(|other| link_of(other) == link_of(line));
     let lines: Vec<&str> = lines.map(|line| corrected(line).unwrap_or(line)).collect();
     assert!(lines.len() >= 20, "the corpus has too few of these links");
     let changed = Mutex::new(Vec::new());
@@ -65,12 +65,12 @@ fn replay(wanted: impl Fn(&str) -> bool) {
                 let now = replayed(link_of(recorded));
                 if !matches(recorded, &now) {
                     let report = format!("recorded: {}\nnow:      {now}", *recorded);
-                    changed.lock().expect("the list").push(report);
+                    changed.lock().expect("no thread panicked").push(report);
                 }
             });
         }
     });
-    let changed = changed.into_inner().expect("the list");
+    let changed = changed.into_inner().expect("no thread panicked");
     assert!(
         changed.is_empty(),
         "{} links replay differently:\n{}",
@@ -101,7 +101,8 @@ fn the_corpus_is_not_edited() {
 #[test]
 fn every_correction_is_documented() {
     let sections = include_str!("../../../CHANGELOG.md").split("\n#");
-    let tables: String = sections.filter(|it| it.starts_with("## Corrected results")).collect();
+    let tables: String =
+        sections.filter(|section| section.starts_with("## Corrected results")).collect();
     for link in CORRECTIONS.lines().map(link_of) {
         assert!(corpus().any(|line| link_of(line) == link), "{link} is not in the corpus");
         assert!(tables.contains(&format!("`{link}`")), "CHANGELOG.md must list {link}");

@@ -25,15 +25,15 @@ fn types() -> [CrdtValue; 6] {
 fn states(empty: &CrdtValue, seed: u64) -> [CrdtValue; 3] {
     let mut rng = Rng::new(seed);
     let mut states = [0; 3].map(|_| empty.clone());
-    let mut made = [0; 3];
+    let mut update_counts = [0; 3];
     for _ in 0..rng.below(30) {
-        let (at, from) = (rng.below(3) as usize, rng.below(3) as usize);
+        let (replica, from) = (rng.below(3) as usize, rng.below(3) as usize);
         if rng.below(2) == 0 {
-            made[at] += 1;
-            states[at].update(NodeId(at as u8), made[at]);
+            update_counts[replica] += 1;
+            states[replica].update(NodeId(replica as u8), update_counts[replica]);
         } else {
             let theirs = states[from].clone();
-            states[at].join(&theirs);
+            states[replica].join(&theirs);
         }
     }
     states
@@ -49,10 +49,10 @@ fn joined(a: &CrdtValue, b: &CrdtValue) -> CrdtValue {
 fn joins_are_least_upper_bounds() {
     for (empty, seed) in types().iter().flat_map(|empty| (0..500).map(move |seed| (empty, seed))) {
         let [a, b, c] = &states(empty, seed);
-        assert_eq!(joined(a, b), joined(b, a), "in any order: seed {seed}");
-        assert_eq!(joined(&joined(a, b), c), joined(a, &joined(b, c)), "grouped: seed {seed}");
-        assert_eq!(joined(&joined(a, b), b), joined(a, b), "repeated: seed {seed}");
-        assert_eq!(joined(a, empty), *a, "with nothing: seed {seed}");
+        assert_eq!(joined(a, b), joined(b, a), "commutative: seed {seed}");
+        assert_eq!(joined(&joined(a, b), c), joined(a, &joined(b, c)), "associative: seed {seed}");
+        assert_eq!(joined(&joined(a, b), b), joined(a, b), "idempotent: seed {seed}");
+        assert_eq!(joined(a, empty), *a, "identity: seed {seed}");
     }
 }
 
@@ -67,8 +67,8 @@ fn replicated(n: usize, data: &CrdtValue, joins: bool) -> StateBasedCrdt {
     }
 }
 
-/// Five processes that crash, on a network that loses, repeats and reorders.
-fn rough<M: Machine>(machine: M, seed: u64) -> Setup<M> {
+/// Five processes that crash, on a network that loses, duplicates and reorders messages.
+fn with_faults<M: Machine>(machine: M, seed: u64) -> Setup<M> {
     let mut network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(40)));
     (network.loss, network.duplication) = (Ratio::percent(20), Ratio::percent(20));
     let mut setup = Setup::new(machine, 5, seed, network);
@@ -77,46 +77,48 @@ fn rough<M: Machine>(machine: M, seed: u64) -> Setup<M> {
     setup
 }
 
-/// What a process has.
-type Has<M> = fn(&<M as Machine>::State) -> &Message;
+/// Extracts a replica's data and version vector from its state.
+type PayloadOf<M> = fn(&<M as Machine>::State) -> &Message;
 
 fn run(data: &CrdtValue, joins: bool, seed: u64) -> (bool, bool) {
-    watch(replicated(5, data, joins), |state| &state.has, seed)
+    run_machine(replicated(5, data, joins), |state| &state.has, seed)
 }
 
-/// Whether all had everything in the end, and whether two with the same updates ever differed.
-fn watch<M: Machine>(machine: M, has: Has<M>, seed: u64) -> (bool, bool) {
-    let setup = rough(machine, seed);
-    let (mut world, mut differed) = (World::new(&setup, &mut ()), false);
+/// Returns (every live replica ended with all 15 updates, two replicas with the same updates ever
+/// differed).
+fn run_machine<M: Machine>(machine: M, payload: PayloadOf<M>, seed: u64) -> (bool, bool) {
+    let setup = with_faults(machine, seed);
+    let (mut world, mut diverged) = (World::new(&setup, &mut ()), false);
     for end in (1..=90).map(|step| Time::ms(10 * step)) {
         world.run(&setup, end, &mut ());
         let states = (0..5).filter_map(|node| world.state(NodeId(node)));
-        let states: Vec<_> = states.map(|state| (&has(state).seen, &has(state).data)).collect();
-        differed |= find_divergence(&states).is_some();
+        let states: Vec<_> =
+            states.map(|state| (&payload(state).seen, &payload(state).data)).collect();
+        diverged |= find_divergence(&states).is_some();
     }
-    let all = (0..5).filter_map(|node| world.state(NodeId(node)));
-    (all.into_iter().all(|state| has(state).seen.sum() == 15), differed)
+    let states = (0..5).filter_map(|node| world.state(NodeId(node)));
+    (states.into_iter().all(|state| payload(state).seen.sum() == 15), diverged)
 }
 
 #[test]
-fn replicas_converge_whatever_becomes_of_messages() {
+fn replicas_converge_despite_loss_duplication_and_reordering() {
     for (data, seed) in types().iter().flat_map(|data| (0..200).map(move |seed| (data, seed))) {
         assert_eq!(run(data, true, seed), (true, false), "{data:?}, seed {seed}");
     }
 }
 
 #[test]
-fn without_a_join_they_do_not() {
+fn replicas_diverge_without_a_join() {
     for data in &types() {
-        let differed = (0..50).filter(|seed| run(data, false, *seed).1).count();
-        assert!(differed > 25, "{data:?}: {differed} of 50");
+        let diverged = (0..50).filter(|seed| run(data, false, *seed).1).count();
+        assert!(diverged > 25, "{data:?}: {diverged} of 50");
     }
 }
 
 #[test]
 fn operations_converge_if_each_is_applied_once() {
     let run = |data, once, seed| {
-        watch(OperationBasedCrdt(replicated(5, data, once)), |state| &state.replica.has, seed)
+        run_machine(OperationBasedCrdt(replicated(5, data, once)), |state| &state.replica.has, seed)
     };
     let types = types();
     for (data, seed) in types.iter().flat_map(|data| (0..100).map(move |seed| (data, seed))) {
@@ -125,57 +127,59 @@ fn operations_converge_if_each_is_applied_once() {
     assert!(run(&types[0], false, 0).1, "a counter counts repeated operations again");
 }
 
-/// The six messages of A and B, which update concurrently three times and hear each other after the first.
+/// Returns the six messages that A and B send when each makes three updates. Each receives the
+/// other's first message before its second update.
 fn messages<M: Machine<Timer = ()>>(machine: &M) -> Vec<M::Msg> {
     let (mut out, mut sent) = (Effects::default(), Vec::<M::Msg>::new());
     let mut states = [0, 1].map(|me| machine.boot(NodeId(me), M::Disk::default(), &mut out));
     for turn in 0..6 {
         let (me, state) = (NodeId(turn as u8 % 2), &mut states[turn % 2]);
-        let heard = (turn / 2 == 1)
+        let received = (turn / 2 == 1)
             .then(|| Event::Message { from: NodeId(1 - me.0), msg: sent[3 - turn].clone() });
-        for event in heard.into_iter().chain([Event::Timeout(()), Event::Chosen(0)]) {
+        for event in received.into_iter().chain([Event::Timeout(()), Event::Chosen(0)]) {
             machine.step(me, state, event, &mut out);
         }
-        sent.extend(
-            out.drain()
-                .filter_map(|it| if let Effect::Send { msg, .. } = it { Some(msg) } else { None }),
-        );
+        sent.extend(out.drain().filter_map(|effect| {
+            if let Effect::Send { msg, .. } = effect { Some(msg) } else { None }
+        }));
     }
     sent
 }
 
-/// Delivers these to C in every order, each any number of times or never: until no new state comes of it.
-fn converges_in_every_order<M: Machine<Timer = ()>>(machine: &M, has: Has<M>) -> bool {
+/// Explores every state that C can reach by receiving the [`messages`] in any order, each any
+/// number of times. Returns true if no two states diverge and some state has all updates.
+fn converges_in_every_order<M: Machine<Timer = ()>>(machine: &M, payload: PayloadOf<M>) -> bool {
     let (sent, me, out) = (messages(machine), NodeId(2), &mut Effects::default());
-    let (mut reached, mut at) = (vec![machine.boot(me, M::Disk::default(), out)], 0);
-    while at < reached.len() {
+    let (mut reached, mut next) = (vec![machine.boot(me, M::Disk::default(), out)], 0);
+    while next < reached.len() {
         for msg in sent.iter().cloned() {
-            let mut state = reached[at].clone();
+            let mut state = reached[next].clone();
             machine.step(me, &mut state, Event::Message { from: NodeId(0), msg }, out);
             if !reached.contains(&state) {
                 reached.push(state);
             }
         }
-        let all: Vec<_> = reached.iter().map(has).map(|it| (&it.seen, &it.data)).collect();
-        if find_divergence(&all).is_some() {
+        let states: Vec<_> =
+            reached.iter().map(payload).map(|replica| (&replica.seen, &replica.data)).collect();
+        if find_divergence(&states).is_some() {
             return false;
         }
-        at += 1;
+        next += 1;
     }
-    reached.iter().any(|state| has(state).seen.sum() == 6)
+    reached.iter().any(|state| payload(state).seen.sum() == 6)
 }
 
 #[test]
 fn every_order_of_delivery_duplication_and_loss_converges() {
     for data in &types() {
         let machine = replicated(3, data, true);
-        assert!(converges_in_every_order(&machine, |it| &it.has), "{data:?}");
+        assert!(converges_in_every_order(&machine, |state| &state.has), "{data:?}");
         assert!(
-            converges_in_every_order(&OperationBasedCrdt(machine), |it| &it.replica.has),
+            converges_in_every_order(&OperationBasedCrdt(machine), |state| &state.replica.has),
             "{data:?}"
         );
     }
-    assert!(!converges_in_every_order(&replicated(3, &types()[0], false), |it| &it.has));
+    assert!(!converges_in_every_order(&replicated(3, &types()[0], false), |state| &state.has));
 }
 
 #[test]
@@ -189,24 +193,25 @@ fn a_multi_value_register_keeps_concurrent_writes_until_one_replaces_them() {
     assert_eq!(joined(&b, &a).to_string(), "b");
 }
 
-/// The last balance of a bank of 10 whose customers want 11, and how many of them waited.
+/// Customers try to withdraw 11 from a balance of 10. Returns the final balance and the number of
+/// withdrawals that had to wait.
 fn bank(rule: Rule, seed: u64) -> (i64, u32) {
-    let setup = rough(Bank { inputs: vec![0; 5], share: 2, rule, round: Time::ms(10) }, seed);
+    let setup = with_faults(Bank { inputs: vec![0; 5], share: 2, rule, round: Time::ms(10) }, seed);
     let mut world = World::new(&setup, &mut ());
     world.run(&setup, Time::s(3), &mut ());
-    let all = (0..5).filter_map(|node| match world.process_state(NodeId(node)) {
+    let states = (0..5).filter_map(|node| match world.process_state(NodeId(node)) {
         ProcessState::Up(state) => Some(state),
         ProcessState::Down(disk) => disk.as_ref(),
     });
-    let balance = setup.machine.balance(all.clone());
-    let named: Vec<_> = (0..).map(NodeId).zip(all.clone()).collect();
-    let fallen = setup.machine.first_violation(&named);
-    assert!(if fallen.is_some() { rule == Rule::Merge } else { balance >= 0 }, "{fallen:?}");
-    (balance, all.map(|state| state.waited).sum())
+    let balance = setup.machine.balance(states.clone());
+    let named: Vec<_> = (0..).map(NodeId).zip(states.clone()).collect();
+    let violation = setup.machine.first_violation(&named);
+    assert!(if violation.is_some() { rule == Rule::Merge } else { balance >= 0 }, "{violation:?}");
+    (balance, states.map(|state| state.waited).sum())
 }
 
 #[test]
-fn escrow_keeps_the_balance_with_less_waiting_and_merging_does_not_keep_it() {
+fn escrow_prevents_overdrafts_with_less_waiting_and_merging_allows_them() {
     for seed in seeds(1_000) {
         let (escrow, central) = (bank(Rule::Escrow, seed), bank(Rule::Central, seed));
         assert_eq!((escrow.0, central.0), (0, 0), "seed {seed}: all is paid out, and no more");

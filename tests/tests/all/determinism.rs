@@ -13,11 +13,11 @@ fn a_link_gives_the_same_run_twice() {
 }
 
 #[test]
-fn another_seed_is_another_run() {
+fn different_seeds_give_different_runs() {
     for entry in ENTRIES.iter().filter(|entry| entry.seed().is_some()) {
-        // The map of `layers` is no run; the protocols on it are.
-        let of = if entry.id == "layers" { "show=coin&" } else { "" };
-        let hash = |seed: u32| native_hash(&format!("{}?{of}seed={seed}", entry.id));
+        // The default view of `layers` is a map that ignores the seed, so select a protocol.
+        let prefix = if entry.id == "layers" { "show=coin&" } else { "" };
+        let hash = |seed: u32| native_hash(&format!("{}?{prefix}seed={seed}", entry.id));
         assert_ne!(hash(1), hash(2), "{}", entry.id);
     }
 }
@@ -26,8 +26,8 @@ fn another_seed_is_another_run() {
 #[ignore = "slow: cargo xtask test"]
 fn a_figures_own_link_gives_its_run() {
     for link in links() {
-        let again = open(&link).link(true).to_string();
-        assert_eq!(native_hash(&link), native_hash(&again), "{link}, as {again}");
+        let permalink = open(&link).link(true).to_string();
+        assert_eq!(native_hash(&link), native_hash(&permalink), "{link}, as {permalink}");
     }
 }
 

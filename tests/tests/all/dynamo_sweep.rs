@@ -12,51 +12,54 @@ use suite::seeds::{all_seeds, seeds};
 
 const CLIENTS: u8 = 3;
 const KEYS: u8 = 3;
-/// Faults and operations end here.
-const QUIET: Time = Time::s(5);
-/// And the run here.
+/// The time at which faults and requests stop.
+const FAULTS_END: Time = Time::s(5);
 const END: Time = Time::s(25);
 
 /// A Lamport timestamp; (0, A) is before all writes.
 type Stamp = (u32, NodeId);
 
-/// What came of a run.
+/// The observations from a run.
 #[derive(Default)]
-struct Watch {
+struct Recorder {
     history: History<RegisterOp>,
-    /// The client's operation, its number in the history, and the greatest stamp acknowledged for
-    /// its key before.
+    /// Each pending operation: its client, the request, its number in the history, and the greatest
+    /// stamp that was acknowledged for its key before it began.
     pending: Vec<(NodeId, Op, u32, Stamp)>,
-    /// Values by how their writes ended.
+    /// The acknowledged writes.
     acknowledged: Vec<(Key, Value)>,
     refused: Vec<(Key, Value)>,
-    /// What reads returned, and the greatest stamp acknowledged before they began.
-    read: Vec<(Key, Value, Stamp)>,
-    /// The name of each value that was seen at a server.
+    /// The result of each read, and the greatest stamp that was acknowledged before it began.
+    reads: Vec<(Key, Value, Stamp)>,
+    /// The dot (unique write id) of each value that was seen at a server.
     dots: Vec<(Key, Value, Dot)>,
     /// The servers that found that they had lost their counters.
     counter_lost: NodeSet,
 }
 
-impl Watch {
+impl Recorder {
     fn dot(&self, key: Key, value: Value) -> Option<Dot> {
-        self.dots.iter().find(|it| (it.0, it.1) == (key, value)).map(|it| it.2)
+        self.dots.iter().find(|&&(k, v, _)| (k, v) == (key, value)).map(|&(_, _, dot)| dot)
     }
 
     fn stamp(&self, key: Key, value: Value) -> Stamp {
         self.dot(key, value).map_or((0, NodeId(0)), |dot| (dot.counter, dot.node))
     }
 
-    fn ended(&mut self, at: Time, client: NodeId, outcome: Outcome) {
-        let place = self.pending.iter().position(|it| it.0 == client).expect("it was invoked");
-        let (_, op, number, floor) = self.pending.remove(place);
+    fn record_outcome(&mut self, at: Time, client: NodeId, outcome: Outcome) {
+        let index = self
+            .pending
+            .iter()
+            .position(|(owner, ..)| *owner == client)
+            .expect("the operation was invoked");
+        let (_, op, number, floor) = self.pending.remove(index);
         match (op, outcome) {
             (Op::Write(key, value), Outcome::Written) => {
                 self.acknowledged.push((key, value));
                 self.history.ok(number, at, RegisterOp::Write(value));
             }
             (Op::Read(key), Outcome::Read(value, _)) => {
-                self.read.push((key, value, floor));
+                self.reads.push((key, value, floor));
                 self.history.ok(number, at, RegisterOp::Read(value));
             }
             (Op::Write(key, value), Outcome::Refused) => {
@@ -70,21 +73,24 @@ impl Watch {
     }
 }
 
-impl Observer<System<Dynamo>> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Dynamo>>) {
-        match *what {
+impl Observer<System<Dynamo>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<Dynamo>>) {
+        match *event {
             SimEvent::Noted(client, Note::Client(ClientNote::Invoked(_, op))) => {
-                let (key, what) = match *op {
+                let (key, action) = match *op {
                     Op::Read(key) => (key, RegisterOp::Read(0)),
                     Op::Write(key, value) => (key, RegisterOp::Write(value)),
                 };
-                let number = self.history.invoke(at, client.0.into(), key.into(), what);
-                let acknowledged = self.acknowledged.iter().filter(|it| it.0 == key);
-                let floor = acknowledged.map(|it| self.stamp(it.0, it.1)).max().unwrap_or_default();
+                let number = self.history.invoke(at, client.0.into(), key.into(), action);
+                let acknowledged = self.acknowledged.iter().filter(|&&(k, _)| k == key);
+                let floor = acknowledged
+                    .map(|&(_, value)| self.stamp(key, value))
+                    .max()
+                    .unwrap_or_default();
                 self.pending.push((client, *op, number, floor));
             }
             SimEvent::Noted(client, Note::Client(ClientNote::Returned(_, outcome))) => {
-                self.ended(at, client, *outcome);
+                self.record_outcome(at, client, *outcome);
             }
             SimEvent::Noted(server, Note::Server(dynamo::Note::CounterLost { .. })) => {
                 self.counter_lost.insert(server);
@@ -95,9 +101,9 @@ impl Observer<System<Dynamo>> for Watch {
 
     fn on_step(&mut self, world: &World<System<Dynamo>>, node: NodeId) {
         let Some(Process::Server(state)) = world.state(node) else { return };
-        let copies = (0..KEYS).map(|key| (key, state.siblings(key)));
+        let stored = (0..KEYS).map(|key| (key, state.siblings(key)));
         let hints = state.hints().iter().map(|hint| (hint.key, hint.versions.siblings()));
-        for (key, siblings) in copies.chain(hints) {
+        for (key, siblings) in stored.chain(hints) {
             for sibling in siblings {
                 if self.dot(key, sibling.value).is_none() {
                     self.dots.push((key, sibling.value, sibling.dot));
@@ -119,48 +125,48 @@ fn setup(store: &Dynamo, seed: u64) -> Setup<System<Dynamo>> {
     network.loss = Ratio::percent(rng.below(8));
     network.duplication = Ratio::percent(rng.below(8));
     let mut setup = Setup::new(machine, workload.processes(), seed, network);
-    let client = |node| if node < servers { NodeId(node) } else { workload.home(NodeId(node)) };
-    setup.places = (0..servers + CLIENTS).map(client).collect();
+    let home = |node| if node < servers { NodeId(node) } else { workload.home(NodeId(node)) };
+    setup.places = (0..servers + CLIENTS).map(home).collect();
     setup.inputs = faults(servers, &mut rng);
     for number in 0..60 {
         let node = NodeId(servers + (number % CLIENTS));
         let what = Intervention::Command { node, code: rng.below(2 * u32::from(KEYS)) };
-        setup.inputs.push(Input { at: rng.time(&(Time::ZERO..=QUIET)), what });
+        setup.inputs.push(Input { at: rng.time(&(Time::ZERO..=FAULTS_END)), what });
     }
     setup.inputs.sort_by_key(|input| input.at);
     setup
 }
 
-/// Partitions and crashes, all over by the time of quiet.
+/// Returns random partitions and crashes that are all over by [`FAULTS_END`].
 fn faults(servers: u8, rng: &mut Rng) -> Vec<Input> {
     let mut inputs = Vec::new();
     let mut add = |at, what| inputs.push(Input { at, what });
-    let any = |rng: &mut Rng| NodeId(rng.below(servers.into()) as u8);
+    let random_server = |rng: &mut Rng| NodeId(rng.below(servers.into()) as u8);
     for _ in 0..rng.below(3) {
-        let group: NodeSet = (0..1 + rng.below(2)).map(|_| any(rng)).collect();
-        add(rng.time(&(Time::ZERO..=QUIET)), Intervention::Part(vec![group]));
-        add(rng.time(&(Time::ZERO..=QUIET)), Intervention::Heal);
+        let group: NodeSet = (0..1 + rng.below(2)).map(|_| random_server(rng)).collect();
+        add(rng.time(&(Time::ZERO..=FAULTS_END)), Intervention::Part(vec![group]));
+        add(rng.time(&(Time::ZERO..=FAULTS_END)), Intervention::Heal);
     }
     for _ in 0..rng.below(4) {
-        let node = any(rng);
-        add(rng.time(&(Time::ZERO..=QUIET)), Intervention::Crash(node));
-        add(rng.time(&(Time::ZERO..=QUIET)), Intervention::Restart { node, wiped: false });
+        let node = random_server(rng);
+        add(rng.time(&(Time::ZERO..=FAULTS_END)), Intervention::Crash(node));
+        add(rng.time(&(Time::ZERO..=FAULTS_END)), Intervention::Restart { node, wiped: false });
     }
-    let (from, to) = (any(rng), any(rng));
-    add(rng.time(&(Time::ZERO..=QUIET)), Intervention::CutOneWay(from, to));
-    add(QUIET, Intervention::Heal);
-    (0..servers).for_each(|it| {
-        add(QUIET, Intervention::Restart { node: NodeId(it), wiped: false });
+    let (from, to) = (random_server(rng), random_server(rng));
+    add(rng.time(&(Time::ZERO..=FAULTS_END)), Intervention::CutOneWay(from, to));
+    add(FAULTS_END, Intervention::Heal);
+    (0..servers).for_each(|node| {
+        add(FAULTS_END, Intervention::Restart { node: NodeId(node), wiped: false });
     });
     inputs
 }
 
-fn run(setup: &Setup<System<Dynamo>>) -> (World<System<Dynamo>>, Watch) {
-    let mut watch = Watch::default();
-    let mut world = World::new(setup, &mut watch);
-    world.run(setup, END, &mut watch);
-    watch.history.close();
-    (world, watch)
+fn run(setup: &Setup<System<Dynamo>>) -> (World<System<Dynamo>>, Recorder) {
+    let mut recorder = Recorder::default();
+    let mut world = World::new(setup, &mut recorder);
+    world.run(setup, END, &mut recorder);
+    recorder.history.close();
+    (world, recorder)
 }
 
 fn states(world: &World<System<Dynamo>>, servers: u8) -> Vec<Option<&State>> {
@@ -171,8 +177,8 @@ fn states(world: &World<System<Dynamo>>, servers: u8) -> Vec<Option<&State>> {
     (0..servers).map(server).collect()
 }
 
-/// A configuration with all mechanisms in it, drawn from `seed`.
-fn any_store(seed: u64) -> Dynamo {
+/// Returns a random configuration. Any mechanism may be enabled.
+fn random_store(seed: u64) -> Dynamo {
     let mut rng = Rng::new(seed);
     let servers = 3 + rng.below(5) as u8;
     let n = 1 + rng.below(u32::from(servers).min(4)) as u8;
@@ -199,9 +205,9 @@ fn any_store(seed: u64) -> Dynamo {
     }
 }
 
-/// Whether the last acknowledged state of `key` is at its owners: each acknowledged write lives or
-/// was replaced by one that had met it, or, with last-writer-wins, by a later one.
-fn keeps(store: &Dynamo, states: &[Option<&State>], key: Key, dot: Dot) -> bool {
+/// Returns true if every owner of `key` stores the write `dot` or a write that supersedes it: a
+/// causal successor or, with last-writer-wins, a write with a later stamp.
+fn is_durable(store: &Dynamo, states: &[Option<&State>], key: Key, dot: Dot) -> bool {
     let mut owners = store.owners(key).filter_map(|owner| states[owner.index()]);
     owners.all(|owner| match store.conflict {
         ConflictResolution::Siblings => {
@@ -215,30 +221,36 @@ fn keeps(store: &Dynamo, states: &[Option<&State>], key: Key, dot: Dot) -> bool 
 }
 
 #[test]
-fn after_the_faults_all_copies_agree_and_keep_what_was_acknowledged() {
+fn replicas_converge_and_keep_acknowledged_writes() {
     let (mut kept, mut refused) = (0, 0);
     for seed in seeds(4_000) {
-        let store = any_store(seed);
+        let store = random_store(seed);
         let setup = setup(&store, seed);
-        let (world, watch) = run(&setup);
+        let (world, recorder) = run(&setup);
         let states = states(&world, store.servers);
-        assert!(store.converged(&states), "seed {seed}: copies differ, {store:?}");
-        for &(key, value) in &watch.acknowledged {
-            let Some(dot) = watch.dot(key, value) else { continue };
-            assert!(keeps(&store, &states, key, dot), "seed {seed}: {value} is lost, {store:?}");
+        assert!(store.converged(&states), "seed {seed}: replicas differ, {store:?}");
+        for &(key, value) in &recorder.acknowledged {
+            let Some(dot) = recorder.dot(key, value) else { continue };
+            assert!(
+                is_durable(&store, &states, key, dot),
+                "seed {seed}: {value} is lost, {store:?}"
+            );
             kept += 1;
         }
-        for &(key, value) in &watch.refused {
-            assert_eq!(watch.dot(key, value), None, "seed {seed}: {value} was refused");
+        for &(key, value) in &recorder.refused {
+            assert_eq!(recorder.dot(key, value), None, "seed {seed}: {value} was refused");
             refused += 1;
         }
-        for &(key, value, _) in watch.read.iter().filter(|it| it.1 != 0) {
-            assert!(watch.dot(key, value).is_some(), "seed {seed}: nobody wrote {value}");
+        for &(key, value, _) in recorder.reads.iter().filter(|(_, value, _)| *value != 0) {
+            assert!(recorder.dot(key, value).is_some(), "seed {seed}: nobody wrote {value}");
         }
-        assert!(watch.counter_lost.is_empty(), "seed {seed}: no disk was lost");
+        assert!(recorder.counter_lost.is_empty(), "seed {seed}: no disk was lost");
     }
     if all_seeds() {
-        assert!(kept > 40_000 && refused > 400, "{kept} kept, {refused} refused: a dull sweep");
+        assert!(
+            kept > 40_000 && refused > 400,
+            "{kept} kept, {refused} refused: too little coverage"
+        );
     }
 }
 
@@ -253,10 +265,10 @@ fn strict(r: u8, w: u8) -> Dynamo {
     }
 }
 
-/// The verdict on a run without its faults, or with them.
-fn linearizable(store: &Dynamo, seed: u64, calm: bool) -> bool {
+/// Checks one run. `fault_free` removes its message loss, crashes and partitions.
+fn is_linearizable(store: &Dynamo, seed: u64, fault_free: bool) -> bool {
     let mut setup = setup(store, seed);
-    if calm {
+    if fault_free {
         setup.network.loss = Ratio::ZERO;
         setup.inputs.retain(|input| matches!(input.what, Intervention::Command { .. }));
     }
@@ -272,17 +284,21 @@ fn linearizable(store: &Dynamo, seed: u64, calm: bool) -> bool {
 }
 
 #[test]
-fn quorums_that_do_not_meet_read_stale_even_on_a_calm_network() {
-    let broken = (0..100).filter(|&seed| !linearizable(&strict(1, 1), seed, true)).count();
-    assert!(broken > 50, "{broken} of 100 runs");
+fn disjoint_quorums_read_stale_values_even_without_faults() {
+    let violations = (0..100).filter(|&seed| !is_linearizable(&strict(1, 1), seed, true)).count();
+    assert!(violations > 50, "{violations} of 100 runs");
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn quorums_that_meet_never_read_older_than_what_was_acknowledged() {
+fn overlapping_quorums_never_miss_an_acknowledged_write() {
     let stale = |r, w| {
-        (0..500).map(|seed| run(&setup(&strict(r, w), seed)).1).find_map(|watch| {
-            watch.read.iter().copied().find(|&(key, value, floor)| watch.stamp(key, value) < floor)
+        (0..500).map(|seed| run(&setup(&strict(r, w), seed)).1).find_map(|recorder| {
+            recorder
+                .reads
+                .iter()
+                .copied()
+                .find(|&(key, value, floor)| recorder.stamp(key, value) < floor)
         })
     };
     for (r, w) in [(2, 2), (1, 3), (3, 1)] {
@@ -292,34 +308,34 @@ fn quorums_that_meet_never_read_older_than_what_was_acknowledged() {
 }
 
 #[test]
-fn quorums_that_meet_make_no_linearizable_register_either() {
-    let broken = (0..100).filter(|&seed| !linearizable(&strict(2, 2), seed, false)).count();
-    assert!(broken > 0 && broken < 100, "{broken} of 100 runs");
+fn overlapping_quorums_are_not_linearizable() {
+    let violations = (0..100).filter(|&seed| !is_linearizable(&strict(2, 2), seed, false)).count();
+    assert!(violations > 0 && violations < 100, "{violations} of 100 runs");
 }
 
-/// These servers lose their disks whenever they restart during the faults.
-fn wipe(setup: &mut Setup<System<Dynamo>>, which: impl Fn(NodeId) -> bool) {
+/// Makes the selected servers lose their disks whenever they restart before [`FAULTS_END`].
+fn wipe(setup: &mut Setup<System<Dynamo>>, is_wiped: impl Fn(NodeId) -> bool) {
     for input in &mut setup.inputs {
         if let Intervention::Restart { node, wiped } = &mut input.what {
-            *wiped = input.at < QUIET && which(*node);
+            *wiped = input.at < FAULTS_END && is_wiped(*node);
         }
     }
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn only_who_lost_its_disk_finds_that_it_lost_its_counter() {
+fn only_a_wiped_server_reports_a_lost_counter() {
     let b = NodeId(1);
     let mut found = 0;
     for seed in 0..1_000 {
-        let store = Dynamo { conflict: ConflictResolution::Siblings, ..any_store(seed) };
+        let store = Dynamo { conflict: ConflictResolution::Siblings, ..random_store(seed) };
         let mut setup = setup(&store, seed);
         wipe(&mut setup, |node| node == b);
         let lost = run(&setup).1.counter_lost;
         assert!(lost.iter().all(|server| server == b), "seed {seed}: {lost:?}, {store:?}");
         found += u32::from(!lost.is_empty());
     }
-    assert!(found > 50, "{found} runs: a dull sweep");
+    assert!(found > 50, "{found} runs: too little coverage");
 }
 
 #[test]
@@ -329,16 +345,16 @@ fn a_lost_disk_loses_an_acknowledged_write() {
     let lost = (0..200).find(|&seed| {
         let mut setup = setup(&store, seed);
         wipe(&mut setup, |_| true);
-        let (world, watch) = run(&setup);
-        let finally = states(&world, store.servers);
+        let (world, recorder) = run(&setup);
+        let final_states = states(&world, store.servers);
         let live = |key: Key, value| {
-            let mut owners = store.owners(key).filter_map(|owner| finally[owner.index()]);
-            owners.any(|owner| owner.siblings(key).iter().any(|it| it.value == value))
+            let mut owners = store.owners(key).filter_map(|owner| final_states[owner.index()]);
+            owners.any(|owner| owner.siblings(key).iter().any(|sibling| sibling.value == value))
         };
         // The last write that was acknowledged for a key was replaced by no later one.
-        let last = |key| watch.acknowledged.iter().rev().find(|it| it.0 == key);
-        !watch.counter_lost.is_empty()
+        let last = |key| recorder.acknowledged.iter().rev().find(|&&(k, _)| k == key);
+        !recorder.counter_lost.is_empty()
             && (0..KEYS).filter_map(last).any(|&(key, value)| !live(key, value))
     });
-    assert!(lost.is_some(), "in 200 runs with lost disks");
+    assert!(lost.is_some(), "none of 200 runs with lost disks lost a write");
 }

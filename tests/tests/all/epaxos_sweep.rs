@@ -1,5 +1,5 @@
-//! Egalitarian Paxos under thousands of seeds: loss, duplication, reordering, crashes and partitions.
-//! Its invariants must hold, and every history must be linearizable.
+//! Egalitarian Paxos under thousands of seeds: loss, duplication, reordering, crashes and
+//! partitions. Its invariants must hold, and every history must be linearizable.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{ClientNote, Note, Outcome, Pace, Process, System, Workload};
@@ -13,33 +13,34 @@ use suite::seeds::{all_seeds, seeds};
 use suite::{faults, regions};
 use xtask::tools::in_parallel;
 
-/// Faults end here.
-const QUIET: Time = Time::s(5);
+/// The time at which faults stop.
+const FAULTS_END: Time = Time::s(5);
 const END: Time = Time::s(9);
 
 #[derive(Default)]
-struct Watch {
+struct Recorder {
     clients: ClientHistory,
+    /// The numbers of commits on the fast and on the slow path.
     fast: usize,
     slow: usize,
-    anew: usize,
-    /// When an operation last ended well.
-    last: Time,
+    reproposed: usize,
+    /// The time at which the last successful operation returned.
+    last_success: Time,
 }
 
-impl Observer<System<EPaxos>> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<EPaxos>>) {
-        match what {
+impl Observer<System<EPaxos>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<EPaxos>>) {
+        match event {
             SimEvent::Noted(_, Note::Client(note)) => {
                 self.clients.note(at, note);
                 if let ClientNote::Returned(_, Outcome::Written | Outcome::Read(..)) = note {
-                    self.last = at;
+                    self.last_success = at;
                 }
             }
             SimEvent::Noted(_, Note::Server(note)) => match note {
                 epaxos::Note::Committed { fast: true, .. } => self.fast += 1,
                 epaxos::Note::Committed { fast: false, .. } => self.slow += 1,
-                epaxos::Note::ProposesAnew(_) => self.anew += 1,
+                epaxos::Note::ProposesAnew(_) => self.reproposed += 1,
                 epaxos::Note::Recovers(_) => {}
             },
             _ => {}
@@ -61,65 +62,67 @@ fn setup(servers: u8, seed: u64) -> Setup<System<EPaxos>> {
     network.loss = Ratio::percent(rng.below(8));
     network.duplication = Ratio::percent(rng.below(8));
     let nodes = workload.processes();
-    let home = |at| if at < servers { NodeId(at) } else { workload.home(NodeId(at)) };
-    let places = (0..nodes as u8).map(home).collect();
-    let patience = Time::ms(150)..=Time::ms(400);
-    let server = EPaxos { patience, ..EPaxos::new(servers) };
+    let home = |node| if node < servers { NodeId(node) } else { workload.home(NodeId(node)) };
+    let homes = (0..nodes as u8).map(home).collect();
+    let timeout = Time::ms(150)..=Time::ms(400);
+    let server = EPaxos { patience: timeout, ..EPaxos::new(servers) };
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
-    setup.places = places;
+    setup.places = homes;
     setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         every: Time::ms(u64::from(300 + rng.below(2_000))),
         down: Time::ms(20)..=Time::ms(900),
     });
-    setup.inputs = faults::cuts(&mut rng, servers, QUIET);
+    setup.inputs = faults::link_faults(&mut rng, servers, FAULTS_END);
     setup
 }
 
-/// A run, and which invariant it has broken. What is committed stays, so that the end shows it.
-fn run(setup: &Setup<System<EPaxos>>) -> (Watch, Option<String>) {
-    let mut watch = Watch::default();
-    let mut world = World::new(setup, &mut watch);
-    world.run(setup, QUIET, &mut watch);
-    world.run(&Setup { crashes: None, ..setup.clone() }, END, &mut watch);
-    let server = |at| match world.state(NodeId(at))? {
+/// Runs `setup`, and also returns any violated invariant. Commits are permanent, so it is enough
+/// to check the final state.
+fn run(setup: &Setup<System<EPaxos>>) -> (Recorder, Option<String>) {
+    let mut recorder = Recorder::default();
+    let mut world = World::new(setup, &mut recorder);
+    world.run(setup, FAULTS_END, &mut recorder);
+    world.run(&Setup { crashes: None, ..setup.clone() }, END, &mut recorder);
+    let server = |node| match world.state(NodeId(node))? {
         Process::Server(state) => Some(state),
         Process::Client(_) => None,
     };
     let states: Vec<Option<&State>> = (0..setup.machine.server.servers).map(server).collect();
-    (watch, invariants::ALL.into_iter().find_map(|rule| (rule.falls)(&states)))
+    (recorder, invariants::ALL.into_iter().find_map(|invariant| (invariant.falls)(&states)))
 }
 
 #[test]
-fn conflicting_commands_are_ordered_alike_whatever_the_faults() {
-    let met = Mutex::new((0, 0, 0, 0));
+fn conflicting_commands_have_one_order_despite_faults() {
+    let totals = Mutex::new((0, 0, 0, 0));
     let seeds: Vec<u64> = seeds(1_000).collect();
     let swept = in_parallel(&seeds, |&seed| {
         let servers = [3, 5, 5, 7][seed as usize % 4];
-        let (watch, fallen) = run(&setup(servers, seed));
-        assert_eq!(fallen, None, "seed {seed}, {servers} servers");
-        assert!(watch.clients.are_linearizable(), "seed {seed}, {servers} servers");
+        let (recorder, violation) = run(&setup(servers, seed));
+        assert_eq!(violation, None, "seed {seed}, {servers} servers");
+        assert!(recorder.clients.is_linearizable(), "seed {seed}, {servers} servers");
         assert!(
-            watch.last > QUIET + Time::s(2),
+            recorder.last_success > FAULTS_END + Time::s(2),
             "seed {seed}: nothing answered after {}",
-            watch.last
+            recorder.last_success
         );
-        let mut met = met.lock().expect("no panic");
-        met.0 += watch.fast;
-        met.1 += watch.slow;
-        met.2 += watch.anew;
-        met.3 += usize::from(watch.last < END - Time::s(1));
+        let mut totals = totals.lock().expect("no panic");
+        let (fast, slow, reproposed, late) = &mut *totals;
+        *fast += recorder.fast;
+        *slow += recorder.slow;
+        *reproposed += recorder.reproposed;
+        *late += usize::from(recorder.last_success < END - Time::s(1));
         Ok(())
     });
-    swept.expect("all runs are made");
-    let (fast, slow, anew, late) = met.into_inner().expect("no panic");
-    let told = format!("{fast} fast, {slow} slow, {anew} proposed anew, {late} late");
+    swept.expect("all runs complete");
+    let (fast, slow, reproposed, late) = totals.into_inner().expect("no panic");
+    let summary = format!("{fast} fast, {slow} slow, {reproposed} proposed again, {late} late");
     if all_seeds() {
-        assert!(fast > slow && slow > 5_000 && anew > 500 && late < 20, "{told}");
+        assert!(fast > slow && slow > 5_000 && reproposed > 500 && late < 20, "{summary}");
     }
 }
 
-/// All of it rests on disks that keep what was told: without, names are given twice.
+/// EPaxos depends on stable storage: a server that loses its disk reuses command ids.
 #[test]
 fn lost_disks_make_servers_disagree() {
     let disagrees = |seed: &u64| {
@@ -128,8 +131,8 @@ fn lost_disks_make_servers_disagree() {
         for turn in 1..20 {
             let (node, at) = (NodeId(turn % 3), Time::ms(200 * u64::from(turn)));
             let restart = Intervention::Restart { node, wiped: true };
-            let whats = [(at, Intervention::Crash(node)), (at + Time::ms(5), restart)];
-            setup.inputs.extend(whats.map(|(at, what)| Input { at, what }));
+            let events = [(at, Intervention::Crash(node)), (at + Time::ms(5), restart)];
+            setup.inputs.extend(events.map(|(at, what)| Input { at, what }));
         }
         run(&setup).1.is_some()
     };
@@ -137,20 +140,20 @@ fn lost_disks_make_servers_disagree() {
 }
 
 #[test]
-fn latencies_are_the_closed_forms() {
-    // One after the other: whoever asks commits in one round trip to its two nearest.
-    let alone: Vec<(u8, u32, u64)> =
+fn latencies_match_the_closed_forms() {
+    // Without conflicts, a server commits in one round trip to its two nearest peers.
+    let sequential: Vec<(u8, u32, u64)> =
         (0..10).map(|turn| (turn as u8 % 5, turn % 2, 1_000 * u64::from(turn))).collect();
-    let ended = regions::run(EPaxos::new(5), &alone);
-    assert_eq!(ended.len(), alone.len());
-    for ended in ended {
-        let closed = EPaxos::new(5).commit_latency(&regions::round_trips(ended.home), false);
-        assert_eq!(Some(ended.took), closed, "{ended:?}");
+    let completed = regions::run(EPaxos::new(5), &sequential);
+    assert_eq!(completed.len(), sequential.len());
+    for op in completed {
+        let expected = EPaxos::new(5).commit_latency(&regions::round_trips(op.home), false);
+        assert_eq!(Some(op.latency), expected, "{op:?}");
     }
-    // Singapore writes while Dublin alone knows of a write of Virginia's: its two nearest answer
-    // differently, and a majority has to accept the union.
-    let ended = regions::run(EPaxos::new(5), &[(0, 1, 0), (2, 1, 60)]);
-    let singapore = ended.iter().find(|ended| ended.home == 2).map(|ended| ended.took);
-    let closed = EPaxos::new(5).commit_latency(&regions::round_trips(2), true);
-    assert_eq!(singapore, closed);
+    // Singapore writes when Virginia's write has reached only Dublin. Singapore's two nearest
+    // peers report different dependencies, so a majority has to accept their union.
+    let completed = regions::run(EPaxos::new(5), &[(0, 1, 0), (2, 1, 60)]);
+    let singapore = completed.iter().find(|op| op.home == 2).map(|op| op.latency);
+    let expected = EPaxos::new(5).commit_latency(&regions::round_trips(2), true);
+    assert_eq!(singapore, expected);
 }

@@ -8,10 +8,10 @@ use scene::Scene;
 use std::fs;
 use std::path::Path;
 
-/// The still of a link at a moment, as `bivalent render` writes it.
-fn still(link: &str, at: Time) -> String {
-    let (link, issues) = Link::parse(link);
-    assert_eq!(issues, [], "a link as it should be");
+/// Returns the SVG image of a link at a given time, as `bivalent render` writes it.
+fn render(link: &str, at: Time) -> String {
+    let (link, warnings) = Link::parse(link);
+    assert_eq!(warnings, [], "the link must be valid");
     let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
@@ -27,7 +27,7 @@ fn still(link: &str, at: Time) -> String {
 }
 
 #[test]
-fn known_runs_look_as_they_did() {
+fn pictures_match_the_golden_files() {
     let runs = [
         ("available", "cap", Time::ms(1_300)),
         ("consistent", "cap?mode=cp&ev=xC@2,rC@2.1", Time::ms(2_200)),
@@ -81,12 +81,12 @@ fn known_runs_look_as_they_did() {
     ];
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("golden");
     for (name, link, at) in runs {
-        let (file, drawn) = (folder.join(format!("{name}.svg")), still(link, at));
+        let (file, actual) = (folder.join(format!("{name}.svg")), render(link, at));
         if std::env::var_os("UPDATE").is_some() {
             fs::create_dir_all(&folder).expect("a folder");
-            fs::write(&file, &drawn).expect("a file");
+            fs::write(&file, &actual).expect("a file");
         }
-        let known = fs::read_to_string(&file).expect("UPDATE=1 writes a missing picture");
-        assert!(known == drawn, "{link} at {at} s no longer looks like {}", file.display());
+        let expected = fs::read_to_string(&file).expect("UPDATE=1 writes a missing picture");
+        assert!(expected == actual, "{link} at {at} s no longer looks like {}", file.display());
     }
 }

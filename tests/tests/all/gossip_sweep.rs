@@ -7,48 +7,49 @@ use sim::{Delay, Network, Observer, Setup, SimEvent, World};
 
 const ROUND: Time = Time::s(1);
 
-/// Who knows it, and since when.
+/// The times at which processes learned the rumour.
 struct ArrivalTimes(Vec<Time>);
 
 impl Observer<Gossip> for ArrivalTimes {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Gossip>) {
-        if let SimEvent::Noted(NodeId(_), Note::Decided(1)) = what {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Gossip>) {
+        if let SimEvent::Noted(NodeId(_), Note::Decided(1)) = event {
             self.0.push(at);
         }
     }
 }
 
-/// After how many rounds all of `n` know it, on average over seeds.
-fn rounds(n: usize, exchange: Exchange) -> f64 {
-    let one = |seed| {
+/// Returns the mean number of rounds until all `n` processes know the rumour.
+fn mean_rounds(n: usize, exchange: Exchange) -> f64 {
+    let run = |seed| {
         let mut inputs = vec![0; n];
         inputs[0] = 1;
         let machine = Gossip { inputs, exchange, round: ROUND, rounds: 60 };
-        // What is told in a round is known in the next.
+        // Every message arrives before the next round.
         let setup = Setup::new(machine, n, seed, Network::uniform(Delay::Fixed(ROUND / 10)));
-        let mut heard = ArrivalTimes(Vec::new());
-        World::new(&setup, &mut heard).run(&setup, ROUND * 60, &mut heard);
-        assert_eq!(heard.0.len(), n, "seed {seed}");
-        heard.0.iter().max().map_or(0.0, |last| last.as_s_f64().ceil())
+        let mut arrivals = ArrivalTimes(Vec::new());
+        World::new(&setup, &mut arrivals).run(&setup, ROUND * 60, &mut arrivals);
+        assert_eq!(arrivals.0.len(), n, "seed {seed}");
+        arrivals.0.iter().max().map_or(0.0, |last| last.as_s_f64().ceil())
     };
-    (0..300).map(one).sum::<f64>() / 300.0
+    (0..300).map(run).sum::<f64>() / 300.0
 }
 
-/// Pittel (1987): log2 n + ln n rounds, and no more than a few besides.
+/// Push gossip takes log2 n + ln n + O(1) rounds (Pittel 1987).
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn pushing_takes_log2_n_and_ln_n_rounds() {
+fn push_takes_log2_n_plus_ln_n_rounds() {
     for (n, expected) in [(16, 6.77), (64, 10.16), (128, 11.85)] {
-        let took = rounds(n, Exchange::Push);
-        assert!((took - expected).abs() < 1.5, "{n}: {took}, expected {expected}");
+        let measured = mean_rounds(n, Exchange::Push);
+        assert!((measured - expected).abs() < 1.5, "{n}: {measured}, expected {expected}");
     }
 }
 
-/// Once most know it, asking finds it at once: the last are not left to luck (Demers et al. 1987).
+/// Once most processes know the rumour, a pull almost always finds it, so the last processes need
+/// not wait for a lucky push (Demers et al. 1987).
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn who_asks_as_well_is_faster() {
-    let both = rounds(128, Exchange::PushPull);
-    assert!(both < rounds(128, Exchange::Push) - 3.0, "{both}");
-    assert!(both <= rounds(128, Exchange::Pull), "{both}");
+fn push_pull_is_fastest() {
+    let push_pull = mean_rounds(128, Exchange::PushPull);
+    assert!(push_pull < mean_rounds(128, Exchange::Push) - 3.0, "{push_pull}");
+    assert!(push_pull <= mean_rounds(128, Exchange::Pull), "{push_pull}");
 }

@@ -6,8 +6,8 @@ use suite::interface::recorded_entries;
 fn link_keys_keep_their_defaults_and_values() {
     for (id, keys) in &recorded_entries("link keys") {
         let entry = lab::open::entry(id).expect(id);
-        let words = |list: &str| keys[list].as_str().expect(list).split_whitespace();
-        let read = |pair: &str| {
+        let items = |list: &str| keys[list].as_str().expect(list).split_whitespace();
+        let parse = |pair: &str| {
             let (key, text) = pair.split_once('=').expect(pair);
             let spec = entry.specs.iter().find(|spec| spec.id == key);
             let spec = spec.unwrap_or_else(|| panic!("{id} has lost the key {key}"));
@@ -15,15 +15,15 @@ fn link_keys_keep_their_defaults_and_values() {
             assert_eq!(warning, None, "{id}?{pair}");
             (value, spec.default)
         };
-        for pair in words("defaults") {
-            let (recorded, default) = read(pair);
+        for pair in items("defaults") {
+            let (recorded, default) = parse(pair);
             assert_eq!(default, recorded, "{id} has another default than {pair}");
         }
-        words("values").for_each(|pair| _ = read(pair));
-        for key in words("texts") {
+        items("values").for_each(|pair| _ = parse(pair));
+        for key in items("texts") {
             assert!(entry.texts.iter().any(|text| text.id == key), "{id} has lost the key {key}");
         }
-        for view in words("views") {
+        for view in items("views") {
             assert!(entry.view_index(Some(view)).is_ok(), "{id} has lost the view {view}");
         }
     }

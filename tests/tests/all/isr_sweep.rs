@@ -1,5 +1,5 @@
-//! Tests the log with an in-sync replica set under random faults: the safe configuration keeps every
-//! acknowledged write, and each weaker setting loses one.
+//! Tests the log with an in-sync replica set under random faults: the safe configuration keeps
+//! every acknowledged write, and each weaker setting loses one.
 
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, Pace, Process, System, Workload};
@@ -12,19 +12,19 @@ use suite::faults;
 use suite::seeds::{all_seeds, seeds};
 
 /// The time at which faults and requests stop.
-const QUIET: Time = Time::s(8);
+const FAULTS_END: Time = Time::s(8);
 const END: Time = Time::s(12);
 
 #[derive(Default)]
-struct Watch {
+struct Recorder {
     clients: ClientHistory,
     elections: usize,
     truncations: usize,
 }
 
-impl Observer<System<IsrLog>> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<IsrLog>>) {
-        match what {
+impl Observer<System<IsrLog>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<IsrLog>>) {
+        match event {
             SimEvent::Noted(_, Note::Client(note)) => self.clients.note(at, note),
             SimEvent::Noted(_, Note::Server(isr::Note::Elected { .. })) => self.elections += 1,
             SimEvent::Noted(_, Note::Server(isr::Note::Truncated(_))) => self.truncations += 1,
@@ -35,7 +35,7 @@ impl Observer<System<IsrLog>> for Watch {
 
 /// A finished run.
 struct Finished {
-    watch: Watch,
+    recorder: Recorder,
     /// The disks of the replicas.
     disks: Vec<Disk>,
 }
@@ -43,7 +43,7 @@ struct Finished {
 impl Finished {
     /// Returns the number of acknowledged writes that no replica stores.
     fn lost(&self) -> usize {
-        let acknowledged = self.watch.clients.acknowledged();
+        let acknowledged = self.recorder.clients.acknowledged();
         acknowledged.filter(|(id, _)| !self.disks.iter().any(|disk| disk.log.contains(*id))).count()
     }
 }
@@ -77,26 +77,28 @@ fn run(server: IsrLog, seed: u64, wiped: Option<NodeId>) -> Finished {
         every: Time::ms(u64::from(600 + rng.below(3_000))),
         down: Time::ms(10)..=Time::ms(800),
     });
-    setup.inputs = faults::cuts(&mut rng, servers, QUIET);
+    setup.inputs = faults::link_faults(&mut rng, servers, FAULTS_END);
     if let Some(node) = wiped {
         let at = Time::ms(u64::from(1_000 + rng.below(6_000)));
-        let back = at + Time::ms(u64::from(1 + rng.below(600)));
+        let restart_at = at + Time::ms(u64::from(1 + rng.below(600)));
         setup.inputs.push(Input { at, what: Intervention::Crash(node) });
-        setup.inputs.push(Input { at: back, what: Intervention::Restart { node, wiped: true } });
+        setup
+            .inputs
+            .push(Input { at: restart_at, what: Intervention::Restart { node, wiped: true } });
         setup.inputs.sort_by_key(|input| input.at);
     }
-    let mut watch = Watch::default();
-    let mut world = World::new(&setup, &mut watch);
-    world.run(&setup, QUIET, &mut watch);
+    let mut recorder = Recorder::default();
+    let mut world = World::new(&setup, &mut recorder);
+    world.run(&setup, FAULTS_END, &mut recorder);
     (setup.crashes, setup.machine.workload.pace) = (None, Pace::Manual);
     setup.network.loss = Ratio::ZERO;
-    world.run(&setup, END, &mut watch);
-    watch.clients.history.close();
+    world.run(&setup, END, &mut recorder);
+    recorder.clients.history.close();
     let disk = |replica| match world.state(replica) {
         Some(Process::Server(state)) => state.disk.clone(),
         _ => panic!("seed {seed}: {replica} is still down"),
     };
-    Finished { watch, disks: replicas.iter().map(disk).collect() }
+    Finished { recorder, disks: replicas.iter().map(disk).collect() }
 }
 
 #[test]
@@ -104,17 +106,17 @@ fn the_safe_configuration_survives_the_loss_of_any_replicas_disk() {
     let (mut answered, mut elections, mut truncations) = (0, 0, 0);
     for seed in seeds(2_000) {
         let (server, wiped) = (safe(seed), NodeId((seed / 2 % 3) as u8));
-        let found = run(server.clone(), seed, Some(wiped));
-        assert_eq!(found.lost(), 0, "seed {seed}");
-        assert!(found.watch.clients.are_linearizable(), "seed {seed}");
-        for disk in &found.disks {
+        let result = run(server.clone(), seed, Some(wiped));
+        assert_eq!(result.lost(), 0, "seed {seed}");
+        assert!(result.recorder.clients.is_linearizable(), "seed {seed}");
+        for disk in &result.disks {
             assert_eq!(disk.metadata.in_sync, server.replicas(), "seed {seed}: the set regrows");
-            assert!(disk.log == found.disks[0].log, "seed {seed}: the logs converge");
+            assert!(disk.log == result.disks[0].log, "seed {seed}: the logs converge");
             assert_eq!(disk.high_watermark, disk.log.end().offset, "seed {seed}");
         }
-        answered += found.watch.clients.answered();
-        elections += found.watch.elections;
-        truncations += found.watch.truncations;
+        answered += result.recorder.clients.success_count();
+        elections += result.recorder.elections;
+        truncations += result.recorder.truncations;
     }
     if all_seeds() {
         assert!(answered > 100_000, "{answered} requests were answered");
@@ -125,17 +127,17 @@ fn the_safe_configuration_survives_the_loss_of_any_replicas_disk() {
 #[test]
 fn the_safe_configuration_survives_the_loss_of_the_controllers_disk() {
     for seed in seeds(300) {
-        let found = run(safe(seed), seed, Some(safe(seed).controller));
-        assert_eq!(found.lost(), 0, "seed {seed}");
-        assert!(found.watch.clients.are_linearizable(), "seed {seed}");
+        let result = run(safe(seed), seed, Some(safe(seed).controller));
+        assert_eq!(result.lost(), 0, "seed {seed}");
+        assert!(result.recorder.clients.is_linearizable(), "seed {seed}");
     }
 }
 
 #[test]
 fn a_minimum_of_one_is_safe_while_no_disk_is_lost() {
     for seed in seeds(300) {
-        let found = run(IsrLog { min_in_sync: 1, ..safe(seed) }, seed, None);
-        assert_eq!(found.lost(), 0, "seed {seed}");
+        let result = run(IsrLog { min_in_sync: 1, ..safe(seed) }, seed, None);
+        assert_eq!(result.lost(), 0, "seed {seed}");
     }
 }
 

@@ -22,30 +22,31 @@ fn round_trip(a: NodeId, b: NodeId) -> Time {
     Time::ms(ROUND_TRIPS[a.index()][b.index()])
 }
 
-/// How long each read and write of a client took.
+/// Records the latency of every operation.
 #[derive(Default)]
-struct Watch {
-    begun: [Time; 5],
-    took: [[Vec<Time>; 2]; 5],
+struct Recorder {
+    invoked: [Time; 5],
+    /// The read latencies and the write latencies of each region.
+    latencies: [[Vec<Time>; 2]; 5],
 }
 
-impl Observer<System<Levels>> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Levels>>) {
-        let SimEvent::Noted(client, Note::Client(note)) = what else { return };
+impl Observer<System<Levels>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<Levels>>) {
+        let SimEvent::Noted(client, Note::Client(note)) = event else { return };
         let home = client.index() - usize::from(SERVERS);
         match note {
-            ClientNote::Invoked(..) => self.begun[home] = at,
+            ClientNote::Invoked(..) => self.invoked[home] = at,
             ClientNote::Returned(_, outcome) => {
                 assert!(!matches!(outcome, Outcome::Refused | Outcome::Unknown), "{outcome}");
                 let write = usize::from(*outcome == Outcome::Written);
-                self.took[home][write].push(at - self.begun[home]);
+                self.latencies[home][write].push(at - self.invoked[home]);
             }
         }
     }
 }
 
 /// One client in each region, for ten seconds.
-fn run(levels: &Levels) -> Watch {
+fn run(levels: &Levels) -> Recorder {
     let workload = Workload {
         keys: 2,
         pace: Pace::Closed { think: Time::ms(1)..=Time::ms(97) },
@@ -61,13 +62,13 @@ fn run(levels: &Levels) -> Watch {
     network.delays = links.map(|(a, b)| Delay::Fixed(round_trip(a, b) / 2)).collect();
     network.kinds = (0..(nodes * nodes) as u8).collect();
     let setup = Setup::new(System { server: levels.clone(), workload }, nodes, 7, network);
-    let mut watch = Watch::default();
-    World::new(&setup, &mut watch).run(&setup, BEGIN + Time::s(10), &mut watch);
-    watch
+    let mut recorder = Recorder::default();
+    World::new(&setup, &mut recorder).run(&setup, BEGIN + Time::s(10), &mut recorder);
+    recorder
 }
 
 #[test]
-fn every_level_takes_what_its_closed_form_says() {
+fn every_levels_latency_matches_its_closed_form() {
     let all = [
         Level::Eventual,
         Level::MonotonicReads,
@@ -87,14 +88,20 @@ fn every_level_takes_what_its_closed_form_says() {
         {
             let levels =
                 Levels { leader, acknowledged, ..Levels::new(SERVERS, Time::ms(236), level) };
-            let watch = run(&levels);
+            let recorder = run(&levels);
             for home in (0..SERVERS).map(NodeId) {
                 let expected = levels.latency(home, &round_trip);
-                let [reads, writes] = &watch.took[home.index()];
-                let what = format!("{level:?}, {acknowledged:?}, led by {leader}, at {home}");
-                assert!(reads.len() > 5 && writes.len() > 5, "{what}: a dull run");
-                assert!(reads.iter().all(|&took| took == expected.read), "{what}: {reads:?}");
-                assert!(writes.iter().all(|&took| took == expected.write), "{what}: {writes:?}");
+                let [reads, writes] = &recorder.latencies[home.index()];
+                let context = format!("{level:?}, {acknowledged:?}, led by {leader}, at {home}");
+                assert!(reads.len() > 5 && writes.len() > 5, "{context}: too few operations");
+                assert!(
+                    reads.iter().all(|&latency| latency == expected.read),
+                    "{context}: {reads:?}"
+                );
+                assert!(
+                    writes.iter().all(|&latency| latency == expected.write),
+                    "{context}: {writes:?}"
+                );
             }
         }
     }
@@ -103,25 +110,25 @@ fn every_level_takes_what_its_closed_form_says() {
 #[test]
 fn a_majority_needs_only_the_near_regions() {
     let levels = Levels::new(SERVERS, Time::ms(236), Level::ReadIndex);
-    let waits = |leader| {
+    let quorum_wait = |leader| {
         let levels = Levels { leader: NodeId(leader), ..levels.clone() };
         levels.latency(NodeId(leader), &round_trip).write - Time::ms(1)
     };
-    assert_eq!([0, 1, 2, 3, 4].map(waits), [75, 102, 135, 165, 102].map(Time::ms));
+    assert_eq!([0, 1, 2, 3, 4].map(quorum_wait), [75, 102, 135, 165, 102].map(Time::ms));
 }
 
 #[test]
-fn reads_of_bounded_age_wait_only_for_what_is_farther_than_that() {
+fn bounded_staleness_reads_approach_but_never_exceed_their_latency_bound() {
     for age in [100, 200, 400].map(Time::ms) {
         let levels = Levels::new(SERVERS, Time::ms(236), Level::Bounded { age, refuses: false });
-        let watch = run(&levels);
+        let recorder = run(&levels);
         for home in (0..SERVERS).map(NodeId) {
             let longest = levels.latency(home, &round_trip).read;
-            let reads = &watch.took[home.index()][0];
-            let what = format!("{age} at {home}, at most {longest}: {reads:?}");
-            assert!(reads.iter().all(|&took| took <= longest), "{what}");
-            let beat = age / 8;
-            assert!(reads.iter().any(|&took| took + beat > longest), "{what}");
+            let reads = &recorder.latencies[home.index()][0];
+            let context = format!("{age} at {home}, at most {longest}: {reads:?}");
+            assert!(reads.iter().all(|&latency| latency <= longest), "{context}");
+            let heartbeat = age / 8;
+            assert!(reads.iter().any(|&latency| latency + heartbeat > longest), "{context}");
         }
     }
 }

@@ -18,46 +18,46 @@ use suite::seeds::{all_seeds, seeds};
 const SERVERS: u8 = 5;
 const CLIENTS: u8 = 4;
 /// The faults end here, and the run a little later.
-const QUIET: Time = Time::s(8);
+const FAULTS_END: Time = Time::s(8);
 const END: Time = Time::s(10);
 const AGE: Time = Time::ms(600);
 const BOUNDED: Level = Level::Bounded { age: AGE, refuses: false };
 const SNAPSHOT: Level = Level::Snapshot(4);
 const REFUSING: Level = Level::Bounded { age: AGE, refuses: true };
 
-/// What clients saw, and in which order the log has their writes.
+/// Records the clients' history, and the order of their writes in the log.
 #[derive(Default)]
-struct Watch {
+struct Recorder {
     clients: ClientHistory,
     /// The writes that were executed, in order.
     executed: Vec<OpId>,
-    /// How much of the log was looked at.
+    /// The highest log index that has been recorded.
     committed: u32,
-    /// The store, if it is to be seen whether its leases hold.
+    /// The store's configuration, if its leases are to be checked.
     leases: Option<Levels>,
-    /// Whether one did not.
-    broken: bool,
+    /// True if the lease invariant was ever violated.
+    lease_broken: bool,
 }
 
-impl Watch {
-    fn keeps(&self, guarantee: Guarantee) -> bool {
-        let place = |id, _| Some(self.executed.iter().position(|&done| done == id)? as u64);
-        self.clients.keep(guarantee, &place)
+impl Recorder {
+    fn satisfies(&self, guarantee: Guarantee) -> bool {
+        let version_of = |id, _| Some(self.executed.iter().position(|&done| done == id)? as u64);
+        self.clients.satisfies(guarantee, &version_of)
     }
 
     fn is_linearizable(&self) -> bool {
-        self.clients.are_linearizable()
+        self.clients.is_linearizable()
     }
 
-    /// How many acknowledged writes nobody executed.
+    /// Returns the number of acknowledged writes that were never executed.
     fn lost(&self) -> usize {
         self.clients.acknowledged().filter(|(id, _)| !self.executed.contains(id)).count()
     }
 }
 
-impl Observer<System<Levels>> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Levels>>) {
-        if let SimEvent::Noted(_, Note::Client(note)) = what {
+impl Observer<System<Levels>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<Levels>>) {
+        if let SimEvent::Noted(_, Note::Client(note)) = event {
             self.clients.note(at, note);
         }
     }
@@ -65,19 +65,20 @@ impl Observer<System<Levels>> for Watch {
     fn on_step(&mut self, world: &World<System<Levels>>, node: NodeId) {
         let Some(Process::Server(state)) = world.state(node) else { return };
         if let Some(levels) = &self.leases {
-            let servers = (0..SERVERS).filter_map(|at| match world.state(NodeId(at)) {
+            let servers = (0..SERVERS).filter_map(|node| match world.state(NodeId(node)) {
                 Some(Process::Server(state)) => Some(state),
                 _ => None,
             });
-            self.broken |= levels.is_lease_broken(&servers.collect::<Vec<_>>());
+            self.lease_broken |= levels.is_lease_broken(&servers.collect::<Vec<_>>());
         }
         let raft = state.raft();
         for index in self.committed + 1..=raft.commit_index() {
-            let entry = raft.log().entry(index).expect("who commits first still has it");
+            let entry = raft.log().entry(index).expect("the first server to commit has the entry");
             self.committed = index;
             let Some(command) = entry.command else { continue };
             let executed = &self.executed;
             let last = executed.iter().rfind(|id| id.client == command.id.client);
+            // A retried command can appear in the log twice, but executes only once.
             if last.is_none_or(|last| last.number < command.id.number) {
                 self.executed.push(command.id);
             }
@@ -105,15 +106,15 @@ fn setup(server: &Levels, seed: u64) -> Setup<System<Levels>> {
     network.loss = Ratio::percent(rng.below(6));
     network.duplication = Ratio::percent(rng.below(6));
     let home = |node| if node < SERVERS { NodeId(node) } else { workload.home(NodeId(node)) };
-    let places = (0..SERVERS + CLIENTS).map(home).collect::<Vec<_>>();
-    let mut setup = Setup::new(System { server, workload }, places.len(), seed, network);
-    setup.places = places;
+    let homes = (0..SERVERS + CLIENTS).map(home).collect::<Vec<_>>();
+    let mut setup = Setup::new(System { server, workload }, homes.len(), seed, network);
+    setup.places = homes;
     setup.crashes = (rng.below(3) > 0).then(|| RandomCrashes {
         among: NodeSet::first(SERVERS.into()),
         every: Time::ms(u64::from(600 + rng.below(3_000))),
         down: Time::ms(50)..=Time::ms(800),
     });
-    setup.inputs = faults::cuts(&mut rng, SERVERS, QUIET);
+    setup.inputs = faults::link_faults(&mut rng, SERVERS, FAULTS_END);
     setup.plan = (1..4)
         .map(|n| PlannedIntervention { at: Time::s(2 * n), what: isolate_the_leader })
         .collect();
@@ -121,108 +122,111 @@ fn setup(server: &Levels, seed: u64) -> Setup<System<Levels>> {
 }
 
 fn leader(world: &World<System<Levels>>) -> Option<NodeId> {
-    let leads = |at: &NodeId| match world.state(*at) {
+    let is_leader = |node: &NodeId| match world.state(*node) {
         Some(Process::Server(state)) => state.raft().is_leader(),
         _ => false,
     };
-    (0..SERVERS).map(NodeId).find(leads)
+    (0..SERVERS).map(NodeId).find(is_leader)
 }
 
-/// Whoever leads is cut off with its clients: they go on to ask it.
+/// Partitions the leader together with its clients, which keep sending requests to it.
 fn isolate_the_leader(
     world: &World<System<Levels>>,
     _: &Setup<System<Levels>>,
 ) -> Vec<Intervention> {
-    let cut = |leader| Intervention::Part(vec![[leader].into_iter().collect()]);
-    [Intervention::Heal].into_iter().chain(leader(world).map(cut)).collect()
+    let isolate = |leader| Intervention::Part(vec![[leader].into_iter().collect()]);
+    [Intervention::Heal].into_iter().chain(leader(world).map(isolate)).collect()
 }
 
-/// A run; from [`QUIET`] on nobody asks for anything new.
-fn run(setup: &Setup<System<Levels>>) -> (World<System<Levels>>, Watch) {
+/// Runs `setup`. Clients start no new operation after [`FAULTS_END`].
+fn run(setup: &Setup<System<Levels>>) -> (World<System<Levels>>, Recorder) {
     let levels = &setup.machine.server;
     let leases = (levels.level == Level::Lease).then(|| levels.clone());
-    let mut watch = Watch { leases, ..Watch::default() };
-    let mut world = World::new(setup, &mut watch);
-    world.run(setup, QUIET, &mut watch);
+    let mut recorder = Recorder { leases, ..Recorder::default() };
+    let mut world = World::new(setup, &mut recorder);
+    world.run(setup, FAULTS_END, &mut recorder);
     let mut quiet = setup.clone();
     (quiet.crashes, quiet.machine.workload.pace) = (None, Pace::Manual);
-    world.run(&quiet, END, &mut watch);
-    watch.clients.history.close();
-    (world, watch)
+    world.run(&quiet, END, &mut recorder);
+    recorder.clients.history.close();
+    (world, recorder)
 }
 
-fn level(level: Level) -> Levels {
+fn store(level: Level) -> Levels {
     Levels::new(SERVERS, Time::ms(80), level)
 }
 
-/// Runs a level under a thousand seeds and holds it to what it promises.
-fn sweep(of: Level, promised: impl Fn(&Watch) -> bool) {
+/// Runs a level with 1,000 seeds, and asserts `holds` for every run.
+fn sweep(level: Level, holds: impl Fn(&Recorder) -> bool) {
     let mut answered = 0;
     for seed in seeds(1_000) {
-        let (_, watch) = run(&setup(&level(of), seed));
-        assert!(promised(&watch), "seed {seed}: {of:?} breaks its promise");
-        assert_eq!(watch.lost(), 0, "seed {seed}: an acknowledged write is lost");
-        answered += watch.clients.answered();
+        let (_, recorder) = run(&setup(&store(level), seed));
+        assert!(holds(&recorder), "seed {seed}: {level:?} violates its guarantee");
+        assert_eq!(recorder.lost(), 0, "seed {seed}: an acknowledged write is lost");
+        answered += recorder.clients.success_count();
     }
     if all_seeds() {
-        assert!(answered > 100_000, "{answered} operations: a dull sweep");
+        assert!(answered > 100_000, "{answered} operations: too little coverage");
     }
 }
 
-/// Whether a run breaks something, among the first hundred.
-fn breaks(levels: &Levels, kept: impl Fn(&Watch) -> bool) -> bool {
-    (0..100).any(|seed| !kept(&run(&setup(levels, seed)).1))
+/// Returns true if `holds` fails for one of the first 100 seeds.
+fn can_violate(levels: &Levels, holds: impl Fn(&Recorder) -> bool) -> bool {
+    (0..100).any(|seed| !holds(&run(&setup(levels, seed)).1))
 }
 
-fn keeps(guarantee: Guarantee) -> impl Fn(&Watch) -> bool {
-    move |watch| watch.keeps(guarantee)
+fn satisfies(guarantee: Guarantee) -> impl Fn(&Recorder) -> bool {
+    move |recorder| recorder.satisfies(guarantee)
 }
 
-macro_rules! promises {
-    ($($name:ident: $level:expr => $promised:expr;)*) => {$(
+macro_rules! guarantee_tests {
+    ($($name:ident: $level:expr => $holds:expr;)*) => {$(
         #[test]
         fn $name() {
-            sweep($level, $promised);
+            sweep($level, $holds);
         }
     )*};
 }
 
-promises! {
-    monotonic_reads: Level::MonotonicReads => keeps(Guarantee::MonotonicReads);
-    consistent_prefix: Level::ConsistentPrefix => keeps(Guarantee::ConsistentPrefix);
-    read_your_writes: Level::ReadYourWrites => keeps(Guarantee::ReadYourWrites);
-    causal: Level::Causal => |watch| {
-        watch.keeps(Guarantee::Causal) && watch.keeps(Guarantee::ConsistentPrefix)
+guarantee_tests! {
+    monotonic_reads: Level::MonotonicReads => satisfies(Guarantee::MonotonicReads);
+    consistent_prefix: Level::ConsistentPrefix => satisfies(Guarantee::ConsistentPrefix);
+    read_your_writes: Level::ReadYourWrites => satisfies(Guarantee::ReadYourWrites);
+    causal: Level::Causal => |recorder| {
+        recorder.satisfies(Guarantee::Causal) && recorder.satisfies(Guarantee::ConsistentPrefix)
     };
-    snapshot: SNAPSHOT => |watch| watch.clients.are_serializable(4) == Status::Holds;
-    bounded: BOUNDED => keeps(Guarantee::StaleFor(AGE));
-    bounded_or_refused: REFUSING => keeps(Guarantee::StaleFor(AGE));
-    lease: Level::Lease => |watch| !watch.broken && watch.is_linearizable();
-    read_index: Level::ReadIndex => Watch::is_linearizable;
-    log: Level::Log => Watch::is_linearizable;
+    snapshot: SNAPSHOT => |recorder| recorder.clients.serializability(4) == Status::Holds;
+    bounded: BOUNDED => satisfies(Guarantee::StaleFor(AGE));
+    bounded_or_refused: REFUSING => satisfies(Guarantee::StaleFor(AGE));
+    lease: Level::Lease => |recorder| !recorder.lease_broken && recorder.is_linearizable();
+    read_index: Level::ReadIndex => Recorder::is_linearizable;
+    log: Level::Log => Recorder::is_linearizable;
 }
 
-/// Two servers store a write and hold a lease, where four must elect a leader. [Howard 2016]
+/// Writes and leases need two servers, and elections need four. [Howard 2016]
 #[test]
 fn small_write_quorums_lose_nothing_and_hold_leases() {
-    let mut levels = level(Level::Lease);
+    let mut levels = store(Level::Lease);
     levels.raft.fewer = 1;
     for seed in seeds(500) {
-        let (_, watch) = run(&setup(&levels, seed));
-        assert!(!watch.broken && watch.is_linearizable(), "seed {seed}: two lead at once");
-        assert_eq!(watch.lost(), 0, "seed {seed}: an acknowledged write is lost");
+        let (_, recorder) = run(&setup(&levels, seed));
+        assert!(
+            !recorder.lease_broken && recorder.is_linearizable(),
+            "seed {seed}: two leaders at once"
+        );
+        assert_eq!(recorder.lost(), 0, "seed {seed}: an acknowledged write is lost");
     }
 }
 
 #[test]
 fn eventual_replicas_agree_once_writes_end() {
     for seed in seeds(1_000) {
-        let (world, _) = run(&setup(&level(Level::Eventual), seed));
-        let ends = (0..SERVERS).map(|at| match world.state(NodeId(at)) {
+        let (world, _) = run(&setup(&store(Level::Eventual), seed));
+        let ends = (0..SERVERS).map(|node| match world.state(NodeId(node)) {
             Some(Process::Server(state)) => {
                 (state.raft().commit_index(), state.raft().last_index())
             }
-            _ => panic!("seed {seed}: {} is down", NodeId(at)),
+            _ => panic!("seed {seed}: {} is down", NodeId(node)),
         });
         let ends = ends.collect::<Vec<_>>();
         assert!(
@@ -233,7 +237,7 @@ fn eventual_replicas_agree_once_writes_end() {
 }
 
 #[test]
-fn no_level_gives_what_only_others_promise() {
+fn each_level_violates_guarantees_that_it_does_not_offer() {
     let not_given = [
         (Level::Eventual, Guarantee::MonotonicReads),
         (Level::Eventual, Guarantee::ReadYourWrites),
@@ -244,56 +248,60 @@ fn no_level_gives_what_only_others_promise() {
         (BOUNDED, Guarantee::MonotonicReads),
         (BOUNDED, Guarantee::ReadYourWrites),
     ];
-    for (of, guarantee) in not_given {
-        assert!(breaks(&level(of), keeps(guarantee)), "{of:?} gives {guarantee:?}");
+    for (level, guarantee) in not_given {
+        assert!(can_violate(&store(level), satisfies(guarantee)), "{level:?} gives {guarantee:?}");
     }
-    let in_transactions = |watch: &Watch| watch.clients.are_serializable(4) == Status::Holds;
-    for of in [Level::Causal, Level::ReadIndex, Level::Lease] {
-        assert!(breaks(&level(of), in_transactions), "{of:?} reads one state");
+    let is_serializable =
+        |recorder: &Recorder| recorder.clients.serializability(4) == Status::Holds;
+    for level in [Level::Causal, Level::ReadIndex, Level::Lease] {
+        assert!(can_violate(&store(level), is_serializable), "{level:?} is serializable");
     }
-    for of in [Level::Causal, SNAPSHOT, BOUNDED, Level::Primary] {
-        assert!(breaks(&level(of), Watch::is_linearizable), "{of:?} is linearizable");
+    for level in [Level::Causal, SNAPSHOT, BOUNDED, Level::Primary] {
+        assert!(can_violate(&store(level), Recorder::is_linearizable), "{level:?} is linearizable");
     }
 }
 
 #[test]
-fn what_the_leader_alone_acknowledged_is_lost_with_it() {
-    for of in [Level::Primary, Level::Log] {
-        let early = Levels { acknowledged: WriteConcern::ByLeader, ..level(of) };
-        assert!(breaks(&early, |watch| watch.lost() == 0), "{of:?} loses nothing");
+fn writes_acknowledged_by_the_leader_alone_can_be_lost() {
+    for level in [Level::Primary, Level::Log] {
+        let early = Levels { acknowledged: WriteConcern::ByLeader, ..store(level) };
+        assert!(can_violate(&early, |recorder| recorder.lost() == 0), "{level:?} loses nothing");
     }
 }
 
-/// The first leader's clock is slow and its voters' are fast, by two fifths; then it is cut off.
+/// The first leader's clock is 40% slow, and the others are 40% fast. The leader is then isolated.
 fn drifting(levels: &Levels, seed: u64) -> Setup<System<Levels>> {
     let mut setup = setup(levels, seed);
     (setup.crashes, setup.inputs) = (None, Vec::new());
-    let rate_ppm = |at| if at == 0 { -400_000 } else { 400_000 };
+    let rate_ppm = |node| if node == 0 { -400_000 } else { 400_000 };
     setup.clocks =
-        (0..SERVERS).map(|at| Clock { rate_ppm: rate_ppm(at), ..Clock::default() }).collect();
+        (0..SERVERS).map(|node| Clock { rate_ppm: rate_ppm(node), ..Clock::default() }).collect();
     setup
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn a_lease_rests_on_the_bound_on_drift() {
+fn a_lease_depends_on_bounded_clock_drift() {
     let stale =
         |levels: &Levels| (0..300).any(|seed| !run(&drifting(levels, seed)).1.is_linearizable());
-    let trusting = level(Level::Lease);
-    assert!((0..300).any(|seed| run(&drifting(&trusting, seed)).1.broken), "two lead at once");
-    assert!(stale(&trusting), "no clock drifts by more than {:?}", trusting.drift);
-    assert!(!stale(&Levels { drift: Ratio::percent(40), ..trusting }));
-    assert!(!stale(&level(Level::ReadIndex)), "it needs no clock");
+    let leased = store(Level::Lease);
+    assert!(
+        (0..300).any(|seed| run(&drifting(&leased, seed)).1.lease_broken),
+        "two leaders at once"
+    );
+    assert!(stale(&leased), "no clock drifts by more than {:?}", leased.drift);
+    assert!(!stale(&Levels { drift: Ratio::percent(40), ..leased }));
+    assert!(!stale(&store(Level::ReadIndex)), "ReadIndex needs no clock");
 }
 
-/// Whoever leads stands still for a while, and answers from a lease that has run out.
+/// Pauses the leader, so that it later answers under a lease that has expired.
 fn pausing(levels: &Levels, seed: u64) -> Setup<System<Levels>> {
     let mut setup = setup(levels, seed);
     let pause = |world: &World<_>, _: &Setup<_>| {
         leader(world).map(Intervention::Pause).into_iter().collect()
     };
     let resume = |_: &World<_>, _: &Setup<_>| {
-        (0..SERVERS).map(|at| Intervention::Resume(NodeId(at))).collect()
+        (0..SERVERS).map(|node| Intervention::Resume(NodeId(node))).collect()
     };
     let turns = (1..4).flat_map(|n| {
         [
@@ -306,9 +314,9 @@ fn pausing(levels: &Levels, seed: u64) -> Setup<System<Levels>> {
 }
 
 #[test]
-fn a_lease_does_not_survive_a_pause_between_look_and_answer() {
+fn a_pause_between_the_lease_check_and_the_reply_allows_stale_reads() {
     let stale =
         |levels: &Levels| (0..300).any(|seed| !run(&pausing(levels, seed)).1.is_linearizable());
-    assert!(stale(&level(Level::Lease)));
-    assert!(!stale(&level(Level::ReadIndex)));
+    assert!(stale(&store(Level::Lease)));
+    assert!(!stale(&store(Level::ReadIndex)));
 }

@@ -15,39 +15,39 @@ use suite::seeds::{all_seeds, seeds};
 const REPLICAS: u8 = 3;
 const MILLION: u64 = 1_000_000;
 
-/// How many replicas rely on a lease, the most that ever did at once, and what clients saw.
+/// Records the current and the maximum number of lease holders, and the clients' history.
 #[derive(Default)]
-struct Watch {
-    rely: u32,
-    most: u32,
+struct Recorder {
+    holders: u32,
+    max_holders: u32,
     grants: u32,
     clients: ClientHistory,
 }
 
-impl Observer<System<Lock>> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Lock>>) {
-        match what {
+impl Observer<System<Lock>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<Lock>>) {
+        match event {
             SimEvent::Noted(_, Note::Server(lock::Note::Relies(token))) => {
-                (self.rely, self.grants) = (self.rely + 1, *token);
-                self.most = self.most.max(self.rely);
+                (self.holders, self.grants) = (self.holders + 1, *token);
+                self.max_holders = self.max_holders.max(self.holders);
             }
-            SimEvent::Noted(_, Note::Server(lock::Note::Stops(_))) => self.rely -= 1,
+            SimEvent::Noted(_, Note::Server(lock::Note::Stops(_))) => self.holders -= 1,
             SimEvent::Noted(_, Note::Client(note)) => self.clients.note(at, note),
             _ => {}
         }
     }
 }
 
-/// Clients at home at the replicas alone.
+/// Places one client at each replica, and none at the lock service or the storage.
 fn workload(pace: Pace) -> Workload {
     let homes: Vec<NodeId> = (0..REPLICAS).map(NodeId).collect();
     let begin = Time::ms(300);
     Workload { pace, homes, begin, timeout: Time::ms(500), ..Workload::new(REPLICAS + 2, REPLICAS) }
 }
 
-/// The first holder is cut off from the lock service while it holds a lease. The rate of the lock service's
-/// clock is as much higher than its own as it allows for, times `edge` millionths.
-fn at_the_edge(seed: u64, edge: u64) -> Setup<System<Lock>> {
+/// Disconnects the first holder from the lock service during its lease. The ratio of the service's
+/// clock rate to the holder's is the maximum that the protocol allows, scaled by `scale_ppm`.
+fn near_drift_limit(seed: u64, scale_ppm: u64) -> Setup<System<Lock>> {
     let mut rng = Rng::new(seed);
     let assumed = u64::from(rng.below(200_000));
     let lease = rng.time(&(Time::ms(500)..=Time::s(10)));
@@ -55,36 +55,36 @@ fn at_the_edge(seed: u64, edge: u64) -> Setup<System<Lock>> {
     let drift = Ratio::ppm(assumed as u32);
     let server = Lock { lease, renewal, drift, ..Lock::new(REPLICAS) };
     let slow = MILLION - u64::from(rng.below(assumed as u32 + 1));
-    let fast = slow * (MILLION + assumed) / (MILLION - assumed) * edge / MILLION;
+    let fast = slow * (MILLION + assumed) / (MILLION - assumed) * scale_ppm / MILLION;
     let clock = |rate: u64| Clock {
         rate_ppm: (rate.cast_signed() - MILLION.cast_signed()) as i32,
         ..Clock::default()
     };
     let workload = workload(Pace::Manual);
     let network = Network::uniform(Delay::Fixed(Time::us(1)));
-    let cut = Intervention::CutLink(NodeId(0), server.service());
+    let link_failure = Intervention::CutLink(NodeId(0), server.service());
     let at = rng.time(&(lease..=lease * 2));
     let nodes = workload.processes();
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
     setup.clocks = [slow, slow, slow, fast].map(clock).into();
-    setup.inputs = vec![Input { at, what: cut }];
+    setup.inputs = vec![Input { at, what: link_failure }];
     setup
 }
 
-/// How often two replicas relied on a lease at once, of ten thousand runs with clocks at the edge.
-fn overlaps(edge: u64) -> usize {
+/// Counts the runs, out of 10,000, in which two replicas held a lease at once.
+fn overlaps(scale_ppm: u64) -> usize {
     let overlap = |seed: &u64| {
-        let setup = at_the_edge(*seed, edge);
-        let mut watch = Watch::default();
+        let setup = near_drift_limit(*seed, scale_ppm);
+        let mut recorder = Recorder::default();
         let end = setup.machine.server.lease * 5;
-        World::new(&setup, &mut watch).run(&setup, end, &mut watch);
-        assert!(watch.grants > 1, "seed {seed}: nobody took over");
-        watch.most > 1
+        World::new(&setup, &mut recorder).run(&setup, end, &mut recorder);
+        assert!(recorder.grants > 1, "seed {seed}: nobody took over");
+        recorder.max_holders > 1
     };
     (0..10_000).filter(overlap).count()
 }
 
-/// Two clocks may differ by (1 + drift) / (1 - drift), and by no thousandth more.
+/// Clock rates may differ by a factor of (1 + drift) / (1 - drift), but not by 0.1% more.
 #[test]
 fn a_lease_is_safe_up_to_the_drift_that_is_assumed() {
     assert_eq!(overlaps(999_000), 0);
@@ -95,8 +95,8 @@ fn a_lease_is_unsafe_beyond_the_drift_that_is_assumed() {
     assert_eq!(overlaps(1_001_000), 10_000);
 }
 
-/// Pauses, crashes, cuts, losses, and clocks that are wrong by far more than is assumed.
-fn hostile(fencing: bool, seed: u64) -> Setup<System<Lock>> {
+/// Injects pauses, crashes, partitions, message loss and clock drift far beyond the assumed bound.
+fn with_faults(fencing: bool, seed: u64) -> Setup<System<Lock>> {
     let mut rng = Rng::new(seed);
     let workload = Workload {
         keys: 2,
@@ -118,7 +118,7 @@ fn hostile(fencing: bool, seed: u64) -> Setup<System<Lock>> {
         every: Time::s(2),
         down: Time::ms(50)..=Time::ms(800),
     });
-    setup.inputs = faults::cuts(&mut rng, REPLICAS + 2, Time::s(8));
+    setup.inputs = faults::link_faults(&mut rng, REPLICAS + 2, Time::s(8));
     for turn in 0..6 {
         let node = NodeId(rng.below(REPLICAS.into()) as u8);
         let at = Time::ms(1_000 * turn + u64::from(rng.below(900)));
@@ -133,42 +133,43 @@ fn hostile(fencing: bool, seed: u64) -> Setup<System<Lock>> {
     setup
 }
 
-/// The lock service asks for the lock back now and then.
+/// Makes the lock service recall the lock about once a second.
 fn recalls(rng: &mut Rng, server: &Lock) -> Vec<Input> {
     let what = Intervention::Command { node: server.service(), code: 0 };
     let at = |turn: u64| Time::ms(1_000 * turn + u64::from(rng.below(900)));
     (0..8).map(at).map(|at| Input { at, what: what.clone() }).collect()
 }
 
-fn is_linearizable(fencing: bool, seed: u64) -> (bool, usize) {
-    let setup = hostile(fencing, seed);
-    let mut watch = Watch::default();
-    World::new(&setup, &mut watch).run(&setup, Time::s(9), &mut watch);
-    watch.clients.history.close();
-    (watch.clients.are_linearizable(), watch.clients.answered())
+/// Returns (the history is linearizable, the number of successful operations).
+fn check_run(fencing: bool, seed: u64) -> (bool, usize) {
+    let setup = with_faults(fencing, seed);
+    let mut recorder = Recorder::default();
+    World::new(&setup, &mut recorder).run(&setup, Time::s(9), &mut recorder);
+    recorder.clients.history.close();
+    (recorder.clients.is_linearizable(), recorder.clients.success_count())
 }
 
 #[test]
 fn fencing_tokens_make_any_pause_and_any_clock_harmless() {
     let mut answered = 0;
     for seed in seeds(2_000) {
-        let (holds, count) = is_linearizable(true, seed);
-        assert!(holds, "seed {seed}: an old holder was believed");
+        let (holds, count) = check_run(true, seed);
+        assert!(holds, "seed {seed}: a stale lease holder was accepted");
         answered += count;
     }
     if all_seeds() {
-        assert!(answered > 100_000, "{answered} operations: a dull sweep");
+        assert!(answered > 100_000, "{answered} operations: too little coverage");
     }
 }
 
 #[test]
-fn without_them_pauses_do_harm() {
-    let broken = (0..200).filter(|seed| !is_linearizable(false, *seed).0).count();
-    assert!(broken > 20, "{broken} of 200 runs");
+fn pauses_violate_linearizability_without_fencing_tokens() {
+    let violations = (0..200).filter(|seed| !check_run(false, *seed).0).count();
+    assert!(violations > 20, "{violations} of 200 runs");
 }
 
 #[test]
-fn a_lock_that_is_given_back_is_free_at_once_and_never_held_twice() {
+fn a_released_lock_is_free_at_once_and_never_held_twice() {
     let mut grants = 0;
     for seed in seeds(2_000) {
         let mut rng = Rng::new(seed);
@@ -176,15 +177,15 @@ fn a_lock_that_is_given_back_is_free_at_once_and_never_held_twice() {
         let slowest = Time::ms(u64::from(2 + rng.below(60)));
         let mut network = Network::uniform(Delay::Uniform(Time::us(500), slowest));
         (network.loss, network.duplication) = (Ratio::percent(10), Ratio::percent(10));
-        // Nobody loses a lease of a minute by time alone.
+        // A one-minute lease never expires during the run.
         let server = Lock { lease: Time::s(60), ..Lock::new(REPLICAS) };
         let nodes = workload.processes();
         let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
         setup.inputs = recalls(&mut rng, &setup.machine.server);
-        let mut watch = Watch::default();
-        World::new(&setup, &mut watch).run(&setup, Time::s(9), &mut watch);
-        assert!(watch.most <= 1, "seed {seed}: two holders at once");
-        grants += watch.grants;
+        let mut recorder = Recorder::default();
+        World::new(&setup, &mut recorder).run(&setup, Time::s(9), &mut recorder);
+        assert!(recorder.max_holders <= 1, "seed {seed}: two holders at once");
+        grants += recorder.grants;
     }
     if all_seeds() {
         assert!(grants > 10_000, "{grants} grants: a recall frees nothing");

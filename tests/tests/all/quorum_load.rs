@@ -8,7 +8,7 @@ use microlp::{ComparisonOp, OptimizationDirection, Problem};
 use sim::Rng;
 
 #[test]
-fn load_is_what_another_solver_finds() {
+fn load_matches_an_independent_solver() {
     let mut rng = Rng::new(1998);
     for round in 0..400 {
         let nodes = 2 + rng.below(6);
@@ -22,35 +22,41 @@ fn load_is_what_another_solver_finds() {
             (0..=rng.below(8)).map(|_| set(&mut rng)).collect()
         };
         let (reads, writes) = (quorums(), quorums());
-        let share = f64::from(rng.below(11)) / 10.0;
-        let can: Vec<Capacity> = (0..nodes)
+        let read_share = f64::from(rng.below(11)) / 10.0;
+        let capacities: Vec<Capacity> = (0..nodes)
             .map(|_| [1 + rng.below(9), 1 + rng.below(9)].map(f64::from))
             .map(|[reads, writes]| Capacity { reads, writes })
             .collect();
-        let found = optimal_strategy(&reads, &writes, share, |node| can[node.index()]).load;
-        let expected = reference(&reads, &writes, share, &can);
-        assert!((found - expected).abs() < 1e-7, "{round}: {found}, not {expected}");
+        let actual =
+            optimal_strategy(&reads, &writes, read_share, |node| capacities[node.index()]).load;
+        let expected = reference_load(&reads, &writes, read_share, &capacities);
+        assert!((actual - expected).abs() < 1e-7, "{round}: {actual}, not {expected}");
     }
 }
 
-/// The least share of its time that the busiest node works, over all ways to choose quorums.
-fn reference(reads: &[NodeSet], writes: &[NodeSet], share: f64, can: &[Capacity]) -> f64 {
+/// Returns the load of the busiest node, minimized over all probability distributions on quorums.
+fn reference_load(
+    reads: &[NodeSet],
+    writes: &[NodeSet],
+    read_share: f64,
+    capacities: &[Capacity],
+) -> f64 {
     let mut problem = Problem::new(OptimizationDirection::Minimize);
     let busiest = problem.add_var(1.0, (0.0, f64::INFINITY));
-    let mut chances = |quorums: &[NodeSet]| -> Vec<_> {
-        let chances: Vec<_> = quorums.iter().map(|_| problem.add_var(0.0, (0.0, 1.0))).collect();
-        let sum = chances.iter().map(|&chance| (chance, 1.0));
+    let mut weights = |quorums: &[NodeSet]| -> Vec<_> {
+        let weights: Vec<_> = quorums.iter().map(|_| problem.add_var(0.0, (0.0, 1.0))).collect();
+        let sum = weights.iter().map(|&weight| (weight, 1.0));
         problem.add_constraint(sum.collect::<Vec<_>>(), ComparisonOp::Eq, 1.0);
-        chances
+        weights
     };
-    let (read, write) = (chances(reads), chances(writes));
-    for (node, can) in (0..).map(NodeId).zip(can) {
-        let of = |quorums: &[NodeSet], chances: &[_], work: f64| -> Vec<_> {
-            let with = quorums.iter().zip(chances).filter(|(set, _)| set.contains(node));
-            with.map(|(_, &chance)| (chance, work)).collect()
+    let (read, write) = (weights(reads), weights(writes));
+    for (node, capacity) in (0..).map(NodeId).zip(capacities) {
+        let load_terms = |quorums: &[NodeSet], weights: &[_], work: f64| -> Vec<_> {
+            let containing = quorums.iter().zip(weights).filter(|(set, _)| set.contains(node));
+            containing.map(|(_, &weight)| (weight, work)).collect()
         };
-        let mut work = of(reads, &read, share / can.reads);
-        work.extend(of(writes, &write, (1.0 - share) / can.writes));
+        let mut work = load_terms(reads, &read, read_share / capacity.reads);
+        work.extend(load_terms(writes, &write, (1.0 - read_share) / capacity.writes));
         work.push((busiest, -1.0));
         problem.add_constraint(work, ComparisonOp::Le, 0.0);
     }

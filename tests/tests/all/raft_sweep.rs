@@ -16,19 +16,19 @@ use sim::{
 };
 use suite::seeds::seeds;
 
-/// Faults come in the first eight seconds; what is cut then is mended, and the rest is quiet.
+/// The time at which faults stop and all partitions heal.
 const FAULTS_END: Time = Time::s(8);
 const END: Time = Time::s(12);
 
 #[test]
-fn no_invariant_falls_and_every_history_is_linearizable() {
+fn invariants_hold_and_every_history_is_linearizable() {
     for seed in seeds(2_000) {
-        let run = sweep(&setup(seed));
-        if let Some(violation) = run.fallen.first() {
-            panic!("seed {seed}: {} falls: {}", violation.invariant.name, violation.why);
+        let run = simulate(&setup(seed));
+        if let Some(violation) = run.violations.first() {
+            panic!("seed {seed}: {} is violated: {}", violation.invariant.name, violation.why);
         }
-        assert_eq!(run.standing(), Status::Holds, "seed {seed}: {:?}", run.check.violations());
-        let last = run.answered_last;
+        assert_eq!(run.status(), Status::Holds, "seed {seed}: {:?}", run.checker.violations());
+        let last = run.last_success;
         assert!(last > FAULTS_END + Time::s(2), "seed {seed}: nothing answered after {last} s");
     }
 }
@@ -39,12 +39,12 @@ fn membership_changes_and_transfers_keep_every_invariant() {
     for seed in seeds(1_000) {
         let mut setup = setup(seed);
         administer_at_random(&mut setup, seed);
-        let run = sweep(&setup);
-        if let Some(violation) = run.fallen.first() {
+        let run = simulate(&setup);
+        if let Some(violation) = run.violations.first() {
             panic!("seed {seed}: {} is violated: {}", violation.invariant.name, violation.why);
         }
-        assert_eq!(run.standing(), Status::Holds, "seed {seed}: {:?}", run.check.violations());
-        let last = run.answered_last;
+        assert_eq!(run.status(), Status::Holds, "seed {seed}: {:?}", run.checker.violations());
+        let last = run.last_success;
         assert!(last > FAULTS_END + Time::s(2), "seed {seed}: nothing answered after {last} s");
         (runs, changes, transfers) = (runs + 1, changes + run.changes, transfers + run.transfers);
     }
@@ -71,24 +71,24 @@ fn administer_at_random(setup: &mut Setup<System<Raft>>, seed: u64) {
     setup.inputs.sort_by_key(|input| input.at);
 }
 
-/// Raft rests on disks that keep what was written. The sweep sees it fall without, and knows why.
+/// Raft depends on stable storage. Without it, the sweep must find violations and blame the disk.
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn lost_disks_make_invariants_fall() {
-    let mut fallen = std::collections::BTreeMap::<&str, u32>::new();
+fn lost_disks_violate_invariants() {
+    let mut violations = std::collections::BTreeMap::<&str, u32>::new();
     for seed in 0..400 {
         let mut setup = setup(seed);
         setup.crashes = None;
-        wipe_now_and_then(&mut setup, seed);
-        for violation in sweep(&setup).fallen {
-            let known =
+        wipe_disks(&mut setup, seed);
+        for violation in simulate(&setup).violations {
+            let blames_disk =
                 ["lost its disk", "forgot it"].iter().any(|why| violation.why.contains(why));
-            assert!(known, "seed {seed}: {}", violation.why);
-            *fallen.entry(violation.invariant.id).or_default() += 1;
+            assert!(blames_disk, "seed {seed}: {}", violation.why);
+            *violations.entry(violation.invariant.id).or_default() += 1;
         }
     }
-    assert!(fallen.contains_key("election-safety"), "{fallen:?}");
-    assert!(fallen.contains_key("leader-completeness"), "{fallen:?}");
+    assert!(violations.contains_key("election-safety"), "{violations:?}");
+    assert!(violations.contains_key("leader-completeness"), "{violations:?}");
 }
 
 /// A random system under random faults.
@@ -96,7 +96,7 @@ fn setup(seed: u64) -> Setup<System<Raft>> {
     let mut rng = Rng::new(seed);
     let servers = [3, 5, 5, 7][rng.below(4) as usize];
     let mut raft = Raft::new(servers);
-    // A majority, or fewer with more votes for an election.
+    // Commit quorums may be smaller than a majority. Election quorums are then larger.
     raft.fewer = rng.below(u32::from(servers) / 2) as u8;
     raft.pre_vote = rng.below(2) == 0;
     raft.log_kept = [4, 16, 64][rng.below(3) as usize];
@@ -114,27 +114,31 @@ fn setup(seed: u64) -> Setup<System<Raft>> {
     network.loss = Ratio::percent(rng.below(8));
     network.duplication = Ratio::percent(rng.below(8));
     let nodes = workload.processes();
-    // A client stays on its home replica's side, so a leader that was cut off is still asked.
-    let place = |at: usize| {
-        if at < usize::from(servers) { NodeId(at as u8) } else { workload.home(NodeId(at as u8)) }
+    // A client stays on its home replica's side, so an isolated leader still gets requests.
+    let home = |node: usize| {
+        if node < usize::from(servers) {
+            NodeId(node as u8)
+        } else {
+            workload.home(NodeId(node as u8))
+        }
     };
-    let places = (0..nodes).map(place).collect();
+    let homes = (0..nodes).map(home).collect();
     let mut setup = Setup::new(System { server: raft, workload }, nodes, seed, network);
-    setup.places = places;
+    setup.places = homes;
     setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         every: Time::ms(u64::from(400 + rng.below(3_000))),
         down: Time::ms(50)..=Time::ms(800),
     });
-    setup.inputs = cuts(&mut rng, servers);
+    setup.inputs = random_faults(&mut rng, servers);
     let isolations =
         (1..4).map(|n| PlannedIntervention { at: Time::s(2 * n), what: isolate_the_leader });
     setup.plan = isolations.collect();
     setup
 }
 
-/// Partitions, one-way cuts and slow processes, most healed after a while, and all in the end.
-fn cuts(rng: &mut Rng, servers: u8) -> Vec<Input> {
+/// Returns random partitions, link failures and pauses. Most heal soon, and all heal in the end.
+fn random_faults(rng: &mut Rng, servers: u8) -> Vec<Input> {
     let mut inputs = Vec::new();
     let mut at = Time::ZERO;
     loop {
@@ -147,8 +151,8 @@ fn cuts(rng: &mut Rng, servers: u8) -> Vec<Input> {
         if rng.below(3) > 0 {
             inputs.push(Input { at, what: Intervention::Heal });
         }
-        let mut any = || NodeId(rng.below(u32::from(servers)) as u8);
-        let (a, b, c) = (any(), any(), any());
+        let mut random_server = || NodeId(rng.below(u32::from(servers)) as u8);
+        let (a, b, c) = (random_server(), random_server(), random_server());
         let what = match rng.below(5) {
             0 => Intervention::Part(vec![[a].into_iter().collect()]),
             1 => Intervention::Part(vec![[a, b, c].into_iter().collect()]),
@@ -163,23 +167,22 @@ fn cuts(rng: &mut Rng, servers: u8) -> Vec<Input> {
     }
 }
 
-/// Whoever leads is cut off with its clients: a deposed leader must not answer them.
+/// Partitions the leader together with its clients. Once deposed, it must not answer them.
 fn isolate_the_leader(
     world: &World<System<Raft>>,
     setup: &Setup<System<Raft>>,
 ) -> Vec<Intervention> {
-    let leads = |at: &NodeId| match world.state(*at) {
+    let is_leader = |node: &NodeId| match world.state(*node) {
         Some(Process::Server(state)) => state.role() == Role::Leader,
         _ => false,
     };
-    let leader = (0..setup.machine.workload.servers).map(NodeId).find(leads);
-    let cut = |leader| Intervention::Part(vec![[leader].into_iter().collect()]);
-    [Intervention::Heal].into_iter().chain(leader.map(cut)).collect()
+    let leader = (0..setup.machine.workload.servers).map(NodeId).find(is_leader);
+    let isolate = |leader| Intervention::Part(vec![[leader].into_iter().collect()]);
+    [Intervention::Heal].into_iter().chain(leader.map(isolate)).collect()
 }
 
-/// Servers lose their disks, one about every fifth of a second: some of them between two elections
-/// of one term.
-fn wipe_now_and_then(setup: &mut Setup<System<Raft>>, seed: u64) {
+/// Wipes a random server's disk about every 200 ms, sometimes between two votes in the same term.
+fn wipe_disks(setup: &mut Setup<System<Raft>>, seed: u64) {
     let mut rng = Rng::new(!seed);
     for turn in 1..40 {
         let node = NodeId(rng.below(u32::from(setup.machine.workload.servers)) as u8);
@@ -191,83 +194,88 @@ fn wipe_now_and_then(setup: &mut Setup<System<Raft>>, seed: u64) {
     setup.inputs.sort_by_key(|input| input.at);
 }
 
-fn sweep(setup: &Setup<System<Raft>>) -> Watch {
-    let mut watch = Watch::default();
-    let mut world = World::new(setup, &mut watch);
-    world.run(setup, FAULTS_END, &mut watch);
+fn simulate(setup: &Setup<System<Raft>>) -> Recorder {
+    let mut recorder = Recorder::default();
+    let mut world = World::new(setup, &mut recorder);
+    world.run(setup, FAULTS_END, &mut recorder);
     let quiet = Setup { crashes: None, ..setup.clone() };
-    world.run(&quiet, END, &mut watch);
-    while watch.check.advance(100_000) == Progress::Working {}
-    watch
+    world.run(&quiet, END, &mut recorder);
+    while recorder.checker.advance(100_000) == Progress::Working {}
+    recorder
 }
 
 #[derive(Default)]
-struct Watch {
+struct Recorder {
     ghost: Ghost,
-    /// What fell at the first step at which anything did.
-    fallen: Vec<Violation>,
-    check: RegisterChecker,
+    /// The violations of the first step that had any.
+    violations: Vec<Violation>,
+    checker: RegisterChecker,
     /// Operations under way, and their numbers in the history.
     pending: Vec<(OpId, Op, u32)>,
-    answered_last: Time,
+    last_success: Time,
     /// The number of committed membership changes, and of leadership transfers that were started.
     changes: u32,
     transfers: u32,
 }
 
-struct Cluster<'a>(&'a World<System<Raft>>, u8);
+struct Cluster<'a> {
+    world: &'a World<System<Raft>>,
+    servers: u8,
+}
 
 impl Servers for Cluster<'_> {
     fn count(&self) -> u8 {
-        self.1
+        self.servers
     }
 
-    fn get(&self, at: NodeId) -> Option<&State> {
-        match self.0.state(at) {
+    fn get(&self, node: NodeId) -> Option<&State> {
+        match self.world.state(node) {
             Some(Process::Server(state)) => Some(state),
             _ => None,
         }
     }
 }
 
-impl Watch {
-    fn standing(&self) -> Status {
-        self.check.status()
+impl Recorder {
+    fn status(&self) -> Status {
+        self.checker.status()
     }
 
     fn note(&mut self, at: Time, note: &ClientNote) {
         match *note {
             ClientNote::Invoked(id, op) => {
-                let (key, what) = match op {
+                let (key, action) = match op {
                     Op::Read(key) => (key, RegisterOp::Read(0)),
                     Op::Write(key, value) => (key, RegisterOp::Write(value)),
                 };
-                let number = self.check.invoke(at, u32::from(id.client.0), u32::from(key), what);
+                let number =
+                    self.checker.invoke(at, u32::from(id.client.0), u32::from(key), action);
                 self.pending.push((id, op, number));
             }
             ClientNote::Returned(id, outcome) => {
                 let found = self.pending.iter().position(|pending| pending.0 == id);
-                let (_, op, number) = self.pending.swap_remove(found.expect("it was invoked"));
+                let (_, op, number) =
+                    self.pending.swap_remove(found.expect("the operation was invoked"));
                 match (op, outcome) {
-                    (_, Outcome::Refused) => return self.check.fail(number, at),
-                    (_, Outcome::Unknown) => return self.check.info(number, at),
+                    (_, Outcome::Refused) => return self.checker.fail(number, at),
+                    (_, Outcome::Unknown) => return self.checker.info(number, at),
                     (Op::Write(_, value), _) => {
-                        self.check.ok(number, at, RegisterOp::Write(value));
+                        self.checker.ok(number, at, RegisterOp::Write(value));
                     }
                     (Op::Read(_), Outcome::Read(value, _)) => {
-                        self.check.ok(number, at, RegisterOp::Read(value));
+                        self.checker.ok(number, at, RegisterOp::Read(value));
                     }
                     (Op::Read(_), Outcome::Written) => panic!("a read was answered as a write"),
                 }
-                self.answered_last = at;
+                self.last_success = at;
             }
         }
     }
 }
 
-impl Observer<System<Raft>> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Raft>>) {
-        match what {
+impl Observer<System<Raft>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<Raft>>) {
+        match event {
             SimEvent::Noted(_, Note::Client(note)) => self.note(at, note),
             SimEvent::Noted(_, Note::Server(raft::Note::Admin(note))) => match note {
                 AdminNote::ChangeCommitted => self.changes += 1,
@@ -281,11 +289,12 @@ impl Observer<System<Raft>> for Watch {
     }
 
     fn on_step(&mut self, world: &World<System<Raft>>, node: NodeId) {
-        let servers = (0..world.size())
-            .take_while(|&at| !matches!(world.state(NodeId(at as u8)), Some(Process::Client(_))));
-        let cluster = Cluster(world, servers.count() as u8);
-        if node.0 < cluster.1 && self.fallen.is_empty() {
-            self.fallen = self.ghost.observe_at(node, &cluster);
+        let servers = (0..world.size()).take_while(|&index| {
+            !matches!(world.state(NodeId(index as u8)), Some(Process::Client(_)))
+        });
+        let cluster = Cluster { world, servers: servers.count() as u8 };
+        if node.0 < cluster.servers && self.violations.is_empty() {
+            self.violations = self.ghost.observe_at(node, &cluster);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The scripts of the release workflow, run against a stand-in for GitHub's command `gh`.
+//! The scripts of the release workflow, run against a stub of GitHub's command `gh`.
 
 use std::process::Command;
 

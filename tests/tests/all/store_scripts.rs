@@ -17,28 +17,28 @@ use std::convert::Infallible;
 use std::fmt::Display;
 use suite::script::ScriptAdapter;
 
-/// A store that scripts can speak of.
-trait Spoken: Server<Note: Display> {
-    /// What its judge remembers.
-    type Memory: Default;
-    /// From the words after `new`: the store, how many servers it has, and how many clients.
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String>;
+/// A store that scripts can run.
+trait Scriptable: Server<Note: Display> {
+    /// The state that `check_invariants` keeps between steps.
+    type CheckerState: Default;
+    /// Parses the arguments of `new`. Returns the store, and the numbers of servers and clients.
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String>;
     /// The timer called `name`.
     fn timer(name: &str) -> Option<Self::Timer>;
     /// Parses a command for a server into its code.
     fn command(_words: &[&str]) -> Option<u32> {
         None
     }
-    /// A server in words.
-    fn server(state: &Self::State) -> String;
-    /// A client in words.
-    fn client(client: &ClientState<Self::Session>) -> String {
+    /// Formats a server's state for the command `show`.
+    fn format_server(state: &Self::State) -> String;
+    /// Formats a client's state for the command `show`.
+    fn format_client(client: &ClientState<Self::Session>) -> String {
         client.pending().map_or("idle".into(), |(op, _)| format!("waits for {op}"))
     }
-    /// What is wrong now that the server `at` has made a step.
-    fn judge(
+    /// Checks the invariants after a step of server `at`, and describes any violation.
+    fn check_invariants(
         &self,
-        _: &mut Self::Memory,
+        _: &mut Self::CheckerState,
         _at: NodeId,
         _: &[Option<&Self::State>],
     ) -> Option<String> {
@@ -46,35 +46,43 @@ trait Spoken: Server<Note: Display> {
     }
 }
 
-struct Speaker<S: Spoken>(S, usize, S::Memory);
+struct Adapter<S: Scriptable> {
+    store: S,
+    servers: usize,
+    checker: S::CheckerState,
+}
 
-impl<S: Spoken> ScriptAdapter for Speaker<S>
+impl<S: Scriptable> ScriptAdapter for Adapter<S>
 where
     WireMessage<S::Peer, S::Session>: Display,
 {
     type M = System<S>;
 
-    fn new(words: &[&str]) -> Result<(Self, System<S>, u8, u8), String> {
-        let (server, [servers, clients]) = S::read(words)?;
+    fn new(args: &[&str]) -> Result<(Self, System<S>, u8, u8), String> {
+        let (server, [servers, clients]) = S::from_args(args)?;
         let workload = Workload::new(servers, clients);
-        let voice = Self(server.clone(), servers.into(), S::Memory::default());
-        Ok((voice, System { server, workload }, servers, servers + clients))
+        let adapter = Self {
+            store: server.clone(),
+            servers: servers.into(),
+            checker: S::CheckerState::default(),
+        };
+        Ok((adapter, System { server, workload }, servers, servers + clients))
     }
 
     fn timer(&self, _: NodeId, name: &str) -> Option<Timer<S::Timer>> {
         match name {
-            "patience" => Some(Timer::Client(ClientTimer::Patience)),
+            "deadline" => Some(Timer::Client(ClientTimer::Patience)),
             name => S::timer(name).map(Timer::Server),
         }
     }
 
-    /// `read`, `write`: key 0; `read 5`, `write 5`: key 5.
-    fn command(&self, words: &[&str]) -> Option<u32> {
-        if let Some(code) = S::command(words) {
+    /// Parses a server command, or `read` or `write` with an optional key, which defaults to 0.
+    fn command(&self, args: &[&str]) -> Option<u32> {
+        if let Some(code) = S::command(args) {
             return Some(code);
         }
-        let key: u32 = words.get(1).map_or(Some(0), |key| key.parse().ok())?;
-        match *words.first()? {
+        let key: u32 = args.get(1).map_or(Some(0), |key| key.parse().ok())?;
+        match *args.first()? {
             "read" => Some(2 * key),
             "write" => Some(2 * key + 1),
             _ => None,
@@ -91,49 +99,50 @@ where
 
     fn state(&self, state: &Process<S::State, S::Session>) -> String {
         match state {
-            Process::Server(state) => S::server(state),
-            Process::Client(client) => S::client(client),
+            Process::Server(state) => S::format_server(state),
+            Process::Client(client) => S::format_client(client),
         }
     }
 
-    fn judge(
+    fn check_invariants(
         &mut self,
         at: NodeId,
         states: &[Option<&Process<S::State, S::Session>>],
     ) -> Option<String> {
-        let servers = states[..self.1].iter().map(|state| match state {
+        let servers = states[..self.servers].iter().map(|state| match state {
             Some(Process::Server(state)) => Some(state),
             _ => None,
         });
         let servers: Vec<Option<&S::State>> = servers.collect();
+        // A client's step cannot violate an invariant of the servers.
         servers.get(at.index())?;
-        self.0.judge(&mut self.2, at, &servers)
+        self.store.check_invariants(&mut self.checker, at, &servers)
     }
 }
 
 fn number<N: std::str::FromStr>(text: &str) -> Result<N, String> {
-    text.parse().map_err(|_| format!("no number: {text}"))
+    text.parse().map_err(|_| format!("invalid number: {text}"))
 }
 
-/// Three servers and one client, unless the words say otherwise.
-impl Spoken for Raft {
-    type Memory = raft::invariants::Ghost;
+/// The default is three servers and one client.
+impl Scriptable for Raft {
+    type CheckerState = raft::invariants::Ghost;
 
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String> {
         let (mut raft, mut clients) = (Self::new(3), 1);
-        for word in words {
-            match word.split_once('=') {
+        for arg in args {
+            match arg.split_once('=') {
                 Some(("servers", n)) => raft.servers = number(n)?,
                 Some(("clients", n)) => clients = number(n)?,
                 Some(("keep", n)) => raft.log_kept = number(n)?,
                 Some(("batch", n)) => raft.batch = number(n)?,
                 Some(("spare", n)) => raft = raft.with_administration(number(n)?),
-                None if *word == "pre-vote" => raft.pre_vote = true,
-                None if *word == "no-check-quorum" => raft.check_quorum = false,
-                None if *word == "no-membership-rule" => {
+                None if *arg == "pre-vote" => raft.pre_vote = true,
+                None if *arg == "no-check-quorum" => raft.check_quorum = false,
+                None if *arg == "no-membership-rule" => {
                     raft.without = Some(raft::Mechanism::CommitBeforeChange);
                 }
-                _ => return Err(format!("no such word: {word}")),
+                _ => return Err(format!("unknown argument: {arg}")),
             }
         }
         let servers = raft.servers;
@@ -150,8 +159,8 @@ impl Spoken for Raft {
     }
 
     /// `add D`, `promote D`, `remove D` or `transfer D`.
-    fn command(words: &[&str]) -> Option<u32> {
-        let [action, server] = words else { return None };
+    fn command(args: &[&str]) -> Option<u32> {
+        let [action, server] = args else { return None };
         let action = match *action {
             "add" => raft::AdminAction::AddLearner,
             "promote" => raft::AdminAction::Promote,
@@ -163,7 +172,7 @@ impl Spoken for Raft {
         Some(raft::AdminRequest { action, server }.code())
     }
 
-    fn server(state: &raft::State) -> String {
+    fn format_server(state: &raft::State) -> String {
         let role = match state.role() {
             Role::Follower if state.membership() == raft::Membership::Learner => "learner",
             Role::Follower if state.membership() == raft::Membership::NonMember => "non-member",
@@ -178,39 +187,47 @@ impl Spoken for Raft {
         format!("{role} term {term}, commit {commit}, k0={value}, log [{}]", terms.join(" "))
     }
 
-    fn judge(
+    fn check_invariants(
         &self,
-        ghost: &mut Self::Memory,
+        ghost: &mut Self::CheckerState,
         at: NodeId,
         servers: &[Option<&raft::State>],
     ) -> Option<String> {
-        let fallen = ghost.observe_at(at, &servers);
-        let words = fallen.iter().map(|it| format!("{} falls: {}", it.invariant.name, it.why));
-        words.reduce(|all, more| format!("{all}\n  ! {more}"))
+        let violations = ghost.observe_at(at, &servers);
+        let lines = violations
+            .iter()
+            .map(|found| format!("{} is violated: {}", found.invariant.name, found.why));
+        lines.reduce(|all, line| format!("{all}\n  ! {line}"))
     }
 }
 
-/// Five servers, each the home of one client; N = 3, R = W = 2, and what the words switch on.
-impl Spoken for Dynamo {
-    type Memory = ();
+/// The default is five servers with one client each, N = 3 and R = W = 2. Arguments enable the
+/// repair mechanisms.
+impl Scriptable for Dynamo {
+    type CheckerState = ();
 
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
-        let off = Self::default();
-        let mut store =
-            Self { read_repair: false, sloppy: false, handoff: None, anti_entropy: None, ..off };
-        for word in words {
-            match word.split_once('=') {
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String> {
+        let defaults = Self::default();
+        let mut store = Self {
+            read_repair: false,
+            sloppy: false,
+            handoff: None,
+            anti_entropy: None,
+            ..defaults
+        };
+        for arg in args {
+            match arg.split_once('=') {
                 Some(("servers", n)) => store.servers = number(n)?,
                 Some(("r", n)) => store.r = number(n)?,
                 Some(("w", n)) => store.w = number(n)?,
-                None if *word == "last-writer-wins" => {
+                None if *arg == "last-writer-wins" => {
                     store.conflict = ConflictResolution::LastWriterWins;
                 }
-                None if *word == "read-repair" => store.read_repair = true,
-                None if *word == "hints" => store.handoff = Some(Time::ms(500)),
-                None if *word == "sloppy" => store.sloppy = true,
-                None if *word == "anti-entropy" => store.anti_entropy = Some(Time::s(1)),
-                _ => return Err(format!("no such word: {word}")),
+                None if *arg == "read-repair" => store.read_repair = true,
+                None if *arg == "hints" => store.handoff = Some(Time::ms(500)),
+                None if *arg == "sloppy" => store.sloppy = true,
+                None if *arg == "anti-entropy" => store.anti_entropy = Some(Time::s(1)),
+                _ => return Err(format!("unknown argument: {arg}")),
             }
         }
         let servers = store.servers;
@@ -226,28 +243,28 @@ impl Spoken for Dynamo {
         })
     }
 
-    fn server(state: &dynamo::State) -> String {
+    fn format_server(state: &dynamo::State) -> String {
         state.to_string()
     }
 }
 
-/// Three servers with majorities, each the home of one client, unless the words say otherwise. An
-/// invariant falls once.
-impl Spoken for Abd {
-    type Memory = Vec<&'static str>;
+/// The default is three servers with one client each, and majority quorums. Each violated
+/// invariant is reported only once.
+impl Scriptable for Abd {
+    type CheckerState = Vec<&'static str>;
 
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String> {
         let mut abd = Self::new(3);
-        for word in words {
-            match word.split_once('=') {
+        for arg in args {
+            match arg.split_once('=') {
                 Some(("servers", n)) => abd = Self::new(number(n)?),
                 Some(("r", n)) => abd.reads = QuorumSystem::at_least(number(n)?, abd.servers),
                 Some(("w", n)) => abd.writes = QuorumSystem::at_least(number(n)?, abd.servers),
                 Some(("tolerates", f)) => abd.tolerates = number(f)?,
-                Some(("liar", n)) => abd.liars = NodeSet::from_iter([NodeId(number(n)?)]),
-                None if *word == "no-write-back" => abd.write_back = WriteBack::Never,
-                None if *word == "single-writer" => abd.writer = Some(NodeId(0)),
-                _ => return Err(format!("no such word: {word}")),
+                Some(("byzantine", n)) => abd.liars = NodeSet::from_iter([NodeId(number(n)?)]),
+                None if *arg == "no-write-back" => abd.write_back = WriteBack::Never,
+                None if *arg == "single-writer" => abd.writer = Some(NodeId(0)),
+                _ => return Err(format!("unknown argument: {arg}")),
             }
         }
         let servers = abd.servers;
@@ -258,30 +275,31 @@ impl Spoken for Abd {
         None
     }
 
-    fn server(state: &register::State) -> String {
+    fn format_server(state: &register::State) -> String {
         state.to_string()
     }
 
-    fn judge(
+    fn check_invariants(
         &self,
-        fallen: &mut Self::Memory,
+        reported: &mut Self::CheckerState,
         _: NodeId,
         servers: &[Option<&register::State>],
     ) -> Option<String> {
-        let rules = register::invariants::ALL.into_iter();
-        let mut standing = rules.filter(|rule| !fallen.contains(&rule.id));
-        let (rule, why) = standing.find_map(|rule| Some((rule, (rule.falls)(self, servers)?)))?;
-        fallen.push(rule.id);
-        Some(format!("{} falls: {why}", rule.name))
+        let invariants = register::invariants::ALL.into_iter();
+        let mut unreported = invariants.filter(|invariant| !reported.contains(&invariant.id));
+        let (invariant, why) = unreported
+            .find_map(|invariant| Some((invariant, (invariant.falls)(self, servers)?)))?;
+        reported.push(invariant.id);
+        Some(format!("{} is violated: {why}", invariant.name))
     }
 }
 
-/// So many servers, each the home of one client.
-impl Spoken for EPaxos {
-    type Memory = ();
+/// The argument is the number of servers. Each has one client.
+impl Scriptable for EPaxos {
+    type CheckerState = ();
 
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
-        let [servers] = words else { return Err("how many servers?".into()) };
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String> {
+        let [servers] = args else { return Err("expected the number of servers".into()) };
         let servers = number(servers)?;
         Ok((Self::new(servers), [servers; 2]))
     }
@@ -290,21 +308,26 @@ impl Spoken for EPaxos {
         (name == "stuck").then_some(epaxos::Timer::Stuck(0))
     }
 
-    fn server(state: &epaxos::State) -> String {
+    fn format_server(state: &epaxos::State) -> String {
         state.to_string()
     }
 
-    fn judge(&self, (): &mut (), _: NodeId, servers: &[Option<&epaxos::State>]) -> Option<String> {
-        epaxos::invariants::ALL.into_iter().find_map(|rule| (rule.falls)(servers))
+    fn check_invariants(
+        &self,
+        (): &mut (),
+        _: NodeId,
+        servers: &[Option<&epaxos::State>],
+    ) -> Option<String> {
+        epaxos::invariants::ALL.into_iter().find_map(|invariant| (invariant.falls)(servers))
     }
 }
 
-/// Three servers, each the home of one client; the first word is the level.
-impl Spoken for Levels {
-    type Memory = ();
+/// Three servers with one client each. The first argument is the consistency level.
+impl Scriptable for Levels {
+    type CheckerState = ();
 
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
-        let [level, words @ ..] = words else { return Err("which level?".into()) };
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String> {
+        let [level, args @ ..] = args else { return Err("expected a level".into()) };
         let level = match *level {
             "causal" => Level::Causal,
             "bounded" => Level::Bounded { age: Time::ms(400), refuses: false },
@@ -313,11 +336,11 @@ impl Spoken for Levels {
             _ => return Err(format!("no such level: {level}")),
         };
         let mut server = Self::new(3, Time::ms(100), level);
-        for word in words {
-            match *word {
+        for arg in args {
+            match *arg {
                 "clients-move" => server.clients_move = true,
                 "by-leader" => server.acknowledged = WriteConcern::ByLeader,
-                _ => return Err(format!("no such word: {word}")),
+                _ => return Err(format!("unknown argument: {arg}")),
             }
         }
         Ok((server, [3; 2]))
@@ -326,28 +349,28 @@ impl Spoken for Levels {
     fn timer(name: &str) -> Option<levels::Timer> {
         match name {
             "how-far" => Some(levels::Timer::HowFar),
-            name => <Raft as Spoken>::timer(name).map(levels::Timer::Raft),
+            name => <Raft as Scriptable>::timer(name).map(levels::Timer::Raft),
         }
     }
 
-    fn server(state: &levels::State) -> String {
+    fn format_server(state: &levels::State) -> String {
         let raft = state.raft();
         let role = if raft.role() == Role::Leader { "leads" } else { "is in" };
         let (term, commit, last) = (raft.term(), raft.commit_index(), raft.last_index());
         format!("{role} term {term}, commit {commit} of {last}, k0={}", raft.value(0))
     }
 
-    fn client(client: &ClientState<SessionToken>) -> String {
+    fn format_client(client: &ClientState<SessionToken>) -> String {
         format!("has seen {}", client.session())
     }
 }
 
-/// Three servers, each the home of one client; the word is the call to read by.
-impl Spoken for Pnuts {
-    type Memory = ();
+/// Three servers with one client each. The argument is the read mode.
+impl Scriptable for Pnuts {
+    type CheckerState = ();
 
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
-        let read = match words {
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String> {
+        let read = match args {
             ["any"] => ReadMode::Any,
             ["critical"] => ReadMode::Critical,
             ["latest"] => ReadMode::Latest,
@@ -360,15 +383,20 @@ impl Spoken for Pnuts {
         (name == "sync").then_some(pnuts::Timer::Sync)
     }
 
-    fn server(state: &pnuts::State) -> String {
+    fn format_server(state: &pnuts::State) -> String {
         state.disk().record(0).map_or("has nothing".into(), |record| format!("k0={record}"))
     }
 
-    fn client(client: &ClientState<Versions>) -> String {
+    fn format_client(client: &ClientState<Versions>) -> String {
         format!("has seen {}", client.session())
     }
 
-    fn judge(&self, (): &mut (), _: NodeId, servers: &[Option<&pnuts::State>]) -> Option<String> {
+    fn check_invariants(
+        &self,
+        (): &mut (),
+        _: NodeId,
+        servers: &[Option<&pnuts::State>],
+    ) -> Option<String> {
         let up = (0..).map(NodeId).zip(servers);
         let disks = up.filter_map(|(at, state)| Some((at, (*state)?.disk())));
         let masters = Self::masters(3, 0, disks);
@@ -377,11 +405,11 @@ impl Spoken for Pnuts {
 }
 
 /// Two replicas, A and B, each the home of one client; the lock service C, the storage D.
-impl Spoken for Lock {
-    type Memory = ();
+impl Scriptable for Lock {
+    type CheckerState = ();
 
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
-        let fencing = match words {
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String> {
+        let fencing = match args {
             [] => false,
             ["fencing"] => true,
             _ => return Err("fencing, or nothing".into()),
@@ -397,38 +425,42 @@ impl Spoken for Lock {
         }
     }
 
-    fn server(state: &lock::State) -> String {
+    fn format_server(state: &lock::State) -> String {
         match state {
-            lock::State::Replica(it) => match (it.lease(), it.versioned_value(0)) {
-                (Some(lease), Some(copy)) => {
-                    format!("relies on #{}, k0={}", lease.epoch, copy.value)
+            lock::State::Replica(replica) => match (replica.lease(), replica.versioned_value(0)) {
+                (Some(lease), Some(stored)) => {
+                    format!("relies on #{}, k0={}", lease.epoch, stored.value)
                 }
                 (Some(lease), None) => format!("relies on #{}, loads", lease.epoch),
                 _ => "has no lease".into(),
             },
-            lock::State::Service(it) => match it.holder() {
-                Some(holder) => format!("has promised #{} to {holder}", it.epoch()),
+            lock::State::Service(service) => match service.holder() {
+                Some(holder) => format!("has promised #{} to {holder}", service.epoch()),
                 None => "has promised nothing".into(),
             },
-            lock::State::Storage(it) => {
-                format!("k0={}, has seen #{}", it.versioned_value(0).value, it.highest_token())
+            lock::State::Storage(storage) => {
+                format!(
+                    "k0={}, has seen #{}",
+                    storage.versioned_value(0).value,
+                    storage.highest_token()
+                )
             }
         }
     }
 }
 
 /// The replicas A, B and C and the controller D, each the home of one client.
-impl Spoken for IsrLog {
-    type Memory = ();
+impl Scriptable for IsrLog {
+    type CheckerState = ();
 
-    fn read(words: &[&str]) -> Result<(Self, [u8; 2]), String> {
+    fn from_args(args: &[&str]) -> Result<(Self, [u8; 2]), String> {
         let mut store = Self::new(4);
-        for word in words {
-            match *word {
+        for arg in args {
+            match *arg {
                 "acks=1" => store.acks = Acks::Leader,
                 "min=1" => store.min_in_sync = 1,
                 "unclean" => store.unclean_election = true,
-                _ => return Err(format!("no such word: {word}")),
+                _ => return Err(format!("unknown argument: {arg}")),
             }
         }
         Ok((store, [4; 2]))
@@ -438,7 +470,7 @@ impl Spoken for IsrLog {
         (name == "tick").then_some(isr::Tick)
     }
 
-    fn server(state: &isr::State) -> String {
+    fn format_server(state: &isr::State) -> String {
         let isr::Disk { metadata, log, high_watermark, .. } = &state.disk;
         let (entries, value) = (log.end().offset, log.value(0, *high_watermark));
         format!("{metadata}; {high_watermark} of {entries} committed, k0={value}")
@@ -446,18 +478,18 @@ impl Spoken for IsrLog {
 }
 
 suite::scripts! {
-    Speaker<Raft>: raft_election, raft_replication, raft_commit_rule, raft_pre_vote,
+    Adapter<Raft>: raft_election, raft_replication, raft_commit_rule, raft_pre_vote,
         raft_exactly_once, raft_read_index, raft_snapshot, raft_lost_disk_vote,
         raft_lost_disk_entry, raft_restart, raft_check_quorum, raft_learner, raft_removal,
         raft_transfer, raft_membership_bug;
-    Speaker<Dynamo>: dynamo_quorum, dynamo_siblings, dynamo_last_writer_wins, dynamo_read_repair,
+    Adapter<Dynamo>: dynamo_quorum, dynamo_siblings, dynamo_last_writer_wins, dynamo_read_repair,
         dynamo_new_old_inversion, dynamo_hinted_handoff, dynamo_anti_entropy, dynamo_lost_disk;
-    Speaker<Abd>: register_new_old_inversion, register_write_back, register_single_writer,
-        register_liars, register_retry;
-    Speaker<EPaxos>: epaxos_paths, epaxos_recovery;
-    Speaker<Levels>: levels_session, levels_lease, levels_bounded, levels_lost_write;
-    Speaker<Lock>: lock_paused_holder, lock_fencing, lock_restarts;
-    Speaker<Pnuts>: timeline_calls, timeline_hand_over;
-    Speaker<IsrLog>: isr_replication, isr_unclean_election, isr_clean_election, isr_minimum,
+    Adapter<Abd>: register_new_old_inversion, register_write_back, register_single_writer,
+        register_byzantine, register_retry;
+    Adapter<EPaxos>: epaxos_paths, epaxos_recovery;
+    Adapter<Levels>: levels_session, levels_lease, levels_bounded, levels_lost_write;
+    Adapter<Lock>: lock_paused_holder, lock_fencing, lock_restarts;
+    Adapter<Pnuts>: timeline_calls, timeline_hand_over;
+    Adapter<IsrLog>: isr_replication, isr_unclean_election, isr_clean_election, isr_minimum,
         isr_leader_acks, isr_lost_disk;
 }

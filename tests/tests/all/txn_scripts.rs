@@ -8,26 +8,26 @@ use protocols::store::txn::{
 };
 use suite::script::ScriptAdapter;
 
-struct TxnVoice;
+struct TxnAdapter;
 
-impl ScriptAdapter for TxnVoice {
+impl ScriptAdapter for TxnAdapter {
     type M = Transactions;
 
-    fn new(words: &[&str]) -> Result<(Self, Transactions, u8, u8), String> {
+    fn new(args: &[&str]) -> Result<(Self, Transactions, u8, u8), String> {
         let mut machine = Transactions::new(2, 1, Time::ZERO);
         machine.workload.pace = Pace::Manual;
         machine.workload.clients = 1;
-        for word in words {
-            match word.split_once('=') {
+        for arg in args {
+            match arg.split_once('=') {
                 Some(("shards", n)) => machine.shards = n.parse().map_err(|_| "shards=2")?,
                 Some(("clients", n)) => {
                     machine.workload.clients = n.parse().map_err(|_| "clients=1")?;
                 }
-                None if *word == "hybrid" => machine.clocks = Clocks::Hybrid,
-                None if *word == "no-wait" => {
+                None if *arg == "hybrid" => machine.clocks = Clocks::Hybrid,
+                None if *arg == "no-wait" => {
                     machine.clocks = Clocks::TrueTime { commit_wait: false };
                 }
-                _ => return Err(format!("no such word: {word}")),
+                _ => return Err(format!("unknown argument: {arg}")),
             }
         }
         let (servers, processes) = (machine.servers(), machine.processes() as u8);
@@ -40,22 +40,23 @@ impl ScriptAdapter for TxnVoice {
             "retry" => Timer::Retry,
             "past" => Timer::Past,
             "close" => Timer::Close,
-            "patience" => Timer::Patience,
+            "deadline" => Timer::Patience,
             _ => return None,
         })
     }
 
-    /// `write k0 read k1`, or `snapshot k0 k1`.
-    fn command(&self, words: &[&str]) -> Option<u32> {
-        let (mut kind, mut code, mut place) = (0, 0, 0);
-        for word in words {
-            match *word {
+    /// Parses `write k0 read k1` or `snapshot k0 k1`. Each operation takes one byte of the code,
+    /// with its kind in the top two bits and its key in the rest.
+    fn command(&self, args: &[&str]) -> Option<u32> {
+        let (mut kind, mut code, mut shift) = (0, 0, 0);
+        for arg in args {
+            match *arg {
                 "read" => kind = 1,
                 "write" => kind = 2,
                 "snapshot" => kind = 3,
                 key => {
-                    code |= (kind << 6 | key.strip_prefix('k')?.parse::<u32>().ok()?) << place;
-                    place += 8;
+                    code |= (kind << 6 | key.strip_prefix('k')?.parse::<u32>().ok()?) << shift;
+                    shift += 8;
                 }
             }
         }
@@ -72,20 +73,24 @@ impl ScriptAdapter for TxnVoice {
 
     fn state(&self, state: &State) -> String {
         match state {
-            State::Server(server) => shard(server),
+            State::Server(server) => format_shard(server),
             State::Client(client) => {
                 client.pending().map_or("idle".into(), |pending| format!("waits for {pending}"))
             }
         }
     }
 
-    fn judge(&mut self, at: NodeId, states: &[Option<&State>]) -> Option<String> {
+    fn check_invariants(&mut self, at: NodeId, states: &[Option<&State>]) -> Option<String> {
         let servers: Vec<&Server> = states.iter().filter_map(|state| server(*state)).collect();
-        let mine = server(states[at.index()])?;
-        let falls = |rule: &&invariants::Invariant| {
-            Some(format!("{} falls: {}", rule.name, (rule.falls)(mine, &servers)?))
+        let stepped = server(states[at.index()])?;
+        let check = |invariant: &&invariants::Invariant| {
+            Some(format!(
+                "{} is violated: {}",
+                invariant.name,
+                (invariant.falls)(stepped, &servers)?
+            ))
         };
-        invariants::ALL.iter().find_map(falls)
+        invariants::ALL.iter().find_map(check)
     }
 }
 
@@ -96,8 +101,8 @@ fn server(state: Option<&State>) -> Option<&Server> {
     }
 }
 
-/// The versions of each key, what is prepared, and who holds locks or waits for them.
-fn shard(server: &Server) -> String {
+/// Formats the versions of each key, the prepared transactions and the lock requests.
+fn format_shard(server: &Server) -> String {
     let store = server.store();
     let key = |key| {
         let versions = store.versions(key).iter().map(|(at, value)| format!(" {value}@{at}"));
@@ -105,18 +110,17 @@ fn shard(server: &Server) -> String {
             .filter(|all| !all.is_empty())
             .map(|all| format!("k{key}:{all}"))
     };
-    let claims = server.leader_state().into_iter().flat_map(|lead| lead.locks().requests());
-    let claims = claims.map(|claim| {
-        let verb = if claim.holds { "holds its locks" } else { "waits for locks" };
-        format!("{} {verb}", claim.part.id)
+    let locks = server.leader_state().into_iter().flat_map(|leader| leader.locks().requests());
+    let locks = locks.map(|request| {
+        let verb = if request.holds { "holds its locks" } else { "waits for locks" };
+        format!("{} {verb}", request.part.id)
     });
     let prepared =
         store.prepared().iter().map(|(part, at)| format!("{} prepared at {at}", part.id));
-    let all: Vec<String> =
-        (0..store.keys()).filter_map(key).chain(prepared).chain(claims).collect();
+    let all: Vec<String> = (0..store.keys()).filter_map(key).chain(prepared).chain(locks).collect();
     if all.is_empty() { "empty".into() } else { all.join("; ") }
 }
 
 suite::scripts! {
-    TxnVoice: txn_commit, txn_wound_wait, txn_lost_coordinator, txn_uncertainty, txn_wrong_clock;
+    TxnAdapter: txn_commit, txn_wound_wait, txn_lost_coordinator, txn_uncertainty, txn_wrong_clock;
 }

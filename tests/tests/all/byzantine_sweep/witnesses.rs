@@ -3,7 +3,7 @@
 //! Each is the shortest of several failing schedules, shrunk until no step can be removed. Unlike
 //! the model checker's counterexamples, it is not known to be the shortest possible.
 
-use super::{PATIENCE, chained, common_coin, dealt};
+use super::{TIMEOUT, chained, common_coin, rabin};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet};
 use protocols::byzantine::common_coin::CommonCoin;
 use protocols::byzantine::local_coin::LocalCoin;
@@ -13,25 +13,26 @@ use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem
 use protocols::consensus::Bit;
 use sim::Rng;
 use std::fmt::Display;
-use suite::byzantine_support::{keep_witness, pick};
+use suite::byzantine_support::{check_witness, pick_nodes};
 
 /// Receiver, sender, message.
 type Step<M> = (NodeId, NodeId, <M as Machine>::Msg);
 
-/// A run in which no timer runs out, and no process gets to toss a coin of its own.
+/// A run without timeouts and without local coin tosses.
 struct Run<'a, M: ByzantineProtocol> {
-    among: &'a ByzantineSystem<M>,
+    system: &'a ByzantineSystem<M>,
     states: Vec<M::State>,
     pending: Vec<Step<M>>,
-    taken: Vec<Step<M>>,
+    delivered: Vec<Step<M>>,
 }
 
 impl<'a, M: ByzantineProtocol<Msg: Display>> Run<'a, M> {
-    fn new(among: &'a ByzantineSystem<M>) -> Self {
-        let mut run = Self { among, states: Vec::new(), pending: Vec::new(), taken: Vec::new() };
-        for node in NodeSet::first(among.machine.inputs().len()).iter() {
+    fn new(system: &'a ByzantineSystem<M>) -> Self {
+        let mut run =
+            Self { system, states: Vec::new(), pending: Vec::new(), delivered: Vec::new() };
+        for node in NodeSet::first(system.machine.inputs().len()).iter() {
             let mut out = Effects::default();
-            run.states.push(among.boot(node, M::Disk::default(), &mut out));
+            run.states.push(system.boot(node, M::Disk::default(), &mut out));
             run.send(node, out);
         }
         run
@@ -45,113 +46,114 @@ impl<'a, M: ByzantineProtocol<Msg: Display>> Run<'a, M> {
         }
     }
 
-    fn deliver(&mut self, at: usize) {
-        let ((to, from, msg), mut out) = (self.pending.remove(at), Effects::default());
-        self.taken.push((to, from, msg.clone()));
-        self.among.step(to, &mut self.states[to.index()], Event::Message { from, msg }, &mut out);
+    fn deliver(&mut self, index: usize) {
+        let ((to, from, msg), mut out) = (self.pending.remove(index), Effects::default());
+        self.delivered.push((to, from, msg.clone()));
+        self.system.step(to, &mut self.states[to.index()], Event::Message { from, msg }, &mut out);
         self.send(to, out);
     }
 
     fn decisions(&self) -> impl Iterator<Item = (NodeId, Bit)> {
-        let honest = NodeSet::first(self.states.len()).minus(self.among.liars).iter();
+        let honest = NodeSet::first(self.states.len()).minus(self.system.liars).iter();
         honest.filter_map(|node| Some((node, M::decision(&self.states[node.index()])?)))
     }
 
     fn disagrees(&self) -> bool {
-        [0, 1].iter().all(|value| self.decisions().any(|it| it.1 == *value))
+        [0, 1].iter().all(|value| self.decisions().any(|(_, decided)| decided == *value))
     }
 
     /// Delivers messages at random, until none is left or two disagree.
-    fn at_random(mut self, rng: &mut Rng) -> Self {
-        while !self.pending.is_empty() && !self.disagrees() && self.taken.len() < 1_000 {
+    fn run_randomly(mut self, rng: &mut Rng) -> Self {
+        while !self.pending.is_empty() && !self.disagrees() && self.delivered.len() < 1_000 {
             self.deliver(rng.below(self.pending.len() as u32) as usize);
         }
         self
     }
 
-    /// The run without one step, and without those that it made possible.
+    /// Replays the run without one step, and without the steps that depended on it.
     fn without(&self, left_out: usize) -> Self {
-        let mut run = Self::new(self.among);
-        for (_, step) in self.taken.iter().enumerate().filter(|(at, _)| *at != left_out) {
-            if let Some(at) = run.pending.iter().position(|other| other == step) {
-                run.deliver(at);
+        let mut run = Self::new(self.system);
+        for (_, step) in self.delivered.iter().enumerate().filter(|(index, _)| *index != left_out) {
+            if let Some(index) = run.pending.iter().position(|other| other == step) {
+                run.deliver(index);
             }
         }
         run
     }
 
     fn shrunk(mut self) -> Self {
-        let before = self.taken.len();
-        for at in (0..before).rev() {
-            self = Some(self.without(at)).filter(Self::disagrees).unwrap_or(self);
+        let before = self.delivered.len();
+        for index in (0..before).rev() {
+            self = Some(self.without(index)).filter(Self::disagrees).unwrap_or(self);
         }
-        if self.taken.len() < before { self.shrunk() } else { self }
+        if self.delivered.len() < before { self.shrunk() } else { self }
     }
 
     fn lines(&self) -> Vec<String> {
-        let ByzantineSystem { machine, liars, lie } = self.among;
-        let mut lines = vec![format!("inputs {:?}; liars {liars} ({lie:?})", machine.inputs())];
+        let ByzantineSystem { machine, liars: byzantine, lie: strategy } = self.system;
+        let mut lines =
+            vec![format!("inputs {:?}; Byzantine {byzantine} ({strategy:?})", machine.inputs())];
         lines.extend(
-            self.taken.iter().map(|(to, from, msg)| format!("{to} receives {msg} from {from}")),
+            self.delivered.iter().map(|(to, from, msg)| format!("{to} receives {msg} from {from}")),
         );
         lines.extend(self.decisions().map(|(node, value)| format!("{node} has decided {value}")));
         lines
     }
 }
 
-fn disagrees<M: ByzantineProtocol<Msg: Display>>(
+fn assert_disagreement<M: ByzantineProtocol<Msg: Display>>(
     name: &str,
-    (n, liars): (usize, usize),
+    (n, faulty): (usize, usize),
     make: impl Fn(Vec<Bit>, &mut Rng) -> M,
 ) {
     let failing = (0..20_000).filter_map(|seed| {
         let rng = &mut Rng::new(seed);
         let machine = make((0..n).map(|_| rng.below(2) as Bit).collect(), rng);
-        let among = ByzantineSystem {
+        let system = ByzantineSystem {
             machine,
-            liars: pick(liars, n, rng),
+            liars: pick_nodes(faulty, n, rng),
             lie: ByzantineStrategy::TwoFaces,
         };
-        let run = Run::new(&among).at_random(rng);
+        let run = Run::new(&system).run_randomly(rng);
         run.disagrees().then(|| run.shrunk().lines())
     });
-    keep_witness(name, &failing.take(4).min_by_key(Vec::len).expect(name));
+    check_witness(name, &failing.take(4).min_by_key(Vec::len).expect(name));
 }
 
-/// With one of three silent, every message arrives and nobody decides.
-fn stalls(name: &str, machine: impl ByzantineProtocol<Msg: Display>) {
-    let among =
+/// Asserts that with one of three processes silent, every message arrives but no process decides.
+fn assert_stalls(name: &str, machine: impl ByzantineProtocol<Msg: Display>) {
+    let system =
         ByzantineSystem { machine, liars: NodeSet::first(1), lie: ByzantineStrategy::Silence };
-    let run = Run::new(&among).at_random(&mut Rng::new(0));
+    let run = Run::new(&system).run_randomly(&mut Rng::new(0));
     assert!(run.pending.is_empty() && run.decisions().count() == 0, "{name}");
-    keep_witness(name, &[run.lines(), vec!["no message is left".to_owned()]].concat());
+    check_witness(name, &[run.lines(), vec!["no message is left".to_owned()]].concat());
 }
 
 fn log(inputs: Vec<Bit>, _: &mut Rng) -> Log {
-    Log { pbft: Pbft::new(inputs, PATIENCE), requests: 1 }
+    Log { pbft: Pbft::new(inputs, TIMEOUT), requests: 1 }
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn one_liar_too_many() {
-    disagrees("chained_f_2", (4, 2), chained);
-    disagrees("pbft_log_f_2", (4, 2), log);
-    disagrees("common_coin_f_2", (4, 2), common_coin);
-    disagrees("local_coin_f_2", (4, 2), |inputs, _| LocalCoin::new(inputs));
-    disagrees("rabin_f_2", (11, 2), dealt);
+fn one_byzantine_node_too_many_breaks_agreement() {
+    assert_disagreement("chained_f_2", (4, 2), chained);
+    assert_disagreement("pbft_log_f_2", (4, 2), log);
+    assert_disagreement("common_coin_f_2", (4, 2), common_coin);
+    assert_disagreement("local_coin_f_2", (4, 2), |inputs, _| LocalCoin::new(inputs));
+    assert_disagreement("rabin_f_2", (11, 2), rabin);
 }
 
 #[test]
-fn one_liar_among_three() {
-    disagrees("chained_n_3", (3, 1), chained);
-    disagrees("pbft_log_n_3", (3, 1), log);
-    disagrees("common_coin_n_3", (3, 1), |inputs, rng| CommonCoin {
+fn three_processes_cannot_tolerate_one_byzantine_node() {
+    assert_disagreement("chained_n_3", (3, 1), chained);
+    assert_disagreement("pbft_log_n_3", (3, 1), log);
+    assert_disagreement("common_coin_n_3", (3, 1), |inputs, rng| CommonCoin {
         tolerated: 1,
         ..common_coin(inputs, rng)
     });
-    disagrees("rabin_n_3", (3, 1), dealt);
-    // Set up for one liar, its broadcast waits for 2f + 1, which is all.
-    let mut careful = LocalCoin::new(vec![1; 3]);
-    careful.broadcast.tolerated = 1;
-    stalls("local_coin_n_3", careful);
+    assert_disagreement("rabin_n_3", (3, 1), rabin);
+    // With f = 1, the broadcast waits for 2f + 1 processes, which is all three.
+    let mut machine = LocalCoin::new(vec![1; 3]);
+    machine.broadcast.tolerated = 1;
+    assert_stalls("local_coin_n_3", machine);
 }

@@ -1,6 +1,6 @@
 //! The scripts of coins, mining, gossip and replicated data.
 
-use super::{Speaker, Spoken, bits};
+use super::{Adapter, Scriptable, parse_bits};
 use machine::{NodeSet, Time};
 use protocols::byzantine::approximate::ApproximateAgreement;
 use protocols::byzantine::common_coin::CommonCoin;
@@ -14,10 +14,10 @@ use protocols::crdt::{CrdtValue, StateBasedCrdt};
 
 const ROUND: Time = Time::s(1);
 
-/// The inputs; every coin shows 1.
-impl Spoken for CommonCoin {
-    fn read(words: &[&str]) -> Option<Self> {
-        Some(Self { bound: true, ..Self::new(bits(words.first()?)?, u64::MAX) })
+/// Arguments: the inputs; every coin shows 1.
+impl Scriptable for CommonCoin {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        Some(Self { bound: true, ..Self::new(parse_bits(args.first()?)?, u64::MAX) })
     }
 
     fn timer(_: &str) -> Option<()> {
@@ -25,10 +25,10 @@ impl Spoken for CommonCoin {
     }
 }
 
-/// The inputs; every coin shows 0.
-impl Spoken for Rabin {
-    fn read(words: &[&str]) -> Option<Self> {
-        Some(Self { inputs: bits(words.first()?)?, coins: 0 })
+/// Arguments: the inputs; every coin shows 0.
+impl Scriptable for Rabin {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        Some(Self { inputs: parse_bits(args.first()?)?, coins: 0 })
     }
 
     fn timer(_: &str) -> Option<()> {
@@ -36,10 +36,10 @@ impl Spoken for Rabin {
     }
 }
 
-/// The inputs.
-impl Spoken for LocalCoin {
-    fn read(words: &[&str]) -> Option<Self> {
-        Some(Self::new(bits(words.first()?)?))
+/// Arguments: the inputs.
+impl Scriptable for LocalCoin {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        Some(Self::new(parse_bits(args.first()?)?))
     }
 
     fn timer(_: &str) -> Option<()> {
@@ -47,13 +47,13 @@ impl Spoken for LocalCoin {
     }
 }
 
-/// The inputs, in hundredths.
-impl Spoken for ApproximateAgreement {
-    fn read(words: &[&str]) -> Option<Self> {
-        words.iter().map(|word| word.parse().ok()).collect::<Option<_>>().map(Self::new)
+/// Arguments: the inputs, in hundredths.
+impl Scriptable for ApproximateAgreement {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        args.iter().map(|arg| arg.parse().ok()).collect::<Option<_>>().map(Self::new)
     }
 
-    /// It only says that it has ended.
+    /// The decision bit only signals termination, so both values are valid.
     fn proposed(&self) -> Vec<u8> {
         vec![0, 1]
     }
@@ -63,11 +63,11 @@ impl Spoken for ApproximateAgreement {
     }
 }
 
-/// The inputs; A mines selfishly.
-impl Spoken for LongestChain {
-    fn read(words: &[&str]) -> Option<Self> {
+/// Arguments: the inputs; A mines selfishly.
+impl Scriptable for LongestChain {
+    fn from_args(args: &[&str]) -> Option<Self> {
         Some(Self {
-            inputs: bits(words.first()?)?,
+            inputs: parse_bits(args.first()?)?,
             attackers: NodeSet::first(1),
             attack: Attack::Selfish,
             depth: 6,
@@ -80,11 +80,11 @@ impl Spoken for LongestChain {
     }
 }
 
-/// Who knows the rumour.
-impl Spoken for Gossip {
-    fn read(words: &[&str]) -> Option<Self> {
+/// Arguments: one bit per process, which is 1 if it starts with the rumour.
+impl Scriptable for Gossip {
+    fn from_args(args: &[&str]) -> Option<Self> {
         Some(Self {
-            inputs: bits(words.first()?)?,
+            inputs: parse_bits(args.first()?)?,
             exchange: Exchange::PushPull,
             round: ROUND,
             rounds: 9,
@@ -96,11 +96,11 @@ impl Spoken for Gossip {
     }
 }
 
-/// The number of replicas of a cart.
-impl Spoken for OperationBasedCrdt {
-    fn read(words: &[&str]) -> Option<Self> {
+/// Arguments: the number of replicas of a shopping cart.
+impl Scriptable for OperationBasedCrdt {
+    fn from_args(args: &[&str]) -> Option<Self> {
         let (inputs, data) =
-            (vec![1; words.first()?.parse().ok()?], CrdtValue::Set(Vec::new(), Vec::new()));
+            (vec![1; args.first()?.parse().ok()?], CrdtValue::Set(Vec::new(), Vec::new()));
         Some(Self(StateBasedCrdt {
             inputs,
             data,
@@ -116,10 +116,10 @@ impl Spoken for OperationBasedCrdt {
     }
 }
 
-/// `merge` or `escrow`, of two branches with a balance of 2.
-impl Spoken for Bank {
-    fn read(words: &[&str]) -> Option<Self> {
-        let rule = if words == ["merge"] { Rule::Merge } else { Rule::Escrow };
+/// Arguments: `merge` or `escrow`. The bank has two branches and a balance of 2.
+impl Scriptable for Bank {
+    fn from_args(args: &[&str]) -> Option<Self> {
+        let rule = if args == ["merge"] { Rule::Merge } else { Rule::Escrow };
         Some(Self { inputs: vec![1; 2], share: 1, rule, round: ROUND })
     }
 
@@ -129,12 +129,12 @@ impl Spoken for Bank {
 }
 
 suite::scripts! {
-    Speaker<CommonCoin>: common_coin;
-    Speaker<Rabin>: rabin;
-    Speaker<LocalCoin>: local_coin;
-    Speaker<ApproximateAgreement>: approximate;
-    Speaker<LongestChain>: selfish_mining;
-    Speaker<Gossip>: gossip;
-    Speaker<OperationBasedCrdt>: cart;
-    Speaker<Bank>: escrow;
+    Adapter<CommonCoin>: common_coin;
+    Adapter<Rabin>: rabin;
+    Adapter<LocalCoin>: local_coin;
+    Adapter<ApproximateAgreement>: approximate;
+    Adapter<LongestChain>: selfish_mining;
+    Adapter<Gossip>: gossip;
+    Adapter<OperationBasedCrdt>: cart;
+    Adapter<Bank>: escrow;
 }

@@ -1,5 +1,5 @@
-//! Tests records that each have one master: their guarantees under faults, their cost, and the
-//! migration of masters.
+//! Tests PNUTS timeline consistency, in which each record has one master: its guarantees under
+//! faults, its latency, and the migration of masters.
 
 use check::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};
@@ -18,39 +18,39 @@ use suite::seeds::{all_seeds, seeds};
 
 const SERVERS: u8 = 5;
 const KEYS: u8 = 3;
-const QUIET: Time = Time::s(8);
+const FAULTS_END: Time = Time::s(8);
 const END: Time = Time::s(12);
 
 #[derive(Default)]
-struct Watch {
+struct Recorder {
     clients: ClientHistory,
     versions: BTreeMap<(Key, Value), Version>,
     outcomes: Vec<(Time, NodeId, Outcome)>,
-    moved: usize,
+    handovers: usize,
 }
 
-impl Watch {
-    fn keeps(&self, guarantee: Guarantee) -> bool {
-        let place = |_, op| match op {
+impl Recorder {
+    fn satisfies(&self, guarantee: Guarantee) -> bool {
+        let version_of = |_, op| match op {
             Op::Write(key, value) => {
                 self.versions.get(&(key, value)).map(|&version| version.into())
             }
             Op::Read(_) => None,
         };
-        self.clients.keep(guarantee, &place)
+        self.clients.satisfies(guarantee, &version_of)
     }
 }
 
-impl Observer<System<Pnuts>> for Watch {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, System<Pnuts>>) {
-        match what {
+impl Observer<System<Pnuts>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<Pnuts>>) {
+        match event {
             SimEvent::Noted(client, Note::Client(note)) => {
                 self.clients.note(at, note);
                 if let ClientNote::Returned(_, outcome) = note {
                     self.outcomes.push((at, *client, *outcome));
                 }
             }
-            SimEvent::Noted(_, Note::Server(pnuts::Note::HandedOver { .. })) => self.moved += 1,
+            SimEvent::Noted(_, Note::Server(pnuts::Note::HandedOver { .. })) => self.handovers += 1,
             _ => {}
         }
     }
@@ -60,22 +60,22 @@ impl Observer<System<Pnuts>> for Watch {
             return;
         }
         let disks = disks(world);
-        let Some(&(_, disk)) = disks.iter().find(|(at, _)| *at == node) else { return };
+        let Some(&(_, disk)) = disks.iter().find(|(server, _)| *server == node) else { return };
         for key in 0..KEYS {
             let masters = Pnuts::masters(SERVERS, key, disks.iter().copied());
             assert!(masters.len() <= 1, "{masters:?} are masters of k{key}");
             let Some(record) = disk.record(key) else { continue };
             let version = self.versions.entry((key, record.value)).or_insert(record.version);
-            assert_eq!(*version, record.version, "one place in the timeline a write");
+            assert_eq!(*version, record.version, "each write has exactly one version");
         }
     }
 }
 
 /// The disks of all servers that have started.
 fn disks(world: &World<System<Pnuts>>) -> Vec<(NodeId, &pnuts::Disk)> {
-    let disk = |at| match world.process_state(at) {
-        ProcessState::Up(Process::Server(state)) => Some((at, state.disk())),
-        ProcessState::Down(ProcessDisk::Server(disk)) => Some((at, disk)),
+    let disk = |server| match world.process_state(server) {
+        ProcessState::Up(Process::Server(state)) => Some((server, state.disk())),
+        ProcessState::Down(ProcessDisk::Server(disk)) => Some((server, disk)),
         _ => None,
     };
     (0..SERVERS).map(NodeId).filter_map(disk).collect()
@@ -94,7 +94,7 @@ fn workload(pace: Pace) -> Workload {
 }
 
 /// A run with faults drawn from `seed`.
-fn faulty(read: ReadMode, seed: u64) -> Setup<System<Pnuts>> {
+fn with_faults(read: ReadMode, seed: u64) -> Setup<System<Pnuts>> {
     let mut rng = Rng::new(seed);
     let mut server = Pnuts::new(SERVERS, Time::ms(80), read);
     server.moves_after = [0, 1, 3][rng.below(3) as usize];
@@ -112,70 +112,76 @@ fn faulty(read: ReadMode, seed: u64) -> Setup<System<Pnuts>> {
         every: Time::ms(u64::from(600 + rng.below(3_000))),
         down: Time::ms(50)..=Time::ms(800),
     });
-    setup.inputs = faults::cuts(&mut rng, SERVERS, QUIET);
+    setup.inputs = faults::link_faults(&mut rng, SERVERS, FAULTS_END);
     setup
 }
 
-/// A run; from [`QUIET`] on nobody asks for anything new.
-fn run(setup: &Setup<System<Pnuts>>) -> (World<System<Pnuts>>, Watch) {
-    let mut watch = Watch::default();
-    let mut world = World::new(setup, &mut watch);
-    world.run(setup, QUIET, &mut watch);
+/// Runs `setup`. Clients start no new operation after [`FAULTS_END`].
+fn run(setup: &Setup<System<Pnuts>>) -> (World<System<Pnuts>>, Recorder) {
+    let mut recorder = Recorder::default();
+    let mut world = World::new(setup, &mut recorder);
+    world.run(setup, FAULTS_END, &mut recorder);
     let mut quiet = setup.clone();
     (quiet.crashes, quiet.machine.workload.pace) = (None, Pace::Manual);
-    world.run(&quiet, END, &mut watch);
-    watch.clients.history.close();
-    (world, watch)
+    world.run(&quiet, END, &mut recorder);
+    recorder.clients.history.close();
+    (world, recorder)
 }
 
-/// Runs under many seeds, and holds each to what is promised.
-fn sweep(read: ReadMode, promised: impl Fn(&Watch) -> bool) {
-    let (mut answered, mut moved) = (0, 0);
+/// Runs 1,000 seeds. Asserts `holds` and the convergence of the replicas for every run.
+fn sweep(read: ReadMode, holds: impl Fn(&Recorder) -> bool) {
+    let (mut answered, mut handovers) = (0, 0);
     for seed in seeds(1_000) {
-        let (world, watch) = run(&faulty(read, seed));
-        assert!(promised(&watch), "seed {seed}: {read:?} breaks its promise");
+        let (world, recorder) = run(&with_faults(read, seed));
+        assert!(holds(&recorder), "seed {seed}: {read:?} violates its guarantee");
         let disks = disks(&world);
         for key in 0..KEYS {
-            let copies = disks.iter().map(|(_, disk)| disk.record(key)).collect::<Vec<_>>();
-            assert!(copies.iter().all(|copy| *copy == copies[0]), "seed {seed}: copies differ");
+            let records = disks.iter().map(|(_, disk)| disk.record(key)).collect::<Vec<_>>();
+            assert!(
+                records.iter().all(|record| *record == records[0]),
+                "seed {seed}: replicas differ"
+            );
         }
-        answered += watch.clients.answered();
-        moved += watch.moved;
+        answered += recorder.clients.success_count();
+        handovers += recorder.handovers;
     }
     if all_seeds() {
-        assert!(answered > 100_000 && moved > 1_000, "{answered}, {moved}: a dull sweep");
+        assert!(
+            answered > 100_000 && handovers > 1_000,
+            "{answered}, {handovers}: too little coverage"
+        );
     }
 }
 
-fn breaks(read: ReadMode, kept: impl Fn(&Watch) -> bool) -> bool {
-    (0..100).any(|seed| !kept(&run(&faulty(read, seed)).1))
+fn can_violate(read: ReadMode, holds: impl Fn(&Recorder) -> bool) -> bool {
+    (0..100).any(|seed| !holds(&run(&with_faults(read, seed)).1))
 }
 
 #[test]
-fn any_version_is_one_of_the_timeline() {
-    // Every value that was read has a place there, and all copies agree in the end.
-    sweep(ReadMode::Any, |watch| watch.keeps(Guarantee::StaleFor(END)));
-    assert!(breaks(ReadMode::Any, |watch| watch.keeps(Guarantee::MonotonicReads)));
-    assert!(breaks(ReadMode::Any, |watch| watch.keeps(Guarantee::ReadYourWrites)));
+fn read_any_returns_a_version_from_the_timeline() {
+    // Every value that was read has a version in the timeline, and the replicas converge.
+    sweep(ReadMode::Any, |recorder| recorder.satisfies(Guarantee::StaleFor(END)));
+    assert!(can_violate(ReadMode::Any, |recorder| recorder.satisfies(Guarantee::MonotonicReads)));
+    assert!(can_violate(ReadMode::Any, |recorder| recorder.satisfies(Guarantee::ReadYourWrites)));
 }
 
 #[test]
-fn critical_reads_keep_sessions_by_record() {
-    sweep(ReadMode::Critical, |watch| {
-        watch.keeps(Guarantee::MonotonicReads) && watch.keeps(Guarantee::ReadYourWrites)
+fn read_critical_gives_session_guarantees_per_record() {
+    sweep(ReadMode::Critical, |recorder| {
+        recorder.satisfies(Guarantee::MonotonicReads)
+            && recorder.satisfies(Guarantee::ReadYourWrites)
     });
-    assert!(breaks(ReadMode::Critical, |watch| watch.keeps(Guarantee::Causal)));
+    assert!(can_violate(ReadMode::Critical, |recorder| recorder.satisfies(Guarantee::Causal)));
 }
 
 #[test]
-fn the_latest_version_is_linearizable() {
-    sweep(ReadMode::Latest, |watch| watch.clients.are_linearizable());
-    assert!(breaks(ReadMode::Critical, |watch| watch.clients.are_linearizable()));
+fn read_latest_is_linearizable() {
+    sweep(ReadMode::Latest, |recorder| recorder.clients.is_linearizable());
+    assert!(can_violate(ReadMode::Critical, |recorder| recorder.clients.is_linearizable()));
 }
 
-/// One client at each server; a message to another server takes so many milliseconds for each step round
-/// the ring, both ways, and to the own one half a millisecond.
-fn calm(server: Pnuts, inputs: Vec<Input>) -> Setup<System<Pnuts>> {
+/// One client at each server. Every message takes half of the [`round_trip`] between its regions.
+fn fault_free(server: Pnuts, inputs: Vec<Input>) -> Setup<System<Pnuts>> {
     let workload = workload(Pace::Manual);
     let nodes = workload.processes();
     let mut network = Network::uniform(Delay::Fixed(Time::ZERO));
@@ -193,8 +199,8 @@ fn round_trip(a: NodeId, b: NodeId) -> Time {
     Time::ms(1 + 40 * u64::from(a.0.abs_diff(b.0)))
 }
 
-/// A client asks for something: twice the key to read it, one more to write.
-fn asks(at: Time, home: u8, code: u32) -> Input {
+/// Makes a client invoke an operation. The code is `2 * key` to read and `2 * key + 1` to write.
+fn request(at: Time, home: u8, code: u32) -> Input {
     Input { at, what: Intervention::Command { node: NodeId(SERVERS + home), code } }
 }
 
@@ -202,28 +208,28 @@ fn asks(at: Time, home: u8, code: u32) -> Input {
 fn a_record_moves_to_where_it_is_written() {
     let server = Pnuts::new(SERVERS, Time::ms(161), ReadMode::Any);
     // Key 0 begins at A; D writes it five times.
-    let writes = (1..=5).map(|n| asks(Time::s(n), 3, 1)).collect();
-    let (_, watch) = run(&calm(server.clone(), writes));
-    let took = watch.outcomes.iter().zip(1..).map(|((at, _, outcome), n)| {
+    let writes = (1..=5).map(|n| request(Time::s(n), 3, 1)).collect();
+    let (_, recorder) = run(&fault_free(server.clone(), writes));
+    let latencies = recorder.outcomes.iter().zip(1..).map(|((at, _, outcome), n)| {
         assert_eq!(*outcome, Outcome::Written);
         *at - Time::s(n)
     });
     let write = |master| server.latency(NodeId(3), NodeId(master), &round_trip).write;
-    assert_eq!(took.collect::<Vec<_>>(), [write(0), write(0), write(0), write(3), write(3)]);
+    assert_eq!(latencies.collect::<Vec<_>>(), [write(0), write(0), write(0), write(3), write(3)]);
     assert_eq!((write(0), write(3)), (Time::ms(122), Time::ms(1)));
 }
 
 #[test]
-fn who_is_cut_off_from_the_master_reads_and_does_not_write() {
+fn a_client_partitioned_from_the_master_can_read_but_not_write() {
     let inputs = vec![
-        asks(Time::s(1), 0, 1),
+        request(Time::s(1), 0, 1),
         Input { at: Time::s(2), what: Intervention::Part(vec![[NodeId(3)].into_iter().collect()]) },
-        asks(Time::s(4), 3, 1),
-        asks(Time::s(5), 3, 0),
-        asks(Time::s(6), 0, 1),
+        request(Time::s(4), 3, 1),
+        request(Time::s(5), 3, 0),
+        request(Time::s(6), 0, 1),
     ];
-    let (_, watch) = run(&calm(Pnuts::new(SERVERS, Time::ms(161), ReadMode::Any), inputs));
-    let outcomes = watch.outcomes.iter().map(|it| it.2).collect::<Vec<_>>();
+    let (_, recorder) = run(&fault_free(Pnuts::new(SERVERS, Time::ms(161), ReadMode::Any), inputs));
+    let outcomes = recorder.outcomes.iter().map(|&(_, _, outcome)| outcome).collect::<Vec<_>>();
     assert_eq!(
         outcomes,
         [Outcome::Written, Outcome::Refused, Outcome::Read(1, 1), Outcome::Written]

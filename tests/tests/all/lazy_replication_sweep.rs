@@ -12,25 +12,26 @@ use sim::{
 use std::collections::BTreeMap;
 use suite::seeds::seeds;
 
-/// Watches the promises.
-struct Watch {
+/// Checks the invariants after every step.
+struct Recorder {
     lazy: LazyReplication,
     ghost: Ghost,
-    fallen: Vec<(&'static str, String)>,
+    violations: Vec<(&'static str, String)>,
 }
 
-impl Observer<System<LazyReplication>> for Watch {
+impl Observer<System<LazyReplication>> for Recorder {
     fn on_event(&mut self, _: Time, _: &SimEvent<'_, System<LazyReplication>>) {}
 
     fn on_step(&mut self, world: &World<System<LazyReplication>>, node: NodeId) {
         if let Some(Process::Server(state)) = world.state(node) {
-            self.fallen.extend(self.ghost.observe(&self.lazy, (node, state)));
+            self.violations.extend(self.ghost.observe(&self.lazy, (node, state)));
         }
     }
 }
 
-/// Losses, cuts, crashes and clocks that differ, as far as they are said to.
-fn fallen(without: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> {
+/// Runs with message loss, partitions, crashes and clock offsets within the declared uncertainty.
+/// Returns the id and the explanation of each violation.
+fn violations(without: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> {
     let mut rng = Rng::new(seed);
     let life = Some(Time::ms(u64::from(100 + rng.below(400)))).filter(|_| rng.below(2) == 0);
     let server =
@@ -46,44 +47,48 @@ fn fallen(without: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> 
     (network.loss, network.duplication) = (Ratio::percent(5), Ratio::percent(5));
     let nodes = workload.processes();
     let mut setup = Setup::new(System { server: server.clone(), workload }, nodes, seed, network);
-    let error = 30_000;
+    let max_error_us = 30_000;
     let mut clock = || Clock {
-        offset_us: i64::from(rng.below(2 * error)) - i64::from(error),
-        uncertainty: Time::us(error.into()),
+        offset_us: i64::from(rng.below(2 * max_error_us)) - i64::from(max_error_us),
+        uncertainty: Time::us(max_error_us.into()),
         ..Clock::default()
     };
     setup.clocks = (0..4).map(|_| clock()).collect();
     let down = Time::ms(50)..=Time::ms(200);
     setup.crashes = Some(RandomCrashes { among: NodeSet::first(4), every: Time::ms(700), down });
-    let cut = Intervention::Part(vec![[NodeId(3)].into_iter().collect()]);
-    let faults =
-        [(500, cut.clone()), (900, Intervention::Heal), (1_400, cut), (1_800, Intervention::Heal)];
+    let partition = Intervention::Part(vec![[NodeId(3)].into_iter().collect()]);
+    let faults = [
+        (500, partition.clone()),
+        (900, Intervention::Heal),
+        (1_400, partition),
+        (1_800, Intervention::Heal),
+    ];
     setup.inputs = faults.map(|(ms, what)| Input { at: Time::ms(ms), what }).into();
-    let mut watch = Watch { lazy: server, ghost: Ghost::default(), fallen: Vec::new() };
-    let mut world = World::new(&setup, &mut watch);
-    world.run(&setup, Time::ms(2_500), &mut watch);
-    watch.fallen
+    let mut recorder = Recorder { lazy: server, ghost: Ghost::default(), violations: Vec::new() };
+    let mut world = World::new(&setup, &mut recorder);
+    world.run(&setup, Time::ms(2_500), &mut recorder);
+    recorder.violations
 }
 
 #[test]
-fn with_every_mechanism_nothing_falls() {
+fn all_invariants_hold_with_every_mechanism() {
     for seed in seeds(2_000) {
-        assert_eq!(fallen(None, seed), [], "seed {seed}");
+        assert_eq!(violations(None, seed), [], "seed {seed}");
     }
 }
 
 #[test]
-fn each_promise_rests_on_its_own_mechanism() {
-    for (mechanism, promises) in [
+fn each_invariant_depends_on_its_own_mechanism() {
+    for (mechanism, expected) in [
         (Mechanism::Dependencies, &["causes-first"][..]),
         (Mechanism::CommitWait, &["later-wins"]),
-        // What is back is older than the deletion that others were written after.
+        // A resurrected value is older than its deletion, on which other writes causally depend.
         (Mechanism::Tombstones, &["causes-first", "never-back"]),
     ] {
         let mut counts = BTreeMap::<&str, u32>::new();
-        for (id, _) in (0..50).flat_map(|seed| fallen(Some(mechanism), seed)) {
+        for (id, _) in (0..50).flat_map(|seed| violations(Some(mechanism), seed)) {
             *counts.entry(id).or_default() += 1;
         }
-        assert_eq!(counts.into_keys().collect::<Vec<_>>(), promises, "without {mechanism:?}");
+        assert_eq!(counts.into_keys().collect::<Vec<_>>(), expected, "without {mechanism:?}");
     }
 }

@@ -7,7 +7,7 @@ use protocols::store::dynamo::Dynamo;
 use protocols::store::raft::Raft;
 use sim::{Delay, Input, Intervention, Network, RandomCrashes, Setup, World};
 
-/// The hash of six seconds with faults of every kind: crashes, a lost disk, losses, a cut.
+/// Returns the hash of a six-second run with crashes, a lost disk, message loss and a failed link.
 fn hash<S: Server>(server: S, seed: u64) -> u64 {
     let workload = Workload {
         keys: 2,
@@ -23,10 +23,14 @@ fn hash<S: Server>(server: S, seed: u64) -> u64 {
     let down = Time::ms(50)..=Time::ms(200);
     setup.crashes =
         Some(RandomCrashes { among: NodeSet::first(nodes), every: Time::ms(500), down });
-    let cut = Intervention::CutLink(NodeId(0), NodeId(1));
+    let link_failure = Intervention::CutLink(NodeId(0), NodeId(1));
     let wipe = Intervention::Restart { node: NodeId(2), wiped: true };
-    let faults =
-        [(1, Intervention::Crash(NodeId(2))), (2, wipe), (3, cut), (4, Intervention::Heal)];
+    let faults = [
+        (1, Intervention::Crash(NodeId(2))),
+        (2, wipe),
+        (3, link_failure),
+        (4, Intervention::Heal),
+    ];
     setup.inputs = faults.map(|(s, what)| Input { at: Time::s(s), what }).into();
     let mut world = World::new(&setup, &mut ());
     world.run(&setup, Time::s(6), &mut ());
@@ -35,7 +39,7 @@ fn hash<S: Server>(server: S, seed: u64) -> u64 {
 }
 
 #[test]
-fn a_store_runs_alone_as_it_does_as_either() {
+fn wrapping_a_store_does_not_change_its_run() {
     let dynamo = Dynamo { servers: 5, anti_entropy: Some(Time::ms(100)), ..Dynamo::default() };
     for seed in 0..8 {
         assert_eq!(
