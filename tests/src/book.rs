@@ -11,6 +11,7 @@ use xtask::tools;
 
 /// A script that scrolls to each figure that starts automatically, and waits until the figure is
 /// interactive and fully computed.
+// RENAME VISIT LOAD_ALL_FIGURES
 pub const VISIT: &str = "
     const frame = () => new Promise(requestAnimationFrame);
     for (const figure of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
@@ -32,39 +33,42 @@ const PRINT_FLAGS: [&str; 9] = [
     "--print-to-pdf=chapter.pdf",
 ];
 
+/// The file in a book's output folder that receives the preprocessor's stderr.
+const LOG_FILE: &str = "preprocessor.log";
+
 /// A book that a test has built. Its folder also holds the preprocessor's messages.
 pub struct BuiltBook {
     /// The output folder.
     pub dir: PathBuf,
     /// True if the build succeeded.
-    pub done: bool,
+    pub succeeded: bool,
 }
 
 impl BuiltBook {
     /// Builds the book at `root` into the folder `dir`, as HTML and as Markdown, with the site at
     /// `base`.
-    pub fn of(dir: PathBuf, root: &Path, base: &str) -> Self {
-        // mdBook calls a preprocessor by a command line, and lets it speak for itself.
+    pub fn build(dir: PathBuf, root: &Path, base: &str) -> Self {
+        // mdBook does not capture a preprocessor's stderr, so the command redirects it to a file.
         let command = format!(
             "sh -c 'exec cargo run --quiet --manifest-path \"{}\" --bin mdbook-bivalent -- \
              \"$@\" 2>>\"{}\"' sh",
             xtask::root().join("Cargo.toml").display(),
-            dir.join("said").display()
+            dir.join(LOG_FILE).display()
         );
         let mut config = Config::from_disk(root.join("book.toml")).expect("book.toml");
         config.build.build_dir.clone_from(&dir);
-        let set = [
+        let settings = [
             ("preprocessor.bivalent.base", json!(base)),
             ("preprocessor.bivalent.command", json!(command)),
             ("output.html", Value::Object(Map::new())),
             ("output.markdown", Value::Object(Map::new())),
         ];
-        for (key, value) in set {
+        for (key, value) in settings {
             config.set(key, value).expect("a setting");
         }
         let book = MDBook::load_with_config(root, config).expect("a book");
-        let done = book.build().is_ok();
-        Self { dir, done }
+        let succeeded = book.build().is_ok();
+        Self { dir, succeeded }
     }
 
     /// Builds the chapter into the folder `dir`.
@@ -72,9 +76,9 @@ impl BuiltBook {
     /// # Panics
     /// Panics if the build fails, for example because a claim about a figure is false.
     pub fn chapter(dir: PathBuf, base: &str) -> Self {
-        let made = Self::of(dir, &chapter_source(), base);
-        assert!(made.done, "{}", made.read("said"));
-        made
+        let book = Self::build(dir, &chapter_source(), base);
+        assert!(book.succeeded, "{}", book.preprocessor_log());
+        book
     }
 
     /// Converts the built chapter to `chapter.epub` and `chapter.pdf`. Pandoc reads mdBook's
@@ -128,14 +132,19 @@ impl BuiltBook {
     }
 
     /// Returns the URL of a page with all chapters that does not open the print dialog.
+    // RENAME whole single_page_url
     pub fn whole(&self) -> String {
         let page = self.read("html/print.html").replace("window.print", "Object");
         fs::write(self.dir.join("html/whole.html"), page).expect("a page");
         self.page("whole.html")
     }
 
-    /// Returns the text of a file in the output folder. The file `said` has the preprocessor's
-    /// messages.
+    /// Returns the warnings and errors that the preprocessor printed.
+    pub fn preprocessor_log(&self) -> String {
+        self.read(LOG_FILE)
+    }
+
+    /// Returns the text of a file in the output folder.
     pub fn read(&self, file: &str) -> String {
         fs::read_to_string(self.dir.join(file)).expect("a file of the book")
     }
@@ -162,7 +171,8 @@ fn with_html_side_headings(text: &str) -> String {
 
 /// Returns the id that a heading has in every form of the chapter.
 pub fn anchor(heading: &str) -> String {
-    let is_kept = |letter: &char| letter.is_alphanumeric() || matches!(letter, ' ' | '-' | '_');
+    let is_kept =
+        |character: &char| character.is_alphanumeric() || matches!(character, ' ' | '-' | '_');
     heading.trim().to_lowercase().chars().filter(is_kept).collect::<String>().replace(' ', "-")
 }
 

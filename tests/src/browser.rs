@@ -30,10 +30,10 @@ pub use waits::FRAMES;
 use waits::TIMEOUT;
 
 /// The timeout for a script that a test runs in a page.
-const SCRIPT: Duration = Duration::from_secs(280);
+const SCRIPT_TIMEOUT: Duration = Duration::from_secs(280);
 
 /// The JSON key of an element reference in WebDriver.
-const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
+const ELEMENT_KEY: &str = "element-6066-11e4-a52e-4f735466cecf";
 
 /// A screen to show the page on, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,8 +117,7 @@ pub struct Browser {
 /// A running browser.
 struct Session {
     client: Client,
-    /// The initial window.
-    home: WindowHandle,
+    initial_window: WindowHandle,
     /// The runtime that waits for WebDriver responses.
     runtime: Runtime,
     /// The driver process, which is stopped after the browser.
@@ -127,21 +126,21 @@ struct Session {
 
 /// The idle Chromium sessions. The other engines cannot be reused, because they accept settings
 /// only at startup.
-static IDLE: Mutex<Vec<Arc<Session>>> = Mutex::new(Vec::new());
+static IDLE_SESSIONS: Mutex<Vec<Arc<Session>>> = Mutex::new(Vec::new());
 
 impl Session {
-    fn start(engine: Engine, setting: &BrowserConfig) -> Self {
-        let driver = Driver::start(engine, setting);
+    fn start(engine: Engine, config: &BrowserConfig) -> Self {
+        let driver = Driver::start(engine, config);
         let runtime = runtime::Builder::new_current_thread().enable_all().build();
-        let runtime = runtime.expect("what waits for answers");
-        let capabilities = engines::capabilities(engine, setting, driver.profile());
-        let capabilities = capabilities.as_object().expect("capabilities have names");
+        let runtime = runtime.expect("a Tokio runtime");
+        let capabilities = engines::capabilities(engine, config, driver.profile());
+        let capabilities = capabilities.as_object().expect("a JSON object");
         let address = format!("http://127.0.0.1:{}", driver.port);
         let started =
             Client::with_capabilities_and_connector(&address, capabilities, HttpConnector::new());
         let client = runtime.block_on(started).unwrap_or_else(|error| panic!("{error}"));
-        let home = runtime.block_on(client.window()).expect("a window");
-        Self { client, home, runtime, driver }
+        let initial_window = runtime.block_on(client.window()).expect("a window");
+        Self { client, initial_window, runtime, driver }
     }
 }
 
@@ -152,7 +151,7 @@ impl Browser {
     /// Panics if the browser or its driver does not start.
     #[must_use]
     pub fn start(screen: Screen, theme: Theme) -> Self {
-        Self::start_in(&BrowserConfig::new(screen, theme))
+        Self::start_with(&BrowserConfig::new(screen, theme))
     }
 
     /// Starts a browser with this configuration.
@@ -160,46 +159,52 @@ impl Browser {
     /// # Panics
     /// Panics if the browser or its driver does not start.
     #[must_use]
-    pub fn start_in(setting: &BrowserConfig) -> Self {
+    pub fn start_with(config: &BrowserConfig) -> Self {
         let engine = Engine::selected();
-        let idle = IDLE.lock().expect("the idle sessions").pop();
-        let session = idle.unwrap_or_else(|| Arc::new(Session::start(engine, setting)));
-        let (client, scripts) = (session.client.clone(), setting.scripts);
+        let idle = IDLE_SESSIONS.lock().expect("the idle sessions").pop();
+        let session = idle.unwrap_or_else(|| Arc::new(Session::start(engine, config)));
+        let (client, scripts) = (session.client.clone(), config.scripts);
         let mut browser = Self { engine, client, session, context: None, scripts };
-        browser.context =
-            (engine == Engine::Chromium).then(|| browser.open_context(setting.screen));
-        let limits = TimeoutConfiguration::new(Some(SCRIPT), Some(TIMEOUT * 3), None);
-        browser.ask(browser.client.update_timeouts(limits), "timeouts");
-        browser.settle(setting);
+        browser.context = (engine == Engine::Chromium).then(|| browser.open_context(config.screen));
+        let timeouts = TimeoutConfiguration::new(Some(SCRIPT_TIMEOUT), Some(TIMEOUT * 3), None);
+        browser.await_response(browser.client.update_timeouts(timeouts), "timeouts");
+        browser.apply_config(config);
         browser
     }
 
-    /// Waits for an answer; `what` says what was asked for.
-    fn ask<T>(&self, answer: impl Future<Output = Result<T, CmdError>>, what: &str) -> T {
-        self.session.runtime.block_on(answer).unwrap_or_else(|error| panic!("{what}: {error}"))
+    /// Blocks until the driver responds. On an error, panics with the command's `description`.
+    fn await_response<T>(
+        &self,
+        response: impl Future<Output = Result<T, CmdError>>,
+        description: &str,
+    ) -> T {
+        self.session
+            .runtime
+            .block_on(response)
+            .unwrap_or_else(|error| panic!("{description}: {error}"))
     }
 
     /// Opens a URL and waits until the page has loaded.
     pub fn open(&self, url: &str) {
-        self.ask(self.client.goto(url), url);
-        self.watch();
+        self.await_response(self.client.goto(url), url);
+        self.collect_errors();
     }
 
     /// Reloads the page and waits until it has loaded.
     pub fn reload(&self) {
-        self.ask(self.client.refresh(), "reload");
-        self.watch();
+        self.await_response(self.client.refresh(), "reload");
+        self.collect_errors();
     }
 
     /// Returns the current URL.
     #[must_use]
     pub fn address(&self) -> String {
-        self.ask(self.client.current_url(), "address").into()
+        self.await_response(self.client.current_url(), "address").into()
     }
 
     /// Runs the body of a function in the page; `args` are its `arguments`.
     pub fn run(&self, script: &str, args: &[Value]) -> Value {
-        self.ask(self.client.execute(script, args.to_vec()), script)
+        self.await_response(self.client.execute(script, args.to_vec()), script)
     }
 
     /// Runs the body of a function that returns a number.
@@ -219,16 +224,16 @@ impl Browser {
              (async function () {{ {script} }}).apply(null, arguments)\
              .then(done, error => done({{ failed: String(error && error.stack || error) }}));"
         );
-        let value = self.ask(self.client.execute_async(&script, args.to_vec()), &script);
+        let value = self.await_response(self.client.execute_async(&script, args.to_vec()), &script);
         assert!(value["failed"].is_null(), "in the page: {}", value["failed"]);
         value
     }
 
     /// Runs the body of a function in the first frame that matches `css`.
     pub fn in_frame(&self, css: &str, script: &str) -> Value {
-        self.ask(self.find(css).enter_frame(), css);
+        self.await_response(self.find(css).enter_frame(), css);
         let value = self.run(script, &[]);
-        self.ask(self.client.enter_parent_frame(), "the page around a frame");
+        self.await_response(self.client.enter_parent_frame(), "switching to the parent frame");
         value
     }
 
@@ -240,8 +245,13 @@ impl Browser {
             &[json!(css)],
         );
         let element = self.find(css);
-        let to = PointerAction::MoveToElement { element, duration: None, x: 0., y: 0. };
-        self.act(TouchActions::new("finger".to_owned()).then(to).then(DOWN).then(UP));
+        let move_to = PointerAction::MoveToElement { element, duration: None, x: 0., y: 0. };
+        self.perform(
+            TouchActions::new("finger".to_owned())
+                .then(move_to)
+                .then(POINTER_DOWN)
+                .then(POINTER_UP),
+        );
     }
 
     /// Clicks the centre of the first element that matches `css`.
@@ -250,12 +260,12 @@ impl Browser {
         self.click_element(&self.find(css), css);
     }
 
-    /// Clicks the control whose accessible name equals `words`, or else starts with `words`. If a
+    /// Clicks the control whose accessible name equals `name`, or else starts with `name`. If a
     /// dialog is open, only the dialog is searched.
     ///
     /// # Panics
     /// Panics if no visible control has that name.
-    pub fn press_named(&self, words: &str) {
+    pub fn press_named(&self, name: &str) {
         self.wait_for_scrolling();
         let script = format!(
             "const capital = text => text.replace(/^./, first => first.toUpperCase()); \
@@ -268,19 +278,19 @@ impl Browser {
                all.find(el => called(el).startsWith(name)) ?? null; \
              el?.scrollIntoView({{ block: 'nearest' }}); \
              return el",
-            json!(words)
+            json!(name)
         );
-        let element = self.wait_for(&format!("something called {words}"), &script);
-        let id = element[ELEMENT].as_str().expect("an element").to_owned();
+        let element = self.wait_for(&format!("a control named {name}"), &script);
+        let id = element[ELEMENT_KEY].as_str().expect("an element").to_owned();
         let element = Element::from_element_id(self.client.clone(), id.into());
         // The script above may have scrolled the page.
         self.wait_for_scrolling();
-        self.click_element(&element, words);
+        self.click_element(&element, name);
     }
 
     /// Types into the first element that matches `css`.
     pub fn type_into(&self, css: &str, text: &str) {
-        self.ask(self.find(css).send_keys(text), css);
+        self.await_response(self.find(css).send_keys(text), css);
     }
 
     /// Presses and releases one key on the focused element. Special keys use WebDriver's codes,
@@ -290,45 +300,45 @@ impl Browser {
     }
 
     fn press_all(&self, keys: impl IntoIterator<Item = KeyAction>) {
-        let pressed = KeyActions::new("keys".to_owned());
-        self.act(keys.into_iter().fold(pressed, KeyActions::then));
+        let keyboard = KeyActions::new("keys".to_owned());
+        self.perform(keys.into_iter().fold(keyboard, KeyActions::then));
     }
 
     /// Presses the mouse button at the first point, moves through the other points, and releases
     /// the button. The points are window coordinates. A single point is a click.
     pub fn drag(&self, points: &[(f64, f64)]) {
-        self.drag_by(MouseActions::new("mouse".to_owned()), points);
+        self.drag_with(MouseActions::new("mouse".to_owned()), points);
     }
 
     /// Drags a finger through the points, and waits until the page stops scrolling. Otherwise the
     /// next tap would only stop the scrolling.
     pub fn swipe(&self, points: &[(f64, f64)]) {
-        self.drag_by(TouchActions::new("touch".to_owned()), points);
+        self.drag_with(TouchActions::new("touch".to_owned()), points);
         self.wait_for_scrolling();
     }
 
-    fn drag_by(&self, pointer: impl InputSource<Action = PointerAction>, points: &[(f64, f64)]) {
+    fn drag_with(&self, pointer: impl InputSource<Action = PointerAction>, points: &[(f64, f64)]) {
         let duration = Some(Duration::from_millis(20));
-        let to =
+        let move_to =
             |&(x, y): &(f64, f64)| PointerAction::MoveTo { duration, x: x.trunc(), y: y.trunc() };
-        let mut actions = points.iter().map(to).collect::<Vec<_>>();
-        actions.insert(1, DOWN);
-        actions.push(UP);
-        self.act(actions.into_iter().fold(pointer, InputSource::then));
+        let mut actions = points.iter().map(move_to).collect::<Vec<_>>();
+        actions.insert(1, POINTER_DOWN);
+        actions.push(POINTER_UP);
+        self.perform(actions.into_iter().fold(pointer, InputSource::then));
     }
 
-    fn act(&self, actions: impl Into<Actions>) {
-        self.ask(self.client.perform_actions(actions), "actions");
+    fn perform(&self, actions: impl Into<Actions>) {
+        self.await_response(self.client.perform_actions(actions), "actions");
     }
 
     fn find(&self, css: &str) -> Element {
-        self.ask(self.client.find(Locator::Css(css)), css)
+        self.await_response(self.client.find(Locator::Css(css)), css)
     }
 
     /// Returns the visible text of the first element that matches `css`.
     #[must_use]
     pub fn text(&self, css: &str) -> String {
-        self.ask(self.find(css).text(), css)
+        self.await_response(self.find(css).text(), css)
     }
 
     /// Returns the accessibility violations that axe-core finds in the page.
@@ -349,7 +359,7 @@ impl Browser {
             self.run(&format!("{source}; window.axe = axe;"), &[]);
         }
         // Every rule runs, but axe-core does not describe the elements that pass.
-        let found = self.run_async(
+        let violations = self.run_async(
             "const options = { resultTypes: ['violations'] }; \
              const { violations } = await window.axe.run(arguments[0], options); \
              return violations.flatMap(({ id, help, nodes }) => \
@@ -357,7 +367,7 @@ impl Browser {
                  `${id}: ${help}: ${target.join(' ')}: ${failureSummary}`));",
             &[json!(css)],
         );
-        found.as_array().expect("a list").iter().map(text_of).collect()
+        violations.as_array().expect("a list").iter().map(text_of).collect()
     }
 }
 
@@ -366,7 +376,7 @@ impl Drop for Browser {
         // After a failure the browser may be stuck.
         if let Some(context) = self.context.as_ref().filter(|_| !std::thread::panicking()) {
             self.close_context(context);
-            IDLE.lock().expect("the idle sessions").push(self.session.clone());
+            IDLE_SESSIONS.lock().expect("the idle sessions").push(self.session.clone());
         }
     }
 }
@@ -377,8 +387,8 @@ impl Drop for Session {
     }
 }
 
-const DOWN: PointerAction = PointerAction::Down { button: MOUSE_BUTTON_LEFT };
-const UP: PointerAction = PointerAction::Up { button: MOUSE_BUTTON_LEFT };
+const POINTER_DOWN: PointerAction = PointerAction::Down { button: MOUSE_BUTTON_LEFT };
+const POINTER_UP: PointerAction = PointerAction::Up { button: MOUSE_BUTTON_LEFT };
 
 /// WebDriver's codes for special keys.
 pub mod key {

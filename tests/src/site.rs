@@ -7,10 +7,11 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use xtask::server::Server;
 
-/// Returns an extra script that the test server adds to the site. It passes one of the site's
-/// scripts to a test, which names it by its file name alone. It is needed because some engines run
-/// a driver's scripts outside the page's context.
-fn hands_over(site: &Path) -> String {
+/// Returns the script behind [`IMPORTED`], which the test server adds to the site. The script
+/// imports one of the site's modules by its file name, and passes it to the test. A test cannot
+/// import the module itself, because some engines run a driver's scripts outside the page's
+/// context.
+fn import_bridge_script(site: &Path) -> String {
     let assets = assets_path(site);
     let mut paths = BTreeMap::new();
     for folder in [String::new(), assets.clone(), assets + "modules/"] {
@@ -59,7 +60,7 @@ pub fn url() -> &'static str {
 /// Panics if the site has not been built.
 #[must_use]
 pub fn serve(site: &Path) -> Server {
-    let script = ("/hands_over.js", Some(&*hands_over(site).leak()));
+    let script = ("/hands_over.js", Some(&*import_bridge_script(site).leak()));
     Server::start_with(site, 0, vec![script, IDLE_WORKER].leak()).expect("a free port")
 }
 

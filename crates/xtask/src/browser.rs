@@ -9,12 +9,12 @@ use xtask::tools::{self, Requirement};
 /// The tests of behaviour that differs between engines. Without `--all-browsers`, all other tests
 /// run only in Chromium.
 const ENGINES_DIFFER: &[&str] = &[
-    "circumstances::",
     "controls::",
     "determinism::a_browser",
     "embedding::",
+    "environment::",
     "glossary::",
-    "hands::",
+    "interventions::",
     "keyboard::",
     "offline::",
 ];

@@ -14,7 +14,7 @@ use xtask::engine::Engine;
 use xtask::tool_path;
 
 /// The timeout for starting a program.
-const START: Duration = Duration::from_secs(20);
+const START_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A shell script that kills a process group and removes a folder when its input closes. It also
 /// works if the tests are killed or leave a driver in a static.
@@ -31,7 +31,7 @@ pub(super) struct Driver {
 
 impl Driver {
     /// Starts the driver of an engine.
-    pub(super) fn start(engine: Engine, setting: &BrowserConfig) -> Self {
+    pub(super) fn start(engine: Engine, config: &BrowserConfig) -> Self {
         let profile = fresh_profile();
         let port = free_port();
         let name = engine.programs()[0];
@@ -47,14 +47,14 @@ impl Driver {
             }
             Engine::WebKit => {
                 command.arg(format!("--port={port}"));
-                programs = surroundings(&mut command, setting, &profile);
+                programs = start_webkit_services(&mut command, config, &profile);
             }
         }
         programs.insert(0, spawn(command.stdout(Stdio::null()).process_group(0)));
         let mut reaper = Command::new("sh");
         reaper.args(["-c", REAPER, &programs[0].id().to_string()]).arg(&profile).process_group(0);
         let reaper = reaper.stdin(Stdio::piped()).stderr(Stdio::null()).spawn().expect("a shell");
-        await_port(port, name);
+        wait_for_port(port, name);
         Self { port, programs, profile, reaper }
     }
 
@@ -74,21 +74,26 @@ impl Drop for Driver {
     }
 }
 
-/// Gives WebKit's browser a screen, a message bus and settings that are nobody else's.
-fn surroundings(driver: &mut Command, setting: &BrowserConfig, profile: &Path) -> Vec<Child> {
+/// Starts a private X server and D-Bus daemon for WebKit, and returns their processes. Configures
+/// `driver` to use them, and to keep its settings in `profile`.
+fn start_webkit_services(
+    driver: &mut Command,
+    config: &BrowserConfig,
+    profile: &Path,
+) -> Vec<Child> {
     let (width, height) = (4400, 2600);
     let mut screen = Command::new("Xvfb");
     screen.args(["-displayfd", "1", "-nolisten", "tcp", "-screen", "0"]);
     screen.arg(format!("{width}x{height}x24"));
     let mut bus = Command::new("dbus-daemon");
     bus.args(["--session", "--nofork", "--nopidfile", "--print-address=1"]);
-    let (screen, display) = announced(&mut screen);
-    let (bus, address) = announced(&mut bus);
+    let (screen, display) = spawn_and_read_address(&mut screen);
+    let (bus, address) = spawn_and_read_address(&mut bus);
     driver.env("DISPLAY", format!(":{display}")).env("DBUS_SESSION_BUS_ADDRESS", address);
     for (name, folder) in [("CONFIG", "config"), ("CACHE", "cache"), ("DATA", "data")] {
         driver.env(format!("XDG_{name}_HOME"), profile.join(folder));
     }
-    engines::webkit_settings(driver, setting, &profile.join("config"));
+    engines::webkit_settings(driver, config, &profile.join("config"));
     vec![screen, bus]
 }
 
@@ -98,33 +103,33 @@ fn spawn(command: &mut Command) -> Child {
     command.spawn().unwrap_or_else(|error| panic!("{name} does not start: {error}"))
 }
 
-/// Starts a program, and returns the line with which it says how it is reached.
-fn announced(command: &mut Command) -> (Child, String) {
+/// Starts a server and returns it with its address, which is the first line that it prints.
+fn spawn_and_read_address(command: &mut Command) -> (Child, String) {
     let mut program = spawn(command.stdout(Stdio::piped()));
     let mut output = BufReader::new(program.stdout.take().expect("its output"));
     let mut line = String::new();
     output.read_line(&mut line).expect("a line");
-    // What comes after it is thrown away.
+    // Discard the remaining output, so that the pipe never fills.
     thread::spawn(move || io::copy(&mut output, &mut io::sink()));
     (program, line.trim().to_owned())
 }
 
-/// A port below those that connections take by themselves: one that did, be it that which looks whether the
-/// driver answers, would keep the driver from it.
+/// Returns an unused port below the ephemeral range. Any outgoing connection, even the probe in
+/// [`wait_for_port`], could take an ephemeral port before the driver binds it.
 fn free_port() -> u16 {
     static COUNT: AtomicU32 = AtomicU32::new(0);
-    let tried = || std::process::id() * 101 + COUNT.fetch_add(1, Ordering::Relaxed);
-    let ports = std::iter::repeat_with(|| 10_000 + (tried() % 20_000) as u16);
-    // Not by listening: a program that another test starts meanwhile inherits the socket for a moment, and
-    // would answer in place of the driver.
+    let next_candidate = || std::process::id() * 101 + COUNT.fetch_add(1, Ordering::Relaxed);
+    let ports = std::iter::repeat_with(|| 10_000 + (next_candidate() % 20_000) as u16);
+    // Probe by connecting instead of listening. A process that another test spawns meanwhile would
+    // briefly inherit a listening socket, and would accept connections meant for the driver.
     let is_free = |port: &u16| TcpStream::connect(("127.0.0.1", *port)).is_err();
     ports.take(1_000).find(is_free).expect("a free port")
 }
 
-fn await_port(port: u16, name: &str) {
+fn wait_for_port(port: u16, name: &str) {
     let start = Instant::now();
     while TcpStream::connect(("127.0.0.1", port)).is_err() {
-        assert!(start.elapsed() < START, "{name} does not answer");
+        assert!(start.elapsed() < START_TIMEOUT, "{name} does not answer");
         thread::sleep(Duration::from_millis(10));
     }
 }

@@ -18,13 +18,13 @@ use xtask::engine::Engine;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Capability {
     /// Emulation of print media.
-    Paper,
+    PrintMedia,
     /// A touch screen, for which targets are larger.
     Touch,
     /// A focused window. Without one, no element of the page receives focus events.
     Focus,
     /// Loading a script that was corrupted in the cache after its last use.
-    Damage,
+    CacheCorruption,
     /// Running a script before the page's own scripts.
     EarlyScripts,
 }
@@ -35,10 +35,14 @@ const MISSING: [(Engine, Capability, &str); 6] = [
     (Engine::WebKit, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
     (
         Engine::WebKit,
-        Capability::Damage,
-        "WebKit goes on with the sound script, even after a reload",
+        Capability::CacheCorruption,
+        "WebKit keeps using the intact script, even after a reload",
     ),
-    (Engine::WebKit, Capability::Paper, "WebKitWebDriver neither prints nor changes the medium"),
+    (
+        Engine::WebKit,
+        Capability::PrintMedia,
+        "WebKitWebDriver neither prints nor changes the medium",
+    ),
     (Engine::WebKit, Capability::Touch, "WebKitWebDriver has no touch screen"),
     (Engine::WebKit, Capability::Focus, "no window manager gives WebKit's window the focus"),
 ];
@@ -46,7 +50,7 @@ const MISSING: [(Engine, Capability, &str); 6] = [
 /// A script that collects errors in WebKit, whose driver has no log. It sees content security
 /// policy violations from the start of the page, but exceptions and load failures only after the
 /// page has loaded. It ignores `ResizeObserver` loop events, which a console would not show.
-const WATCH: &str = "\
+const COLLECT_ERRORS: &str = "\
     if ('wrongs' in window) return; \
     const wrongs = []; \
     Object.defineProperty(window, 'wrongs', { value: wrongs }); \
@@ -63,24 +67,24 @@ impl Capability {
     /// Returns true if the selected engine has this capability. Otherwise prints the name of the
     /// skipped test to stderr, bypassing the capture of test output.
     #[must_use]
-    pub fn are_there(self) -> bool {
+    pub fn is_supported(self) -> bool {
         let engine = Engine::selected();
         let missing = MISSING.iter().find(|entry| (entry.0, entry.1) == (engine, self));
         if let Some((_, _, reason)) = missing {
             let thread = std::thread::current();
             let (test, engine) = (thread.name().unwrap_or("a test"), engine.title());
-            drop(writeln!(std::io::stderr(), "not made in {engine}: {test}: {reason}"));
+            drop(writeln!(std::io::stderr(), "skipped in {engine}: {test}: {reason}"));
         }
         missing.is_none()
     }
 }
 
 /// Returns the WebDriver capabilities to request for a new session.
-pub(super) fn capabilities(engine: Engine, setting: &BrowserConfig, profile: &Path) -> Value {
+pub(super) fn capabilities(engine: Engine, config: &BrowserConfig, profile: &Path) -> Value {
     let program = engine.browser();
     match engine {
         Engine::Chromium => {
-            let mut options = json!({ "args": chromium_args(setting.screen, profile) });
+            let mut options = json!({ "args": chromium_args(config.screen, profile) });
             if let Some(program) = program {
                 options["binary"] = json!(program);
             }
@@ -95,15 +99,15 @@ pub(super) fn capabilities(engine: Engine, setting: &BrowserConfig, profile: &Pa
             "moz:firefoxOptions": {
                 "binary": program,
                 "args": ["-headless"],
-                "prefs": firefox_preferences(setting),
+                "prefs": firefox_preferences(config),
             },
         }),
         Engine::WebKit => {
             let mut args = vec!["--automation", "--javascript-can-open-windows-automatically=true"];
-            if !setting.scripts {
+            if !config.scripts {
                 args.push("--enable-javascript=false");
             }
-            if setting.theme == Theme::Dark {
+            if config.theme == Theme::Dark {
                 args.push("--dark-mode");
             }
             json!({
@@ -136,24 +140,25 @@ fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
     args
 }
 
-fn firefox_preferences(setting: &BrowserConfig) -> Value {
-    let dark = setting.theme == Theme::Dark;
+fn firefox_preferences(config: &BrowserConfig) -> Value {
+    let dark = config.theme == Theme::Dark;
     json!({
-        // As readers have it; the driver switches it off.
+        // Restore Firefox's default, which the driver disables.
         "security.fileuri.strict_origin_policy": true,
         "layout.css.prefers-color-scheme.content-override": if dark { 0 } else { 1 },
-        "ui.prefersReducedMotion": u8::from(setting.reduced_motion),
-        "javascript.enabled": setting.scripts,
-        "javascript.options.wasm": setting.wasm,
-        "dom.w3c_touch_events.enabled": u8::from(setting.screen.touch),
-        "ui.primaryPointerCapabilities": if setting.screen.touch { 1 } else { 6 },
+        "ui.prefersReducedMotion": u8::from(config.reduced_motion),
+        "javascript.enabled": config.scripts,
+        "javascript.options.wasm": config.wasm,
+        "dom.w3c_touch_events.enabled": u8::from(config.screen.touch),
+        // Bit flags: 1 is a coarse pointer, 2 is a fine pointer, and 4 can hover.
+        "ui.primaryPointerCapabilities": if config.screen.touch { 1 } else { 6 },
         // Lets a test read what the page has put on the clipboard.
         "dom.events.testing.asyncClipboard": true,
     })
 }
 
 /// The minimum width of WebKit's browser window, in CSS pixels.
-const NARROWEST: u32 = 334;
+const WEBKIT_MIN_WIDTH: u32 = 334;
 
 /// Configures WebKit through environment variables and a GTK settings file.
 ///
@@ -163,20 +168,20 @@ const NARROWEST: u32 = 334;
 /// instruction overwrites the locals, and compiler threads use signals to stop the page's thread
 /// while they install code. With compiler threads, one run of `partitions` in a hundred differed or
 /// stopped. With a signal timer, one in three did. With only the interpreter, none did.
-pub(super) fn webkit_settings(driver: &mut Command, setting: &BrowserConfig, config: &Path) {
-    let animations = if setting.reduced_motion { 0 } else { 1 };
-    fs::create_dir_all(config.join("gtk-3.0")).expect("a folder for settings");
+pub(super) fn webkit_settings(driver: &mut Command, config: &BrowserConfig, config_home: &Path) {
+    let animations = if config.reduced_motion { 0 } else { 1 };
+    fs::create_dir_all(config_home.join("gtk-3.0")).expect("a folder for settings");
     fs::write(
-        config.join("gtk-3.0/settings.ini"),
+        config_home.join("gtk-3.0/settings.ini"),
         format!("[Settings]\ngtk-enable-animations={animations}\n"),
     )
     .expect("settings");
     driver
         .env("GDK_BACKEND", "x11")
-        .env("GDK_SCALE", setting.screen.scale.to_string())
+        .env("GDK_SCALE", config.screen.scale.to_string())
         .env("GSETTINGS_BACKEND", "memory")
         .env("NO_AT_BRIDGE", "1")
-        .env("JSC_useWasm", setting.wasm.to_string())
+        .env("JSC_useWasm", config.wasm.to_string())
         .env("JSC_useConcurrentJIT", "0")
         .envs(xtask::tools::is_root().then_some(("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1")))
         .env("WEBKIT_DISABLE_COMPOSITING_MODE", "1");
@@ -184,22 +189,23 @@ pub(super) fn webkit_settings(driver: &mut Command, setting: &BrowserConfig, con
 
 impl Browser {
     /// Applies the settings that cannot be requested when the browser starts.
-    pub(super) fn settle(&self, setting: &BrowserConfig) {
+    pub(super) fn apply_config(&self, config: &BrowserConfig) {
         match self.engine {
-            Engine::Chromium => self.emulate(setting),
+            Engine::Chromium => self.emulate(config),
             Engine::Firefox => {}
-            Engine::WebKit => self.bare_window(),
+            Engine::WebKit => self.switch_to_popup(),
         }
-        self.show_on(setting.screen);
+        self.set_screen(config.screen);
     }
 
     /// Switches to a new Chromium window that shares no state with earlier windows.
     pub(super) fn open_context(&self, screen: Screen) -> Value {
         let context =
-            self.as_browser("Target.createBrowserContext", &json!({}))["browserContextId"].take();
+            self.browser_devtools("Target.createBrowserContext", &json!({}))["browserContextId"]
+                .take();
         let window = json!({ "url": "about:blank", "browserContextId": context, "width": screen.width.max(500), "height": screen.height });
-        let window = text_of(&self.as_browser("Target.createTarget", &window)["targetId"]);
-        self.ask(
+        let window = text_of(&self.browser_devtools("Target.createTarget", &window)["targetId"]);
+        self.await_response(
             self.client.switch_to_window(window.try_into().expect("a window")),
             "the new window",
         );
@@ -208,32 +214,38 @@ impl Browser {
     }
 
     pub(super) fn close_context(&self, context: &Value) {
-        self.ask(self.client.switch_to_window(self.session.home.clone()), "the first window");
-        self.as_browser("Target.disposeBrowserContext", &json!({ "browserContextId": context }));
+        self.await_response(
+            self.client.switch_to_window(self.session.initial_window.clone()),
+            "the first window",
+        );
+        self.browser_devtools(
+            "Target.disposeBrowserContext",
+            &json!({ "browserContextId": context }),
+        );
     }
 
-    /// Changes to a window without tools, which may be as narrow as a phone.
-    fn bare_window(&self) {
+    /// Switches to a popup window, which has no toolbar and can therefore be as narrow as a phone.
+    fn switch_to_popup(&self) {
         self.run("open('about:blank', '', 'popup')", &[]);
-        let first = self.ask(self.client.window(), "the window");
-        let mut all = self.ask(self.client.windows(), "windows").into_iter();
+        let first = self.await_response(self.client.window(), "the window");
+        let mut all = self.await_response(self.client.windows(), "windows").into_iter();
         let other = all.find(|window| *window != first).expect("a second window");
-        self.ask(self.client.close_window(), "closing the first window");
-        self.ask(self.client.switch_to_window(other), "the second window");
+        self.await_response(self.client.close_window(), "closing the first window");
+        self.await_response(self.client.switch_to_window(other), "the second window");
     }
 
-    fn emulate(&self, setting: &BrowserConfig) {
-        let motion = if setting.reduced_motion { "reduce" } else { "no-preference" };
+    fn emulate(&self, config: &BrowserConfig) {
+        let motion = if config.reduced_motion { "reduce" } else { "no-preference" };
         let features = json!([
-            { "name": "prefers-color-scheme", "value": setting.theme.name() },
+            { "name": "prefers-color-scheme", "value": config.theme.name() },
             { "name": "prefers-reduced-motion", "value": motion },
         ]);
         self.devtools("Emulation.setEmulatedMedia", &json!({ "features": features }));
-        // Whatever other windows there are.
+        // The page must keep the focus even if other windows are open.
         self.devtools("Emulation.setFocusEmulationEnabled", &json!({ "enabled": true }));
-        let no_scripts = json!({ "value": !setting.scripts });
+        let no_scripts = json!({ "value": !config.scripts });
         self.devtools("Emulation.setScriptExecutionDisabled", &no_scripts);
-        if !setting.wasm {
+        if !config.wasm {
             self.before_each_page("delete globalThis.WebAssembly");
         }
     }
@@ -242,7 +254,7 @@ impl Browser {
     ///
     /// # Panics
     /// Panics if the viewport does not reach that size.
-    pub fn show_on(&self, screen: Screen) {
+    pub fn set_screen(&self, screen: Screen) {
         let Screen { mut width, height, scale, touch } = screen;
         match self.engine {
             Engine::Chromium => {
@@ -251,7 +263,7 @@ impl Browser {
                 self.devtools("Emulation.setTouchEmulationEnabled", &json!({ "enabled": touch }));
             }
             Engine::Firefox => {
-                self.privileged(
+                self.run_privileged(
                     "const [width, height, scale] = arguments; \
                      const { style, browsingContext } = gBrowser.selectedBrowser; \
                      for (const name of ['width', 'min-width', 'max-width']) style.setProperty(name, `${width}px`); \
@@ -261,23 +273,27 @@ impl Browser {
                 );
             }
             Engine::WebKit => {
-                width = width.max(NARROWEST);
-                self.ask(self.client.set_window_rect(0, 0, width, height), "the window's place");
+                width = width.max(WEBKIT_MIN_WIDTH);
+                self.await_response(
+                    self.client.set_window_rect(0, 0, width, height),
+                    "resizing the window",
+                );
             }
         }
-        // On a phone Chromium lays a page that does not know of phones out wider, at once.
+        // Chromium resizes immediately. The wait below could also time out there, because an
+        // emulated phone lays out a page without a viewport tag wider than the screen.
         if self.engine == Engine::Chromium {
             return;
         }
-        let there = format!("return innerWidth === {width} && innerHeight === {height}");
-        self.wait_for("the screen", &there);
+        let is_resized = format!("return innerWidth === {width} && innerHeight === {height}");
+        self.wait_for("the screen", &is_resized);
     }
 
-    /// Emulates print media. This requires [`Capability::Paper`].
-    pub fn show_on_paper(&self) {
+    /// Emulates print media. This requires [`Capability::PrintMedia`].
+    pub fn emulate_print(&self) {
         if self.engine == Engine::Firefox {
             let script = "gBrowser.selectedBrowser.browsingContext.mediumOverride = 'print'";
-            self.privileged(script, &[]);
+            self.run_privileged(script, &[]);
         } else {
             self.devtools("Emulation.setEmulatedMedia", &json!({ "media": "print" }));
         }
@@ -299,13 +315,13 @@ impl Browser {
                 self.devtools("Browser.grantPermissions", &permissions);
             }
             Engine::Firefox => {}
-            Engine::WebKit => return self.pasted(),
+            Engine::WebKit => return self.read_clipboard_by_pasting(),
         }
         text_of(&self.run_async("return await navigator.clipboard.readText()", &[]))
     }
 
-    /// The text on the clipboard, pasted into a field that is there for as long as that takes.
-    fn pasted(&self) -> String {
+    /// Pastes the clipboard into a temporary text field, and returns the text.
+    fn read_clipboard_by_pasting(&self) -> String {
         let field = "const field = document.createElement('textarea'); \
                      field.id = 'pasted'; \
                      field.before = document.activeElement; \
@@ -327,6 +343,7 @@ impl Browser {
     /// # Panics
     /// Panics if the browser returns no screenshot.
     #[must_use]
+    // RENAME picture screenshot
     pub fn picture(&self, whole_page: bool) -> Vec<u8> {
         let mut params = json!({ "format": "png", "captureBeyondViewport": whole_page });
         if whole_page {
@@ -349,7 +366,7 @@ impl Browser {
                 severe.map(|entry| text_of(&entry["message"])).collect()
             }
             Engine::Firefox => {
-                let found = self.privileged(
+                let errors = self.run_privileged(
                     "const { Ci, Services } = globalThis; \
                      const found = Services.console.getMessageArray() \
                        .filter(it => it instanceof Ci.nsIScriptError && it.sourceName.startsWith('http') \
@@ -359,19 +376,19 @@ impl Browser {
                      return found",
                     &[],
                 );
-                found.as_array().expect("a list").iter().map(text_of).collect()
+                errors.as_array().expect("a list").iter().map(text_of).collect()
             }
             Engine::WebKit => {
-                let found = self.run("return window.wrongs?.splice(0) ?? []", &[]);
-                found.as_array().expect("a list").iter().map(text_of).collect()
+                let errors = self.run("return window.wrongs?.splice(0) ?? []", &[]);
+                errors.as_array().expect("a list").iter().map(text_of).collect()
             }
         }
     }
 
     /// Starts collecting the errors of an opened page, if the driver does not collect them.
-    pub(super) fn watch(&self) {
+    pub(super) fn collect_errors(&self) {
         if self.engine == Engine::WebKit {
-            self.run(WATCH, &[]);
+            self.run(COLLECT_ERRORS, &[]);
         }
     }
 
@@ -380,33 +397,37 @@ impl Browser {
     /// # Panics
     /// Panics in other engines.
     pub fn devtools(&self, command: &str, params: &Value) -> Value {
-        assert_eq!(self.engine, Engine::Chromium, "{command} is Chromium's");
+        assert_eq!(self.engine, Engine::Chromium, "only Chromium supports {command}");
         self.post("goog/cdp/execute", &json!({ "cmd": command, "params": params }))
     }
 
-    /// Sends a command of that protocol to the browser itself. Its driver passes commands on to pages only.
-    fn as_browser(&self, command: &str, params: &Value) -> Value {
-        let place = fs::read_to_string(self.session.driver.profile().join("DevToolsActivePort"));
-        let address =
-            format!("ws://127.0.0.1:{}", place.expect("a port and a path").replace('\n', ""));
-        let (mut socket, _) = tungstenite::connect(address).expect("the browser answers");
+    /// Sends a DevTools command to the browser target over a WebSocket, because the driver
+    /// forwards commands only to pages.
+    fn browser_devtools(&self, command: &str, params: &Value) -> Value {
+        let port_and_path =
+            fs::read_to_string(self.session.driver.profile().join("DevToolsActivePort"));
+        let address = format!(
+            "ws://127.0.0.1:{}",
+            port_and_path.expect("a port and a path").replace('\n', "")
+        );
+        let (mut socket, _) = tungstenite::connect(address).expect("a DevTools connection");
         socket
             .send(json!({ "id": 1, "method": command, "params": params }).to_string().into())
             .expect(command);
-        let mut answer: Value =
+        let mut response: Value =
             serde_json::from_slice(&socket.read().expect(command).into_data()).expect(command);
-        assert!(answer["error"].is_null(), "{command}: {answer}");
-        answer["result"].take()
+        assert!(response["error"].is_null(), "{command}: {response}");
+        response["result"].take()
     }
 
-    /// Sends a command that one engine's driver alone knows.
+    /// Sends a vendor-specific WebDriver command.
     fn post(&self, path: &'static str, body: &Value) -> Value {
-        let own = VendorCommand { path, body: body.to_string() };
-        self.ask(self.client.issue_cmd(own), path)
+        let command = VendorCommand { path, body: body.to_string() };
+        self.await_response(self.client.issue_cmd(command), path)
     }
 
-    /// Runs the body of a function in Firefox itself, not in its page.
-    fn privileged(&self, script: &str, args: &[Value]) -> Value {
+    /// Runs the body of a function in Firefox's privileged chrome context instead of the page.
+    fn run_privileged(&self, script: &str, args: &[Value]) -> Value {
         self.post("moz/context", &json!({ "context": "chrome" }));
         let value = self.run(script, args);
         self.post("moz/context", &json!({ "context": "content" }));

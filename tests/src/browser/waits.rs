@@ -10,8 +10,9 @@ use std::time::{Duration, Instant};
 /// The timeout for anything that a test waits for in a page.
 pub(super) const TIMEOUT: Duration = Duration::from_secs(120);
 
-/// The first and the longest pause between two checks of a condition.
-const PAUSES: (Duration, Duration) = (Duration::from_millis(10), Duration::from_millis(100));
+/// The pause between two checks of a condition starts at this value and grows to [`MAX_PAUSE`].
+const FIRST_PAUSE: Duration = Duration::from_millis(10);
+const MAX_PAUSE: Duration = Duration::from_millis(100);
 
 /// A JavaScript promise that resolves after ten animation frames.
 pub const FRAMES: &str =
@@ -26,14 +27,14 @@ fn timeout() -> Duration {
 
 /// Calls `attempt` until it returns a value. Returns `None` on timeout.
 fn poll<T>(mut attempt: impl FnMut() -> Option<T>) -> Option<T> {
-    let (start, mut pause) = (Instant::now(), PAUSES.0);
+    let (start, mut pause) = (Instant::now(), FIRST_PAUSE);
     loop {
         let value = attempt();
         if value.is_some() || start.elapsed() >= timeout() {
             return value;
         }
         sleep(pause);
-        pause = PAUSES.1.min(pause * 3 / 2);
+        pause = MAX_PAUSE.min(pause * 3 / 2);
     }
 }
 
@@ -42,9 +43,9 @@ impl Browser {
     /// value.
     ///
     /// # Panics
-    /// Panics on timeout. `what` describes the condition in the message.
-    pub fn wait_for(&self, what: &str, script: &str) -> Value {
-        self.wait_near("main", what, script)
+    /// Panics on timeout, with `description` in the message.
+    pub fn wait_for(&self, description: &str, script: &str) -> Value {
+        self.wait_with_context("main", description, script)
     }
 
     /// Waits like [`Browser::wait_for`], and reports the text of the elements that match `css` on
@@ -52,7 +53,7 @@ impl Browser {
     ///
     /// # Panics
     /// Panics on timeout.
-    pub fn wait_near(&self, css: &str, what: &str, script: &str) -> Value {
+    pub fn wait_with_context(&self, css: &str, description: &str, script: &str) -> Value {
         let mut error = None;
         let found = poll(|| {
             // A script may throw because an element is not there yet.
@@ -61,25 +62,28 @@ impl Browser {
             result.ok().filter(|value| !value.is_null() && *value != false && *value != "")
         });
         found.unwrap_or_else(|| {
-            let near = "return [...document.querySelectorAll(arguments[0])]\
+            let read_context = "return [...document.querySelectorAll(arguments[0])]\
                           .map(el => el.innerText.slice(0, 8000))";
-            let detail =
-                error.unwrap_or_else(|| format!("shown: {}", self.run(near, &[json!(css)])));
-            panic!("waited in vain for {what}; {detail}")
+            let detail = error
+                .unwrap_or_else(|| format!("shown: {}", self.run(read_context, &[json!(css)])));
+            panic!("timed out waiting for {description}; {detail}")
         })
     }
 
     /// Waits until `condition` returns true.
     ///
     /// # Panics
-    /// Panics on timeout. `what` describes the condition in the message.
-    pub fn wait_until(&self, what: &str, mut condition: impl FnMut() -> bool) {
-        assert!(poll(|| condition().then_some(())).is_some(), "waited in vain for {what}");
+    /// Panics on timeout, with `description` in the message.
+    pub fn wait_until(&self, description: &str, mut condition: impl FnMut() -> bool) {
+        assert!(
+            poll(|| condition().then_some(())).is_some(),
+            "timed out waiting for {description}"
+        );
     }
 
     /// Clicks an element. The driver locates the element first and clicks a moment later, so it
     /// refuses the click if the page has moved in between. A covered element is refused every time.
-    pub(super) fn click_element(&self, element: &Element, what: &str) {
+    pub(super) fn click_element(&self, element: &Element, description: &str) {
         for _ in 0..2 {
             match self.session.runtime.block_on(element.click()) {
                 Err(CmdError::Standard(refusal))
@@ -87,10 +91,10 @@ impl Browser {
                 {
                     self.wait_for_frames();
                 }
-                result => return result.unwrap_or_else(|error| panic!("{what}: {error}")),
+                result => return result.unwrap_or_else(|error| panic!("{description}: {error}")),
             }
         }
-        self.ask(element.click(), what);
+        self.await_response(element.click(), description);
     }
 
     /// Waits for ten animation frames. Call it before asserting that something has not happened.

@@ -1,7 +1,8 @@
-//! The chapter as a book: its live figures in mdBook, its EPUB and its PDF, and builds that must fail.
+//! The chapter as a book: its live figures in mdBook, its EPUB and its PDF, and builds that must
+//! fail.
 
-use crate::element::in_column;
-use crate::read::{BUDGET, gzipped_size};
+use crate::chapter_page::{BUDGET, gzipped_size};
+use crate::host_page::open_in_column;
 use serde_json::json;
 use std::fs;
 use std::sync::OnceLock;
@@ -11,8 +12,8 @@ use xtask::server::Server;
 
 /// Returns the chapter, built once, and the server that only its figures use.
 fn chapter() -> &'static (BuiltBook, Server) {
-    static MADE: OnceLock<(BuiltBook, Server)> = OnceLock::new();
-    MADE.get_or_init(|| {
+    static CHAPTER: OnceLock<(BuiltBook, Server)> = OnceLock::new();
+    CHAPTER.get_or_init(|| {
         let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
         (BuiltBook::chapter(folder("chapter"), &server.url()), server)
     })
@@ -20,17 +21,17 @@ fn chapter() -> &'static (BuiltBook, Server) {
 
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
-fn a_book_has_live_figures_in_html_and_stills_elsewhere() {
-    let (made, server) = chapter();
+fn a_book_has_live_figures_in_html_and_static_images_elsewhere() {
+    let (book, server) = chapter();
     let base = server.url();
-    let html = made.read("html/01-hang.html");
+    let html = book.read("html/01-hang.html");
     let (_, figure) = html.split_once("id=\"fig-hang\"").expect("the figure");
     let source = figure.split("<bivalent-figure src=\"").nth(1).expect("an element");
     assert!(source.starts_with("cap?mode=cp&"), "the figure has another run");
     assert_eq!(html.matches(&format!("src=\"{base}bivalent.js\"")).count(), 1);
-    assert!(made.read("html/print.html").contains(&format!("<a href=\"{base}")));
+    assert!(book.read("html/print.html").contains(&format!("<a href=\"{base}")));
 
-    let plain = made.read("markdown/01-hang.md");
+    let plain = book.read("markdown/01-hang.md");
     assert!(!plain.contains("<bivalent-figure") && !plain.contains("```"), "{plain}");
     let (_, figure) = plain.split_once("id=\"fig-hang\"").expect("the figure");
     let (image, caption) = figure.split_once("[*Figure ").expect("a caption");
@@ -44,14 +45,14 @@ fn a_book_has_live_figures_in_html_and_stills_elsewhere() {
 #[test]
 #[ignore = "needs the built site, pandoc and a browser: cargo xtask test"]
 fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
-    let (made, server) = chapter();
-    made.write_epub_and_pdf();
+    let (book, server) = chapter();
+    book.write_epub_and_pdf();
     let mut pandoc = xtask::tools::command("pandoc");
-    pandoc.current_dir(&made.dir).args(["chapter.epub", "--wrap=none", "-o", "epub.html"]);
+    pandoc.current_dir(&book.dir).args(["chapter.epub", "--wrap=none", "-o", "epub.html"]);
     xtask::tools::run(&mut pandoc).expect("pandoc");
-    let (print, epub) = (made.read("html/print.html"), made.read("epub.html"));
+    let (print, epub) = (book.read("html/print.html"), book.read("epub.html"));
     // Chromium compresses neither the addresses of links nor the list of pages.
-    let pdf = fs::read(made.dir.join("chapter.pdf")).expect("the PDF");
+    let pdf = fs::read(book.dir.join("chapter.pdf")).expect("the PDF");
     let pdf = String::from_utf8_lossy(&pdf);
     for figure::Entry { id, .. } in diagrams::ENTRIES {
         let run = format!("{}{id}/?", server.url());
@@ -66,16 +67,19 @@ fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
     assert!(!pdf.contains("/URI (file:"), "a link of the PDF leads to a local file");
     let pages = pdf.matches("/Type /Page\n").count();
     // A page holds at least 400 words or one picture.
-    let most = made.read("chapter.md").split_whitespace().count() / 400 + pictures;
-    assert!((20..=most).contains(&pages), "the PDF has {pages} pages, and may have {most}");
-    for side_section in made.read("chapter.md").split("<aside>").skip(1) {
+    let max_pages = book.read("chapter.md").split_whitespace().count() / 400 + pictures;
+    assert!(
+        (20..=max_pages).contains(&pages),
+        "the PDF has {pages} pages, and may have {max_pages}"
+    );
+    for side_section in book.read("chapter.md").split("<aside>").skip(1) {
         let inside = side_section.split("</aside>").next().unwrap_or_default();
         assert!(!inside.contains("\n#"), "a Markdown heading would break the EPUB's <aside>");
     }
 }
 
 #[test]
-fn a_book_that_claims_what_is_not_so_is_not_built() {
+fn a_false_claim_or_an_invalid_link_fails_the_build() {
     let root = folder("wrong-book");
     let write = |name: &str, text: &str| fs::write(root.join(name), text).expect("a file");
     write("book.toml", "[book]\ntitle = \"Wrong\"\n");
@@ -85,17 +89,17 @@ fn a_book_that_claims_what_is_not_so_is_not_built() {
         "# One\n\n```bivalent\ncap?mode=cp\nexpect = \"linearizable: violated\"\n```\n",
     );
     write("src/two.md", "```bivalent\nnowhere\n```\n\n> ```bivalent\n> cap?v=2\n> ```\n");
-    let made = BuiltBook::of(folder("wrong-made"), &root, "https://example.org/atlas");
-    let said = made.read("said");
-    fs::remove_dir_all(&root).expect("the book's end");
-    assert!(!made.done, "it was built: {said}");
-    assert!(!made.dir.join("html").exists(), "half a book is there");
-    for wrong in [
+    let book = BuiltBook::build(folder("wrong-made"), &root, "https://example.org/atlas");
+    let log = book.preprocessor_log();
+    fs::remove_dir_all(&root).expect("removing the book");
+    assert!(!book.succeeded, "the build succeeded: {log}");
+    assert!(!book.dir.join("html").exists(), "the failed build left partial output");
+    for error in [
         "src/one.md:5: expect: verdict linearizable: expected violated, found holds (",
         "src/two.md:2: unknown diagram \"nowhere\"; expected one of ",
         "src/two.md:6: cap?v=2: v: ",
     ] {
-        assert!(said.contains(wrong), "{wrong} is not in: {said}");
+        assert!(log.contains(error), "{error} is not in: {log}");
     }
 }
 
@@ -107,10 +111,10 @@ fn an_unknown_id_is_a_warning_unless_the_book_is_strict() {
         write("book.toml", &format!("[preprocessor.bivalent]\n{settings}\n"));
         write("src/SUMMARY.md", "- [One](one.md)\n");
         write("src/one.md", "```bivalent\ncap?len=1s\nview = nowhere\n```\n");
-        let made = BuiltBook::of(folder("unknown-id-built"), &root, "https://example.org/atlas");
-        let said = made.read("said");
-        assert!(said.contains("src/one.md:3: invalid value \"nowhere\" for view"), "{said}");
-        assert_eq!([made.done, said.contains("warning: src/")], [builds; 2], "{said}");
+        let book = BuiltBook::build(folder("unknown-id-built"), &root, "https://example.org/atlas");
+        let log = book.preprocessor_log();
+        assert!(log.contains("src/one.md:3: invalid value \"nowhere\" for view"), "{log}");
+        assert_eq!([book.succeeded, log.contains("warning: src/")], [builds; 2], "{log}");
     }
 }
 
@@ -119,7 +123,7 @@ fn an_unknown_id_is_a_warning_unless_the_book_is_strict() {
 fn a_hidden_caption_stays_hidden_so_that_quarto_shows_only_its_own() {
     let element =
         "<bivalent-figure src=cap><span slot=caption hidden>Raft</span></bivalent-figure>";
-    let browser = in_column(Screen::DESKTOP, element);
+    let browser = open_in_column(Screen::DESKTOP, element);
     let is_shown = "return document.querySelector('[slot=caption]').checkVisibility()";
     assert_eq!(browser.run(is_shown, &[]), json!(false));
 }
@@ -129,20 +133,20 @@ fn a_hidden_caption_stays_hidden_so_that_quarto_shows_only_its_own() {
 fn an_instruction_is_shown_on_screen_but_not_on_paper() {
     let element = "<bivalent-figure src=cap><div slot=caption>Raft</div>\
                    <div slot=instruction hidden>Press Play.</div></bivalent-figure>";
-    let browser = in_column(Screen::DESKTOP, element);
+    let browser = open_in_column(Screen::DESKTOP, element);
     let shown = "return [...document.querySelectorAll('[slot]')].map((it) => it.checkVisibility())";
     assert_eq!(browser.run(shown, &[]), json!([true, true]));
-    if Capability::Paper.are_there() {
-        browser.show_on_paper();
+    if Capability::PrintMedia.is_supported() {
+        browser.emulate_print();
         assert_eq!(browser.run(shown, &[]), json!([true, false]));
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_book_is_read_with_its_figures_running() {
-    let (made, server) = chapter();
-    let page = made.page("01-hang.html");
+fn a_book_has_live_figures_with_scripts_and_static_images_without_them() {
+    let (book, server) = chapter();
+    let page = book.page("01-hang.html");
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&page);
     let figure = "const figure = document.querySelector('#fig-hang bivalent-figure'); \
@@ -158,31 +162,31 @@ fn a_book_is_read_with_its_figures_running() {
     let caption =
         "return document.querySelector('bivalent-figure [slot=caption]').checkVisibility()";
     assert_eq!(browser.run(caption, &[]), json!(true));
-    let words = browser.text("#fig-hang [slot=caption]");
-    assert!(words.starts_with("Figure "), "{words}");
+    let caption_text = browser.text("#fig-hang [slot=caption]");
+    assert!(caption_text.starts_with("Figure "), "{caption_text}");
     assert_eq!(browser.accessibility_violations_in("bivalent-figure"), Vec::<String>::new());
     let errors = browser.console_errors();
     assert!(!errors.iter().any(|error| error.contains(&server.url())), "{errors:?}");
 
-    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
-    let browser = Browser::start_in(&BrowserConfig { scripts: false, ..setting });
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::start_with(&BrowserConfig { scripts: false, ..config });
     browser.open(&page);
-    let still = "const still = document.querySelector('bivalent-figure img'); \
+    let shows_static_image = "const still = document.querySelector('bivalent-figure img'); \
                  return still.naturalWidth > 0 && still.checkVisibility() && still.width > 300";
-    assert_eq!(browser.run(still, &[]), json!(true));
-    assert_eq!(browser.text("#fig-hang [slot=caption]"), words);
+    assert_eq!(browser.run(shows_static_image, &[]), json!(true));
+    assert_eq!(browser.text("#fig-hang [slot=caption]"), caption_text);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_whole_chapter_runs_from_one_module_within_its_budget() {
-    let (made, server) = chapter();
+    let (book, server) = chapter();
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    browser.open(&made.whole());
+    browser.open(&book.whole());
     browser.run_async(VISIT, &[]);
     let overflowing = "return [...document.querySelectorAll('[slot=poster]')].filter(still => still.checkVisibility() \
                        && still.getBoundingClientRect().bottom > still.parentNode.getBoundingClientRect().bottom).length";
-    assert_eq!(browser.run(overflowing, &[]), 0, "stills cover the text after them");
+    assert_eq!(browser.run(overflowing, &[]), 0, "static images cover the text after them");
     let fetched = |name| server.served().iter().any(|file| file.ends_with(name));
     assert_eq!(["all_bg.wasm", "lab_bg.wasm"].map(fetched), [true, false]);
 

@@ -1,8 +1,6 @@
 //! The curves on the sliders, the view "Many runs", and the picture after a slider has moved.
 
-use crate::element::in_column;
-use crate::embedding::of_figure;
-use crate::interface::holds;
+use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
 use crate::reader::Reader;
 use suite::browser::{BrowserConfig, Screen, Theme};
 
@@ -14,14 +12,14 @@ const ARE_FINAL: &str =
 const COUNT_WORKERS: &str = "window.workers = 0;
     window.Worker = class extends Worker { constructor(...args) { super(...args); window.workers++; } };";
 
-fn reader_with(script: &str, link: &str) -> Reader {
-    let reader = Reader::without_a_page(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+fn open_with_early_script(script: &str, link: &str) -> Reader {
+    let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
     reader.before_each_page(script);
-    reader.visits(link);
+    reader.open_page(link);
     reader
 }
 
-/// Returns the sentence about the present settings and the gist of one curve, computed natively.
+/// Returns the estimate for the current settings and the summary of one curve, computed natively.
 fn native_texts(link: &str, id: &str) -> [String; 2] {
     let (mut figure, _) = lab::open::link(link).expect("a link");
     let entry = figure.entry();
@@ -31,7 +29,7 @@ fn native_texts(link: &str, id: &str) -> [String; 2] {
     [curves.sentence(), curves.gist(&curves.plan().curves[0])]
 }
 
-fn sees_native_texts(reader: &Reader, link: &str, id: &str) {
+fn wait_for_native_texts(reader: &Reader, link: &str, id: &str) {
     let [sentence, gist] = native_texts(link, id);
     let script = format!(
         "const range = document.querySelector('[data-see=\"control:{id}\"] [type=range]');
@@ -45,33 +43,33 @@ fn sees_native_texts(reader: &Reader, link: &str, id: &str) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn the_opening_s_curves_are_precomputed_and_workers_compute_the_same_as_the_command() {
-    let reader = reader_with(COUNT_WORKERS, "cap/");
+fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
+    let reader = open_with_early_script(COUNT_WORKERS, "cap/");
     let link = &lessons::of("cap").first_example().link;
     reader.wait_for("final curves", ARE_FINAL);
-    sees_native_texts(&reader, link, "loss");
+    wait_for_native_texts(&reader, link, "loss");
     assert_eq!(reader.run("return workers", &[]), 0);
 
     reader.press_named("consistent (CP)");
-    sees_native_texts(&reader, &link.replace("mode=ap", "mode=cp"), "lat");
+    wait_for_native_texts(&reader, &link.replace("mode=ap", "mode=cp"), "lat");
     assert_ne!(reader.run("return workers", &[]), 0);
-    reader.finds_nothing_wrong("with curves");
+    reader.assert_no_errors("with curves");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn curves_are_computed_without_workers_too() {
-    let reader = reader_with("window.Worker = undefined", "cap/?len=1s&t=1");
-    sees_native_texts(&reader, "cap?len=1s", "crash");
+    let reader = open_with_early_script("window.Worker = undefined", "cap/?len=1s&t=1");
+    wait_for_native_texts(&reader, "cap?len=1s", "crash");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_curve_looks_out_of_date_until_its_runs_arrive() {
-    let silent = "Worker.prototype.postMessage = () => {}";
-    let reader = reader_with(silent, "cap/");
+    let drop_worker_messages = "Worker.prototype.postMessage = () => {}";
+    let reader = open_with_early_script(drop_worker_messages, "cap/");
     reader.wait_for("final curves", ARE_FINAL);
-    reader.types("message loss", "25%");
+    reader.type_param("message loss", "25%");
     let progress = "return [...document.querySelectorAll('.side > .controls .curve, .estimate')]
         .map((it) => it.dataset.progress).join() === 'final,pending,final,pending'";
     reader.wait_for("only the results that do not depend on the loss", progress);
@@ -79,24 +77,24 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_slider_that_derails_the_example_names_the_cause_and_offers_the_cure() {
-    let reader = reader_with("", "cap/");
+fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
+    let reader = open_with_early_script("", "cap/");
     reader.press_named("consistent (CP)");
-    reader.types("latency", "200ms");
-    reader.sees(".caption", "this is a typical run. A vote takes 400 ms to come back");
-    reader.sees(".estimate", "of requests fail");
+    reader.type_param("latency", "200ms");
+    reader.wait_for_text(".caption", "this is a typical run. A vote takes 400 ms to come back");
+    reader.wait_for_text(".estimate", "of requests fail");
     reader.wait_for("the shown run's link", "return /lat=200ms.*seed=/.test(location.search)");
     reader.press_named("Raise the election timeout");
-    reader.wait_for("the cure", "return location.search.includes('et=1.2s')");
-    reader.wait_for("no cure on offer", "return document.querySelector('.cure').hidden");
+    reader.wait_for("the fix in the link", "return location.search.includes('et=1.2s')");
+    reader.wait_for("the fix button to disappear", "return document.querySelector('.cure').hidden");
     assert!(!reader.is_shown(".notice"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
-    let reader = reader_with("", "cap/");
-    reader.types("message loss", "4%");
+    let reader = open_with_early_script("", "cap/");
+    reader.type_param("message loss", "4%");
     reader.press_named("Many runs");
     reader.wait_for("the curve's link", "return location.search.endsWith('view=runs&curve=loss')");
     reader.wait_for("final curves", ARE_FINAL);
@@ -104,20 +102,20 @@ fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
     reader.wait_for("a dot", &format!("return document.querySelector({dot:?})"));
     reader.run(&format!("document.querySelector({dot:?}).focus()"), &[]);
     reader.press(suite::browser::key::ENTER);
-    reader.sees(".caption", "one of the runs that were sampled");
+    reader.wait_for_text(".caption", "one of the runs that were sampled");
     reader.wait_for("the run's link", "return /seed=5(?!.*view=)/.test(location.search)");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_mechanism_opens_its_own_example() {
-    let reader = reader_with("", "guardian/");
+    let reader = open_with_early_script("", "guardian/");
     let choose = "const menu = document.querySelector('[data-see=\"control:guard\"] select');
                   menu.value = 'flush';
                   menu.dispatchEvent(new Event('change'))";
     reader.run(choose, &[]);
-    reader.sees(".caption", "a power failure erases");
-    reader.sees(".headline", "Invariant violated");
+    reader.wait_for_text(".caption", "a power failure erases");
+    reader.wait_for_text(".headline", "Invariant violated");
 }
 
 #[test]
@@ -126,11 +124,11 @@ fn an_embed_draws_the_curves_of_its_own_sliders_and_keeps_its_script() {
     let link = &lessons::of("cap").first_example().link;
     let element =
         format!("<bivalent-figure src='{link}&t=1.42' params='timeout,loss'></bivalent-figure>");
-    let browser = in_column(Screen::DESKTOP, &element);
-    holds(&browser, "shown('.curve[data-progress=final]').length === 2");
-    of_figure(&browser, "inside('[data-see=\"control:loss\"] [type=text]').value = '30%'");
+    let browser = open_in_column(Screen::DESKTOP, &element);
+    wait_until_true(&browser, "shown('.curve[data-progress=final]').length === 2");
+    eval_on_figure(&browser, "inside('[data-see=\"control:loss\"] [type=text]').value = '30%'");
     let change =
         "inside('[data-see=\"control:loss\"] [type=text]').dispatchEvent(new Event('change'))";
-    of_figure(&browser, change);
-    holds(&browser, "/loss=30.*pace=manual/.test(figure.figure.plain)");
+    eval_on_figure(&browser, change);
+    wait_until_true(&browser, "/loss=30.*pace=manual/.test(figure.figure.plain)");
 }

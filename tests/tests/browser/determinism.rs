@@ -8,21 +8,21 @@ use suite::runs::{links, native_hash, open};
 use suite::site;
 use xtask::tools;
 
-/// The same links, with the module of the site that runs them.
+/// Groups the test links by the WebAssembly module that runs them.
 fn links_by_module() -> BTreeMap<&'static str, Vec<String>> {
     let mut by_module = BTreeMap::<_, Vec<_>>::new();
     for link in links() {
         by_module.entry(open(&link).entry().id).or_default().push(link);
     }
-    // The module with all diagrams runs each as it opens.
-    let opens = ENTRIES.iter().map(|entry| format!("{}?", entry.id)).collect();
-    by_module.insert("all", opens);
+    // The combined module is tested with each diagram's default run.
+    let default_links = ENTRIES.iter().map(|entry| format!("{}?", entry.id)).collect();
+    by_module.insert("all", default_links);
     by_module
 }
 
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
-fn node_runs_what_the_native_build_runs() {
+fn node_js_matches_the_native_run_hashes() {
     for (module, links) in links_by_module() {
         let mut node = tools::command("node");
         node.args(["tests/wasm_hash.mjs".as_ref(), site::modules().as_os_str()]);
@@ -37,7 +37,7 @@ fn node_runs_what_the_native_build_runs() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_browser_runs_what_the_native_build_runs() {
+fn a_browser_matches_the_native_run_hashes() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(site::url());
     for (module, links) in links_by_module() {

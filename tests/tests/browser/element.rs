@@ -1,31 +1,23 @@
 //! The element inside a host page: its keys, properties, theme and size, and the same in an iframe.
 
-use crate::embedding::{chapter_with, of_figure, reads, sees_live, shares};
-use crate::interface::holds;
+use crate::host_page::{
+    eval_on_figure, open_host_page, open_in_column, open_share_dialog, wait_for_live_figures,
+    wait_until_true,
+};
 use serde_json::json;
 use suite::browser::{Browser, Screen, Theme, key};
 use suite::site;
 
-/// Opens a page that may have inline styles, with a column of 700 px, and waits for its figure.
-pub fn in_column(screen: Screen, body: &str) -> Browser {
-    let browser = Browser::start(screen, Theme::Light);
-    let page = format!("<style>main {{ max-width: 700px }}</style>{body}");
-    let policy = format!("style-src 'unsafe-inline'; worker-src blob: {}", site::url());
-    browser.open(&chapter_with(&policy, &page));
-    sees_live(&browser, 1);
-    browser
-}
-
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn handled_keys_do_not_reach_the_host() {
-    let browser = reads("<bivalent-figure src='cap?t=1' controls></bivalent-figure>");
-    holds(&browser, "figure.figure?.notes && shown('.hits button').length");
+    let browser = open_host_page("<bivalent-figure src='cap?t=1' controls></bivalent-figure>");
+    wait_until_true(&browser, "figure.figure?.notes && shown('.hits button').length");
     let listen = "window.heard = []; for (const type of ['keydown', 'keypress', 'keyup']) \
                   document.addEventListener(type, event => heard.push(`${type} ${event.key}`))";
     browser.run(listen, &[]);
     let press = |css: &str, keys: &[char]| {
-        of_figure(&browser, &format!("inside('{css}').focus()"));
+        eval_on_figure(&browser, &format!("inside('{css}').focus()"));
         keys.iter().for_each(|&key| browser.press(key));
         assert_eq!(browser.run("return heard", &[]), json!([]), "{css}");
     };
@@ -33,15 +25,15 @@ fn handled_keys_do_not_reach_the_host() {
     press(".track input", &[key::LEFT, key::HOME]);
     press(".speed select", &[key::RIGHT]);
     press("[role=tab]", &[key::RIGHT, key::LEFT]);
-    holds(&browser, "shown('.hits [aria-label^=Replica]').length");
+    wait_until_true(&browser, "shown('.hits [aria-label^=Replica]').length");
     press(".hits [aria-label^=Replica]", &[key::ENTER]);
-    holds(&browser, "shown('.menu').length");
+    wait_until_true(&browser, "shown('.menu').length");
     press(".menu button", &[key::DOWN, key::RIGHT, key::ESCAPE]);
-    shares(&browser);
+    open_share_dialog(&browser);
     press("dialog .copy input", &['n', key::LEFT, key::ESCAPE]);
 
     // A key that means nothing to the figure still belongs to the host.
-    of_figure(&browser, "inside('.play').focus()");
+    eval_on_figure(&browser, "inside('.play').focus()");
     browser.press('/');
     assert_eq!(browser.run("return heard", &[]), json!(["keydown /", "keypress /", "keyup /"]));
 }
@@ -54,13 +46,13 @@ fn every_documented_attribute_is_observed_and_reflected() {
     let mut names: Vec<_> =
         table.lines().filter_map(|line| line.strip_prefix("| `")?.split('`').next()).collect();
     names.sort_unstable();
-    let browser = reads("<bivalent-figure src='cap?t=1'></bivalent-figure>");
-    sees_live(&browser, 1);
+    let browser = open_host_page("<bivalent-figure src='cap?t=1'></bivalent-figure>");
+    wait_for_live_figures(&browser, 1);
     assert_eq!(
-        of_figure(&browser, "figure.constructor.observedAttributes.toSorted()"),
+        eval_on_figure(&browser, "figure.constructor.observedAttributes.toSorted()"),
         json!(names)
     );
-    assert_eq!(of_figure(&browser, "Object.keys(figure)"), json!([]), "a field is public");
+    assert_eq!(eval_on_figure(&browser, "Object.keys(figure)"), json!([]), "a field is public");
 
     // The properties are set before the element is upgraded.
     let upgrade = "const el = document.implementation.createHTMLDocument().createElement('bivalent-figure'); \
@@ -75,12 +67,14 @@ fn every_documented_attribute_is_observed_and_reflected() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_live_figure_follows_its_properties() {
-    let browser =
-        in_column(Screen::DESKTOP, "<bivalent-figure src='cap?t=0.2' controls></bivalent-figure>");
-    holds(&browser, "figure.figure?.notes && shown('.acts button').length");
+    let browser = open_in_column(
+        Screen::DESKTOP,
+        "<bivalent-figure src='cap?t=0.2' controls></bivalent-figure>",
+    );
+    wait_until_true(&browser, "figure.figure?.notes && shown('.acts button').length");
     let outline = "[...inside('.side').querySelectorAll('.row,.chips,.headline,.tools>*')]\
                    .map(el => [el.className, el.parentNode.className, el.hidden])";
-    let whole = of_figure(&browser, outline);
+    let initial_outline = eval_on_figure(&browser, outline);
     for (change, expected) in [
         ("view = 'lanes'", "figure.link(true) && figure.figure.stage.viewKeys() === '&view=lanes'"),
         ("verdicts = 'available'", "shown('.chip').length === 1 && !shown('.headline').length"),
@@ -93,13 +87,16 @@ fn a_live_figure_follows_its_properties() {
         ),
         ("actions = 'heal'", "!shown('.notice,.acts button').length"),
     ] {
-        of_figure(&browser, &format!("figure.{change}"));
-        holds(&browser, expected);
+        eval_on_figure(&browser, &format!("figure.{change}"));
+        wait_until_true(&browser, expected);
     }
     let reset = "['view', 'verdicts', 'params', 'transport', 'actions'].forEach(name => figure[name] = null)";
-    of_figure(&browser, reset);
-    holds(&browser, "shown('.headline,.bar,.tabs').length === 3 && !figure.figure.stage.view");
-    assert_eq!(of_figure(&browser, outline), whole);
+    eval_on_figure(&browser, reset);
+    wait_until_true(
+        &browser,
+        "shown('.headline,.bar,.tabs').length === 3 && !figure.figure.stage.view",
+    );
+    assert_eq!(eval_on_figure(&browser, outline), initial_outline);
     for (change, expected) in [
         ("autoplay = true", "seconds(figure) > 0.2"),
         ("autoplay = false", "shown('[aria-label=Play]').length"),
@@ -107,8 +104,8 @@ fn a_live_figure_follows_its_properties() {
         ("against = 'hol?seed=2'", "shown('bivalent-figure').length === 2"),
         ("transport = 'play'", "shown('bivalent-figure[transport=play]').length === 2"),
     ] {
-        of_figure(&browser, &format!("figure.{change}"));
-        holds(&browser, expected);
+        eval_on_figure(&browser, &format!("figure.{change}"));
+        wait_until_true(&browser, expected);
     }
     assert_eq!(browser.console_errors(), Vec::<String>::new());
 }
@@ -116,50 +113,51 @@ fn a_live_figure_follows_its_properties() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn new_names_keep_the_readers_run() {
-    let browser = reads("<bivalent-figure src='cap?t=1' names='A:Oslo'></bivalent-figure>");
-    holds(&browser, "shown('.hits [aria-label*=Oslo]').length");
-    of_figure(&browser, "(figure.figure.set('n', '3'), figure.names = 'A:São Paulo')");
-    holds(&browser, "shown('.hits [aria-label*=\"São Paulo\"]').length");
-    of_figure(&browser, "figure.names = null");
-    holds(&browser, "figure.link(true) === 'cap?v=1&n=3&t=1'");
+    let browser =
+        open_host_page("<bivalent-figure src='cap?t=1' names='A:Oslo'></bivalent-figure>");
+    wait_until_true(&browser, "shown('.hits [aria-label*=Oslo]').length");
+    eval_on_figure(&browser, "(figure.figure.set('n', '3'), figure.names = 'A:São Paulo')");
+    wait_until_true(&browser, "shown('.hits [aria-label*=\"São Paulo\"]').length");
+    eval_on_figure(&browser, "figure.names = null");
+    wait_until_true(&browser, "figure.link(true) === 'cap?v=1&n=3&t=1'");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_offered_action_has_a_name_that_is_always_valid() {
-    let browser = reads("<bivalent-figure src=partitions></bivalent-figure>");
-    let mut words = std::collections::BTreeSet::new();
+    let browser = open_host_page("<bivalent-figure src=partitions></bivalent-figure>");
+    let mut action_names = std::collections::BTreeSet::new();
     for link in suite::runs::links() {
         let figure = suite::runs::open(&link);
         for target in ["", "more-actions"] {
             let items = figure.menu(&scene::Target::parse(target));
-            words.extend(
+            action_names.extend(
                 items.iter().filter_map(|item| item.label.split(' ').next().map(str::to_lowercase)),
             );
         }
     }
-    assert!(words.contains("partition"), "{words:?}");
-    sees_live(&browser, 1);
-    of_figure(&browser, &format!("figure.actions = {}.join()", json!(words)));
-    assert_eq!(of_figure(&browser, "inside('.notice ul')?.textContent ?? ''"), json!(""));
+    assert!(action_names.contains("partition"), "{action_names:?}");
+    wait_for_live_figures(&browser, 1);
+    eval_on_figure(&browser, &format!("figure.actions = {}.join()", json!(action_names)));
+    assert_eq!(eval_on_figure(&browser, "inside('.notice ul')?.textContent ?? ''"), json!(""));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_theme_follows_a_style_sheet_that_is_swapped_later() {
-    let browser = in_column(
+    let browser = open_in_column(
         Screen::DESKTOP,
         "<style id=dark media=none>body { background: #222; color: #eee }</style>\
          <bivalent-figure src='cap?t=1'></bivalent-figure>",
     );
-    holds(&browser, "shown('[data-theme=light]').length");
+    wait_until_true(&browser, "shown('[data-theme=light]').length");
     // The element looks again 200 ms after a change. Timers fire in order, so the swap comes later.
     let swap = "document.body.className = 'dark'; \
                 setTimeout(() => document.getElementById('dark').media = 'all', 600)";
     browser.run(swap, &[]);
-    holds(&browser, "shown('[data-theme=dark]').length");
+    wait_until_true(&browser, "shown('[data-theme=dark]').length");
     browser.run("document.getElementById('dark').sheet.disabled = true", &[]);
-    holds(&browser, "shown('[data-theme=light]').length");
+    wait_until_true(&browser, "shown('[data-theme=light]').length");
 }
 
 #[test]
@@ -167,17 +165,20 @@ fn the_theme_follows_a_style_sheet_that_is_swapped_later() {
 fn a_figure_fits_a_column_and_a_slide_and_stays_sharp() {
     let figure =
         "<bivalent-figure src='cap?t=1'><span slot=caption>Caption</span></bivalent-figure>";
-    let browser = in_column(Screen::DESKTOP, figure);
-    holds(&browser, "shown('.hits button').length && figure.offsetHeight <= 520");
+    let browser = open_in_column(Screen::DESKTOP, figure);
+    wait_until_true(&browser, "shown('.hits button').length && figure.offsetHeight <= 520");
     for (height, controls) in [(380, false), (640, false), (420, true)] {
         let set = format!("figure.style.setProperty('--bivalent-height', '{height}px')");
-        of_figure(&browser, &format!("({set}, figure.controls = {controls})"));
+        eval_on_figure(&browser, &format!("({set}, figure.controls = {controls})"));
         let gap = "figure.getBoundingClientRect().bottom - shown('.foot')[0].getBoundingClientRect().bottom";
-        holds(&browser, &format!("figure.offsetHeight === {height} && Math.abs({gap}) < 1"));
+        wait_until_true(
+            &browser,
+            &format!("figure.offsetHeight === {height} && Math.abs({gap}) < 1"),
+        );
     }
     browser.run("document.querySelector('main').style.transform = 'scale(1.5)'", &[]);
     let canvas = "shown('canvas')[0]";
-    holds(
+    wait_until_true(
         &browser,
         &format!("Math.abs({canvas}.width - {canvas}.getBoundingClientRect().width) < 2"),
     );
@@ -187,10 +188,13 @@ fn a_figure_fits_a_column_and_a_slide_and_stays_sharp() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_small_comparison_is_compact() {
     let figure = "<bivalent-figure src='cap?mode=cp' against='cap?mode=ap' view=cluster transport=play></bivalent-figure>";
-    let browser = in_column(Screen::DESKTOP, figure);
-    holds(&browser, "figure.shadowRoot.querySelector('.differs td') && figure.offsetHeight <= 620");
-    of_figure(&browser, "inside('summary').click()");
-    holds(&browser, "shown('.differs').length");
+    let browser = open_in_column(Screen::DESKTOP, figure);
+    wait_until_true(
+        &browser,
+        "figure.shadowRoot.querySelector('.differs td') && figure.offsetHeight <= 620",
+    );
+    eval_on_figure(&browser, "inside('summary').click()");
+    wait_until_true(&browser, "shown('.differs').length");
 }
 
 #[test]
@@ -206,7 +210,8 @@ fn a_frame_takes_the_elements_options_and_fits_its_height() {
         ("&view=lanes&transport=none&verdicts=available&actions=none", 300, false, "&view=lanes"),
     ] {
         let src = format!("{}cap/?embed&t=1{keys}", site::url());
-        let browser = reads(&format!("<iframe src='{src}' width=700 height={height}></iframe>"));
+        let browser =
+            open_host_page(&format!("<iframe src='{src}' width=700 height={height}></iframe>"));
         browser
             .wait_for("its natural height", "return told.some(({ data }) => data?.height > 450)");
         assert_eq!(browser.in_frame("iframe", state), json!([height, height, false, bar, view]));
@@ -216,7 +221,7 @@ fn a_frame_takes_the_elements_options_and_fits_its_height() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_widget_and_its_model_follow_each_other() {
-    let browser = reads("");
+    let browser = open_host_page("");
     let render = "const { render } = (await imported(arguments[0], 'widget.js')).default; \
                   const values = new Map([['src', arguments[0] + 'cap/?n=3']]), listeners = {}; \
                   window.model = { listeners, get: key => values.get(key), on: (type, call) => listeners[type] = call, \
@@ -226,21 +231,24 @@ fn a_widget_and_its_model_follow_each_other() {
                   const el = document.createElement('div'); document.body.prepend(el); \
                   window.cleanUp = render({ model, el })";
     browser.run_async(render, &[site::url().into()]);
-    holds(&browser, "figure.figure?.notes");
+    wait_until_true(&browser, "figure.figure?.notes");
     let unfollowed =
         "figure.constructor.observedAttributes.filter(name => !model.listeners[`change:${name}`])";
-    assert_eq!(of_figure(&browser, unfollowed), json!([]));
-    of_figure(&browser, "(window.live = figure.figure).set('mode', 'cp')");
-    assert_eq!(of_figure(&browser, "saved"), json!(format!("{}cap/?v=1&mode=cp&n=3", site::url())));
-    assert_eq!(of_figure(&browser, "figure.figure === live"), json!(true), "it started again");
-    of_figure(&browser, "model.set('src', figure.src)");
-    holds(&browser, "figure.link() === 'cap?v=1&n=3'");
-    of_figure(
+    assert_eq!(eval_on_figure(&browser, unfollowed), json!([]));
+    eval_on_figure(&browser, "(window.live = figure.figure).set('mode', 'cp')");
+    assert_eq!(
+        eval_on_figure(&browser, "saved"),
+        json!(format!("{}cap/?v=1&mode=cp&n=3", site::url()))
+    );
+    assert_eq!(eval_on_figure(&browser, "figure.figure === live"), json!(true), "it started again");
+    eval_on_figure(&browser, "model.set('src', figure.src)");
+    wait_until_true(&browser, "figure.link() === 'cap?v=1&n=3'");
+    eval_on_figure(
         &browser,
         "model.set('story', '<ol slot=steps><li data-t=1>A <b>step</b>.</li></ol>')",
     );
-    holds(&browser, "shown('.caption')[0]?.innerText.includes('A step.')");
-    assert_eq!(of_figure(&browser, "(cleanUp(), figure.isConnected)"), json!(false));
+    wait_until_true(&browser, "shown('.caption')[0]?.innerText.includes('A step.')");
+    assert_eq!(eval_on_figure(&browser, "(cleanUp(), figure.isConnected)"), json!(false));
 }
 
 #[test]

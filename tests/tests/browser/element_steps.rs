@@ -1,8 +1,8 @@
 //! An author's steps: in the element's slot, in a link, and in the host page's prose.
 
-use crate::element::in_column;
-use crate::embedding::{of_figure, reads, sees_live};
-use crate::interface::holds;
+use crate::host_page::{
+    eval_on_figure, open_host_page, open_in_column, wait_for_live_figures, wait_until_true,
+};
 use serde_json::json;
 use suite::browser::{Browser, Screen, Theme, key};
 use suite::site;
@@ -19,21 +19,21 @@ fn story(attributes: &str) -> String {
 
 const LIST_IS_SHOWN: &str = "document.querySelector('ol').checkVisibility()";
 
-fn sees_caption(browser: &Browser, words: &str) {
-    holds(browser, &format!("shown('.caption')[0]?.innerText.includes('{words}')"));
+fn wait_for_caption(browser: &Browser, text: &str) {
+    wait_until_true(browser, &format!("shown('.caption')[0]?.innerText.includes('{text}')"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_guide_leads_through_the_steps_in_the_slot() {
     for attributes in ["", "view=lanes transport=none"] {
-        let browser = reads(&story(attributes));
-        sees_caption(&browser, "First.");
-        holds(&browser, &format!("seconds(figure) === 0.7 && !{LIST_IS_SHOWN}"));
-        of_figure(&browser, "inside('.caption .go').click()");
-        sees_caption(&browser, "Second.");
-        holds(&browser, "seconds(figure) === 1.1 && figure.link() === 'cap'");
-        holds(&browser, "Boolean(figure.figure.stage.view) === Boolean(figure.view)");
+        let browser = open_host_page(&story(attributes));
+        wait_for_caption(&browser, "First.");
+        wait_until_true(&browser, &format!("seconds(figure) === 0.7 && !{LIST_IS_SHOWN}"));
+        eval_on_figure(&browser, "inside('.caption .go').click()");
+        wait_for_caption(&browser, "Second.");
+        wait_until_true(&browser, "seconds(figure) === 1.1 && figure.link() === 'cap'");
+        wait_until_true(&browser, "Boolean(figure.figure.stage.view) === Boolean(figure.view)");
         assert_eq!(browser.accessibility_violations(), Vec::<String>::new());
         assert_eq!(browser.console_errors(), Vec::<String>::new());
     }
@@ -42,42 +42,49 @@ fn the_guide_leads_through_the_steps_in_the_slot() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn steps_can_be_added_broken_and_removed() {
-    let browser = reads("<bivalent-figure src=cap></bivalent-figure>");
-    sees_live(&browser, 1);
+    let browser = open_host_page("<bivalent-figure src=cap></bivalent-figure>");
+    wait_for_live_figures(&browser, 1);
     let loaded =
         "performance.getEntriesByType('resource').some(({ name }) => /story|narration/.test(name))";
-    assert_eq!(of_figure(&browser, loaded), json!(false));
-    of_figure(&browser, "figure.innerHTML = '<ol slot=steps><li data-t=1>Late.</li></ol>'");
-    sees_caption(&browser, "Late.");
-    of_figure(&browser, "figure.querySelector('li').dataset.t = 'soon'");
-    holds(&browser, "/step 1.*soon/.test(shown('[role=alert]')[0]?.innerText) && event('error')");
-    holds(&browser, &format!("{LIST_IS_SHOWN} && !shown('.caption').length"));
-    of_figure(&browser, "figure.querySelector('li').dataset.t = '2'");
-    holds(
+    assert_eq!(eval_on_figure(&browser, loaded), json!(false));
+    eval_on_figure(&browser, "figure.innerHTML = '<ol slot=steps><li data-t=1>Late.</li></ol>'");
+    wait_for_caption(&browser, "Late.");
+    eval_on_figure(&browser, "figure.querySelector('li').dataset.t = 'soon'");
+    wait_until_true(
+        &browser,
+        "/step 1.*soon/.test(shown('[role=alert]')[0]?.innerText) && event('error')",
+    );
+    wait_until_true(&browser, &format!("{LIST_IS_SHOWN} && !shown('.caption').length"));
+    eval_on_figure(&browser, "figure.querySelector('li').dataset.t = '2'");
+    wait_until_true(
         &browser,
         &format!("seconds(figure) === 2 && !{LIST_IS_SHOWN} && !shown('[role=alert]').length"),
     );
-    of_figure(&browser, "figure.replaceChildren()");
-    holds(&browser, "shown('canvas').length && !shown('.caption').length");
+    eval_on_figure(&browser, "figure.replaceChildren()");
+    wait_until_true(&browser, "shown('canvas').length && !shown('.caption').length");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_list_of_steps_replaces_a_figure_that_is_not_live_or_is_printed() {
-    let browser = reads(&story("reveal=interaction"));
+    let browser = open_host_page(&story("reveal=interaction"));
     let image = "document.querySelector('li img').checkVisibility()";
-    holds(
+    wait_until_true(
         &browser,
         &format!("shown('img')[0]?.alt === 'The first step' && {LIST_IS_SHOWN} && !{image}"),
     );
-    of_figure(&browser, "inside('.start').click()");
-    holds(&browser, &format!("shown('canvas').length && !{LIST_IS_SHOWN}"));
-    browser.show_on_paper();
-    holds(&browser, &format!("{image} && !shown('canvas').length"));
+    eval_on_figure(&browser, "inside('.start').click()");
+    wait_until_true(&browser, &format!("shown('canvas').length && !{LIST_IS_SHOWN}"));
+    browser.emulate_print();
+    wait_until_true(&browser, &format!("{image} && !shown('canvas').length"));
 
-    let browser =
-        reads("<bivalent-figure src=nowhere><ol slot=steps><li>Text.</li></ol></bivalent-figure>");
-    holds(&browser, &format!("event('error') && {LIST_IS_SHOWN} && !shown('img').length"));
+    let browser = open_host_page(
+        "<bivalent-figure src=nowhere><ol slot=steps><li>Text.</li></ol></bivalent-figure>",
+    );
+    wait_until_true(
+        &browser,
+        &format!("event('error') && {LIST_IS_SHOWN} && !shown('img').length"),
+    );
 }
 
 #[test]
@@ -90,25 +97,29 @@ fn a_story_in_a_link_opens_in_the_element_and_in_a_frame() {
     let data = browser.run_async(encode, &[site::url().into()]);
     let fragment = format!("#story={}", data.as_str().expect("a story"));
     browser.open(&format!("{}cap/?embed{fragment}", site::url()));
-    sees_caption(&browser, "Linked.");
-    let browser = reads(&format!("<bivalent-figure src='cap{fragment}'></bivalent-figure>"));
-    sees_caption(&browser, "Linked.");
-    sees_caption(&browser, "author of this link");
+    wait_for_caption(&browser, "Linked.");
+    let browser =
+        open_host_page(&format!("<bivalent-figure src='cap{fragment}'></bivalent-figure>"));
+    wait_for_caption(&browser, "Linked.");
+    wait_for_caption(&browser, "author of this link");
 }
 
 /// Waits until a paragraph is the only marked one, and the figure shows its time.
-fn is_at(browser: &Browser, index: usize) {
+fn wait_for_step(browser: &Browser, index: usize) {
     let step = format!("document.querySelectorAll('p[data-t]')[{index}]");
     let marked = "[...document.querySelectorAll('[aria-current=step]')]";
     let is_marked = format!("{marked}.length === 1 && {marked}[0] === {step}");
-    holds(browser, &format!("{is_marked} && seconds(figure) === parseFloat({step}.dataset.t)"));
+    wait_until_true(
+        browser,
+        &format!("{is_marked} && seconds(figure) === parseFloat({step}.dataset.t)"),
+    );
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn ordinary_paragraphs_are_steps() {
     for against in ["", "against='cap?mode=cp'"] {
-        let browser = in_column(
+        let browser = open_in_column(
             Screen::DESKTOP,
             &format!(
                 "<p data-t=1>One.</p><p data-t=2 id=two>Two.</p>\
@@ -116,28 +127,28 @@ fn ordinary_paragraphs_are_steps() {
                  <p data-t=3>Three.</p><div style='height: 100vh'></div>"
             ),
         );
-        is_at(&browser, 0);
+        wait_for_step(&browser, 0);
         browser.run("scrollTo(0, 600)", &[]);
-        is_at(&browser, 2);
+        wait_for_step(&browser, 2);
         browser.run("scrollTo(0, 0)", &[]);
-        is_at(&browser, 0);
+        wait_for_step(&browser, 0);
         browser.click("#two");
-        is_at(&browser, 1);
+        wait_for_step(&browser, 1);
         browser.run("document.querySelector('p').focus()", &[]);
         browser.press(key::ENTER);
-        is_at(&browser, 0);
+        wait_for_step(&browser, 0);
         browser.press(key::TAB);
-        is_at(&browser, 1);
-        holds(&browser, "shown('bivalent-figure').every(run => seconds(run) === 2)");
-        of_figure(&browser, "figure.steps = 'p['");
-        holds(&browser, "/not a CSS selector/.test(shown('[role=alert]')[0]?.innerText)");
-        holds(&browser, "!document.querySelector('[aria-current],p[tabindex]')");
+        wait_for_step(&browser, 1);
+        wait_until_true(&browser, "shown('bivalent-figure').every(run => seconds(run) === 2)");
+        eval_on_figure(&browser, "figure.steps = 'p['");
+        wait_until_true(&browser, "/not a CSS selector/.test(shown('[role=alert]')[0]?.innerText)");
+        wait_until_true(&browser, "!document.querySelector('[aria-current],p[tabindex]')");
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn distant_paragraphs_leave_autoplay_and_the_time_of_the_link_alone() {
+fn offscreen_paragraphs_do_not_override_autoplay_or_the_time_of_the_link() {
     let unmarked = "!document.querySelector('[aria-current]')";
     for (attributes, start) in [
         ("src=cap autoplay", format!("{unmarked} && figure.figure.playing")),
@@ -149,26 +160,29 @@ fn distant_paragraphs_leave_autoplay_and_the_time_of_the_link_alone() {
             "<bivalent-figure {attributes} steps=p></bivalent-figure>\
              <style>p {{ margin: 2000px 0 }}</style><p data-t=2>Two.</p><p data-t=3>Three.</p>"
         );
-        let browser = in_column(Screen::DESKTOP, &page);
-        holds(&browser, &start);
+        let browser = open_in_column(Screen::DESKTOP, &page);
+        wait_until_true(&browser, &start);
         browser.run_async("scrollTo(0, 50); await new Promise(requestAnimationFrame)", &[]);
-        holds(&browser, &start);
+        wait_until_true(&browser, &start);
         browser.run("document.querySelector('p').scrollIntoView()", &[]);
-        is_at(&browser, 0);
+        wait_for_step(&browser, 0);
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn any_text_may_follow_the_time_of_a_paragraph() {
-    let browser = in_column(
+    let browser = open_in_column(
         Screen::DESKTOP,
         "<p data-t='1.5 sec'>One.</p><p data-t=soon>Two.</p><p data-t=2e3ms id=last>Three.</p>\
          <bivalent-figure src=cap steps=p></bivalent-figure>",
     );
-    is_at(&browser, 0);
+    wait_for_step(&browser, 0);
     browser.click("#last");
-    holds(&browser, "seconds(figure) === 2 && /soon/.test(shown('[role=alert]')[0]?.innerText)");
+    wait_until_true(
+        &browser,
+        "seconds(figure) === 2 && /soon/.test(shown('[role=alert]')[0]?.innerText)",
+    );
 }
 
 #[test]
@@ -191,9 +205,9 @@ fn in_the_documented_layout_every_step_is_visible_when_it_fires() {
         } return fired";
     for screen in [Screen::DESKTOP, Screen::PHONE] {
         let viewport = "<meta name=viewport content='width=device-width'>";
-        let browser = in_column(screen, &format!("{viewport}{page}"));
-        is_at(&browser, 0);
+        let browser = open_in_column(screen, &format!("{viewport}{page}"));
+        wait_for_step(&browser, 0);
         assert_eq!(browser.run_async(scroll, &[]), json!([0, 1, 2, 1, 0].map(|step| (step, true))));
-        holds(&browser, "!shown('.notice').length");
+        wait_until_true(&browser, "!shown('.notice').length");
     }
 }

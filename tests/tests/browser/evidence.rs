@@ -5,40 +5,40 @@ use crate::reader::Reader;
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_paused_holder_acts_on_an_expired_lease_until_the_storage_checks_it() {
-    let reader = Reader::at_a_desk("evidence/?seed=4&len=6s&view=cluster");
-    reader.pauses();
-    reader.goes_to(1.0);
-    reader.does_to("Replica A", "Pause A");
-    reader.goes_to(3.0);
-    reader.does_to("Replica A", "Resume A");
-    reader.goes_to(5.0);
-    reader.sees_verdict("action on an expired lease");
-    reader.sees_verdict("not linearizable");
+    let reader = Reader::on_desktop("evidence/?seed=4&len=6s&view=cluster");
+    reader.pause();
+    reader.seek(1.0);
+    reader.choose_from_menu("Replica A", "Pause A");
+    reader.seek(3.0);
+    reader.choose_from_menu("Replica A", "Resume A");
+    reader.seek(5.0);
+    reader.wait_for_verdict("action on an expired lease");
+    reader.wait_for_verdict("not linearizable");
 
-    // One switch, and the same pause is harmless.
+    // If the storage checks the lease, the same pause is harmless.
     reader.click("[data-see='control:check'] option[value=storage]");
-    reader.goes_to(5.0);
-    reader.sees_verdict("linearizable");
-    reader.finds_nothing_wrong("after a pause");
+    reader.seek(5.0);
+    reader.wait_for_verdict("linearizable");
+    reader.assert_no_errors("after a pause");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_paused_raft_leader_reads_by_its_lease_until_a_majority_checks() {
-    let reader = Reader::at_a_desk(
+    let reader = Reader::on_desktop(
         "evidence/?check=leader&pace=manual&jitter=0%25&len=4s&ev=ic1-1@0.3,pA@0.7,ic3-1@2.3,ic1-0@2.5&view=cluster",
     );
-    reader.pauses();
-    reader.goes_to(0.8);
-    reader.does_to("Replica A", "Pause A");
-    reader.goes_to(2.8);
-    reader.does_to("Replica A", "Resume A");
-    reader.goes_to(3.5);
-    reader.sees_verdict("action on an expired lease");
-    reader.sees_verdict("not linearizable");
+    reader.pause();
+    reader.seek(0.8);
+    reader.choose_from_menu("Replica A", "Pause A");
+    reader.seek(2.8);
+    reader.choose_from_menu("Replica A", "Resume A");
+    reader.seek(3.5);
+    reader.wait_for_verdict("action on an expired lease");
+    reader.wait_for_verdict("not linearizable");
 
     reader.click("[data-see='control:check'] option[value=majority]");
-    reader.goes_to(3.5);
-    reader.sees_verdict("no action on expired evidence");
-    reader.finds_nothing_wrong("after a leader's pause");
+    reader.seek(3.5);
+    reader.wait_for_verdict("no action on expired evidence");
+    reader.assert_no_errors("after a leader's pause");
 }

@@ -8,7 +8,7 @@ use suite::browser::{Screen, Theme};
 use suite::site;
 
 /// Opens the panel below a page's figure, for a figure that offers these models.
-fn opens_the_panel(reader: &Reader, offered: &[&str]) {
+fn open_panel(reader: &Reader, offered: &[&str]) {
     let script = "const [base, models] = arguments; \
                   const { explore } = await imported(base, 'explore.js'); \
                   const opener = document.createElement('button'); \
@@ -20,11 +20,11 @@ fn opens_the_panel(reader: &Reader, offered: &[&str]) {
                                    address: link => new URL(link, base).href }; \
                   await explore(figure, opener)";
     reader.run_async(script, &[json!(site::url()), json!(offered)]);
-    reader.sees(".explore .command", "bivalent explore");
+    reader.wait_for_text(".explore .command", "bivalent explore");
 }
 
-/// What `bivalent explore SPEC --json` prints, but for the seconds.
-fn natively(spec: &str, budget: u32) -> Value {
+/// Returns the output of `bivalent explore SPEC --json`, with the elapsed time set to zero.
+fn native_report(spec: &str, budget: u32) -> Value {
     let mut exploration = models::start(spec, budget).expect("a model");
     while exploration.work(10_000) == Progress::Working {}
     let report = exploration.report().with_links(diagrams::counterexample_link);
@@ -33,8 +33,8 @@ fn natively(spec: &str, budget: u32) -> Value {
     report
 }
 
-/// A count below a million, as the page writes it.
-fn counted(count: &Value) -> String {
+/// Formats a count below a million with a thousands separator, as the page does.
+fn format_count(count: &Value) -> String {
     match count.as_u64().expect("a count") {
         count @ 1_000.. => format!("{},{:03}", count / 1000, count % 1000),
         count => count.to_string(),
@@ -45,9 +45,9 @@ fn counted(count: &Value) -> String {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_page_offers_the_models_that_its_diagram_names() {
     for entry in diagrams::ENTRIES.iter().filter(|entry| !entry.models.is_empty()) {
-        let reader = Reader::at_a_desk(&format!("{}/", entry.id));
+        let reader = Reader::on_desktop(&format!("{}/", entry.id));
         reader.press_named("Explore every schedule");
-        reader.sees(".explore .command", "bivalent explore");
+        reader.wait_for_text(".explore .command", "bivalent explore");
         let options = "return [...document.querySelector('.explore select').options]\
                        .map(option => option.value)";
         assert_eq!(strings(&reader.run(options, &[])), entry.models);
@@ -56,8 +56,8 @@ fn a_page_offers_the_models_that_its_diagram_names() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_worker_finds_what_the_command_line_finds() {
-    let reader = Reader::at_a_desk("cap/");
+fn a_worker_matches_the_native_report() {
+    let reader = Reader::on_desktop("cap/");
     let script = "const [base, spec, budget] = arguments; \
                   const { Job } = await imported(base, 'job.js'); \
                   const job = new Job('Exploring'); \
@@ -76,114 +76,118 @@ fn a_worker_finds_what_the_command_line_finds() {
         ("flood-set n=3 f=1 rounds=1", 10_000),
     ] {
         let args = [json!(site::url()), json!(spec), json!(budget.to_string())];
-        assert_eq!(reader.run_async(script, &args), natively(spec, budget), "{spec}");
+        assert_eq!(reader.run_async(script, &args), native_report(spec, budget), "{spec}");
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn every_schedule_of_ben_or_is_told_in_words() {
-    let reader = Reader::with(Screen::PHONE, Theme::Dark, "cap/");
-    opens_the_panel(&reader, &["ben-or", "wait-one"]);
+fn a_complete_search_of_ben_or_reports_states_valency_and_verdicts() {
+    let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/");
+    open_panel(&reader, &["ben-or", "wait-one"]);
     let options = "return [...document.querySelector('.explore select').options].map(o => o.value)";
     assert_eq!(strings(&reader.run(options, &[])), ["ben-or", "wait-one"]);
     let about = models::MODELS.iter().find(|model| model.name == "ben-or").expect("a model").about;
     assert_eq!(reader.text(".explore .about"), about);
-    reader.sets("coin", "parity");
-    reader.sees(".explore code", "bivalent explore ben-or coin=parity --budget 2000000");
+    reader.set_field("coin", "parity");
+    reader.wait_for_text(".explore code", "bivalent explore ben-or coin=parity --budget 2000000");
     reader.press_named("Start the search");
-    let found = natively("ben-or coin=parity", 1_000_000);
-    let states = counted(&found["states"]);
-    reader.sees(".explore .count", &format!("All {states} states were found"));
-    let bivalent = counted(&found["valency"]["bivalent"]);
-    reader.sees(".explore .result", &format!("Bivalent\t{bivalent}"));
-    reader.sees(".explore .result", "001\tbivalent");
-    reader.sees(".explore .result", "agreement: holds");
-    reader.finds_nothing_wrong("with a report");
-    let wide = "return document.documentElement.scrollWidth <= innerWidth";
-    assert_eq!(reader.run(wide, &[]), json!(true), "nothing is wider than the screen");
+    let report = native_report("ben-or coin=parity", 1_000_000);
+    let states = format_count(&report["states"]);
+    reader.wait_for_text(".explore .count", &format!("All {states} states were found"));
+    let bivalent = format_count(&report["valency"]["bivalent"]);
+    reader.wait_for_text(".explore .result", &format!("Bivalent\t{bivalent}"));
+    reader.wait_for_text(".explore .result", "001\tbivalent");
+    reader.wait_for_text(".explore .result", "agreement: holds");
+    reader.assert_no_errors("with a report");
+    let fits_screen = "return document.documentElement.scrollWidth <= innerWidth";
+    assert_eq!(reader.run(fits_screen, &[]), json!(true), "nothing is wider than the screen");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn what_is_violated_is_shown_by_a_shortest_run() {
-    let reader = Reader::at_a_desk("cap/");
-    opens_the_panel(&reader, &[]);
-    reader.sets("Model", "wait-one");
+fn a_violation_is_shown_with_a_shortest_counterexample() {
+    let reader = Reader::on_desktop("cap/");
+    open_panel(&reader, &[]);
+    reader.set_field("Model", "wait-one");
     reader.press_named("Start the search");
-    let found = natively("wait-one", 1_000_000);
-    let witness = strings(&found["violations"][0]["witness"]);
-    let name = found["violations"][0]["property"].as_str().expect("a name");
-    reader.sees(".explore .violation", &format!("{name}: violated"));
+    let report = native_report("wait-one", 1_000_000);
+    let witness = strings(&report["violations"][0]["witness"]);
+    let name = report["violations"][0]["property"].as_str().expect("a name");
+    reader.wait_for_text(".explore .violation", &format!("{name}: violated"));
     let lines = "return [...document.querySelector('.explore .violation').querySelectorAll('li')]\
                  .map(el => el.textContent)";
     assert_eq!(strings(&reader.run(lines, &[])), witness);
-    reader.finds_nothing_wrong("with a violation");
+    reader.assert_no_errors("with a violation");
 }
 
-/// The processes are called as in the figure under which the panel stands.
+/// The panel uses the same process names as the figure above it.
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
-    let reader = Reader::at_a_desk("bivalence/");
+    let reader = Reader::on_desktop("bivalence/");
     reader.press_named("Explore every schedule");
-    reader.sees(".explore .command", "bivalent explore");
-    reader.sets("Model", "wait-one");
+    reader.wait_for_text(".explore .command", "bivalent explore");
+    reader.set_field("Model", "wait-one");
     reader.press_named("Start the search");
-    reader.sees(".explore .now", "p3 receives x=1 from p2, and decides 1");
-    // Back at the start all that comes later is covered.
-    let covered = "const cover = document.querySelector('.explore .cover'); \
+    reader.wait_for_text(".explore .now", "p3 receives x=1 from p2, and decides 1");
+    // A rectangle covers the steps after the selected step.
+    let visible_fraction = "const cover = document.querySelector('.explore .cover'); \
                    return cover.x.baseVal.value / cover.ownerSVGElement.width.baseVal.value";
-    assert_eq!(reader.run(covered, &[]).as_f64(), Some(1.0), "all is shown at first");
-    let back = "const slider = document.querySelector('.explore .violation [type=range]'); \
+    assert_eq!(
+        reader.run(visible_fraction, &[]).as_f64(),
+        Some(1.0),
+        "all steps are visible at first"
+    );
+    let rewind = "const slider = document.querySelector('.explore .violation [type=range]'); \
                 slider.value = 0; slider.dispatchEvent(new Event('input', { bubbles: true }))";
-    reader.run(back, &[]);
-    reader.sees(".explore .now", "The inputs are 011.");
-    assert_eq!(reader.run(covered, &[]).as_f64(), Some(0.5), "what comes later is covered");
-    reader.finds_nothing_wrong("with a counterexample");
+    reader.run(rewind, &[]);
+    reader.wait_for_text(".explore .now", "The inputs are 011.");
+    assert_eq!(reader.run(visible_fraction, &[]).as_f64(), Some(0.5), "later steps are covered");
+    reader.assert_no_errors("with a counterexample");
     reader.press_named("Open the run in this diagram");
-    reader.sees_verdict("two decided differently");
+    reader.wait_for_verdict("two decided differently");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_large_search_is_cancelled_and_a_cut_one_says_what_it_knows() {
-    let reader = Reader::at_a_desk("cap/");
-    opens_the_panel(&reader, &["ben-or"]);
-    reader.sets("n", "5");
-    reader.sets("Budget", "4000000");
+fn a_search_can_be_cancelled_and_an_exhausted_budget_gives_a_partial_result() {
+    let reader = Reader::on_desktop("cap/");
+    open_panel(&reader, &["ben-or"]);
+    reader.set_field("n", "5");
+    reader.set_field("Budget", "4000000");
     reader.press_named("Start the search");
-    reader.sees(".explore .progress", "of at most 4,000,000");
-    reader.sees(".explore .progress", " per second, depth ");
+    reader.wait_for_text(".explore .progress", "of at most 4,000,000");
+    reader.wait_for_text(".explore .progress", " per second, depth ");
     reader.press_named("Cancel");
-    reader.sees(".explore .count", "Cancelled after");
-    reader.sees(".explore .count", "The search has no result.");
+    reader.wait_for_text(".explore .count", "Cancelled after");
+    reader.wait_for_text(".explore .count", "The search has no result.");
     assert!(!reader.is_shown(".explore .result"));
 
-    reader.sets("Budget", "2000");
+    reader.set_field("Budget", "2000");
     reader.press_named("Start the search");
-    reader.sees(".explore .count", "reached its budget and is incomplete");
-    reader.sees(".explore .conclusion", "The search ended at its budget of 2000 states.");
-    reader.sees(".explore .finding", "agreement: unknown");
-    reader.finds_nothing_wrong("with a search that was cut");
+    reader.wait_for_text(".explore .count", "reached its budget and is incomplete");
+    reader.wait_for_text(".explore .conclusion", "The search ended at its budget of 2000 states.");
+    reader.wait_for_text(".explore .finding", "agreement: unknown");
+    reader.assert_no_errors("with an incomplete search");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn what_cannot_be_explored_is_said_beside_its_field() {
-    let reader = Reader::at_a_desk("cap/");
-    opens_the_panel(&reader, &["ben-or"]);
-    reader.sets("n", "many");
-    reader.sees(".explore .field .error", "\"many\" is not one of 3..7");
-    let start = "document.querySelector('.explore fieldset button').disabled";
-    reader.wait_for("a start that is not to be had", &format!("return {start}"));
-    reader.finds_nothing_wrong("with an error in the panel");
-    reader.sets("n", "3");
-    reader.sets("f", "2");
-    reader.sees(".explore > .error", "f must be less than half of n");
-    reader.sets("f", "1");
-    reader.sets("Budget", "9000000");
-    reader.sees(".explore .field .error", "is not a whole number from 1 to 5000000");
-    reader.sets("Budget", "1000");
-    reader.wait_for("a start", &format!("return !{start}"));
+fn invalid_input_is_reported_beside_its_field() {
+    let reader = Reader::on_desktop("cap/");
+    open_panel(&reader, &["ben-or"]);
+    reader.set_field("n", "many");
+    reader.wait_for_text(".explore .field .error", "\"many\" is not one of 3..7");
+    let is_start_disabled = "document.querySelector('.explore fieldset button').disabled";
+    reader.wait_for("a disabled start button", &format!("return {is_start_disabled}"));
+    reader.assert_no_errors("with an error in the panel");
+    reader.set_field("n", "3");
+    reader.set_field("f", "2");
+    reader.wait_for_text(".explore > .error", "f must be less than half of n");
+    reader.set_field("f", "1");
+    reader.set_field("Budget", "9000000");
+    reader.wait_for_text(".explore .field .error", "is not a whole number from 1 to 5000000");
+    reader.set_field("Budget", "1000");
+    reader.wait_for("an enabled start button", &format!("return !{is_start_disabled}"));
 }

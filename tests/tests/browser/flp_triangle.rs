@@ -1,93 +1,90 @@
-//! A reader drops assumptions in the triangle, by pointer, by drag and by key.
+//! The `flp-triangle` diagram: dropping assumptions with a click, a drag or a key.
 
 use crate::reader::Reader;
 use suite::browser::{Capability, Screen, Theme};
 
-fn sees_buttons(reader: &Reader) {
-    reader.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
-}
-
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn an_assumption_is_dropped_where_it_stands_and_the_handle_goes_where_it_is_dragged() {
-    let reader = Reader::at_a_desk("flp-triangle/?t=0.9");
-    sees_buttons(&reader);
-    reader.sees_verdict("agreement");
-    reader.sees_measured("messages before the last decision", "Number(value) > 200");
+fn a_click_or_a_drag_of_the_handle_drops_an_assumption() {
+    let reader = Reader::on_desktop("flp-triangle/?t=0.9");
+    reader.wait_for_targets();
+    reader.wait_for_verdict("agreement");
+    reader.wait_for_metric("messages before the last decision", "Number(value) > 200");
 
     // The comma selects the box in the picture instead of the switch with the same name.
     reader.press_named("Determinism,");
-    reader.sees_verdict("all have decided");
+    reader.wait_for_verdict("all have decided");
     reader.wait_for("the link", "return location.search.includes('det=off')");
     let switch = "return document.querySelector('[id$=-det]').checked === false";
     reader.wait_for("the switch beside the picture", switch);
 
-    // Back to all five, then the handle from the middle to the edge without asynchrony.
+    // Restore all five properties, then drag the handle to the edge opposite asynchrony.
     reader.press_named("Restore all properties");
-    reader.sees_verdict("never decided");
-    reader.goes_to(0.9);
-    let corner = |name: &str| reader.place_of(name);
+    reader.wait_for_verdict("never decided");
+    reader.seek(0.9);
+    let corner = |name: &str| reader.centre_of(name);
     let (top, left, right) = (corner("Safety"), corner("Liveness"), corner("Asynchrony"));
     let middle = ((top.0 + left.0 + right.0) / 3.0, (top.1 + left.1 + right.1) / 3.0);
     reader.drag(&[middle, ((top.0 + left.0) / 2.0, (top.1 + left.1) / 2.0)]);
     reader.wait_for("the link", "return location.search.includes('async=off')");
-    reader.goes_to(0.43);
-    reader.sees_verdict("all have decided");
-    reader.finds_nothing_wrong("on the edge");
+    reader.seek(0.43);
+    reader.wait_for_verdict("all have decided");
+    reader.assert_no_errors("on the edge");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_crash_by_hand_ends_the_adversarys_run() {
-    let reader = Reader::at_a_desk("flp-triangle/?t=0.203");
-    sees_buttons(&reader);
-    reader.sees_verdict("never decided");
-    reader.does_to("C proposed 0", "Crash C");
-    assert_eq!(reader.deeds(), ["crash C"]);
-    reader.goes_to(0.33);
-    reader.sees_verdict("all have decided");
+fn a_manual_crash_lets_the_processes_decide() {
+    let reader = Reader::on_desktop("flp-triangle/?t=0.203");
+    reader.wait_for_targets();
+    reader.wait_for_verdict("never decided");
+    reader.choose_from_menu("C proposed 0", "Crash C");
+    assert_eq!(reader.interventions(), ["crash C"]);
+    reader.seek(0.33);
+    reader.wait_for_verdict("all have decided");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn on_a_phone_a_tap_is_enough_and_numbers_do_as_well() {
-    let reader = Reader::with(Screen::PHONE, Theme::Dark, "flp-triangle/?t=0.5");
-    sees_buttons(&reader);
+fn a_tap_or_a_digit_key_drops_an_assumption_on_a_phone() {
+    let reader = Reader::new(Screen::PHONE, Theme::Dark, "flp-triangle/?t=0.5");
+    reader.wait_for_targets();
     reader.press_named("Safety,");
-    reader.sees_verdict("given up: no agreement");
+    reader.wait_for_verdict("given up: no agreement");
     reader.press_named("Restore all properties");
-    reader.sees_verdict("never decided");
+    reader.wait_for_verdict("never decided");
     // The first object in the picture is the safety corner.
     reader.press('1');
     reader.wait_for("the link", "return location.search.includes('safe=off')");
-    reader.sees_verdict("all have decided");
-    reader.finds_nothing_wrong("on a phone");
+    reader.wait_for_verdict("all have decided");
+    reader.assert_no_errors("on a phone");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_finger_drags_the_handle_and_elsewhere_moves_the_page() {
-    if !Capability::Touch.are_there() {
+fn a_swipe_drags_the_handle_only_if_it_starts_on_the_handle() {
+    if !Capability::Touch.is_supported() {
         return;
     }
-    let reader = Reader::with(Screen::PHONE, Theme::Light, "flp-triangle/?t=0.5");
-    sees_buttons(&reader);
-    reader.pauses();
-    let into_sight =
+    let reader = Reader::new(Screen::PHONE, Theme::Light, "flp-triangle/?t=0.5");
+    reader.wait_for_targets();
+    reader.pause();
+    let scroll_into_view =
         "document.querySelector('.area').scrollIntoView({ block: 'center' }); return scrollY";
-    let scrolled = reader.run(into_sight, &[]);
-    let [top, left, right] = ["Safety", "Liveness", "Asynchrony"].map(|name| reader.place_of(name));
+    let scrolled = reader.run(scroll_into_view, &[]);
+    let [top, left, right] =
+        ["Safety", "Liveness", "Asynchrony"].map(|name| reader.centre_of(name));
     let middle = ((top.0 + left.0 + right.0) / 3.0, (top.1 + left.1 + right.1) / 3.0);
-    // Straight up first, which would move the page.
+    // The swipe starts vertically, which would normally scroll the page.
     let edge = ((top.0 + left.0) / 2.0, (top.1 + left.1) / 2.0);
     reader.swipe(&[middle, (middle.0, middle.1 - 20.0), edge]);
     reader.wait_for("the link", "return location.search.includes('async=off')");
-    reader.sees_verdict("all have decided");
+    reader.wait_for_verdict("all have decided");
     assert_eq!(reader.run("return scrollY", &[]), scrolled, "the page stays where it is");
 
-    // Beside the handle a finger is the page's.
+    // A swipe that starts beside the handle is left to the page.
     let beside = (right.0 - 12.0, middle.1);
     reader.swipe(&[beside, (beside.0, beside.1 - 40.0), (beside.0, beside.1 - 160.0)]);
     assert!(reader.address().contains("async=off"), "nothing was dragged");
-    reader.finds_nothing_wrong("after a finger");
+    reader.assert_no_errors("after touch input");
 }

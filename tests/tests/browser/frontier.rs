@@ -4,35 +4,35 @@ use crate::reader::Reader;
 use serde_json::json;
 use suite::site;
 
-/// Waits until so many designs are measured, as the page says it.
-fn sees_designs(reader: &Reader, expected: &str) {
-    let count = format!("Number(value?.replace(/\\D/g, '')) {expected}");
-    reader.sees_measured("designs measured", &count);
+/// Waits until the number of measured designs satisfies a comparison, such as `> 5`.
+fn wait_for_design_count(reader: &Reader, comparison: &str) {
+    let count = format!("Number(value?.replace(/\\D/g, '')) {comparison}");
+    reader.wait_for_metric("designs measured", &count);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_first_frontier_comes_soon_and_a_click_makes_a_design_ones_own() {
-    let reader = Reader::at_a_desk("frontier/?runs=1&view=products");
-    reader.pauses();
-    // The first designs stand there long before the last, and the page says how many there are.
-    sees_designs(&reader, "> 5");
+fn designs_appear_incrementally_and_a_click_selects_one() {
+    let reader = Reader::on_desktop("frontier/?runs=1&view=products");
+    reader.pause();
+    // The first designs appear long before the last, and the page already shows the total.
+    wait_for_design_count(&reader, "> 5");
     let has_total = "/^of \\d+$/.test(row?.querySelector('small').textContent.trim())";
-    reader.sees_measured("designs measured", has_total);
-    let own = "return [...document.querySelectorAll('.hits button')]\
+    reader.wait_for_metric("designs measured", has_total);
+    let has_own_design = "return [...document.querySelectorAll('.hits button')]\
                .some(el => el.ariaLabel.startsWith('Your design'))";
-    reader.wait_for("her design", own);
+    reader.wait_for("the reader's design", has_own_design);
 
     reader.press_named("A design like Dynamo");
     reader.wait_for("that design in the link", "return location.search.includes('store=sloppy')");
-    sees_designs(&reader, "> 1900");
-    reader.finds_nothing_wrong("with all designs");
+    wait_for_design_count(&reader, "> 1900");
+    reader.assert_no_errors("with all designs");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn workers_measure_what_the_command_line_does() {
-    let reader = Reader::at_a_desk("frontier/?net=continents&runs=2");
+fn workers_match_the_native_measurements() {
+    let reader = Reader::on_desktop("frontier/?net=continents&runs=2");
     let link = "frontier?net=continents&runs=2";
     let script = "const [base, link, units] = arguments; \
                   const { Job } = await imported(base, 'job.js'); \
@@ -40,14 +40,18 @@ fn workers_measure_what_the_command_line_does() {
                   const results = await job.ask('run_units', units); \
                   job.end(); \
                   return [...new Uint32Array(results.buffer)]";
-    let units = [0, 7, 50];
-    let made = reader.run_async(script, &[json!(site::url()), json!(link), json!(units)]);
+    let work_items = [0, 7, 50];
+    let worker_results =
+        reader.run_async(script, &[json!(site::url()), json!(link), json!(work_items)]);
     let (mut figure, _) = lab::open::link(link).expect("a link");
-    let natively = figure.work_items().expect("units").run(&units);
-    // As bits: not every driver hands on the last digit of a number.
-    assert_eq!(made, json!(natively.into_iter().map(f32::to_bits).collect::<Vec<_>>()));
-    // With few designs the verdict is soon about all of them.
-    reader.sees_measured("designs measured", "row?.textContent.includes(`of ${value}`)");
+    let native_results = figure.work_items().expect("work items").run(&work_items);
+    // Compare bit patterns, because some drivers round the last digit of a float.
+    assert_eq!(
+        worker_results,
+        json!(native_results.into_iter().map(f32::to_bits).collect::<Vec<_>>())
+    );
+    // This configuration has few designs, so the final verdict arrives quickly.
+    reader.wait_for_metric("designs measured", "row?.textContent.includes(`of ${value}`)");
     reader.wait_for(
         "a verdict on all designs",
         "return [...document.querySelectorAll('.chip summary span:first-of-type')]\
@@ -57,11 +61,11 @@ fn workers_measure_what_the_command_line_does() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn workers_need_no_module_but_the_figures_own() {
+fn workers_load_only_the_module_of_the_diagram() {
     let server = site::serve(&xtask::site::dist());
-    let reader = Reader::at_a_desk("cap/");
+    let reader = Reader::on_desktop("cap/");
     // The site has precomputed results for the default run, so that run needs no workers.
     reader.open(&format!("{}frontier/?runs=1&t=1", server.url()));
-    sees_designs(&reader, "> 1900");
+    wait_for_design_count(&reader, "> 1900");
     assert!(!server.served().iter().any(|file| file.ends_with("lab.js")));
 }

@@ -6,46 +6,48 @@ use suite::browser::{Screen, Theme, key};
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_dotted_word_says_what_it_means() {
-    let reader = Reader::with(Screen::PHONE, Theme::Light, "bivalence/?t=1");
-    // The names of metrics look like terms, but they do not come from the glossary. A caption is
-    // marked by itself, because it changes.
+fn clicking_a_term_shows_its_definition() {
+    let reader = Reader::new(Screen::PHONE, Theme::Light, "bivalence/?t=1");
+    // The names of metrics look like terms, but they do not come from the glossary. A caption's
+    // terms are marked separately, because the caption changes.
     let terms = "[...document.querySelectorAll('.term:not(th *,.caption *)')].filter(el => el.checkVisibility()).map(el => el.innerText.toLowerCase())";
-    reader.wait_for("words", &format!("return {terms}.length > 2"));
+    reader.wait_for("marked terms", &format!("return {terms}.length > 2"));
     let terms = reader.run(&format!("return {terms}"), &[]);
-    let terms = terms.as_array().expect("words");
-    let first = |term: &serde_json::Value| terms.iter().filter(|other| *other == term).count() == 1;
-    assert!(terms.iter().all(first), "each once: {terms:?}");
+    let terms = terms.as_array().expect("a list of terms");
+    let is_unique =
+        |term: &serde_json::Value| terms.iter().filter(|other| *other == term).count() == 1;
+    assert!(terms.iter().all(is_unique), "a term is marked twice: {terms:?}");
 
     reader.press_named("Valency");
-    reader.sees(".meaning", "The set of decisions that are reachable from a configuration");
-    reader.sees(".meaning", "Fischer, Lynch & Paterson 1985, section 3");
-    reader.finds_nothing_wrong("with a meaning in sight");
-    let within = "const { left, right, top, bottom } = document.querySelector('.meaning').getBoundingClientRect(); \
+    reader
+        .wait_for_text(".meaning", "The set of decisions that are reachable from a configuration");
+    reader.wait_for_text(".meaning", "Fischer, Lynch & Paterson 1985, section 3");
+    reader.assert_no_errors("with a definition open");
+    let is_in_viewport = "const { left, right, top, bottom } = document.querySelector('.meaning').getBoundingClientRect(); \
                   return left >= 0 && right <= innerWidth && top >= 0 && bottom <= innerHeight";
-    assert_eq!(reader.run(within, &[]), json!(true));
+    assert_eq!(reader.run(is_in_viewport, &[]), json!(true));
     reader.press(key::ESCAPE);
-    reader.wait_for("no meaning", "return !document.querySelector('.meaning')");
+    reader.wait_for("the definition to close", "return !document.querySelector('.meaning')");
     let focused = reader.run("return document.activeElement.innerText", &[]);
     assert_eq!(focused.as_str().map(str::to_lowercase).as_deref(), Some("valency"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn all_terms_are_found_by_what_is_typed() {
-    let reader = Reader::at_a_desk("cap/");
+fn the_glossary_search_finds_a_term_by_its_alias() {
+    let reader = Reader::on_desktop("cap/");
     reader.press_named("Glossary");
-    reader.sees("dialog", "On this page");
-    reader.sees("dialog section", "linearizable");
-    reader.finds_nothing_wrong("with the glossary");
+    reader.wait_for_text("dialog", "On this page");
+    reader.wait_for_text("dialog section", "linearizable");
+    reader.assert_no_errors("with the glossary");
     reader.type_into("dialog input", "lww");
     reader.wait_for(
-        "the one that goes by that name too",
+        "only the term with this alias",
         "const left = [...document.querySelectorAll('.terms li')].filter(el => el.checkVisibility()); \
          return left.length === 1 && left[0].innerText.startsWith('last write wins')",
     );
     reader.type_into("dialog input", "?");
-    reader.sees("dialog", "No term matches your search.");
+    reader.wait_for_text("dialog", "No term matches your search.");
     reader.press(key::ESCAPE);
-    reader.wait_for("the page", "return !document.querySelector('dialog')");
+    reader.wait_for("the dialog to close", "return !document.querySelector('dialog')");
 }

@@ -6,8 +6,8 @@ use suite::browser::{BrowserConfig, Screen, Theme};
 
 impl Reader {
     /// Waits until the page shows a step: its caption, its moment and its view.
-    fn sees_step(&self, step: &Step) {
-        self.sees(".caption .serif", &step.caption);
+    fn wait_for_step(&self, step: &Step) {
+        self.wait_for_text(".caption .serif", &step.caption);
         let time = format!(
             "return Math.abs(document.querySelector('.track input').value - {}) < 1000 \
                             && document.querySelector('.play').ariaLabel === 'Play'",
@@ -18,25 +18,28 @@ impl Reader {
         let entry = lab::open::entry(&link.diagram).expect("a diagram");
         let view = entry.view_index(step.view.as_deref()).expect("a view");
         let tab = view.map_or("All views", |view| entry.views[view].label);
-        self.sees("[role=tab][aria-selected=true]", tab);
+        self.wait_for_text("[role=tab][aria-selected=true]", tab);
     }
 
     /// Follows the guide of a page from its opening to its last step, and predicts wrongly.
-    fn follows_the_guide(&self, id: &str) {
+    fn follow_guide(&self, id: &str) {
         let example = lessons::of(id).first_example();
-        self.visits(&format!("{id}/"));
-        self.sees_step(&example.opening());
+        self.open_page(&format!("{id}/"));
+        self.wait_for_step(&example.opening());
         assert!(self.address().ends_with(&format!("{id}/")), "{}", self.address());
         self.press_named("Start the guide");
         let steps = example.steps();
         for (index, step) in steps.iter().enumerate() {
-            self.sees(".caption small", &format!("{} of {}", index + 1, steps.len()));
-            self.sees_step(step);
+            self.wait_for_text(".caption small", &format!("{} of {}", index + 1, steps.len()));
+            self.wait_for_step(step);
             if let Some(question) = &step.question {
-                self.sees(".caption", &question.text);
+                self.wait_for_text(".caption", &question.text);
                 let wrong = question.answers.iter().position(|it| *it != question.correct);
-                self.click(&format!(".answers button:nth-child({})", wrong.expect("one") + 1));
-                self.sees(".outcome", &format!("The answer is: {}", question.correct));
+                self.click(&format!(
+                    ".answers button:nth-child({})",
+                    wrong.expect("a wrong answer") + 1
+                ));
+                self.wait_for_text(".outcome", &format!("The answer is: {}", question.correct));
             } else if index + 1 < steps.len() {
                 self.press_named("Next");
             }
@@ -49,32 +52,32 @@ impl Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
-    let reader = Reader::at_a_desk("cap/");
-    reader.follows_the_guide("cap");
-    reader.finds_nothing_wrong("at the last step");
+    let reader = Reader::on_desktop("cap/");
+    reader.follow_guide("cap");
+    reader.assert_no_errors("at the last step");
     let steps = lessons::of("cap").first_example().steps();
     reader.press_named("Back");
-    reader.sees_step(&steps[steps.len() - 2]);
+    reader.wait_for_step(&steps[steps.len() - 2]);
     reader.press_named("Next");
-    reader.sees_step(&steps[steps.len() - 1]);
+    reader.wait_for_step(&steps[steps.len() - 1]);
 
     reader.press_named("Try it yourself");
     let task = &lessons::of("cap").tasks[0];
-    reader.sees(".task", &task.goal);
+    reader.wait_for_text(".task", &task.goal);
     reader.press_named("Show a hint");
-    reader.sees(".task", &task.hints[0]);
-    reader.finds_nothing_wrong("with a task");
+    reader.wait_for_text(".task", &task.hints[0]);
+    reader.assert_no_errors("with a task");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
-    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
-    let reader = Reader::in_a(&BrowserConfig { reduced_motion: true, ..setting }, "cap/");
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let reader = Reader::with_config(&BrowserConfig { reduced_motion: true, ..config }, "cap/");
     for entry in diagrams::ENTRIES {
-        reader.follows_the_guide(entry.id);
+        reader.follow_guide(entry.id);
         reader.press_named("Try it yourself");
-        reader.sees(".task", "Task 1 of");
+        reader.wait_for_text(".task", "Task 1 of");
         assert_eq!(reader.count(".tasks .done"), 0, "the guide of {} completes a task", entry.id);
         assert_eq!(reader.console_errors(), [""; 0], "{}", entry.id);
     }
@@ -83,33 +86,33 @@ fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_control_pauses_the_guide_and_the_guide_can_be_resumed() {
-    let reader = Reader::at_a_desk("cap/");
-    reader.visits("cap/");
+    let reader = Reader::on_desktop("cap/");
+    reader.open_page("cap/");
     let first = &lessons::of("cap").first_example().steps()[0];
     reader.press_named("Start the guide");
-    reader.sees_step(first);
+    reader.wait_for_step(first);
     let hash = reader.run_hash();
-    reader.types("latency", "90");
-    reader.sees(".caption", "The guide is paused.");
+    reader.type_param("latency", "90");
+    reader.wait_for_text(".caption", "The guide is paused.");
     assert_ne!(reader.run_hash(), hash);
     reader.press_named("Resume the guide");
-    reader.sees_step(first);
+    reader.wait_for_step(first);
     assert_eq!(reader.run_hash(), hash);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn an_example_opens_at_its_moment_and_back_leaves_it() {
-    let reader = Reader::at_a_desk("cap/?seed=99&t=1");
+    let reader = Reader::on_desktop("cap/?seed=99&t=1");
     let example = &lessons::of("cap").examples[1];
     reader.press_named(&example.title);
-    reader.sees(".presets [aria-current=true]", &example.title);
-    reader.sees_step(&example.opening());
+    reader.wait_for_text(".presets [aria-current=true]", &example.title);
+    reader.wait_for_step(&example.opening());
     reader.run("history.back()", &[]);
     reader.wait_for("the previous run", "return location.search.includes('seed=99')");
     assert_eq!(reader.count(".presets [aria-current=true]"), 0);
 
     // A link to the example's run without a time opens at the example's moment too.
-    reader.visits(&format!("cap/?{}", example.query()));
-    reader.sees_step(&example.opening());
+    reader.open_page(&format!("cap/?{}", example.query()));
+    reader.wait_for_step(&example.opening());
 }

@@ -6,7 +6,7 @@ use suite::browser::{Browser, Screen, Theme, key};
 use suite::site;
 
 /// Waits until a story's figure is visible and shows the story's first caption.
-fn sees(browser: &Browser, story: &Story) {
+fn wait_for_story(browser: &Browser, story: &Story) {
     let script = format!(
         "const figure = document.querySelector('#{} bivalent-figure'); \
          figure.scrollIntoView({{ block: 'nearest' }}); \
@@ -25,7 +25,7 @@ fn is_visible(browser: &Browser, css: &str) -> bool {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_switch_replays_an_incident_with_its_fix() {
     let incident = incidents::all().iter().find(|it| it.id == "redlock-2016").expect("an incident");
-    for (screen, theme, shares_place) in
+    for (screen, theme, fix_replaces_failure) in
         [(Screen::DESKTOP, Theme::Light, true), (Screen::PHONE, Theme::Dark, false)]
     {
         let browser = Browser::start(screen, theme);
@@ -33,21 +33,21 @@ fn the_switch_replays_an_incident_with_its_fix() {
         assert_eq!(browser.accessibility_violations(), [""; 0]);
         browser.click(&format!("a[href='./{}/']", incident.id));
         browser.wait_for("the switch", "return document.getElementById('apply-fix') !== null");
-        sees(&browser, &incident.failure);
+        wait_for_story(&browser, &incident.failure);
         assert!(is_visible(&browser, "#failure .simulated") && !is_visible(&browser, "#fix"));
 
         browser.run("document.getElementById('apply-fix').focus()", &[]);
         browser.press(key::SPACE);
-        sees(&browser, &incident.fix);
-        assert_eq!(is_visible(&browser, "#failure"), !shares_place);
+        wait_for_story(&browser, &incident.fix);
+        assert_eq!(is_visible(&browser, "#failure"), !fix_replaces_failure);
         assert_eq!(browser.accessibility_violations(), [""; 0]);
         assert!(browser.number("return document.documentElement.scrollWidth - innerWidth") <= 0.0);
 
         // The address keeps the switch on.
         browser.reload();
-        sees(&browser, &incident.fix);
+        wait_for_story(&browser, &incident.fix);
         browser.click("#apply-fix");
-        sees(&browser, &incident.failure);
+        wait_for_story(&browser, &incident.failure);
         assert!(!is_visible(&browser, "#fix") && !browser.address().contains('#'));
         assert_eq!(browser.console_errors(), [""; 0]);
     }

@@ -1,12 +1,11 @@
-//! The site and the element keep the interface of every release. Additions pass; removals and changes
-//! fail.
+//! The site and the element keep the interface of every release. Additions pass; removals and
+//! changes fail.
 
-use crate::embedding::{of_figure, reads, sees_live};
+use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures, wait_until_true};
 use crate::reader::Reader;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
-use suite::browser::Browser;
 use suite::interface::{missing_fields, recorded_entries, recorded_items, strings};
 use suite::site;
 use xtask::tools::{command, run};
@@ -53,19 +52,19 @@ fn the_npm_package_keeps_its_entry_points() {
 fn a_story_link_and_a_draft_of_release_0_2_0_open() {
     let record = include_str!("../../compatibility/browser-0.2.0.json");
     let record: Value = serde_json::from_str(record).expect("JSON");
-    let reader = Reader::at_a_desk(record["story link"].as_str().expect("a link"));
-    reader.sees(".byline", "A \"lost\" <write>");
-    reader.sees(".caption .serif", "Paris leads.");
+    let reader = Reader::on_desktop(record["story link"].as_str().expect("a link"));
+    reader.wait_for_text(".byline", "A \"lost\" <write>");
+    reader.wait_for_text(".caption .serif", "Paris leads.");
     reader.press_named("Next");
-    reader.sees(".caption", "Who leads?");
+    reader.wait_for_text(".caption", "Who leads?");
     reader.press_named("Paris");
-    reader.sees(".outcome", "Another");
+    reader.wait_for_text(".outcome", "Another");
 
     reader.run("Object.assign(localStorage, arguments[0])", &[record["storage"].clone()]);
-    reader.visits("hol/");
-    reader.visits("cap/");
+    reader.open_page("hol/");
+    reader.open_page("cap/");
     reader.press_named("Share");
-    reader.sees("dialog", "Your own story");
+    reader.wait_for_text("dialog", "Your own story");
     reader.click("dialog section:nth-of-type(2) button");
     let fields = "[...document.querySelectorAll('.editor :is(input, textarea)')]";
     for text in ["A \"lost\" <write>", "Paris", "Paris is isolated.", "Who leads?", "A new leader."]
@@ -74,53 +73,44 @@ fn a_story_link_and_a_draft_of_release_0_2_0_open() {
     }
 }
 
-/// Waits until an expression about the first element holds.
-pub fn holds(browser: &Browser, expression: &str) {
-    let script = format!(
-        "const figure = document.querySelector('bivalent-figure'); \
-         const shown = css => [...figure.shadowRoot.querySelectorAll(css)].filter(el => el.checkVisibility()); \
-         const event = type => told.find(one => one.type === type); \
-         const seconds = el => Number(new URLSearchParams(el.link(true)).get('t')); \
-         return Boolean({expression})"
-    );
-    browser.wait_for(expression, &script);
-}
-
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_element_keeps_its_methods_events_parts_and_styles() {
-    let browser = reads(
+    let browser = open_host_page(
         "<bivalent-figure src='cap?seed=3' reveal=interaction><b slot=caption>Caption</b></bivalent-figure>\
          <bivalent-figure src=nowhere reveal=interaction><i slot=poster>Poster</i></bivalent-figure>",
     );
-    holds(&browser, "shown('[part~=start]').length && shown('[part~=poster]').length");
-    holds(&browser, "[...document.querySelectorAll('[slot]')].every(el => el.assignedSlot)");
-    of_figure(&browser, "figure.seek(2)");
-    sees_live(&browser, 1);
+    wait_until_true(&browser, "shown('[part~=start]').length && shown('[part~=poster]').length");
+    wait_until_true(
+        &browser,
+        "[...document.querySelectorAll('[slot]')].every(el => el.assignedSlot)",
+    );
+    eval_on_figure(&browser, "figure.seek(2)");
+    wait_for_live_figures(&browser, 1);
     for part in ["figure", "plate", "stage", "verdicts", "transport", "foot", "caption"] {
-        holds(&browser, &format!("shown('[part~={part}]').length"));
+        wait_until_true(&browser, &format!("shown('[part~={part}]').length"));
     }
-    holds(
+    wait_until_true(
         &browser,
         "figure.link(true) === 'cap?v=1&seed=3&t=2' && figure.link() === 'cap?v=1&seed=3'",
     );
-    holds(
+    wait_until_true(
         &browser,
         "told.some(({ type, detail }) => type === 'verdict' && detail.id && detail.label && detail.standing && detail.since)",
     );
-    of_figure(&browser, "figure.step(true)");
-    holds(&browser, "seconds(figure) > 2");
-    of_figure(&browser, "figure.play()");
-    holds(&browser, "seconds(figure) > 2.05");
-    of_figure(&browser, "(figure.pause(), figure.setAttribute('controls', ''))");
-    holds(&browser, "shown('[aria-label=Play]').length && shown('.acts button').length");
-    of_figure(&browser, "inside('.acts button').click()");
-    holds(&browser, "event('change').detail.link.includes('&ev=')");
+    eval_on_figure(&browser, "figure.step(true)");
+    wait_until_true(&browser, "seconds(figure) > 2");
+    eval_on_figure(&browser, "figure.play()");
+    wait_until_true(&browser, "seconds(figure) > 2.05");
+    eval_on_figure(&browser, "(figure.pause(), figure.setAttribute('controls', ''))");
+    wait_until_true(&browser, "shown('[aria-label=Play]').length && shown('.acts button').length");
+    eval_on_figure(&browser, "inside('.acts button').click()");
+    wait_until_true(&browser, "event('change').detail.link.includes('&ev=')");
     browser.run("document.querySelector('[src=nowhere]').play()", &[]);
-    holds(&browser, "event('error').detail.message.includes('nowhere')");
+    wait_until_true(&browser, "event('error').detail.message.includes('nowhere')");
     for property in ["font", "accent", "ground"] {
         let rules = "figure.shadowRoot.adoptedStyleSheets.flatMap(sheet => [...sheet.cssRules])";
-        holds(
+        wait_until_true(
             &browser,
             &format!("{rules}.some(rule => rule.cssText.includes('var(--bivalent-{property}'))"),
         );
@@ -150,12 +140,12 @@ fn the_element_keeps_its_attributes() {
         ),
     ];
     for (attributes, expression) in cases {
-        let browser = reads(&format!(
+        let browser = open_host_page(&format!(
             "<bivalent-figure src='cap?seed=3' {attributes}></bivalent-figure><p data-t=1.5>A step</p>\
              <bivalent-figure id=other src='cap?seed=4' clock=one reveal=interaction></bivalent-figure>"
         ));
-        sees_live(&browser, 1);
-        holds(&browser, expression);
+        wait_for_live_figures(&browser, 1);
+        wait_until_true(&browser, expression);
     }
 }
 
@@ -163,7 +153,8 @@ fn the_element_keeps_its_attributes() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_frame_keeps_its_messages() {
     let frame = format!("{}cap/?embed&theme=dark&seed=3&t=1", site::url());
-    let browser = reads(&format!("<iframe src='{frame}' title=CAP width=700 height=800></iframe>"));
+    let browser =
+        open_host_page(&format!("<iframe src='{frame}' title=CAP width=700 height=800></iframe>"));
     browser.wait_for(
         "a height",
         "return told.some(({ type, data }) => type === 'bivalent:height' && data.height > 0)",

@@ -5,48 +5,48 @@ use suite::browser::{Screen, Theme, key};
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_limit_fades_with_its_assumption_and_opens_as_a_run() {
-    let reader = Reader::at_a_desk("layers/?view=map");
-    reader.sees_verdict("FLP applies");
+fn dropping_an_assumption_disables_its_theorem_and_an_example_opens_its_diagram() {
+    let reader = Reader::on_desktop("layers/?view=map");
+    reader.wait_for_verdict("FLP applies");
     reader.press_named("asynchrony");
-    reader.sees_verdict("FLP does not apply");
+    reader.wait_for_verdict("FLP does not apply");
     reader.press_named("speed of light:");
-    reader.finds_nothing_wrong("with a theorem less");
+    reader.assert_no_errors("with a disabled theorem");
     reader.press_named("Dynamo:");
-    selects(&reader, "dynamo");
-    reader.does_to("Dynamo:", "Run the example");
+    wait_for_selection(&reader, "dynamo");
+    reader.choose_from_menu("Dynamo:", "Run the example");
     reader.wait_for("another diagram", "return !location.pathname.includes('layers')");
-    reader.sees_a_figure();
+    reader.wait_for_figure();
 }
 
-fn selects(reader: &Reader, id: &str) {
+fn wait_for_selection(reader: &Reader, id: &str) {
     reader.wait_for(id, &format!("return location.search.includes('at={id}')"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn three_taps_lead_from_a_limit_to_a_running_protocol() {
-    let reader = Reader::at_a_desk("layers/?sign=on&view=map");
+    let reader = Reader::on_desktop("layers/?sign=on&view=map");
     for (name, id) in [("FLP:", "flp"), ("timeouts:", "timeouts"), ("HotStuff:", "hotstuff")] {
         reader.press_named(name);
-        selects(&reader, id);
+        wait_for_selection(&reader, id);
     }
-    reader.sees_verdict("validity");
+    reader.wait_for_verdict("validity");
     reader.press_named("Overview");
     let map_is_gone = "return !document.querySelector('.hits button[aria-label^=\"FLP:\"]')";
     reader.wait_for("the protocol in place of the map", map_is_gone);
-    reader.finds_nothing_wrong("on the workbench");
+    reader.assert_no_errors("with a running protocol");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_search_finds_a_place_and_the_place_its_table_row() {
-    let reader = Reader::at_a_desk("layers/?sign=on&view=map");
+fn a_search_selects_a_map_item_that_links_to_its_table_row() {
+    let reader = Reader::on_desktop("layers/?sign=on&view=map");
     reader.wait_for("a search field", "return document.querySelector('[role=searchbox]') !== null");
     reader.type_into("[role=searchbox]", "nakamoto");
-    reader.sees(".acts button", "Go to longest chain");
+    reader.wait_for_text(".acts button", "Go to longest chain");
     reader.press(key::ENTER);
-    selects(&reader, "chain");
+    wait_for_selection(&reader, "chain");
     reader.press_named("Table 9: Bitcoin");
     reader.wait_for("the row", "return document.querySelector(':target')?.id === 'coins-bitcoin'");
 }
@@ -54,9 +54,9 @@ fn a_search_finds_a_place_and_the_place_its_table_row() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_phone_lists_the_map_by_layer() {
-    let reader = Reader::with(Screen::PHONE, Theme::Light, "layers/?at=flp&view=map");
+    let reader = Reader::new(Screen::PHONE, Theme::Light, "layers/?at=flp&view=map");
     reader.press_named("Implementations");
     reader.press_named("Raft:");
-    selects(&reader, "raft");
-    reader.finds_nothing_wrong("with the card of a place");
+    wait_for_selection(&reader, "raft");
+    reader.assert_no_errors("with the card of a map item");
 }

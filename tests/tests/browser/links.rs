@@ -7,35 +7,35 @@ use suite::site;
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn whoever_opens_a_copied_link_sees_the_same_run_to_its_last_message() {
-    let sender = Reader::at_a_desk("cap/?part=none&seed=11");
-    sender.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
-    sender.goes_to(0.8);
-    sender.does_to("Replica D", "Crash D");
-    sender.goes_to(1.2);
+fn a_copied_link_opens_an_identical_run() {
+    let sender = Reader::on_desktop("cap/?part=none&seed=11");
+    sender.wait_for_targets();
+    sender.seek(0.8);
+    sender.choose_from_menu("Replica D", "Crash D");
+    sender.seek(1.2);
     sender.press_named("Partition D and E from the others");
     // The action has started playback.
-    sender.goes_to(1.2);
+    sender.seek(1.2);
 
-    // The clipboard is there for the asking.
+    // Reading the clipboard once grants the page the permission to use it.
     drop(sender.clipboard());
     sender.press_named("Share");
-    sender.sees("dialog", "Link to the start");
+    sender.wait_for_text("dialog", "Link to the start");
     sender.press_named("Copy: Link");
-    sender.sees("dialog", "Copied");
+    sender.wait_for_text("dialog", "Copied");
     let link = sender.clipboard();
     sender.press_named("Close");
     assert!(link.contains("cap/?v=1&part=none&seed=11&ev=xD@0.8,pDE@1.2&t=1.2&fp="), "{link}");
 
-    // Somebody else, with a phone, in the dark.
+    // The receiver has a different screen and theme.
     let path = link.strip_prefix(site::url()).expect("a link to this site");
-    let receiver = Reader::with(Screen::PHONE, Theme::Dark, path);
+    let receiver = Reader::new(Screen::PHONE, Theme::Dark, path);
     assert_eq!(receiver.run_hash(), sender.run_hash());
-    receiver.sees(".time", "1.200 s");
-    assert_eq!(receiver.deeds(), ["crash D", "partition D and E from the others"]);
+    receiver.wait_for_text(".time", "1.200 s");
+    assert_eq!(receiver.interventions(), ["crash D", "partition D and E from the others"]);
     assert_eq!(receiver.text(".time"), sender.text(".time"));
 
-    // The address bar follows: without a moment while it plays, with it at rest.
+    // The address bar follows the run, and includes the time only while playback is paused.
     sender.wait_for("the run in the address", "return location.search.includes('pDE@1.2')");
     sender.press_named("Play");
     sender.wait_for("no moment", "return !location.search.includes('&t=')");
@@ -43,22 +43,22 @@ fn whoever_opens_a_copied_link_sees_the_same_run_to_its_last_message() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_link_can_be_copied_by_hand_where_the_clipboard_is_refused() {
-    let reader = Reader::at_a_desk("cap/?t=1");
+fn the_link_is_selected_for_manual_copying_if_clipboard_access_is_denied() {
+    let reader = Reader::on_desktop("cap/?t=1");
     reader.run("navigator.clipboard.writeText = () => Promise.reject(new Error())", &[]);
     reader.press_named("Share");
-    reader.sees("dialog", "Link");
+    reader.wait_for_text("dialog", "Link");
     reader.press_named("Copy: Link");
-    reader.sees("dialog", "Selected");
+    reader.wait_for_text("dialog", "Selected");
     let field = reader.run("return getSelection().toString()", &[]);
     assert_eq!(field, format!("{}cap/?v=1&t=1&fp={}", site::url(), fp("cap")));
-    reader.finds_nothing_wrong("with the link to copy");
+    reader.assert_no_errors("with the link to copy");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_bad_link_gives_the_nearest_run_and_a_list_of_what_was_changed() {
-    let reader = Reader::at_a_desk("cap/");
+fn a_bad_link_opens_the_nearest_valid_run_and_lists_the_adjustments() {
+    let reader = Reader::on_desktop("cap/");
     let cases = [
         ("v=9", vec!["v"]),
         ("colour=red&n=banana", vec!["colour", "n"]),
@@ -70,27 +70,31 @@ fn a_bad_link_gives_the_nearest_run_and_a_list_of_what_was_changed() {
         ("seed=%F0%9F%8E%B2&seed=7&%ff=%ff&&&=&==", vec!["seed", "seed"]),
     ];
     for (query, keys) in cases {
-        reader.follows(&format!("cap/?{query}"));
-        reader.sees(".notice", "adjusted");
+        reader.open_run(&format!("cap/?{query}"));
+        reader.wait_for_text(".notice", "adjusted");
         let script =
             "return [...document.querySelectorAll('.notice li b')].map(el => el.textContent)";
-        let told = strings(&reader.run(script, &[]));
+        let reported = strings(&reader.run(script, &[]));
         for key in keys {
-            assert!(told.iter().any(|told| told == key), "{query}: {key} is not among {told:?}");
+            assert!(
+                reported.iter().any(|it| it == key),
+                "{query}: {key} is not among {reported:?}"
+            );
         }
-        reader.sees_a_figure();
+        reader.wait_for_figure();
         assert_eq!(reader.console_errors(), [""; 0], "console of {query}");
     }
-    reader.finds_nothing_wrong("with a list of changes");
+    reader.assert_no_errors("with a list of changes");
     reader.press_named("Dismiss");
     assert!(!reader.is_shown(".notice"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_run_that_meets_its_limits_says_so_when_it_does() {
-    let reader = Reader::at_a_desk("modes/?system=server&load=5000&retries=100&duration=3600s&t=0");
-    reader.sees(".notice", "This run is too large");
+fn a_run_that_exceeds_its_limits_shows_a_notice() {
+    let reader =
+        Reader::on_desktop("modes/?system=server&load=5000&retries=100&duration=3600s&t=0");
+    reader.wait_for_text(".notice", "This run is too large");
     reader.press_named("Dismiss");
     assert!(!reader.is_shown(".notice"));
 }
@@ -98,22 +102,23 @@ fn a_run_that_meets_its_limits_says_so_when_it_does() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_moment_far_into_a_long_run_is_shown_as_soon_as_it_is_computed() {
-    let reader = Reader::at_a_desk("cap/?mode=cp&n=31&hb=5ms&len=60s&t=50");
-    reader.sees(".time", "50.000 s");
-    reader.sees_measured("leaders elected", "value > 0");
-    // At rest, the address keeps the moment.
+    let reader = Reader::on_desktop("cap/?mode=cp&n=31&hb=5ms&len=60s&t=50");
+    reader.wait_for_text(".time", "50.000 s");
+    reader.wait_for_metric("leaders elected", "value > 0");
+    // Playback is paused, so the address keeps the time.
     assert!(reader.address().ends_with("&t=50"), "{}", reader.address());
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_link_leads_to_what_was_opened_last() {
-    let reader = Reader::with(Screen::PHONE, Theme::Light, "cap/#lanes");
-    let chosen = "return document.querySelector('[role=tab][aria-selected=true]').textContent";
-    reader.wait_for("the tab", &format!("{chosen} === 'Messages'"));
+fn the_address_tracks_the_open_view_and_verdict() {
+    let reader = Reader::new(Screen::PHONE, Theme::Light, "cap/#lanes");
+    let selected_tab =
+        "return document.querySelector('[role=tab][aria-selected=true]').textContent";
+    reader.wait_for("the tab", &format!("{selected_tab} === 'Messages'"));
     reader.press_named("Logs");
     reader.wait_for("its name in the address", "return location.search.includes('view=logs')");
-    reader.follows("cap/?t=3#linearizable");
+    reader.open_run("cap/?t=3#linearizable");
     reader.wait_for(
         "the reason",
         "return document.querySelector('.chip[open]')?.verdict.id === 'linearizable'",

@@ -5,24 +5,27 @@ use suite::browser::{Screen, Theme};
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn replicas_that_are_cut_off_stay_in_normal_mode_until_their_timeout_expires() {
-    let reader = Reader::at_a_desk("modes/?wait=1s&part=minority&at=1s&for=2s&len=6s");
-    reader.pauses();
-    reader.goes_to(2.9);
-    reader.sees_measured("changes to degraded mode", "Number(value) === 2");
+fn partitioned_replicas_enter_degraded_mode_after_their_timeout() {
+    let reader = Reader::on_desktop("modes/?wait=1s&part=minority&at=1s&for=2s&len=6s");
+    reader.pause();
+    reader.seek(2.9);
+    reader.wait_for_metric("changes to degraded mode", "Number(value) === 2");
     reader.press_named("Answer (AP)");
-    reader.goes_to(6.0);
-    reader.finds_nothing_wrong("after a partition");
+    reader.seek(6.0);
+    reader.assert_no_errors("after a partition");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_value_with_a_long_unit_is_not_clipped() {
     for screen in [Screen::DESKTOP, Screen::PHONE] {
-        let reader = Reader::with(screen, Theme::Light, "modes/?system=server&capacity=5000");
-        let whole = "return [...document.querySelectorAll('.row.rate input[type=text]')]
+        let reader = Reader::new(screen, Theme::Light, "modes/?system=server&capacity=5000");
+        let unclipped_values = "return [...document.querySelectorAll('.row.rate input[type=text]')]
             .filter((it) => it.checkVisibility() && it.scrollWidth <= it.clientWidth)
             .map((it) => it.value)";
-        assert_eq!(strings(&reader.run(whole, &[])), ["280 requests/s", "5000 requests/s"]);
+        assert_eq!(
+            strings(&reader.run(unclipped_values, &[])),
+            ["280 requests/s", "5000 requests/s"]
+        );
     }
 }

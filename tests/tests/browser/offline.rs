@@ -10,7 +10,7 @@ use suite::browser::{Browser, Capability, Screen, Theme};
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn after_one_visit_to_the_chapter_every_page_opens_without_a_network() {
     let host = StaticHost::new("offline");
-    let browser = host.visited("read/");
+    let browser = host.open_with_service_worker("read/");
     wait_until_stored(&browser);
     host.disconnect();
     for page in suite::site::pages() {
@@ -44,7 +44,7 @@ fn the_site_is_stored_inside_a_book_that_leaves_out_markdown_files() {
     fs::write(&readme, "# Bivalent").expect("a file");
     site::update_lists(&host.site).expect("the lists of a release");
     fs::remove_file(readme).expect("the file");
-    let browser = host.visited("tours/");
+    let browser = host.open_with_service_worker("tours/");
     host.disconnect();
     browser.open(&format!("{}chapter/", host.url));
     assert!(browser.text("main").contains("FLP"));
@@ -54,7 +54,7 @@ fn the_site_is_stored_inside_a_book_that_leaves_out_markdown_files() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_form_of_an_address_opens_without_a_network() {
     let host = StaticHost::new("addresses");
-    let browser = host.visited("");
+    let browser = host.open_with_service_worker("");
     wait_until_stored(&browser);
     host.disconnect();
     for address in ["index.html", "cap/index.html", "cap/index.html?mode=cp", "cap?mode=cp#present"]
@@ -69,11 +69,11 @@ fn every_form_of_an_address_opens_without_a_network() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn what_is_kept_damaged_is_had_anew() {
+fn a_corrupt_cached_file_is_discarded_and_downloaded_again() {
     let host = StaticHost::new("damaged");
-    let browser = host.visited("");
+    let browser = host.open_with_service_worker("");
     wait_until_stored(&browser);
-    let damage = "for (const name of await caches.keys()) { \
+    let corrupt = "for (const name of await caches.keys()) { \
            const cache = await caches.open(name); \
            const file = arguments[0]; \
            const headers = { 'Content-Type': arguments[1] }; \
@@ -87,38 +87,38 @@ fn what_is_kept_damaged_is_had_anew() {
             "return document.body.innerText.includes('reloading the page')",
         ),
     ];
-    for (at, (file, kind, says)) in files.into_iter().enumerate() {
-        if file == "page.js" && !Capability::Damage.are_there() {
+    for (seed, (file, content_type, shows_error)) in files.into_iter().enumerate() {
+        if file == "page.js" && !Capability::CacheCorruption.is_supported() {
             continue;
         }
         let address = format!("{}{}{file}", host.url, host.assets_path());
-        browser.run_async(damage, &[json!(address), json!(kind)]);
-        browser.open(&format!("{}cap/?t=1&seed={at}", host.url));
-        browser.wait_for(&format!("the reason, with {file} damaged"), says);
+        browser.run_async(corrupt, &[json!(address), json!(content_type)]);
+        browser.open(&format!("{}cap/?t=1&seed={seed}", host.url));
+        browser.wait_for(&format!("the reason, with {file} damaged"), shows_error);
         let discarded = format!(
             "return caches.match({address:?}).then(async (it) => await it?.text() !== 'bad(')"
         );
         browser.wait_for("the damaged file to be discarded", &discarded);
-        browser.open(&format!("{}cap/?t=2&seed={at}", host.url));
+        browser.open(&format!("{}cap/?t=2&seed={seed}", host.url));
         browser.wait_for("a figure", LIVE);
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_page_whose_own_scripts_are_missing_says_so() {
+fn a_page_reports_that_its_scripts_are_missing() {
     let host = StaticHost::new("scriptless");
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    let says = |what: &str, words: &str| {
-        let script = format!("return document.querySelector('main').innerText.includes({words:?})");
-        browser.wait_for(what, &script);
+    let wait_for_message = |description: &str, text: &str| {
+        let script = format!("return document.querySelector('main').innerText.includes({text:?})");
+        browser.wait_for(description, &script);
     };
     let page = host.site.join("cap/index.html");
     browser.open(&format!("file://{}", page.display()));
-    says("a file", "This page was opened as a file");
+    wait_for_message("a file", "This page was opened as a file");
     fs::remove_file(host.asset("page.js")).expect("a script");
     browser.open(&format!("{}hol/", host.url));
-    says("no script", "The scripts of this page could not be loaded");
+    wait_for_message("no script", "The scripts of this page could not be loaded");
 }
 
 #[test]
@@ -145,22 +145,22 @@ fn a_panel_that_could_not_be_loaded_is_tried_again() {
         "return document.querySelector('.sweep select option[value=lat]')",
     );
     browser.wait_for(
-        "that it can start",
+        "an enabled start button",
         "return [...document.querySelectorAll('.sweep button')].some(el => el.textContent === 'Start the sweep' && !el.disabled)",
     );
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn on_paper_a_figure_is_a_still_plate_with_its_link() {
-    if !Capability::Paper.are_there() {
+fn a_printed_figure_has_its_result_and_link_but_no_controls() {
+    if !Capability::PrintMedia.is_supported() {
         return;
     }
     let browser = Browser::start(Screen::DESKTOP, Theme::Dark);
     browser.open(&format!("{}cap/?t=3", suite::site::url()));
     let violated = "return document.querySelector('.headline')?.dataset.tone === 'violated'";
     browser.wait_for("the result", violated);
-    browser.show_on_paper();
+    browser.emulate_print();
     let shown = browser.run("return document.body.innerText", &[]).to_string();
     assert!(shown.contains("/cap/?v=1&t=3"), "no link: {shown}");
     let result = "return ['.headline b', '.headline p span'].map(css => document.querySelector(css))\
@@ -169,12 +169,12 @@ fn on_paper_a_figure_is_a_still_plate_with_its_link() {
     let buttons = "return [...document.querySelectorAll('button:not(.term),input')].filter(el => (el.innerText || el.type === 'range') && el.checkVisibility()).map(el => el.outerHTML).join()";
     assert_eq!(browser.run(buttons, &[]), "");
     let ink = "return getComputedStyle(document.documentElement).getPropertyValue('--ink').trim()";
-    assert_eq!(browser.run(ink, &[]), "#1b1f24", "paper is light");
+    assert_eq!(browser.run(ink, &[]), "#1b1f24", "print uses the light theme");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn what_cannot_be_loaded_later_is_said_where_it_was_asked_for() {
+fn a_feature_that_fails_to_load_reports_it_and_other_features_still_work() {
     let host = StaticHost::new("partly");
     for script in [host.site.join("sw.js"), host.script("share")] {
         fs::remove_file(script).expect("a script");

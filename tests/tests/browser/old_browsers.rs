@@ -1,6 +1,6 @@
 //! A browser that lacks the features of the figures gets the static pictures and a plain message.
 
-use crate::embedding::chapter_with;
+use crate::host_page::serve_host_page;
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 use xtask::engine::Engine;
@@ -19,16 +19,16 @@ fn an_old_browser_shows_the_static_picture_and_names_the_supported_browsers() {
     }
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.before_each_page(OLD_BROWSER);
-    let embed = chapter_with("", "<bivalent-figure src=cap></bivalent-figure>");
+    let embed = serve_host_page("", "<bivalent-figure src=cap></bivalent-figure>");
     let cases = [
         (format!("{}cap/", site::url()), "document.querySelector('#figure')"),
         (format!("{}read/", site::url()), "document.querySelector('main')"),
         (embed, "document.querySelector('bivalent-figure').shadowRoot"),
     ];
-    for (address, place) in cases {
+    for (address, container) in cases {
         browser.open(&address);
         let script = format!(
-            "const place = {place}, image = place.querySelector('img');
+            "const place = {container}, image = place.querySelector('img');
              document.querySelector('bivalent-figure')?.scrollIntoView();
              return image.naturalWidth > 0 && image.checkVisibility() && !place.querySelector('canvas')
                  && /too old.*Safari 17, Chrome 120, Firefox 125/.test(place.textContent)"

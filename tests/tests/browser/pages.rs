@@ -9,14 +9,14 @@ fn on_each_page(screen: Screen, theme: Theme, check: impl Fn(&Browser, &str)) {
     let browser = Browser::start(screen, theme);
     for page in site::pages() {
         browser.open(&format!("{}{page}", site::url()));
-        live(&browser);
+        wait_for_figure(&browser);
         check(&browser, if page.is_empty() { "gallery" } else { &page });
         assert_eq!(browser.console_errors(), [""; 0], "console of {page}");
     }
 }
 
 /// Waits until the page's figure has been drawn, and has its notes.
-fn live(browser: &Browser) {
+fn wait_for_figure(browser: &Browser) {
     let script = "return document.querySelector('canvas')?.width > 0 \
                   && document.querySelector('.alternative') !== null";
     browser.wait_for("a canvas with a picture, and notes", script);
@@ -24,39 +24,39 @@ fn live(browser: &Browser) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn every_page_is_sound_on_a_light_desktop() {
+fn every_page_is_usable_on_a_light_desktop() {
     on_each_page(Screen::DESKTOP, Theme::Light, |browser, page| {
-        has_a_title(browser, page);
-        did_not_jump(browser, page);
-        shows_its_point_and_controls(browser, page);
-        is_accessible(browser, page);
-        controls_stay_in_place(browser, page);
-        fits_on(browser, page, Screen { width: 3840, height: 2160, ..Screen::DESKTOP });
-        browser.show_on(Screen::DESKTOP);
+        assert_has_title(browser, page);
+        assert_no_layout_shift(browser, page);
+        assert_desktop_first_screen(browser, page);
+        assert_fits_and_is_accessible(browser, page);
+        assert_controls_stay_in_place(browser, page);
+        assert_fits_on(browser, page, Screen { width: 3840, height: 2160, ..Screen::DESKTOP });
+        browser.set_screen(Screen::DESKTOP);
     });
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn every_page_is_sound_on_a_dark_desktop() {
-    on_each_page(Screen::DESKTOP, Theme::Dark, is_accessible);
+fn every_page_is_usable_on_a_dark_desktop() {
+    on_each_page(Screen::DESKTOP, Theme::Dark, assert_fits_and_is_accessible);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn every_page_is_sound_on_a_light_phone() {
+fn every_page_is_usable_on_a_light_phone() {
     on_each_page(Screen::PHONE, Theme::Light, |browser, page| {
-        shows_its_result_and_first_control(browser, page);
-        is_accessible(browser, page);
-        fits_on(browser, page, Screen::NARROW);
-        browser.show_on(Screen::PHONE);
+        assert_phone_first_screen(browser, page);
+        assert_fits_and_is_accessible(browser, page);
+        assert_fits_on(browser, page, Screen::NARROW);
+        browser.set_screen(Screen::PHONE);
     });
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn every_page_is_sound_on_a_dark_phone() {
-    on_each_page(Screen::PHONE, Theme::Dark, is_accessible);
+fn every_page_is_usable_on_a_dark_phone() {
+    on_each_page(Screen::PHONE, Theme::Dark, assert_fits_and_is_accessible);
 }
 
 /// Returns the visible elements that match `css` and end below the first screen.
@@ -69,7 +69,7 @@ fn below_the_first_screen(browser: &Browser, css: &str) -> Vec<String> {
 }
 
 /// An untouched page has a large picture, a result, and all its main controls in the first screen.
-fn shows_its_point_and_controls(browser: &Browser, page: &str) {
+fn assert_desktop_first_screen(browser: &Browser, page: &str) {
     let result =
         "return /holds|violated|measured/.test(document.querySelector('.headline').dataset.tone)";
     browser.wait_for(&format!("a result in {page}"), result);
@@ -85,7 +85,7 @@ fn shows_its_point_and_controls(browser: &Browser, page: &str) {
 }
 
 /// On a phone, a diagram's picture, caption, result and first control share the first screen.
-fn shows_its_result_and_first_control(browser: &Browser, page: &str) {
+fn assert_phone_first_screen(browser: &Browser, page: &str) {
     if page != "gallery" {
         let first_row = ".side > .controls .row:nth-child(1 of :not([hidden]))";
         let parts = format!(".area, .caption, .headline, {first_row}");
@@ -93,14 +93,14 @@ fn shows_its_result_and_first_control(browser: &Browser, page: &str) {
     }
 }
 
-fn has_a_title(browser: &Browser, page: &str) {
+fn assert_has_title(browser: &Browser, page: &str) {
     assert!(!browser.text("h1").is_empty(), "{page} has no heading");
     let title = browser.run("return document.title", &[]);
     assert!(title.as_str().is_some_and(|title| title.contains("Bivalent")), "{page}: {title}");
 }
 
 /// The layout did not shift while the page loaded. Only Chromium reports shifts.
-fn did_not_jump(browser: &Browser, page: &str) {
+fn assert_no_layout_shift(browser: &Browser, page: &str) {
     let shift = browser.number(
         "const seen = new PerformanceObserver(() => {}); seen.observe({ type: 'layout-shift', buffered: true }); \
          return seen.takeRecords().reduce((sum, { value }) => sum + value, 0)",
@@ -108,14 +108,14 @@ fn did_not_jump(browser: &Browser, page: &str) {
     assert!(shift < 0.03, "{page}: {shift}");
 }
 
-fn is_accessible(browser: &Browser, page: &str) {
-    fits(browser, page);
+fn assert_fits_and_is_accessible(browser: &Browser, page: &str) {
+    assert_fits(browser, page);
     assert_eq!(browser.accessibility_violations(), [""; 0], "{page}");
 }
 
 /// No control moves when another has the focus, and each shows its own help.
-fn controls_stay_in_place(browser: &Browser, page: &str) {
-    browser.wait_for("the helps", "return document.querySelector('[id$=-help]')?.textContent");
+fn assert_controls_stay_in_place(browser: &Browser, page: &str) {
+    browser.wait_for("the help texts", "return document.querySelector('[id$=-help]')?.textContent");
     let script = "for (const el of document.querySelectorAll('.section')) el.open = true; \
              const rows = [...document.querySelectorAll('.row')].filter(el => el.checkVisibility()); \
              const controls = rows.flatMap(row => [...row.querySelectorAll('input,select')]); \
@@ -136,29 +136,29 @@ fn controls_stay_in_place(browser: &Browser, page: &str) {
 }
 
 /// The page also fits after a change to another screen.
-fn fits_on(browser: &Browser, page: &str, screen: Screen) {
-    browser.show_on(screen);
+fn assert_fits_on(browser: &Browser, page: &str, screen: Screen) {
+    browser.set_screen(screen);
     browser.run_async("for (const frame of [1, 2]) await new Promise(requestAnimationFrame)", &[]);
-    fits(browser, page);
+    assert_fits(browser, page);
 }
 
 /// Nothing on a page, nor in its notes, is wider than the window.
-fn fits(browser: &Browser, page: &str) {
-    // The picture in words is a wide table, which scrolls by itself.
+fn assert_fits(browser: &Browser, page: &str) {
+    // The text alternative is a wide table, which must scroll within its own container.
     browser.run("document.querySelector('.alternative').setAttribute('open', '')", &[]);
-    browser.wait_for("words", "return document.querySelector('.alternative td')");
-    let excess = browser.number(
+    browser.wait_for("the text alternative", "return document.querySelector('.alternative td')");
+    let overflow = browser.number(
         "const root = document.documentElement; \
          const notes = document.querySelector('.notes') ?? root; \
          const excess = notes.scrollWidth - notes.clientWidth; \
          return Math.max(root.scrollWidth - innerWidth, document.body.scrollWidth - innerWidth, excess)",
     );
-    assert!(excess <= 0.0, "{page} is {excess} too wide");
+    assert!(overflow <= 0.0, "{page} is {overflow} too wide");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn every_kind_of_page_applies_the_policy_itself() {
+fn every_kind_of_page_declares_the_content_security_policy() {
     // The server sends the policy too, so a blocked request is reported once for each copy.
     let blocked_twice = "const policies = []; \
          document.addEventListener('securitypolicyviolation', (event) => { \
@@ -193,9 +193,9 @@ fn every_kind_of_page_applies_the_policy_itself() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_page_without_webassembly_says_so() {
-    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
-    let browser = Browser::start_in(&BrowserConfig { wasm: false, ..setting });
+fn a_page_reports_that_webassembly_is_unavailable() {
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::start_with(&BrowserConfig { wasm: false, ..config });
     for page in site::pages() {
         browser.open(&format!("{}{page}", site::url()));
         browser.wait_for(
@@ -207,14 +207,14 @@ fn a_page_without_webassembly_says_so() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_page_without_scripts_says_so() {
-    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
-    let browser = Browser::start_in(&BrowserConfig { scripts: false, ..setting });
+fn a_page_reports_that_scripts_are_disabled() {
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::start_with(&BrowserConfig { scripts: false, ..config });
     for page in site::pages() {
         browser.open(&format!("{}{page}", site::url()));
-        let shown = |words: &str| format!("document.body.innerText.includes('{words}')");
+        let shown = |text: &str| format!("document.body.innerText.includes('{text}')");
         browser.wait_for(&format!("the reason, {page}"), &format!("return {}", shown("scripts")));
-        let promise = format!("return !{}", shown("Loading the figure"));
-        browser.wait_for(&format!("no promise of what never comes, {page}"), &promise);
+        let is_not_loading = format!("return !{}", shown("Loading the figure"));
+        browser.wait_for(&format!("no loading message, {page}"), &is_not_loading);
     }
 }

@@ -5,7 +5,7 @@ use std::ops::Deref;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
 use suite::site;
 
-/// Someone with a browser of their own.
+/// A browser with helpers for the site's pages. Some test modules add methods for their feature.
 pub struct Reader(Browser);
 
 impl Deref for Reader {
@@ -16,87 +16,93 @@ impl Deref for Reader {
 }
 
 impl Reader {
-    /// At a desk, in the light, with this link.
-    pub fn at_a_desk(link: &str) -> Self {
-        Self::with(Screen::DESKTOP, Theme::Light, link)
+    /// Opens a link on a desktop screen with the light theme.
+    pub fn on_desktop(link: &str) -> Self {
+        Self::new(Screen::DESKTOP, Theme::Light, link)
     }
 
-    /// With a link open, and its figure drawn.
-    pub fn with(screen: Screen, theme: Theme, link: &str) -> Self {
-        Self::in_a(&BrowserConfig::new(screen, theme), link)
+    /// Opens a link in a new browser, and waits for its figure.
+    pub fn new(screen: Screen, theme: Theme, link: &str) -> Self {
+        Self::with_config(&BrowserConfig::new(screen, theme), link)
     }
 
-    /// In such a setting, with a link open.
-    pub fn in_a(setting: &BrowserConfig, link: &str) -> Self {
-        let reader = Self::without_a_page(setting);
-        reader.follows(link);
+    /// Opens a link in a new browser with this configuration, and waits for its figure.
+    pub fn with_config(config: &BrowserConfig, link: &str) -> Self {
+        let reader = Self::blank(config);
+        reader.open_run(link);
         reader
     }
 
     /// Starts a browser that has no page open.
-    pub fn without_a_page(setting: &BrowserConfig) -> Self {
-        Self(Browser::start_in(setting))
+    pub fn blank(config: &BrowserConfig) -> Self {
+        Self(Browser::start_with(config))
     }
 
-    /// Opens a link of the site and waits for its figure. A link without a query is to the diagram's
-    /// own run, not to the narrated one that its page opens with: see [`Reader::visits`].
-    pub fn follows(&self, link: &str) {
-        let own = if link.ends_with('/') { "?v=1" } else { "" };
-        self.visits(&format!("{link}{own}"));
+    /// Opens a link of the site and waits for its figure. A link without a query opens the
+    /// diagram's default run. To get the page's first example instead, use [`Reader::open_page`].
+    pub fn open_run(&self, link: &str) {
+        let default_query = if link.ends_with('/') { "?v=1" } else { "" };
+        self.open_page(&format!("{link}{default_query}"));
     }
 
-    /// Opens a page as its address stands.
-    pub fn visits(&self, page: &str) {
+    /// Opens a path of the site exactly as written, and waits for its figure.
+    pub fn open_page(&self, page: &str) {
         self.open(&format!("{}{page}", site::url()));
-        self.sees_a_figure();
+        self.wait_for_figure();
     }
 
     /// Waits until the figure is drawn and has its texts, and opens its folded sections.
-    pub fn sees_a_figure(&self) {
+    pub fn wait_for_figure(&self) {
         let script = "return document.querySelector('canvas')?.width > 0 \
                       && document.querySelector('.chip') !== null \
                       && document.querySelector('.alternative') !== null";
         self.wait_for("a figure", script);
-        self.opens_sections();
+        self.expand_sections();
     }
 
-    /// Opens "More settings", "All checks" and the folds below the figure, so that every control and result is visible.
-    pub fn opens_sections(&self) {
+    /// Waits until the picture has buttons for its targets.
+    pub fn wait_for_targets(&self) {
+        self.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
+    }
+
+    /// Opens "More settings", "All checks" and the folds below the figure, so that every control
+    /// and result is visible.
+    pub fn expand_sections(&self) {
         let script = "for (const el of document.querySelectorAll('.section:not(.legend), .fold')) \
                         el.open = true";
         self.run(script, &[]);
     }
 
-    /// How many elements match.
+    /// Returns the number of elements that match `css`.
     pub fn count(&self, css: &str) -> usize {
         let script = "return document.querySelectorAll(arguments[0]).length";
         self.run(script, &[json!(css)]).as_u64().unwrap_or_default() as usize
     }
 
-    /// Whether the first element that matches is shown.
+    /// Returns true if the first element that matches `css` is visible.
     pub fn is_shown(&self, css: &str) -> bool {
         let script = "return document.querySelector(arguments[0]).checkVisibility()";
         self.run(script, &[json!(css)]) == json!(true)
     }
 
-    /// The moment that the page shows, in seconds.
-    pub fn moment(&self) -> f64 {
+    /// Returns the displayed playhead time, in seconds.
+    pub fn playhead(&self) -> f64 {
         let text = self.text(".time");
-        text.trim_end_matches(" s").parse().unwrap_or_else(|_| panic!("{text} is no moment"))
+        text.trim_end_matches(" s").parse().unwrap_or_else(|_| panic!("{text} is not a time"))
     }
 
-    /// Pauses, if it plays.
-    pub fn pauses(&self) {
+    /// Pauses playback, unless it is already paused.
+    pub fn pause(&self) {
         let script = "const play = document.querySelector('.play'); \
                       if (play.ariaLabel === 'Pause') play.click()";
         self.run(script, &[]);
-        // The button is called otherwise with the next frame.
+        // The button's label changes in the next frame.
         self.wait_for("a pause", "return document.querySelector('.play').ariaLabel !== 'Pause'");
     }
 
-    /// Moves the scrubber to a moment, pausing first, and waits until the page is there.
-    pub fn goes_to(&self, seconds: f64) {
-        self.pauses();
+    /// Pauses playback, moves the playhead, and waits until the page shows the new time.
+    pub fn seek(&self, seconds: f64) {
+        self.pause();
         let script = "const range = document.querySelector('.track input'); \
                       range.value = arguments[0] * 1e6; \
                       range.dispatchEvent(new Event('input'))";
@@ -108,63 +114,65 @@ impl Reader {
         );
     }
 
-    /// Waits for a verdict in these words.
-    pub fn sees_verdict(&self, words: &str) {
+    /// Waits for a verdict with exactly this text.
+    pub fn wait_for_verdict(&self, text: &str) {
         let script = format!(
             "return [...document.querySelectorAll('.chip summary span:first-of-type')]\
-             .some(el => el.textContent === '{words}')"
+             .some(el => el.textContent === '{text}')"
         );
-        self.wait_for(&format!("the verdict {words}"), &script);
+        self.wait_for(&format!("the verdict {text}"), &script);
     }
 
-    /// Waits until a measurement is as expected, and returns it: its digits alone.
-    pub fn sees_measured(&self, label: &str, expected: &str) -> String {
+    /// Waits until a metric satisfies `condition`, and returns its value without the unit. The
+    /// condition is a JavaScript expression that can use the string `value` and the table `row`.
+    pub fn wait_for_metric(&self, label: &str, condition: &str) -> String {
         let script = format!(
             "const row = [...document.querySelectorAll('.section tr')]\
                .find(row => row.firstChild.textContent === '{label}'); \
              const value = row?.lastChild.firstChild.textContent; \
-             return {expected} && value"
+             return {condition} && value"
         );
-        let value = self.wait_for(&format!("{label}: {expected}"), &script);
+        let value = self.wait_for(&format!("{label}: {condition}"), &script);
         value.as_str().unwrap_or_default().to_owned()
     }
 
-    /// Waits until something on the page reads so.
-    pub fn sees(&self, css: &str, words: &str) {
+    /// Waits until a visible element that matches `css` contains `text`.
+    pub fn wait_for_text(&self, css: &str, text: &str) {
         let script = format!(
             "return [...document.querySelectorAll('{css}')].some(el => el.checkVisibility() \
              && el.innerText.includes({}))",
-            json!(words)
+            json!(text)
         );
-        self.wait_near(css, &format!("{words} in {css}"), &script);
+        self.wait_with_context(css, &format!("{text} in {css}"), &script);
     }
 
-    /// Opens the menu of something in the picture and takes the choice that begins so.
-    pub fn does_to(&self, target: &str, choice: &str) {
+    /// Opens the menu of a target in the picture, and clicks the item that starts with `choice`.
+    pub fn choose_from_menu(&self, target: &str, choice: &str) {
         self.press_named(target);
-        self.sees(".menu", choice);
+        self.wait_for_text(".menu", choice);
         self.press_named(choice);
     }
 
-    /// What has been done to the run, as the list under the figure says.
-    pub fn deeds(&self) -> Vec<String> {
+    /// Returns the interventions that are listed below the figure.
+    pub fn interventions(&self) -> Vec<String> {
         let script = "return [...document.querySelectorAll('.notes .deeds li span')]\
                       .map(el => el.textContent)";
         strings(&self.run(script, &[]))
     }
 
-    /// The middle of something that the picture has a button for, in the window.
-    pub fn place_of(&self, target: &str) -> (f64, f64) {
+    /// Scrolls a target's button into view, and returns its centre in window coordinates.
+    pub fn centre_of(&self, target: &str) -> (f64, f64) {
         let script = "const el = [...document.querySelectorAll('.hits button')]\
                         .find(el => el.ariaLabel.startsWith(arguments[0])); \
                       el.scrollIntoView({ block: 'nearest' }); \
                       const { x, y, width, height } = el.getBoundingClientRect(); \
                       return [x + width / 2, y + height / 2]";
-        let place = self.run(script, &[json!(target)]);
-        (place[0].as_f64().expect("x"), place[1].as_f64().expect("y"))
+        let point = self.run(script, &[json!(target)]);
+        (point[0].as_f64().expect("x"), point[1].as_f64().expect("y"))
     }
 
-    /// The hash of the run that the page shows, from the page's own player.
+    /// Returns the hash of the displayed run. The script obtains the page's player by
+    /// intercepting its next call of `now`.
     pub fn run_hash(&self) -> String {
         let script = "const { Player } = await imported(arguments[0], `${document.body.dataset.live}.js`); \
                       const { now } = Player.prototype; \
@@ -179,8 +187,8 @@ impl Reader {
         hash.as_str().expect("a hash").to_owned()
     }
 
-    /// The pixels of the picture, as a number that differs when they do.
-    pub fn picture_sum(&self) -> Value {
+    /// Returns a hash of the picture's pixels.
+    pub fn picture_hash(&self) -> Value {
         self.run(
             "const canvas = document.querySelector('canvas'); \
              const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height); \
@@ -191,27 +199,29 @@ impl Reader {
         )
     }
 
-    /// Waits until the picture is not that one any more.
-    pub fn sees_another_picture(&self, before: &Value) {
-        self.wait_until("another picture", || self.picture_sum() != *before);
+    /// Waits until the picture's hash differs from `before`.
+    pub fn wait_for_picture_change(&self, before: &Value) {
+        self.wait_until("another picture", || self.picture_hash() != *before);
     }
 
-    /// Waits until the picture is that one.
-    pub fn sees_the_picture(&self, expected: &Value) {
-        self.wait_until("the same picture", || self.picture_sum() == *expected);
+    /// Waits until the picture's hash equals `expected`.
+    pub fn wait_for_picture(&self, expected: &Value) {
+        self.wait_until("the same picture", || self.picture_hash() == *expected);
     }
 
-    /// Where in the window the pointer finds something in the picture that is called so.
-    pub fn finds(&self, name: &str) -> Option<(f64, f64)> {
-        self.points_at("startsWith", name)
+    /// Hovers over a target whose tooltip starts with `name`, and returns its window coordinates.
+    pub fn hover_over(&self, name: &str) -> Option<(f64, f64)> {
+        self.scan_tooltips("startsWith", name)
     }
 
-    /// The same of something of which that is told.
-    pub fn finds_told(&self, words: &str) -> Option<(f64, f64)> {
-        self.points_at("includes", words)
+    /// Hovers over a target whose tooltip contains `text`, and returns its window coordinates.
+    pub fn hover_over_containing(&self, text: &str) -> Option<(f64, f64)> {
+        self.scan_tooltips("includes", text)
     }
 
-    fn points_at(&self, with: &str, words: &str) -> Option<(f64, f64)> {
+    /// Moves the pointer across the canvas until the JavaScript call
+    /// `tooltip[string_method](text)` returns true.
+    fn scan_tooltips(&self, string_method: &str, text: &str) -> Option<(f64, f64)> {
         let script = "const canvas = document.querySelector('canvas'); \
                       const tip = document.querySelector('.tip'); \
                       const { left, top, width, height } = canvas.getBoundingClientRect(); \
@@ -223,12 +233,12 @@ impl Reader {
                         } \
                       } \
                       return null";
-        let place = self.run(script, &[json!(with), json!(words)]);
-        Some((place[0].as_f64()?, place[1].as_f64()?))
+        let point = self.run(script, &[json!(string_method), json!(text)]);
+        Some((point[0].as_f64()?, point[1].as_f64()?))
     }
 
-    /// Chooses or types in the field of a panel below the figure that is labelled so.
-    pub fn sets(&self, label: &str, value: &str) {
+    /// Sets the field with this label in a panel below the figure.
+    pub fn set_field(&self, label: &str, value: &str) {
         let script = "const label = [...document.querySelectorAll('.below label')]\
                         .find(el => el.textContent === arguments[0] && el.checkVisibility()); \
                       const input = document.getElementById(label.htmlFor); \
@@ -238,27 +248,46 @@ impl Reader {
         assert_eq!(self.run(script, &[json!(label), json!(value)]), json!(value), "{label}");
     }
 
-    /// Types a value over the one in a field, as the reader does who leaves it with Enter; what the
-    /// field shows then.
-    pub fn types(&self, label: &str, value: &str) -> String {
+    /// Types a value into a parameter's field and presses Enter. Returns the field's new text.
+    pub fn type_param(&self, label: &str, value: &str) -> String {
         let css = format!("input[aria-label='{label}, typed']");
         self.run("document.querySelector(arguments[0]).focus()", &[json!(css)]);
-        for letter in value.chars().chain([key::ENTER]) {
-            self.press(letter);
+        for character in value.chars().chain([key::ENTER]) {
+            self.press(character);
         }
         self.run("document.activeElement.blur()", &[]);
         let shown = self.run("return document.querySelector(arguments[0]).value", &[json!(css)]);
         shown.as_str().unwrap_or_default().to_owned()
     }
 
-    /// That neither the console nor axe-core has anything to say against the page as it is.
-    pub fn finds_nothing_wrong(&self, state: &str) {
+    /// Opens the paste box and enters a text.
+    pub fn fill_paste_box(&self, text: &str) {
+        self.wait_for("the text field", "return document.querySelector('.samples') !== null");
+        let script = "document.querySelector('.samples').open = true; \
+            const field = document.querySelector('.samples textarea'); \
+            field.value = arguments[0]; field.dispatchEvent(new Event('input')); \
+            field.scrollIntoView({ block: 'center' })";
+        self.run(script, &[json!(text)]);
+    }
+
+    /// Waits for the preview of the paste box, and applies its values.
+    pub fn apply_paste_box(&self) {
+        let script = "const use = document.querySelector('.preview:not([hidden]) > button:enabled'); \
+            use?.scrollIntoView({ block: 'center' }); return use !== null";
+        self.wait_for("the preview", script);
+        self.press_named("Use these values");
+        self.wait_for_text(".preview", "The values were applied");
+    }
+
+    /// Asserts that there are no accessibility violations and no console errors. `state`
+    /// describes the page in the failure message.
+    pub fn assert_no_errors(&self, state: &str) {
         assert_eq!(self.accessibility_violations(), [""; 0], "{state}");
         assert_eq!(self.console_errors(), [""; 0], "console, {state}");
     }
 }
 
-/// A list of strings from the page.
+/// Converts a JSON array that a script returned into strings.
 pub fn strings(value: &Value) -> Vec<String> {
     let list = value.as_array().expect("a list");
     list.iter().map(|item| item.as_str().unwrap_or_default().to_owned()).collect()

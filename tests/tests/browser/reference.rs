@@ -1,4 +1,4 @@
-//! The chapter's reference: read without a script, on every screen, and one tap from its runs.
+//! The chapter's reference page `chapter/`: its layout, its tables and its links to runs.
 
 use serde_json::json;
 use suite::browser::{Browser, Screen, Theme};
@@ -12,13 +12,13 @@ fn open(screen: Screen, theme: Theme) -> Browser {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn it_reads_well_on_every_screen() {
+fn the_page_fits_and_is_accessible_on_every_screen() {
     for theme in Theme::ALL {
         for screen in [Screen::DESKTOP, Screen::PHONE, Screen::NARROW] {
             let browser = open(screen, theme);
             assert_eq!(browser.accessibility_violations(), [""; 0], "{screen:?}, {theme:?}");
-            let excess = "return document.documentElement.scrollWidth - innerWidth";
-            assert!(browser.number(excess) <= 0.0, "{screen:?} scrolls sideways");
+            let overflow = "return document.documentElement.scrollWidth - innerWidth";
+            assert!(browser.number(overflow) <= 0.0, "{screen:?} scrolls sideways");
             assert_eq!(browser.console_errors(), [""; 0]);
         }
     }
@@ -26,7 +26,7 @@ fn it_reads_well_on_every_screen() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_card_says_what_its_cells_are_about() {
+fn a_phone_labels_each_cell_with_its_column_header() {
     let browser = open(Screen::PHONE, Theme::Light);
     let label = "const cell = document.querySelector('#results-flp td'); \
                  return getComputedStyle(cell, '::before').content";
@@ -47,12 +47,15 @@ fn a_row_leads_to_its_run() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_table_is_sorted_and_a_symptom_leads_to_its_runs_without_a_module() {
     let browser = open(Screen::DESKTOP, Theme::Light);
-    let first = || browser.text("#results tbody th");
-    let [up, down, as_it_was] = [(); 3].map(|()| {
+    let first_row = || browser.text("#results tbody th");
+    let [ascending, descending, original] = [(); 3].map(|()| {
         browser.click("#results thead button");
-        first()
+        first_row()
     });
-    assert!(up.to_lowercase() < down.to_lowercase() && as_it_was.contains("FLP"), "{up}, {down}");
+    assert!(
+        ascending.to_lowercase() < descending.to_lowercase() && original.contains("FLP"),
+        "{ascending}, {descending}"
+    );
     browser.click(".contents [href='#debugging']");
     browser.click("#guide label");
     browser.click("#guide [name=Invariant]");
@@ -63,7 +66,7 @@ fn a_table_is_sorted_and_a_symptom_leads_to_its_runs_without_a_module() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_duality_and_the_board_run_where_they_stand() {
+fn a_duality_and_the_board_open_inline_figures() {
     let browser = open(Screen::DESKTOP, Theme::Light);
     let press =
         |css: &str| browser.run("document.querySelector(arguments[0]).click()", &[json!(css)]);

@@ -118,8 +118,8 @@ fn the_packed_commands_run_and_have_their_licences() {
     run("bivalent", &["run", "cap?mode=cp", "--verdict", "linearizable"]);
     run("mdbook-bivalent", &["supports", "html"]);
     let licences = fs::read_to_string(commands.join("licences.txt")).expect("the licences");
-    for words in ["\nresvg ", "\nmdbook-preprocessor ", "SIL OPEN FONT LICENSE", "CC BY 4.0"] {
-        assert!(licences.contains(words), "{words}");
+    for notice in ["\nresvg ", "\nmdbook-preprocessor ", "SIL OPEN FONT LICENSE", "CC BY 4.0"] {
+        assert!(licences.contains(notice), "{notice}");
     }
     assert!(["LICENSE-MIT", "LICENSE-APACHE"].iter().all(|file| commands.join(file).is_file()));
 }
@@ -148,7 +148,7 @@ fn the_packed_command_sets_the_address_of_the_packed_site() {
 
 #[test]
 #[ignore = "needs the packed release: cargo xtask test"]
-fn the_package_is_harmless_on_a_server_and_has_types() {
+fn the_package_can_be_imported_on_a_server_and_has_types() {
     let project = Folder::with_package("npm-server");
     let script = "import { define } from 'bivalent-figure'; \
                   import plugin from 'bivalent-figure/vite'; \
@@ -201,14 +201,14 @@ fn a_react_project_may_use_the_jsx_declaration_or_write_its_own() {
         "export = React; export as namespace React;\n\
          declare namespace React.JSX { interface IntrinsicElements { span: { id?: string } } }",
     );
-    let relies = "<bivalent-figure id='a' theme='dark' onverdict={(event) => event.detail.id} />;\n\
+    let uses_packaged_types = "<bivalent-figure id='a' theme='dark' onverdict={(event) => event.detail.id} />;\n\
                   // @ts-expect-error\n<bivalent-figure theme='pink' />;";
-    let own = "{ interface IntrinsicElements { 'bivalent-figure': { theme: string } } } }\n\
+    let own_declaration = "{ interface IntrinsicElements { 'bivalent-figure': { theme: string } } } }\n\
                <bivalent-figure theme='pink' />;\n// @ts-expect-error\n<bivalent-figure />;";
     for source in [
-        relies.to_owned(),
-        format!("declare module './react.js' {{ namespace JSX {own}"),
-        format!("declare global {{ namespace React.JSX {own}"),
+        uses_packaged_types.to_owned(),
+        format!("declare module './react.js' {{ namespace JSX {own_declaration}"),
+        format!("declare global {{ namespace React.JSX {own_declaration}"),
     ] {
         let imports = "import React from './react.js';\nimport 'bivalent-figure';\n\
                        import type {} from 'bivalent-figure/element';\n\
@@ -222,7 +222,7 @@ fn a_react_project_may_use_the_jsx_declaration_or_write_its_own() {
 
 #[test]
 #[ignore = "needs the packed release and a browser: cargo xtask test"]
-fn the_package_gives_live_figures_or_says_what_is_missing() {
+fn the_package_gives_live_figures_or_reports_missing_files() {
     let project = Folder::with_package("npm-bundle");
     let copy = |to: &str| {
         let mut npx = project.command("npx");

@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 use suite::browser::key;
 use suite::site;
 
-/// Keeps what is made a file of, in place of the browser.
-pub(crate) const KEEPS_FILES: &str = "
+/// A script that intercepts downloads, and stores each file by name in `window.files`.
+pub(crate) const CAPTURE_DOWNLOADS: &str = "
     window.files = {};
     const blobs = new Map();
     const make = URL.createObjectURL;
@@ -15,13 +15,13 @@ pub(crate) const KEEPS_FILES: &str = "
 ";
 
 impl Reader {
-    fn opens_the_dialog(&self) {
+    fn open_share_dialog(&self) {
         self.press_named("Share");
-        self.sees("dialog", "Link to the start");
+        self.wait_for_text("dialog", "Link to the start");
     }
 
-    /// The text of a file that was made, once it is there.
-    pub(crate) fn has_file(&self, name: &str) -> String {
+    /// Waits for a download that [`CAPTURE_DOWNLOADS`] intercepts, and returns its text.
+    pub(crate) fn wait_for_download(&self, name: &str) -> String {
         self.wait_for(name, &format!("return Boolean(window.files[{name:?}])"));
         let text = self.run_async("return files[arguments[0]].text()", &[json!(name)]);
         text.as_str().expect("a text").to_owned()
@@ -30,10 +30,10 @@ impl Reader {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_run_is_taken_away_as_links_and_as_lines_of_code() {
-    let reader = Reader::at_a_desk("cap/?mode=cp&seed=11&t=1.5");
-    reader.opens_the_dialog();
-    reader.finds_nothing_wrong("with the dialog open");
+fn the_dialog_offers_links_and_embed_code() {
+    let reader = Reader::on_desktop("cap/?mode=cp&seed=11&t=1.5");
+    reader.open_share_dialog();
+    reader.assert_no_errors("with the dialog open");
     let fields = "return [...document.querySelectorAll('.copy')].map(row => row.querySelector('input,textarea').value)";
     let (base, fp) = (site::url(), suite::runs::fp("cap?mode=cp&seed=11"));
     assert_eq!(
@@ -54,16 +54,16 @@ fn a_run_is_taken_away_as_links_and_as_lines_of_code() {
     );
     drop(reader.clipboard());
     reader.press_named("Copy: HTML element");
-    reader.sees("dialog", "Copied");
+    reader.wait_for_text("dialog", "Copied");
     assert!(reader.clipboard().starts_with("<script type=\"module\""));
 
-    // Who asks twice gets it once.
+    // A second click does not open a second dialog.
     reader.run("document.getElementById('share').click()", &[]);
-    // What is loaded for it is there, so that another would be too.
+    // The dialog's script is already loaded, so a duplicate would appear within one frame.
     reader.run_async("await new Promise(requestAnimationFrame)", &[]);
     assert_eq!(reader.count("dialog"), 1);
 
-    // Escape closes it, and the focus is where it was.
+    // Escape closes the dialog and restores the focus.
     reader.press(key::ESCAPE);
     reader.wait_for("no dialog", "return !document.querySelector('dialog')");
     assert_eq!(reader.run("return document.activeElement.id", &[]), "share");
@@ -71,44 +71,47 @@ fn a_run_is_taken_away_as_links_and_as_lines_of_code() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_run_without_clients_is_kept_as_pictures_and_trace() {
-    let reader = Reader::at_a_desk("hol/?t=0.7");
-    reader.opens_the_dialog();
-    let said = reader.run("return document.querySelector('dialog').textContent", &[]);
+fn a_run_without_clients_exports_pictures_and_a_trace_but_no_history() {
+    let reader = Reader::on_desktop("hol/?t=0.7");
+    reader.open_share_dialog();
+    let text = reader.run("return document.querySelector('dialog').textContent", &[]);
     let (_, files) =
-        said.as_str().and_then(|said| said.split_once("Save as a file")).expect("files");
-    let words: String = files.chars().filter(|letter| !letter.is_whitespace()).collect();
-    assert!(words.starts_with("Pictureforprint,atthecurrenttimeSVGPNGAddalegend"), "{files}");
-    assert!(words.contains("TraceeveryeventJSONlines") && !words.contains("History"), "{files}");
+        text.as_str().and_then(|text| text.split_once("Save as a file")).expect("files");
+    let compact: String = files.chars().filter(|character| !character.is_whitespace()).collect();
+    assert!(compact.starts_with("Pictureforprint,atthecurrenttimeSVGPNGAddalegend"), "{files}");
+    assert!(
+        compact.contains("TraceeveryeventJSONlines") && !compact.contains("History"),
+        "{files}"
+    );
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_picture_has_the_chosen_span_legend_and_link() {
-    let reader = Reader::at_a_desk("cap/?t=1.5&view=lanes");
-    reader.run(KEEPS_FILES, &[]);
-    reader.opens_the_dialog();
+    let reader = Reader::on_desktop("cap/?t=1.5&view=lanes");
+    reader.run(CAPTURE_DOWNLOADS, &[]);
+    reader.open_share_dialog();
     let choose = "const [legend, link, , from] = document.querySelectorAll('.print input'); \
                   legend.checked = true; link.checked = false; from.value = arguments[0]";
     reader.run(choose, &[json!("2")]);
     reader.press_named("SVG");
-    reader.sees("dialog", "the span must start before the time of the picture");
+    reader.wait_for_text("dialog", "the span must start before the time of the picture");
     reader.run(choose, &[json!("1")]);
     reader.press_named("SVG");
-    let svg = reader.has_file("cap.svg");
+    let svg = reader.wait_for_download("cap.svg");
     assert!(svg.contains(">1.1 s<") && svg.contains(">lost message<"), "{svg}");
     assert!(!svg.contains("?v=1"), "{svg}");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_run_is_kept_as_pictures_history_and_trace() {
-    let reader = Reader::at_a_desk("cap/?mode=ap&seed=7&len=4s&t=1.5");
-    reader.run(KEEPS_FILES, &[]);
-    reader.opens_the_dialog();
+fn a_run_exports_pictures_a_history_and_a_trace() {
+    let reader = Reader::on_desktop("cap/?mode=ap&seed=7&len=4s&t=1.5");
+    reader.run(CAPTURE_DOWNLOADS, &[]);
+    reader.open_share_dialog();
     reader.press_named("ShiViz log");
-    let log = reader.has_file("cap-shiviz.log");
-    // As ShiViz reads it.
+    let log = reader.wait_for_download("cap-shiviz.log");
+    // Parse the log as ShiViz does. Each event must increment its host's own clock by one.
     let hosts = reader.run(
         r"const found = [...arguments[0].matchAll(/(?<host>\S*) (?<clock>{.*})\n(?<event>.*)/gm)];
           const own = {};
@@ -122,11 +125,11 @@ fn a_run_is_kept_as_pictures_history_and_trace() {
     );
     assert_eq!(strings(&hosts), ["A", "B", "C", "D", "E", "c1", "c2", "c3"]);
     reader.press_named("JSON lines");
-    let trace = reader.has_file("cap-trace.jsonl");
+    let trace = reader.wait_for_download("cap-trace.jsonl");
     let parsed = trace.lines().map(serde_json::from_str::<Value>);
     assert!(parsed.clone().count() > 1000 && parsed.clone().all(|line| line.is_ok()));
     reader.press_named("SVG");
-    let svg = reader.has_file("cap.svg");
+    let svg = reader.wait_for_download("cap.svg");
     // The file shows the main picture: the replicas above the history of their clients.
     assert!(svg.starts_with("<svg xmlns") && svg.contains("Majority: 3 of 5 replicas"), "{svg}");
     assert!(svg.contains("stale: x = 26"), "{svg}");
@@ -136,8 +139,8 @@ fn a_run_is_kept_as_pictures_history_and_trace() {
     assert!(svg.contains(&format!(">{escaped}</text>")), "{svg}");
     reader.press_named("PNG");
     assert!(
-        reader.has_file("cap.png").contains(&address),
-        "its file does not say where it is from"
+        reader.wait_for_download("cap.png").contains(&address),
+        "the PNG does not contain its link"
     );
     let png = reader.run_async(
         "const { width } = await createImageBitmap(files['cap.png']); return width",
@@ -153,33 +156,33 @@ fn a_run_is_kept_as_pictures_history_and_trace() {
     ];
     let histories = formats.map(|(label, name)| {
         reader.press_named(label);
-        reader.has_file(name)
+        reader.wait_for_download(name)
     });
     reader.click("dialog a[href$='/check/']");
-    reader.sees("#source", "the example");
+    reader.wait_for_text("#source", "the example");
     for history in histories {
-        reader.checks(&history);
-        reader.sees("#source", "the text below");
-        reader.sees("#headline", "Not linearizable");
+        reader.check_history(&history);
+        reader.wait_for_text("#source", "the text below");
+        reader.wait_for_text("#headline", "Not linearizable");
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_class_sees_the_figure_alone_and_has_its_link_as_a_code() {
-    let reader = Reader::at_a_desk("cap/#present");
+fn presentation_mode_shows_only_the_figure_and_share_shows_a_qr_code() {
+    let reader = Reader::on_desktop("cap/#present");
     reader.wait_for("the figure alone", "return document.body.matches('.presented')");
     assert!(!reader.is_shown("h1") && reader.is_shown("#figure canvas"));
-    let sharp = "const area = document.querySelector('.area'); \
+    let resolution = "const area = document.querySelector('.area'); \
                  return area.querySelector('canvas').width / (area.clientWidth * devicePixelRatio)";
-    reader.wait_for("a sharp picture", &format!("{sharp} > 1.3"));
+    reader.wait_for("a sharp picture", &format!("{resolution} > 1.3"));
     reader.press_named("Exit the presentation");
     reader.wait_for("its page", "return !location.hash && !document.body.matches('.presented')");
-    reader.opens_the_dialog();
+    reader.open_share_dialog();
     reader.press_named("Show the link as a QR code");
     reader.wait_for(
         "the code",
         "return document.querySelector('.code svg path')?.getTotalLength() > 0",
     );
-    reader.finds_nothing_wrong("with the code");
+    reader.assert_no_errors("with the code");
 }

@@ -8,24 +8,24 @@ const PROOF: &str = "cap/?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20m
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_proof_is_reduced_to_a_cut_a_write_and_a_read() {
-    let reader = Reader::at_a_desk(PROOF);
-    reader.sees_verdict("not linearizable");
+fn the_cap_proof_shrinks_to_a_partition_a_write_and_a_read() {
+    let reader = Reader::on_desktop(PROOF);
+    reader.wait_for_verdict("not linearizable");
     reader.press_named("Find a minimal counterexample");
     reader.wait_for("verdicts", "return document.querySelector('.shrink option')");
-    reader.sets("Verdict", "linearizable");
+    reader.set_field("Verdict", "linearizable");
     reader.press_named("Start the search");
-    reader.sees(".shrink .count", "Nothing more can be removed.");
-    reader.sees(".shrink .result", "Interventions: 3 (was 5).");
+    reader.wait_for_text(".shrink .count", "Nothing more can be removed.");
+    reader.wait_for_text(".shrink .result", "Interventions: 3 (was 5).");
     reader.press_named("Open the counterexample");
     reader.wait_for("the run", "return location.search.includes('ev=pCD@0.4,ic1-1@0.6,ic2-0@1')");
-    assert_eq!(reader.deeds().len(), 3);
-    reader.finds_nothing_wrong("with the smallest run");
+    assert_eq!(reader.interventions().len(), 3);
+    reader.assert_no_errors("with the minimal counterexample");
 
-    // What holds is said to hold.
-    reader.sets("Verdict", "available");
+    // A property that holds has no counterexample, and the panel reports that.
+    reader.set_field("Verdict", "available");
     reader.press_named("Start the search");
-    reader.sees(".shrink [role=alert]", "is not violated in this run");
+    reader.wait_for_text(".shrink [role=alert]", "is not violated in this run");
     assert_eq!(
         reader.run("return document.querySelector('.shrink progress').checkVisibility()", &[]),
         json!(false)

@@ -88,7 +88,7 @@ impl StaticHost {
     }
 
     /// Opens a page in a new browser, and waits until the service worker controls it.
-    pub fn visited(&self, page: &str) -> Browser {
+    pub fn open_with_service_worker(&self, page: &str) -> Browser {
         let browser = Browser::start(Screen::DESKTOP, Theme::Light);
         browser.open(&format!("{}{page}", self.url));
         let controlled = "return navigator.serviceWorker.controller?.state === 'activated'";
@@ -107,7 +107,8 @@ fn serve_without_cache_headers(root: &Path) -> Server {
     Server::start_without_cache_control(root).expect("a free port")
 }
 
-/// Waits until the service worker has also stored the files that it downloads after its installation.
+/// Waits until the service worker has also stored the files that it downloads after its
+/// installation.
 pub fn wait_until_stored(browser: &Browser) {
     let script = "return (async () => {
         const { scope, active } = await navigator.serviceWorker.ready;

@@ -1,7 +1,7 @@
 //! A story as one offline file, as a GIF and as a video.
 
 use crate::reader::Reader;
-use crate::share::KEEPS_FILES;
+use crate::share::CAPTURE_DOWNLOADS;
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use figure::image::{PrintOptions, render_print};
@@ -34,7 +34,7 @@ caption = "Bob misses <!-- it."
 const ROOT: &str = "const root = document.querySelector('bivalent-figure').shadowRoot;";
 
 /// The number of steps whose caption and picture are both visible in the list.
-const LISTED: &str = "return [...document.querySelectorAll('[slot=steps]>li>img')] \
+const COUNT_LISTED_STEPS: &str = "return [...document.querySelectorAll('[slot=steps]>li>img')] \
     .filter(image => image.checkVisibility() && image.naturalWidth >= 640).length";
 
 fn story() -> Story {
@@ -42,27 +42,27 @@ fn story() -> Story {
 }
 
 /// Opens the story from its link, and then opens Share.
-fn sharing_the_story() -> Reader {
+fn open_story_exports() -> Reader {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(story().link_json().to_string().as_bytes()).expect("memory");
     let data = URL_SAFE_NO_PAD.encode(encoder.finish().expect("memory"));
-    let reader = Reader::at_a_desk(&format!("cap/#story={data}"));
-    reader.sees(".caption", "Alice writes.");
-    reader.opens_the_exports();
+    let reader = Reader::on_desktop(&format!("cap/#story={data}"));
+    reader.wait_for_text(".caption", "Alice writes.");
+    reader.open_exports();
     reader
 }
 
 impl Reader {
-    fn opens_the_exports(&self) {
-        self.run(KEEPS_FILES, &[]);
+    fn open_exports(&self) {
+        self.run(CAPTURE_DOWNLOADS, &[]);
         self.press_named("Share");
-        self.sees(".exports", "Save a GIF");
+        self.wait_for_text(".exports", "Save a GIF");
     }
 
     /// Presses a button, and returns the file that it saves.
-    fn saves(&self, button: &str, name: &str) -> Vec<u8> {
+    fn save_file(&self, button: &str, name: &str) -> Vec<u8> {
         self.press_named(button);
-        self.sees(".exports", &format!("Saved {name}"));
+        self.wait_for_text(".exports", &format!("Saved {name}"));
         let script = "const bytes = new Uint8Array(await files[arguments[0]].arrayBuffer()); \
                       return btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))";
         let text = self.run_async(script, &[json!(name)]);
@@ -70,27 +70,27 @@ impl Reader {
         STANDARD.decode(text.as_str().expect("a text")).expect("Base64")
     }
 
-    fn opens_from_disk(&self, name: &str, html: &str) {
+    fn open_from_disk(&self, name: &str, html: &str) {
         let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
         fs::write(&file, html).expect("a file");
         self.open(url::Url::from_file_path(file).expect("an absolute path").as_str());
     }
 
     /// Steps through the story in an offline file, and then prints it.
-    fn reads_offline(&self, name: &str, html: &str) {
-        self.opens_from_disk(name, html);
-        let sees = |css: &str, words: &str| {
+    fn check_offline_file(&self, name: &str, html: &str) {
+        self.open_from_disk(name, html);
+        let wait_for_text = |css: &str, text: &str| {
             let script =
-                format!("{ROOT} return root.querySelector({css:?}).innerText.includes({words:?})");
-            self.wait_for(words, &script);
+                format!("{ROOT} return root.querySelector({css:?}).innerText.includes({text:?})");
+            self.wait_for(text, &script);
         };
-        self.sees("h1", "A </script> & a partition");
-        sees(".authored", "Seen?");
-        assert_eq!(self.run(LISTED, &[]), 0);
+        self.wait_for_text("h1", "A </script> & a partition");
+        wait_for_text(".authored", "Seen?");
+        assert_eq!(self.run(COUNT_LISTED_STEPS, &[]), 0);
         self.run(&format!("{ROOT} root.querySelector('.answers button').click()"), &[]);
-        sees(".authored", "Bob misses <!-- it.");
-        sees(".authored", "The answer is: No.");
-        sees(".time", "1.200");
+        wait_for_text(".authored", "Bob misses <!-- it.");
+        wait_for_text(".authored", "The answer is: No.");
+        wait_for_text(".time", "1.200");
         self.wait_for(
             "Bob",
             &format!("{ROOT} return root.querySelector('.hits [aria-label^=Bob]')"),
@@ -103,17 +103,17 @@ impl Reader {
         assert_eq!(self.console_errors(), [""; 0]);
         self.click("footer summary");
         for notice in ["Permission is hereby granted", "wasm-bindgen", "CC BY 4.0"] {
-            self.sees("footer", notice);
+            self.wait_for_text("footer", notice);
         }
-        if Capability::Paper.are_there() {
-            self.show_on_paper();
-            assert_eq!(self.run(LISTED, &[]), 2);
+        if Capability::PrintMedia.is_supported() {
+            self.emulate_print();
+            assert_eq!(self.run(COUNT_LISTED_STEPS, &[]), 2);
         }
     }
 }
 
 /// Returns the file that `bivalent story html` makes from a site.
-fn from_the_command(site: &Path) -> String {
+fn standalone_html(site: &Path) -> String {
     let (story, mut pictures) = (story(), Vec::new());
     let played = story.play(diagrams::ENTRIES, |step| {
         pictures.push(render_print(step.figure, &PrintOptions::default()));
@@ -123,32 +123,32 @@ fn from_the_command(site: &Path) -> String {
 }
 
 fn new_reader() -> Reader {
-    Reader::without_a_page(&BrowserConfig::new(Screen::DESKTOP, Theme::Light))
+    Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light))
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_file_from_the_command_runs_from_a_disk() {
-    new_reader().reads_offline("production.html", &from_the_command(&xtask::site::dist()));
+    new_reader().check_offline_file("production.html", &standalone_html(&xtask::site::dist()));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_file_from_a_draft_runs_from_a_disk() {
-    new_reader().reads_offline("draft.html", &from_the_command(&xtask::site::tested_draft()));
+    new_reader().check_offline_file("draft.html", &standalone_html(&xtask::site::tested_draft()));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_file_from_share_runs_from_a_disk() {
-    let html = sharing_the_story().saves("Save one offline file", "cap-story.html");
-    new_reader().reads_offline("shared.html", &String::from_utf8(html).expect("text"));
+    let html = open_story_exports().save_file("Save one offline file", "cap-story.html");
+    new_reader().check_offline_file("shared.html", &String::from_utf8(html).expect("text"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_sandboxed_frame_runs_the_file_or_lists_its_steps() {
-    let html = from_the_command(&xtask::site::dist()).replace('&', "&amp;").replace('"', "&quot;");
+    let html = standalone_html(&xtask::site::dist()).replace('&', "&amp;").replace('"', "&quot;");
     let frame = |id, sandbox| {
         format!(
             "<iframe id={id} sandbox='{sandbox}' width=700 height=900 srcdoc=\"{html}\"></iframe>"
@@ -156,15 +156,18 @@ fn a_sandboxed_frame_runs_the_file_or_lists_its_steps() {
     };
     let reader = new_reader();
     let page = [frame("live", "allow-scripts"), frame("listed", "allow-same-origin")].concat();
-    reader.opens_from_disk("frames.html", &format!("<!doctype html><meta charset=utf-8>{page}"));
+    reader.open_from_disk("frames.html", &format!("<!doctype html><meta charset=utf-8>{page}"));
     let is_live =
         format!("{ROOT} return root?.querySelector('.authored')?.innerText.includes('Seen?')");
     reader.wait_until("the live story", || reader.in_frame("#live", &is_live) == true);
-    assert_eq!(reader.run(&LISTED.replace("document", "listed.contentDocument"), &[]), 2);
+    assert_eq!(
+        reader.run(&COUNT_LISTED_STEPS.replace("document", "listed.contentDocument"), &[]),
+        2
+    );
 }
 
 /// Decodes a GIF of slide size into whole RGBA pictures, each with its duration in milliseconds.
-fn decoded(file: &[u8], mut visit: impl FnMut(&[u8], u32)) {
+fn decode_gif(file: &[u8], mut visit: impl FnMut(&[u8], u32)) {
     let mut options = gif::DecodeOptions::new();
     options.set_color_output(gif::ColorOutput::RGBA);
     options.check_frame_consistency(true);
@@ -175,16 +178,17 @@ fn decoded(file: &[u8], mut visit: impl FnMut(&[u8], u32)) {
         assert_eq!(frame.dispose, gif::DisposalMethod::Keep);
         let [left, top, width] = [frame.left, frame.top, frame.width].map(usize::from);
         for (index, pixel) in frame.buffer.chunks(4).enumerate().filter(|(_, pixel)| pixel[3] > 0) {
-            let at = 4 * ((top + index / width) * 1280 + left + index % width);
-            picture[at..at + 4].copy_from_slice(pixel);
+            let offset = 4 * ((top + index / width) * 1280 + left + index % width);
+            picture[offset..offset + 4].copy_from_slice(pixel);
         }
         visit(&picture, u32::from(frame.delay) * 10);
     }
     assert_eq!(decoder.repeat(), gif::Repeat::Infinite);
 }
 
-/// Keeps the texts that are painted on a slide, and the last pixels that were read from one.
-const WATCHES_SLIDES: &str = "
+/// A script that records the texts painted on slides in `window.written`, and the last pixels
+/// that were read in `window.painted`.
+const RECORD_SLIDES: &str = "
     window.written = new Set();
     const context = CanvasRenderingContext2D.prototype, { fillText, getImageData } = context;
     context.fillText = function (...args) { if (this.canvas.height === 720) written.add(args[0]); fillText.apply(this, args); };
@@ -193,22 +197,18 @@ const WATCHES_SLIDES: &str = "
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_gif_of_a_story_holds_each_step_and_matches_the_painted_frames() {
-    let reader = sharing_the_story();
-    reader.run(WATCHES_SLIDES, &[]);
+    let reader = open_story_exports();
+    reader.run(RECORD_SLIDES, &[]);
     let (mut delays, mut last) = (Vec::new(), Vec::new());
-    decoded(&reader.saves("Save a GIF", "cap-story.gif"), |picture, delay| {
+    decode_gif(&reader.save_file("Save a GIF", "cap-story.gif"), |picture, delay| {
         delays.push(delay);
         picture.clone_into(&mut last);
     });
     assert!(delays.len() >= 18, "{delays:?}");
     delays.dedup();
     assert_eq!(delays, [100, 2000, 100, 2030]);
-    for words in ["Alice writes.", "Seen?", "The answer is: No.", "Bob misses <!-- it."] {
-        assert_eq!(
-            reader.run("return written.has(arguments[0])", &[json!(words)]),
-            true,
-            "{words}"
-        );
+    for text in ["Alice writes.", "Seen?", "The answer is: No.", "Bob misses <!-- it."] {
+        assert_eq!(reader.run("return written.has(arguments[0])", &[json!(text)]), true, "{text}");
     }
     let red = "return btoa(Array.from({ length: 1280 * 720 }, (_, at) => String.fromCharCode(painted.data[4 * at])).join(''))";
     let red = STANDARD.decode(reader.run(red, &[]).as_str().expect("a text")).expect("Base64");
@@ -220,9 +220,9 @@ fn the_gif_of_a_story_holds_each_step_and_matches_the_painted_frames() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
-    let reader = Reader::at_a_desk("cap/?mode=cp&t=1");
-    reader.opens_the_exports();
-    reader.run(WATCHES_SLIDES, &[]);
+    let reader = Reader::on_desktop("cap/?mode=cp&t=1");
+    reader.open_exports();
+    reader.run(RECORD_SLIDES, &[]);
     let first = "const { Player } = await imported(arguments[0], 'cap.js'); \
                  const player = new Player('cap?mode=cp'); while (player.work(1e5)); \
                  return player.narration().cues[0].text.slice(0, 40)";
@@ -232,16 +232,16 @@ fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
         "the narration",
         &format!("return [...written].some(it => it.startsWith({first}))"),
     );
-    reader.finds_nothing_wrong("during an export");
+    reader.assert_no_errors("during an export");
     reader.press_named("Cancel the export");
-    reader.sees(".exports", "cap.gif was not saved: it was cancelled.");
+    reader.wait_for_text(".exports", "cap.gif was not saved: it was cancelled.");
     assert_eq!(reader.run("return Object.keys(files).length", &[]), 0);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_browser_that_can_record_saves_a_video_of_slide_size() {
-    let reader = sharing_the_story();
+    let reader = open_story_exports();
     let can_record = "return ['video/mp4;codecs=avc1', 'video/webm;codecs=vp8'] \
                       .some(type => window.MediaRecorder?.isTypeSupported(type))";
     if reader.run(can_record, &[]) == false {
@@ -249,12 +249,12 @@ fn a_browser_that_can_record_saves_a_video_of_slide_size() {
     }
     let has_mp4 = reader.run("return MediaRecorder.isTypeSupported('video/mp4;codecs=avc1')", &[]);
     let format = if has_mp4 == true { "mp4" } else { "webm" };
-    let video = STANDARD.encode(reader.saves("Save a video", &format!("cap-story.{format}")));
+    let video = STANDARD.encode(reader.save_file("Save a video", &format!("cap-story.{format}")));
     // The site's policy forbids playing the video, so another page plays it.
     let page = format!(
         "<!doctype html><video muted autoplay src='data:video/{format};base64,{video}'></video>"
     );
-    reader.opens_from_disk("video.html", &page);
+    reader.open_from_disk("video.html", &page);
     let played = "const { ended, videoWidth, videoHeight, currentTime } = document.querySelector('video'); \
                   return ended && [videoWidth, videoHeight, currentTime > 5 && currentTime < 12]";
     assert_eq!(reader.wait_for("the video's end", played), json!([1280, 720, true]));

@@ -1,9 +1,9 @@
 //! A story in the live figure: its markup, its choice of parts, its feedback and its mistakes. Also
 //! the moment at which an element opens.
 
-use crate::element::in_column;
-use crate::embedding::{of_figure, reads, sees_live};
-use crate::interface::holds;
+use crate::host_page::{
+    eval_on_figure, open_host_page, open_in_column, wait_for_live_figures, wait_until_true,
+};
 use crate::reader::Reader;
 use params::Link;
 use serde_json::{Value, json};
@@ -35,7 +35,7 @@ fn error_message(browser: &Browser) -> String {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_element_reads_the_shared_fixtures() {
     let fixtures: Value = serde_json::from_str(include_str!("../../steps.json")).expect("JSON");
-    let browser = reads("");
+    let browser = open_host_page("");
     let show = "const figure = document.createElement('bivalent-figure'); \
         figure.setAttribute('src', 'cap?n=3'); \
         figure.innerHTML = arguments[0]; \
@@ -62,11 +62,11 @@ fn the_element_reads_the_shared_fixtures() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn an_answer_gets_its_feedback_and_fires_an_event() {
     for against in ["", "against='cap?mode=cp'"] {
-        let browser = reads(&format!(
+        let browser = open_host_page(&format!(
             "<bivalent-figure src=cap {against}><ol slot=steps><li data-t=1>One.</li>\
              <li data-t=1>Two.{QUESTION}</li><li data-t=1>Three.</li></ol></bivalent-figure>"
         ));
-        sees_live(&browser, 1);
+        wait_for_live_figures(&browser, 1);
         let script = "const figure = document.querySelector('bivalent-figure'), answers = []; \
             figure.addEventListener('answer', ({ detail }) => answers.push(detail)); \
             const { el } = (await figure.start()).guide, outcomes = []; \
@@ -98,8 +98,8 @@ fn a_caption_shows_emphasis_and_only_safe_links() {
         { "text": "!", "href": " JavaScript:void 0" },
     ]);
     let link = fragment(json!({}), json!({ "caption": "<b>partition!", "spans": spans }));
-    let reader = Reader::at_a_desk(&format!("cap/{link}"));
-    reader.sees(".notice", "The link on \"!\" is left out.");
+    let reader = Reader::on_desktop(&format!("cap/{link}"));
+    reader.wait_for_text(".notice", "The link on \"!\" is left out.");
     assert_eq!(
         reader.run("return document.querySelector('.caption .serif').innerHTML", &[]),
         "<strong><em>&lt;b&gt;</em></strong><a href=\"https://example.org/\" target=\"_blank\" \
@@ -119,7 +119,7 @@ fn a_linked_story_chooses_its_verdicts_and_controls() {
         )
     };
     let chosen = "verdict:no-lost-write control:n";
-    let reader = Reader::at_a_desk(&format!("cap/{link}"));
+    let reader = Reader::on_desktop(&format!("cap/{link}"));
     reader.wait_for(chosen, &format!("return {} === '{chosen}'", parts("document")));
     assert_eq!(reader.count(".chips.lit"), 1);
     // Leaving the story restores the page.
@@ -129,38 +129,41 @@ fn a_linked_story_chooses_its_verdicts_and_controls() {
 
     let inside = parts("figure.shadowRoot");
     reader.open(&format!("{}cap/?embed{link}", site::url()));
-    holds(&reader, &format!("figure?.shadowRoot && {inside} === '{chosen}'"));
+    wait_until_true(&reader, &format!("figure?.shadowRoot && {inside} === '{chosen}'"));
 
-    let browser = reads(&format!("<bivalent-figure src='cap{link}'></bivalent-figure>"));
-    holds(&browser, &format!("{inside} === '{chosen}'"));
-    of_figure(&browser, "figure.verdicts = 'linearizable'");
-    holds(&browser, &format!("{inside} === 'verdict:linearizable control:n'"));
-    holds(&browser, "figure.figure.guide.story.verdicts === 'linearizable'");
-    of_figure(&browser, "figure.verdicts = null");
-    holds(&browser, &format!("{inside} === '{chosen}' && !event('error')"));
+    let browser = open_host_page(&format!("<bivalent-figure src='cap{link}'></bivalent-figure>"));
+    wait_until_true(&browser, &format!("{inside} === '{chosen}'"));
+    eval_on_figure(&browser, "figure.verdicts = 'linearizable'");
+    wait_until_true(&browser, &format!("{inside} === 'verdict:linearizable control:n'"));
+    wait_until_true(&browser, "figure.figure.guide.story.verdicts === 'linearizable'");
+    eval_on_figure(&browser, "figure.verdicts = null");
+    wait_until_true(&browser, &format!("{inside} === '{chosen}' && !event('error')"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn verdicts_add_no_buttons_to_a_story_and_no_task_is_reported() {
-    let browser = reads(
+    let browser = open_host_page(
         "<bivalent-figure src=cap verdicts=linearizable params=mode><ol slot=steps>\
          <li data-t=3>One.</li></ol></bivalent-figure>",
     );
-    holds(&browser, "shown('.caption').length && shown('.chip').length === 1");
-    holds(&browser, "!shown('.deeds button,.jump,.speed,.bar .buttons>:not(.play)').length");
-    holds(&browser, "figure.figure.guide.story.controls === 'mode'");
-    of_figure(&browser, "inside('[value=cp]').click()");
-    holds(&browser, "figure.figure.report.tasks.some(([, done]) => done)");
-    holds(&browser, "!/done|task/i.test(shown('.root')[0].innerText)");
-    of_figure(&browser, "figure.actions = 'draw'");
-    holds(&browser, "shown('.deeds button').length === 1");
+    wait_until_true(&browser, "shown('.caption').length && shown('.chip').length === 1");
+    wait_until_true(
+        &browser,
+        "!shown('.deeds button,.jump,.speed,.bar .buttons>:not(.play)').length",
+    );
+    wait_until_true(&browser, "figure.figure.guide.story.controls === 'mode'");
+    eval_on_figure(&browser, "inside('[value=cp]').click()");
+    wait_until_true(&browser, "figure.figure.report.tasks.some(([, done]) => done)");
+    wait_until_true(&browser, "!/done|task/i.test(shown('.root')[0].innerText)");
+    eval_on_figure(&browser, "figure.actions = 'draw'");
+    wait_until_true(&browser, "shown('.deeds button').length === 1");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn mistakes_are_reported_and_the_story_still_plays() {
-    let browser = reads(
+    let browser = open_host_page(
         "<bivalent-figure src='cap?len=3s&names=B:Paris'><ol slot=steps>\
          <li data-t=700>One.</li><li data-at=0.9s>Two.</li>\
          <li data-t=1.7s data-highlight='n:Paris n:A sign:cut result control:mode'>Three.</li>\
@@ -179,12 +182,15 @@ fn mistakes_are_reported_and_the_story_still_plays() {
         assert!(message.contains(cause), "{cause} is not in: {message}");
     }
     assert!(!message.contains("data-v-"), "{message}");
-    holds(
+    wait_until_true(
         &browser,
         "shown('.notice li').length === 5 && /One/.test(shown('.caption')[0].innerText)",
     );
-    of_figure(&browser, "figure.querySelector('ol').innerHTML = '<li data-t=1>Fixed.</li>'");
-    holds(&browser, "!shown('.notice').length && /Fixed/.test(shown('.caption')[0].innerText)");
+    eval_on_figure(&browser, "figure.querySelector('ol').innerHTML = '<li data-t=1>Fixed.</li>'");
+    wait_until_true(
+        &browser,
+        "!shown('.notice').length && /Fixed/.test(shown('.caption')[0].innerText)",
+    );
 }
 
 #[test]
@@ -199,17 +205,18 @@ fn every_form_of_steps_reports_its_mistakes() {
         (&format!("src='cap{linked}'"), "", &["end", "\"lost\"", "no-lost-write", "\"size\""]),
     ];
     for (attributes, content, causes) in cases {
-        let browser = reads(&format!("<bivalent-figure {attributes}>{content}</bivalent-figure>"));
+        let browser =
+            open_host_page(&format!("<bivalent-figure {attributes}>{content}</bivalent-figure>"));
         let message = error_message(&browser);
         assert!(causes.iter().all(|cause| message.contains(cause)), "{attributes}: {message}");
-        holds(&browser, "shown('canvas').length && shown('.notice,.problem').length");
+        wait_until_true(&browser, "shown('canvas').length && shown('.notice,.problem').length");
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
-    let browser = reads("");
+    let browser = open_host_page("");
     // The figure is out of view, where it would compute nothing by itself.
     let open = "const figure = document.createElement('bivalent-figure'); \
         Object.assign(figure, arguments[0]); \
@@ -231,16 +238,17 @@ fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
     }
     assert_eq!(moment(json!({ "src": "cap?mode=cp&seed=7" })), Some(0));
 
-    let browser = reads("<bivalent-figure src='cap?t=0.5' moment=poster></bivalent-figure>");
-    holds(&browser, "event('ready') && seconds(figure) === 0.5");
+    let browser =
+        open_host_page("<bivalent-figure src='cap?t=0.5' moment=poster></bivalent-figure>");
+    wait_until_true(&browser, "event('ready') && seconds(figure) === 0.5");
     browser.open(&format!("{}cap/?embed&mode=cp&seed=7&moment=poster", site::url()));
-    holds(&browser, "figure?.figure && seconds(figure) > 1 && !shown('.notice').length");
+    wait_until_true(&browser, "figure?.figure && seconds(figure) > 1 && !shown('.notice').length");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_long_status_is_not_cut_off() {
-    let browser = in_column(Screen::DESKTOP, "<bivalent-figure src=cap></bivalent-figure>");
-    of_figure(&browser, "figure.figure.status('A long event. '.repeat(20))");
-    holds(&browser, "shown('.say')[0].scrollHeight <= shown('.say')[0].clientHeight");
+    let browser = open_in_column(Screen::DESKTOP, "<bivalent-figure src=cap></bivalent-figure>");
+    eval_on_figure(&browser, "figure.figure.status('A long event. '.repeat(20))");
+    wait_until_true(&browser, "shown('.say')[0].scrollHeight <= shown('.say')[0].clientHeight");
 }

@@ -1,4 +1,5 @@
-//! The tasks of the diagrams' pages: starting, solving and replaying them, and their stored progress.
+//! The tasks of the diagrams' pages: starting, solving and replaying them, and their stored
+//! progress.
 
 use crate::reader::Reader;
 use figure::{Clock, Entry};
@@ -8,8 +9,8 @@ use serde_json::json;
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 
-/// Sets a control that is visible beside the picture, as a reader who types or chooses does.
-const SET: &str = "const [id, value] = arguments; \
+/// A script that sets a control in the side panel. It returns false if the control is hidden.
+const SET_CONTROL: &str = "const [id, value] = arguments; \
     const row = document.querySelector(`.side > .controls [data-see='control:${id}']`); \
     if (!row?.checkVisibility()) return false; \
     const input = row.querySelector(`[type=radio][value='${value}'], [type=text], select, [type=checkbox]`); \
@@ -24,31 +25,31 @@ const EXPOSE_PLAYER: &str = "const { Player } = await imported(arguments[0], `${
     Player.prototype.report = function () { window.player = this; return report.call(this); }";
 
 /// Returns a point in the window at which a click hits the target.
-const LOCATE: &str = "const { left, top, width, height } = document.querySelector('canvas').getBoundingClientRect(); \
+const LOCATE_TARGET: &str = "const { left, top, width, height } = document.querySelector('canvas').getBoundingClientRect(); \
     const points = []; \
     for (let y = 1; y < height; y += 3) for (let x = 1; x < width; x += 3) \
       if (player.hit(x, y, false)?.target === TARGET) points.push([left + x, top + y]); \
     return points[points.length >> 1]";
 
 impl Reader {
-    fn without_motion() -> Self {
+    fn with_reduced_motion() -> Self {
         let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
-        Self::without_a_page(&BrowserConfig { reduced_motion: true, ..config })
+        Self::blank(&BrowserConfig { reduced_motion: true, ..config })
     }
 
-    fn opens_tasks(&self, id: &str) {
-        self.visits(&format!("{id}/"));
-        self.sees(".tasks", "Start");
+    fn open_tasks(&self, id: &str) {
+        self.open_page(&format!("{id}/"));
+        self.wait_for_text(".tasks", "Start");
         self.run_async(EXPOSE_PLAYER, &[json!(site::url())]);
     }
 
-    fn starts(&self, task: &Task) {
+    fn start_task(&self, task: &Task) {
         self.click(&format!("[data-task={}] > div > button", task.id));
-        self.sees(".task", &task.goal);
+        self.wait_for_text(".task", &task.goal);
     }
 
     /// Moves the playhead once the run is computed.
-    fn seeks(&self, microseconds: u64) {
+    fn seek_when_computed(&self, microseconds: u64) {
         let script = format!(
             "const range = document.querySelector('.track input'); \
              const goal = Math.min({microseconds}, player.end()); \
@@ -60,18 +61,19 @@ impl Reader {
         self.wait_for("the playhead", &script);
     }
 
-    fn clicks_target(&self, target: &str, choice: &str) {
-        let point = self.wait_for(target, &LOCATE.replace("TARGET", &json!(target).to_string()));
+    fn click_target(&self, target: &str, choice: &str) {
+        let point =
+            self.wait_for(target, &LOCATE_TARGET.replace("TARGET", &json!(target).to_string()));
         let script = "return player.menu(arguments[0]).some(item => item.direct)";
         let is_direct = self.run(script, &[json!(target)]) == json!(true);
         self.drag(&[(point[0].as_f64().expect("x"), point[1].as_f64().expect("y"))]);
         if !is_direct {
-            self.presses_in(".menu", choice);
+            self.press_button_in(".menu", choice);
         }
         self.run_async("await new Promise(done => setTimeout(done, 30))", &[]);
     }
 
-    fn presses_in(&self, css: &str, label: &str) {
+    fn press_button_in(&self, css: &str, label: &str) {
         let script = format!(
             "const el = [...document.querySelectorAll('{css} button')] \
                .find(el => el.checkVisibility() && el.textContent === {}); \
@@ -82,72 +84,72 @@ impl Reader {
         self.wait_for(label, &script);
     }
 
-    fn solves(&self, entry: &Entry, task: &Task) {
+    fn solve_task(&self, entry: &Entry, task: &Task) {
         let mut moment = Link::parse(&task.start).0.moment.unwrap_or(0);
         for step in &task.solution {
-            // An action moves the playhead on to its consequence, and the solution names its own times.
+            // An action plays on to its consequence, so return to the solution's own time.
             if entry.clock == Clock::Time {
-                self.seeks(moment);
+                self.seek_when_computed(moment);
             }
             match step {
                 Move::Set(id, value) => {
-                    let is_shown = self.run(SET, &[json!(id), json!(value)]);
+                    let is_shown = self.run(SET_CONTROL, &[json!(id), json!(value)]);
                     assert_eq!(is_shown, json!(true), "{}, {}: {id}", entry.id, task.id);
                 }
                 Move::Play(to) => {
                     moment = to.as_us();
-                    self.seeks(moment);
+                    self.seek_when_computed(moment);
                 }
-                Move::Choose(target, choice) => self.clicks_target(target, choice),
-                Move::Press(label) => self.presses_in(".acts", label),
+                Move::Choose(target, choice) => self.click_target(target, choice),
+                Move::Press(label) => self.press_button_in(".acts", label),
                 Move::View(id) => {
                     let view = entry.views.iter().find(|view| view.id == id).expect(id);
-                    self.presses_in(".tabs", view.label);
+                    self.press_button_in(".tabs", view.label);
                 }
             }
         }
-        self.sees(".task.completed", &task.success);
+        self.wait_for_text(".task.completed", &task.success);
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_task_can_be_solved_with_the_controls_that_it_shows() {
-    let reader = Reader::without_motion();
+    let reader = Reader::with_reduced_motion();
     for entry in diagrams::ENTRIES {
-        reader.opens_tasks(entry.id);
+        reader.open_tasks(entry.id);
         for (solved, task) in lessons::of(entry.id).tasks.iter().enumerate() {
             eprintln!("{}, {}", entry.id, task.id);
-            reader.starts(task);
+            reader.start_task(task);
             assert_eq!(reader.count(".tasks .done"), solved);
-            reader.solves(entry, task);
+            reader.solve_task(entry, task);
         }
-        reader.sees(".far", "All ");
+        reader.wait_for_text(".far", "All ");
         assert_eq!(reader.console_errors(), [""; 0], "{}", entry.id);
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn success_names_the_changes_and_its_link_and_progress_outlast_the_visit() {
+fn a_solved_task_lists_the_changes_and_its_progress_and_link_persist() {
     let (entry, tasks) = (lab::open::entry("cap").expect("cap"), &lessons::of("cap").tasks);
-    let reader = Reader::without_motion();
-    reader.opens_tasks("cap");
-    reader.starts(&tasks[0]);
-    reader.finds_nothing_wrong("with a task");
-    reader.solves(entry, &tasks[0]);
-    reader.sees(".task .detail", "Your changes: ");
-    reader.finds_nothing_wrong("with a completed task");
+    let reader = Reader::with_reduced_motion();
+    reader.open_tasks("cap");
+    reader.start_task(&tasks[0]);
+    reader.assert_no_errors("with a task");
+    reader.solve_task(entry, &tasks[0]);
+    reader.wait_for_text(".task .detail", "Your changes: ");
+    reader.assert_no_errors("with a completed task");
     let solved = reader.run_hash();
     reader.press_named("Start the next task");
-    reader.sees(".task", &tasks[1].goal);
+    reader.wait_for_text(".task", &tasks[1].goal);
 
-    reader.opens_tasks("cap");
+    reader.open_tasks("cap");
     assert_eq!(reader.count(".tasks .done"), 1);
     assert_ne!(reader.run_hash(), solved);
     reader.click(".tasks .replay");
     reader.wait_for("the solution's link", "return location.search.includes('fp=')");
-    reader.sees_a_figure();
+    reader.wait_for_figure();
     assert_eq!(reader.run_hash(), solved);
     reader.press_named("Reset the tasks");
     assert_eq!(reader.count(".tasks .done, .tasks .replay"), 0);
@@ -157,15 +159,15 @@ fn success_names_the_changes_and_its_link_and_progress_outlast_the_visit() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn an_example_ends_the_task_and_brings_back_the_usual_controls() {
     let lesson = lessons::of("cap");
-    let reader = Reader::without_motion();
-    reader.opens_tasks("cap");
+    let reader = Reader::with_reduced_motion();
+    reader.open_tasks("cap");
     let controls = "return [...document.querySelectorAll('.side > .controls > .row')] \
                     .map(row => row.dataset.see)";
     let usual = reader.run(controls, &[]);
-    reader.starts(lesson.tasks.iter().find(|task| !task.controls.is_empty()).expect("a task"));
+    reader.start_task(lesson.tasks.iter().find(|task| !task.controls.is_empty()).expect("a task"));
     assert_ne!(reader.run(controls, &[]), usual);
     reader.press_named(&lesson.first_example().title);
-    reader.sees(".caption", &lesson.first_example().caption);
+    reader.wait_for_text(".caption", &lesson.first_example().caption);
     assert!(!reader.is_shown(".task"));
     assert_eq!(reader.run(controls, &[]), usual);
     assert_eq!(reader.count(".tasks .done"), 0);

@@ -1,4 +1,4 @@
-//! The tours, and the ways into them from the gallery.
+//! The tours, and the gallery's links and search.
 
 use crate::reader::Reader;
 use lessons::tours;
@@ -6,37 +6,39 @@ use serde_json::json;
 use suite::browser::{Capability, Screen, Theme, key};
 use suite::site;
 
-fn at(screen: Screen, theme: Theme, page: &str) -> Reader {
-    let reader = Reader::with(screen, theme, "");
+fn open_page(screen: Screen, theme: Theme, page: &str) -> Reader {
+    let reader = Reader::new(screen, theme, "");
     reader.open(&format!("{}{page}", site::url()));
     reader
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn keys_alone_predict_and_the_run_settles_it() {
-    let reader = Reader::at_a_desk("");
+fn a_prediction_made_by_keyboard_is_checked_and_stored() {
+    let reader = Reader::on_desktop("");
     reader.press_named("Tour 1");
     reader.wait_for(
         "the step",
         "return document.querySelector('#hang details') && document.activeElement.id === 'hang'",
     );
-    assert_eq!(reader.count("bivalent-figure"), 0, "it runs before the prediction");
+    assert_eq!(reader.count("bivalent-figure"), 0, "the figure loaded before the prediction");
     reader.wait_for("its terms", "return !!document.querySelector('#hang .term')");
     let terms = (0..reader.count("#hang .term")).map(|_| key::TAB);
     for pressed in terms.chain([key::TAB, key::TAB, key::SPACE, key::TAB, key::ENTER]) {
         reader.press(pressed);
     }
-    reader
-        .sees("#hang .result", "Your prediction was wrong. The answer: No, every client must wait");
-    reader.finds_nothing_wrong("a step with its result");
+    reader.wait_for_text(
+        "#hang .result",
+        "Your prediction was wrong. The answer: No, every client must wait",
+    );
+    reader.assert_no_errors("a step with its result");
     reader.press_named("All steps");
-    reader.sees("#intuition", "predicted wrongly");
+    reader.wait_for_text("#intuition", "predicted wrongly");
     let progress =
         reader.run("localStorage.clear(); return document.getElementById('progress').href", &[]);
     reader.open(progress.as_str().expect("a link"));
-    reader.sees("#intuition", "predicted wrongly");
-    assert_eq!(reader.count("#hang fieldset:disabled"), 1, "it can be predicted again");
+    reader.wait_for_text("#intuition", "predicted wrongly");
+    assert_eq!(reader.count("#hang fieldset:disabled"), 1, "the prediction can be changed");
     reader.press_named("Clear your predictions");
     reader.wait_for(
         "an open question",
@@ -46,8 +48,8 @@ fn keys_alone_predict_and_the_run_settles_it() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn every_step_runs_to_what_it_measures() {
-    let reader = at(Screen::PHONE, Theme::Dark, "tours/");
+fn every_step_shows_its_expected_result() {
+    let reader = open_page(Screen::PHONE, Theme::Dark, "tours/");
     for step in tours::all().iter().flat_map(|tour| &tour.steps) {
         let predict = "location.hash = arguments[0]; \
                        const form = document.querySelector(location.hash + ' form'); \
@@ -63,19 +65,19 @@ fn every_step_runs_to_what_it_measures() {
             step.id
         );
     }
-    reader.finds_nothing_wrong("the last step");
+    reader.assert_no_errors("the last step");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_link_leads_to_a_question_or_to_the_nearest_step() {
-    let reader = at(Screen::NARROW, Theme::Light, "tours/#fencing-question");
+    let reader = open_page(Screen::NARROW, Theme::Light, "tours/#fencing-question");
     assert!(reader.is_shown("#fencing .ask") && !reader.is_shown("#hang"));
     reader.run("location.hash = 'retrying'", &[]);
-    reader.sees("#gone", "The closest match is A retry is a second request");
-    reader.finds_nothing_wrong("the overview");
-    if Capability::Paper.are_there() {
-        reader.show_on_paper();
+    reader.wait_for_text("#gone", "The closest match is A retry is a second request");
+    reader.assert_no_errors("the overview");
+    if Capability::PrintMedia.is_supported() {
+        reader.emulate_print();
         assert!(
             ["#hang .still", "#frontier .ask", "#hang-lesson"]
                 .iter()
@@ -86,12 +88,12 @@ fn a_link_leads_to_a_question_or_to_the_nearest_step() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn the_gallery_finds_a_term_by_keys() {
-    let reader = Reader::at_a_desk("");
+fn the_gallery_search_works_by_keyboard() {
+    let reader = Reader::on_desktop("");
     reader.press('/');
     reader.type_into(":focus", "read repair");
-    reader.sees(".search li", "Term");
-    reader.finds_nothing_wrong("what was found");
+    reader.wait_for_text(".search li", "Term");
+    reader.assert_no_errors("with search results");
     reader.press(key::DOWN);
     reader.press(key::ENTER);
     reader.wait_for("the term", "return location.hash === '#term-read-repair'");
@@ -100,14 +102,14 @@ fn the_gallery_finds_a_term_by_keys() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_story_explains_its_terms() {
-    let reader = at(Screen::PHONE, Theme::Dark, "tours/#retry");
+    let reader = open_page(Screen::PHONE, Theme::Dark, "tours/#retry");
     reader.wait_for(
         "a term",
         "const term = document.querySelector('#retry .term'); term?.click(); return !!term",
     );
-    reader.sees(".meaning", "A consensus protocol for a replicated log");
-    reader.finds_nothing_wrong("a term's meaning");
+    reader.wait_for_text(".meaning", "A consensus protocol for a replicated log");
+    reader.assert_no_errors("a term's meaning");
     reader.press(key::ESCAPE);
     reader.press_named("Glossary");
-    reader.sees("dialog", "split brain");
+    reader.wait_for_text("dialog", "split brain");
 }

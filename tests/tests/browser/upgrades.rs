@@ -10,8 +10,8 @@ use xtask::tools::{command, run};
 /// A link with a key that no release knows. A page that receives the key names it in a warning.
 const NEW_LINK: &str = "hol/?seed=7&future=1";
 
-/// Waits until the page is of the host's present build, and has received the whole of [`NEW_LINK`].
-fn sees_new_link(browser: &Browser, host: &StaticHost) {
+/// Waits until the page comes from the host's current build, and has received all of [`NEW_LINK`].
+fn wait_for_new_link(browser: &Browser, host: &StaticHost) {
     let script = format!(
         "return document.querySelector('script[type=module]').src.includes({:?}) \
          && performance.getEntriesByType('navigation')[0].name.endsWith({NEW_LINK:?}) \
@@ -50,9 +50,9 @@ const EMBED_LIVE: &str = "return Boolean(document.querySelector('bivalent-figure
 /// reload then runs the new release alone.
 fn assert_embed_recovers(browser: &Browser, host: &StaticHost) {
     open_embed(browser, host, "quorums");
-    let asks = "return document.querySelector('bivalent-figure').shadowRoot\
+    let asks_to_reload = "return document.querySelector('bivalent-figure').shadowRoot\
                 .querySelector('.problem')?.textContent.includes('reload this page')";
-    browser.wait_for("the request to reload", asks);
+    browser.wait_for("the request to reload", asks_to_reload);
     browser.reload();
     browser.wait_for("a live figure", EMBED_LIVE);
     assert_loads_only(browser, &host.assets_path());
@@ -62,14 +62,14 @@ fn assert_embed_recovers(browser: &Browser, host: &StaticHost) {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_reader_of_0_2_0_with_a_warm_cache_and_a_service_worker_gets_the_new_release() {
     let host = StaticHost::with_release_0_2_0("from-0-2-0");
-    let browser = host.visited("hol/");
+    let browser = host.open_with_service_worker("hol/");
     open_embed(&browser, &host, "hol");
     browser.wait_for("a live figure", EMBED_LIVE);
     host.publish();
 
     assert_embed_recovers(&browser, &host);
     browser.open(&format!("{}{NEW_LINK}", host.url));
-    sees_new_link(&browser, &host);
+    wait_for_new_link(&browser, &host);
     let old_caches =
         "return caches.keys().then((all) => !all.some((it) => it.startsWith('bivalent ')))";
     browser.wait_for("the old cache to be deleted", old_caches);
@@ -79,7 +79,7 @@ fn a_reader_of_0_2_0_with_a_warm_cache_and_a_service_worker_gets_the_new_release
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_page_that_the_worker_of_0_2_0_does_not_know_loads_only_its_own_release() {
     let host = StaticHost::with_release_0_2_0("new-page");
-    let browser = host.visited("hol/");
+    let browser = host.open_with_service_worker("hol/");
     host.publish();
     browser.open(&format!("{}incidents/kafka-2013/", host.url));
     browser.run("document.querySelector('bivalent-figure').start()", &[]);
@@ -91,10 +91,10 @@ fn a_page_that_the_worker_of_0_2_0_does_not_know_loads_only_its_own_release() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_service_worker_opens_a_link_in_the_newest_release() {
     let host = StaticHost::without_cache_headers("worker");
-    let browser = host.visited("hol/");
+    let browser = host.open_with_service_worker("hol/");
     host.publish_next_release();
     browser.open(&format!("{}{NEW_LINK}", host.url));
-    sees_new_link(&browser, &host);
+    wait_for_new_link(&browser, &host);
     assert!(host.assets_path().contains(NEXT_BUILD));
 }
 
@@ -105,14 +105,14 @@ fn a_cached_page_or_element_updates_itself_without_a_service_worker() {
     fs::remove_file(host.site.join("sw.js")).expect("the service worker");
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}{NEW_LINK}", host.url));
-    sees_new_link(&browser, &host);
+    wait_for_new_link(&browser, &host);
     open_embed(&browser, &host, "hol");
     browser.wait_for("a live figure", EMBED_LIVE);
     host.publish_next_release();
 
     assert_embed_recovers(&browser, &host);
     browser.open(&format!("{}{NEW_LINK}", host.url));
-    sees_new_link(&browser, &host);
+    wait_for_new_link(&browser, &host);
 }
 
 /// Makes the page look for a newer service worker, and returns true if one takes over.
@@ -126,9 +126,9 @@ const UPDATE: &str = "const registration = await navigator.serviceWorker.getRegi
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_release_is_stored_whole_and_an_open_page_keeps_its_own() {
+fn only_a_complete_release_is_cached_and_an_open_page_keeps_its_release() {
     let host = StaticHost::without_cache_headers("whole");
-    let browser = host.visited("cap/");
+    let browser = host.open_with_service_worker("cap/");
     let assets = host.assets_path();
     host.publish_next_release();
     let (script, aside) = (host.script("share"), host.root.join("aside"));
@@ -150,13 +150,13 @@ fn a_pinned_page_does_not_reload_when_its_own_worker_takes_over() {
     fs::create_dir(host.site.join("v")).expect("a folder");
     let pinned = host.site.join("v/1.0.0");
     run(command("cp").arg("-R").arg(xtask::site::dist()).arg(pinned)).expect("a copy");
-    let browser = host.visited("");
+    let browser = host.open_with_service_worker("");
     browser.open(&format!("{}v/1.0.0/cap/", host.url));
     browser.wait_for("a figure", LIVE);
     // The worker stores the module `all` only after the page has learned of the takeover.
     let module = format!("{}v/1.0.0/{}modules/all.js", host.url, host.assets_path());
     browser
         .wait_for("the pinned worker", &format!("return caches.match({module:?}).then(Boolean)"));
-    let visit = "return performance.getEntriesByType('navigation')[0].type";
-    assert_eq!(browser.run(visit, &[]), "navigate");
+    let navigation_type = "return performance.getEntriesByType('navigation')[0].type";
+    assert_eq!(browser.run(navigation_type, &[]), "navigate");
 }

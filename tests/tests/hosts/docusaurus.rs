@@ -4,7 +4,7 @@ use crate::project::{AWKWARD_STORY, Project, snippets};
 use crate::reader::Reader;
 use serde_json::json;
 
-const AWKWARD: &str = "\
+const EMBED_AWKWARD_STORY: &str = "\
     bivalent story render awkward.toml --no-animation -o static/img
     bivalent story embed awkward.toml --for docusaurus --images /img > docs/_awkward.mdx
     sed -e 's/<\\(https[^>]*\\)>/[a link](\\1)/' awkward.toml > pasted.toml
@@ -16,7 +16,7 @@ fn build() -> Project {
     project.link_packages();
     project.copy(&xtask::site::dist(), "static/bivalent");
     project.append("awkward.toml", AWKWARD_STORY);
-    project.run(&(snippets("Docusaurus", "sh").concat() + AWKWARD));
+    project.run(&(snippets("Docusaurus", "sh").concat() + EMBED_AWKWARD_STORY));
     project.append("docs/raft.mdx", &snippets("Docusaurus", "mdx").join("\n"));
     project.append("docs/raft.mdx", "\nimport Awkward from \"./_awkward.mdx\";\n\n<Awkward />\n");
     let output = project.run("docusaurus build --no-minify --out-dir served/book");
@@ -25,8 +25,8 @@ fn build() -> Project {
 }
 
 fn assert_hydrated(reader: &Reader) {
-    reader.waits("hydration", "document.documentElement.dataset.hasHydrated === 'true'");
-    assert_eq!(reader.value("errors"), json!([]));
+    reader.wait_for("hydration", "document.documentElement.dataset.hasHydrated === 'true'");
+    assert_eq!(reader.eval("errors"), json!([]));
 }
 
 #[test]
@@ -35,24 +35,25 @@ fn a_story_is_live_and_printed() {
     let served = build().serve("served");
     let reader = Reader::open(&format!("{}book/raft/", served.url));
     assert_hydrated(&reader);
-    reader.follows_the_story();
-    reader.uses_the_keys("location.pathname");
+    reader.step_through_story();
+    reader.assert_figure_captures_keys("location.pathname");
     let next = "document.getElementById('fig-raft').nextElementSibling";
     let gap = format!("{next}.getBoundingClientRect().top - figure.getBoundingClientRect().bottom");
-    reader.waits("space below the figure", &format!("{gap} >= 16"));
-    reader.finds_the_plain_figure();
-    reader.finds_the_awkward_texts();
+    reader.wait_for("space below the figure", &format!("{gap} >= 16"));
+    reader.assert_plain_figure();
+    reader.assert_awkward_texts();
 
     // The default output of `story embed` is valid MDX too.
     reader.browser.open(&format!("{}book/pasted/", served.url));
     assert_hydrated(&reader);
-    reader.waits("the title as text", "figure.textContent.includes('= {Two} *stars* & $1 or $2')");
+    reader
+        .wait_for("the title as text", "figure.textContent.includes('= {Two} *stars* & $1 or $2')");
 
     // A link inside the site loads no new page, so React creates the element itself.
     reader.browser.open(&format!("{}book/", served.url));
     assert_hydrated(&reader);
     reader.browser.click("article p a");
-    reader.waits_for_the_story();
-    reader.switches_to_dark(&["[class*=colorModeToggle] button"]);
-    reader.prints_the_story();
+    reader.wait_for_story();
+    reader.switch_to_dark_theme(&["[class*=colorModeToggle] button"]);
+    reader.assert_story_prints();
 }

@@ -35,18 +35,18 @@ fn a_story_is_live_and_printed() {
     build(&project, None);
     let served = project.serve("book/html");
     let reader = Reader::open(&format!("{}part/steps.html", served.url));
-    reader.follows_the_story();
-    reader.uses_the_keys("location.pathname");
-    reader.switches_to_dark(&["#mdbook-theme-toggle", "#mdbook-theme-navy"]);
-    reader.prints_the_story();
-    reader.leaves_with(key::RIGHT, "location.pathname");
+    reader.step_through_story();
+    reader.assert_figure_captures_keys("location.pathname");
+    reader.switch_to_dark_theme(&["#mdbook-theme-toggle", "#mdbook-theme-navy"]);
+    reader.assert_story_prints();
+    reader.assert_host_handles_key(key::RIGHT, "location.pathname");
 
     for chapter in ["file", "steps"] {
-        let paper = project.read(&format!("book/markdown/part/{chapter}.md"));
+        let markdown = project.read(&format!("book/markdown/part/{chapter}.md"));
         let (label, image) = ("id=\"fig-raft\"", "](data:image/svg+xml");
         let steps =
             [image, "Step 1. Paris leads.", image, "Step 2.", "Will the write", image, "Step 3."];
-        assert_in_order(&paper, &[&[label, "A leader loses"][..], &steps, &["1. No"]].concat());
+        assert_in_order(&markdown, &[&[label, "A leader loses"][..], &steps, &["1. No"]].concat());
     }
     let plain = ["id=\"fig-stale\"", "![Replicas on the two sides", "Both sides answer"];
     assert_in_order(&project.read("book/markdown/plain.md"), &plain);
@@ -64,7 +64,7 @@ fn a_relative_base_works_at_every_depth() {
     for page in ["part/file.html", "index.html"] {
         Reader::open(&format!("{}html/{page}", served.url));
     }
-    Reader::open(&format!("{}html/print.html", served.url)).prints_the_story();
+    Reader::open(&format!("{}html/print.html", served.url)).assert_story_prints();
 }
 
 #[test]
@@ -88,8 +88,8 @@ fn a_relative_base_may_start_at_the_root_or_at_the_chapter() {
         let reader = Reader::open(&format!("{}html/part/file.html", served.url));
         let link = "return (await fetch(document.querySelector('blockquote a').href)).status";
         assert_eq!(reader.browser.run_async(link, &[]), 200, "{base} for {site}");
-        let paper = project.read("book/markdown/part/file.md");
+        let markdown = project.read("book/markdown/part/file.md");
         let expected = if base == "bivalent" { "../part/bivalent" } else { base };
-        assert!(!is_in_book || paper.contains(&format!("](<{expected}/cap/")), "{base}");
+        assert!(!is_in_book || markdown.contains(&format!("](<{expected}/cap/")), "{base}");
     }
 }

@@ -16,9 +16,9 @@ fn a_story_is_live_and_printed() {
     project.run("mkdocs build --strict");
     let served = project.serve("site");
     let reader = Reader::open(&format!("{}raft/", served.url));
-    reader.follows_the_story();
-    reader.uses_the_keys("location.pathname");
-    reader.switches_to_dark(&["label[title=Dark]"]);
-    reader.prints_the_story();
-    reader.leaves_with('.', "location.pathname");
+    reader.step_through_story();
+    reader.assert_figure_captures_keys("location.pathname");
+    reader.switch_to_dark_theme(&["label[title=Dark]"]);
+    reader.assert_story_prints();
+    reader.assert_host_handles_key('.', "location.pathname");
 }

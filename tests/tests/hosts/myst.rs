@@ -49,7 +49,7 @@ fn a_story_is_live_and_exported() {
         assert_in_order(&latex(&project, 3), &[figure, steps].concat());
         project.run("myst build --site --strict");
         let served = project.serve(".");
-        Reader::open(&format!("{}widget.html", served.url)).follows_the_story();
+        Reader::open(&format!("{}widget.html", served.url)).step_through_story();
     }
 }
 
@@ -101,6 +101,7 @@ fn a_directive_of_release_0_1_0_builds_and_takes_no_number() {
     let figure = |options: &str| {
         format!(":::{{bivalent}} {}cap/?len=1s\n{options}\nA caption.\n:::\n\n", site::url())
     };
+    // Each case has a directive's options and the figure number that it must get.
     let options = [
         ("", None),
         (":view: none", None),

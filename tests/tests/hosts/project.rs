@@ -118,11 +118,11 @@ impl Project {
     }
 
     /// Serves a folder as a plain static host does, without the headers of `bivalent serve`.
-    pub fn serve(&self, folder: &str) -> Served {
+    pub fn serve(&self, folder: &str) -> StaticServer {
         let mut python = self.command("python3");
         python.args(["-u", "-m", "http.server", "0", "--bind", "127.0.0.1", "--directory", folder]);
         let server = python.stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-        let mut served = Served { server: server.expect("python3"), url: String::new() };
+        let mut served = StaticServer { server: server.expect("python3"), url: String::new() };
         let mut greeting = String::new();
         let stdout = served.server.stdout.as_mut().expect("a pipe");
         BufReader::new(stdout).read_line(&mut greeting).expect("a line");
@@ -141,13 +141,13 @@ impl Project {
 }
 
 /// A web server, which stops when it is dropped.
-pub struct Served {
+pub struct StaticServer {
     server: Child,
     /// The address, with a trailing slash.
     pub url: String,
 }
 
-impl Drop for Served {
+impl Drop for StaticServer {
     fn drop(&mut self) {
         drop(self.server.kill());
         drop(self.server.wait());

@@ -5,7 +5,7 @@ use crate::project::{
 };
 use crate::reader::Reader;
 
-const AWKWARD: &str = "\
+const EMBED_AWKWARD_STORY: &str = "\
     bivalent story render awkward.toml --no-animation --png
     bivalent story embed awkward.toml --for quarto --images . > _awkward.qmd";
 
@@ -16,7 +16,7 @@ fn build(format: &str) -> Project {
     project.append("_quarto.yml", &snippet("Quarto", "yaml"));
     project.append("part/awkward.toml", AWKWARD_STORY);
     let commands = snippets("Quarto", "sh").concat();
-    project.run(&format!("mv raft.toml part && cd part\n{commands}{AWKWARD}"));
+    project.run(&format!("mv raft.toml part && cd part\n{commands}{EMBED_AWKWARD_STORY}"));
     project.append("part/raft.qmd", &snippets("Quarto", "markdown").join("\n"));
     project.append("part/raft.qmd", "\n{{< include _awkward.qmd >}}\n");
     let output = project.run_in_conda(&format!("quarto render --to {format}"));
@@ -39,15 +39,15 @@ const STEPS: [&str; 6] = [
 fn a_story_is_live_and_printed_with_one_caption() {
     let served = build("html").serve(".");
     let reader = Reader::open(&format!("{}_book/part/raft.html", served.url));
-    reader.follows_the_story();
-    reader.uses_the_keys("location.pathname");
-    reader.finds_the_plain_figure();
-    reader.finds_the_awkward_texts();
+    reader.step_through_story();
+    reader.assert_figure_captures_keys("location.pathname");
+    reader.assert_plain_figure();
+    reader.assert_awkward_texts();
     let captions =
         "document.getElementById('fig-raft').innerText.split('A leader loses').length - 1";
-    assert_eq!(reader.value(captions), 1);
-    reader.prints_the_story();
-    assert_eq!(reader.value(captions), 1);
+    assert_eq!(reader.eval(captions), 1);
+    reader.assert_story_prints();
+    assert_eq!(reader.eval(captions), 1);
 }
 
 #[test]

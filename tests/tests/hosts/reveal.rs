@@ -20,22 +20,22 @@ fn a_story_fits_its_slide_and_is_printed() {
     let fits = format!("box => box.top >= {slide}.top && box.bottom <= {slide}.bottom + 1");
     let parts = "[figure, shown('button.play')[0], shown('.caption')[0]]";
     let on_slide = format!("{parts}.map(el => el.getBoundingClientRect()).every({fits})");
-    reader.waits("Play and the guide on the slide", &on_slide);
+    reader.wait_for("Play and the guide on the slide", &on_slide);
     let canvas = "shown('canvas')[0]";
-    reader.waits(
+    reader.wait_for(
         "a sharp picture",
         &format!("{canvas}.width + 1 >= {canvas}.getBoundingClientRect().width"),
     );
-    reader.follows_the_story();
-    reader.waits("Play and the guide still on the slide", &on_slide);
-    reader.uses_the_keys(STATE);
-    reader.switches_to_dark(&["#theme"]);
-    reader.leaves_with(key::RIGHT, STATE);
+    reader.step_through_story();
+    reader.wait_for("Play and the guide still on the slide", &on_slide);
+    reader.assert_figure_captures_keys(STATE);
+    reader.switch_to_dark_theme(&["#theme"]);
+    reader.assert_host_handles_key(key::RIGHT, STATE);
 
     reader.browser.open(&format!("{}?print-pdf", served.url));
     let picture = "document.querySelector('.pdf-page #fig-raft .printed img[alt]')";
     let printed = format!("{picture}.checkVisibility() && {picture}.naturalWidth > 0");
-    reader.waits(
+    reader.wait_for(
         "the picture instead of the figure",
         &format!("{printed} && !figure.checkVisibility()"),
     );

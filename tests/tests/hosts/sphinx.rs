@@ -16,12 +16,12 @@ fn build(format: &str) -> Project {
 fn a_story_is_live() {
     let served = build("html").serve("_build");
     let reader = Reader::open(&served.url);
-    reader.follows_the_story();
-    reader.uses_the_keys("location.pathname");
-    reader.switches_to_dark(&[".theme-toggle-content button"]);
+    reader.step_through_story();
+    reader.assert_figure_captures_keys("location.pathname");
+    reader.switch_to_dark_theme(&[".theme-toggle-content button"]);
     let link = "document.querySelector('a[href=\"#fig-raft\"]')";
-    reader.waits("a link to the label", &format!("!!document.querySelector({link}.hash)"));
-    assert_eq!(reader.value("document.querySelectorAll('article img').length"), 0);
+    reader.wait_for("a link to the label", &format!("!!document.querySelector({link}.hash)"));
+    assert_eq!(reader.eval("document.querySelectorAll('article img').length"), 0);
 }
 
 #[test]

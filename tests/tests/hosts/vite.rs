@@ -20,21 +20,21 @@ fn a_story_is_live_and_a_figure_follows_its_props() {
     project.run("vite build");
     let served = project.serve("dist");
     let reader = Reader::open(&served.url);
-    reader.follows_the_story();
-    reader.uses_the_keys("location.href");
-    reader.switches_to_dark(&["#theme"]);
+    reader.step_through_story();
+    reader.assert_figure_captures_keys("location.href");
+    reader.switch_to_dark_theme(&["#theme"]);
 
     let run = "document.getElementById('fig-run')";
-    let shows = |part: &str| {
-        reader.waits(part, &format!("({run}.scrollIntoView(), {run}.figure?.player && {run}.link(true).includes('{part}'))"));
+    let wait_for_link_part = |part: &str| {
+        reader.wait_for(part, &format!("({run}.scrollIntoView(), {run}.figure?.player && {run}.link(true).includes('{part}'))"));
     };
     let picture = format!("{run}.shadowRoot.querySelector('canvas').toDataURL()");
-    shows("mode=cp");
+    wait_for_link_part("mode=cp");
     reader.browser.click("#view");
-    reader.waits("the second view", &format!("{run}.figure.stage.view === 1"));
-    reader.value(&format!("void (window.before = {picture})"));
+    reader.wait_for("the second view", &format!("{run}.figure.stage.view === 1"));
+    reader.eval(&format!("void (window.before = {picture})"));
     reader.browser.click("#run");
-    shows("n=3");
-    reader.waits("another picture", &format!("{picture} !== before"));
-    reader.prints_the_story();
+    wait_for_link_part("n=3");
+    reader.wait_for("another picture", &format!("{picture} !== before"));
+    reader.assert_story_prints();
 }

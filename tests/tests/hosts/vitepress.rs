@@ -19,9 +19,9 @@ fn a_story_is_live_and_printed() {
     project.run("vitepress build --base /book/ --outDir served/book");
     let served = project.serve("served");
     let reader = Reader::open(&format!("{}book/", served.url));
-    reader.follows_the_story();
-    reader.uses_the_keys("location.pathname");
-    reader.finds_the_awkward_texts();
-    reader.switches_to_dark(&[".VPNavBarAppearance button"]);
-    reader.prints_the_story();
+    reader.step_through_story();
+    reader.assert_figure_captures_keys("location.pathname");
+    reader.assert_awkward_texts();
+    reader.switch_to_dark_theme(&[".VPNavBarAppearance button"]);
+    reader.assert_story_prints();
 }

@@ -18,7 +18,7 @@ pub fn gzipped_size(file: &Path) -> u64 {
 }
 
 fn open(config: &BrowserConfig) -> Browser {
-    let browser = Browser::start_in(config);
+    let browser = Browser::start_with(config);
     browser.open(&format!("{}read/", site::url()));
     browser
 }
@@ -60,8 +60,8 @@ fn the_text_stays_in_place_when_the_figures_load() {
                  .map((it) => it.src)"
         );
         assert_eq!(strings(&browser.run_async(&moved, &[])), [""; 0], "{screen:?}");
-        let excess = "return document.documentElement.scrollWidth - innerWidth";
-        assert!(browser.number(excess) <= 0.0, "{screen:?} scrolls sideways");
+        let overflow = "return document.documentElement.scrollWidth - innerWidth";
+        assert!(browser.number(overflow) <= 0.0, "{screen:?} scrolls sideways");
         assert_eq!(browser.accessibility_violations(), [""; 0], "{screen:?}");
     }
 }

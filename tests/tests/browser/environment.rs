@@ -1,4 +1,5 @@
-//! A figure copes with being hidden, being resized and losing its canvas.
+//! A figure's response to its environment: reduced motion, visibility, screen size, theme, a lost
+//! canvas and exceptions.
 
 use crate::reader::Reader;
 use serde_json::json;
@@ -7,15 +8,15 @@ use suite::site;
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn with_reduced_motion_a_figure_waits() {
-    let setting = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
-    let reader = Reader::in_a(&BrowserConfig { reduced_motion: true, ..setting }, "cap/");
-    // A run that nobody tells is shown at work, not at its empty start.
+fn reduced_motion_disables_autoplay() {
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let reader = Reader::with_config(&BrowserConfig { reduced_motion: true, ..config }, "cap/");
+    // A run without a guide opens in the middle, because nothing has happened at its start.
     let later = "return parseFloat(document.querySelector('.time').textContent) > 1";
-    reader.wait_for("a telling moment", later);
-    let shown = reader.moment();
+    reader.wait_for("a time after 1 s", later);
+    let shown = reader.playhead();
     reader.wait_for_frames();
-    assert!((reader.moment() - shown).abs() < 1e-9, "it plays unasked");
+    assert!((reader.playhead() - shown).abs() < 1e-9, "playback started automatically");
     // Consecutive events can be closer together than the displayed millisecond.
     for _ in 0..3 {
         reader.press_named("Step forward one event");
@@ -29,40 +30,40 @@ fn with_reduced_motion_a_figure_waits() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_figure_that_nobody_sees_stands_still() {
-    let reader = Reader::at_a_desk("cap/?len=60s");
+fn a_hidden_or_offscreen_figure_pauses() {
+    let reader = Reader::on_desktop("cap/?len=60s");
     reader.wait_for("time", "return parseFloat(document.querySelector('.time').textContent) > 0");
     let hide = "Object.defineProperty(document, 'hidden', { value: arguments[0], configurable: true }); \
                 document.dispatchEvent(new Event('visibilitychange'))";
-    let stands = |why: &str| {
+    let assert_paused = |situation: &str| {
         reader.wait_for_frames();
-        let then = reader.moment();
+        let paused_at = reader.playhead();
         reader.wait_for_frames();
-        assert!((reader.moment() - then).abs() < 1e-9, "it runs on {why}");
-        then
+        assert!((reader.playhead() - paused_at).abs() < 1e-9, "playback continues {situation}");
+        paused_at
     };
-    let goes_on = |then: f64| {
+    let wait_for_playback_past = |paused_at: f64| {
         let script =
-            format!("return parseFloat(document.querySelector('.time').textContent) > {then}");
-        reader.wait_for("the run to go on", &script);
+            format!("return parseFloat(document.querySelector('.time').textContent) > {paused_at}");
+        reader.wait_for("playback to resume", &script);
     };
     reader.run(hide, &[json!(true)]);
-    let then = stands("in a hidden tab");
+    let paused_at = assert_paused("in a hidden tab");
     reader.run(hide, &[json!(false)]);
-    goes_on(then);
+    wait_for_playback_past(paused_at);
 
-    // Scrolled out of sight it rests as well.
+    // The figure also pauses when it is scrolled out of view.
     reader
         .run("document.body.style.setProperty('padding-bottom', '3000px'); scrollTo(0, 3000)", &[]);
-    let then = stands("out of sight");
+    let paused_at = assert_paused("out of sight");
     reader.run("scrollTo(0, 0)", &[]);
-    goes_on(then);
+    wait_for_playback_past(paused_at);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn two_figures_on_a_page_do_not_know_of_each_other() {
-    let reader = Reader::at_a_desk("cap/?t=1");
+fn two_figures_on_a_page_are_independent() {
+    let reader = Reader::on_desktop("cap/?t=1");
     reader.run_async(
         "const { Figure, module } = await imported(arguments[0], 'shell.js'); \
          const { Player } = await module(document.body.dataset.live); \
@@ -81,36 +82,36 @@ fn two_figures_on_a_page_do_not_know_of_each_other() {
         "return parseFloat(document.querySelector('#second .time').textContent) > 2",
     );
     assert_eq!(reader.text("#figure .time"), "1.000 s");
-    reader.finds_nothing_wrong("with two figures");
+    reader.assert_no_errors("with two figures");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_lost_canvas_is_painted_again() {
-    let reader = Reader::at_a_desk("cap/?t=1");
-    // The legend comes last, and takes its place from the picture.
+    let reader = Reader::on_desktop("cap/?t=1");
+    // The legend loads last, and shrinks the picture.
     reader.wait_for("the legend", "return document.querySelector('.legend')");
     reader.wait_for_frames();
-    let before = reader.picture_sum();
+    let before = reader.picture_hash();
     reader.run(
         "const canvas = document.querySelector('canvas'); \
          canvas.dispatchEvent(new Event('contextlost', { cancelable: true })); \
          canvas.getContext('2d').reset()",
         &[],
     );
-    assert_ne!(reader.picture_sum(), before, "nothing was lost");
+    assert_ne!(reader.picture_hash(), before, "the canvas was not cleared");
     reader.run("document.querySelector('canvas').dispatchEvent(new Event('contextrestored'))", &[]);
-    reader.sees_the_picture(&before);
+    reader.wait_for_picture(&before);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_figure_fits_whatever_it_is_given() {
-    let reader = Reader::at_a_desk("cap/?t=2.4&mode=cp");
+fn a_figure_fits_every_screen_size() {
+    let reader = Reader::on_desktop("cap/?t=2.4&mode=cp");
     for (width, height) in [(1280, 800), (320, 640), (768, 1024), (3840, 2160), (390, 844)] {
-        reader.show_on(Screen { width, height, ..Screen::DESKTOP });
+        reader.set_screen(Screen { width, height, ..Screen::DESKTOP });
         reader.wait_for(
-            "a canvas as wide as its place",
+            "the resized canvas",
             "const canvas = document.querySelector('canvas'); \
              return canvas.width === Math.round(canvas.clientWidth * devicePixelRatio)",
         );
@@ -121,43 +122,46 @@ fn a_figure_fits_whatever_it_is_given() {
             &[],
         );
         assert_eq!(painted, json!(true), "empty at {width}");
-        let excess = reader.number("return document.documentElement.scrollWidth - innerWidth");
-        assert!(excess <= 0.0, "{excess} too wide at {width}");
+        let overflow = reader.number("return document.documentElement.scrollWidth - innerWidth");
+        assert!(overflow <= 0.0, "{overflow} too wide at {width}");
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn the_theme_is_chosen_and_kept() {
-    let reader = Reader::at_a_desk("cap/?t=1");
-    let ground = "return getComputedStyle(document.body).backgroundColor";
-    let (paper, picture) = (reader.run(ground, &[]), reader.picture_sum());
+fn the_selected_theme_applies_and_persists() {
+    let reader = Reader::on_desktop("cap/?t=1");
+    let background = "return getComputedStyle(document.body).backgroundColor";
+    let (light_background, picture) = (reader.run(background, &[]), reader.picture_hash());
     reader.click("#theme");
     reader.click("#theme");
     assert_eq!(reader.text("#theme"), "Dark");
-    assert_ne!(reader.run(ground, &[]), paper);
-    reader.sees_another_picture(&picture);
-    reader.follows("cap/?t=1");
+    assert_ne!(reader.run(background, &[]), light_background);
+    reader.wait_for_picture_change(&picture);
+    reader.open_run("cap/?t=1");
     assert_eq!(reader.text("#theme"), "Dark");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_figure_that_fails_says_so_and_offers_its_link() {
-    let reader = Reader::at_a_desk("cap/?t=1");
+fn a_failed_figure_shows_the_error_and_offers_its_link() {
+    let reader = Reader::on_desktop("cap/?t=1");
     reader.run_async(
         "const { Player } = await imported(arguments[0], `${document.body.dataset.live}.js`); \
          Player.prototype.report = () => { throw new Error('out of ink') }",
         &[json!(site::url())],
     );
-    // The page may have asked before.
+    // The button is gone if the page has already called `report` and failed.
     reader.run("document.querySelector('[aria-label=\"Step forward one event\"]')?.click()", &[]);
-    reader.sees("[role=alert]", "This figure stopped: out of ink. You can reload with this link.");
+    reader.wait_for_text(
+        "[role=alert]",
+        "This figure stopped: out of ink. You can reload with this link.",
+    );
 }
 
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
-fn a_module_has_the_places_that_a_panic_prints() {
+fn a_module_contains_the_source_paths_for_panic_messages() {
     let module = std::fs::read(site::modules().join("cap_bg.wasm")).expect("a module");
     assert!(String::from_utf8_lossy(&module).contains("crates/sim/src/world.rs"));
 }

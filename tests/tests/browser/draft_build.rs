@@ -1,4 +1,4 @@
-//! The draft that `cargo xtask serve` builds is the whole product.
+//! The draft build of `cargo xtask serve` has every page, panel and file of the production build.
 
 use crate::reader::Reader;
 use std::collections::BTreeSet;
@@ -9,7 +9,7 @@ use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 use xtask::site::tested_draft;
 
-/// A reader of the draft, who stops at the first console error.
+/// A browser session on the draft build, which fails at the first console error.
 struct Visit {
     reader: Reader,
     url: String,
@@ -21,16 +21,16 @@ impl Visit {
         // A change of the fragment alone would not load the page again.
         self.reader.open("about:blank");
         self.reader.open(&format!("{}{page}", self.url));
-        self.sees(css, page);
+        self.wait_for_element(css, page);
     }
 
     /// Presses a button and waits for an element that matches `css`.
     fn press(&self, name: &str, css: &str) {
         self.reader.press_named(name);
-        self.sees(css, name);
+        self.wait_for_element(css, name);
     }
 
-    fn sees(&self, css: &str, action: &str) {
+    fn wait_for_element(&self, css: &str, action: &str) {
         let script = format!(
             "const roots = [...document.querySelectorAll('bivalent-figure')].map((it) => it.shadowRoot);
              return [document, ...roots].some((root) => root?.querySelector({css:?}))"
@@ -39,7 +39,7 @@ impl Visit {
         assert_eq!(self.reader.console_errors(), [""; 0], "after {action}");
     }
 
-    fn pages(&self) {
+    fn open_all_pages(&self) {
         for page in site::pages() {
             self.open(&page, ".alternative");
         }
@@ -57,10 +57,10 @@ impl Visit {
             self.open(page, "h1");
         }
         self.reader.run_async(VISIT, &[]);
-        self.sees("canvas", "reading the chapter");
+        self.wait_for_element("canvas", "reading the chapter");
     }
 
-    fn panels(&self) {
+    fn open_all_panels(&self) {
         let panels = [
             ("Share", "dialog.share"),
             ("Help", "dialog[open]"),
@@ -71,24 +71,24 @@ impl Visit {
         ];
         for (name, css) in panels {
             self.open("cap/", ".alternative");
-            self.reader.opens_sections();
+            self.reader.expand_sections();
             self.press(name, css);
         }
         self.open("cap/", ".alternative");
-        self.reader.does_to("Replica A", "Crash A");
+        self.reader.choose_from_menu("Replica A", "Crash A");
         self.open("flp-triangle/#explore", ".below.explore option");
         self.open("cap/?t=3&why=verdict:linearizable@3", ".causes");
         self.open("cap/?len=1s", ".alternative");
         self.press("Share", "dialog.share");
         self.press("Save a GIF", ".exports [aria-disabled=true]");
-        self.reader.sees(".exports", "%");
+        self.reader.wait_for_text(".exports", "%");
         self.open("cap/#present", ".presented");
         self.open("cap/#judge", ".headline[data-tone=violated]");
         self.open("frontier/?runs=1&seed=5", ".alternative");
         self.open("latency/", ".samples");
-        self.reader.opens_sections();
+        self.reader.expand_sections();
         self.reader.click(".samples summary");
-        self.sees(".samples .preview", "opening the paste box");
+        self.wait_for_element(".samples .preview", "opening the paste box");
     }
 }
 
@@ -104,10 +104,10 @@ fn scripts(files: impl Iterator<Item = PathBuf>, assets: &Path) -> BTreeSet<Stri
 fn every_page_and_panel_of_a_draft_opens_without_an_error() {
     let draft = tested_draft();
     let server = site::serve(&draft);
-    let reader = Reader::without_a_page(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
     let visit = Visit { reader, url: server.url() };
-    visit.pages();
-    visit.panels();
+    visit.open_all_pages();
+    visit.open_all_panels();
 
     let assets = draft.join(site::assets_path(&draft));
     let files = fs::read_dir(&assets).expect("the assets").flatten().map(|entry| entry.path());

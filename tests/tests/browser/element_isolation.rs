@@ -1,31 +1,34 @@
 //! The element in difficult host pages, such as those with transforms, strict policies or other
 //! encodings.
 
-use crate::embedding::{chapter_with, of_figure, reads, sees_live, shares};
-use crate::share::KEEPS_FILES;
+use crate::host_page::{
+    eval_on_figure, open_host_page, open_share_dialog, serve_host_page, wait_for_live_figures,
+};
+use crate::share::CAPTURE_DOWNLOADS;
 use serde_json::json;
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 
-/// Waits until an expression is true; what it asks for by `inside` may not be there yet.
-fn waits_for(browser: &Browser, what: &str, expression: &str) {
+/// Waits until an expression is true. Exceptions are ignored, because an element that the
+/// expression looks up with `inside(css)` may not exist yet.
+fn wait_for_expression(browser: &Browser, description: &str, expression: &str) {
     let script = format!(
         "const figure = document.querySelector('bivalent-figure'); \
          const inside = css => figure.shadowRoot.querySelector(css); \
          try {{ return {expression} }} catch {{ return false }}"
     );
-    browser.wait_for(what, &script);
+    browser.wait_for(description, &script);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_figure_that_is_gone_leaves_nothing_behind() {
+fn a_removed_figure_releases_its_workers_and_observers() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     let figure = "<bivalent-figure src='cap?len=2s&t=1'></bivalent-figure>";
-    browser.open(&chapter_with(&format!("worker-src blob: {}", site::url()), figure));
-    sees_live(&browser, 1);
-    browser.run(KEEPS_FILES, &[]);
-    // What observes and works, as long as it does.
+    browser.open(&serve_host_page(&format!("worker-src blob: {}", site::url()), figure));
+    wait_for_live_figures(&browser, 1);
+    browser.run(CAPTURE_DOWNLOADS, &[]);
+    // Track the active observers and workers in `window.left`.
     browser.run(
         "window.left = new Set(); \
          for (const [kind, begins, ends] of [[MutationObserver, 'observe', 'disconnect'], [Worker, 'postMessage', 'terminate']]) { \
@@ -35,57 +38,61 @@ fn a_figure_that_is_gone_leaves_nothing_behind() {
          }",
         &[],
     );
-    of_figure(&browser, "(figure.remove(), document.querySelector('main').append(figure))");
-    // Moved in one task it goes on; removed and put back it begins anew, as with another source.
-    of_figure(
+    eval_on_figure(&browser, "(figure.remove(), document.querySelector('main').append(figure))");
+    // A move within one task keeps the figure. Reattaching it later restarts it, like a new `src`.
+    eval_on_figure(
         &browser,
         "(figure.remove(), await null, await null, document.querySelector('main').append(figure))",
     );
-    sees_live(&browser, 2);
-    of_figure(&browser, "figure.setAttribute('src', 'cap?len=2s&n=3')");
-    sees_live(&browser, 3);
-    shares(&browser);
-    of_figure(
+    wait_for_live_figures(&browser, 2);
+    eval_on_figure(&browser, "figure.setAttribute('src', 'cap?len=2s&n=3')");
+    wait_for_live_figures(&browser, 3);
+    open_share_dialog(&browser);
+    eval_on_figure(
         &browser,
         "[...inside('.keep').querySelectorAll('button')].find(el => el.textContent === 'SVG').click()",
     );
     browser.wait_for("a worker", "return [...left].some(one => one instanceof Worker)");
-    of_figure(&browser, "figure.remove()");
-    browser.wait_for("the end of all", "return ![...left].some(one => one instanceof Worker)");
-    // The element itself looks at its page's theme, once for all figures.
+    eval_on_figure(&browser, "figure.remove()");
+    browser.wait_for(
+        "all workers to terminate",
+        "return ![...left].some(one => one instanceof Worker)",
+    );
+    // One observer may remain: all figures share it to follow the page's theme.
     assert_eq!(browser.run("return left.size <= 1", &[]), json!(true));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_figure_keeps_its_looks_in_another_document() {
-    let browser = reads("<bivalent-figure src='cap?t=1'></bivalent-figure><iframe></iframe>");
-    sees_live(&browser, 1);
+fn a_figure_keeps_its_styles_in_another_document() {
+    let browser =
+        open_host_page("<bivalent-figure src='cap?t=1'></bivalent-figure><iframe></iframe>");
+    wait_for_live_figures(&browser, 1);
     browser.run(
         "window.figure = document.querySelector('bivalent-figure'); \
          document.querySelector('iframe').contentDocument.body.append(figure)",
         &[],
     );
-    let dressed = "return figure.shadowRoot.adoptedStyleSheets.length === 2 \
+    let is_styled = "return figure.shadowRoot.adoptedStyleSheets.length === 2 \
          && getComputedStyle(figure.shadowRoot.querySelector('.plate')).borderRadius === '8px'";
-    browser.wait_for("its styles in the frame", dressed);
+    browser.wait_for("its styles in the frame", is_styled);
     browser.run("document.body.append(figure)", &[]);
-    browser.wait_for("its styles back in the page", dressed);
+    browser.wait_for("its styles back in the page", is_styled);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_page_that_trusts_no_string_has_figures_and_files() {
+fn figures_and_exports_work_under_trusted_types() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     let policy = format!("worker-src blob: {}; require-trusted-types-for 'script'", site::url());
     let figure = "<bivalent-figure src='cap?len=2s&t=1'></bivalent-figure>";
-    browser.open(&chapter_with(&policy, figure));
-    shares(&browser);
-    of_figure(
+    browser.open(&serve_host_page(&policy, figure));
+    open_share_dialog(&browser);
+    eval_on_figure(
         &browser,
         "[...inside('.keep').querySelectorAll('button')].find(el => el.textContent === 'SVG').click()",
     );
-    waits_for(
+    wait_for_expression(
         &browser,
         "the file",
         "/^Saved cap.svg/.test(inside('.progress [role=status]').textContent)",
@@ -94,72 +101,78 @@ fn a_page_that_trusts_no_string_has_figures_and_files() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn nothing_is_fetched_for_what_can_be_no_figure() {
+fn an_invalid_source_causes_no_request() {
     for src in ["https:evil.example", "/", "..", "cap%2f..?n=3"] {
-        let browser = reads(&format!("<bivalent-figure src='{src}'></bivalent-figure>"));
+        let browser = open_host_page(&format!("<bivalent-figure src='{src}'></bivalent-figure>"));
         browser.wait_for(
-            &format!("what is wrong with {src}"),
+            &format!("the rejection of {src}"),
             "return told.some(({ type }) => type === 'error') || \
              !document.querySelector('bivalent-figure').shadowRoot.querySelector('img').src",
         );
-        let asked = browser.run(
+        let requests = browser.run(
             "return performance.getEntriesByType('resource').map(({ name }) => name)\
              .filter(name => /evil|poster/.test(name))",
             &[],
         );
-        assert_eq!(asked, json!([]), "{src}");
+        assert_eq!(requests, json!([]), "{src}");
     }
-    // What follows a hash belongs to the page it was copied from.
-    let browser = reads("<bivalent-figure src='cap?n=3&t=1#notes'></bivalent-figure>");
-    sees_live(&browser, 1);
-    assert_eq!(of_figure(&browser, "figure.link()"), json!("cap?v=1&n=3"));
+    // A fragment is ignored, because it refers to the page that the link was copied from.
+    let browser = open_host_page("<bivalent-figure src='cap?n=3&t=1#notes'></bivalent-figure>");
+    wait_for_live_figures(&browser, 1);
+    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=1&n=3"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_figure_is_as_dark_as_the_page_around_it() {
-    let browser = reads("<bivalent-figure src='cap?t=1' reveal=interaction></bivalent-figure>");
-    let plate = "getComputedStyle(inside('.plate')).backgroundColor";
+fn a_figure_follows_the_theme_of_its_host_page() {
+    let browser =
+        open_host_page("<bivalent-figure src='cap?t=1' reveal=interaction></bivalent-figure>");
+    let background = "getComputedStyle(inside('.plate')).backgroundColor";
     let (light, dark) = (json!("rgb(255, 255, 255)"), json!("rgb(28, 32, 39)"));
     browser.run("document.body.style.setProperty('background', '#161923')", &[]);
-    // The still as well: it goes by the scheme of what it stands in.
-    waits_for(&browser, "a dark still", "getComputedStyle(inside('img')).colorScheme === 'dark'");
-    of_figure(&browser, "inside('.start').click()");
-    sees_live(&browser, 1);
-    assert_eq!(of_figure(&browser, plate), dark);
+    // The static image inherits the colour scheme too.
+    wait_for_expression(
+        &browser,
+        "a dark static image",
+        "getComputedStyle(inside('img')).colorScheme === 'dark'",
+    );
+    eval_on_figure(&browser, "inside('.start').click()");
+    wait_for_live_figures(&browser, 1);
+    assert_eq!(eval_on_figure(&browser, background), dark);
     browser.run("document.body.style.setProperty('background', 'oklch(0.95 0.02 90)')", &[]);
-    waits_for(&browser, "a light plate", "inside('.root').dataset.theme === 'light'");
-    assert_eq!(of_figure(&browser, plate), light);
-    // Without a ground of its own the page's text tells.
+    wait_for_expression(&browser, "the light theme", "inside('.root').dataset.theme === 'light'");
+    assert_eq!(eval_on_figure(&browser, background), light);
+    // If the page has no background, its text colour determines the theme.
     let text =
         "document.body.removeAttribute('style'); document.body.style.setProperty('color', '#dde')";
     browser.run(text, &[]);
-    waits_for(&browser, "a dark plate", "inside('.root').dataset.theme === 'dark'");
-    // What is asked for holds everywhere.
-    of_figure(&browser, "figure.setAttribute('theme', 'light')");
-    assert_eq!(of_figure(&browser, plate), light);
+    wait_for_expression(&browser, "the dark theme", "inside('.root').dataset.theme === 'dark'");
+    // The attribute overrides the page's theme.
+    eval_on_figure(&browser, "figure.setAttribute('theme', 'light')");
+    assert_eq!(eval_on_figure(&browser, background), light);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn where_text_runs_to_the_left_a_figure_does_not() {
-    let browser = reads(
+fn only_the_caption_follows_a_right_to_left_page() {
+    let browser = open_host_page(
         "<div dir=rtl><bivalent-figure src='cap?t=1'><span slot=caption>x</span></bivalent-figure></div>",
     );
-    sees_live(&browser, 1);
+    wait_for_live_figures(&browser, 1);
     for (css, direction) in [("canvas", "ltr"), (".track", "ltr"), ("figcaption", "rtl")] {
-        let shown = of_figure(&browser, &format!("getComputedStyle(inside('{css}')).direction"));
+        let shown =
+            eval_on_figure(&browser, &format!("getComputedStyle(inside('{css}')).direction"));
         assert_eq!(shown, json!(direction), "{css}");
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_figure_that_is_shown_larger_knows_where_it_is_pointed_at() {
-    let browser = reads("<bivalent-figure src='cap?t=1'></bivalent-figure>");
-    waits_for(&browser, "the picture", "inside('.hits button')");
+fn hit_testing_works_in_a_scaled_figure() {
+    let browser = open_host_page("<bivalent-figure src='cap?t=1'></bivalent-figure>");
+    wait_for_expression(&browser, "the picture", "inside('.hits button')");
     for scale in [0.6, 1.5] {
-        let points = format!(
+        let hover_over_replicas = format!(
             "(figure.style.setProperty('transform', 'scale({scale})'), \
               ['A', 'D', 'E'].map(name => {{ \
                const replica = inside(`.hits button[aria-label^='Replica ${{name}}']`).getBoundingClientRect(); \
@@ -168,15 +181,15 @@ fn a_figure_that_is_shown_larger_knows_where_it_is_pointed_at() {
                return inside('.tip').textContent.slice(0, 9); \
              }}))"
         );
-        let named = of_figure(&browser, &points);
-        assert_eq!(named, json!(["Replica A", "Replica D", "Replica E"]), "at {scale}");
+        let tooltips = eval_on_figure(&browser, &hover_over_replicas);
+        assert_eq!(tooltips, json!(["Replica A", "Replica D", "Replica E"]), "at {scale}");
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_wish_outlives_a_change_of_the_source() {
-    let browser = reads("<p>Later.</p>");
+fn a_pending_play_call_survives_a_change_of_the_source() {
+    let browser = open_host_page("<p>Later.</p>");
     browser.run(
         "const figure = document.createElement('bivalent-figure'); \
          figure.setAttribute('src', 'cap?len=60s'); \
@@ -186,35 +199,43 @@ fn a_wish_outlives_a_change_of_the_source() {
          figure.setAttribute('src', 'cap?len=60s&n=3')",
         &[],
     );
-    sees_live(&browser, 1);
-    waits_for(&browser, "time", "parseFloat(inside('.time').textContent) > 0");
-    assert_eq!(of_figure(&browser, "figure.link()"), json!("cap?v=1&n=3&len=60s"));
+    wait_for_live_figures(&browser, 1);
+    wait_for_expression(&browser, "time", "parseFloat(inside('.time').textContent) > 0");
+    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=1&n=3&len=60s"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn switches_may_be_spelt_out_and_controls_stand_open_in_a_column() {
-    let browser = reads(
+fn boolean_attributes_accept_false_and_controls_are_expanded_in_a_column() {
+    let browser = open_host_page(
         "<div id=column><bivalent-figure src='cap?len=60s' autoplay=false controls></bivalent-figure></div>",
     );
     browser.run("document.getElementById('column').style.setProperty('width', '700px')", &[]);
-    waits_for(&browser, "the picture", "inside('.hits button')");
-    assert_eq!(of_figure(&browser, "parseFloat(inside('.time').textContent)"), json!(0));
-    waits_for(&browser, "the controls", "inside('.row input[type=range]').checkVisibility()");
-    of_figure(&browser, "figure.setAttribute('controls', 'false')");
-    waits_for(&browser, "no controls", "!inside('.row input[type=range]').checkVisibility()");
+    wait_for_expression(&browser, "the picture", "inside('.hits button')");
+    assert_eq!(eval_on_figure(&browser, "parseFloat(inside('.time').textContent)"), json!(0));
+    wait_for_expression(
+        &browser,
+        "the controls",
+        "inside('.row input[type=range]').checkVisibility()",
+    );
+    eval_on_figure(&browser, "figure.setAttribute('controls', 'false')");
+    wait_for_expression(
+        &browser,
+        "no controls",
+        "!inside('.row input[type=range]').checkVisibility()",
+    );
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn what_a_page_puts_into_every_object_does_no_harm() {
-    let browser = reads(
+fn an_extended_object_prototype_is_harmless() {
+    let browser = open_host_page(
         "<script nonce=test>Object.prototype.extra = () => {}</script>\
          <bivalent-figure src='cap?t=1'></bivalent-figure>",
     );
-    waits_for(&browser, "the verdicts", "inside('.chip')");
+    wait_for_expression(&browser, "the verdicts", "inside('.chip')");
     assert_eq!(
-        of_figure(&browser, "inside('[role=alert]:not([hidden])')?.textContent ?? ''"),
+        eval_on_figure(&browser, "inside('[role=alert]:not([hidden])')?.textContent ?? ''"),
         json!("")
     );
     assert_eq!(browser.console_errors(), Vec::<String>::new());
@@ -222,19 +243,23 @@ fn what_a_page_puts_into_every_object_does_no_harm() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_page_without_canvases_says_so() {
-    let browser = reads(
+fn a_missing_canvas_context_is_reported() {
+    let browser = open_host_page(
         "<script nonce=test>HTMLCanvasElement.prototype.getContext = () => null</script>\
          <bivalent-figure src='cap?t=1'></bivalent-figure>",
     );
-    waits_for(&browser, "the reason", "/no canvas/.test(inside('[role=alert]').textContent)");
+    wait_for_expression(
+        &browser,
+        "the reason",
+        "/no canvas/.test(inside('[role=alert]').textContent)",
+    );
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_whole_page_runs_in_a_frame_that_may_keep_nothing() {
+fn a_full_page_runs_in_a_sandboxed_frame_without_storage() {
     let frame = format!("<iframe sandbox=allow-scripts src='{}cap/?t=1'></iframe>", site::url());
-    let browser = reads(&frame);
+    let browser = open_host_page(&frame);
     let shown = || {
         let script = "return document.querySelector('.failed')?.textContent ?? \
                       (document.querySelector('.chip') ? 'live' : '')";

@@ -1,4 +1,5 @@
-//! Playback: its narration, its automatic speed, the consequence of an action, and the front page's loop.
+//! Playback: its narration, its automatic speed, the consequence of an action, and the front page's
+//! loop.
 
 use crate::reader::Reader;
 use suite::browser::{BrowserConfig, Screen, Theme};
@@ -6,74 +7,74 @@ use suite::browser::{BrowserConfig, Screen, Theme};
 const IS_PAUSED: &str = "return document.querySelector('.play').ariaLabel === 'Play'";
 const CAUGHT_UP: &str = "The replicas have caught up";
 
-fn at_the_opening(reduced_motion: bool, page: &str) -> Reader {
+fn open_first_example(reduced_motion: bool, page: &str) -> Reader {
     let config =
         BrowserConfig { reduced_motion, ..BrowserConfig::new(Screen::DESKTOP, Theme::Light) };
-    let reader = Reader::without_a_page(&config);
-    reader.visits(page);
-    reader.sees(".caption .serif", &lessons::of("cap").first_example().caption);
+    let reader = Reader::blank(&config);
+    reader.open_page(page);
+    reader.wait_for_text(".caption .serif", &lessons::of("cap").first_example().caption);
     reader
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_caption_narrates_the_playhead_and_the_bar_names_its_moments() {
-    let reader = at_the_opening(false, "cap/");
+    let reader = open_first_example(false, "cap/");
     reader.wait_for(
         "the moments",
         "return document.querySelector('.marks').textContent.includes('stale read')",
     );
     reader.press_named("Play");
-    reader.sees(".caption .serif", "Client 1 writes x = 1");
-    reader.goes_to(0.9);
-    reader.sees(".caption .serif", "A partition separates C and D");
+    reader.wait_for_text(".caption .serif", "Client 1 writes x = 1");
+    reader.seek(0.9);
+    reader.wait_for_text(".caption .serif", "A partition separates C and D");
     reader.press_named("Go to the next moment");
-    reader.sees(".caption .serif", "could not cross the partition");
+    reader.wait_for_text(".caption .serif", "could not cross the partition");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn an_action_plays_to_its_consequence_and_pauses_there() {
     for reduced_motion in [false, true] {
-        let reader = at_the_opening(reduced_motion, "cap/");
+        let reader = open_first_example(reduced_motion, "cap/");
         reader.press_named("Heal the partition");
-        reader.sees(".caption .serif", CAUGHT_UP);
+        reader.wait_for_text(".caption .serif", CAUGHT_UP);
         reader.wait_for("a pause", IS_PAUSED);
-        assert!((1.43..2.2).contains(&reader.moment()), "{}", reader.moment());
+        assert!((1.43..2.2).contains(&reader.playhead()), "{}", reader.playhead());
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn why_answers_plainly_and_keeps_the_formal_check_one_click_away() {
-    let reader = at_the_opening(false, "cap/");
-    let before = reader.picture_sum();
+    let reader = open_first_example(false, "cap/");
+    let before = reader.picture_hash();
     reader.click(".headline .link");
-    reader.sees(".reason", "Client 1 had finished writing");
-    reader.sees_another_picture(&before);
-    reader.finds_nothing_wrong("with the answer");
+    reader.wait_for_text(".reason", "Client 1 had finished writing");
+    reader.wait_for_picture_change(&before);
+    reader.assert_no_errors("with the answer");
     reader.press_named("Show the formal check");
-    reader.sees(".chip[open]", "No valid order");
-    reader.goes_to(0.5);
+    reader.wait_for_text(".chip[open]", "No valid order");
+    reader.seek(0.5);
     assert_eq!(reader.count(".reason"), 0, "the answer is about another moment");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_tab_describes_itself_and_a_timeless_one_has_no_bar() {
-    let reader = at_the_opening(false, "cap/");
+fn a_view_has_its_own_caption_and_a_static_view_hides_the_playback_controls() {
+    let reader = open_first_example(false, "cap/");
     reader.press_named("Many runs");
-    reader.sees(".caption .serif", "Each dot is one run");
+    reader.wait_for_text(".caption .serif", "Each dot is one run");
     assert!(!reader.is_shown(".bar"));
     reader.press_named("Cluster");
-    reader.sees(".caption .serif", &lessons::of("cap").first_example().caption);
+    reader.wait_for_text(".caption .serif", &lessons::of("cap").first_example().caption);
     assert!(reader.is_shown(".bar"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_guided_step_shows_its_sentence_before_it_plays() {
-    let reader = at_the_opening(false, "cap/");
+    let reader = open_first_example(false, "cap/");
     let first = &lessons::of("cap").first_example().steps()[0];
     let start = "document.querySelector('.caption .go').click(); \
                  for (const frame of [1, 2]) await new Promise(requestAnimationFrame); \
@@ -87,21 +88,21 @@ fn a_guided_step_shows_its_sentence_before_it_plays() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_front_page_loops_until_it_is_touched() {
-    let reader = at_the_opening(false, "");
+    let reader = open_first_example(false, "");
     let caption = &lessons::of("cap").first_example().caption;
-    reader.sees(".caption .serif", CAUGHT_UP);
-    reader.sees(".caption .serif", caption);
-    reader.sees(".caption .serif", "Client 1 writes x = 1");
+    reader.wait_for_text(".caption .serif", CAUGHT_UP);
+    reader.wait_for_text(".caption .serif", caption);
+    reader.wait_for_text(".caption .serif", "Client 1 writes x = 1");
     reader.press_named("Pause");
     reader.wait_for("a pause", IS_PAUSED);
     reader.wait_for_frames();
-    assert!(reader.moment() < 1.0, "the loop has returned to the opening");
+    assert!(reader.playhead() < 1.0, "the loop has returned to the opening");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_retired_view_opens_its_successor() {
-    let reader = Reader::at_a_desk("quorums/?t=1&view=history");
-    reader.sees("[role=tab][aria-selected=true]", "Cluster");
+    let reader = Reader::on_desktop("quorums/?t=1&view=history");
+    reader.wait_for_text("[role=tab][aria-selected=true]", "Cluster");
     assert!(!reader.is_shown(".notice"));
 }

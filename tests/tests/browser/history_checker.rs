@@ -1,7 +1,7 @@
 //! The page that checks a user's own history.
 
 use crate::reader::Reader;
-use crate::share::KEEPS_FILES;
+use crate::share::CAPTURE_DOWNLOADS;
 use serde_json::json;
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
@@ -13,21 +13,21 @@ const VALID: &str = "There is an order of all operations";
 
 impl Reader {
     /// Opens the checker at `fragment`, without waiting for a result.
-    fn at_the_checker(screen: Screen, theme: Theme, fragment: &str) -> Self {
-        let reader = Self::without_a_page(&BrowserConfig::new(screen, theme));
+    fn open_checker_at(screen: Screen, theme: Theme, fragment: &str) -> Self {
+        let reader = Self::blank(&BrowserConfig::new(screen, theme));
         reader.open(&format!("{}check/{fragment}", site::url()));
         reader
     }
 
     /// Opens the checker, and waits for the result of its first example.
-    fn with_the_checker() -> Self {
-        let reader = Self::at_the_checker(Screen::DESKTOP, Theme::Light, "");
-        reader.sees("#headline", "Not linearizable");
+    fn open_checker() -> Self {
+        let reader = Self::open_checker_at(Screen::DESKTOP, Theme::Light, "");
+        reader.wait_for_text("#headline", "Not linearizable");
         reader
     }
 
     /// Types a history into the text field, and checks it.
-    pub(crate) fn checks(&self, history: &str) {
+    pub(crate) fn check_history(&self, history: &str) {
         let script = "const field = document.getElementById('text'); \
                       field.value = arguments[0]; field.dispatchEvent(new Event('input'))";
         self.run(script, &[json!(history)]);
@@ -35,7 +35,7 @@ impl Reader {
     }
 
     /// Drops a file whose contents the script `content` computes.
-    fn drops_computed(&self, name: &str, content: &str) {
+    fn drop_computed_file(&self, name: &str, content: &str) {
         let script = format!(
             "const data = new DataTransfer(); data.items.add(new File([{content}], arguments[0])); \
              for (const type of ['dragover', 'drop']) document.body.dispatchEvent(\
@@ -44,11 +44,11 @@ impl Reader {
         self.run(&script, &[json!(name)]);
     }
 
-    fn drops(&self, name: &str, text: &str) {
-        self.drops_computed(name, &json!(text).to_string());
+    fn drop_file(&self, name: &str, text: &str) {
+        self.drop_computed_file(name, &json!(text).to_string());
     }
 
-    fn selects(&self, id: &str, value: &str) {
+    fn select_option(&self, id: &str, value: &str) {
         let script = "const el = document.getElementById(arguments[0]); \
                       el.value = arguments[1]; el.dispatchEvent(new Event('change'))";
         self.run(script, &[json!(id), json!(value)]);
@@ -59,12 +59,12 @@ impl Reader {
         value.as_str().expect("a value").to_owned()
     }
 
-    /// Waits until the position slider describes its window with `words`.
-    fn sees_window(&self, words: &str) {
+    /// Waits until the position slider describes its window with `expected`.
+    fn wait_for_window(&self, expected: &str) {
         let script = format!(
-            "return document.getElementById('position').ariaValueText?.includes({words:?})"
+            "return document.getElementById('position').ariaValueText?.includes({expected:?})"
         );
-        self.wait_for(words, &script);
+        self.wait_for(expected, &script);
     }
 }
 
@@ -77,44 +77,44 @@ fn writes(values: std::ops::Range<u32>) -> String {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_violation_is_explained_and_drawn_in_the_colours_of_the_theme() {
     for (screen, theme) in [(Screen::DESKTOP, Theme::Light), (Screen::PHONE, Theme::Dark)] {
-        let reader = Reader::at_the_checker(screen, theme, "");
-        reader.sees("#headline", "Not linearizable");
-        reader.checks(STALE);
-        reader.sees("#source", "the text below");
-        reader.sees("#caption", "had returned");
-        reader.sees("#timeline", "read 4");
+        let reader = Reader::open_checker_at(screen, theme, "");
+        reader.wait_for_text("#headline", "Not linearizable");
+        reader.check_history(STALE);
+        reader.wait_for_text("#source", "the text below");
+        reader.wait_for_text("#caption", "had returned");
+        reader.wait_for_text("#timeline", "read 4");
         let red_bars = "const probe = document.body.appendChild(document.createElement('i')); \
             probe.style.color = 'var(--red)'; const red = getComputedStyle(probe).color; probe.remove(); \
             return [...document.querySelectorAll('#timeline rect')].filter(el => getComputedStyle(el).stroke === red).length";
         let red_bars = reader.run(red_bars, &[]).as_u64();
         assert_eq!(red_bars, Some(reader.count(".counterexample tbody tr") as u64));
         assert!(red_bars > Some(1), "{red_bars:?} operations in red");
-        reader.finds_nothing_wrong("with a counterexample");
+        reader.assert_no_errors("with a counterexample");
         reader.press_named("Table");
-        reader.sees("#table", "read 4");
-        reader.finds_nothing_wrong("with the table");
+        reader.wait_for_text("#table", "read 4");
+        reader.assert_no_errors("with the table");
         assert_eq!(reader.console_errors(), [""; 0]);
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn an_example_is_checked_under_its_model_which_does_not_outlast_it() {
-    let reader = Reader::with_the_checker();
-    for (file, model, css, words) in [
+fn an_example_selects_its_model_and_a_dropped_file_resets_it() {
+    let reader = Reader::open_checker();
+    for (file, model, css, expected) in [
         ("register-raft.edn", "register", "#headline", VALID),
         ("mutex-expired-lease.csv", "mutex", "#headline", "Not linearizable"),
         ("list-append-write-skew.edn", "list-append", ".parts", "snapshot-isolation: holds"),
     ] {
-        reader.selects("example", file);
-        reader.sees(css, words);
+        reader.select_option("example", file);
+        reader.wait_for_text(css, expected);
         assert_eq!(reader.value_of("model"), model, "{file}");
     }
-    reader.sees("#cycle", "read");
-    reader.selects("isolation", "snapshot-isolation");
+    reader.wait_for_text("#cycle", "read");
+    reader.select_option("isolation", "snapshot-isolation");
     reader.wait_for("a tick", "return document.querySelector('#headline[data-tone=holds]')");
-    reader.drops("own.log", &writes(1..3));
-    reader.sees("#headline", VALID);
+    reader.drop_file("own.log", &writes(1..3));
+    reader.wait_for_text("#headline", VALID);
     assert_eq!([reader.value_of("model"), reader.value_of("isolation")], ["auto", ""]);
     assert_eq!(reader.console_errors(), [""; 0]);
 }
@@ -122,31 +122,31 @@ fn an_example_is_checked_under_its_model_which_does_not_outlast_it() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_file_dropped_on_a_diagram_is_checked_and_a_malformed_file_names_its_line() {
-    let reader = Reader::at_a_desk("cap/?t=1");
-    reader.drops("stale.edn", STALE);
-    reader.sees("#source", "stale.edn");
-    reader.sees("#headline", "Not linearizable");
+    let reader = Reader::on_desktop("cap/?t=1");
+    reader.drop_file("stale.edn", STALE);
+    reader.wait_for_text("#source", "stale.edn");
+    reader.wait_for_text("#headline", "Not linearizable");
     let broken = STALE.replacen(":type :ok", ":type :perhaps", 1);
-    reader.drops("broken.edn", &broken);
-    reader.sees("#placeholder", "Line ");
+    reader.drop_file("broken.edn", &broken);
+    reader.wait_for_text("#placeholder", "Line ");
     assert_eq!(reader.value_of("text"), broken);
     assert_eq!(reader.count("#findings *, #timeline *"), 0);
 
-    reader.drops_computed("huge.edn", "new Uint8Array(201e6)");
-    reader.sees("#placeholder", "The file huge.edn has 201.0 MB");
+    reader.drop_computed_file("huge.edn", "new Uint8Array(201e6)");
+    reader.wait_for_text("#placeholder", "The file huge.edn has 201.0 MB");
 
     let lock = "0 :invoke :acquire nil\r\n0 :ok :acquire nil";
     let utf16 = format!("new Uint16Array([0xfeff, ...[...{lock:?}].map(c => c.charCodeAt(0))])");
-    reader.drops_computed("windows.log", &utf16);
-    reader.sees("#headline", VALID);
-    reader.selects("model", "register");
-    reader.sees("#placeholder", "this model supports read, write");
+    reader.drop_computed_file("windows.log", &utf16);
+    reader.wait_for_text("#headline", VALID);
+    reader.select_option("model", "register");
+    reader.wait_for_text("#placeholder", "this model supports read, write");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn the_latest_request_is_the_one_that_is_answered() {
-    let reader = Reader::with_the_checker();
+fn only_the_result_of_the_latest_request_is_shown() {
+    let reader = Reader::open_checker();
     reader.run(
         "const read = Blob.prototype.arrayBuffer; \
          Blob.prototype.arrayBuffer = async function () { \
@@ -154,31 +154,32 @@ fn the_latest_request_is_the_one_that_is_answered() {
            return (window.reading = read.call(this)); }",
         &[],
     );
-    reader.drops("slow.log", &writes(1..2));
-    reader.drops("other.log", &writes(1..3));
-    reader.sees_window("of 4");
+    reader.drop_file("slow.log", &writes(1..2));
+    reader.drop_file("other.log", &writes(1..3));
+    reader.wait_for_window("of 4");
     reader.run_async("release(); await null; await reading", &[]);
     reader.wait_for_frames();
     assert!(!reader.is_shown("#working"), "the earlier file is being checked");
-    reader.sees("#source", "other.log");
-    reader.sees_window("of 4");
+    reader.wait_for_text("#source", "other.log");
+    reader.wait_for_window("of 4");
 
     reader.type_into("#text", "3");
-    reader.sees("#headline", "Check the history again");
+    reader.wait_for_text("#headline", "Check the history again");
     assert_eq!(reader.count("main.outdated"), 1);
-    reader.checks(&writes(1..4));
-    reader.sees_window("of 6");
+    reader.check_history(&writes(1..4));
+    reader.wait_for_window("of 6");
     assert_eq!(reader.count("main.outdated"), 0);
 
     let keys = (0..70_000).map(|key| format!("0,invoke,write,k{key},1\n0,ok,write,k{key},1\n"));
-    reader.drops("keys.csv", &format!("process,type,f,key,value\n{}", keys.collect::<String>()));
-    reader.sees(".parts", "and 69,950 more keys");
+    reader
+        .drop_file("keys.csv", &format!("process,type,f,key,value\n{}", keys.collect::<String>()));
+    reader.wait_for_text(".parts", "and 69,950 more keys");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_reader_moves_through_100_000_operations_and_jumps_to_the_violation() {
-    let reader = Reader::with_the_checker();
+    let reader = Reader::open_checker();
     let nemesis = |f: &str| format!(":nemesis :info :{f}-partition nil\n").repeat(2);
     let stale = "1 :invoke :read nil\n1 :ok :read 69998\n".to_owned();
     let (before, after) = (writes(1..70_000), writes(70_000..100_000));
@@ -187,42 +188,42 @@ fn a_reader_moves_through_100_000_operations_and_jumps_to_the_violation() {
         document.getElementById('text').dispatchEvent(\
           Object.assign(new Event('paste', { bubbles: true, cancelable: true }), { clipboardData }))";
     reader.run(paste, &[json!(history)]);
-    reader.sees("#timeline", "read 69998");
+    reader.wait_for_text("#timeline", "read 69998");
     assert_eq!(reader.value_of("text"), "pasted text: 4.2 MB");
 
     reader.press_named("Whole history");
     reader.press_named("Zoom to fit");
-    reader.sees_window("Events 1 to 200,000 of 200,000");
+    reader.wait_for_window("Events 1 to 200,000 of 200,000");
     reader.wait_for("merged bars", "return !timeline.textContent.includes('69998')");
     assert!(reader.count("#timeline svg *") < 100);
     reader.press_named("Zoom in");
-    reader.sees_window("Events 50,001 to 150,000");
+    reader.wait_for_window("Events 50,001 to 150,000");
     reader.run("timeline.focus()", &[]);
     reader.press('-');
-    reader.sees_window("Events 1 to 200,000");
+    reader.wait_for_window("Events 1 to 200,000");
 
     reader.press_named("Jump to the violation");
-    reader.sees("#timeline", "69998");
-    reader.sees("#timeline", "Faults");
+    reader.wait_for_text("#timeline", "69998");
+    reader.wait_for_text("#timeline", "Faults");
     let position = reader.value_of("position");
     reader.drag(&[(300.0, 400.0), (400.0, 400.0), (600.0, 400.0)]);
     let moved = format!("return Number(position.value) < {position} - 3");
     reader.wait_for("an earlier window", &moved);
     reader.press_named("Table");
     reader.press_named("Jump to the violation");
-    reader.sees("#table", "partition");
+    reader.wait_for_text("#table", "partition");
 
     reader.press_named("Counterexample");
-    reader.run(KEEPS_FILES, &[]);
+    reader.run(CAPTURE_DOWNLOADS, &[]);
     reader.press_named("Save as SVG");
-    assert!(reader.has_file("history.svg").contains("read 69998"));
+    assert!(reader.wait_for_download("history.svg").contains("read 69998"));
     assert_eq!(reader.console_errors(), [""; 0]);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_long_search_is_cancelled_or_ends_at_its_time_limit() {
-    let reader = Reader::with_the_checker();
+    let reader = Reader::open_checker();
     // Sixteen concurrent enqueues are dequeued in the order that the search tries last.
     let enqueues = |kind: &str| {
         let enqueue = |process| format!("{process} :{kind} :enqueue {}\n", process + 1);
@@ -230,57 +231,57 @@ fn a_long_search_is_cancelled_or_ends_at_its_time_limit() {
     };
     let dequeue = |value| format!("0 :invoke :dequeue nil\n0 :ok :dequeue {value}\n");
     let dequeues: String = (1..=16).rev().map(dequeue).collect();
-    reader.checks(&format!("{}{}{dequeues}", enqueues("invoke"), enqueues("ok")));
-    reader.sees("#headline", "The search is at step");
+    reader.check_history(&format!("{}{}{dequeues}", enqueues("invoke"), enqueues("ok")));
+    reader.wait_for_text("#headline", "The search is at step");
     reader.press_named("Cancel the check");
-    reader.sees("#headline", "The check was cancelled");
+    reader.wait_for_text("#headline", "The check was cancelled");
 
     reader.press_named("Check the history");
-    reader.sees("#headline", "The search is at step");
-    let later =
+    reader.wait_for_text("#headline", "The search is at step");
+    let advance_clock =
         "const now = performance.now.bind(performance); performance.now = () => now() + 61_000";
-    reader.run(later, &[]);
-    reader.sees("#headline", "The search timed out after 60 s.");
+    reader.run(advance_clock, &[]);
+    reader.wait_for_text("#headline", "The search timed out after 60 s.");
     assert_eq!(reader.console_errors(), [""; 0]);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_short_history_is_a_link_and_links_to_the_former_dialog_still_open() {
-    let reader = Reader::with_the_checker();
-    let keeps = "Object.defineProperty(navigator, 'clipboard', \
+    let reader = Reader::open_checker();
+    let mock_clipboard = "Object.defineProperty(navigator, 'clipboard', \
                  { value: { writeText: async text => void (window.copied = text) } })";
-    reader.run(keeps, &[]);
-    reader.checks(&writes(1..3));
-    reader.sees("#headline", VALID);
+    reader.run(mock_clipboard, &[]);
+    reader.check_history(&writes(1..3));
+    reader.wait_for_text("#headline", VALID);
     reader.press_named("Copy a link");
-    reader.sees("#status", "Link copied");
+    reader.wait_for_text("#status", "Link copied");
     let keys = reader.run("return copied.split('#')[1]", &[]);
     let keys = keys.as_str().expect("a link");
-    let released = keys.replace("&isolation=", "");
-    for address in [format!("check/#{keys}"), format!("cap/?mode=cp#judge?{released}")] {
+    let legacy_keys = keys.replace("&isolation=", "");
+    for address in [format!("check/#{keys}"), format!("cap/?mode=cp#judge?{legacy_keys}")] {
         reader.open("about:blank");
         reader.open(&format!("{}{address}", site::url()));
-        reader.sees("#source", "the history in the link");
-        reader.sees("#headline", VALID);
+        reader.wait_for_text("#source", "the history in the link");
+        reader.wait_for_text("#headline", VALID);
     }
     reader.open(&format!("{}#judge?history=xyz", site::url()));
-    reader.sees("#placeholder", "The history in the link is damaged.");
+    reader.wait_for_text("#placeholder", "The history in the link is damaged.");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_verdict_is_shown_while_its_counterexample_is_minimised() {
-    let reader = Reader::with_the_checker();
-    let put = |at: u32| format!("0 :invoke :put {0}\n0 :ok :put {0}\n", at % 2);
+    let reader = Reader::open_checker();
+    let put = |index: u32| format!("0 :invoke :put {0}\n0 :ok :put {0}\n", index % 2);
     let stale = "0 :invoke :get nil\n0 :ok :get 0\n";
     reader.run(
         "window.headlines = new Set(); new MutationObserver(() => headlines.add(headline.textContent))\
            .observe(headline, { subtree: true, childList: true, characterData: true })",
         &[],
     );
-    reader.checks(&((0..10_000).map(put).collect::<String>() + stale));
-    reader.sees("#headline", "The contradiction is among these");
+    reader.check_history(&((0..10_000).map(put).collect::<String>() + stale));
+    reader.wait_for_text("#headline", "The contradiction is among these");
     let early = "return [...headlines].some(text => /not linearizable.*minimising/i.test(text))";
     assert_eq!(reader.run(early, &[]), true);
     assert!(!reader.is_shown("#working"));
@@ -289,28 +290,28 @@ fn a_verdict_is_shown_while_its_counterexample_is_minimised() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_reload_keeps_the_readers_own_history() {
-    let reader = Reader::with_the_checker();
-    reader.checks(&writes(1..3));
-    reader.selects("model", "cas-register");
-    reader.sees("#coverage", "The model is cas-register.");
+    let reader = Reader::open_checker();
+    reader.check_history(&writes(1..3));
+    reader.select_option("model", "cas-register");
+    reader.wait_for_text("#coverage", "The model is cas-register.");
     reader.reload();
-    reader.sees("#coverage", "The model is cas-register.");
+    reader.wait_for_text("#coverage", "The model is cas-register.");
     assert_eq!(reader.value_of("text"), writes(1..3));
 
-    reader.drops("stale.edn", STALE);
-    reader.sees("#headline", "Not linearizable");
+    reader.drop_file("stale.edn", STALE);
+    reader.wait_for_text("#headline", "Not linearizable");
     reader.reload();
-    reader.sees("#source", "stale.edn");
+    reader.wait_for_text("#source", "stale.edn");
     assert_eq!(reader.value_of("text"), STALE);
 
-    reader.drops("long.log", &writes(1..30_000));
-    reader.sees("#headline", VALID);
+    reader.drop_file("long.log", &writes(1..30_000));
+    reader.wait_for_text("#headline", VALID);
     reader.reload();
-    reader.sees("#placeholder", "(long.log) was too long to keep");
+    reader.wait_for_text("#placeholder", "(long.log) was too long to keep");
 
-    reader.selects("example", "unique-ids-duplicate.edn");
-    reader.sees("#headline", "Not globally unique");
+    reader.select_option("example", "unique-ids-duplicate.edn");
+    reader.wait_for_text("#headline", "Not globally unique");
     reader.reload();
-    reader.sees("#source", "the example register-partition.edn");
+    reader.wait_for_text("#source", "the example register-partition.edn");
     assert_eq!(reader.console_errors(), [""; 0]);
 }

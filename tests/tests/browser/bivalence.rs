@@ -1,0 +1,192 @@
+//! The `bivalence` diagram: playing the adversary against deterministic and randomized protocols.
+
+use crate::reader::Reader;
+use suite::browser::{Capability, Screen, Theme};
+
+/// Delivers the first pending message that keeps both decisions possible, by its button in the
+/// picture.
+fn deliver_keeping_bivalence(reader: &Reader) {
+    let script = "const button = [...document.querySelectorAll('.hits button')]\
+                    .find(el => el.ariaLabel.endsWith(': both decisions stay possible')); \
+                  button?.click(); return button !== undefined";
+    reader.wait_for("a delivery that keeps both possible", script);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn manual_deliveries_prevent_a_decision_but_a_common_coin_defeats_the_adversary() {
+    let reader = Reader::on_desktop("bivalence/?player=hand");
+    reader.wait_for_targets();
+    for count in 1..=12 {
+        deliver_keeping_bivalence(&reader);
+        reader.wait_for_text(".time", &format!("delivery {count}"));
+    }
+    reader.wait_for_verdict("undecided");
+    reader.wait_for_verdict("fair so far");
+    reader.wait_for_metric("delivered by you", "value === '12'");
+    reader.assert_no_errors("after twelve deliveries");
+
+    // With a common coin, the processes decide even though the adversary can see the coin.
+    reader.open_run("bivalence/?coin=common&len=200");
+    reader.pause();
+    let seek_to_end = "const range = document.querySelector('.track input'); \
+               range.value = range.max; range.dispatchEvent(new Event('input'))";
+    reader.run(seek_to_end, &[]);
+    reader.wait_for(
+        "a decision",
+        "return [...document.querySelectorAll('.chip summary span')]\
+           .some(el => /^decided [01]$/.test(el.textContent))",
+    );
+    reader.wait_for_verdict("agreement");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn suspicions_prevent_a_decision_until_the_detector_is_accurate() {
+    let link = "bivalence/?protocol=chandra-toueg&inputs=101&accurate=12&len=60&player=hand";
+    let reader = Reader::new(Screen::PHONE, Theme::Light, link);
+    reader.wait_for_targets();
+    // The reader can also make a process suspect the coordinator.
+    reader.wait_for(
+        "a suspicion that can be made",
+        "const button = [...document.querySelectorAll('.hits button')]\
+           .find(el => /^p[23] suspects p1: /.test(el.ariaLabel)); \
+         button?.click(); return button !== undefined",
+    );
+    reader.wait_for_text(".time", "delivery 1");
+    // Open the adversary's run shortly before the detector becomes accurate, and then long after.
+    let link = "bivalence/?protocol=chandra-toueg&inputs=101&accurate=12&len=60";
+    let reader = Reader::new(Screen::PHONE, Theme::Light, &format!("{link}&t=11"));
+    reader.wait_for_text(".time", "delivery 11");
+    reader.wait_for_verdict("undecided");
+    let reader = Reader::new(Screen::PHONE, Theme::Light, &format!("{link}&t=28"));
+    reader.wait_for(
+        "a decision",
+        "return [...document.querySelectorAll('.chip summary span')]\
+           .some(el => /^decided [01]$/.test(el.textContent))",
+    );
+    reader.wait_for_verdict("agreement");
+    reader.assert_no_errors("after the detector becomes accurate");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn measured_probabilities_appear_beside_the_computed_ones() {
+    // With a common coin, the adversary keeps a quarter of all runs undecided for four rounds.
+    let reader = Reader::on_desktop("bivalence/?coin=common&view=all");
+    reader.wait_for_metric("undecided after 4 rounds, adversary", "value === '25.0'");
+    reader.wait_for_metric("undecided after 4 rounds, measured", "Number(value) < 3");
+    let has_probability_step =
+        "return document.querySelector('.hits button[aria-label=\"Proof step: probability\"]')";
+    reader.wait_for("the proof steps", has_probability_step);
+    reader.press_named("Proof step: delay");
+    reader.press_named("Proof step: probability");
+    reader.wait_for_metric("undecided after 4 rounds, random order", "value === '0.1'");
+    // With clocks, the metric is the worst-case time to decide instead of a probability.
+    reader.open_run("bivalence/?clocks=on&view=all");
+    reader.wait_for_metric("time to decide, worst case", "value === '20'");
+    reader.open_run("bivalence/?protocol=wait-one&view=all");
+    reader.wait_for("the proof steps", has_probability_step);
+    reader.press_named("Proof step: probability");
+    reader.assert_no_errors("with a protocol that has no probabilities");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_digit_key_delivers_a_message_and_the_adversary_can_take_over() {
+    let reader = Reader::new(Screen::PHONE, Theme::Dark, "bivalence/?player=hand");
+    reader.wait_for_targets();
+    reader.press('1');
+    reader.wait_for_text(".time", "delivery 1");
+    reader.press_named("Let the adversary play");
+    reader.wait_for_metric("deliveries without a decision", "value > 1");
+    reader.pause();
+    assert_eq!(reader.interventions().len(), 2, "{:?}", reader.interventions());
+    reader.assert_no_errors("on a phone");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_tap_delivers_a_message_but_a_swipe_does_not() {
+    if !Capability::Touch.is_supported() {
+        return;
+    }
+    let reader = Reader::new(Screen::PHONE, Theme::Light, "bivalence/?player=hand&t=0");
+    reader.wait_for_targets();
+    let middle = || {
+        let script = "document.querySelector('.area').scrollIntoView({ block: 'center' }); \
+                      const { left, top, width, height } = document.querySelector('.area').getBoundingClientRect(); \
+                      return [left + width / 2, top + height / 2]";
+        let point = reader.run(script, &[]);
+        (point[0].as_f64().expect("x"), point[1].as_f64().expect("y"))
+    };
+    for view in ["Tree", "All branches", "State graph"] {
+        reader.press_named(view);
+        let (x, y) = middle();
+        reader.swipe(&[(x, y), (x + 30.0, y), (x + 120.0, y + 10.0)]);
+        let (x, y) = middle();
+        reader.swipe(&[(x, y), (x, y - 30.0), (x, y - 120.0)]);
+        reader.wait_for_text(".time", "delivery 0");
+        assert_eq!(reader.count(".menu"), 0, "{view}: a swipe opened a menu");
+    }
+    reader.press_named("Tree");
+    let delivery = ".hits button[aria-label$=': both decisions stay possible']";
+    let has_delivery = format!("return document.querySelector(\"{delivery}\")");
+    reader.wait_for("the picture's buttons", &has_delivery);
+    reader.tap(delivery);
+    reader.wait_for_text(".time", "delivery 1");
+    reader.assert_no_errors("after touch input");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
+    let reader = Reader::on_desktop("bivalence/?t=12&view=all");
+    reader.wait_for_targets();
+    reader.wait_for_text(".time", "delivery 12");
+    let point_in_picture = |x_fraction: f64, y_fraction: f64| {
+        let script = "const { left, top, width, height } = document.querySelector('.area').getBoundingClientRect(); \
+                      return [left + width * arguments[0], top + height * arguments[1]]";
+        let point = reader.run(script, &[x_fraction.into(), y_fraction.into()]);
+        (point[0].as_f64().expect("x"), point[1].as_f64().expect("y"))
+    };
+    // Dragging the path down by two rows goes back two deliveries. Dragging it up goes forward.
+    let rows = "const at = n => document.querySelector(`.hits button[aria-label^=\"After ${n} deliveries\"]`)\
+                  .getBoundingClientRect().top; return at(12) - at(10)";
+    let two_rows = reader.run(rows, &[]).as_f64().expect("rows") + 4.0;
+    let (x, y) = point_in_picture(0.03, 0.4);
+    reader.drag(&[(x, y), (x, y + two_rows / 2.0), (x, y + two_rows)]);
+    reader.wait_for_text(".time", "delivery 10");
+    reader.drag(&[(x, y + two_rows), (x, y)]);
+    reader.wait_for_text(".time", "delivery 12");
+
+    // A drag pans the graph only while it is zoomed in.
+    let graph_hash = "const canvas = document.querySelector('.area canvas'), { width, height } = canvas; \
+                  const all = canvas.getContext('2d').getImageData(width * 0.81, height * 0.2, width * 0.18, height * 0.5).data; \
+                  let sum = 0; for (const [at, value] of all.entries()) sum = (sum * 31 + value + at) % 1000003; return sum";
+    let (x, y) = point_in_picture(0.9, 0.4);
+    let zoomed_out = reader.run(graph_hash, &[]);
+    reader.drag(&[(x, y), (x + 60.0, y + 30.0)]);
+    assert_eq!(reader.run(graph_hash, &[]), zoomed_out);
+    reader.press_named("Zoom in on the graph");
+    reader.press_named("Zoom in on the graph");
+    reader.wait_for(
+        "the button that zooms out",
+        "return document.querySelector('[aria-label=\"Zoom out of the graph\"]')",
+    );
+    let zoomed_in = reader.run(graph_hash, &[]);
+    assert_ne!(zoomed_in, zoomed_out);
+    reader.drag(&[(x, y), (x + 60.0, y + 30.0)]);
+    reader.wait_for(
+        "the panned graph",
+        &format!("return (() => {{ {graph_hash} }})() !== {zoomed_in}"),
+    );
+    reader.press_named("Zoom out of the graph");
+    reader.press_named("Zoom out of the graph");
+    reader.wait_for(
+        "the whole graph",
+        &format!("return (() => {{ {graph_hash} }})() === {zoomed_out}"),
+    );
+    reader.wait_for_text(".time", "delivery 12");
+    reader.assert_no_errors("after dragging");
+}
