@@ -8,6 +8,7 @@ pub struct Event {
     /// The process at which the event happens.
     pub node: NodeId,
     /// The kind of event.
+    // RENAME what kind
     pub what: EventKind,
     /// The result that the process reaches through this event, as a verb phrase: `decides 0`.
     pub result: Option<String>,
@@ -44,6 +45,7 @@ pub struct MessageInfo {
     /// The number of events that had happened when the message was sent. 0 is the start.
     pub sent: usize,
     /// A description of the payload.
+    // RENAME says payload
     pub says: String,
 }
 

@@ -62,6 +62,7 @@ mod graph;
 mod path;
 
 mod pool;
+mod process;
 mod symmetry;
 mod system;
 mod view;
@@ -80,8 +81,9 @@ pub use model::{
 };
 pub use path::{Executions, Schedule, Step};
 pub use pool::{ByzantinePool, PoolRules};
+pub use process::Process;
 pub use search::parallel::{Job, Threads};
 pub use search::{Limits, Search};
 pub use symmetry::{Symmetric, SymmetryReduced};
-pub use system::{Action, Faults, Process, System};
+pub use system::{Action, Faults, System};
 pub use view::{Disposition, View};

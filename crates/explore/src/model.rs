@@ -192,6 +192,7 @@ impl Actor {
 
     /// Returns the acting process, or `None` for the environment.
     #[must_use]
+    // RENAME mover acting_process
     pub fn mover(self) -> Option<u8> {
         Some(self.0 & 31).filter(|process| *process < Self::PROCESSES_MAX)
     }

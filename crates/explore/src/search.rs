@@ -18,6 +18,7 @@ pub struct Limits {
     /// [`Search::state`] is a lookup. Otherwise it compares 64-bit fingerprints, and
     /// [`Search::state`] replays the path. Among a million states, two fingerprints collide with a
     /// probability of 3 in 10^8.
+    // RENAME keep keep_states
     pub keep: bool,
 }
 

@@ -1,7 +1,7 @@
 //! The protocol-specific knowledge that the model checker needs about a machine.
 
 use crate::model::Property;
-use crate::system::Process;
+use crate::process::Process;
 use machine::{Machine, NodeId};
 
 /// The information that a [`crate::System`] needs about a machine: its decisions, its equivalent

@@ -15,6 +15,7 @@ pub enum Action {
     /// all interventions, so an empty `ev` removes them.
     Set(String),
     /// A change of the view that leaves the run unchanged. Each diagram defines its own codes.
+    // RENAME Look ChangeView
     Look(String),
     /// A move of the playhead to a time in microseconds.
     Seek(String),

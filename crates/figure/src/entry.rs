@@ -2,12 +2,12 @@
 
 use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
+use crate::legend::LegendSymbol;
 use crate::live::LiveFigure;
 use crate::{Figure, View};
 use check::analysis::statistics::Summary;
 use machine::NodeId;
 use params::{Kind, Link, Parameters, Spec, Warning};
-use scene::Scene;
 use serde::Serialize;
 
 /// The kind of data that a paste box reads. The page turns the data into link keys, so a diagram
@@ -73,6 +73,7 @@ pub struct Entry {
     /// The charts that a sweep offers first.
     pub charts: &'static [Chart],
     /// The function that summarizes a sweep in a sentence, if the diagram has one.
+    // RENAME says summarize_sweep
     pub says: Option<SweepSummarizer>,
     /// The kind of data that a user can paste, if the diagram has a paste box.
     pub samples: Option<PasteBox>,
@@ -214,6 +215,7 @@ pub enum Clock {
     /// Virtual time.
     Time,
     /// No unit: the diagram is static and has no playhead.
+    // RENAME Still Static
     Still,
     /// Discrete steps with this name, such as "delivery". Step n takes effect at second n.
     Steps(&'static str),
@@ -222,39 +224,10 @@ pub enum Clock {
 /// Returns a text that pages read from `texts.json`. A diagram's own WebAssembly module gets an
 /// empty string instead, which keeps the download small.
 #[must_use]
+// RENAME words page_text
 pub const fn words(text: &'static str) -> &'static str {
     if cfg!(feature = "files") { text } else { "" }
 }
-
-/// A legend symbol: a mark, line or shape, and its meaning.
-#[derive(Clone, Copy)]
-pub struct LegendSymbol {
-    /// The id that hit regions refer to in their field `sign`.
-    pub id: &'static str,
-    /// The meaning, in a few words.
-    pub name: &'static str,
-    /// The function that draws a sample of the symbol into a scene of size [`SAMPLE`].
-    pub draw: fn(&mut Scene),
-}
-
-/// Concatenates two legends. `N` must be the sum of their lengths.
-#[must_use]
-pub const fn concat_legends<const N: usize>(
-    first: &[LegendSymbol],
-    second: &[LegendSymbol],
-) -> [LegendSymbol; N] {
-    assert!(first.len() + second.len() == N, "N must be the sum of the legends' lengths");
-    let mut all = [first[0]; N];
-    let mut at = 0;
-    while at < N {
-        all[at] = if at < first.len() { first[at] } else { second[at - first.len()] };
-        at += 1;
-    }
-    all
-}
-
-/// The size of a sample in a legend, in CSS pixels.
-pub const SAMPLE: (f32, f32) = (30.0, 18.0);
 
 /// A chart for sweeps, which plots metrics against a parameter.
 pub struct Chart {
@@ -274,9 +247,11 @@ pub struct Chart {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Curve {
     /// The metric's id. A run may lack this metric.
+    // RENAME of metric
     pub of: &'static str,
     /// The name in the legend.
     pub name: &'static str,
     /// True if the value comes from a closed-form formula, so that it is the same in every run.
+    // RENAME closed is_closed_form
     pub closed: bool,
 }

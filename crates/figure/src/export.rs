@@ -21,6 +21,7 @@ pub struct TraceEvent {
     /// The targets that show the event, besides its process (`n:NAME`) and its message (`m:ID`).
     pub targets: Vec<Target>,
     /// For a timeout, the time at which its timer was set.
+    // RENAME set timer_set_at
     pub set: Option<Time>,
     /// The facts that only the protocol knows. [`TraceEvent::facts`] completes them.
     pub details: Vec<Fact>,
@@ -159,6 +160,7 @@ pub struct HistoryEvent {
     /// The index of the client, from 0.
     pub process: u32,
     /// The kind of event: an invocation or one of three completions.
+    // RENAME told kind
     pub told: HistoryEventKind,
     /// The kind of operation.
     pub f: Access,

@@ -1,6 +1,6 @@
 //! The one result that heads a figure's side panel.
 
-use crate::report::{Verdict, VerdictStatus};
+use crate::verdict::{Verdict, VerdictStatus};
 use serde::Serialize;
 
 /// The kind of a [`Headline`], which selects its symbol and colour.

@@ -13,6 +13,7 @@ pub mod entry;
 pub mod fingerprint;
 mod headline;
 mod highlight;
+mod legend;
 mod link_inputs;
 pub mod live;
 pub mod metric;
@@ -21,6 +22,7 @@ pub mod narration;
 pub mod report;
 pub mod run;
 pub mod target;
+mod verdict;
 mod view;
 pub mod wire;
 pub mod work_items;
@@ -37,10 +39,7 @@ use params::{Link, ShortHash, Warning};
 use scene::{Point, Scene, Target};
 
 pub use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
-pub use crate::entry::{
-    Chart, Claim, Clock, Curve, Entry, Gesture, LegendSymbol, PasteBox, SAMPLE, concat_legends,
-    words,
-};
+pub use crate::entry::{Chart, Claim, Clock, Curve, Entry, Gesture, PasteBox, words};
 #[cfg(feature = "files")]
 pub use crate::export::{
     Access, HistoryEvent, HistoryEventKind, TraceEvent, TraceKind, TraceMessage,
@@ -49,6 +48,7 @@ pub use crate::export::{
 pub use crate::fact::Fact;
 pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
+pub use crate::legend::{LegendSymbol, SAMPLE, concat_legends};
 pub use crate::narration::{Cue, Narration, Reason};
 pub use crate::report::{
     LogLine, Mark, MarkKind, Metric, Report, TextAlternative, Verdict, VerdictStatus,

@@ -77,6 +77,7 @@ pub struct Metric {
     /// The number of decimal places to display, at most 6.
     pub decimals: u32,
     /// True if the value was measured in auxiliary runs instead of the displayed run.
+    // RENAME beside is_auxiliary
     pub beside: bool,
 }
 

@@ -1,88 +1,10 @@
 //! The results of a run at one time: verdicts, metrics, log lines, marks and the text alternative.
 
+use crate::headline::{Explanation, Headline};
 pub use crate::metric::{Amount, Metric};
-use crate::{Explanation, Headline};
+pub use crate::verdict::{Verdict, VerdictStatus};
 use machine::Time;
 use serde::Serialize;
-
-/// The result of checking a property. An unfinished check is `Unknown`, never `Holds`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "lowercase")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Standing"))]
-pub enum VerdictStatus {
-    /// The property was checked and holds.
-    Holds,
-    /// The property was checked and is violated.
-    Violated,
-    /// The property was not checked, or the check did not finish.
-    Unknown,
-}
-
-impl VerdictStatus {
-    /// Returns `holds`, `violated` or `unknown`.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Holds => "holds",
-            Self::Violated => "violated",
-            Self::Unknown => "unknown",
-        }
-    }
-}
-
-/// The result of checking one property, with an explanation. The page shows it as a chip.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Verdict {
-    /// Stable id.
-    pub id: &'static str,
-    /// A short label, such as "not linearizable".
-    pub label: String,
-    /// The status of the property.
-    pub standing: VerdictStatus,
-    /// A sentence that explains the check and its result, including the witness.
-    pub why: String,
-    /// The time at which the status changed, if it did.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional, type = "number"))]
-    pub since: Option<Time>,
-    /// True if the configuration promises the property. Otherwise a violation is expected.
-    pub asked: bool,
-    /// True if the run has not tested the property yet, so that it holds only vacuously. The page
-    /// then shows a waiting symbol instead of a tick. The status is unaffected.
-    pub waiting: bool,
-}
-
-impl Verdict {
-    /// Creates a verdict for a promised property, without a time of change.
-    pub fn new(
-        id: &'static str,
-        label: impl Into<String>,
-        standing: VerdictStatus,
-        why: impl Into<String>,
-    ) -> Self {
-        let (label, why) = (label.into(), why.into());
-        Self { id, label, standing, why, since: None, asked: true, waiting: false }
-    }
-
-    /// Marks a verdict that holds as [waiting](Self::waiting) unless the run has `tested` the
-    /// property. `why` then replaces the explanation, and names the event that is still missing.
-    #[must_use]
-    pub fn waiting_unless(mut self, tested: bool, why: &str) -> Self {
-        if !tested && self.standing == VerdictStatus::Holds {
-            self.waiting = true;
-            why.clone_into(&mut self.why);
-        }
-        self
-    }
-
-    /// Sets the time at which the status changed.
-    #[must_use]
-    pub fn since(mut self, at: Option<Time>) -> Self {
-        self.since = at;
-        self
-    }
-}
 
 /// A line of the event log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

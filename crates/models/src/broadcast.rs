@@ -1,8 +1,8 @@
 //! A model of reliable broadcast with an equivocating sender. It covers every delivery order of the
 //! sender's messages and of the messages that they cause.
 
-use crate::exploration::{Inputs, Model};
 use crate::keys::{BroadcastParams, QuorumSize};
+use crate::model::{Inputs, Model};
 use explore::{Disposition, Process, Property, PropertyKind, System, View};
 use machine::{NodeId, NodeSet};
 use protocols::byzantine::reliable_broadcast::{Message, ReliableBroadcast, State};
@@ -71,11 +71,11 @@ pub fn model(params: &BroadcastParams) -> Model {
     let nodes = params.processes as usize;
     // Only the sender has an input. If the sender is Byzantine, either value is a valid delivery.
     let mut inputs = vec![1; nodes];
-    inputs[1] = Bit::from(params.liars == 0);
+    inputs[1] = Bit::from(params.byzantine == 0);
     let honest = ReliableBroadcast::new(inputs.clone());
     let quorum = honest.quorum - usize::from(params.votes == QuorumSize::Small);
     let last = NodeId(nodes as u8 - 1);
-    let byzantine = [NodeId(0), last].into_iter().take(params.liars as usize).collect();
+    let byzantine = [NodeId(0), last].into_iter().take(params.byzantine as usize).collect();
     let machine = ReliableBroadcast { quorum, ..honest };
     let system = ByzantineSystem { machine, liars: byzantine, lie: ByzantineStrategy::TwoFaces };
     Model {

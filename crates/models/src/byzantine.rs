@@ -2,8 +2,8 @@
 //! `byzantine_rules`.
 
 use crate::byzantine_rules::{BoundedRules, BrachaRules};
-use crate::exploration::{Inputs, Model, reduced};
 use crate::keys::{BftParams, BrachaParams, QuorumSize, Symmetry};
+use crate::model::{Inputs, Model, reduced};
 use explore::{ByzantinePool, PoolRules};
 use machine::Time;
 use protocols::byzantine;
@@ -30,7 +30,7 @@ pub fn pbft(params: &BftParams) -> Model {
     let machine =
         Pbft { quorum, tolerated: 1, ..Pbft::new(inputs(params.processes), VIEW_TIMEOUT) };
     let rules = BoundedRules { machine, last: params.views as u32 - 1 };
-    model(rules, [params.processes, params.liars], params.symmetry, BFT_SCOPE)
+    model(rules, [params.processes, params.byzantine], params.symmetry, BFT_SCOPE)
 }
 
 /// Builds the model of basic HotStuff, configured to tolerate one Byzantine process.
@@ -38,14 +38,14 @@ pub fn hotstuff(params: &BftParams) -> Model {
     let quorum = quorum(params.processes, params.votes);
     let machine = HotStuff { quorum, ..HotStuff::new(inputs(params.processes), VIEW_TIMEOUT) };
     let rules = BoundedRules { machine, last: params.views as u32 - 1 };
-    model(rules, [params.processes, params.liars], params.symmetry, BFT_SCOPE)
+    model(rules, [params.processes, params.byzantine], params.symmetry, BFT_SCOPE)
 }
 
 /// Builds the model of Bracha's broadcast, configured to tolerate one Byzantine process.
 pub fn bracha(params: &BrachaParams) -> Model {
     let (inputs, quorum) = (inputs(params.processes), quorum(params.processes, params.votes));
     let rules = BrachaRules(ReliableBroadcast { inputs, quorum, tolerated: 1 });
-    model(rules, [params.processes, params.liars], params.symmetry, BROADCAST_SCOPE)
+    model(rules, [params.processes, params.byzantine], params.symmetry, BROADCAST_SCOPE)
 }
 
 fn inputs(processes: u64) -> Vec<Bit> {

@@ -1,18 +1,19 @@
 //! The catalogue of models, and the parser for model specifications such as `paxos n=3`.
 
 use crate::consensus::{ConsensusView, model};
-use crate::exploration::{Exploration, Model};
+use crate::enumeration::ExecutionCounter;
+use crate::exploration::Exploration;
 use crate::keys::{
-    BenOrParams, BftParams, BrachaParams, BroadcastParams, ChandraTouegParams, CoinKind, CrashMode,
+    BenOrParams, BftParams, BrachaParams, BroadcastParams, ChandraTouegParams, CoinKind,
     CrdtParams, EPaxosParams, EarlyDecision, FloodMinParams, LevelsParams, NaiveParams,
     PaxosParams, PhaseKingParams, PnutsParams, RegisterParams, RoundsParams, StopCondition,
     TwoPhaseCommitParams, TxnParams,
 };
+use crate::model::{Inputs, Model, faults};
 use crate::{
     ben_or, broadcast, byzantine, chandra_toueg, crdt, input_vectors, pnuts, stores, synchronous,
     transactions, two_phase_commit,
 };
-use explore::Faults;
 use machine::NodeSet;
 use params::{Kind, Parameters, Spec};
 use protocols::consensus::Consensus;
@@ -37,7 +38,7 @@ pub struct Entry {
 
 enum ModelKind {
     Search(Model),
-    Count(Box<dyn crate::exploration::ExecutionCounter>),
+    Count(Box<dyn ExecutionCounter>),
 }
 
 /// An error in a model specification. Every variant but `Model` starts with the model's name.
@@ -50,8 +51,10 @@ pub enum SpecError {
     /// The value is not valid for the key.
     Value(&'static str, &'static Spec, String),
     /// The key is given twice.
+    // RENAME Twice Duplicate
     Twice(&'static str, &'static str),
     /// The values are not valid in combination, for the given reason.
+    // RENAME Together Conflict
     Together(&'static str, &'static str),
 }
 
@@ -366,7 +369,7 @@ fn oral_messages(params: &RoundsParams) -> Result<ModelKind, &'static str> {
 
 fn rounds(
     params: &RoundsParams,
-    start: fn(u32, u32, u32) -> Box<dyn crate::exploration::ExecutionCounter>,
+    start: fn(u32, u32, u32) -> Box<dyn ExecutionCounter>,
 ) -> Result<ModelKind, &'static str> {
     if params.faulty >= params.processes {
         return Err("f must be less than n");
@@ -397,11 +400,6 @@ fn phase_king(params: &PhaseKingParams) -> Result<ModelKind, &'static str> {
     Ok(ModelKind::Count(synchronous::phase_king(n, f, phases)))
 }
 
-pub(super) fn faults(n: u64, f: u64, crash: CrashMode) -> Faults {
-    let crashes = if crash == CrashMode::Yes { f as u8 } else { 0 };
-    Faults { among: NodeSet::first(n as usize), crashes, ..Faults::default() }
-}
-
 fn ben_or_model(params: &BenOrParams) -> Result<ModelKind, &'static str> {
     let (n, f) = (params.processes, params.faulty);
     if 2 * f >= n {
@@ -420,7 +418,7 @@ fn ben_or_model(params: &BenOrParams) -> Result<ModelKind, &'static str> {
     if params.until == StopCondition::First {
         system = system.until_decided();
     }
-    let inputs = crate::exploration::Inputs::of(&input_vectors(n as u8));
+    let inputs = Inputs::of(&input_vectors(n as u8));
     let search = Box::new(system);
     Ok(ModelKind::Search(Model { search, inputs, valency: true, leaves_out: String::new() }))
 }
@@ -476,6 +474,6 @@ fn chandra_toueg_model(params: &ChandraTouegParams) -> Result<ModelKind, &'stati
          make mistakes for any finite time, but the search does not cover later mistakes.",
         unrest + 1
     );
-    let inputs = crate::exploration::Inputs::of(&vectors);
+    let inputs = Inputs::of(&vectors);
     Ok(ModelKind::Search(Model { search, inputs, valency: true, leaves_out }))
 }

@@ -113,6 +113,7 @@ pub struct ChandraTouegView {
     /// The protocol, which determines the coordinator of each round.
     pub machine: AdversarialChandraToueg,
     /// The last round with false suspicions. Later, only a crashed coordinator is suspected.
+    // RENAME unrest last_unstable_round
     pub unrest: Round,
 }
 

@@ -1,6 +1,6 @@
 //! The properties and the default view that the consensus models share.
 
-use crate::exploration::{Inputs, Model};
+use crate::model::{Inputs, Model};
 use explore::{Disposition, Faults, Process, Property, PropertyKind, System, View};
 use machine::NodeId;
 use protocols::consensus::{Bit, Consensus};

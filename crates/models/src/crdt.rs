@@ -1,8 +1,8 @@
 //! A model of state-based CRDTs. It covers every order of updates and merges, and every choice of
 //! gossip partner.
 
-use crate::exploration::{Inputs, Model};
 use crate::keys::{CrdtParams, MergeRule};
+use crate::model::{Inputs, Model};
 use check::analysis::convergence::find_divergence;
 use explore::{Process, Property, PropertyKind, System, View};
 use machine::{NodeId, Time};

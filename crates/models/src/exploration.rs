@@ -1,79 +1,14 @@
 //! An exploration: a state-space search or an enumeration of executions, advanced in slices.
 
-use crate::keys::Symmetry;
-use crate::report::Report;
-use crate::witness::{NodeNamer, Witness};
+use crate::enumeration::ExecutionCounter;
+use crate::model::{Inputs, Model};
+use crate::report::{Report, search_report};
+use crate::witness::NodeNamer;
 use explore::valency::Valency;
-use explore::{Limits, Search, SharedModel, Symmetric, SymmetryReduced, Threads};
+use explore::{Limits, Search, SharedModel, Threads};
 use machine::NodeId;
 use machine::Progress;
-use protocols::consensus::{Bit, SafetyViolation};
 use serde::Serialize;
-
-/// A transition system to search, with the details that its report needs.
-pub struct Model {
-    /// The transition system.
-    pub search: Box<dyn SharedModel>,
-    /// The inputs of the initial states, in the order of those states.
-    pub inputs: Inputs,
-    /// True if the protocol decides between 0 and 1, so that its states have a valency.
-    pub valency: bool,
-    /// A note for the report on behaviour that the model does not cover. Empty if there is none.
-    pub leaves_out: String,
-}
-
-/// Boxes the model, with symmetry reduction if `symmetry` is on.
-pub(super) fn reduced(model: impl Symmetric + 'static, symmetry: Symmetry) -> Box<dyn SharedModel> {
-    match symmetry {
-        Symmetry::On => Box::new(SymmetryReduced(model)),
-        Symmetry::Off => Box::new(model),
-    }
-}
-
-/// The inputs of a model's initial states.
-#[derive(Clone, Debug, Default)]
-pub struct Inputs {
-    /// The label of each initial state, such as `110`.
-    pub labels: Vec<String>,
-    /// The valid decisions for each initial state, as a mask. Bit `v` is set if `v` is valid.
-    pub allowed: Vec<u8>,
-}
-
-impl Inputs {
-    /// Labels each input vector, and allows a decision only if it is the input of some process.
-    #[must_use]
-    pub fn of(inputs: &[Vec<Bit>]) -> Self {
-        let label = |inputs: &Vec<Bit>| inputs.iter().map(|bit| char::from(b'0' + bit)).collect();
-        let allowed = |inputs: &Vec<Bit>| inputs.iter().fold(0, |all, bit| all | 1 << bit);
-        Self {
-            labels: inputs.iter().map(label).collect(),
-            allowed: inputs.iter().map(allowed).collect(),
-        }
-    }
-}
-
-/// An enumeration of a synchronous protocol's executions that is advanced in slices.
-pub trait ExecutionCounter: Send {
-    /// Checks at most `limit` further executions. Returns true if none remain.
-    fn advance(&mut self, limit: u64) -> bool;
-    /// Returns the counts so far.
-    fn counts(&self) -> ExecutionCounts;
-    /// Returns the first execution that violates the given property, if one was found.
-    fn first_violation(&self, violation: SafetyViolation, name: NodeNamer) -> Option<Witness>;
-}
-
-/// The numbers of executions that were checked and that violate a property.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ExecutionCounts {
-    /// All executions checked.
-    pub executions: u64,
-    /// Executions in which correct processes violate agreement.
-    pub disagreements: u64,
-    /// Executions that violate validity: a value was decided that was not proposed.
-    pub invalid: u64,
-    /// Executions that violate agreement, validity or both.
-    pub wrong: u64,
-}
 
 /// The progress counters of an exploration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -105,18 +40,18 @@ pub struct WorkStatus {
 
 /// An exploration in progress. [`start`](crate::start) creates one.
 pub struct Exploration {
-    pub(super) spec: String,
-    pub(super) budget: u32,
-    pub(super) kind: ExplorationKind,
-    pub(super) name: NodeNamer,
+    spec: String,
+    budget: u32,
+    kind: ExplorationKind,
+    name: NodeNamer,
 }
 
-pub(super) enum ExplorationKind {
+enum ExplorationKind {
     Search {
         search: Box<Search<Box<dyn SharedModel>>>,
         inputs: Inputs,
         valency: bool,
-        leaves_out: String,
+        omissions: String,
     },
     Count {
         count: Box<dyn ExecutionCounter>,
@@ -127,10 +62,10 @@ pub(super) enum ExplorationKind {
 impl Exploration {
     pub(super) fn search(spec: String, budget: u32, model: Model) -> Self {
         let limits = Limits { states: budget, keep: false };
-        let Model { search, inputs, valency, leaves_out } = model;
+        let Model { search, inputs, valency, leaves_out: omissions } = model;
         let search = Search::new(search, limits);
         let search = Box::new(if valency { search } else { search.tree_only() });
-        let kind = ExplorationKind::Search { search, inputs, valency, leaves_out };
+        let kind = ExplorationKind::Search { search, inputs, valency, omissions };
         Self { spec, budget, kind, name: default_node_name }
     }
 
@@ -194,7 +129,22 @@ impl Exploration {
     /// Returns a report of the results so far. This can take up to a tenth of the search's time.
     #[must_use]
     pub fn report(&mut self) -> Report {
-        Report::of(self)
+        let mut report = match &mut self.kind {
+            ExplorationKind::Search { search, inputs, valency, .. } => {
+                search_report(search, (inputs, self.name), *valency)
+            }
+            ExplorationKind::Count { count, is_done } => {
+                Report::of_enumeration(&**count, *is_done, self.name)
+            }
+        };
+        report.model.clone_from(&self.spec);
+        report.conclude(self.budget);
+        if let ExplorationKind::Search { omissions, .. } = &self.kind
+            && !omissions.is_empty()
+        {
+            report.conclusions.push(omissions.clone());
+        }
+        report
     }
 }
 

@@ -1,8 +1,10 @@
 //! The keys of each model: its parameters, with their ranges and defaults.
 
 use crate::CrdtType;
-use crate::two_phase_commit;
 use params::{choice, params};
+
+/// The maximum number of resource managers in two-phase commit.
+pub const MANAGERS_MAX: u32 = 9;
 
 choice! {
     /// The choice to allow or forbid crashes.
@@ -104,7 +106,7 @@ params! {
     /// The keys of two-phase commit.
     pub struct TwoPhaseCommitParams {
         /// number of resource managers
-        "rms" managers: Count("") = 3, in 1..=two_phase_commit::MANAGERS_MAX as u64;
+        "rms" managers: Count("") = 3, in 1..=MANAGERS_MAX as u64;
         /// merge states that differ only in the names of processes
         "symmetry" symmetry: Choice(Symmetry) = Symmetry::Off;
     }
@@ -339,7 +341,7 @@ params! {
         /// number of processes; the first is the sender
         "n" processes: Count("") = 4, in 4..=5;
         /// number of Byzantine processes, starting with the sender
-        "f" liars: Count("") = 1, in 0..=2;
+        "f" byzantine: Count("") = 1, in 0..=2;
         /// echoes that make a process ready: a full quorum, or one fewer
         "votes" votes: Choice(QuorumSize) = QuorumSize::Enough;
     }
@@ -361,7 +363,7 @@ params! {
         /// number of processes; the protocol is configured for one Byzantine process
         "n" processes: Count("") = 4, in 3..=5;
         /// number of Byzantine processes
-        "f" liars: Count("") = 1, in 0..=2;
+        "f" byzantine: Count("") = 1, in 0..=2;
         /// number of views to search
         "views" views: Count("") = 2, in 1..=2;
         /// votes needed to decide: n - 1, or one fewer
@@ -377,7 +379,7 @@ params! {
         /// number of processes; the protocol is configured for one Byzantine process
         "n" processes: Count("") = 4, in 3..=5;
         /// number of Byzantine processes
-        "f" liars: Count("") = 1, in 0..=2;
+        "f" byzantine: Count("") = 1, in 0..=2;
         /// echoes that make a process ready: n - 1, or one fewer
         "votes" votes: Choice(QuorumSize) = QuorumSize::Enough;
         /// merge states that differ only in the names of processes

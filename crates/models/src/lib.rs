@@ -20,8 +20,10 @@
 //! ```
 
 mod catalogue;
+mod enumeration;
 mod exploration;
 mod keys;
+mod model;
 mod report;
 mod witness;
 
@@ -44,9 +46,9 @@ pub use catalogue::{
     Entry, ListedKey, ListedModel, MODELS, PATHS_MAX, SpecError, allowed_values, catalogue, start,
 };
 pub use data_type::CrdtType;
-pub use exploration::{
-    ExecutionCounts, Exploration, ExplorationStats, Inputs, Model, WorkStatus, valency_name,
-};
+pub use enumeration::ExecutionCounts;
+pub use exploration::{Exploration, ExplorationStats, WorkStatus, valency_name};
+pub use model::{Inputs, Model};
 pub use report::{Report, ReportJson, Violation};
 pub use witness::{NodeNamer, Witness};
 

@@ -1,8 +1,8 @@
 //! A model of PNUTS, in which a record's master moves between servers. It covers every delivery
 //! order of the messages of a few writes.
 
-use crate::exploration::{Inputs, Model};
 use crate::keys::{FaultKind, PnutsParams};
+use crate::model::{Inputs, Model};
 use explore::{Faults, Process, Property, PropertyKind, System as TransitionSystem, View};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::Process::{Client, Server};

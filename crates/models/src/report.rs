@@ -1,6 +1,7 @@
 //! The report of an exploration, and its JSON form.
 
-use crate::exploration::{ExecutionCounter, Exploration, ExplorationKind, Inputs};
+use crate::enumeration::ExecutionCounter;
+use crate::model::Inputs;
 use crate::witness::{NodeNamer, Witness};
 use explore::valency::{Counts, Valencies, Valency};
 use explore::{Outcome, Search};
@@ -28,12 +29,14 @@ pub struct Report {
     pub violations: Vec<Violation>,
     /// The properties for which no violation was found. They hold if the search is complete, and
     /// are unknown otherwise.
+    // RENAME others unviolated
     pub others: Vec<String>,
     /// The number of deadlocks: states that enable no action and are not valid final states.
     pub deadlocks: u32,
     /// The numbers of all executions checked and of violating executions, for an enumeration.
     pub executions: Option<(u64, u64)>,
     /// True if the exploration is incomplete, because it reached its budget or was interrupted.
+    // RENAME is_cut is_incomplete
     pub is_cut: bool,
     /// Notes for the user on the scope and limits of the results.
     pub conclusions: Vec<String>,
@@ -82,27 +85,11 @@ impl Report {
         self
     }
 
-    pub(super) fn of(exploration: &mut Exploration) -> Self {
-        let (budget, name) = (exploration.budget, exploration.name);
-        let mut report = match &mut exploration.kind {
-            ExplorationKind::Search { search, inputs, valency, .. } => {
-                search_report(search, (inputs, name), *valency)
-            }
-            ExplorationKind::Count { count, is_done } => {
-                Self::of_enumeration(&**count, *is_done, name)
-            }
-        };
-        report.model.clone_from(&exploration.spec);
-        report.conclude(budget);
-        if let ExplorationKind::Search { leaves_out, .. } = &exploration.kind
-            && !leaves_out.is_empty()
-        {
-            report.conclusions.push(leaves_out.clone());
-        }
-        report
-    }
-
-    fn of_enumeration(count: &dyn ExecutionCounter, is_done: bool, name: NodeNamer) -> Self {
+    pub(super) fn of_enumeration(
+        count: &dyn ExecutionCounter,
+        is_done: bool,
+        name: NodeNamer,
+    ) -> Self {
         let counts = count.counts();
         let mut report = Self {
             executions: Some((counts.executions, counts.wrong)),
@@ -121,13 +108,10 @@ impl Report {
         report
     }
 
-    fn conclude(&mut self, budget: u32) {
+    /// Adds the notes on coin flips and on an incomplete search.
+    pub(super) fn conclude(&mut self, budget: u32) {
         let others = self.others.join(", ");
-        let has_coin_flips = |violation: &Violation| {
-            let cycle = violation.cycle.map(|at| &violation.witness[at..]);
-            cycle.is_some_and(|lines| lines.iter().any(|line| line.contains(" and draws ")))
-        };
-        if self.violations.iter().any(has_coin_flips) {
+        if self.violations.iter().any(|violation| violation.run.cycle_has_random_choice()) {
             let line = "The infinite run needs exactly these coin flips forever, so by itself it \
                         has probability 0. A scheduler that sees a coin early may still force \
                         such a run for half of all coin flips: see the odds.";
@@ -165,7 +149,11 @@ impl Report {
     }
 }
 
-fn search_report(search: &mut BoxedSearch, naming: (&Inputs, NodeNamer), valency: bool) -> Report {
+pub(super) fn search_report(
+    search: &mut BoxedSearch,
+    naming: (&Inputs, NodeNamer),
+    valency: bool,
+) -> Report {
     let (inputs, _) = naming;
     let mut report = Report {
         states: search.graph().states(),

@@ -9,8 +9,8 @@
 //! Session guarantees apply to a single client that moves between servers. To model that client, a
 //! notice also carries the session token ([`client::Session`](protocols::store::client::Session)).
 
-use crate::exploration::{Inputs, Model};
 use crate::keys::ReadGuarantee;
+use crate::model::{Inputs, Model};
 use explore::{Disposition, Faults, Process, Property, PropertyKind, System, View};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use protocols::store::client::{

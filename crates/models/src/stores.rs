@@ -1,10 +1,9 @@
 //! The models `register`, `epaxos` and `levels`, built from their keys.
 
-use crate::catalogue::faults;
-use crate::exploration::Model;
 use crate::keys::{
     AckMode, EPaxosParams, LevelsParams, ReadGuarantee, ReadLevel, RegisterParams, WriteBackMode,
 };
+use crate::model::{Model, faults};
 use crate::store_system::{StoreSystem, StoreView, Timer};
 use explore::Faults;
 use machine::{NodeId, NodeSet, Time};

@@ -1,7 +1,7 @@
 //! Models of protocols that run in synchronous rounds. These models enumerate and check every
 //! execution instead of searching a state graph.
 
-use crate::exploration::{ExecutionCounter, ExecutionCounts};
+use crate::enumeration::{ExecutionCounter, ExecutionCounts};
 use crate::witness::{NodeNamer, Witness};
 use protocols::byzantine::dolev_strong::DolevStrong;
 use protocols::byzantine::oral_messages::OralMessages;

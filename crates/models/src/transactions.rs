@@ -4,8 +4,8 @@
 //! Clocks do not advance, so timestamps act as Lamport clocks. The search does not cover behaviour
 //! that depends on clock error.
 
-use crate::exploration::{Inputs, Model};
 use crate::keys::{TxnParams, TxnWorkload};
+use crate::model::{Inputs, Model};
 use check::history::transactions::{IsolationChecker, IsolationLevel as Isolation, Step};
 use check::{History, Status};
 use explore::{Faults, Process, Property, PropertyKind, System, View};

@@ -1,14 +1,11 @@
 //! A model of two-phase commit that follows Gray and Lamport's specification. The sent messages
 //! form a set that only grows.
 
-use crate::exploration::{Inputs, Model, reduced};
 use crate::keys::Symmetry;
+use crate::model::{Inputs, Model, reduced};
 use explore::{Actor, Property, PropertyKind, SharedModel, StateInfo, Successors, Symmetric};
 use protocols::consensus::two_phase_commit::Phase;
 use protocols::consensus::two_phase_commit::spec::{Action, State};
-
-/// The maximum number of resource managers.
-pub const MANAGERS_MAX: u32 = 9;
 
 /// The property `TCConsistent`.
 static PROPERTIES: [Property; 1] = [Property { name: "agreement", kind: PropertyKind::Always }];
@@ -17,7 +14,8 @@ static PROPERTIES: [Property; 1] = [Property { name: "agreement", kind: Property
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Spec<const N: usize>;
 
-/// Builds the model with `managers` resource managers, from 1 to [`MANAGERS_MAX`].
+/// Builds the model with `managers` resource managers, from 1 to
+/// [`MANAGERS_MAX`](crate::keys::MANAGERS_MAX).
 #[must_use]
 pub(super) fn model(managers: u32, symmetry: Symmetry) -> Model {
     let search = match managers {

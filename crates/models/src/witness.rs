@@ -1,6 +1,6 @@
 //! Counterexamples, both as text and as events that can be drawn.
 
-use crate::exploration::Inputs;
+use crate::model::Inputs;
 use explore::{Event, EventKind, MessageInfo, Schedule, Search, SharedModel};
 use machine::{NodeId, NodeSet};
 use protocols::consensus::Consensus;
@@ -100,6 +100,14 @@ impl Witness {
         witness
     }
 
+    /// Returns true if the run is infinite, and a step of its cycle makes a random choice.
+    pub(super) fn cycle_has_random_choice(&self) -> bool {
+        let Some(cycle_start) = self.cycle else { return false };
+        self.events.iter().any(|(step, event)| {
+            *step >= cycle_start && matches!(event.what, EventKind::Arrival(_, Some(_)))
+        })
+    }
+
     /// Describes the rounds as text: the messages that faulty processes send, and the final
     /// decisions.
     fn describe_rounds(&self, last: usize, crash: bool) -> Vec<String> {
@@ -133,7 +141,7 @@ impl Witness {
         lines
     }
 
-    /// Describes the messages of one sender in a round: `D describe_sends 0 to A, 1 to B, nothing to C`.
+    /// Describes the messages of one sender in a round: `D sends 0 to A, 1 to B, nothing to C`.
     fn describe_sends(&self, round: usize, from: NodeId) -> String {
         let to = |to: NodeId| {
             let payload = self.events.iter().find_map(|(at, event)| match &event.what {
@@ -149,5 +157,23 @@ impl Witness {
         let others = NodeSet::first(self.names.len()).iter().filter(|to| *to != from);
         let sent: Vec<String> = others.map(to).collect();
         format!("{} sends {}", self.names[from.index()], sent.join(", "))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_random_choice_inside_the_cycle_counts() {
+        let arrival = |choice| {
+            let message = MessageInfo { from: NodeId(1), sent: 0, says: "report".to_owned() };
+            Event { node: NodeId(0), what: EventKind::Arrival(message, choice), result: None }
+        };
+        let events = vec![(1, arrival(Some(0))), (2, arrival(None))];
+        let witness = |cycle| Witness { events: events.clone(), cycle, ..Witness::default() };
+        assert!(witness(Some(1)).cycle_has_random_choice());
+        assert!(!witness(Some(2)).cycle_has_random_choice());
+        assert!(!witness(None).cycle_has_random_choice());
     }
 }

@@ -5,8 +5,9 @@
 
 use super::actions::LOSS_COUNT_SHIFT;
 use super::steps::{CachedStep, StepKey};
-use super::{Change, Process, System};
+use super::{Change, System};
 use crate::model::{Actor, SharedModel, Successors};
+use crate::process::Process;
 use crate::view::{Disposition, View};
 use machine::{Machine, NodeId, NodeSet};
 

@@ -2,8 +2,8 @@
 
 mod lookup;
 
-use super::Process;
 use crate::intern::{Interner, Memo};
+use crate::process::Process;
 use crate::view::{Disposition, View};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use std::ops::Range;

@@ -1,0 +1,34 @@
+//! The symbols of a diagram's legend.
+
+use scene::Scene;
+
+/// A legend symbol: a mark, line or shape, and its meaning.
+#[derive(Clone, Copy)]
+pub struct LegendSymbol {
+    /// The id that hit regions refer to in their field `sign`.
+    pub id: &'static str,
+    /// The meaning, in a few words.
+    pub name: &'static str,
+    /// The function that draws a sample of the symbol into a scene of size [`SAMPLE`].
+    pub draw: fn(&mut Scene),
+}
+
+/// Concatenates two legends. `N` must be the sum of their lengths.
+#[must_use]
+pub const fn concat_legends<const N: usize>(
+    first: &[LegendSymbol],
+    second: &[LegendSymbol],
+) -> [LegendSymbol; N] {
+    assert!(first.len() + second.len() == N, "N must be the sum of the legends' lengths");
+    let mut all = [first[0]; N];
+    let mut at = 0;
+    while at < N {
+        all[at] = if at < first.len() { first[at] } else { second[at - first.len()] };
+        at += 1;
+    }
+    all
+}
+
+/// The size of a sample in a legend, in CSS pixels.
+// RENAME SAMPLE LEGEND_SAMPLE_SIZE
+pub const SAMPLE: (f32, f32) = (30.0, 18.0);
