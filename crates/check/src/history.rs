@@ -47,6 +47,7 @@ pub struct Op<I> {
     /// linearizability is local (Herlihy and Wing 1990, Theorem 1).
     pub key: u32,
     /// The request and, once the status is [`OpStatus::Ok`], its result.
+    // RENAME what data
     pub what: I,
     /// The status of the operation.
     pub end: OpStatus,

@@ -30,8 +30,10 @@ pub trait TextParams: Clone + Default + PartialEq {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct WithTexts<P, T> {
     /// The numeric parameters.
+    // RENAME set values
     pub set: P,
     /// The text parameters.
+    // RENAME told texts
     pub told: T,
 }
 

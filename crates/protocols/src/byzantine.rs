@@ -88,6 +88,7 @@ pub enum ByzantineStrategy {
     Silence,
     /// They equivocate: they propose 1 to the first half of the processes and 0 to the rest, and
     /// they vote for both values.
+    // RENAME TwoFaces Equivocation
     TwoFaces,
     /// They deny having seen any votes.
     Denial,
@@ -104,8 +105,10 @@ pub struct ByzantineSystem<M> {
     /// The protocol that honest processes follow.
     pub machine: M,
     /// The Byzantine nodes.
+    // RENAME liars byzantine
     pub liars: NodeSet,
     /// The behaviour of the Byzantine nodes.
+    // RENAME lie strategy
     pub lie: ByzantineStrategy,
 }
 
@@ -227,6 +230,7 @@ impl<K: Copy + Ord> Votes<K> {
     }
 
     /// Keeps only the votes whose key satisfies the predicate.
+    // RENAME keep retain
     pub fn keep(&mut self, predicate: impl Fn(K) -> bool) {
         self.0.retain(|(key, _)| predicate(*key));
     }

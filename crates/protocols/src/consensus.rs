@@ -45,6 +45,7 @@ pub trait Consensus: Machine<Note = Note> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Note {
     /// The process enters the round, ballot or phase with this number.
+    // RENAME Began EnteredRound
     Began(u32),
     /// The process adopts this value. The reason depends on the protocol.
     Adopted(Bit),

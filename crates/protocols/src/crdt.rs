@@ -184,6 +184,7 @@ pub struct Message {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     /// The replica's data and version vector, in the form in which it sends them.
+    // RENAME has replica
     pub has: Message,
     round: u32,
     /// True once the replica includes all updates.

@@ -35,8 +35,10 @@ pub enum Detector {
     /// perfect (CT96, figure 10).
     Heartbeats {
         /// The heartbeat interval.
+        // RENAME beat interval
         beat: Time,
         /// The initial timeout, longer than the heartbeat interval plus the message delay.
+        // RENAME patience timeout
         patience: Time,
     },
 }
@@ -45,8 +47,10 @@ pub enum Detector {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The timer for sending the next heartbeat.
+    // RENAME Beat Heartbeat
     Beat,
     /// The timeout for this process's heartbeat.
+    // RENAME Patience Timeout
     Patience(NodeId),
 }
 

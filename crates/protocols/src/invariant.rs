@@ -11,8 +11,10 @@ pub struct Invariant<F> {
     /// The invariant's name in the protocol's paper or in the literature.
     pub name: &'static str,
     /// The invariant, stated as a sentence.
+    // RENAME sentence statement
     pub sentence: &'static str,
     /// The check, which describes the violation if there is one.
+    // RENAME falls check
     pub falls: F,
 }
 

@@ -67,8 +67,10 @@ pub enum Pacing {
     /// retransmitted once, and the retransmission always arrives.
     Ideal {
         /// The duration of a time slot.
+        // RENAME every slot_duration
         every: Time,
         /// The retransmission delay in slots, longer than a round trip.
+        // RENAME later retransmit_slots
         later: u32,
     },
     /// Sending is limited by the congestion window and the receive window, and the transport

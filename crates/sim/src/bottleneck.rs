@@ -13,6 +13,7 @@ pub struct PacketInfo {
     pub bytes: u32,
     /// True if the packet gets no number and is exempt from random loss. This models the ideal
     /// retransmission, where every packet is lost at most once.
+    // RENAME sure is_lossless
     pub sure: bool,
 }
 
@@ -21,8 +22,10 @@ pub struct PacketInfo {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LossModel {
     /// The probability of changing from the good state to the bad state.
+    // RENAME worsens good_to_bad
     pub worsens: Ratio,
     /// The probability of changing from the bad state to the good state.
+    // RENAME recovers bad_to_good
     pub recovers: Ratio,
     /// The loss probability in the good state.
     pub good: Ratio,
@@ -66,6 +69,7 @@ pub struct Bottleneck<Msg> {
     /// The receiver.
     pub to: NodeId,
     /// The function that extracts the packet properties from a message.
+    // RENAME parcel packet_info
     pub parcel: fn(&Msg) -> PacketInfo,
     /// The bandwidth in bytes per second, or 0 for no limit.
     pub rate: u64,
@@ -74,6 +78,7 @@ pub struct Bottleneck<Msg> {
     /// The model of random loss.
     pub losses: LossModel,
     /// The probability that a packet is reordered, and the extra delay of such a packet.
+    // RENAME behind reordering
     pub behind: (Ratio, Time),
     /// The numbers of the packets to drop deliberately, counted from 0.
     pub drops: Vec<u32>,

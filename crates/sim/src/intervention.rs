@@ -21,6 +21,7 @@ pub enum Intervention {
     /// `aA`: resumes a paused process.
     Resume(NodeId),
     /// `gA-80`: sets the speed of a process's clock.
+    // RENAME Pace ClockRate
     Pace {
         /// The process that owns the clock.
         node: NodeId,
@@ -28,12 +29,14 @@ pub enum Intervention {
         percent: u16,
     },
     /// `pAB.C`: partitions the network into these groups, plus one group of all other processes.
+    // RENAME Part Partition
     Part(Vec<NodeSet>),
     /// `oAB`: blocks messages from the first process to the second.
     CutOneWay(NodeId, NodeId),
     /// `kAB`: blocks messages between two processes in both directions.
     CutLink(NodeId, NodeId),
     /// `mAB`: heals the link between two processes in both directions.
+    // RENAME Mend HealLink
     Mend(NodeId, NodeId),
     /// `h`: heals all links.
     Heal,
@@ -97,6 +100,7 @@ pub struct Input {
     /// The time of the intervention.
     pub at: Time,
     /// The intervention.
+    // RENAME what intervention
     pub what: Intervention,
 }
 

@@ -178,6 +178,7 @@ impl Network {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LossReason {
     /// The network lost it at random.
+    // RENAME Chance Random
     Chance,
     /// The link was blocked.
     Cut,

@@ -14,6 +14,7 @@ pub struct Setup<M: Machine> {
     /// For each process, the process that it is colocated with. A partition never separates the
     /// two, so a client stays with its home replica. The list is empty if no processes are
     /// colocated.
+    // RENAME places colocated_with
     pub places: Vec<NodeId>,
     /// The seed of all random draws.
     pub seed: u64,
@@ -79,8 +80,10 @@ pub struct RandomCrashes {
     /// The processes that may crash.
     pub among: NodeSet,
     /// The mean time between two crashes anywhere in the system.
+    // RENAME every mean_interval
     pub every: Time,
     /// The range from which the downtime of a crashed process is drawn.
+    // RENAME down downtime
     pub down: RangeInclusive<Time>,
 }
 
@@ -91,6 +94,7 @@ pub struct PlannedIntervention<M: Machine> {
     pub at: Time,
     /// The function that picks the interventions from the state at that time, for example to crash
     /// the current leader.
+    // RENAME what choose
     pub what: fn(&World<M>, &Setup<M>) -> Vec<Intervention>,
 }
 

@@ -70,9 +70,11 @@ pub enum SimEvent<'a, M: Machine> {
     /// A process was resumed.
     Resumed(NodeId),
     /// The connectivity changed. The field holds the links that are now blocked.
+    // RENAME Rewired ConnectivityChanged
     Rewired(&'a BlockedLinks),
     /// An intervention had no effect, because its message was not in flight or its process was in
     /// the wrong state.
+    // RENAME Missed Ineffective
     Missed(&'a Intervention),
 }
 

@@ -21,8 +21,10 @@ pub type MessageTimes = (NodeId, NodeId, Time, Option<Time>);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PairCounts {
     /// Pairs ordered as in real time.
+    // RENAME rightly correct
     pub rightly: u64,
     /// Pairs ordered contrary to real time.
+    // RENAME wrongly inverted
     pub wrongly: u64,
 }
 

@@ -25,6 +25,7 @@ pub enum Event {
     Granted(Epoch, NodeId, NodeId),
     /// A newly elected leader requests a lease. The lease is valid while the given number of
     /// followers promise not to vote.
+    // RENAME Asked Requested
     Asked(Epoch, u8),
     /// A follower promises not to vote.
     Promised(Epoch, NodeId),
@@ -37,8 +38,10 @@ pub enum Event {
     /// The lease ends early, because its holder returned it on request.
     Returned(Epoch),
     /// The holder starts to rely on the lease.
+    // RENAME Relies StartedRelying
     Relies(Epoch),
     /// The holder stops relying on the lease.
+    // RENAME Stops StoppedRelying
     Stops(Epoch),
     /// An action that requires the lease takes effect.
     Acted(Epoch, Action),
@@ -52,6 +55,7 @@ pub enum Event {
     /// A majority has acknowledged that it stored a write of the given leader.
     Stored(NodeId),
     /// A process has not heard from the leader within its timeout, and stops trusting it.
+    // RENAME Doubted Suspected
     Doubted(NodeId),
 }
 
@@ -61,6 +65,7 @@ pub struct Action {
     /// The kind of action.
     pub kind: ActionKind,
     /// The client and the number of the operation that the action served, if any.
+    // RENAME of operation
     pub of: Option<(NodeId, u32)>,
     /// True if the action took place at the resource that all holders share, and false if it was
     /// local to the holder.
@@ -96,12 +101,14 @@ pub struct Evidence {
     /// The kind of evidence.
     pub kind: EvidenceKind,
     /// The holder.
+    // RENAME about holder
     pub about: NodeId,
     /// The issuer, or `None` if the issuer is a majority.
     pub by: Option<NodeId>,
     /// The fencing token or term.
     pub epoch: Epoch,
     /// The time of the grant.
+    // RENAME made granted_at
     pub made: Time,
     /// The time of the last renewal, or of the grant if there was no renewal.
     pub renewed: Time,
@@ -127,6 +134,7 @@ impl Evidence {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reliance {
     /// The index of the evidence in [`Ledger::evidence`].
+    // RENAME on evidence
     pub on: usize,
     /// The start of the interval.
     pub from: Time,
@@ -142,6 +150,7 @@ pub struct ActionRecord {
     /// The time at which the action took effect.
     pub at: Time,
     /// The index of the evidence in [`Ledger::evidence`].
+    // RENAME on evidence
     pub on: usize,
     /// The action.
     pub act: Action,
@@ -156,21 +165,27 @@ pub struct Ledger {
     /// Leases and votes, in the order in which they were granted.
     pub evidence: Vec<Evidence>,
     /// The intervals in which holders relied on evidence.
+    // RENAME relied reliances
     pub relied: Vec<Reliance>,
     /// The time of each renewal, and the index of the renewed lease.
     pub renewals: Vec<(Time, usize)>,
     /// The actions, in chronological order.
+    // RENAME acts actions
     pub acts: Vec<ActionRecord>,
     /// The time and epoch of each action that a resource rejected.
     pub refused: Vec<(Time, Epoch)>,
     /// The first time at which two processes relied on leases at once, and the two leases.
+    // RENAME both first_overlap
     pub both: Option<(Time, [Evidence; 2])>,
     /// The first time at which the shared resource accepted an action under an older lease after
     /// one under a newer lease. The epochs are the newer one, then the older one.
+    // RENAME backwards first_epoch_inversion
     pub backwards: Option<(Time, [Epoch; 2])>,
     /// The longest gap between two intervals in which some process relied on a lease.
+    // RENAME nobody longest_gap
     pub nobody: Time,
     /// The times at which processes stopped trusting the leader, with those processes.
+    // RENAME doubts suspicions
     pub doubts: Vec<(Time, NodeId)>,
     free_since: Option<Time>,
     highest_epoch: Epoch,

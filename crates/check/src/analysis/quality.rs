@@ -12,9 +12,11 @@ use machine::Time;
 pub struct DetectorTrace<'a> {
     /// The time of each change of output, and true if the new output is suspicion. The initial
     /// output is trust.
+    // RENAME flips transitions
     pub flips: &'a [(Time, bool)],
     /// The intervals in which the monitored process was up: a start time and, if it crashed, a
     /// crash time.
+    // RENAME lives up_intervals
     pub lives: &'a [(Time, Option<Time>)],
     /// The end of the observation.
     pub until: Time,
@@ -33,8 +35,10 @@ pub struct QualityOfService {
     /// The number of crashes that were not suspected in the end.
     pub missed: u32,
     /// The total time for which monitored processes were up, summed over all pairs.
+    // RENAME watched uptime
     pub watched: Time,
     /// The part of `watched` for which the processes were suspected.
+    // RENAME wrong falsely_suspected
     pub wrong: Time,
 }
 

@@ -10,6 +10,7 @@ pub struct Summary {
     /// The number of runs that produced no value.
     pub skipped: usize,
     /// The mean and percentiles, or `None` if `n` is 0.
+    // RENAME of statistics
     pub of: Option<SampleStatistics>,
 }
 

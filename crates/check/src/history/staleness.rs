@@ -14,6 +14,7 @@ pub struct ReadStaleness {
     /// the read began.
     pub versions: u32,
     /// The time from the acknowledgement of the first newer write to the start of the read.
+    // RENAME behind lag
     pub behind: Time,
 }
 

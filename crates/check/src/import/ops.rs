@@ -17,6 +17,7 @@ pub(super) fn unknown(op: Operation<'_>, known: &str) -> String {
 }
 
 /// Joins an operation's name, key and value, and leaves out those that are empty.
+// RENAME words describe_parts
 pub(super) fn words(f: &str, key: Option<Value<'_>>, value: &str) -> String {
     let key = key.map(Value::spell).unwrap_or_default();
     [f, &key, value].into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")

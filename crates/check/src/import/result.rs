@@ -38,6 +38,7 @@ pub trait HistoryChecker {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CheckResult {
     /// The verdict.
+    // RENAME standing status
     pub standing: Status,
     /// The number of operations in the history.
     pub operations: usize,
@@ -48,9 +49,11 @@ pub struct CheckResult {
     /// True if every operation of the witness is necessary.
     pub minimal: bool,
     /// The line of the return at which the history stopped being linearizable.
+    // RENAME turned_line violation_line
     pub turned_line: Option<usize>,
     /// The explanation of the violation, or the reason why a finished check has no verdict. It is
     /// empty otherwise.
+    // RENAME why explanation
     pub why: String,
     /// Further remarks about the history, as sentences for the user.
     pub notes: Vec<String>,
@@ -93,6 +96,7 @@ pub struct AnomalyDescription {
     pub ops: Vec<OpDescription>,
     /// For each transaction, the reason that it precedes the next. An anomaly that is not a cycle
     /// has a single entry that describes it.
+    // RENAME whys reasons
     pub whys: Vec<String>,
 }
 

@@ -68,6 +68,7 @@ impl<'a> Value<'a> {
     /// so do all notations of one number. A string differs from the number or boolean that it
     /// spells.
     #[must_use]
+    // RENAME meaning canonical
     pub fn meaning(self) -> Cow<'a, str> {
         match self {
             Self::Symbol(word) => shortest_number(word).map_or(word.into(), Cow::Owned),
@@ -82,6 +83,7 @@ impl<'a> Value<'a> {
     /// Returns the value as the name of a key, which is the same for a keyword, a symbol and a
     /// string. A name with a line break or another control character is quoted and escaped.
     #[must_use]
+    // RENAME spell key_name
     pub fn spell(self) -> Cow<'a, str> {
         let name = self.as_str().filter(|name| !name.contains(char::is_control));
         name.map_or_else(|| self.to_string().into(), Cow::Borrowed)

@@ -20,8 +20,10 @@ use machine::{Effects, Event, Machine, NodeId};
 use std::fmt::{Display, Formatter, Result};
 
 /// The largest allowed input, in hundredths.
+// RENAME MOST INPUT_MAX
 pub const MOST: u32 = 10_000;
 /// The largest distance between the final values of honest processes, in hundredths.
+// RENAME CLOSE EPSILON
 pub const CLOSE: u32 = 100;
 /// The number of halvings that reduce a spread of [`MOST`] to less than [`CLOSE`].
 const ROUNDS: u32 = (MOST / CLOSE).ilog2() + 1;

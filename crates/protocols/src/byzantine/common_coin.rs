@@ -50,6 +50,7 @@ pub struct Message {
     /// The round number, starting at 1.
     pub round: u32,
     /// The payload.
+    // RENAME says payload
     pub says: Payload,
 }
 

@@ -41,10 +41,12 @@ pub struct HotStuff {
     /// The number of votes in a certificate, including the leader's own.
     pub quorum: usize,
     /// The view timeout under the first leader. It doubles with each later leader.
+    // RENAME patience view_timeout
     pub patience: Time,
     /// True for the chained protocol.
     pub chained: bool,
     /// The number of consecutive views that each process leads.
+    // RENAME tenure views_per_leader
     pub tenure: View,
 }
 

@@ -45,6 +45,7 @@ pub struct Message {
     /// The process that started the broadcast.
     pub of: NodeId,
     /// The reliable broadcast message.
+    // RENAME says payload
     pub says: reliable::Message,
 }
 

@@ -54,6 +54,7 @@ pub struct Chain {
     /// The number of blocks.
     pub length: u32,
     /// The value in the first block.
+    // RENAME says value
     pub says: Bit,
     /// The number of blocks that attackers found.
     pub by_attackers: u32,
@@ -65,8 +66,10 @@ pub struct State {
     /// The longest public chain that the process knows. In a tie, it is the one seen first.
     pub chain: Chain,
     /// The chain that the process mines on. It differs from `chain` only for an attacker.
+    // RENAME own mining_chain
     pub own: Chain,
     /// True if the process keeps its new blocks secret.
+    // RENAME hiding is_withholding
     pub hiding: bool,
     decided: Option<Bit>,
 }

@@ -62,6 +62,7 @@ pub struct Pbft {
     /// than this has made it.
     pub tolerated: usize,
     /// The timeout in view 0. It doubles with each later view (section 4.5.2).
+    // RENAME patience view_timeout
     pub patience: Time,
     /// The rule that starts the timer during a view change.
     pub timer: ViewTimer,

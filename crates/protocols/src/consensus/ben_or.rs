@@ -33,6 +33,7 @@ pub struct BenOr {
     /// The number of reports, and of proposals, that a process waits for, including its own. It is
     /// normally `n - f`, so that no process waits for a crashed one. With reliable clocks, a
     /// process may wait for all.
+    // RENAME wait quorum
     pub wait: u8,
     /// The coin that a process uses when it sees no proposed value.
     pub coin: Coin,
@@ -65,6 +66,7 @@ pub struct Msg {
     /// The round number, starting at 1.
     pub round: u32,
     /// The payload.
+    // RENAME says payload
     pub says: Payload,
 }
 
@@ -76,6 +78,7 @@ pub enum Payload {
     /// The value the sender proposes, if any: phase 2.
     Proposal(Option<Bit>),
     /// A request to the dealer to reveal the coin.
+    // RENAME Ask CoinRequest
     Ask,
     /// The coin's value, sent by the dealer.
     Coin(Bit),
@@ -105,12 +108,15 @@ pub struct State {
     pub value: Bit,
     /// The number of messages for 0, for 1 and for no value in this phase, including the process's
     /// own.
+    // RENAME heard counts
     pub heard: [u8; 3],
     /// The decision, if any.
     pub decided: Option<Bit>,
     /// Buffered messages of later phases, sorted.
+    // RENAME early buffered
     pub early: Vec<Msg>,
     /// The dealer's count of coin requests for each round, as (round, count).
+    // RENAME asked coin_requests
     pub asked: Vec<(u32, u8)>,
 }
 

@@ -28,6 +28,7 @@ pub struct FloodMin {
     /// The maximum number of rounds, at least 1. Tolerating f crashes takes f/k + 1.
     pub rounds: u32,
     /// True if a process decides as early as it can.
+    // RENAME early decides_early
     pub early: bool,
 }
 
@@ -35,6 +36,7 @@ pub struct FloodMin {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
     /// The smallest value that the sender knows.
+    // RENAME least minimum
     pub least: Bit,
     /// True if the sender decides that value in this round.
     pub decides: bool,

@@ -41,8 +41,10 @@ pub enum Exchange {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// The value.
+    // RENAME Tell Push
     Tell,
     /// A request for the value.
+    // RENAME Ask Pull
     Ask,
 }
 

@@ -76,6 +76,7 @@ pub enum Message {
     /// The chosen value.
     Chosen(Bit),
     /// A request for the chosen value, if there is one.
+    // RENAME Ask Query
     Ask,
     /// A heartbeat.
     Alive,

@@ -28,6 +28,7 @@ pub struct TwoPhaseCommit {
     /// unilaterally.
     pub votes: Vec<Bit>,
     /// The timeout after which the transaction manager aborts unless all have prepared.
+    // RENAME patience vote_timeout
     pub patience: Time,
     /// The interval at which a prepared resource manager resends `Prepared`.
     pub retry: Time,
@@ -108,6 +109,7 @@ impl Display for State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The transaction manager's timeout, after which it aborts.
+    // RENAME Patience VoteTimeout
     Patience,
     /// A prepared resource manager's timer for resending `Prepared`.
     Retry,

@@ -48,6 +48,7 @@ pub enum Message {
     /// The total amount that the sender has paid.
     Paid(u32),
     /// A request for a right, numbered in sequence for each pair of branches.
+    // RENAME Ask Request
     Ask(u32),
     /// The response to the request with this number, true if the right is granted.
     Answer(u32, bool),

@@ -17,8 +17,10 @@ pub struct Attestation {
     /// The number of processes, at least three.
     pub nodes: u8,
     /// The time between two rounds.
+    // RENAME beat interval
     pub beat: Time,
     /// The time for which evidence stays valid.
+    // RENAME life lifetime
     pub life: Time,
     /// True if acknowledgements are signed, and therefore transferable.
     pub signed: bool,
@@ -29,6 +31,7 @@ pub struct Attestation {
 pub enum Message {
     /// A request with its round number. It is a write if the subject sends it, and a read
     /// otherwise.
+    // RENAME Ask Request
     Ask(u32),
     /// A response: the round, and the subject's latest heartbeat that the sender stores.
     Answer(u32, u32),
@@ -40,6 +43,7 @@ pub enum Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The next round is due.
+    // RENAME Beat Round
     Beat,
     /// The evidence expires.
     Expiry,

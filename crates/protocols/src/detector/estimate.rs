@@ -30,6 +30,7 @@ impl Method {
     pub const ALL: [Self; 6] =
         [Self::Fixed, Self::Adaptive, Self::Additive, Self::Normal, Self::Exponential, Self::Swim];
     /// The methods that use heartbeats.
+    // RENAME BEATS HEARTBEAT_BASED
     pub const BEATS: [Self; 5] =
         [Self::Fixed, Self::Adaptive, Self::Additive, Self::Normal, Self::Exponential];
 }
@@ -38,6 +39,7 @@ impl Method {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tuning {
     /// The time between two heartbeats.
+    // RENAME beat interval
     pub beat: Time,
     /// The fixed timeout, which is also the initial timeout of the adaptive and additive methods.
     pub timeout: Time,
@@ -75,6 +77,7 @@ pub enum Estimate {
     /// The mean gap and its deviation.
     Gaps(RttEstimator),
     /// The number of false suspicions.
+    // RENAME Wrong FalseSuspicions
     Wrong(u32),
     /// The latest gaps.
     Window(Window),

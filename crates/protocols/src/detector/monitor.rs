@@ -32,8 +32,10 @@ pub struct HeartbeatMonitor {
     pub tuning: Tuning,
     /// The time for which a suspect's heartbeats must arrive without a timeout before the suspect
     /// is trusted again.
+    // RENAME hold hold_down
     pub hold: Time,
     /// The pattern in which processes send heartbeats.
+    // RENAME spread topology
     pub spread: HeartbeatTopology,
     /// The probing detector.
     pub swim: Swim,
@@ -45,6 +47,7 @@ pub enum Msg {
     /// A heartbeat. On a ring, it carries the processes that each method suspects.
     Alive(Vec<NodeSet>),
     /// A request for a heartbeat, used on a ring that has suspects.
+    // RENAME Ask Probe
     Ask,
     /// A SWIM message.
     Swim(swim::Msg),

@@ -17,10 +17,12 @@ pub struct Swim {
     pub period: Time,
     /// The timeout of a direct probe, after which indirect probes start. It is less than a third of
     /// the period.
+    // RENAME wait probe_timeout
     pub wait: Time,
     /// The number of processes that are asked to probe indirectly.
     pub proxies: u8,
     /// The time that a suspect has to refute the suspicion before it is declared failed.
+    // RENAME objection suspicion_timeout
     pub objection: Time,
 }
 
@@ -68,6 +70,7 @@ pub enum Kind {
     /// A probe.
     Ping,
     /// A request to probe the target on the sender's behalf (`ping-req`).
+    // RENAME Ask PingReq
     Ask,
     /// The response to a probe.
     Ack,

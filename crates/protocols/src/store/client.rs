@@ -285,6 +285,7 @@ pub enum ClientTimer {
     /// The next operation is due.
     Next,
     /// The pending attempt timed out.
+    // RENAME Patience Timeout
     Patience,
 }
 

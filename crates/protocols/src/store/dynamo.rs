@@ -260,6 +260,7 @@ pub enum PeerMessage {
     /// Anti-entropy: the versions of the keys on which the servers differ.
     Exchange {
         /// The versions, sorted by key.
+        // RENAME copies entries
         copies: Box<[(Key, Versions)]>,
         /// True if the sender wants the receiver's versions in return.
         answer: bool,

@@ -53,6 +53,7 @@ pub struct EPaxos {
     pub servers: u8,
     /// The recovery timeout. A server recovers the unfinished commands of a key if it executes none
     /// of them for this long. It should be well above the longest round trip.
+    // RENAME patience recovery_timeout
     pub patience: RangeInclusive<Time>,
     /// The maximum number of recovery timeouts on a server between restarts. The model checker
     /// needs this bound to terminate.
@@ -179,6 +180,7 @@ impl PeerMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The key has unfinished commands, and none was executed within the recovery timeout.
+    // RENAME Stuck Recovery
     Stuck(Key),
 }
 
@@ -193,8 +195,10 @@ pub enum Note {
         fast: bool,
     },
     /// The server started to recover a command.
+    // RENAME Recovers StartedRecovery
     Recovers(CommandId),
     /// One of the server's commands became a no-op, and the server proposed it again under this id.
+    // RENAME ProposesAnew Reproposed
     ProposesAnew(CommandId),
 }
 

@@ -30,8 +30,10 @@ pub struct LazyReplication {
     /// The interval between a server's anti-entropy exchanges with the next server.
     pub exchange: Time,
     /// The time to live of a value. With `None`, values never expire.
+    // RENAME life ttl
     pub life: Option<Time>,
     /// The mechanism that is disabled, if any.
+    // RENAME without disabled
     pub without: Option<Mechanism>,
 }
 
@@ -74,6 +76,7 @@ pub struct PeerMessage {
     /// All of the sender's entries, or only the new ones.
     pub entries: Vec<Entry>,
     /// True if the receiver should reply with the entries that the sender lacks.
+    // RENAME compares wants_reply
     pub compares: bool,
 }
 

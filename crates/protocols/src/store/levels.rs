@@ -32,6 +32,7 @@ pub struct Levels {
     /// The consistency level of reads.
     pub level: Level,
     /// The condition for acknowledging a write.
+    // RENAME acknowledged write_concern
     pub acknowledged: WriteConcern,
     /// The initial leader.
     pub leader: NodeId,
@@ -115,8 +116,10 @@ pub enum PeerMessage {
     /// The outcome of a forwarded operation, with the log position that it reflects.
     Outcome(OpId, Outcome, Index),
     /// A replica's poll for the leader's commit index. Polls have increasing numbers.
+    // RENAME HowFar CommitPoll
     HowFar(u32),
     /// The reply of a leader that holds a lease: the number of the poll and the commit index.
+    // RENAME SoFar CommitPollReply
     SoFar(u32, Index),
 }
 
@@ -126,6 +129,7 @@ pub enum Timer {
     /// A Raft timer.
     Raft(raft::Timer),
     /// The next poll for the leader's commit index is due.
+    // RENAME HowFar CommitPoll
     HowFar,
 }
 

@@ -65,6 +65,7 @@ pub struct Lock {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PeerMessage {
     /// A request to acquire or renew the lock, with the replica's current tick.
+    // RENAME Ask Acquire
     Ask(u32),
     /// A grant of the lock, with its token and the tick of the request.
     Grant(Epoch, u32),
@@ -95,6 +96,7 @@ pub enum PeerMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// A replica's periodic tick.
+    // RENAME Beat Tick
     Beat,
     /// The lease expires at the lock service.
     End,
@@ -112,8 +114,10 @@ pub enum Note {
     /// The lease ended early because its holder returned the lock.
     Returned(Epoch),
     /// A replica started to rely on the lease.
+    // RENAME Relies StartedRelying
     Relies(Epoch),
     /// A replica stopped relying on the lease.
+    // RENAME Stops StoppedRelying
     Stops(Epoch),
     /// An action that requires the lock took effect.
     Acted {
@@ -122,6 +126,7 @@ pub enum Note {
         /// The action that took effect.
         act: HolderAction,
         /// True if the holder acted locally, and false if the storage performed the action.
+        // RENAME alone is_local
         alone: bool,
     },
     /// The storage rejected an operation with an outdated token.

@@ -53,9 +53,11 @@ pub struct Modes<S> {
     /// The number of servers.
     pub servers: u8,
     /// The timeout of the failure detector. It is four heartbeat intervals long.
+    // RENAME patience detector_timeout
     pub patience: Time,
     /// The time for which a majority must be reachable again before normal operation resumes. Zero
     /// disables this hysteresis.
+    // RENAME hold hold_down
     pub hold: Time,
     /// True if a server refuses requests in every mode except [`Mode::Target`].
     pub refuses: bool,
@@ -67,6 +69,7 @@ pub struct Modes<S> {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PeerMessage<P> {
     /// A heartbeat.
+    // RENAME Here Heartbeat
     Here,
     /// A message of the wrapped store.
     Store(P),
@@ -76,14 +79,17 @@ pub enum PeerMessage<P> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer<T> {
     /// The next heartbeat is due.
+    // RENAME Beat Heartbeat
     Beat,
     /// The failure detector's timeout for this peer expired.
+    // RENAME Silence PeerTimeout
     Silence(NodeId),
     /// A majority has been reachable for the hold time.
     Hold,
     /// The circuit breaker of the service with this index has been open for its full duration.
     HalfOpen(u8),
     /// The time window of the circuit breakers advances by one second.
+    // RENAME Second WindowTick
     Second,
     /// A timer of the wrapped store.
     Store(T),
@@ -95,6 +101,7 @@ pub enum Note<N> {
     /// The server entered a mode, based on this set of reachable servers.
     Entered(Mode, NodeSet),
     /// The service with this index entered a mode, based on the results of its calls.
+    // RENAME Called CallerEntered
     Called(u8, Mode),
     /// A call was a retry, or did not reach the server.
     Gated(CallOutcome),

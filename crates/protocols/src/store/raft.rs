@@ -58,6 +58,7 @@ pub struct Raft<S: StateMachine = Store> {
     pub servers: u8,
     /// The number of servers by which the commit quorum is smaller than a majority. It is 0 in the
     /// thesis.
+    // RENAME fewer quorum_reduction
     pub fewer: u8,
     /// The range of the election timeout, which is drawn each time the timer is set (thesis 3.4:
     /// 150 to 300 ms).
@@ -77,6 +78,7 @@ pub struct Raft<S: StateMachine = Store> {
     /// The maximum number of entries in one message.
     pub batch: u32,
     /// A mechanism to disable, in order to show why it is needed.
+    // RENAME without disabled
     pub without: Option<Mechanism>,
     /// A marker for the state machine type. Every server starts from its default value.
     pub replicates: PhantomData<S>,

@@ -47,6 +47,7 @@ pub struct Abd {
     /// The write-back policy of reads.
     pub write_back: WriteBack,
     /// The Byzantine servers. They all report the same false value to other servers.
+    // RENAME liars byzantine
     pub liars: NodeSet,
     /// The number of Byzantine servers that reads and writes tolerate.
     pub tolerates: u8,
@@ -64,6 +65,7 @@ pub enum WriteBack {
     /// Write back unless a whole write quorum replied with the value, in which case the read takes
     /// one round trip. With majorities, a unanimous read quorum is enough. It is not enough if read
     /// quorums are smaller than write quorums.
+    // RENAME Unstored UnlessStored
     Unstored,
     /// Always write back, as in the paper.
     Always,
@@ -189,6 +191,7 @@ pub enum Note {
         copy: VersionedValue,
     },
     /// All servers have replied to a read, but no value has enough support to be accepted.
+    // RENAME Doubts Inconclusive
     Doubts(OpId),
 }
 

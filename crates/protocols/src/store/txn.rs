@@ -101,12 +101,14 @@ pub enum Timer {
     /// A leader resends its unanswered messages.
     Retry,
     /// A server's commit wait has ended.
+    // RENAME Past CommitWait
     Past,
     /// A leader closes the current timestamp.
     Close,
     /// A client starts its next transaction.
     Next,
     /// A client's request timed out.
+    // RENAME Patience ClientTimeout
     Patience,
 }
 

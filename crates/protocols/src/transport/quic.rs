@@ -37,6 +37,7 @@ pub enum Msg {
         /// The workload bytes in the packet. Each byte's position determines its stream and offset.
         data: RangeSet,
         /// True if some of the bytes are retransmitted.
+        // RENAME again is_retransmission
         again: bool,
     },
     /// An acknowledgement.
@@ -44,8 +45,10 @@ pub enum Msg {
         /// The ranges of packet numbers that have arrived, in ascending order.
         spans: Vec<(u32, u32)>,
         /// `MAX_DATA`, in bytes. RFC 9000, sec. 19.9.
+        // RENAME all max_data
         all: u32,
         /// `MAX_STREAM_DATA` of each stream, in bytes. RFC 9000, sec. 19.10.
+        // RENAME each max_stream_data
         each: Vec<u32>,
     },
 }
@@ -59,6 +62,7 @@ pub enum Timer {
     /// The sender's clock tick.
     Tick,
     /// The next time slot of an ideal sender.
+    // RENAME Turn Slot
     Turn,
     /// The time threshold at which a packet is declared lost. RFC 9002, sec. 6.1.2.
     Loss,

@@ -32,6 +32,7 @@ pub enum Msg {
         /// The segment's index in the byte stream.
         number: u32,
         /// True if the segment is a retransmission.
+        // RENAME again is_retransmission
         again: bool,
     },
     /// An acknowledgement.
@@ -52,6 +53,7 @@ pub enum Timer {
     /// The sender's clock tick.
     Tick,
     /// The next time slot of an ideal sender.
+    // RENAME Turn Slot
     Turn,
     /// The retransmission timeout.
     Rto,

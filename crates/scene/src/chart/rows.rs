@@ -42,6 +42,7 @@ pub struct Span {
     /// The minimum and the maximum.
     pub ends: (f64, f64),
     /// The id of the legend symbol.
+    // RENAME sign symbol
     pub sign: &'static str,
     /// The tooltip text.
     pub label: String,
@@ -53,10 +54,12 @@ pub struct RowMarker {
     /// The value.
     pub at: f64,
     /// The id of the legend symbol.
+    // RENAME sign symbol
     pub sign: &'static str,
     /// The tooltip text.
     pub label: String,
     /// The shape, size and style.
+    // RENAME look appearance
     pub look: (Shape, f32, Style),
 }
 

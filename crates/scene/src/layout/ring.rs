@@ -9,6 +9,7 @@ use crate::item::{Anchor, Point, Rect};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ring {
     /// The position of each node.
+    // RENAME places slots
     pub places: Vec<RingSlot>,
     /// The radius of a node in pixels. It shrinks as the number of nodes grows.
     pub radius: f32,

@@ -8,6 +8,7 @@ use machine::Time;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     /// The evidence was issued, but its holder does not rely on it yet.
+    // RENAME Made Issued
     Made,
     /// The holder has validated the evidence, but has not acted on it yet.
     Checked,

@@ -29,6 +29,7 @@ pub struct AnomalyEntry {
     /// The id of the transaction in the history.
     pub op: u32,
     /// The dependency that orders this transaction before the next.
+    // RENAME why dependency
     pub why: Option<Dependency>,
 }
 

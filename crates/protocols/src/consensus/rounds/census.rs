@@ -130,6 +130,7 @@ pub struct Execution {
     /// The choices of the faulty processes, in order.
     pub choices: Vec<u32>,
     /// The violated property.
+    // RENAME broken violation
     pub broken: SafetyViolation,
 }
 
@@ -143,8 +144,10 @@ pub struct Tally {
     /// The number of executions that violate validity.
     pub invalid: u64,
     /// The number of executions that violate either property.
+    // RENAME wrong violating
     pub wrong: u64,
     /// The first counterexample to each violated property.
+    // RENAME firsts counterexamples
     pub firsts: Vec<Execution>,
 }
 

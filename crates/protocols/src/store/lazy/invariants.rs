@@ -10,6 +10,7 @@ pub type Invariant =
     crate::invariant::Invariant<fn(&Ghost, &LazyReplication, (NodeId, &State)) -> Option<String>>;
 
 /// Causal order: a server that exposes a value also has its dependencies.
+// RENAME CAUSES_FIRST CAUSAL_ORDER
 pub const CAUSES_FIRST: Invariant = Invariant {
     id: "causes-first",
     name: "causal order",
@@ -18,6 +19,7 @@ pub const CAUSES_FIRST: Invariant = Invariant {
 };
 
 /// Timestamp order: a write that starts after another was acknowledged has a later timestamp.
+// RENAME LATER_WINS TIMESTAMP_ORDER
 pub const LATER_WINS: Invariant = Invariant {
     id: "later-wins",
     name: "order of timestamps",
@@ -26,6 +28,7 @@ pub const LATER_WINS: Invariant = Invariant {
 };
 
 /// Lasting deletions: a replaced or deleted value never reappears on a server.
+// RENAME NEVER_BACK LASTING_DELETIONS
 pub const NEVER_BACK: Invariant = Invariant {
     id: "never-back",
     name: "lasting deletions",

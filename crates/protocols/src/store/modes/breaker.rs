@@ -16,6 +16,7 @@ use machine::{Ratio, Time};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
     /// The minimum number of recorded calls before the breaker can open.
+    // RENAME least min_calls
     pub least: u8,
     /// The length of the sliding window in seconds. With `None`, the window is the last `least`
     /// calls.
@@ -23,6 +24,7 @@ pub struct Policy {
     /// The percentage of failed calls at which the breaker opens.
     pub percent: u8,
     /// The time for which the breaker stays open.
+    // RENAME rest open_duration
     pub rest: Time,
     /// The number of trial calls in the half-open state. The same failure percentage applies to
     /// them.
@@ -54,6 +56,7 @@ pub struct CallerConfig {
     /// The policy of their circuit breakers.
     pub policy: Policy,
     /// The maximum number of calls in flight, or 0 for no limit.
+    // RENAME admits max_in_flight
     pub admits: u8,
     /// The retry budget as a fraction of first attempts, or `None` for no limit.
     pub budget: Option<Ratio>,
@@ -142,6 +145,7 @@ impl Breaker {
     }
 
     /// Returns true if the breaker allows a call, and counts the call if it is a trial.
+    // RENAME lets allow_call
     pub fn lets(&mut self, policy: Policy) -> bool {
         debug_assert!(self.trials <= policy.trials);
         let is_trial = self.mode == Mode::Recovery && self.trials < policy.trials;
@@ -150,6 +154,7 @@ impl Breaker {
     }
 
     /// Records the second in which a call ended and its success. Returns the state that follows.
+    // RENAME ended record_result
     pub fn ended(&mut self, (now, succeeded): (u32, bool), policy: Policy) -> Mode {
         let least = usize::from(match self.mode {
             Mode::Target => policy.least,

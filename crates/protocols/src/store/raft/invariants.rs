@@ -74,6 +74,7 @@ pub struct Violation {
     /// The violated property.
     pub invariant: &'static Invariant,
     /// An explanation for readers.
+    // RENAME why explanation
     pub why: String,
 }
 

@@ -8,16 +8,19 @@ use std::fmt::{Display, Formatter, Result};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseNote {
     /// A new leader requests a lease, which needs promises from this number of followers.
+    // RENAME Asked Requested
     Asked(Term, u8),
     /// A follower promises not to vote for another server.
     Promised(Term),
     /// A follower's promise has ended.
     Released,
     /// The leader relies on its lease from now on.
+    // RENAME Relies StartedRelying
     Relies(Term),
     /// A quorum has answered another round of heartbeats.
     Renewed(Term),
     /// The leader no longer relies on its lease.
+    // RENAME Stops StoppedRelying
     Stops(Term),
     /// The leader answers a read locally under its lease.
     Read(Term, OpId),
