@@ -1,12 +1,13 @@
 //! Raft's membership changes, leadership transfer and CheckQuorum in the CAP diagram.
 
-use crate::reader::{amount, labels, run, violated};
+use crate::helpers::{amount, labels, run, violated};
 use figure::{Figure, RunTarget};
 use machine::Time;
 
 /// Returns the labels of the requests to the leader in a replica's menu.
 fn requests(figure: &dyn Figure, replica: &str) -> Vec<String> {
-    let labels = figure.menu(&RunTarget::Process(replica).into()).into_iter().map(|it| it.label);
+    let labels =
+        figure.menu(&RunTarget::Process(replica).into()).into_iter().map(|item| item.label);
     labels.filter(|label| label.starts_with("Ask ")).collect()
 }
 
@@ -23,8 +24,8 @@ fn the_menu_takes_a_spare_replica_to_leadership() {
         figure.seek(Time::s(second));
         assert_eq!(requests(figure.as_ref(), "D"), expected);
         let menu = figure.menu(&RunTarget::Process("D").into());
-        let item = menu.iter().find(|item| item.label == expected[0]).expect("it is offered");
-        figure.apply_action(&item.action).expect("it is accepted");
+        let item = menu.iter().find(|item| item.label == expected[0]).expect("the menu item");
+        figure.apply_action(&item.action).expect("a valid request");
         while figure.work(10_000) {}
     }
     figure.seek(Time::ms(3_500));
@@ -42,7 +43,7 @@ fn stores_with_fixed_membership_offer_no_requests() {
 #[test]
 fn a_cluster_converges_without_its_non_members() {
     let figure = run("cap?mode=cp&spare=2&part=leader");
-    let converged = figure.report().verdicts.into_iter().find(|it| it.id == "converged");
+    let converged = figure.report().verdicts.into_iter().find(|verdict| verdict.id == "converged");
     assert_eq!(converged.expect("a verdict").standing, figure::VerdictStatus::Holds);
 }
 

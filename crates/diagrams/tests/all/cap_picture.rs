@@ -1,11 +1,11 @@
 //! The main picture of the CAP diagram, and its comparison of the two stores.
 
-use crate::reader::{finish, open};
+use crate::helpers::{finish, open};
 use figure::{Action, Figure, Frame};
 use machine::Time;
 use scene::{Item, Point, Scene, Style, Token};
 
-fn opened(link: &str, at: Time) -> Box<dyn Figure> {
+fn open_at(link: &str, at: Time) -> Box<dyn Figure> {
     let mut figure = open(link);
     finish(figure.as_mut());
     figure.seek(at);
@@ -14,7 +14,7 @@ fn opened(link: &str, at: Time) -> Box<dyn Figure> {
 
 fn opening() -> Box<dyn Figure> {
     let example = lessons::of("cap").first_example();
-    opened(&example.link, example.at)
+    open_at(&example.link, example.at)
 }
 
 fn draw(figure: &mut dyn Figure, view: &str, (width, height): (f32, f32)) -> Scene {
@@ -24,23 +24,28 @@ fn draw(figure: &mut dyn Figure, view: &str, (width, height): (f32, f32)) -> Sce
     scene
 }
 
-fn shows(scene: &Scene, part: &str) -> bool {
-    scene.items.iter().any(|item| matches!(item, Item::Text { text, .. } if text.contains(part)))
+fn shows(scene: &Scene, fragment: &str) -> bool {
+    scene
+        .items
+        .iter()
+        .any(|item| matches!(item, Item::Text { text, .. } if text.contains(fragment)))
 }
 
 #[test]
 fn the_opening_is_labelled_at_every_size() {
     for size in [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)] {
         let scene = draw(opening().as_mut(), "cluster", size);
-        for part in ["Majority", "Minority", "partition", "x = 2", "stale read", "the read began"] {
-            assert!(shows(&scene, part), "{part} at {size:?}");
+        for fragment in
+            ["Majority", "Minority", "partition", "x = 2", "stale read", "the read began"]
+        {
+            assert!(shows(&scene, fragment), "{fragment} at {size:?}");
         }
     }
 }
 
 #[test]
 fn the_violation_stays_in_view() {
-    let scene = draw(opened("cap", Time::s(4)).as_mut(), "cluster", (902.0, 460.0));
+    let scene = draw(open_at("cap", Time::s(4)).as_mut(), "cluster", (902.0, 460.0));
     let bars = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("o:"));
     assert!(bars.filter(|hit| hit.sign == "witness").count() >= 2);
     assert!(shows(&scene, "the read began"));
@@ -60,7 +65,7 @@ fn the_comparison_follows_interventions() {
 
 #[test]
 fn a_loop_in_the_main_picture_isolates_a_replica() {
-    let mut cap = opened("cap", Time::ms(500));
+    let mut cap = open_at("cap", Time::ms(500));
     let scene = draw(cap.as_mut(), "cluster", (902.0, 460.0));
     let rect = scene.hits.iter().find(|hit| hit.target.as_str() == "n:E").expect("E").rect;
     let (left, top, right, bottom) = (rect.x, rect.y, rect.right(), rect.bottom());
@@ -72,7 +77,7 @@ fn a_loop_in_the_main_picture_isolates_a_replica() {
 #[test]
 fn extreme_settings_are_legible() {
     for query in ["n=101&clients=20", "n=9&clients=8&part=middle", "part=oneway", "part=bridge"] {
-        let mut cap = opened(&format!("cap?{query}&at=200ms&len=1s"), Time::ms(600));
+        let mut cap = open_at(&format!("cap?{query}&at=200ms&len=1s"), Time::ms(600));
         for size in [(902.0, 460.0), (368.0, 330.0), (200.0, 150.0)] {
             for view in ["cluster", "logs", "compare"] {
                 let scene = draw(cap.as_mut(), view, size);
@@ -87,11 +92,14 @@ const PAGE: (f32, f32) = (902.0, 460.0);
 
 fn consistent_example(at: Time) -> Box<dyn Figure> {
     let examples = &lessons::of("cap").examples;
-    opened(&examples.iter().find(|it| it.id == "proof-cp").expect("the example").link, at)
+    open_at(
+        &examples.iter().find(|example| example.id == "proof-cp").expect("the example").link,
+        at,
+    )
 }
 
 #[test]
-fn processes_and_the_axis_keep_their_places_through_a_partition() {
+fn processes_and_the_axis_keep_their_positions_through_a_partition() {
     for size in [PAGE, (368.0, 330.0)] {
         let mut cap = opening();
         let [before, during, after] = [700, 1_400, 2_900].map(|ms| {
@@ -111,14 +119,16 @@ fn processes_and_the_axis_keep_their_places_through_a_partition() {
 #[test]
 fn replication_is_labelled_and_lost_messages_end_at_the_partition() {
     let scene = draw(consistent_example(Time::ms(1_010)).as_mut(), "cluster", PAGE);
-    for part in ["append x = 2", "x = 2 needs 3 copies", "1 confirmed", "election timer", "lost"] {
-        assert!(shows(&scene, part), "{part}");
+    for fragment in
+        ["append x = 2", "x = 2 needs 3 copies", "1 confirmed", "election timer", "lost"]
+    {
+        assert!(shows(&scene, fragment), "{fragment}");
     }
     assert!(!shows(&scene, "stored"), "the replies to heartbeats have no label");
-    let places = |sign: &'static str| scene.hits.iter().filter(move |hit| hit.sign == sign);
-    assert_eq!(places("log").count(), 5);
-    let boundary = places("cut").find(|hit| hit.rect.h > 200.0).expect("the boundary").rect;
-    let on_boundary: Vec<bool> = places("lost").map(|hit| boundary.covers(hit.rect)).collect();
+    let hits_of = |symbol: &'static str| scene.hits.iter().filter(move |hit| hit.sign == symbol);
+    assert_eq!(hits_of("log").count(), 5);
+    let boundary = hits_of("cut").find(|hit| hit.rect.h > 200.0).expect("the boundary").rect;
+    let on_boundary: Vec<bool> = hits_of("lost").map(|hit| boundary.covers(hit.rect)).collect();
     assert_eq!(on_boundary, [true; 4]);
 }
 
@@ -138,17 +148,17 @@ fn the_logs_show_an_entry_until_a_new_leader_truncates_it() {
         // One box is in the key.
         boxes.count() - 1
     };
-    let during = draw(opened(link, Time::ms(1_900)).as_mut(), "logs", PAGE);
+    let during = draw(open_at(link, Time::ms(1_900)).as_mut(), "logs", PAGE);
     assert!(
         shows(&during, "x = 2") && shows(&during, "cut off") && !shows(&during, "truncated at")
     );
-    let mut cap = opened(link, Time::ZERO);
+    let mut cap = open_at(link, Time::ZERO);
     let marked = (900..2_400).step_by(20).any(|ms| {
         cap.seek(Time::ms(ms));
         red_entries(&draw(cap.as_mut(), "logs", PAGE)) == 1
     });
     assert!(marked);
-    let after = draw(opened(link, Time::s(4)).as_mut(), "logs", PAGE);
+    let after = draw(open_at(link, Time::s(4)).as_mut(), "logs", PAGE);
     assert!(!shows(&after, "x = 2") && shows(&after, "truncated at"));
     assert_eq!(red_entries(&after), 0);
 }

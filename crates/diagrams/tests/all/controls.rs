@@ -1,7 +1,7 @@
 //! Walks the visible controls of every diagram from its opening, and checks what must always hold.
 
 use crate::first_screen::{SIZES, draw, picture_problems, result_problem};
-use crate::reader::{assert_none, opening, selected, subject_example, visible_controls};
+use crate::helpers::{assert_none, opening, selected, subject_example, visible_controls};
 use figure::curves::{Curves, SliderCurve, grid};
 use figure::{Access, Entry, Figure, HistoryEventKind, Report, Tone, VerdictStatus};
 use machine::Time;
@@ -11,7 +11,7 @@ use sim::Rng;
 /// The number of seeded pairs of moves in each diagram.
 const PAIRS: usize = 6;
 
-/// The longest sentence about a sample and the longest cause that fit their places, in characters.
+/// The longest sentence about a sample and the longest cause that fit their boxes, in characters.
 const SAMPLE_SENTENCE_MAX: usize = 120;
 const CAUSE_MAX: usize = 145;
 
@@ -53,24 +53,25 @@ fn apply(figure: &mut Box<dyn Figure>, (id, value): &Move) -> Option<String> {
         *figure = subject_example(entry, value).expect("each subject has an example");
         return None;
     }
-    let warning = figure.adjust(id, value).warning.map(|it| it.message);
+    let warning = figure.adjust(id, value).warning.map(|warning| warning.message);
     while figure.work(10_000) {}
     warning
 }
 
 /// Returns each single move, and seeded pairs whose second control is visible after the first move.
 fn walks(entry: &Entry) -> Vec<Vec<Move>> {
-    let (first, mut rng) = (moves(opening(entry.id).as_ref()), Rng::new(entry.number.into()));
+    let (single_moves, mut rng) =
+        (moves(opening(entry.id).as_ref()), Rng::new(entry.number.into()));
     let mut pick = |moves: &[Move]| moves[rng.below(moves.len() as u32) as usize].clone();
     let pair = |_| {
-        let (one, mut figure) = (pick(&first), opening(entry.id));
-        apply(&mut figure, &one);
+        let (first_move, mut figure) = (pick(&single_moves), opening(entry.id));
+        apply(&mut figure, &first_move);
         let mut others = moves(figure.as_ref());
-        others.retain(|other| other.0 != one.0 && entry.subject != Some(other.0));
-        if others.is_empty() { vec![one] } else { vec![one, pick(&others)] }
+        others.retain(|(id, _)| *id != first_move.0 && entry.subject != Some(*id));
+        if others.is_empty() { vec![first_move] } else { vec![first_move, pick(&others)] }
     };
     let pairs: Vec<_> = (0..PAIRS).map(pair).collect();
-    first.iter().map(|it| vec![it.clone()]).chain(pairs).collect()
+    single_moves.iter().map(|change| vec![change.clone()]).chain(pairs).collect()
 }
 
 /// Checks that the result agrees with the verdicts, and that no metric has two values.
@@ -87,13 +88,15 @@ fn report_problems(report: &Report) -> Vec<String> {
         problems.push(format!("{headline:?} contradicts {cited:?}"));
     }
     for (index, metric) in readout.iter().enumerate() {
-        let mut same = readout[..index].iter().filter(|it| it.label == metric.label);
+        let mut same = readout[..index].iter().filter(|other| other.label == metric.label);
         if same.any(|other| other.note == metric.note && other.text() != metric.text()) {
             problems.push(format!("{:?} has two values", metric.label));
         }
     }
-    let cause = explanation.iter().filter(|it| it.cause.chars().count() > CAUSE_MAX);
-    problems.extend(cause.map(|it| format!("the cause is too long: {}", it.cause)));
+    let cause =
+        explanation.iter().filter(|explanation| explanation.cause.chars().count() > CAUSE_MAX);
+    problems
+        .extend(cause.map(|explanation| format!("the cause is too long: {}", explanation.cause)));
     problems
 }
 
@@ -105,10 +108,10 @@ fn latency_problem(figure: &dyn Figure) -> Option<String> {
         _ => false,
     };
     let latency = params::parse_duration_us(&figure.param_value("lat")?).ok()?;
-    // The jitter shortens each way by at most a quarter.
+    // Jitter shortens the delay in each direction by at most a quarter.
     let (round_trip, history) = (Time::us(latency * 3 / 2), figure.history());
     let too_fast = history.iter().enumerate().find_map(|(index, end)| {
-        let start = history[..index].iter().rfind(|it| it.process == end.process)?;
+        let start = history[..index].iter().rfind(|event| event.process == end.process)?;
         let is_write = (end.told, end.f) == (HistoryEventKind::Ok, Access::Write);
         Some(end.at - start.at).filter(|took| is_write && *took < round_trip)
     });
@@ -118,7 +121,7 @@ fn latency_problem(figure: &dyn Figure) -> Option<String> {
 
 /// Checks the median read in `latency` against the round trips that its level needs.
 fn median_problem(figure: &dyn Figure, report: &Report) -> Option<String> {
-    let amount = |id| Some(report.readout.iter().find(|it| it.id == id)?.amount?.get());
+    let amount = |id| Some(report.readout.iter().find(|metric| metric.id == id)?.amount?.get());
     let (median, needed) = (amount("read")?, amount("read-form")?);
     // A fault can move the leader, and the formula assumes its first region.
     let is_healthy = figure.param_value("crash")? == "0" && figure.param_value("loss")? == "0%";
@@ -137,13 +140,14 @@ fn present_mean(figure: &mut dyn Figure) -> Option<f64> {
 
 fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
     let mut figure = opening(entry.id);
-    // The opening measures each of its 2,400 designs in several runs, which would take minutes here.
+    // The opening measures 2,400 designs in several runs each, which would take minutes here.
     if entry.id == "frontier" {
         figure.adjust("runs", "1");
     }
-    let warnings: Vec<_> = walk.iter().filter_map(|it| apply(&mut figure, it)).collect();
-    let with_syntax = warnings.iter().filter(|it| it.contains(['=', '@']));
-    let mut problems: Vec<_> = with_syntax.map(|it| format!("link syntax in {it:?}")).collect();
+    let warnings: Vec<_> = walk.iter().filter_map(|change| apply(&mut figure, change)).collect();
+    let with_syntax = warnings.iter().filter(|warning| warning.contains(['=', '@']));
+    let mut problems: Vec<_> =
+        with_syntax.map(|warning| format!("link syntax in {warning:?}")).collect();
     present_mean(figure.as_mut());
     figure.confirm_typical_run();
     let sentence = figure.curves().map(|curves| curves.sentence()).unwrap_or_default();
@@ -174,7 +178,9 @@ fn every_move_gives_a_true_and_legible_result() {
     for entry in selected() {
         for walk in walks(entry) {
             let found = walk_problems(entry, &walk);
-            problems.extend(found.into_iter().map(|it| format!("{} {walk:?}: {it}", entry.id)));
+            problems.extend(
+                found.into_iter().map(|problem| format!("{} {walk:?}: {problem}", entry.id)),
+            );
         }
     }
     assert_none(&problems);
@@ -182,13 +188,15 @@ fn every_move_gives_a_true_and_legible_result() {
 
 /// Finds two points of a curve at which the later one is better beyond both intervals.
 fn improvement(curves: &Curves, curve: &SliderCurve) -> Option<String> {
-    let known =
-        curve.points.iter().filter_map(|it| Some((it.value, curves.estimate(&it.link, 0)?)));
-    let known: Vec<_> = known.collect();
-    known.iter().enumerate().find_map(|(index, (value, later))| {
+    let estimates = curve
+        .points
+        .iter()
+        .filter_map(|point| Some((point.value, curves.estimate(&point.link, 0)?)));
+    let estimates: Vec<_> = estimates.collect();
+    estimates.iter().enumerate().find_map(|(index, (value, later))| {
         let (before, earlier) =
-            known[..index].iter().find(|(_, it)| it.low > later.high + 0.001)?;
-        let [before, value] = [before, value].map(|it| curve.spec.display(*it));
+            estimates[..index].iter().find(|(_, estimate)| estimate.low > later.high + 0.001)?;
+        let [before, value] = [before, value].map(|value| curve.spec.display(*value));
         Some(format!("improves from {earlier:?} at {before} to {later:?} at {value}"))
     })
 }
@@ -197,35 +205,40 @@ fn improvement(curves: &Curves, curve: &SliderCurve) -> Option<String> {
 #[ignore = "slow: cargo xtask test"]
 fn more_loss_and_more_crashes_never_help() {
     let (mut problems, mut unneeded) = (Vec::new(), EXCEPTIONS.to_vec());
-    unneeded.retain(|it| selected().iter().any(|entry| entry.id == it.0));
+    unneeded.retain(|(diagram, ..)| selected().iter().any(|entry| entry.id == *diagram));
     for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
         let first = visible_controls(opening(entry.id).as_ref())[0];
         for choice in moves_of(first) {
             let mut figure = opening(entry.id);
             apply(&mut figure, &choice);
             let sliders = visible_controls(figure.as_ref()).into_iter();
-            let faults = sliders.filter(|it| ["message loss", "node crashes"].contains(&it.label));
+            let faults =
+                sliders.filter(|spec| ["message loss", "node crashes"].contains(&spec.label));
             figure.choose_curves(faults.map(|spec| spec.id.to_owned()).collect());
             let curves = figure.curves().expect("curves");
             curves.complete(entry);
             for curve in &curves.plan().curves {
                 let key = (entry.id, choice.1.as_str(), curve.spec.id);
                 if entry.id == COUNTS_VIOLATIONS {
-                    let mut runs = curve.points.iter().flat_map(|it| curves.values(&it.link, 1));
+                    let mut runs =
+                        curve.points.iter().flat_map(|point| curves.values(&point.link, 1));
                     if runs.any(|value| value != Some(0.0)) {
                         problems.push(format!("{key:?} has a violation with the mechanism"));
                     }
                     continue;
                 }
                 let Some(found) = improvement(curves, curve) else { continue };
-                match EXCEPTIONS.iter().find(|it| (it.0, it.1) == (key.0, key.2)) {
-                    Some(exception) => unneeded.retain(|it| it != exception),
+                match EXCEPTIONS
+                    .iter()
+                    .find(|(diagram, slider, _)| (*diagram, *slider) == (entry.id, curve.spec.id))
+                {
+                    Some(exception) => unneeded.retain(|other| other != exception),
                     None => problems.push(format!("{key:?} {found}")),
                 }
             }
         }
     }
-    problems.extend(unneeded.iter().map(|it| format!("{it:?} is no exception")));
+    problems.extend(unneeded.iter().map(|exception| format!("{exception:?} is no exception")));
     assert_none(&problems);
 }
 
@@ -237,10 +250,15 @@ fn every_offered_cure_helps() {
         for change in moves(opening(entry.id).as_ref()) {
             let mut figure = opening(entry.id);
             apply(&mut figure, &change);
-            let Some(cure) = figure.report().explanation.and_then(|it| it.cure) else { continue };
+            let Some(cure) = figure.report().explanation.and_then(|explanation| explanation.cure)
+            else {
+                continue;
+            };
             let before = (present_mean(figure.as_mut()), figure.report().explanation);
-            let warnings = cure.settings.iter().filter_map(|it| apply(&mut figure, it)).count();
+            let warnings =
+                cure.settings.iter().filter_map(|setting| apply(&mut figure, setting)).count();
             let after = (present_mean(figure.as_mut()), figure.report().explanation);
+            // A cure must lower the mean, or leave no problem to explain.
             let is_better = after.0.is_some() && (before.0.is_none() || after.0 < before.0);
             if warnings > 0 || !(is_better || after.1.is_none()) {
                 problems.push(format!("{} {change:?}: {before:?} becomes {after:?}", entry.id));
@@ -265,7 +283,8 @@ fn every_enlarged_curve_of_an_opening_is_legible_and_has_its_dots() {
             if draw(figure.as_mut(), entry.views.len(), SIZES[0]).hits.len() < 16 {
                 found.push("it has too few dots".to_owned());
             }
-            problems.extend(found.into_iter().map(|it| format!("{}, {id}: {it}", entry.id)));
+            problems
+                .extend(found.into_iter().map(|problem| format!("{}, {id}: {problem}", entry.id)));
         }
     }
     assert_none(&problems);

@@ -1,6 +1,6 @@
 //! The sliders' curves, the runs behind them, and the picture that a reader sees after a change.
 
-use crate::reader::{amount, finish, open, opening, run, selected, violated};
+use crate::helpers::{amount, finish, open, opening, run, selected, violated};
 use figure::curves::{Curves, Progress, RUNS, SampledRun};
 use figure::{Action, Figure, Frame, Tone};
 use machine::Time;
@@ -19,7 +19,9 @@ fn curves<'a>(figure: &'a mut dyn Figure, ids: &[&str]) -> &'a Curves {
 fn means(figure: &mut dyn Figure) -> Vec<f64> {
     let curves = curves(figure, &[]);
     let series = 0..curves.plan().measure.series.len();
-    series.map(|it| curves.estimate(&curves.plan().present, it).expect("a value").mean).collect()
+    series
+        .map(|index| curves.estimate(&curves.plan().present, index).expect("a value").mean)
+        .collect()
 }
 
 fn adjusted(id: &str, changes: &[(&str, &str)]) -> Box<dyn Figure> {
@@ -55,12 +57,14 @@ fn a_sampled_run_has_the_numbers_of_the_run_that_its_link_shows() {
             let mut sampled = SampledRun { link: link.to_owned(), seed, values: Vec::new() };
             let shown = run(&format!("{link}&seed={seed}"));
             shown.entry().sample(&mut sampled);
-            let ends = shown.history().into_iter().map(|event| event.told);
-            let ends: Vec<_> = ends.filter(|it| *it != figure::HistoryEventKind::Invoke).collect();
-            let failed = ends.iter().filter(|it| **it != figure::HistoryEventKind::Ok).count();
+            let outcomes = shown.history().into_iter().map(|event| event.told);
+            let outcomes: Vec<_> =
+                outcomes.filter(|kind| *kind != figure::HistoryEventKind::Invoke).collect();
+            let failed =
+                outcomes.iter().filter(|kind| **kind != figure::HistoryEventKind::Ok).count();
             let counts = [failed as f64, amount(shown.as_ref(), "stale")];
             for (share, count) in sampled.values.iter().zip(counts) {
-                let expected = 100.0 * count / ends.len() as f64;
+                let expected = 100.0 * count / outcomes.len() as f64;
                 let is_equal = share.is_some_and(|share| (share - expected).abs() < 0.001);
                 assert!(is_equal, "{link}, seed {seed}: {share:?} is not {expected}");
             }
@@ -72,17 +76,17 @@ fn a_sampled_run_has_the_numbers_of_the_run_that_its_link_shows() {
 fn coarse_curves_come_first_and_a_slider_keeps_its_own_curve() {
     let mut figure = opening("cap");
     let entry = figure.entry();
-    let all = figure.curves().expect("curves");
-    let progress = |all: &Curves| -> Vec<Progress> {
-        all.plan().curves.iter().map(|curve| all.progress(curve)).collect()
+    let curves = figure.curves().expect("curves");
+    let progress = |curves: &Curves| -> Vec<Progress> {
+        curves.plan().curves.iter().map(|curve| curves.progress(curve)).collect()
     };
-    assert_eq!(progress(all), [Progress::Pending; 3]);
-    let mut first = all.take_pending(RUNS + 3 * 7 * 4);
+    assert_eq!(progress(curves), [Progress::Pending; 3]);
+    let mut first = curves.take_pending(RUNS + 3 * 7 * 4);
     first.iter_mut().for_each(|run| entry.sample(run));
-    all.add_results(first);
-    assert_eq!(progress(all), [Progress::Coarse; 3]);
-    all.complete(entry);
-    assert!(all.plan().curves.iter().all(|curve| curve.points.len() >= 12));
+    curves.add_results(first);
+    assert_eq!(progress(curves), [Progress::Coarse; 3]);
+    curves.complete(entry);
+    assert!(curves.plan().curves.iter().all(|curve| curve.points.len() >= 12));
 
     figure.adjust("loss", "25%");
     let expected = [Progress::Pending, Progress::Final, Progress::Pending];
@@ -92,16 +96,16 @@ fn coarse_curves_come_first_and_a_slider_keeps_its_own_curve() {
 #[test]
 fn runs_that_are_too_long_are_not_sampled() {
     let mut figure = open("cap?len=3600s&rate=100");
-    let all = curves(figure.as_mut(), &["loss"]);
-    assert_eq!(all.runs(&all.plan().present).count(), 1);
-    assert!(all.sentence().contains("too long to sample"), "{}", all.sentence());
+    let computed = curves(figure.as_mut(), &["loss"]);
+    assert_eq!(computed.runs(&computed.plan().present).count(), 1);
+    assert!(computed.sentence().contains("too long to sample"), "{}", computed.sentence());
 }
 
 #[test]
-fn message_loss_does_not_cure_an_opening_fault() {
+fn message_loss_does_not_hide_the_violation_of_a_first_example() {
     for id in ["cap", "guardian", "evidence"] {
         let mut figure = adjusted(id, &[("loss", "10%")]);
-        assert!(figure.report().note.is_some_and(|it| it.contains("typical run")), "{id}");
+        assert!(figure.report().note.is_some_and(|note| note.contains("typical run")), "{id}");
         let series = usize::from(id != "guardian");
         assert!(means(figure.as_mut())[series] > 0.0, "{id}");
         figure.confirm_typical_run();
@@ -125,11 +129,11 @@ fn the_link_of_a_typical_run_replays_it_without_a_warning() {
 }
 
 #[test]
-fn the_script_returns_when_the_slider_does() {
+fn resetting_the_slider_restores_the_script() {
     let untouched = opening("cap");
-    let back = adjusted("cap", &[("loss", "30%"), ("loss", "0%")]);
-    assert_eq!(back.link(true), untouched.link(true));
-    assert_eq!(back.report().note, None);
+    let restored = adjusted("cap", &[("loss", "30%"), ("loss", "0%")]);
+    assert_eq!(restored.link(true), untouched.link(true));
+    assert_eq!(restored.report().note, None);
 }
 
 #[test]
@@ -141,21 +145,21 @@ fn a_slower_script_stays_and_is_shown_once_its_read_has_returned() {
 }
 
 #[test]
-fn links_programs_and_a_reader_s_own_scenario_keep_their_runs() {
+fn the_script_is_kept_after_set_param_or_an_intervention() {
     let script = opening("cap").link(false).ev;
-    let mut set = opening("cap");
-    set.set_param("loss", "10%").expect("a valid value");
-    assert_eq!(set.link(false).ev, script);
+    let mut programmatic = opening("cap");
+    programmatic.set_param("loss", "10%").expect("a valid value");
+    assert_eq!(programmatic.link(false).ev, script);
 
-    let mut own = opening("cap");
-    own.apply_action(&Action::Intervene("xA".to_owned())).expect("a crash");
-    let with_crash = own.link(false).ev;
-    own.adjust("loss", "10%");
-    assert_eq!((own.link(false).ev, own.report().note), (with_crash, None));
+    let mut intervened = opening("cap");
+    intervened.apply_action(&Action::Intervene("xA".to_owned())).expect("a crash");
+    let with_crash = intervened.link(false).ev;
+    intervened.adjust("loss", "10%");
+    assert_eq!((intervened.link(false).ev, intervened.report().note), (with_crash, None));
 }
 
 #[test]
-fn slow_votes_are_named_and_a_longer_election_timeout_cures_them() {
+fn slow_votes_are_explained_and_a_longer_election_timeout_fixes_them() {
     let mut figure = adjusted("cap", &[("mode", "cp"), ("lat", "200ms")]);
     let explanation = figure.report().explanation.expect("a cause");
     assert!(explanation.cause.starts_with("A vote takes 400 ms to come back"), "{explanation:?}");
@@ -167,7 +171,7 @@ fn slow_votes_are_named_and_a_longer_election_timeout_cures_them() {
 }
 
 #[test]
-fn an_available_store_that_fails_at_high_latency_says_why() {
+fn an_available_store_that_fails_at_high_latency_explains_the_cause() {
     let report = adjusted("cap", &[("lat", "500ms")]).report();
     let explanation = report.explanation.expect("a cause");
     assert!(explanation.cause.contains("takes 1 s. Clients wait only 400 ms"), "{explanation:?}");
@@ -196,7 +200,7 @@ fn each_mechanism_has_an_example_that_fails_without_it() {
     let entry = opening("guardian").entry();
     let spec = entry.specs.iter().find(|spec| Some(spec.id) == entry.subject).expect("a subject");
     for value in (spec.min..=spec.max).map(|value| spec.text(value)) {
-        let mut figure = crate::reader::subject_example(entry, &value).expect(&value);
+        let mut figure = crate::helpers::subject_example(entry, &value).expect(&value);
         assert_eq!(figure.report().headline.tone, Tone::Violated, "{value}");
         let [without, with] = means(figure.as_mut())[..] else { panic!("two quantities") };
         assert!(without > with, "{value}: {without} % without and {with} % with the mechanism");

@@ -1,12 +1,12 @@
 //! The `evidence-cost` diagram measures all kinds of evidence under the same conditions.
 
-use crate::reader::{achieved, amount, finish, measured, run};
-use crate::sliding::{adjusted, cure, means};
+use crate::helpers::{achieved, amount, finish, measured, run};
+use crate::slider_helpers::{adjusted, apply_cure, means};
 use figure::{Figure, Frame};
 use scene::{Item, Point, Scene};
 
-fn assert_near(found: f64, expected: f64, tolerance: f64, what: &str) {
-    assert!((found / expected - 1.0).abs() <= tolerance, "{what}: {found}, not {expected}");
+fn assert_near(found: f64, expected: f64, tolerance: f64, context: &str) {
+    assert!((found / expected - 1.0).abs() <= tolerance, "{context}: {found}, not {expected}");
 }
 
 /// Returns a function that selects a kind of evidence and reads one of its metrics.
@@ -83,9 +83,9 @@ fn a_timeout_below_a_round_trip_is_marked_and_does_not_affect_the_cheapest_lifet
         let hit = hits.iter().find(|hit| hit.label.starts_with(start));
         hit.expect(start).label.contains("unusable")
     };
-    let lives = ["100 ms", "300 ms", "1 s"];
+    let lifetimes = ["100 ms", "300 ms", "1 s"];
     assert_eq!(
-        lives.map(|life| marked(&format!("SWIM probes, lifetime {life}"))),
+        lifetimes.map(|life| marked(&format!("SWIM probes, lifetime {life}"))),
         [true, true, false]
     );
     let long = measured("evidence-cost?kind=swim&renewals=3&life=3s");
@@ -109,7 +109,8 @@ fn the_cheapest_lifetime_costs_less_than_half_or_twice_that_lifetime() {
 #[test]
 fn the_main_picture_is_complete_before_any_background_work() {
     let mut figure = run("evidence-cost?kind=reads&life=2s");
-    let shown = |it: &mut dyn Figure| (drawn(it, "trade-off").items, it.report().headline);
+    let shown =
+        |figure: &mut dyn Figure| (drawn(figure, "trade-off").items, figure.report().headline);
     let before = shown(figure.as_mut());
     finish(figure.as_mut());
     assert_eq!(shown(figure.as_mut()), before);
@@ -138,20 +139,20 @@ fn the_hints_solve_the_tasks_and_the_first_example_does_not() {
 
 #[test]
 fn the_labels_of_real_systems_stay_in_place_while_the_curves_are_measured() {
-    let places = |figure: &mut dyn Figure| {
+    let positions = |figure: &mut dyn Figure| {
         let scene = drawn(figure, "systems");
         ["etcd", "Kubernetes", "Spanner, Chubby"].map(|name| -> Point {
-            let place = scene.items.iter().find_map(|item| match item {
+            let position = scene.items.iter().find_map(|item| match item {
                 Item::Text { at, text, .. } if text == name => Some(*at),
                 _ => None,
             });
-            place.expect(name)
+            position.expect(name)
         })
     };
     let mut figure = run("evidence-cost");
-    let before = places(figure.as_mut());
+    let before = positions(figure.as_mut());
     finish(figure.as_mut());
-    assert_eq!(places(figure.as_mut()), before);
+    assert_eq!(positions(figure.as_mut()), before);
 }
 
 #[test]
@@ -173,6 +174,7 @@ fn the_calculated_false_suspicions_match_a_simulation() {
     let suspected = 1.0 - amount(simulated.as_ref(), "accuracy") / 100.0;
     let calculated =
         amount(run("evidence-cost?kind=all&life=500ms&loss=30%").as_ref(), "suspicions");
+    // One heartbeat interval lasts 0.25 s, and a year has 31,557,600 s.
     assert_near(calculated * 0.25 / 31_557_600.0, suspected, 0.15, "share of intervals");
 }
 
@@ -182,7 +184,7 @@ fn the_cheapest_lifetime_has_one_price() {
         let hits = drawn(run(&format!("evidence-cost?harm={harm}")).as_mut(), "trade-off").hits;
         let selected = run(&format!("evidence-cost?harm={harm}&life={life}s")).report().headline;
         let price =
-            selected.sentence.split("about ").nth(1).and_then(|it| it.split(" a year").next());
+            selected.sentence.split("about ").nth(1).and_then(|rest| rest.split(" a year").next());
         let price = price.expect("a price");
         for label in [
             format!("Cheapest: {life} s, about {price} a year"),
@@ -203,13 +205,13 @@ fn the_curve_has_the_cost_that_the_figure_shows() {
 }
 
 #[test]
-fn loss_and_latency_are_explained_and_cured() {
+fn loss_and_latency_have_an_explanation_and_a_cure() {
     let mut lossy = adjusted("evidence-cost?life=10s&harm=200", "loss=10%");
     let before = amount(lossy.as_ref(), "cost");
-    cure(lossy.as_mut(), "false suspicions cost");
+    apply_cure(lossy.as_mut(), "false suspicions cost");
     assert!(amount(lossy.as_ref(), "cost") < before / 10.0);
     let mut slow = adjusted("evidence-cost?life=300ms&harm=200", "lat=200ms");
-    cure(slow.as_mut(), "round trip takes 400 ms");
+    apply_cure(slow.as_mut(), "round trip takes 400 ms");
     assert_eq!(slow.report().headline.title, "Near the lowest cost");
 }
 

@@ -1,6 +1,6 @@
 //! The examples in the lesson files agree with the runs, and follow the rules for guides.
 
-use crate::reader::{assert_none, selected};
+use crate::helpers::{assert_none, selected};
 use lessons::{Example, Step};
 use std::collections::BTreeSet;
 
@@ -71,7 +71,9 @@ fn guides_are_short_and_ask_one_question() {
             if count > 7 || (index == 0 && count < 4) {
                 found.push(format!("the guide has {count} steps"));
             }
-            problems.extend(found.iter().map(|it| format!("{}, {}: {it}", entry.id, example.id)));
+            problems.extend(
+                found.iter().map(|problem| format!("{}, {}: {problem}", entry.id, example.id)),
+            );
         }
     }
     assert_none(&problems);

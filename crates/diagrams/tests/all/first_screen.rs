@@ -1,6 +1,6 @@
 //! The rules for a diagram's page: legible pictures, visible controls and a short result.
 
-use crate::reader::{assert_none, finish, open, selected, visible_controls};
+use crate::helpers::{assert_none, finish, open, selected, visible_controls};
 use figure::{Figure, Frame, Headline, Tone};
 use lessons::Step;
 use params::{Kind, Link, Spec};
@@ -34,7 +34,7 @@ pub fn picture_problems(figure: &mut dyn Figure, view: usize) -> Vec<String> {
         let scene = draw(figure, view, size);
         let found = scene.illegible_texts(if is_main { MAIN_TEXT } else { OTHER_TEXT });
         let found = found.into_iter().chain(scene.validate().err());
-        problems.extend(found.map(|it| format!("{id} at {size:?}: {it}")));
+        problems.extend(found.map(|problem| format!("{id} at {size:?}: {problem}")));
     }
     problems
 }
@@ -49,7 +49,7 @@ pub fn result_problem(result: &Headline) -> Option<String> {
 /// Returns the problems of the main picture, the step's own view and the result.
 fn problems_at(figure: &mut dyn Figure, step: &Step) -> Vec<String> {
     figure.seek(step.at);
-    let own = figure.entry().views.iter().position(|it| Some(it.id) == step.view.as_deref());
+    let own = figure.entry().views.iter().position(|view| Some(view.id) == step.view.as_deref());
     let views = BTreeSet::from([0, own.unwrap_or(0)]).into_iter();
     let mut problems: Vec<_> = views.flat_map(|view| picture_problems(figure, view)).collect();
     problems.extend(result_problem(&figure.report().headline));
@@ -68,7 +68,7 @@ fn every_example_and_step_is_legible_at_every_width() {
                 for step in steps {
                     let name = format!("{}, example {}, {} s", entry.id, example.id, step.at);
                     let found = problems_at(figure.as_mut(), step);
-                    problems.extend(found.into_iter().map(|it| format!("{name}, {it}")));
+                    problems.extend(found.into_iter().map(|problem| format!("{name}, {problem}")));
                 }
             }
         }
@@ -97,7 +97,8 @@ fn timed_networks_show_latency_loss_and_crashes() {
             _ => &["latency", "message loss", "node crashes"],
         };
         let figure = open(&lessons::of(entry.id).first_example().link);
-        let labels: Vec<_> = visible_controls(figure.as_ref()).iter().map(|it| it.label).collect();
+        let labels: Vec<_> =
+            visible_controls(figure.as_ref()).iter().map(|spec| spec.label).collect();
         assert!(labels.ends_with(expected), "{}: {labels:?}", entry.id);
     }
 }
@@ -106,7 +107,7 @@ fn timed_networks_show_latency_loss_and_crashes() {
 fn likely_values(spec: &Spec) -> Vec<u64> {
     match spec.kind {
         Kind::Choice(_) | Kind::Switch => (spec.min..=spec.max).collect(),
-        _ => [2, 1, 3].map(|part| spec.min + (spec.max - spec.min) * part / 4).to_vec(),
+        _ => [2, 1, 3].map(|quarter| spec.min + (spec.max - spec.min) * quarter / 4).to_vec(),
     }
 }
 
@@ -137,7 +138,9 @@ fn an_untouched_page_has_a_result_that_each_visible_control_affects() {
         finish(figure.as_mut());
         figure.seek(example.at);
         let result = figure.report().headline;
-        if result.tone == Tone::Waiting || !result.sentence.contains(|it: char| it.is_numeric()) {
+        if result.tone == Tone::Waiting
+            || !result.sentence.contains(|character: char| character.is_numeric())
+        {
             problems.push(format!("{} opens without a measured result: {result:?}", entry.id));
         }
     }

@@ -1,5 +1,6 @@
 //! The designs of the `frontier` diagram, and their measurement in work items.
 
+use crate::helpers::status;
 use diagrams::ENTRIES;
 use figure::Entry;
 use figure::{Action, Figure, Frame, Report, VerdictStatus};
@@ -7,7 +8,7 @@ use params::Link;
 use scene::Scene;
 
 fn entry() -> &'static Entry {
-    ENTRIES.iter().find(|entry| entry.id == "frontier").expect("the diagram is there")
+    ENTRIES.iter().find(|entry| entry.id == "frontier").expect("the diagram")
 }
 
 fn opened(link: &str) -> Box<dyn Figure> {
@@ -21,16 +22,12 @@ fn finish(figure: &mut dyn Figure) -> Report {
 }
 
 fn set(figure: &mut dyn Figure, query: &str) -> Report {
-    figure.apply_action(&Action::Set(query.to_owned())).expect("it can be set");
+    figure.apply_action(&Action::Set(query.to_owned())).expect("valid settings");
     finish(figure)
 }
 
-fn done(report: &Report) -> Vec<&str> {
+fn completed_tasks(report: &Report) -> Vec<&str> {
     report.tasks.iter().filter(|(_, done)| *done).map(|(task, _)| *task).collect()
-}
-
-fn standing(report: &Report, id: &str) -> VerdictStatus {
-    report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
 }
 
 fn metric(report: &Report, id: &str) -> f64 {
@@ -65,7 +62,7 @@ fn a_read_of_an_unfinished_write_is_not_stale() {
 fn an_axis_without_requests_has_no_value() {
     for (reads, expected) in [("0%", [false, true, false]), ("100%", [true, false, true])] {
         let report = own_design(&format!("frontier?net=continent&runs=1&reads={reads}"));
-        let has_value = [0, 1, 2].map(|at| report.readout[at].amount.is_some());
+        let has_value = [0, 1, 2].map(|index| report.readout[index].amount.is_some());
         assert_eq!(has_value, expected, "{reads}");
     }
 }
@@ -88,7 +85,7 @@ fn a_request_that_times_out_counts_as_slow() {
 
 /// Checks that the slowest write has no value, but a lower bound that starts with `digits`.
 fn assert_lower_bound(report: &Report, digits: &str) {
-    let write = report.readout.iter().find(|it| it.id == "own-write").expect("a metric");
+    let write = report.readout.iter().find(|metric| metric.id == "own-write").expect("a metric");
     assert!(write.amount.is_none() && write.note.starts_with(&format!("≥ {digits}")), "{write:?}");
 }
 
@@ -97,12 +94,15 @@ fn assert_lower_bound(report: &Report, digits: &str) {
 fn jitter_does_not_put_a_design_on_the_frontier() {
     let link = "frontier?store=follower&in=iad.sea.dub.sin.tyo&lead=iad&users=iad.dub.sin";
     let mut figure = opened(link);
-    assert_eq!(standing(&finish(figure.as_mut()), "frontier"), VerdictStatus::Violated);
+    assert_eq!(status(&finish(figure.as_mut()), "frontier"), VerdictStatus::Violated);
     let rows = figure.text_alternative().rows;
     let unbeaten = rows.iter().filter(|row| row[0].starts_with("on the frontier"));
     let designs: Vec<&str> = unbeaten.map(|row| row[1].as_str()).collect();
     assert!(!designs.is_empty());
-    assert!(designs.iter().all(|it| it.starts_with("nearest replica only")), "{designs:#?}");
+    assert!(
+        designs.iter().all(|design| design.starts_with("nearest replica only")),
+        "{designs:#?}"
+    );
 }
 
 #[test]
@@ -123,11 +123,14 @@ fn epaxos_competes_as_a_linearizable_design() {
     let mut figure = opened("frontier?store=epaxos&net=continent&runs=1&x=stored&y=asked");
     let report = finish(figure.as_mut());
     for verdict in ["frontier", "linearizable", "available", "no-lost-write"] {
-        assert_eq!(standing(&report, verdict), VerdictStatus::Holds, "{verdict}");
+        assert_eq!(status(&report, verdict), VerdictStatus::Holds, "{verdict}");
     }
     set(figure.as_mut(), "store=lease");
     let scene = drawn(figure.as_mut());
-    assert!(scene.hits.iter().any(|hit| hit.label.contains("EPaxos; ")), "it is always measured");
+    assert!(
+        scene.hits.iter().any(|hit| hit.label.contains("EPaxos; ")),
+        "EPaxos is always measured"
+    );
 }
 
 #[test]
@@ -144,8 +147,8 @@ fn configured_values_and_maxima_are_labelled_as_such() {
     let configured = metrics.iter().filter(|metric| metric.note == "configured");
     let ids: Vec<&str> = configured.map(|metric| metric.id).collect();
     assert_eq!(ids, ["own-stored", "own-asked", "own-honest"]);
-    let head = figure.text_alternative().head;
-    assert_eq!(head.iter().filter(|title| title.ends_with("configured)")).count(), 3);
+    let header = figure.text_alternative().head;
+    assert_eq!(header.iter().filter(|title| title.ends_with("configured)")).count(), 3);
     assert_eq!([metrics[0].label, metrics[1].label], ["slowest read", "slowest write"]);
 }
 
@@ -159,7 +162,7 @@ fn the_quorum_bound_is_stated_for_threshold_quorums_because_a_grid_escapes_it() 
     grid.seek(grid.end());
     let report = grid.report();
     for verdict in ["meet", "linearizable", "available"] {
-        assert_eq!(standing(&report, verdict), VerdictStatus::Holds, "{verdict}");
+        assert_eq!(status(&report, verdict), VerdictStatus::Holds, "{verdict}");
     }
     assert!((metric(&report, "survives") - 2.0).abs() < 0.001);
     assert!((metric(&report, "load") - 100.0 / 3.0).abs() < 0.1, "quorums of three in nine");
@@ -183,7 +186,7 @@ fn designs_of_earlier_settings_are_never_shown() {
     drawn(figure.as_mut());
     let fresh = opened(&figure.link(false).to_string());
     assert_eq!(figure.text_alternative(), fresh.text_alternative());
-    assert_eq!(standing(&figure.report(), "frontier"), VerdictStatus::Unknown);
+    assert_eq!(status(&figure.report(), "frontier"), VerdictStatus::Unknown);
 }
 
 #[test]
@@ -210,9 +213,9 @@ fn late_results_count_only_if_their_design_and_conditions_are_unchanged() {
     assert_eq!(report.readout[0].amount, None, "the new design is not measured yet");
 }
 
-/// Units that others run, in another order and not all of them, come to what the figure itself would find.
+/// Workers run only some of the work items, in another order, and the results are still the same.
 #[test]
-fn it_does_not_matter_who_runs_a_unit() {
+fn results_do_not_depend_on_which_worker_runs_an_item() {
     let link = "frontier?net=continents&runs=2&store=log";
     let mut alone = opened(link);
     let report = finish(alone.as_mut());
@@ -220,28 +223,29 @@ fn it_does_not_matter_who_runs_a_unit() {
     let (mut page, mut workers) = (opened(link), [opened(link), opened(link)]);
     while page.work(100_000) {}
     for turn in 0.. {
-        let units = page.work_items().expect("units").next_pending(7);
-        if units.is_empty() {
+        let pending = page.work_items().expect("work items").next_pending(7);
+        if pending.is_empty() {
             break;
         }
-        let results = workers[turn % 2].work_items().expect("units").run(&units);
-        // Some answers are lost, and the page is at work as well.
+        let results = workers[turn % 2].work_items().expect("work items").run(&pending);
+        // Some results are lost, and the page also runs work items itself.
         if turn % 3 > 0 {
-            page.work_items().expect("units").add_results(&results);
+            page.work_items().expect("work items").add_results(&results);
         }
         page.work_auxiliary(100_000);
     }
-    assert!(!page.work_auxiliary(1), "nothing is left");
+    assert!(!page.work_auxiliary(1), "no work is left");
     assert_eq!(finish(page.as_mut()), report);
     assert_eq!(page.text_alternative(), alone.text_alternative());
 }
 
-/// What workers could not know from the link, the page measures alone.
+/// A worker knows only the link, so it can help only if the link holds the pasted regions.
 #[test]
 fn workers_can_help_with_pasted_regions() {
     let mut figure = opened("frontier");
     assert!(figure.work_items().is_some());
-    let regions: Vec<String> = (0..9).map(|at| format!("R{at}{}", ",10".repeat(at))).collect();
+    let regions: Vec<String> =
+        (0..9).map(|index| format!("R{index}{}", ",10".repeat(index))).collect();
     let keys = format!("net=own&rtt={}", regions.join(","));
     figure.apply_action(&Action::Set(keys)).expect("a matrix");
     assert!(figure.work_items().is_some());
@@ -249,19 +253,19 @@ fn workers_can_help_with_pasted_regions() {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn each_task_can_be_done() {
+fn each_task_can_be_completed() {
     const NEAR: &str = "frontier?net=continents&runs=1&in=iad.dub.lon&users=iad.dub.lon";
     let mut figure = opened(&lessons::of("frontier").first_example().link);
     let report = finish(figure.as_mut());
-    assert_eq!(done(&report), [""; 0], "nothing is done at first");
-    assert_eq!(standing(&report, "frontier"), VerdictStatus::Violated);
+    assert_eq!(completed_tasks(&report), [""; 0], "no task is completed at first");
+    assert_eq!(status(&report, "frontier"), VerdictStatus::Violated);
 
     let report = finish(opened(&format!("{NEAR}&lead=dub")).as_mut());
-    assert_eq!(done(&report), ["near"], "{:#?}", report.verdicts);
+    assert_eq!(completed_tasks(&report), ["near"], "{:#?}", report.verdicts);
 
     let report = set(figure.as_mut(), "store=one");
-    assert!(done(&report).ends_with(&["move", "pass"]), "{:#?}", report.readout);
-    assert_eq!(standing(&report, "linearizable"), VerdictStatus::Violated);
+    assert!(completed_tasks(&report).ends_with(&["move", "pass"]), "{:#?}", report.readout);
+    assert_eq!(status(&report, "linearizable"), VerdictStatus::Violated);
 }
 
 #[test]
@@ -270,7 +274,7 @@ fn no_design_is_ranked_by_requests_that_happened_to_finish() {
     for query in ["runs=1&loss=1%", "runs=1&loss=50%", "runs=1&crash=30"] {
         let report = finish(opened(&format!("frontier?{query}")).as_mut());
         assert_eq!(report.headline.title, "Too noisy to rank", "{query}");
-        assert_eq!(standing(&report, "frontier"), VerdictStatus::Unknown, "{query}");
+        assert_eq!(status(&report, "frontier"), VerdictStatus::Unknown, "{query}");
     }
 }
 
@@ -288,9 +292,9 @@ fn a_better_design_is_never_faster_than_its_round_trip() {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn a_timeout_is_explained_and_cured() {
-    let mut figure = crate::sliding::adjusted("frontier?runs=1", "scale=400");
+fn a_timeout_has_an_explanation_and_a_cure() {
+    let mut figure = crate::slider_helpers::adjusted("frontier?runs=1", "scale=400");
     assert_lower_bound(&figure.report(), "1");
-    crate::sliding::cure(figure.as_mut(), "Clients wait only 1");
+    crate::slider_helpers::apply_cure(figure.as_mut(), "Clients wait only 1");
     assert!(metric(&figure.report(), "own-write") > 1_100.0);
 }

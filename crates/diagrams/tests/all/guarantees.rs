@@ -21,8 +21,13 @@ fn run(query: &str) -> Box<dyn Figure> {
     figure
 }
 
-fn preset(id: &str) -> &'static str {
-    lessons::of(ENTRY.id).examples.iter().find(|preset| preset.id == id).expect("a preset").query()
+fn example_query(id: &str) -> &'static str {
+    lessons::of(ENTRY.id)
+        .examples
+        .iter()
+        .find(|example| example.id == id)
+        .expect("an example")
+        .query()
 }
 
 fn verdict(figure: &dyn Figure, id: &str) -> Verdict {
@@ -65,28 +70,34 @@ fn ranges_and_transactions_meet_in_objects() {
 
 #[test]
 fn staleness_adds_and_availability_multiplies() {
-    assert_eq!(composed(preset("ages")).vector[Axis::Recency], within(Time::ms(1_800)));
-    assert_eq!(composed(preset("series")).vector[Axis::Availability], 990_045);
-    assert_eq!(composed(preset("parallel")).vector[Axis::Availability], 999_999);
+    assert_eq!(composed(example_query("ages")).vector[Axis::Recency], within(Time::ms(1_800)));
+    assert_eq!(composed(example_query("series")).vector[Axis::Availability], 990_045);
+    assert_eq!(composed(example_query("parallel")).vector[Axis::Availability], 999_999);
     // Both paths need the store: (1 - 0.5 * 0.5) * 0.8.
     let shared =
         "chain=gateway:2:3,gateway:50%:4,gateway:50%,eventual:80%&rate=100&reads=100%&len=9s";
     assert_eq!(composed(shared).vector[Axis::Availability], 600_000);
-    let reading = |query: &str, id: &str| {
+    let amount = |query: &str, id: &str| {
         let readout = run(query).report().readout;
-        readout.iter().find(|it| it.id == id).and_then(|it| it.amount).expect("a reading").get()
+        readout
+            .iter()
+            .find(|metric| metric.id == id)
+            .and_then(|metric| metric.amount)
+            .expect("a metric")
+            .get()
     };
     for (query, id, expected) in [
         (shared, "served", 57.0..63.0),
-        (preset("series"), "served", 98.3..99.7),
-        (preset("parallel"), "served", 99.99..100.01),
-        (preset("ages"), "oldest", 1.6..1.8),
+        (example_query("series"), "served", 98.3..99.7),
+        (example_query("parallel"), "served", 99.99..100.01),
+        (example_query("ages"), "oldest", 1.6..1.8),
     ] {
-        assert!(expected.contains(&reading(query, id)), "{query}: {}", reading(query, id));
+        assert!(expected.contains(&amount(query, id)), "{query}: {}", amount(query, id));
     }
 }
 
-/// Each is found on its axis, its badge leads to it, and the same requests pass once the cause is removed.
+/// Each violation is found on its axis, and the axis's badge opens the example. The same requests
+/// pass once the cause is removed.
 #[test]
 fn checkers_find_each_counterexample() {
     for (id, axis, repaired) in [
@@ -99,7 +110,7 @@ fn checkers_find_each_counterexample() {
         ("identity", Axis::Auth, "gateway,store"),
         ("dual", Axis::Order, "gateway,store"),
     ] {
-        let mut figure = run(preset(id));
+        let mut figure = run(example_query(id));
         let found = verdict(&*figure, "ceiling");
         assert!(
             found.why.starts_with(&format!("Violation of {}", axis.label())),
@@ -113,21 +124,22 @@ fn checkers_find_each_counterexample() {
         assert_eq!(verdict(&*figure, "ceiling").standing, VerdictStatus::Holds, "{repaired}");
         assert_eq!(figure.menu(&Target::parse(&badge)), []);
     }
-    for (chain, standing) in [
+    for (chain, status) in [
         ("causal", VerdictStatus::Holds),
         ("cache,causal", VerdictStatus::Violated),
         ("cache:token,causal", VerdictStatus::Holds),
     ] {
-        let figure = run(&format!("chain={chain}&{}", preset("cache")));
-        assert_eq!(verdict(&*figure, "own-writes").standing, standing, "{chain}");
+        let figure = run(&format!("chain={chain}&{}", example_query("cache")));
+        assert_eq!(verdict(&*figure, "own-writes").standing, status, "{chain}");
     }
 }
 
-fn pick<'a>(rng: &mut Rng, words: &[&'a str]) -> &'a str {
-    words[rng.below(words.len() as u32) as usize]
+fn pick<'a>(rng: &mut Rng, options: &[&'a str]) -> &'a str {
+    options[rng.below(options.len() as u32) as usize]
 }
 
-/// Up to four services before up to three stores, which mostly have one level.
+/// Returns a chain of up to four services in front of up to three stores. The stores usually share
+/// one consistency level.
 fn random_chain(rng: &mut Rng) -> String {
     let levels = [
         "linearizable",
@@ -141,17 +153,17 @@ fn random_chain(rng: &mut Rng) -> String {
     ];
     let usual = ["router", "router", "gateway", "cache:30ms", "cache:70ms:token"];
     let rare = ["gateway:rekey", "router:anonymous", "cache:20ms:fallback"];
-    let (before, level) = (1 + rng.below(4), pick(rng, &levels));
-    let count = before + 1 + rng.below(3);
+    let (front_services, level) = (1 + rng.below(4), pick(rng, &levels));
+    let count = front_services + 1 + rng.below(3);
     let service = |number: u32| {
-        let mut text = match (number <= before, rng.below(8)) {
+        let mut text = match (number <= front_services, rng.below(8)) {
             (true, 0) => pick(rng, &rare),
             (true, _) => pick(rng, &usual),
             (false, 0) => pick(rng, &levels),
             (false, _) => level,
         }
         .to_owned();
-        if number <= before && (text == "router" || rng.below(4) == 0) {
+        if number <= front_services && (text == "router" || rng.below(4) == 0) {
             text += &format!(":{}:{}", number + 1, count - rng.below(count - number) / 2);
         }
         text + pick(rng, &["", "", "", "", "", ":80%"])
@@ -159,16 +171,16 @@ fn random_chain(rng: &mut Rng) -> String {
     (1..=count).map(service).collect::<Vec<_>>().join(",")
 }
 
-/// The composed vector is never above the ceiling, and no run is staler, less available or less ordered than
-/// it says. The ceiling itself does not survive this test.
+/// The composed vector never exceeds the upper bound that the weakest service sets. No run is
+/// staler, less available or less ordered than the vector. Runs do violate the upper bound.
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn ten_thousand_random_chains_keep_their_composed_vector() {
-    let mut below = [0; 7];
+    let mut violations = [0; 7];
     for seed in 0..10_000 {
         let rng = &mut Rng::new(seed);
         let chain = random_chain(rng);
-        let trouble = [
+        let faults = [
             "",
             "",
             "&writes=through",
@@ -176,10 +188,10 @@ fn ten_thousand_random_chains_keep_their_composed_vector() {
             "&ev=kAB@0.45,h@0.55",
             "&ev=xB@0.5,rB@0.52&timeout=40ms",
         ];
-        let trouble = pick(rng, &trouble);
-        let query = format!("chain={chain}&keys=2&lat=4ms&rate=30&len=1s&seed={seed}{trouble}");
-        let whole = composed(&query);
-        assert!(whole.vector.at_most(whole.ceiling), "{query}");
+        let faults = pick(rng, &faults);
+        let query = format!("chain={chain}&keys=2&lat=4ms&rate=30&len=1s&seed={seed}{faults}");
+        let composition = composed(&query);
+        assert!(composition.vector.at_most(composition.ceiling), "{query}");
         let verdicts = run(&query).report().verdicts;
         assert_eq!(
             (verdicts[1].id, verdicts[1].standing),
@@ -189,18 +201,18 @@ fn ten_thousand_random_chains_keep_their_composed_vector() {
         );
         for axis in Axis::ALL {
             if verdicts[0].why.starts_with(&format!("Violation of {}", axis.label())) {
-                assert!(whole.examples[axis as usize].is_some(), "{query}: no badge");
-                below[axis as usize] += 1;
+                assert!(composition.examples[axis as usize].is_some(), "{query}: no badge");
+                violations[axis as usize] += 1;
             }
         }
     }
-    println!("first violations of the ceiling, by axis: {below:?}");
-    assert!(below[1..].iter().all(|runs| *runs > 0), "{below:?}");
+    println!("first violations of the upper bound, by axis: {violations:?}");
+    assert!(violations[1..].iter().all(|runs| *runs > 0), "{violations:?}");
 }
 
 #[test]
-fn a_bad_chain_is_said_and_the_nearest_runs() {
-    for (chain, said, nearest) in [
+fn an_invalid_chain_is_replaced_by_the_nearest_valid_chain_with_a_warning() {
+    for (chain, warning, nearest) in [
         ("cache,gateway:1:3,store", "from 2 to 1 closes a cycle", Some("cache,gateway,store")),
         ("cache,gateway:1", "closes a cycle", Some("cache,gateway,store")),
         ("cache:1,causal", "from 1 to 1 closes a cycle", Some("cache,causal")),
@@ -211,7 +223,7 @@ fn a_bad_chain_is_said_and_the_nearest_runs() {
         (&"cache,".repeat(300), "12 services", None),
     ] {
         let figure = run(&format!("chain={chain}&len=1s"));
-        assert!(figure.warnings()[0].message.contains(said), "{chain}: {:?}", figure.warnings());
+        assert!(figure.warnings()[0].message.contains(warning), "{chain}: {:?}", figure.warnings());
         assert_eq!(figure.param_value("chain").as_deref(), nearest);
     }
 }
@@ -247,7 +259,7 @@ fn a_lane_names_each_change_of_its_guarantee() {
         ),
         ("local", "Order", &["Linearizable"]),
     ] {
-        let mut labels = main_picture(run(preset(example)).as_mut(), (902.0, 460.0));
+        let mut labels = main_picture(run(example_query(example)).as_mut(), (902.0, 460.0));
         labels.retain(|label| label.starts_with(axis));
         let expected: Vec<_> = expected.iter().map(|text| format!("{axis}. {text}.")).collect();
         assert_eq!(labels, expected, "{example}");
@@ -255,10 +267,10 @@ fn a_lane_names_each_change_of_its_guarantee() {
 }
 
 #[test]
-fn a_phone_shows_every_guarantee_and_says_which_were_not_tested() {
+fn a_phone_shows_every_guarantee_and_marks_the_untested_ones() {
     // `chain` has one key, and `local` has two. Neither store has transactions.
     for (example, untested, result) in [("chain", 2, "2 of 7"), ("local", 1, "6 of 7")] {
-        let mut figure = run(preset(example));
+        let mut figure = run(example_query(example));
         let texts = crate::first_screen::draw(figure.as_mut(), 0, (360.0, 330.0)).items;
         let count = |wanted: &str| {
             let is_wanted = |item: &&Item| matches!(item, Item::Text { text, .. } if text.eq_ignore_ascii_case(wanted));
@@ -279,13 +291,13 @@ fn every_counterexample_that_the_rules_name_is_in_the_lesson() {
     }
     assert_eq!(named.len(), 8, "{named:?}");
     for id in named {
-        assert!(composed(preset(id)).examples.contains(&Some(id)), "{id}");
+        assert!(composed(example_query(id)).examples.contains(&Some(id)), "{id}");
     }
 }
 
 #[test]
 fn the_figure_adds_and_removes_a_service() {
-    let mut figure = run(preset("chain"));
+    let mut figure = run(example_query("chain"));
     assert!(figure.report().tasks.iter().all(|(_, done)| !done));
     for (label, chain) in [
         ("Remove the gateway", "cache,store"),
@@ -293,7 +305,7 @@ fn the_figure_adds_and_removes_a_service() {
         ("Remove cache 1", "cache,store"),
         ("Remove the cache", "store"),
     ] {
-        let item = figure.menu(&Target::parse("")).into_iter().find(|it| it.label == label);
+        let item = figure.menu(&Target::parse("")).into_iter().find(|item| item.label == label);
         figure.apply_action(&item.expect(label).action).expect(label);
         assert_eq!(figure.param_value("chain").as_deref(), Some(chain));
     }
@@ -301,21 +313,21 @@ fn the_figure_adds_and_removes_a_service() {
 
 proptest! {
     #[test]
-    fn any_chain_runs_and_its_link_reads_back(chain in "((cache|router|gateway|causal|x)(:[0-7]){0,3},){0,7}store") {
+    fn any_chain_runs_and_its_link_round_trips(chain in "((cache|router|gateway|causal|x)(:[0-7]){0,3},){0,7}store") {
         let mut figure = run(&format!("chain={chain}&len=1s"));
         drawn(figure.as_mut());
         for size in [(902.0, 460.0), (368.0, 330.0), (160.0, 120.0)] {
             main_picture(figure.as_mut(), size);
         }
-        let again = ENTRY.open(&figure.link(false));
-        prop_assert_eq!((again.warnings(), again.link(false)), (&[][..], figure.link(false)));
+        let reopened = ENTRY.open(&figure.link(false));
+        prop_assert_eq!((reopened.warnings(), reopened.link(false)), (&[][..], figure.link(false)));
     }
 }
 
 #[test]
 fn services_are_added_connected_and_removed_by_drag() {
     let mut figure = run("");
-    for (from, to, chain, taken) in [
+    for (from, to, chain, is_accepted) in [
         ("tool:1", "part:0", "gateway,cache,store", true),
         ("part:0", "part:2", "gateway:2:3,cache,store", true),
         ("part:1", "part:0", "gateway:2:3,cache,store", false),
@@ -328,7 +340,7 @@ fn services_are_added_connected_and_removed_by_drag() {
         ("part:0", "tool:4", "router:2:3,store,store", true),
     ] {
         let scene = drawn(figure.as_mut());
-        let place = |target| {
+        let center_of = |target| {
             scene
                 .hits
                 .iter()
@@ -337,8 +349,8 @@ fn services_are_added_connected_and_removed_by_drag() {
                 .rect
                 .center()
         };
-        let action = figure.gesture_action(&[place(from), place(to)]).expect("a drag");
-        assert_eq!(figure.apply_action(&action).is_ok(), taken, "{action:?}");
+        let action = figure.gesture_action(&[center_of(from), center_of(to)]).expect("a drag");
+        assert_eq!(figure.apply_action(&action).is_ok(), is_accepted, "{action:?}");
         assert_eq!(figure.param_value("chain").as_deref(), Some(chain));
     }
 }
@@ -360,9 +372,11 @@ fn tasks_are_solved_through_menus() {
         for label in labels {
             assert!(figure.report().tasks.contains(&(task, false)), "{task} before {label}");
             let hits = drawn(figure.as_mut()).hits;
-            let choice =
-                hits.iter().flat_map(|hit| figure.menu(&hit.target)).find(|it| it.label == *label);
-            figure.apply_action(&choice.expect(label).action).expect(label);
+            let item = hits
+                .iter()
+                .flat_map(|hit| figure.menu(&hit.target))
+                .find(|item| item.label == *label);
+            figure.apply_action(&item.expect(label).action).expect(label);
             finish(figure.as_mut());
         }
         assert!(figure.report().tasks.contains(&(task, true)), "{task}");
@@ -373,18 +387,18 @@ fn tasks_are_solved_through_menus() {
 fn a_capsule_shows_the_call_that_crosses_its_boundary() {
     let mut figure =
         run("chain=gateway:rekey:anonymous,store&pace=manual&jitter=0%&ev=ic1-1@0.6,ic1-1@1");
-    let mut said = |ms, target| {
+    let mut describe = |ms, target| {
         figure.seek(Time::ms(ms));
-        let words = figure.describe(&Target::parse(target)).expect("a capsule");
-        words.split("A call to").next().unwrap_or_default().to_owned()
+        let description = figure.describe(&Target::parse(target)).expect("a capsule");
+        description.split("A call to").next().unwrap_or_default().to_owned()
     };
     assert_eq!(
-        said(620, "capsule:0"),
+        describe(620, "capsule:0"),
         "Now: write x=1; identity c1; key c1-1; token: log position 0. "
     );
-    assert_eq!(said(900, "capsule:0"), "");
+    assert_eq!(describe(900, "capsule:0"), "");
     assert_eq!(
-        said(1_020, "capsule:17"),
+        describe(1_020, "capsule:17"),
         "Now: write x=4; identity none; key c1-2-1; token: log position 2. "
     );
 }
@@ -392,7 +406,7 @@ fn a_capsule_shows_the_call_that_crosses_its_boundary() {
 #[test]
 fn a_weaker_store_never_seems_to_keep_more_guarantees() {
     let survivors = |store: &str| {
-        let mut figure = crate::reader::opening(ENTRY.id);
+        let mut figure = crate::helpers::opening(ENTRY.id);
         assert_eq!(figure.adjust("store", store).warning, None);
         finish(figure.as_mut());
         let title = figure.report().headline.title;

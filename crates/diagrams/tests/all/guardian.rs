@@ -1,53 +1,53 @@
 //! The verdicts and metrics of the `guardian` diagram for known links.
 
-use crate::reader::{achieved, amount, finish, labels, measured, run, violated};
+use crate::helpers::{achieved, amount, finish, labels, measured, run, violated};
 use diagrams::guardian::ENTRY;
 use figure::Figure;
 use params::Kind;
 use scene::Target;
 
-fn guards() -> impl Iterator<Item = &'static str> {
-    let Kind::Choice(guards) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };
-    guards.iter().map(|guard| guard.id)
+fn mechanisms() -> impl Iterator<Item = &'static str> {
+    let Kind::Choice(mechanisms) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };
+    mechanisms.iter().map(|mechanism| mechanism.id)
 }
 
-/// That a request was refused is no wrong answer.
-fn goes_wrong(figure: &dyn Figure) -> bool {
+/// Ignores availability and durability, because a refused request is not a wrong answer.
+fn violates_safety(figure: &dyn Figure) -> bool {
     violated(figure).iter().any(|id| !["available", "no-lost-write"].contains(id))
 }
 
-fn example(id: &str) -> String {
+fn example_link(id: &str) -> String {
     format!(
         "guardian?{}",
-        lessons::of(ENTRY.id).examples.iter().find(|preset| preset.id == id).expect(id).query()
+        lessons::of(ENTRY.id).examples.iter().find(|example| example.id == id).expect(id).query()
     )
 }
 
 fn open_smallest(figure: &mut dyn Figure) {
     let offered = figure.menu(&Target::default());
-    let found = offered.iter().find(|choice| choice.label == "Open the smallest counterexample");
+    let found = offered.iter().find(|item| item.label == "Open the smallest counterexample");
     let found = found.unwrap_or_else(|| panic!("nothing found: {}", figure.link(false)));
-    figure.apply_action(&found.action).expect("it opens");
+    figure.apply_action(&found.action).expect("the counterexample opens");
     finish(figure);
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn a_run_that_was_found_goes_wrong_whatever_was_open_before() {
-    for preset in &lessons::of(ENTRY.id).examples {
-        let mut figure = measured(&example(&preset.id));
+fn the_smallest_counterexample_violates_safety_from_any_starting_link() {
+    for example in &lessons::of(ENTRY.id).examples {
+        let mut figure = measured(&example_link(&example.id));
         open_smallest(figure.as_mut());
-        assert!(goes_wrong(figure.as_ref()), "{}", preset.id);
+        assert!(violates_safety(figure.as_ref()), "{}", example.id);
     }
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn each_mechanism_is_needed_and_holds_in_thousands_of_seeds() {
-    for guard in guards() {
-        let figure = measured(&format!("guardian?guard={guard}&seeds=2000"));
-        assert!(amount(figure.as_ref(), "without") > 0.0, "{guard}");
-        assert!(amount(figure.as_ref(), "with") <= 0.0, "{guard}");
+    for mechanism in mechanisms() {
+        let figure = measured(&format!("guardian?guard={mechanism}&seeds=2000"));
+        assert!(amount(figure.as_ref(), "without") > 0.0, "{mechanism}");
+        assert!(amount(figure.as_ref(), "with") <= 0.0, "{mechanism}");
         assert_eq!(figure.report().readout[1].note, "of 2000 runs");
     }
 }
@@ -55,20 +55,20 @@ fn each_mechanism_is_needed_and_holds_in_thousands_of_seeds() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_smallest_violation_replays_by_link_and_needs_each_intervention() {
-    for guard in guards() {
-        let mut figure = measured(&format!("guardian?guard={guard}"));
+    for mechanism in mechanisms() {
+        let mut figure = measured(&format!("guardian?guard={mechanism}"));
         open_smallest(figure.as_mut());
         let link = figure.link(false).to_string();
         let stopped = labels(figure.as_mut(), "stopped");
         assert_eq!(stopped.len(), 1, "{link}");
         assert!(!achieved(figure.as_ref(), "shorter"), "{link}");
-        assert!(goes_wrong(run(&link).as_ref()), "{link}");
-        assert!(!goes_wrong(run(&format!("{link}&on=on")).as_ref()), "{link}");
+        assert!(violates_safety(run(&link).as_ref()), "{link}");
+        assert!(!violates_safety(run(&format!("{link}&on=on")).as_ref()), "{link}");
         for index in 0..figure.interventions().len() {
-            let mut less = run(&link);
-            less.remove_intervention(index);
-            while less.work(10_000) {}
-            assert!(!goes_wrong(less.as_ref()), "{link} without number {index}");
+            let mut reduced = run(&link);
+            reduced.remove_intervention(index);
+            while reduced.work(10_000) {}
+            assert!(!violates_safety(reduced.as_ref()), "{link} without number {index}");
         }
     }
 }
@@ -81,8 +81,8 @@ fn the_step_that_is_named_is_the_cause_and_not_the_symptom() {
         ("own-term", "B handles \"log matches up to entry 2\" from A"),
         ("commit-wait", "0.102 s: A handles \"w x=1\" from c1"),
     ] {
-        let said = labels(measured(&example(id)).as_mut(), "stopped");
-        assert!(said[0].contains(step), "{id}: {said:?}");
+        let stopped = labels(measured(&example_link(id)).as_mut(), "stopped");
+        assert!(stopped[0].contains(step), "{id}: {stopped:?}");
     }
     for link in ["guardian?guard=vote", "guardian?guard=pbft&n=4&f=2"] {
         assert_eq!(labels(measured(link).as_mut(), "stopped"), [""; 0], "{link}");
@@ -90,13 +90,14 @@ fn the_step_that_is_named_is_the_cause_and_not_the_symptom() {
 }
 
 #[test]
-fn a_smaller_run_by_hand_counts_and_an_impossible_one_is_said() {
-    let by_hand = |seed| {
+fn a_smaller_manual_counterexample_completes_the_task_and_minimality_is_reported() {
+    let manual_link = |seed| {
         format!(
             "guardian?guard=causes&n=3&keys=2&pace=manual&jitter=100%&len=1s&seed={seed}&ev=ic1-1@0.1,ic2-3@0.11"
         )
     };
-    let link = (0..100).map(by_hand).find(|link| goes_wrong(run(link).as_ref())).expect("a seed");
+    let link =
+        (0..100).map(manual_link).find(|link| violates_safety(run(link).as_ref())).expect("a seed");
     let figure = measured(&link);
     assert!(achieved(figure.as_ref(), "shorter"), "{link}");
     assert_eq!(figure.report().readout[3].note, "");
@@ -107,13 +108,13 @@ fn a_smaller_run_by_hand_counts_and_an_impossible_one_is_said() {
 }
 
 #[test]
-fn pbft_changes_its_view_among_f_liars_and_disagrees_among_more() {
-    let link = example("pbft") + "&on=on";
+fn pbft_changes_view_with_f_byzantine_nodes_and_violates_agreement_with_more() {
+    let link = example_link("pbft") + "&on=on";
     let mut figure = run(&link);
-    let said = figure.take_log_lines();
-    for words in ["B changes to view 1", "B decides", "C decides", "D decides"] {
-        assert!(said.iter().any(|line| line.words.starts_with(words)), "{words}: {said:?}");
+    let log = figure.take_log_lines();
+    for expected in ["B changes to view 1", "B decides", "C decides", "D decides"] {
+        assert!(log.iter().any(|line| line.words.starts_with(expected)), "{expected}: {log:?}");
     }
-    assert!(!goes_wrong(figure.as_ref()));
+    assert!(!violates_safety(figure.as_ref()));
     assert_eq!(violated(run(&(link + "&f=2")).as_ref()), ["agreement"]);
 }

@@ -1,7 +1,7 @@
 //! The sliders, the result and the packets of the `hol` diagram.
 
-use crate::reader::{amount, run};
-use crate::sliding::{means, sampled_run};
+use crate::helpers::{amount, run};
+use crate::slider_helpers::{means, sampled_run};
 use figure::{Frame, Tone};
 use machine::Time;
 use scene::Scene;

@@ -7,10 +7,10 @@ use params::Link;
 use scene::Target;
 
 fn entry() -> &'static Entry {
-    ENTRIES.iter().find(|entry| entry.id == "latency").expect("the diagram is there")
+    ENTRIES.iter().find(|entry| entry.id == "latency").expect("the diagram")
 }
 
-/// What is known at the end of a link's run, with what is measured beside it.
+/// Returns the report at the end of a link's run, after its auxiliary runs.
 fn report(query: &str) -> Report {
     let mut figure = entry().open(&Link::parse(&format!("latency?{query}")).0);
     finish(figure.as_mut());
@@ -22,20 +22,20 @@ fn finish(figure: &mut dyn Figure) {
     figure.seek(figure.end());
 }
 
-fn done(query: &str) -> Vec<&'static str> {
+fn completed_tasks(query: &str) -> Vec<&'static str> {
     report(query).tasks.into_iter().filter_map(|(task, done)| done.then_some(task)).collect()
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn each_task_needs_its_own_settings() {
-    assert_eq!(done(""), [""; 0], "nothing is done at first");
-    assert_eq!(done("level=lease&from=iad"), ["near"]);
-    assert_eq!(done("level=ryw&move=on"), ["moving"]);
-    assert_eq!(done("in=dub.sin.tyo&lead=sin&from=sin"), ["halve"]);
-    assert_eq!(done("lead=sin"), ["beat"], "no replica was moved");
-    assert_eq!(done("in=dub.lon.iad&from=dub"), [""; 0], "another client");
-    // Neither another leader nor quorums beat what the messages take.
+    assert_eq!(completed_tasks(""), [""; 0], "no task is completed at first");
+    assert_eq!(completed_tasks("level=lease&from=iad"), ["near"]);
+    assert_eq!(completed_tasks("level=ryw&move=on"), ["moving"]);
+    assert_eq!(completed_tasks("in=dub.sin.tyo&lead=sin&from=sin"), ["halve"]);
+    assert_eq!(completed_tasks("lead=sin"), ["beat"], "no replica was moved");
+    assert_eq!(completed_tasks("in=dub.lon.iad&from=dub"), [""; 0], "another client");
+    // Neither another leader nor a quorum protocol beats the message delays.
     for query in [
         "lead=dub",
         "level=abd",
@@ -44,30 +44,34 @@ fn each_task_needs_its_own_settings() {
         "level=lease&ev=xA@2",
         "level=index&in=sin.tyo.syd",
     ] {
-        assert!(!done(query).contains(&"beat"), "{query}");
+        assert!(!completed_tasks(query).contains(&"beat"), "{query}");
     }
 }
 
-/// A picked row runs the store that it is of, and is the one that is lit then.
+/// Selecting a row runs that row's store. Transactions have only auxiliary runs.
 #[test]
-fn every_store_can_be_picked_and_transactions_run_beside() {
+fn a_store_row_can_be_selected_but_a_transaction_row_cannot() {
     let mut figure = entry().open(&Link::parse("latency?level=abd").0);
-    let picked = |figure: &dyn Figure, target: &str| {
-        figure.menu(&Target::parse(target)).into_iter().map(|choice| choice.action).next()
+    let first_action = |figure: &dyn Figure, target: &str| {
+        figure.menu(&Target::parse(target)).into_iter().map(|item| item.action).next()
     };
-    assert_eq!(picked(figure.as_ref(), "way:txn-write"), None, "it is no store");
-    let leader = picked(figure.as_ref(), "way:leader").expect("a store with a leader");
+    assert_eq!(
+        first_action(figure.as_ref(), "way:txn-write"),
+        None,
+        "a transaction is not a store"
+    );
+    let leader = first_action(figure.as_ref(), "way:leader").expect("a store with a leader");
     figure.apply_action(&leader).expect("a choice");
     let values = ["level", "ack"].map(|id| figure.param_value(id).expect("a parameter"));
     assert_eq!(values, ["index", "leader"]);
-    let register = picked(figure.as_ref(), "way:abd").expect("the register");
+    let register = first_action(figure.as_ref(), "way:abd").expect("the register");
     figure.apply_action(&register).expect("a choice");
     assert_eq!(figure.param_value("level").as_deref(), Some("abd"));
 }
 
-/// Only transactions are told how far clocks may be wrong.
+/// Only transactions use the bound on clock error.
 #[test]
-fn the_run_shown_goes_on_when_clocks_become_uncertain() {
+fn clock_uncertainty_does_not_change_the_main_run() {
     let mut figure = entry().open(&Link::parse("latency").0);
     finish(figure.as_mut());
     let (before, hash) = (figure.text_alternative().rows, figure.hash());
@@ -78,7 +82,7 @@ fn the_run_shown_goes_on_when_clocks_become_uncertain() {
     assert_eq!(figure.hash(), hash);
     let changed = before.iter().zip(&after).filter(|(before, after)| before != after);
     let changed: Vec<&str> = changed.map(|(before, _)| before[0].as_str()).collect();
-    // Reads wait for the writes that they meet.
+    // Reads change too, because they wait for conflicting writes.
     let rows = ["read, strictly serializable read", "write, strictly serializable write"];
     assert_eq!(changed, rows);
     figure.set_param("lead", "sin").expect("a region");
@@ -117,7 +121,8 @@ fn verdict<'a>(report: &'a Report, id: &str) -> &'a Verdict {
 /// Returns the number of commands that EPaxos committed on the fast path and on the slow path.
 fn paths(figure: &mut dyn Figure) -> [usize; 2] {
     let lines = figure.take_log_lines();
-    ["fast path", "slow path"].map(|path| lines.iter().filter(|it| it.words.contains(path)).count())
+    ["fast path", "slow path"]
+        .map(|path| lines.iter().filter(|line| line.words.contains(path)).count())
 }
 
 #[test]
@@ -285,18 +290,18 @@ fn work_items_give_the_same_results_and_late_results_are_ignored() {
 
 #[test]
 fn a_level_has_no_latency_if_most_of_its_reads_fail() {
-    let short = crate::reader::run("latency?loss=50%").report();
+    let short = crate::helpers::run("latency?loss=50%").report();
     assert_eq!(short.headline.title, "Too few data");
-    let report = crate::reader::run("latency?loss=50%&len=60s").report();
+    let report = crate::helpers::run("latency?loss=50%&len=60s").report();
     assert!(report.headline.sentence.contains("no median latency"), "{:?}", report.headline);
-    assert!(report.readout.iter().any(|it| it.id == "read" && it.amount.is_none()));
+    assert!(report.readout.iter().any(|metric| metric.id == "read" && metric.amount.is_none()));
 }
 
 #[test]
-fn eventual_reads_are_said_to_see_uncommitted_writes() {
-    for (level, is_said) in [("eventual", true), ("causal", false)] {
-        let report = crate::reader::run(&format!("latency?level={level}")).report();
-        assert_eq!(report.headline.sentence.contains("uncommitted"), is_said, "{level}");
+fn the_result_mentions_that_eventual_reads_see_uncommitted_writes() {
+    for (level, is_mentioned) in [("eventual", true), ("causal", false)] {
+        let report = crate::helpers::run(&format!("latency?level={level}")).report();
+        assert_eq!(report.headline.sentence.contains("uncommitted"), is_mentioned, "{level}");
     }
 }
 
@@ -304,10 +309,10 @@ fn eventual_reads_are_said_to_see_uncommitted_writes() {
 fn the_sampled_read_takes_its_round_trips_at_every_latency() {
     for scale in [25, 100, 200] {
         let link = format!("latency?scale={scale}");
-        let report = crate::reader::run(&link).report();
-        let mut metrics = report.readout.iter().filter(|it| it.id == "read-form");
-        let expected = metrics.find_map(|it| it.amount).expect("a closed form").get();
-        let sampled = crate::sliding::means(&link)[0];
+        let report = crate::helpers::run(&link).report();
+        let mut metrics = report.readout.iter().filter(|metric| metric.id == "read-form");
+        let expected = metrics.find_map(|metric| metric.amount).expect("a closed form").get();
+        let sampled = crate::slider_helpers::means(&link)[0];
         assert!((0.9..1.2).contains(&(sampled / expected)), "{scale}: {sampled} and {expected}");
     }
 }

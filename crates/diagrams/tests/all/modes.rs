@@ -1,8 +1,8 @@
-//! The replicas in `modes`: late reactions, false alarms, and the curves of both systems.
+//! The `modes` diagram: late reactions, false alarms, circuit breakers, retry budgets and curves.
 
 use crate::first_screen::{SIZES, draw};
-use crate::reader::{amount, run};
-use crate::sliding::{adjusted, cure, means, sampled_run};
+use crate::helpers::{achieved, amount, labels, run, violated};
+use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
 use machine::Time;
 use scene::Item;
 
@@ -11,7 +11,7 @@ fn opening() -> &'static str {
 }
 
 #[test]
-fn the_floor_is_lit_only_when_all_sides_lack_a_majority_and_have_noticed() {
+fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
     for (part, ms, expected) in [
         ("minority", 2_000, "Floor, if no side"),
         ("middle", 900, "Floor, if no side"),
@@ -48,7 +48,8 @@ fn every_mode_is_named_at_every_size_and_the_unused_form_is_marked() {
 
 #[test]
 fn the_timeout_trades_late_reactions_against_false_alarms() {
-    let [short, long] = ["20ms", "800ms"].map(|it| means(&format!("modes?loss=30%&wait={it}")));
+    let [short, long] =
+        ["20ms", "800ms"].map(|timeout| means(&format!("modes?loss=30%&wait={timeout}")));
     assert!(short[0] > long[0] && short[1] < long[1], "{short:?} {long:?}");
     assert!(means(opening())[0] < 0.001, "a healthy network raises no false alarm");
 }
@@ -62,11 +63,11 @@ fn a_sampled_run_has_the_values_of_its_figure() {
 }
 
 #[test]
-fn false_alarms_are_reported_explained_and_cured() {
-    for (query, words) in [("lat=500ms", "takes about 500 ms"), ("loss=50%", "50 % of them")] {
+fn false_alarms_are_reported_with_an_explanation_and_a_cure() {
+    for (query, cause) in [("lat=500ms", "takes about 500 ms"), ("loss=50%", "50 % of them")] {
         let mut figure = adjusted(opening(), query);
         assert!(figure.report().headline.sentence.contains("false alarm"), "{query}");
-        cure(figure.as_mut(), words);
+        apply_cure(figure.as_mut(), cause);
         assert!(!figure.report().headline.sentence.contains("false alarm"), "{query}");
     }
 }
@@ -75,7 +76,7 @@ fn false_alarms_are_reported_explained_and_cured() {
 fn a_partition_that_is_shorter_than_the_timeout_goes_unnoticed() {
     let mut figure = adjusted(opening(), "wait=5s");
     assert_eq!(figure.report().headline.title, "Partition went unnoticed");
-    cure(figure.as_mut(), "lasts 1.5 s");
+    apply_cure(figure.as_mut(), "lasts 1.5 s");
     assert_eq!(figure.report().headline.title, "Partition detected late");
 }
 
@@ -83,4 +84,98 @@ fn a_partition_that_is_shorter_than_the_timeout_goes_unnoticed() {
 fn later_dips_do_not_postpone_the_recovery() {
     let recovery = amount(run("modes?system=server&load=320&queue=100").as_ref(), "recovery");
     assert!((1.5..2.5).contains(&recovery), "{recovery}");
+}
+
+#[test]
+fn a_partition_is_detected_within_the_timeout_and_a_heal_within_a_heartbeat_plus_delay() {
+    for seed in 0..120 {
+        let (part, wait) = (["minority", "leader", "middle"][seed % 3], 100 + 5 * seed);
+        let link = format!("modes?part={part}&wait={wait}ms&seed={seed}");
+        let mut figure = run(&link);
+        let longest = amount(figure.as_ref(), "longest");
+        assert!(longest <= amount(figure.as_ref(), "bound"), "{link}");
+        assert!(longest >= wait as f64 * 0.000_5, "{link}: detection cannot be instant");
+        // A minority answers nothing, and no term has two leaders.
+        assert!(violated(figure.as_ref()).iter().all(|id| *id == "available"), "{link}");
+        let wrong = amount(figure.as_ref(), "wrong");
+        figure.seek(Time::ms(2_500 + wait as u64 / 4 + 26));
+        assert!(amount(figure.as_ref(), "wrong") >= wrong, "{link}: wrong long after healing");
+    }
+}
+
+#[test]
+fn replicas_reach_the_floor_only_if_no_side_has_a_majority() {
+    for (part, replicas) in [("middle", 5), ("minority", 0)] {
+        let bars = labels(run(&format!("modes?part={part}")).as_mut(), "floor");
+        assert_eq!(bars.iter().filter(|bar| bar.contains("was in")).count(), replicas, "{part}");
+    }
+}
+
+#[test]
+fn a_link_that_flaps_faster_than_the_timeout_is_never_noticed() {
+    let flaps: Vec<_> = (10..38)
+        .step_by(2)
+        .map(|tenths| format!("pDE@{0}.{1},h@{0}.{2}", tenths / 10, tenths % 10, tenths % 10 + 1))
+        .collect();
+    let figure = run(&format!("modes?wait=300ms&hold=0&part=none&ev={}", flaps.join(",")));
+    assert!(amount(figure.as_ref(), "fallen") <= 0.0);
+    assert!(
+        (amount(figure.as_ref(), "wrong") - 2.8).abs() < 1e-6,
+        "two replicas, in every partition"
+    );
+}
+
+#[test]
+fn each_task_is_completed_by_following_its_hint() {
+    let flapping = "part=none&ev=pDE@1,h@1.3,pDE@1.6,h@1.9,pDE@2.2,h@2.5";
+    for (task, before, change) in [
+        ("both", "seed=7", "wait=1s"),
+        ("time", "part=none", "lat=200ms"),
+        ("recover", "seed=7", "mode=ap"),
+    ] {
+        assert!(!achieved(run(&format!("modes?{before}")).as_ref(), task), "{task}");
+        assert!(achieved(run(&format!("modes?{before}&{change}")).as_ref(), task), "{task}");
+    }
+    for (hold, calm) in [("0", false), ("600ms", true)] {
+        assert_eq!(achieved(run(&format!("modes?hold={hold}&{flapping}")).as_ref(), "calm"), calm);
+    }
+}
+
+#[test]
+fn circuit_breakers_stay_open_as_long_as_their_libraries_specify() {
+    for (id, open_seconds) in [("hystrix", 5), ("resilience4j", 60)] {
+        let example = lessons::of(diagrams::modes::ENTRY.id)
+            .examples
+            .iter()
+            .find(|example| example.id == id)
+            .expect(id);
+        let mut log = run(&format!("modes?{}", example.query())).take_log_lines();
+        log.retain(|line| line.words.starts_with("service 1 in front of C"));
+        let [opens, half_opens, closes] = &log[..] else { panic!("{id}: {log:?}") };
+        assert_eq!(half_opens.at - opens.at, Time::s(open_seconds));
+        assert!(
+            closes.words.ends_with("resumes its calls")
+                && closes.at
+                    < example.opening_and_steps().iter().map(|step| step.at).min().expect("a step"),
+            "{log:?}"
+        );
+    }
+}
+
+#[test]
+fn budget_and_admission_bound_the_load_and_keep_histories_linearizable() {
+    let storm = |settings: &str| run(&format!("modes?part=none&timeout=30ms&tries=5&{settings}"));
+    for (budget, shares) in [(100, 1.0..4.0), (10, 0.05..0.1)] {
+        let figure = storm(&format!("budget={budget}%"));
+        let requests =
+            ["reads", "writes", "refused", "astray"].map(|id| amount(figure.as_ref(), id));
+        let share = amount(figure.as_ref(), "retried") / requests.iter().sum::<f64>();
+        assert!(shares.contains(&share), "{budget} %: {share}");
+    }
+    assert!(amount(storm("n=3&clients=6&admit=2").as_ref(), "shed") <= 0.0);
+    for seed in 0..20 {
+        let figure = storm(&format!("n=3&clients=6&admit=1&budget=50%&dup=20%&len=2s&seed={seed}"));
+        assert!(amount(figure.as_ref(), "shed") > 0.0);
+        assert!(!violated(figure.as_ref()).contains(&"linearizable"), "seed {seed}");
+    }
 }

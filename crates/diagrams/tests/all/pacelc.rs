@@ -1,6 +1,6 @@
 //! The `pacelc` diagram: measured classes, the two switches, product mechanisms and costs.
 
-use crate::reader::{achieved, amount, finish, measured, run, violated};
+use crate::helpers::{achieved, amount, finish, measured, run, violated};
 use figure::{Figure, Frame, Metric, Verdict};
 use machine::Time;
 use scene::{Scene, Target};
@@ -13,27 +13,32 @@ const SWITCHES: [(&str, &str); 4] = [
     ("p=available&e=fast", "PA/EL"),
 ];
 
-fn verdict(figure: &dyn Figure) -> Verdict {
-    figure.report().verdicts.into_iter().find(|it| it.id == "class").expect("a class")
+fn class_verdict(figure: &dyn Figure) -> Verdict {
+    figure.report().verdicts.into_iter().find(|verdict| verdict.id == "class").expect("a class")
 }
 
 /// Opens a link, and measures only the selected store.
 fn classified(query: &str) -> Box<dyn Figure> {
     let mut figure = run(&format!("pacelc?{query}"));
-    while verdict(figure.as_ref()).label == "class: being measured" {
+    while class_verdict(figure.as_ref()).label == "class: being measured" {
         figure.work_auxiliary(100_000);
     }
     figure
 }
 
 fn assert_class(query: &str, class: &str) {
-    let found = verdict(classified(query).as_ref());
+    let found = class_verdict(classified(query).as_ref());
     assert_eq!(found.label, format!("behaved as {class}"), "{query}: {}", found.why);
     assert!(!found.waiting, "{query}");
 }
 
 fn cost(query: &str) -> Metric {
-    classified(query).report().readout.into_iter().find(|it| it.id == "cost").expect("a cost")
+    classified(query)
+        .report()
+        .readout
+        .into_iter()
+        .find(|metric| metric.id == "cost")
+        .expect("a cost")
 }
 
 fn dollars(query: &str) -> f64 {
@@ -80,7 +85,7 @@ fn a_leader_that_acknowledges_alone_is_never_partition_consistent() {
 fn a_partition_that_tests_nothing_gives_no_class_and_no_cost() {
     // One replica of three cannot form a sloppy quorum, and one replica alone has no minority.
     for query in ["store=sloppy&net=planet", "store=dynamo&net=planet", "in=dub", "reads=100%"] {
-        let found = verdict(classified(query).as_ref());
+        let found = class_verdict(classified(query).as_ref());
         assert_eq!((found.label.as_str(), found.waiting), ("class not tested", true), "{query}");
         assert_eq!(cost(query).amount, None, "{query}");
     }
@@ -116,7 +121,8 @@ fn a_switch_that_contradicts_the_store_is_reported() {
         ("store=one&p=available", "", "available fast one"),
     ] {
         let figure = run(&format!("pacelc?{query}"));
-        let warned: Vec<&str> = figure.warnings().iter().map(|it| it.key.as_str()).collect();
+        let warned: Vec<&str> =
+            figure.warnings().iter().map(|warning| warning.key.as_str()).collect();
         assert_eq!(warned.join(" "), keys, "{query}");
         assert_eq!(choices(figure.as_ref()), expected, "{query}");
     }
@@ -161,7 +167,7 @@ fn an_in_sync_log_with_too_few_replicas_acknowledges_no_write() {
     for query in ["in=dub", "in=dub.lon", "min-isr=5"] {
         let figure = run(&format!("pacelc?store=kafka&{query}"));
         assert!(amount(figure.as_ref(), "writes") < 1.0, "{query}");
-        assert!(figure.warnings().iter().any(|it| it.key == "min-isr"), "{query}");
+        assert!(figure.warnings().iter().any(|warning| warning.key == "min-isr"), "{query}");
     }
     assert!(run("pacelc?store=kafka&min-isr=4").warnings().is_empty());
 }
@@ -263,15 +269,17 @@ fn work_items_give_the_same_results_and_late_results_are_ignored() {
     let items = worker.work_items().expect("work items");
     let pending = items.next_pending(usize::MAX);
     let results = items.run(&pending);
-    for (link, left) in [("pacelc", 0), ("pacelc?loss=5%", 4), ("pacelc?scale=50", pending.len())] {
+    for (link, remaining) in
+        [("pacelc", 0), ("pacelc?loss=5%", 4), ("pacelc?scale=50", pending.len())]
+    {
         let mut figure = run(link);
         let items = figure.work_items().expect("work items");
         items.add_results(&results);
-        assert_eq!(items.next_pending(usize::MAX).len(), left, "{link}");
-        if left == 0 {
+        assert_eq!(items.next_pending(usize::MAX).len(), remaining, "{link}");
+        if remaining == 0 {
             let mut live = measured(link);
             assert_eq!(figure.text_alternative().rows, live.text_alternative().rows);
-            let costs = [&figure, &live].map(|it| amount(it.as_ref(), "cost").to_bits());
+            let costs = [&figure, &live].map(|figure| amount(figure.as_ref(), "cost").to_bits());
             assert_eq!(costs[0], costs[1]);
             assert_eq!(leaf(figure.as_mut(), "pa"), leaf(live.as_mut(), "pa"));
         }

@@ -123,7 +123,8 @@ impl Session {
         let view = Some(self.below(views + 1)).filter(|view| *view < views);
         let (width, view) =
             if view.is_some() && self.below(2) == 0 { (366.0, view) } else { (900.0, view) };
-        let frame = Frame { width, height: 460.0, view: view.map(|at| at as usize), zoom: 1.0 };
+        let frame =
+            Frame { width, height: 460.0, view: view.map(|index| index as usize), zoom: 1.0 };
         self.figure.draw(frame, &mut self.scene);
         assert_eq!(self.scene.validate(), Ok(()));
         assert!(!self.figure.report().verdicts.is_empty());
@@ -155,7 +156,7 @@ fn final_state(figure: &mut dyn Figure) -> Vec<String> {
     let report = figure.report();
     let mut lines = vec![figure.link(false).to_string(), figure.hash().to_string()];
     lines.extend(report.verdicts.iter().map(|verdict| format!("{verdict:?}")));
-    // `escapes` counts what the reader has tried during the visit.
+    // `escapes` is counted over a reader's visit, not over one run.
     let metrics = report.readout.iter().filter(|metric| metric.id != "escapes");
     lines.extend(metrics.map(|metric| format!("{}: {}", metric.id, metric.text())));
     lines.extend(figure.text_alternative().rows.iter().map(|row| row.join(" ")));
@@ -166,7 +167,7 @@ fn final_state(figure: &mut dyn Figure) -> Vec<String> {
 #[ignore = "slow: cargo xtask test"]
 fn any_sequence_of_actions_draws_and_equals_its_link() {
     let mut failures = Vec::new();
-    for entry in crate::reader::selected() {
+    for entry in crate::helpers::selected() {
         for seed in 0..SEQUENCES {
             let mut session = Session::new(entry, seed);
             if catch_unwind(AssertUnwindSafe(|| session.run())).is_err() {
@@ -179,7 +180,7 @@ fn any_sequence_of_actions_draws_and_equals_its_link() {
 
 #[test]
 fn a_change_that_removes_interventions_is_reported() {
-    let mut figure = crate::reader::run("cap?n=5&ev=xE@0.5,xA@0.6");
+    let mut figure = crate::helpers::run("cap?n=5&ev=xE@0.5,xA@0.6");
     let warning = figure.set_param("n", "3").expect_err("E no longer exists");
     assert_eq!(warning.message, "One intervention does not fit the new settings, and was removed.");
     assert_eq!(figure.link(false).ev, "xA@0.6");

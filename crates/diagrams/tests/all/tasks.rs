@@ -1,6 +1,6 @@
 //! Every task can be completed from its start with the controls that it shows, and not by watching.
 
-use crate::reader::{achieved, assert_none, finish, open, selected};
+use crate::helpers::{achieved, assert_none, finish, open, selected};
 use figure::{Entry, Figure, Frame, MenuItem};
 use lessons::{Lesson, Move, Task};
 use machine::Time;
@@ -54,7 +54,7 @@ impl<'a> Page<'a> {
         achieved(self.figure.as_ref(), &self.task.id)
     }
 
-    fn make(&mut self, step: &Move) -> Result<(), String> {
+    fn apply_move(&mut self, step: &Move) -> Result<(), String> {
         match step {
             Move::Set(id, value) => self.set(id, value),
             Move::Play(to) => {
@@ -73,7 +73,9 @@ impl<'a> Page<'a> {
     fn set(&mut self, id: &str, value: &str) -> Result<(), String> {
         let spec = self.figure.entry().specs.iter().find(|spec| spec.id == id);
         let applies = spec.and_then(|spec| spec.when).is_none_or(|(other, values)| {
-            values.split('|').any(|it| self.figure.param_value(other).as_deref() == Some(it))
+            values
+                .split('|')
+                .any(|required| self.figure.param_value(other).as_deref() == Some(required))
         });
         if !applies || !self.task.controls.iter().any(|shown| shown == id) {
             return Err(format!("the control {id} is not shown"));
@@ -91,8 +93,9 @@ impl<'a> Page<'a> {
         self.figure.draw(frame, &mut scene);
         let found = scene.hits.iter().find(|hit| hit.target.as_str() == target);
         found.map(|hit| hit.target.clone()).ok_or_else(|| {
-            let clickable = scene.hits.iter().filter(|it| !self.figure.menu(&it.target).is_empty());
-            let named: Vec<_> = clickable.map(|it| (it.target.as_str(), &it.label)).collect();
+            let clickable =
+                scene.hits.iter().filter(|hit| !self.figure.menu(&hit.target).is_empty());
+            let named: Vec<_> = clickable.map(|hit| (hit.target.as_str(), &hit.label)).collect();
             format!("the picture has no {target}, but {named:?}")
         })
     }
@@ -112,7 +115,7 @@ impl<'a> Page<'a> {
 fn check_solution(task: &Task) -> Result<(), String> {
     let mut page = Page::start(task)?;
     for step in &task.solution {
-        page.make(step).map_err(|problem| format!("{step:?}: {problem}"))?;
+        page.apply_move(step).map_err(|problem| format!("{step:?}: {problem}"))?;
     }
     if page.is_completed() {
         return Ok(());
@@ -159,7 +162,9 @@ fn the_solution_completes_each_task_and_watching_its_start_does_not() {
             let checked = check_form(entry, task)
                 .and_then(|()| check_watching(task))
                 .and_then(|()| check_solution(task));
-            problems.extend(checked.err().map(|it| format!("{}, {}: {it}", entry.id, task.id)));
+            problems.extend(
+                checked.err().map(|problem| format!("{}, {}: {problem}", entry.id, task.id)),
+            );
         }
     }
     assert_none(&problems);

@@ -1,7 +1,7 @@
 //! Helpers that run a link to its end and read the results.
 
 use diagrams::ENTRIES;
-use figure::{Entry, Figure, Frame, VerdictStatus};
+use figure::{Action, Entry, Figure, Frame, Report, VerdictStatus};
 use params::{Link, Spec};
 use scene::Scene;
 
@@ -17,16 +17,7 @@ fn entry(id: &str) -> &'static Entry {
 
 /// Fails with all the problems that a test has collected, one in each line.
 pub fn assert_none(problems: &[String]) {
-    assert!(
-        problems.is_empty(),
-        "{} problems:
-{}",
-        problems.len(),
-        problems.join(
-            "
-"
-        )
-    );
+    assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), problems.join("\n"));
 }
 
 /// Opens a link without computing its run.
@@ -39,7 +30,7 @@ pub fn open(text: &str) -> Box<dyn Figure> {
 pub fn visible_controls(figure: &dyn Figure) -> Vec<&'static Spec> {
     let Entry { id: diagram, controls, specs, .. } = figure.entry();
     let spec = |id: &&str| {
-        specs.iter().find(|it| it.id == *id).unwrap_or_else(|| panic!("{diagram} has no {id}"))
+        specs.iter().find(|spec| spec.id == *id).unwrap_or_else(|| panic!("{diagram} has no {id}"))
     };
     let applies = |spec: &&Spec| {
         spec.when.is_none_or(|(id, values)| {
@@ -64,12 +55,13 @@ pub fn opening(id: &str) -> Box<dyn Figure> {
 /// Opens the first example in which the diagram's subject menu has this entry.
 pub fn subject_example(entry: &Entry, value: &str) -> Option<Box<dyn Figure>> {
     let subject = entry.subject?;
-    let has_value =
-        |it: &&lessons::Example| open(&it.link).param_value(subject).as_deref() == Some(value);
+    let has_value = |example: &&lessons::Example| {
+        open(&example.link).param_value(subject).as_deref() == Some(value)
+    };
     lessons::of(entry.id).examples.iter().find(has_value).map(open_example)
 }
 
-/// The run of a link, at its end.
+/// Opens a link, computes its main run and moves the playhead to the end.
 pub fn run(text: &str) -> Box<dyn Figure> {
     let mut figure = open(text);
     while figure.work(10_000) {}
@@ -77,35 +69,57 @@ pub fn run(text: &str) -> Box<dyn Figure> {
     figure
 }
 
-/// The same, with all that is measured beside it.
+/// Like `run`, but also computes the auxiliary runs.
 pub fn measured(link: &str) -> Box<dyn Figure> {
     let mut figure = run(link);
     finish(figure.as_mut());
     figure
 }
 
+/// Computes the main and auxiliary runs, and moves the playhead to the end.
 pub fn finish(figure: &mut dyn Figure) {
     while figure.work(10_000) || figure.work_auxiliary(100_000) {}
     figure.seek(figure.end());
 }
 
+/// Returns the action for an intervention code, such as `xA` for a crash of A.
+pub fn intervene(code: &str) -> Action {
+    Action::Intervene(code.to_owned())
+}
+
+/// Returns the status of the verdict `id`.
+pub fn status(report: &Report, id: &str) -> VerdictStatus {
+    report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
+}
+
+/// Returns the displayed value of the metric `id`.
+pub fn metric_text(report: &Report, id: &str) -> String {
+    report.readout.iter().find(|metric| metric.id == id).expect(id).text()
+}
+
+/// Returns the ids of the verdicts that are violated at the playhead.
 pub fn violated(figure: &dyn Figure) -> Vec<&'static str> {
     let verdicts = figure.report().verdicts.into_iter();
-    verdicts.filter(|it| it.standing == VerdictStatus::Violated).map(|it| it.id).collect()
+    verdicts
+        .filter(|verdict| verdict.standing == VerdictStatus::Violated)
+        .map(|verdict| verdict.id)
+        .collect()
 }
 
+/// Returns the numeric value of the metric `id` at the playhead.
 pub fn amount(figure: &dyn Figure, id: &str) -> f64 {
-    let reading = figure.report().readout.into_iter().find(|it| it.id == id);
-    reading.and_then(|it| it.amount).expect(id).get()
+    let metric = figure.report().readout.into_iter().find(|metric| metric.id == id);
+    metric.and_then(|metric| metric.amount).expect(id).get()
 }
 
+/// Returns true if the run completes `task` at the playhead.
 pub fn achieved(figure: &dyn Figure, task: &str) -> bool {
     figure.report().tasks.contains(&(task, true))
 }
 
-/// The labels of all that is drawn as a sign.
-pub fn labels(figure: &mut dyn Figure, sign: &str) -> Vec<String> {
+/// Draws the figure, and returns the labels of the hit regions that have this legend symbol.
+pub fn labels(figure: &mut dyn Figure, symbol: &str) -> Vec<String> {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 960.0, height: 520.0, view: None, zoom: 4.0 }, &mut scene);
-    scene.hits.into_iter().filter(|hit| hit.sign == sign).map(|hit| hit.label).collect()
+    scene.hits.into_iter().filter(|hit| hit.sign == symbol).map(|hit| hit.label).collect()
 }

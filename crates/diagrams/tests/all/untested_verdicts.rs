@@ -1,13 +1,13 @@
 //! A check shows a tick only after the run has tested it, and no label contradicts the picture.
 
-use crate::reader::run;
+use crate::helpers::run;
 use diagrams::ENTRIES;
 use figure::{Entry, Figure, Frame, Verdict, VerdictStatus};
 use machine::Time;
 use scene::{Item, Scene, Shape};
 
 /// The verdicts that describe the configuration alone, by diagram. They need no event of the run.
-const OF_THE_CONFIGURATION: [(&str, &str); 4] =
+const CONFIGURATION_VERDICTS: [(&str, &str); 4] =
     [("quorums", "meet"), ("layers", "possible"), ("layers", "flp"), ("layers", "cap")];
 
 /// The examples whose processes decide at time zero, before any message, with the verdicts that
@@ -22,13 +22,13 @@ fn entry(id: &str) -> &'static Entry {
 }
 
 /// Returns the link of a diagram's example.
-fn example(diagram: &str, id: &str) -> String {
-    let preset = lessons::of(diagram).example(id).expect(id);
-    format!("{diagram}?{}", preset.query())
+fn example_link(diagram: &str, id: &str) -> String {
+    let example = lessons::of(diagram).example(id).expect(id);
+    format!("{diagram}?{}", example.query())
 }
 
 /// Runs a link, and moves the playhead to `ms` milliseconds.
-fn at(link: &str, ms: u64) -> Box<dyn Figure> {
+fn run_at(link: &str, ms: u64) -> Box<dyn Figure> {
     let mut figure = run(link);
     figure.seek(Time::ms(ms));
     figure
@@ -44,14 +44,14 @@ fn has_tick(verdict: &Verdict) -> bool {
 
 /// Asserts that the verdict `id` holds but is waiting, and returns its explanation.
 #[track_caller]
-fn waits(figure: &dyn Figure, id: &str) -> String {
+fn assert_waiting(figure: &dyn Figure, id: &str) -> String {
     let found = verdict(figure, id);
     assert!(found.waiting && found.standing == VerdictStatus::Holds, "{found:?}");
     found.why
 }
 
 #[track_caller]
-fn ticks(figure: &dyn Figure, id: &str) {
+fn assert_ticked(figure: &dyn Figure, id: &str) {
     let found = verdict(figure, id);
     assert!(has_tick(&found), "{found:?}");
 }
@@ -76,13 +76,15 @@ fn drawn_ticks(figure: &mut dyn Figure, chosen: fn(&scene::Hit) -> bool) -> usiz
 #[ignore = "slow: cargo xtask test"]
 fn no_verdict_on_the_run_has_a_tick_at_time_zero() {
     let mut ticked = Vec::new();
-    for entry in crate::reader::selected() {
+    for entry in crate::helpers::selected() {
         for query in lessons::of(entry.id).examples.iter().map(lessons::Example::query).chain([""])
         {
             let link = format!("{}?{query}", entry.id);
-            let decided = DECIDED_AT_ONCE.iter().find(|(example, _)| *example == link);
-            for verdict in at(&link, 0).report().verdicts.iter().filter(|it| has_tick(it)) {
-                let is_tested = OF_THE_CONFIGURATION.contains(&(entry.id, verdict.id))
+            let decided = DECIDED_AT_ONCE.iter().find(|(example_link, _)| *example_link == link);
+            for verdict in
+                run_at(&link, 0).report().verdicts.iter().filter(|verdict| has_tick(verdict))
+            {
+                let is_tested = CONFIGURATION_VERDICTS.contains(&(entry.id, verdict.id))
                     || decided.is_some_and(|(_, ids)| ids.contains(&verdict.id));
                 if !is_tested {
                     ticked.push(format!("{}: {link}", verdict.id));
@@ -105,48 +107,51 @@ fn each_check_of_a_store_waits_for_the_event_that_tests_it() {
         ("linearizable", 2_000),
     ] {
         figure.seek(Time::ms(ms));
-        waits(figure.as_ref(), id);
+        assert_waiting(figure.as_ref(), id);
         figure.seek(Time::ms(ms + 900));
-        ticks(figure.as_ref(), id);
+        assert_ticked(figure.as_ref(), id);
     }
 }
 
 #[test]
 fn availability_waits_while_all_requests_are_open() {
-    let link = example("quorums", "inversion").replace("ev=", "lat=73ms&loss=9%&ev=pC@0.25,");
-    assert_eq!(waits(at(&link, 300).as_ref(), "available"), "No request has been answered yet.");
-    let figure = at(&link, 810);
-    waits(figure.as_ref(), "available");
+    let link = example_link("quorums", "inversion").replace("ev=", "lat=73ms&loss=9%&ev=pC@0.25,");
+    assert_eq!(
+        assert_waiting(run_at(&link, 300).as_ref(), "available"),
+        "No request has been answered yet."
+    );
+    let figure = run_at(&link, 810);
+    assert_waiting(figure.as_ref(), "available");
     assert_eq!(verdict(figure.as_ref(), "available").label, "no request failed at a live replica");
 }
 
 #[test]
 fn availability_waits_while_a_request_is_overdue() {
     let link = "quorums?n=3&r=2&w=2&pace=manual&jitter=0%&len=2s&ev=ic1-1@0.05,pA@0.3,ic1-1@0.4";
-    ticks(at(link, 450).as_ref(), "available");
-    let why = waits(at(link, 700).as_ref(), "available");
+    assert_ticked(run_at(link, 450).as_ref(), "available");
+    let why = assert_waiting(run_at(link, 700).as_ref(), "available");
     assert!(why.starts_with("c1's write x=4 has been open since 0.400 s"), "{why}");
     assert_eq!(verdict(run(link).as_ref(), "available").standing, VerdictStatus::Violated);
     // A crashed replica owes no answer.
-    ticks(at(&link.replace("pA", "xA"), 700).as_ref(), "available");
+    assert_ticked(run_at(&link.replace("pA", "xA"), 700).as_ref(), "available");
 }
 
 #[test]
 fn convergence_waits_if_nothing_was_written() {
-    waits(run("cap?mode=cp&reads=100%&len=4s").as_ref(), "converged");
-    ticks(run("cap?mode=cp&len=4s").as_ref(), "converged");
+    assert_waiting(run("cap?mode=cp&reads=100%&len=4s").as_ref(), "converged");
+    assert_ticked(run("cap?mode=cp&len=4s").as_ref(), "converged");
 }
 
 #[test]
 fn a_stream_check_waits_until_a_frame_overtakes_another() {
-    let link = example("hol", "one");
+    let link = example_link("hol", "one");
     for id in ["tcp-held", "quic-held"] {
-        waits(at(&link, 200).as_ref(), id);
-        waits(run("hol?loss=0%").as_ref(), id);
+        assert_waiting(run_at(&link, 200).as_ref(), id);
+        assert_waiting(run("hol?loss=0%").as_ref(), id);
     }
     let mut figure = run(&link);
-    ticks(figure.as_ref(), "quic-held");
-    ticks(figure.as_ref(), "tcp-order");
+    assert_ticked(figure.as_ref(), "quic-held");
+    assert_ticked(figure.as_ref(), "tcp-order");
     for step in 0..=200 {
         figure.seek(Time::us(figure.end().as_us() * step / 200));
         assert!(!has_tick(&verdict(figure.as_ref(), "tcp-held")), "at {} s", figure.now());
@@ -156,44 +161,44 @@ fn a_stream_check_waits_until_a_frame_overtakes_another() {
 #[test]
 fn agreement_waits_for_a_decision() {
     for id in ["agreement", "validity"] {
-        waits(run("bivalence").as_ref(), id);
-        waits(run("flp-triangle").as_ref(), id);
-        ticks(run("bivalence?player=chance").as_ref(), id);
-        ticks(run("flp-triangle?async=off").as_ref(), id);
+        assert_waiting(run("bivalence").as_ref(), id);
+        assert_waiting(run("flp-triangle").as_ref(), id);
+        assert_ticked(run("bivalence?player=chance").as_ref(), id);
+        assert_ticked(run("flp-triangle?async=off").as_ref(), id);
     }
-    let pbft = example("guardian", "pbft") + "&on=on";
-    waits(at(&pbft, 100).as_ref(), "agreement");
-    ticks(run(&pbft).as_ref(), "agreement");
+    let pbft = example_link("guardian", "pbft") + "&on=on";
+    assert_waiting(run_at(&pbft, 100).as_ref(), "agreement");
+    assert_ticked(run(&pbft).as_ref(), "agreement");
 }
 
 #[test]
 fn two_leaders_are_named_and_get_no_tick() {
-    let link = example("guardian", "majority");
-    ticks(at(&link, 700).as_ref(), "election-safety");
-    let figure = at(&link, 1_890);
+    let link = example_link("guardian", "majority");
+    assert_ticked(run_at(&link, 700).as_ref(), "election-safety");
+    let figure = run_at(&link, 1_890);
     assert_eq!(
         verdict(figure.as_ref(), "election-safety").label,
         "two leaders, in different terms"
     );
     for id in ["election-safety", "log-safety"] {
-        let why = waits(figure.as_ref(), id);
+        let why = assert_waiting(figure.as_ref(), id);
         assert!(why.starts_with("C still leads term 1, and A leads term 2."), "{why}");
     }
     // After the heal, C learns of the later term and becomes a follower.
     let healed = run(&(link + ",h@2"));
     assert_eq!(verdict(healed.as_ref(), "election-safety").label, "one leader per term");
-    ticks(healed.as_ref(), "election-safety");
+    assert_ticked(healed.as_ref(), "election-safety");
 }
 
 #[test]
 fn guarantees_name_the_weakest_part_and_wait_for_a_read() {
-    let link = example("guarantees", "cache");
+    let link = example_link("guarantees", "cache");
     for id in ["ceiling", "composed", "own-writes"] {
-        waits(at(&link, 800).as_ref(), id);
-        ticks(at(&link, 1_000).as_ref(), id);
+        assert_waiting(run_at(&link, 800).as_ref(), id);
+        assert_ticked(run_at(&link, 1_000).as_ref(), id);
     }
     assert_eq!(
-        verdict(at(&link, 1_400).as_ref(), "ceiling").label,
+        verdict(run_at(&link, 1_400).as_ref(), "ceiling").label,
         "weakest service's guarantees kept"
     );
 }
@@ -201,24 +206,24 @@ fn guarantees_name_the_weakest_part_and_wait_for_a_read() {
 #[test]
 fn pictures_draw_no_tick_for_an_untested_check() {
     let promise = |hit: &scene::Hit| hit.sign == "promise";
-    assert_eq!(drawn_ticks(at("modes?part=none", 0).as_mut(), promise), 0);
+    assert_eq!(drawn_ticks(run_at("modes?part=none", 0).as_mut(), promise), 0);
     // Without a partition, only the target mode serves requests.
     assert_eq!(drawn_ticks(run("modes?part=none").as_mut(), promise), 1);
 
     let result = |hit: &scene::Hit| hit.target.to_string().starts_with("said:");
-    let link = example("guardian", "vote") + "&on=on";
-    assert_eq!(drawn_ticks(at(&link, 0).as_mut(), result), 0);
+    let link = example_link("guardian", "vote") + "&on=on";
+    assert_eq!(drawn_ticks(run_at(&link, 0).as_mut(), result), 0);
     // The main picture and the client history each mark the run with the mechanism.
     assert_eq!(drawn_ticks(run(&link).as_mut(), result), 2);
 }
 
 #[test]
 fn an_example_quorum_is_not_labelled_as_an_operation() {
-    let link = example("quorums", "inversion");
+    let link = example_link("quorums", "inversion");
     let label = |ms| {
         let mut scene = Scene::default();
         let frame = Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 };
-        at(&link, ms).draw(frame, &mut scene);
+        run_at(&link, ms).draw(frame, &mut scene);
         scene.hits.into_iter().find(|hit| hit.sign == "write-quorum").expect("a quorum").label
     };
     assert_eq!(label(10), "A possible write quorum: W = 2 replicas");
@@ -227,7 +232,8 @@ fn an_example_quorum_is_not_labelled_as_an_operation() {
 
 #[test]
 fn controls_do_not_claim_to_show_the_state_of_the_run() {
-    let label = |diagram, id| entry(diagram).specs.iter().find(|it| it.id == id).expect(id).label;
+    let label =
+        |diagram, id| entry(diagram).specs.iter().find(|spec| spec.id == id).expect(id).label;
     assert_eq!(label("modes", "part"), "scheduled partition");
     assert_eq!(label("guardian", "part"), "scheduled partition");
     assert_eq!(label("guardian", "guard"), "mechanism under test");
@@ -236,7 +242,7 @@ fn controls_do_not_claim_to_show_the_state_of_the_run() {
 #[test]
 fn convergence_does_not_wait_for_the_checker() {
     let link = "cap?pace=manual&part=none&len=3s&ev=ic1-1@0.45,pCD@0.8,ic1-1@1,h@2&t=2.9";
-    let verdicts = crate::reader::open(link).report().verdicts;
-    let converged = verdicts.iter().find(|it| it.id == "converged").expect("the verdict");
+    let verdicts = crate::helpers::open(link).report().verdicts;
+    let converged = verdicts.iter().find(|verdict| verdict.id == "converged").expect("the verdict");
     assert!(converged.since.is_some() && !converged.waiting, "{converged:?}");
 }

@@ -1,7 +1,7 @@
 //! The rules for a run in motion: its narration, its pace, its "Why?" and its pictures.
 
 use crate::first_screen::{SIZES, draw, picture_problems};
-use crate::reader::{assert_none, finish, open, run, selected};
+use crate::helpers::{assert_none, finish, open, run, selected};
 use figure::{Action, Entry, Figure};
 use machine::Time;
 
@@ -36,7 +36,7 @@ fn an_opening_is_narrated_in_ten_to_twenty_seconds_and_legible_at_twenty_moments
             let now = narration.time_after(duration * moment / 19);
             figure.seek(now);
             let found = picture_problems(figure.as_mut(), 0).into_iter();
-            problems.extend(found.map(|it| format!("{}, {now} s, {it}", entry.id)));
+            problems.extend(found.map(|problem| format!("{}, {now} s, {problem}", entry.id)));
             pictures.push(draw(figure.as_mut(), 0, SIZES[0]).items);
         }
         pictures.dedup();

@@ -1,5 +1,6 @@
 //! Properties that every diagram must have.
 
+use crate::helpers::selected;
 use diagrams::ENTRIES;
 use figure::VerdictStatus::Holds;
 use figure::{Action, Clock, Frame};
@@ -11,34 +12,39 @@ use scene::{Scene, Target};
 const FRAME: Frame = Frame { width: 915.0, height: 480.0, view: None, zoom: 1.0 };
 
 fn finished(entry: &Entry, query: &str) -> Box<dyn Figure> {
-    let (link, issues) = Link::parse(&format!("{}?{query}", entry.id));
-    assert_eq!(issues, [], "{query}");
+    let (link, warnings) = Link::parse(&format!("{}?{query}", entry.id));
+    assert_eq!(warnings, [], "{query}");
     let mut figure = entry.open(&link);
     while figure.work(10_000) {}
     figure
 }
 
-/// The same where a protocol runs: on the map none does, so its workbench is opened.
-fn running(entry: &Entry, query: &str) -> Box<dyn Figure> {
+/// Like `finished`, but opens the workbench of `layers`, because its map runs no protocol.
+fn with_protocol(entry: &Entry, query: &str) -> Box<dyn Figure> {
     let bench = if entry.id == "layers" { "show=pbft&" } else { "" };
     finished(entry, &format!("{bench}{query}"))
 }
 
-/// The queries of the presets, without their moments, and the diagram as it opens.
+/// Returns the empty query and the query of each example, without its playhead time.
 fn queries(entry: &Entry) -> Vec<String> {
-    let preset = |query: &str| {
+    let without_time = |query: &str| {
         let kept = query.split('&').filter(|pair| !pair.starts_with("t="));
         kept.collect::<Vec<_>>().join("&")
     };
-    let presets = lessons::of(entry.id).examples.iter().map(|found| preset(found.query()));
-    [String::new()].into_iter().chain(presets).collect()
+    let examples =
+        lessons::of(entry.id).examples.iter().map(|example| without_time(example.query()));
+    [String::new()].into_iter().chain(examples).collect()
 }
 
-fn messages(figure: &dyn Figure) -> Vec<String> {
-    figure.warnings().iter().map(|issue| format!("{}: {}", issue.key, issue.message)).collect()
+fn warning_texts(figure: &dyn Figure) -> Vec<String> {
+    figure
+        .warnings()
+        .iter()
+        .map(|warning| format!("{}: {}", warning.key, warning.message))
+        .collect()
 }
 
-/// The targets in the picture as a whole and in each view, and the figure itself.
+/// Returns the targets of the whole picture and of each view, and the figure's own target.
 fn targets(figure: &mut dyn Figure) -> Vec<Target> {
     let views = figure.entry().views.len();
     let mut targets = vec![Target::default()];
@@ -52,21 +58,18 @@ fn targets(figure: &mut dyn Figure) -> Vec<Target> {
     targets
 }
 
-/// The interventions that are offered at the playhead: what is done, and what the menu says.
+/// Returns the code and the menu label of each intervention that is offered at the playhead.
 fn offered(figure: &mut dyn Figure) -> Vec<(String, String)> {
     let targets = targets(figure);
-    let choices = targets.iter().flat_map(|target| figure.menu(target)).collect::<Vec<_>>();
+    let menu = targets.iter().flat_map(|target| figure.menu(target)).collect::<Vec<_>>();
     let code = |action: &Action| match action {
         Action::Intervene(code) => Some(code.clone()),
         _ => None,
     };
-    choices
-        .iter()
-        .filter_map(|choice| Some((code(&choice.action)?, choice.label.clone())))
-        .collect()
+    menu.iter().filter_map(|item| Some((code(&item.action)?, item.label.clone()))).collect()
 }
 
-/// A moment in the middle of a run, as a link has it.
+/// Returns the middle of the run, rounded down to a whole step if the diagram counts steps.
 fn middle(figure: &dyn Figure) -> Time {
     let second = Time::s(1).as_us();
     let half = figure.end().as_us() / 2;
@@ -74,44 +77,52 @@ fn middle(figure: &dyn Figure) -> Time {
 }
 
 #[test]
-fn a_moment_after_the_end_is_said_and_the_end_is_shown() {
-    for entry in crate::reader::selected() {
+fn a_playhead_after_the_end_is_clamped_with_a_warning() {
+    for entry in selected() {
         let figure = finished(entry, "t=99999");
         assert_eq!(figure.now(), figure.end(), "{}", entry.id);
-        let said = messages(figure.as_ref());
-        assert!(said.iter().any(|said| said.starts_with("t: ")), "{}: {said:?}", entry.id);
+        let warnings = warning_texts(figure.as_ref());
+        assert!(warnings.iter().any(|text| text.starts_with("t: ")), "{}: {warnings:?}", entry.id);
     }
 }
 
 #[test]
-fn an_intervention_after_the_end_and_one_that_is_none_are_said() {
-    for entry in crate::reader::selected() {
-        let mut figure = running(entry, "");
+fn late_and_invalid_interventions_cause_warnings() {
+    for entry in selected() {
+        let mut figure = with_protocol(entry, "");
         figure.seek(middle(figure.as_ref()));
         let Some((code, _)) = offered(figure.as_mut()).into_iter().next() else {
             panic!("{} offers no intervention", entry.id)
         };
-        let late = running(entry, &format!("ev={code}@9000"));
-        let said = messages(late.as_ref());
-        assert!(said.iter().any(|said| said.contains(&format!("{code}@9000"))), "{said:?}");
+        let late = with_protocol(entry, &format!("ev={code}@9000"));
+        let warnings = warning_texts(late.as_ref());
+        assert!(warnings.iter().any(|text| text.contains(&format!("{code}@9000"))), "{warnings:?}");
 
-        let none = running(entry, "ev=?!@0");
-        let said = messages(none.as_ref());
-        assert!(said.iter().any(|said| said.contains("left out")), "{}: {said:?}", entry.id);
-        assert_eq!(none.link(false).ev, "", "{}", entry.id);
+        let invalid = with_protocol(entry, "ev=?!@0");
+        let warnings = warning_texts(invalid.as_ref());
+        assert!(
+            warnings.iter().any(|text| text.contains("left out")),
+            "{}: {warnings:?}",
+            entry.id
+        );
+        assert_eq!(invalid.link(false).ev, "", "{}", entry.id);
     }
 }
 
 #[test]
-fn a_run_that_is_too_large_stops_where_it_is_said_to() {
+fn a_run_stops_at_the_event_limit_with_a_warning() {
     let limit = 200;
-    for entry in crate::reader::selected() {
+    for entry in selected() {
         let mut figure = entry.open_with_limit(limit, &Link::default());
         while figure.work(10_000) {}
-        // A run that is a graph, or is short by its nature, has other limits.
+        // A state graph or an inherently short run does not reach this limit.
         if figure.computed_until() < figure.end() {
-            let said = messages(figure.as_ref());
-            assert!(said.iter().any(|said| said.contains("too large")), "{}: {said:?}", entry.id);
+            let warnings = warning_texts(figure.as_ref());
+            assert!(
+                warnings.iter().any(|text| text.contains("too large")),
+                "{}: {warnings:?}",
+                entry.id
+            );
             figure.seek(figure.end());
             assert_eq!(figure.now(), figure.computed_until(), "{}", entry.id);
         }
@@ -120,26 +131,32 @@ fn a_run_that_is_too_large_stops_where_it_is_said_to() {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn a_verdict_that_turns_is_told_once_and_marked() {
-    for entry in crate::reader::selected() {
+fn a_verdict_change_is_logged_once_and_marked() {
+    for entry in selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             let end = figure.end();
             figure.seek(Time::ZERO);
             figure.take_log_lines();
             figure.seek(end);
-            let (report, said) = (figure.report(), figure.take_log_lines());
-            for verdict in report.verdicts.iter().filter(|one| one.since > Some(Time::ZERO)) {
+            let (report, log) = (figure.report(), figure.take_log_lines());
+            for verdict in report.verdicts.iter().filter(|verdict| verdict.since > Some(Time::ZERO))
+            {
                 let line = format!("{}: {}", verdict.label, verdict.why);
-                let told = said.iter().filter(|said| said.words == line).count();
-                assert_eq!(told, 1, "{}?{query}: {line}", entry.id);
+                let count = log.iter().filter(|logged| logged.words == line).count();
+                assert_eq!(count, 1, "{}?{query}: {line}", entry.id);
             }
-            assert_eq!(figure.take_log_lines(), [], "{}?{query}: nothing is told twice", entry.id);
-            let turned = report
+            assert_eq!(
+                figure.take_log_lines(),
+                [],
+                "{}?{query}: no line is logged twice",
+                entry.id
+            );
+            let violated = report
                 .verdicts
                 .iter()
-                .filter(|one| one.standing == figure::VerdictStatus::Violated);
-            for verdict in turned.filter(|one| one.since.is_some()) {
+                .filter(|verdict| verdict.standing == figure::VerdictStatus::Violated);
+            for verdict in violated.filter(|verdict| verdict.since.is_some()) {
                 let marked = report.marks.iter().any(|mark| Some(mark.at) == verdict.since);
                 assert!(marked, "{}?{query}: {}", entry.id, verdict.label);
             }
@@ -147,17 +164,19 @@ fn a_verdict_that_turns_is_told_once_and_marked() {
     }
 }
 
-/// Keys are told apart by whatever judges them.
+/// The checker and the count of stale reads must both treat each key separately.
 #[test]
 fn a_linearizable_run_has_no_stale_reads() {
     let mut runs = 0;
-    for entry in crate::reader::selected() {
+    for entry in selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             figure.seek(figure.end());
             let report = figure.report();
-            let holds = |id| report.verdicts.iter().any(|it| it.id == id && it.standing == Holds);
-            let stale = report.readout.iter().find(|reading| reading.id == "stale");
+            let holds = |id| {
+                report.verdicts.iter().any(|verdict| verdict.id == id && verdict.standing == Holds)
+            };
+            let stale = report.readout.iter().find(|metric| metric.id == "stale");
             if let Some(stale) = stale.filter(|_| holds("linearizable")) {
                 assert_eq!(stale.text(), "0", "{}?{query}", entry.id);
                 runs += 1;
@@ -168,30 +187,30 @@ fn a_linearizable_run_has_no_stale_reads() {
 }
 
 #[test]
-fn who_takes_no_commands_is_not_asked() {
+fn a_request_to_a_process_that_accepts_none_causes_a_warning() {
     for entry in ENTRIES.iter().filter(|entry| entry.clock == Clock::Time) {
         let figure = finished(entry, "ev=iA-0@0.1");
-        assert!(!messages(figure.as_ref()).is_empty(), "{}", entry.id);
+        assert!(!warning_texts(figure.as_ref()).is_empty(), "{}", entry.id);
     }
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn an_intervention_is_called_the_same_everywhere_and_can_be_taken_back() {
-    for entry in crate::reader::selected() {
-        let mut figure = running(entry, "");
+fn an_intervention_has_a_consistent_label_and_can_be_undone() {
+    for entry in selected() {
+        let mut figure = with_protocol(entry, "");
         let moment = middle(figure.as_ref());
         figure.seek(moment);
         let (before, hash) = (figure.link(false).to_string(), figure.hash());
         for (code, label) in offered(figure.as_mut()).into_iter().take(12) {
-            let mut figure = running(entry, "");
+            let mut figure = with_protocol(entry, "");
             figure.seek(moment);
             figure
                 .apply_action(&Action::Intervene(code.clone()))
-                .unwrap_or_else(|issue| panic!("{}", issue.message));
-            let made = figure.interventions();
-            assert_eq!(made.len(), 1, "{}: {code}", entry.id);
-            let (offered, listed) = (label.to_lowercase(), made[0].label.to_lowercase());
+                .unwrap_or_else(|warning| panic!("{}", warning.message));
+            let interventions = figure.interventions();
+            assert_eq!(interventions.len(), 1, "{}: {code}", entry.id);
+            let (offered, listed) = (label.to_lowercase(), interventions[0].label.to_lowercase());
             assert!(offered.contains(&listed), "{}: {offered} is listed as {listed}", entry.id);
             while figure.work(10_000) {}
             figure.remove_intervention(0);
@@ -203,23 +222,24 @@ fn an_intervention_is_called_the_same_everywhere_and_can_be_taken_back() {
 }
 
 #[test]
-fn what_is_so_already_is_refused_and_nothing_changes() {
-    for entry in crate::reader::selected() {
-        let mut figure = running(entry, "");
+fn a_redundant_intervention_is_rejected_and_changes_nothing() {
+    for entry in selected() {
+        let mut figure = with_protocol(entry, "");
         figure.seek(middle(figure.as_ref()));
         let cut = offered(figure.as_mut()).into_iter().find(|(code, _)| code.starts_with('k'));
         let Some((code, _)) = cut else { continue };
         figure.apply_action(&Action::Intervene(code.clone())).expect("a cut");
         let (link, now) = (figure.link(true).to_string(), figure.now());
-        let refused = figure.apply_action(&Action::Intervene(code)).expect_err("it is cut already");
+        let refused =
+            figure.apply_action(&Action::Intervene(code)).expect_err("the link is already cut");
         assert!(refused.message.contains("already"), "{}", refused.message);
         assert_eq!((figure.link(true).to_string(), figure.now()), (link, now), "{}", entry.id);
     }
 }
 
 #[test]
-fn nothing_is_offered_for_what_is_not_there() {
-    for entry in crate::reader::selected() {
+fn an_unknown_target_has_an_empty_menu() {
+    for entry in selected() {
         let offered = finished(entry, "").menu(&Target::parse("nobody"));
         assert!(offered.is_empty(), "{}: {offered:?}", entry.id);
     }
@@ -227,20 +247,20 @@ fn nothing_is_offered_for_what_is_not_there() {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn everything_that_is_offered_can_be_done() {
-    for entry in crate::reader::selected() {
+fn menu_items_have_labels_and_view_actions_can_be_applied() {
+    for entry in selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             let moment = middle(figure.as_ref());
             figure.seek(moment);
             for target in targets(figure.as_mut()) {
-                for choice in figure.menu(&target).into_iter().take(2) {
-                    assert!(!choice.label.is_empty(), "{}: {target}", entry.id);
-                    // What only looks is done on this one.
-                    if matches!(choice.action, Action::Look(_)) {
+                for item in figure.menu(&target).into_iter().take(2) {
+                    assert!(!item.label.is_empty(), "{}: {target}", entry.id);
+                    // Only view actions are applied, because they leave the run unchanged.
+                    if matches!(item.action, Action::Look(_)) {
                         figure
-                            .apply_action(&choice.action)
-                            .unwrap_or_else(|issue| panic!("{}", issue.message));
+                            .apply_action(&item.action)
+                            .unwrap_or_else(|warning| panic!("{}", warning.message));
                         figure.seek(moment);
                     }
                 }
@@ -251,23 +271,23 @@ fn everything_that_is_offered_can_be_done() {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn a_link_is_the_run_that_it_was_made_of() {
-    for entry in crate::reader::selected() {
+fn a_link_reproduces_its_run() {
+    for entry in selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             let link = figure.link(true).to_string();
             let (parsed, _) = Link::parse(&link);
-            let mut again = entry.open(&parsed);
-            assert_eq!(again.hash(), figure.hash(), "{link}");
-            assert_eq!(again.link(true).to_string(), link);
-            assert_eq!(messages(again.as_ref()), [""; 0], "{link}");
+            let mut reopened = entry.open(&parsed);
+            assert_eq!(reopened.hash(), figure.hash(), "{link}");
+            assert_eq!(reopened.link(true).to_string(), link);
+            assert_eq!(warning_texts(reopened.as_ref()), [""; 0], "{link}");
         }
     }
 }
 
 #[test]
 fn a_diagram_with_a_paste_box_accepts_its_keys() {
-    for entry in crate::reader::selected() {
+    for entry in selected() {
         let keys = match entry.samples {
             Some(figure::PasteBox::RoundTrips) => {
                 "net=own&rtt=Oslo,Rome,41,Delhi,140,120&in=&lead=&from=&users="
@@ -284,35 +304,35 @@ fn a_diagram_with_a_paste_box_accepts_its_keys() {
     }
 }
 
-/// Links with every combination of a diagram's choices and switches, in a short run; of very many every
-/// so manieth.
+/// Returns a query for each combination of a diagram's choices and switches. If there are too many
+/// combinations, returns an evenly spaced sample.
 fn combinations(entry: &Entry) -> Vec<String> {
-    const MOST: usize = 300;
-    let mut all = vec![String::new()];
+    const COMBINATIONS_MAX: usize = 300;
+    let mut queries = vec![String::new()];
     for spec in entry.specs {
         let values: Vec<&str> = match spec.kind {
             Kind::Choice(options) => options.iter().map(|option| option.id).collect(),
             Kind::Switch => vec!["off", "on"],
             _ => continue,
         };
-        let with = |query: &String| {
+        let extend = |query: &String| {
             let pair = |value: &&str| format!("{query}&{}={value}", spec.id);
             values.iter().map(pair).collect::<Vec<_>>()
         };
-        all = all.iter().flat_map(with).collect();
-        // A prime, so that no choice is left out by its rhythm.
-        if all.len() > 64 * MOST {
-            all = all.into_iter().step_by(7).collect();
+        queries = queries.iter().flat_map(extend).collect();
+        // The stride is prime, so that it does not skip the same option in every cycle.
+        if queries.len() > 64 * COMBINATIONS_MAX {
+            queries = queries.into_iter().step_by(7).collect();
         }
     }
-    let every = all.len().div_ceil(MOST) | 1;
-    all.into_iter().step_by(every).collect()
+    let stride = queries.len().div_ceil(COMBINATIONS_MAX) | 1;
+    queries.into_iter().step_by(stride).collect()
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_combination_of_choices_opens_and_runs() {
-    for entry in crate::reader::selected() {
+    for entry in selected() {
         for query in combinations(entry) {
             let link = Link::parse(&format!("{}?len=1ms{query}", entry.id)).0;
             let mut figure = entry.open_with_limit(20_000, &link);
@@ -327,12 +347,14 @@ fn every_combination_of_choices_opens_and_runs() {
 }
 
 #[test]
-fn a_game_that_is_too_large_is_said() {
+fn a_bivalence_game_that_is_too_large_disables_timeouts_with_a_warning() {
     let entry = ENTRIES.iter().find(|entry| entry.id == "bivalence").expect("the diagram");
     let mut figure = entry.open(&Link::parse("bivalence?coin=early&clocks=on").0);
     while figure.work(10_000) {}
     assert!(
-        messages(figure.as_ref()).iter().any(|said| said.contains("Timeouts are switched off"))
+        warning_texts(figure.as_ref())
+            .iter()
+            .any(|text| text.contains("Timeouts are switched off"))
     );
     assert_eq!(figure.param_value("clocks").as_deref(), Some("off"));
 }
@@ -348,66 +370,73 @@ fn every_place_of_the_map_opens_a_run() {
 }
 
 #[test]
-fn evidence_is_dragged_along_its_lifetime() {
+fn dragging_the_point_in_evidence_cost_sets_the_lifetime() {
     let link = Link::parse("evidence-cost?life=1s").0;
     let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
     while figure.work(100_000) || figure.work_auxiliary(100_000) {}
     let mut scene = Scene::default();
     figure.draw(FRAME, &mut scene);
-    let yours = scene
+    let own_point = scene
         .hits
         .iter()
         .find(|hit| hit.matches(&Target::parse("yours")))
-        .expect("a point of one's own");
-    let from = yours.rect.center();
+        .expect("the point of the current settings");
+    let from = own_point.rect.center();
     let tick = scene.items.iter().find_map(|item| match item {
         scene::Item::Text { at, text, .. } if text == "3 s" => Some(*at),
         _ => None,
     });
-    let dragged = figure.gesture_action(&[from, tick.expect("a tick")]).expect("it can be dragged");
+    let dragged = figure.gesture_action(&[from, tick.expect("a tick")]).expect("a drag action");
     assert_eq!(figure.apply_action(&dragged), Ok(()), "{dragged:?}");
     assert!(figure.link(false).to_string().contains("life=3s"), "{dragged:?}");
 }
 
-/// All that a figure has measured, a line each.
-fn measured(figure: &mut dyn Figure) -> Vec<String> {
+/// Finishes all work, and returns one line for each metric, verdict and text alternative row.
+fn final_results(figure: &mut dyn Figure) -> Vec<String> {
     figure::image::run_to_end(figure);
     figure.seek(figure.end());
     let report = figure.report();
-    // Ways out are counted over a reader's visit, not in a run.
-    let readings = report
+    // `escapes` is counted over a reader's visit, not over one run.
+    let metrics = report
         .readout
         .iter()
-        .filter(|one| one.id != "escapes")
-        .map(|one| format!("{}: {}", one.id, one.text()));
-    readings
-        .chain(report.verdicts.into_iter().map(|one| one.why))
+        .filter(|metric| metric.id != "escapes")
+        .map(|metric| format!("{}: {}", metric.id, metric.text()));
+    metrics
+        .chain(report.verdicts.into_iter().map(|verdict| verdict.why))
         .chain(figure.text_alternative().rows.iter().map(|row| row.join(" ")))
         .collect()
 }
 
-/// What a diagram keeps of its measurements when a control moves must not depend on that control.
+/// A measurement that stays cached when a control moves must not depend on that control.
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn after_any_control_a_figure_reports_what_its_link_does() {
-    for entry in crate::reader::selected() {
+fn after_any_control_change_a_figure_has_the_same_results_as_its_link() {
+    for entry in selected() {
         let query = match entry.id {
             "frontier" => "net=continents&runs=1",
             "quorums" => "r=1&w=1",
             _ => "",
         };
         let mut figure = finished(entry, query);
-        measured(figure.as_mut());
+        final_results(figure.as_mut());
         for spec in entry.specs {
-            let now = spec.parse(&figure.param_value(spec.id).unwrap_or_default(), 0).0;
-            let other =
-                if now > spec.min { now.saturating_sub(spec.step) } else { now + spec.step };
+            let current = spec.parse(&figure.param_value(spec.id).unwrap_or_default(), 0).0;
+            let other = if current > spec.min {
+                current.saturating_sub(spec.step)
+            } else {
+                current + spec.step
+            };
             drop(figure.set_param(spec.id, &spec.text(other)));
             let link = figure.link(false);
-            assert_eq!(measured(figure.as_mut()), measured(entry.open(&link).as_mut()), "{link}");
-            drop(figure.set_param(spec.id, &spec.text(now)));
-            measured(figure.as_mut());
+            assert_eq!(
+                final_results(figure.as_mut()),
+                final_results(entry.open(&link).as_mut()),
+                "{link}"
+            );
+            drop(figure.set_param(spec.id, &spec.text(current)));
+            final_results(figure.as_mut());
         }
     }
 }
@@ -416,7 +445,7 @@ fn after_any_control_a_figure_reports_what_its_link_does() {
 #[test]
 fn actions_without_a_button_are_still_offered() {
     for (link, code) in [("bivalence", "siblings"), ("guardian", "on=on"), ("evidence", "pDE")] {
-        let items = crate::reader::open(link).menu(&Target::parse("more-actions"));
-        assert!(items.iter().any(|it| format!("{:?}", it.action).contains(code)), "{items:?}");
+        let items = crate::helpers::open(link).menu(&Target::parse("more-actions"));
+        assert!(items.iter().any(|item| format!("{:?}", item.action).contains(code)), "{items:?}");
     }
 }

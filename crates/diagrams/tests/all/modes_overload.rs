@@ -1,6 +1,6 @@
 //! The busy server in `modes`: its queue against queueing theory, and its metastable failure.
 
-use crate::reader::{amount, run, violated};
+use crate::helpers::{amount, run, violated};
 use figure::{Action, Figure};
 use machine::Time;
 
@@ -201,5 +201,5 @@ fn codes_that_do_not_apply_are_reported() {
 #[test]
 fn the_largest_settings_stop_with_a_warning() {
     let figure = run("modes?system=server&load=5000&retries=100&duration=3600s");
-    assert!(figure.warnings().iter().any(|it| it.message.contains("too large")));
+    assert!(figure.warnings().iter().any(|warning| warning.message.contains("too large")));
 }

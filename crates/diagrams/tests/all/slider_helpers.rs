@@ -1,6 +1,6 @@
 //! Helpers for tests of the sliders: their measure, and the explanation of their effects.
 
-use crate::reader::{finish, open, run};
+use crate::helpers::{finish, open, run};
 use figure::curves::SampledRun;
 use figure::{Action, Figure};
 
@@ -23,7 +23,7 @@ pub fn sampled_run(link: &str) -> (Vec<f64>, Box<dyn Figure>) {
     let shown = run(&format!("{link}&seed=3"));
     let mut sampled = SampledRun { link, seed: 3, values: Vec::new() };
     figure.entry().sample(&mut sampled);
-    (sampled.values.into_iter().map(|it| it.expect("a value")).collect(), shown)
+    (sampled.values.into_iter().map(|value| value.expect("a value")).collect(), shown)
 }
 
 /// Opens a link, changes settings as a reader does, and moves to the end of the run.
@@ -34,11 +34,11 @@ pub fn adjusted(link: &str, query: &str) -> Box<dyn Figure> {
     figure
 }
 
-/// Checks that the explanation contains `words`, and then applies its cure.
-pub fn cure(figure: &mut dyn Figure, words: &str) {
-    let explanation = figure.report().explanation.expect(words);
+/// Checks that the explanation contains `expected_cause`, and then applies its cure.
+pub fn apply_cure(figure: &mut dyn Figure, expected_cause: &str) {
+    let explanation = figure.report().explanation.expect(expected_cause);
     let cause = explanation.cause.replace('\u{a0}', " ");
-    assert!(cause.contains(words) && cause.chars().count() <= 140, "{cause}");
+    assert!(cause.contains(expected_cause) && cause.chars().count() <= 140, "{cause}");
     let settings = explanation.cure.expect("a cure").settings;
     let pairs: Vec<_> = settings.iter().map(|(id, value)| format!("{id}={value}")).collect();
     assert_eq!(figure.apply_action(&Action::Set(pairs.join("&"))), Ok(()));

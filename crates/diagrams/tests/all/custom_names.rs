@@ -1,6 +1,6 @@
 //! An author's names appear in every text for the reader, and change nothing else.
 
-use crate::reader::{assert_none, measured, run, selected};
+use crate::helpers::{assert_none, measured, run, selected};
 use figure::names::Names;
 use figure::{Figure, Frame};
 use machine::Time;
@@ -99,9 +99,12 @@ fn a_value_is_named_but_the_same_number_elsewhere_is_not() {
     assert_eq!((plain.hash(), plain.fingerprint()), (named.hash(), named.fingerprint()));
     let texts = all_texts(named.as_mut(), Time::s(1));
     for text in ["c2 reads $100", "c2 reads Plan A", "B leads term 1", "Client 1"] {
-        assert!(texts.iter().any(|it| it == text), "{text}: {texts:?}");
+        assert!(texts.iter().any(|shown| shown == text), "{text}: {texts:?}");
     }
-    assert!(texts.iter().any(|it| it.starts_with("Client 1 writes balance = Plan A")), "{texts:?}");
+    assert!(
+        texts.iter().any(|shown| shown.starts_with("Client 1 writes balance = Plan A")),
+        "{texts:?}"
+    );
     let traces = [plain, named].map(|figure| {
         let mut lines = Vec::new();
         figure.trace(&mut |event| lines.push(event.text.clone()));
@@ -135,7 +138,8 @@ fn every_written_value_in_the_examples_can_be_named_and_no_mark_is_left() {
                     text.contains(['\u{2063}', '\u{2064}'])
                         || (!names.is_empty() && has_bare_value(text))
                 };
-                problems.extend(texts.iter().find(is_wrong).map(|it| format!("{link}: {it:?}")));
+                problems
+                    .extend(texts.iter().find(is_wrong).map(|shown| format!("{link}: {shown:?}")));
             }
         }
     }
@@ -151,7 +155,7 @@ fn shortened_names_stay_distinct() {
     ] {
         let mut figure = run(&format!("{RAFT}&names={names}"));
         let texts = texts_in(&picture(figure.as_mut(), 0, size));
-        assert!(expected.iter().all(|name| texts.iter().any(|it| it == name)), "{texts:?}");
+        assert!(expected.iter().all(|name| texts.iter().any(|shown| shown == name)), "{texts:?}");
     }
 }
 
@@ -167,8 +171,9 @@ fn a_narrow_picture_omits_a_key_and_marks_a_shortened_value() {
     let mut figure = run(&format!("{RAFT}&names=1:$150000000000000"));
     let texts = texts_in(&picture(figure.as_mut(), 0, PHONE));
     let amounts: Vec<_> = texts.iter().filter(|text| text.contains('$')).collect();
-    let is_honest = |text: &&String| text.ends_with('…') || text.contains("$150000000000000");
-    assert!(!amounts.is_empty() && amounts.iter().all(is_honest), "{texts:?}");
+    let is_whole_or_marked =
+        |text: &&String| text.ends_with('…') || text.contains("$150000000000000");
+    assert!(!amounts.is_empty() && amounts.iter().all(is_whole_or_marked), "{texts:?}");
 }
 
 /// Returns the start of each sentence in the string literals under `path` that begins with "A ".
@@ -195,6 +200,7 @@ fn the_article_is_never_renamed() {
     let renamed = (folders.iter().flat_map(|folder| sentences_with_a(Path::new(folder))))
         .filter(|sentence| !about_the_node.iter().any(|start| sentence.starts_with(start)))
         .filter(|sentence| names.applied(sentence.clone()).starts_with("Oslo"));
-    let problems: Vec<_> = renamed.map(|it| format!("add to AFTER_ARTICLE: {it}")).collect();
+    let problems: Vec<_> =
+        renamed.map(|sentence| format!("add to AFTER_ARTICLE: {sentence}")).collect();
     assert_none(&problems);
 }

@@ -5,7 +5,7 @@ use machine::Progress;
 use models::Violation;
 use params::Link;
 
-/// What is violated of a model.
+/// Checks a model, and returns its violation of `property`.
 fn violation(spec: &str, property: &str) -> Violation {
     let mut exploration = models::start(spec, 100_000).expect("a model");
     while exploration.work(10_000) == Progress::Working {}
@@ -14,31 +14,37 @@ fn violation(spec: &str, property: &str) -> Violation {
 }
 
 #[test]
-fn a_counterexample_is_a_run_of_the_diagram_that_is_judged_alike() {
-    let (possible, ends) = ("a decision stays possible", "every fair run decides");
-    for (spec, property, verdict, standing, why) in [
+fn a_counterexample_replays_in_the_diagram_with_the_same_verdict() {
+    let (possible, terminates) = ("a decision stays possible", "every fair run decides");
+    for (spec, property, verdict, status, why) in [
         ("wait-one", "agreement", "agreement", Violated, "One process has decided 0"),
         ("always-zero", "validity", "validity", Violated, "decided 0, but the inputs are 1 1 1"),
-        ("wait-all crash=yes", ends, "decided", Violated, "The running processes wait forever"),
+        (
+            "wait-all crash=yes",
+            terminates,
+            "decided",
+            Violated,
+            "The running processes wait forever",
+        ),
         ("wait-all crash=yes", possible, "decided", Unknown, "no decision is possible"),
-        ("ben-or", ends, "decided", Unknown, "It can repeat that cycle forever"),
-        ("ben-or coin=parity", ends, "decided", Unknown, "It can repeat that cycle forever"),
+        ("ben-or", terminates, "decided", Unknown, "It can repeat that cycle forever"),
+        ("ben-or coin=parity", terminates, "decided", Unknown, "It can repeat that cycle forever"),
     ] {
         let link = violation(spec, property).link.expect(spec);
-        let (parsed, issues) = Link::parse(&link);
-        assert_eq!(issues, [], "{link}");
+        let (parsed, warnings) = Link::parse(&link);
+        assert_eq!(warnings, [], "{link}");
         let mut figure = diagrams::bivalence::ENTRY.open(&parsed);
         while figure.work(10_000) {}
         assert_eq!(figure.warnings(), [], "{link}");
         let found = figure.report().verdicts.into_iter().find(|found| found.id == verdict);
         let found = found.expect(verdict);
-        assert_eq!(found.standing, standing, "{spec}: {link}: {found:?}");
+        assert_eq!(found.standing, status, "{spec}: {link}: {found:?}");
         assert!(found.why.contains(why), "{spec}: {link}: {found:?}");
     }
 }
 
 #[test]
-fn what_the_diagram_cannot_replay_has_no_link() {
+fn a_counterexample_that_no_diagram_can_replay_has_no_link() {
     for (spec, property) in [
         ("wait-one n=4", "agreement"),
         ("ben-or coin=local", "every fair run decides"),
@@ -50,7 +56,7 @@ fn what_the_diagram_cannot_replay_has_no_link() {
 }
 
 #[test]
-fn executions_in_rounds_say_what_the_faulty_send() {
+fn a_round_based_counterexample_lists_the_messages_of_the_faulty_process() {
     let lines = violation("flood-set n=4 f=1 rounds=1", "agreement").witness;
     assert_eq!(
         lines,

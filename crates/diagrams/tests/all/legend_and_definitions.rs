@@ -1,0 +1,140 @@
+//! The teaching content of each diagram: every mark is in the legend, and every metric and
+//! verdict is defined.
+
+use diagrams::ENTRIES;
+use figure::Frame;
+use figure::{Entry, Figure};
+use lessons::Example;
+use machine::Time;
+use params::Link;
+use scene::{Item, Point, Rect, Scene, Shape};
+use std::collections::BTreeSet;
+
+/// The largest distance between a mark and the hit region that labels it, in pixels.
+const HIT_DISTANCE_MAX: f32 = 8.0;
+
+/// Finds a diagram, and prints its id so that a failure names the diagram.
+fn entry(id: &str) -> &'static Entry {
+    println!("{id}");
+    ENTRIES.iter().find(|entry| entry.id == id).expect("the diagram")
+}
+
+fn computed(entry: &Entry, query: &str) -> Box<dyn Figure> {
+    let mut figure = entry.open(&Link::parse(&format!("{}?{query}", entry.id)).0);
+    while figure.work(10_000) || figure.work_auxiliary(10_000) {}
+    figure
+}
+
+/// Draws every view at the playhead, wide enough for all marks.
+fn draw_views(figure: &mut dyn Figure) -> Vec<Scene> {
+    let count = figure.entry().views.len().max(1);
+    let draw = |view| {
+        let mut scene = Scene::default();
+        figure.draw(Frame { width: 900.0, height: 560.0, view: Some(view), zoom: 1.0 }, &mut scene);
+        scene
+    };
+    (0..count).map(draw).collect()
+}
+
+/// Returns the times at which to check an example: its steps, and each twelfth of its run.
+fn moments(example: &Example, end: Time) -> Vec<Time> {
+    let even = (0..=12).map(|twelfth| Time::us(end.as_us() * twelfth / 12));
+    example.opening_and_steps().into_iter().map(|step| step.at).chain(even).collect()
+}
+
+/// Returns the marks that are inside the scene and not clipped.
+fn visible_marks(scene: &Scene) -> Vec<(Point, Shape)> {
+    let mut clips = vec![Rect::new(0.0, 0.0, scene.width, scene.height)];
+    let mut marks = Vec::new();
+    for item in &scene.items {
+        match item {
+            Item::Clip(rect) => clips.push(*rect),
+            Item::EndClip => _ = clips.pop(),
+            Item::Mark { at, shape, .. } if clips.iter().all(|clip| clip.distance(*at) <= 0.0) => {
+                marks.push((*at, *shape));
+            }
+            _ => {}
+        }
+    }
+    marks
+}
+
+/// Returns true if a hit region covers the point, so that a reader can point at a mark there.
+fn is_covered(scene: &Scene, at: Point) -> bool {
+    scene.hits.iter().any(|hit| match hit.line {
+        Some((from, to)) => at.distance_to_line(from, to) <= HIT_DISTANCE_MAX,
+        None => hit.rect.distance(at) <= HIT_DISTANCE_MAX,
+    })
+}
+
+/// Checks that every drawn symbol is in the legend, and that every mark has a hit region.
+fn check_legend(id: &str) {
+    let entry = entry(id);
+    let known: BTreeSet<_> = entry.legend.iter().map(|symbol| symbol.id).collect();
+    assert_eq!(known.len(), entry.legend.len(), "two legend symbols share an id");
+    let mut drawn = BTreeSet::new();
+    for example in &lessons::of(entry.id).examples {
+        let mut figure = computed(entry, example.query());
+        for at in moments(example, figure.end()) {
+            figure.seek(at);
+            for scene in draw_views(figure.as_mut()) {
+                drawn.extend(
+                    scene.hits.iter().map(|hit| hit.sign).filter(|symbol| !symbol.is_empty()),
+                );
+                for (position, shape) in visible_marks(&scene) {
+                    let name = format!("{}, {at} s: {shape:?} at {position:?}", example.id);
+                    assert!(is_covered(&scene, position), "{name} has no name");
+                }
+            }
+        }
+    }
+    assert_eq!(drawn.difference(&known).collect::<Vec<_>>(), [&""; 0], "not in the legend");
+    for symbol in entry.legend {
+        let mut scene = Scene::default();
+        scene.clear(figure::SAMPLE.0, figure::SAMPLE.1);
+        (symbol.draw)(&mut scene);
+        assert_eq!(scene.validate(), Ok(()), "{}", symbol.id);
+        assert!(!scene.items.is_empty() && !symbol.name.is_empty(), "{}", symbol.id);
+    }
+}
+
+/// Checks that the lesson defines every metric and verdict.
+fn check_definitions(id: &str) {
+    let entry = entry(id);
+    let defined = lessons::of(id).definitions();
+    for example in &lessons::of(entry.id).examples {
+        let mut figure = computed(entry, example.query());
+        figure.seek(figure.end());
+        let report = figure.report();
+        let ids = report.readout.iter().map(|metric| metric.id);
+        for id in ids.chain(report.verdicts.iter().map(|verdict| verdict.id)) {
+            assert!(defined.contains_key(id), "{}: {id} is not defined", entry.id);
+        }
+    }
+}
+
+/// The diagrams whose examples take many seconds to compute.
+const SLOW: [&str; 1] = ["frontier"];
+
+fn fast_diagrams() -> impl Iterator<Item = &'static str> {
+    crate::helpers::selected().into_iter().map(|entry| entry.id).filter(|id| !SLOW.contains(id))
+}
+
+#[test]
+fn every_mark_is_in_the_legend() {
+    fast_diagrams().for_each(check_legend);
+}
+
+#[test]
+fn metrics_and_verdicts_are_explained() {
+    fast_diagrams().for_each(check_definitions);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn slow_diagrams_have_a_legend_and_definitions() {
+    for id in SLOW {
+        check_legend(id);
+        check_definitions(id);
+    }
+}
