@@ -10,13 +10,19 @@ pub struct City {
     /// The display name.
     pub name: &'static str,
     /// The coordinates of the city, not of a data centre.
+    // RENAME place coordinates
     pub place: Coordinates,
     /// The providers' names for their regions in this city, in lower case and separated by `|`.
     regions: &'static str,
 }
 
-const fn city(id: &'static str, name: &'static str, at: (f64, f64), regions: &'static str) -> City {
-    City { id, name, place: Coordinates::new(at.0, at.1), regions }
+const fn city(
+    id: &'static str,
+    name: &'static str,
+    (latitude, longitude): (f64, f64),
+    regions: &'static str,
+) -> City {
+    City { id, name, place: Coordinates::new(latitude, longitude), regions }
 }
 
 /// All known cities, grouped by continent and ordered roughly from west to east.
@@ -86,12 +92,12 @@ impl City {
     #[must_use]
     pub fn find(name: &str) -> Option<&'static Self> {
         let name = name.trim().to_ascii_lowercase();
-        let is = |city: &&City| {
+        let matches_name = |city: &&City| {
             city.id == name
                 || city.name.eq_ignore_ascii_case(&name)
                 || (!name.is_empty() && city.regions.split('|').any(|region| region == name))
         };
-        CITIES.iter().find(is)
+        CITIES.iter().find(matches_name)
     }
 }
 
@@ -109,13 +115,13 @@ mod tests {
     }
 
     #[test]
-    fn no_name_is_given_twice() {
+    fn names_are_unique() {
         let mut names: Vec<_> = CITIES
             .iter()
             .flat_map(|city| {
-                let own = [city.id.to_owned(), city.name.to_lowercase()];
+                let city_names = [city.id.to_owned(), city.name.to_lowercase()];
                 let regions = city.regions.split('|').filter(|name| !name.is_empty());
-                own.into_iter().chain(regions.map(str::to_owned))
+                city_names.into_iter().chain(regions.map(str::to_owned))
             })
             .collect();
         let count = names.len();

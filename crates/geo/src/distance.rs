@@ -21,17 +21,17 @@ pub enum Medium {
     Fibre,
 }
 
-/// Kilometres that light goes in a second in vacuum.
+/// The speed of light in a vacuum, in kilometres per second.
 const LIGHT_KM_S: f64 = 299_792.458;
 /// The group index of common fibre.
 const FIBRE_INDEX: f64 = 1.468;
 
 /// The equatorial radius of the ellipsoid WGS-84, in kilometres.
-const EQUATOR_KM: f64 = 6_378.137;
+const EQUATORIAL_RADIUS_KM: f64 = 6_378.137;
 /// The flattening of WGS-84.
 const FLATTENING: f64 = 1.0 / 298.257_223_563;
 /// The earth's mean radius, in kilometres.
-const MEAN_KM: f64 = 6_371.008_8;
+const MEAN_RADIUS_KM: f64 = 6_371.008_8;
 
 impl Medium {
     /// Returns the time that light needs in this medium along the geodesic between two points.
@@ -58,34 +58,35 @@ impl Coordinates {
     /// distance on a sphere, with an error below 0.6 %.
     #[must_use]
     pub fn km_to(self, to: Self) -> f64 {
-        vincenty(self, to).unwrap_or_else(|| self.angle_to(to) * MEAN_KM)
+        vincenty(self, to).unwrap_or_else(|| self.angle_to(to) * MEAN_RADIUS_KM)
     }
 
     /// Returns a function that maps a fraction (0 to 1) to the point that far along the great
     /// circle to `to`.
     pub fn great_circle_to(self, to: Self) -> impl Fn(f64) -> Self {
         let angle = self.angle_to(to);
-        let (sine, from, to) = (sin(angle), self.vector(), to.vector());
-        move |share| {
+        let (sine, from, to) = (sin(angle), self.unit_vector(), to.unit_vector());
+        move |fraction| {
             if sine < 1e-9 {
                 return self;
             }
-            let (near, far) = (sin((1.0 - share) * angle) / sine, sin(share * angle) / sine);
-            let [x, y, z] = [0, 1, 2].map(|axis| near * from[axis] + far * to[axis]);
+            let (from_weight, to_weight) =
+                (sin((1.0 - fraction) * angle) / sine, sin(fraction * angle) / sine);
+            let [x, y, z] = [0, 1, 2].map(|axis| from_weight * from[axis] + to_weight * to[axis]);
             Self::new(atan2(z, hypot(x, y)).to_degrees(), atan2(y, x).to_degrees())
         }
     }
 
-    /// The angle at the earth's centre, in radians.
+    /// Returns the angle between two points at the earth's centre, in radians.
     fn angle_to(self, to: Self) -> f64 {
-        let (from, to) = (self.vector(), to.vector());
+        let (from, to) = (self.unit_vector(), to.unit_vector());
         let chord = [0, 1, 2].map(|axis| from[axis] - to[axis]);
         let chord = hypot(hypot(chord[0], chord[1]), chord[2]);
         2.0 * asin((chord / 2.0).min(1.0))
     }
 
-    /// The place on the unit sphere.
-    fn vector(self) -> [f64; 3] {
+    /// Returns the point's position on the unit sphere.
+    fn unit_vector(self) -> [f64; 3] {
         let (latitude, longitude) = (self.latitude.to_radians(), self.longitude.to_radians());
         [cos(latitude) * cos(longitude), cos(latitude) * sin(longitude), sin(latitude)]
     }
@@ -100,10 +101,12 @@ struct Arc {
     cos_2_sigma_m: f64,
 }
 
-/// Vincenty's inverse formula, in kilometres; none if it does not converge.
+/// Returns the distance in kilometres by Vincenty's inverse formula, or `None` if it does not
+/// converge.
 fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
-    let reduced = |place: Coordinates| atan((1.0 - FLATTENING) * tan(place.latitude.to_radians()));
-    let (u1, u2) = (reduced(from), reduced(to));
+    let reduced_latitude =
+        |point: Coordinates| atan((1.0 - FLATTENING) * tan(point.latitude.to_radians()));
+    let (u1, u2) = (reduced_latitude(from), reduced_latitude(to));
     let difference = (to.longitude - from.longitude).to_radians();
     let mut lambda = difference;
     for _ in 0..50 {
@@ -112,8 +115,9 @@ fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
             FLATTENING / 16.0 * arc.cos2_alpha * (4.0 + FLATTENING * (4.0 - 3.0 * arc.cos2_alpha));
         let squared = 2.0 * arc.cos_2_sigma_m * arc.cos_2_sigma_m - 1.0;
         let inner = arc.cos_2_sigma_m + c * arc.cos_sigma * squared;
-        let longer = (1.0 - c) * FLATTENING * sin_alpha * (arc.sigma + c * arc.sin_sigma * inner);
-        let next = difference + longer;
+        let correction =
+            (1.0 - c) * FLATTENING * sin_alpha * (arc.sigma + c * arc.sin_sigma * inner);
+        let next = difference + correction;
         if (next - lambda).abs() < 1e-12 {
             return Some(arc.km());
         }
@@ -122,8 +126,8 @@ fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
     None
 }
 
-/// The arc on the auxiliary sphere, with the sine of its azimuth at the equator; none if both
-/// ends are one place.
+/// Returns the arc on the auxiliary sphere and the sine of its azimuth at the equator, or `None` if
+/// its ends coincide.
 fn arc(u1: f64, u2: f64, lambda: f64) -> Option<(Arc, f64)> {
     let (sin1, cos1, sin2, cos2) = (sin(u1), cos(u1), sin(u2), cos(u2));
     let sin_sigma = hypot(cos2 * sin(lambda), cos1 * sin2 - sin1 * cos2 * cos(lambda));
@@ -133,7 +137,7 @@ fn arc(u1: f64, u2: f64, lambda: f64) -> Option<(Arc, f64)> {
     let cos_sigma = sin1 * sin2 + cos1 * cos2 * cos(lambda);
     let sin_alpha = cos1 * cos2 * sin(lambda) / sin_sigma;
     let cos2_alpha = 1.0 - sin_alpha * sin_alpha;
-    // Along the equator the azimuth leaves nothing to correct.
+    // Along the equator, `cos2_alpha` is 0 and the correction term vanishes.
     let on_equator = cos2_alpha < 1e-12;
     let cos_2_sigma_m = if on_equator { 0.0 } else { cos_sigma - 2.0 * sin1 * sin2 / cos2_alpha };
     let sigma = atan2(sin_sigma, cos_sigma);
@@ -141,10 +145,12 @@ fn arc(u1: f64, u2: f64, lambda: f64) -> Option<(Arc, f64)> {
 }
 
 impl Arc {
-    /// Its length on the ellipsoid.
+    /// Returns the arc's length on the ellipsoid.
     fn km(&self) -> f64 {
-        let pole = EQUATOR_KM * (1.0 - FLATTENING);
-        let u = self.cos2_alpha * (EQUATOR_KM * EQUATOR_KM - pole * pole) / (pole * pole);
+        let polar_radius = EQUATORIAL_RADIUS_KM * (1.0 - FLATTENING);
+        let u = self.cos2_alpha
+            * (EQUATORIAL_RADIUS_KM * EQUATORIAL_RADIUS_KM - polar_radius * polar_radius)
+            / (polar_radius * polar_radius);
         let a = 1.0 + u / 16_384.0 * (4_096.0 + u * (-768.0 + u * (320.0 - 175.0 * u)));
         let b = u / 1_024.0 * (256.0 + u * (-128.0 + u * (74.0 - 47.0 * u)));
         let m = self.cos_2_sigma_m;
@@ -152,7 +158,7 @@ impl Arc {
         let third = b / 6.0 * m * (4.0 * sine * sine - 3.0) * (4.0 * squared - 3.0);
         let correction =
             b * sine * (m + b / 4.0 * (self.cos_sigma * (2.0 * squared - 1.0) - third));
-        pole * a * (self.sigma - correction)
+        polar_radius * a * (self.sigma - correction)
     }
 }
 
@@ -161,12 +167,12 @@ mod tests {
     use super::*;
     use crate::City;
 
-    fn place(id: &str) -> Coordinates {
+    fn coordinates(id: &str) -> Coordinates {
         City::find(id).unwrap_or_else(|| panic!("no city {id}")).place
     }
 
     #[test]
-    fn distances_and_floors_are_those_computed_elsewhere() {
+    fn distances_and_latency_bounds_match_reference_values() {
         // Kilometres, and round trips in milliseconds in vacuum and in fibre.
         for (from, to, km, vacuum, fibre) in [
             ("nyc", "lon", 5585.0, 37.3, 54.7),
@@ -191,31 +197,34 @@ mod tests {
             ("tyo", "syd", 7792.0, 52.0, 76.3),
             ("sao", "syd", 13377.0, 89.2, 131.0),
         ] {
-            let (a, b) = (place(from), place(to));
+            let (a, b) = (coordinates(from), coordinates(to));
             assert!((a.km_to(b) - km).abs() < 1.0, "{from}-{to}: {} km", a.km_to(b));
             for (medium, ms) in [(Medium::Vacuum, vacuum), (Medium::Fibre, fibre)] {
-                let floor = medium.min_delay(a, b).rtt().as_us() as f64 / 1e3;
-                assert!((floor - ms).abs() < 0.06, "{from}-{to}, {medium:?}: {floor} ms");
+                let lower_bound = medium.min_delay(a, b).rtt().as_us() as f64 / 1e3;
+                assert!(
+                    (lower_bound - ms).abs() < 0.06,
+                    "{from}-{to}, {medium:?}: {lower_bound} ms"
+                );
             }
         }
     }
 
     #[test]
-    fn odd_pairs_have_a_distance_too() {
+    fn identical_polar_and_antipodal_points_have_a_distance() {
         let here = Coordinates::new(10.0, 20.0);
         assert!(here.km_to(here) < 1e-6);
-        // A quarter of the equator, and the way to a pole.
+        // A quarter of the equator, and the distance from the equator to a pole.
         let (origin, pole) = (Coordinates::new(0.0, 0.0), Coordinates::new(90.0, 0.0));
         assert!((origin.km_to(Coordinates::new(0.0, 90.0)) - 10_018.754).abs() < 0.001);
         assert!((origin.km_to(pole) - 10_001.966).abs() < 0.001);
-        // The longest geodesic there is has 20,004 km.
+        // These points are nearly antipodal: the longest possible geodesic is 20,004 km.
         let opposite = origin.km_to(Coordinates::new(0.5, 179.7));
         assert!((opposite / 19_936.3 - 1.0).abs() < 0.006, "{opposite}");
     }
 
     #[test]
-    fn half_the_way_is_in_the_middle() {
-        let (from, to) = (place("nyc"), place("tyo"));
+    fn the_great_circle_midpoint_is_equidistant_from_both_ends() {
+        let (from, to) = (coordinates("nyc"), coordinates("tyo"));
         let middle = from.great_circle_to(to)(0.5);
         assert!((from.angle_to(middle) - middle.angle_to(to)).abs() < 1e-9);
         assert!((2.0 * from.angle_to(middle) - from.angle_to(to)).abs() < 1e-9);

@@ -9,7 +9,7 @@ use crate::partial::{PartialMatrix, REGIONS_MAX, RTT_MAX_MS};
 use crate::{Matrix, Rtt};
 use std::fmt::Write;
 
-/// The most characters of a region's name in a link.
+/// The maximum length of a region's name in a link, in characters.
 pub const NAME_MAX: usize = 24;
 
 impl Matrix {
@@ -17,19 +17,19 @@ impl Matrix {
     #[must_use]
     pub fn to_link(&self) -> String {
         let mut out = String::new();
-        for (at, region) in self.regions().iter().enumerate() {
-            out.push_str(if at == 0 { "" } else { "," });
+        for (index, region) in self.regions().iter().enumerate() {
+            out.push_str(if index == 0 { "" } else { "," });
             out.push_str(&region.name.replace(' ', "_"));
-            let own = self.rtt(at, at);
-            if own != IN_REGION {
+            let local_rtt = self.rtt(index, index);
+            if local_rtt != IN_REGION {
                 // Writing to a string does not fail.
-                let _ = write!(out, ":{own}");
+                let _ = write!(out, ":{local_rtt}");
             }
-            for before in 0..at {
-                let (there, back) = (self.rtt(before, at), self.rtt(at, before));
-                let _ = write!(out, ",{there}");
-                if there != back {
-                    let _ = write!(out, "/{back}");
+            for earlier in 0..index {
+                let (forward, reverse) = (self.rtt(earlier, index), self.rtt(index, earlier));
+                let _ = write!(out, ",{forward}");
+                if forward != reverse {
+                    let _ = write!(out, "/{reverse}");
                 }
             }
         }
@@ -40,36 +40,36 @@ impl Matrix {
     /// the matrix, if the text is usable, and warnings about the parts that were ignored.
     #[must_use]
     pub fn from_link(text: &str) -> (Option<Self>, Vec<String>) {
-        let mut issues = Vec::new();
-        let mut pairs =
+        let mut warnings = Vec::new();
+        let mut matrix =
             PartialMatrix { names: Vec::new(), rtts: vec![vec![None; REGIONS_MAX]; REGIONS_MAX] };
         let mut parts = text.split(',');
-        let mut read = |part: &str, of: &str| {
-            milliseconds(part).unwrap_or_else(|why| {
-                issues.push(format!("{of}: \"{part}\" {why}."));
+        let mut read = |part: &str, location: &str| {
+            parse_rtt(part).unwrap_or_else(|reason| {
+                warnings.push(format!("{location}: \"{part}\" {reason}."));
                 None
             })
         };
-        while pairs.names.len() < REGIONS_MAX
+        while matrix.names.len() < REGIONS_MAX
             && let Some(part) = parts.next()
         {
-            let at = pairs.names.len();
-            let (part, own) = part.split_once(':').unwrap_or((part, ""));
-            let named = name(part);
-            pairs.rtts[at][at] = read(own, &named);
-            for before in 0..at {
-                let given = parts.next().unwrap_or_default();
-                let (there, back) = given.split_once('/').unwrap_or((given, ""));
-                let of = format!("{} to {named}", pairs.names[before]);
-                pairs.rtts[before][at] = read(there, &of);
-                pairs.rtts[at][before] = read(back, &of);
+            let index = matrix.names.len();
+            let (part, local_rtt) = part.split_once(':').unwrap_or((part, ""));
+            let region = normalize_name(part);
+            matrix.rtts[index][index] = read(local_rtt, &region);
+            for earlier in 0..index {
+                let times = parts.next().unwrap_or_default();
+                let (forward, reverse) = times.split_once('/').unwrap_or((times, ""));
+                let location = format!("{} to {region}", matrix.names[earlier]);
+                matrix.rtts[earlier][index] = read(forward, &location);
+                matrix.rtts[index][earlier] = read(reverse, &location);
             }
-            pairs.names.push(named);
+            matrix.names.push(region);
         }
         if parts.next().is_some() {
-            issues.push(format!("A link holds at most {REGIONS_MAX} regions."));
+            warnings.push(format!("A link holds at most {REGIONS_MAX} regions."));
         }
-        (pairs.complete(&mut issues), issues)
+        (matrix.complete(&mut warnings), warnings)
     }
 }
 
@@ -80,37 +80,37 @@ pub(crate) fn is_name_separator(c: char) -> bool {
 
 /// Normalizes a region name: replaces the separators that links use with spaces, and truncates the
 /// result.
-pub(crate) fn name(text: &str) -> String {
+pub(crate) fn normalize_name(text: &str) -> String {
     let parts = text.split(is_name_separator);
     let parts = parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ");
     parts.chars().take(NAME_MAX).collect::<String>().trim_end().to_owned()
 }
 
-/// Parses a part of a link as a round-trip time in milliseconds, with a decimal point or comma. Returns
-/// `None` for an empty part, a dash, `n/a` or 0.
-fn milliseconds(cell: &str) -> Result<Option<Rtt>, &'static str> {
+/// Parses a part of a link as a round-trip time in milliseconds, with a decimal point or comma.
+/// Returns `None` for an empty part, a dash, `n/a` or 0.
+fn parse_rtt(cell: &str) -> Result<Option<Rtt>, &'static str> {
     let number = cell.trim();
     let number = number.strip_suffix("ms").unwrap_or(number).trim_end();
     if number.chars().all(|c| matches!(c, '-' | '–' | '—')) || number.eq_ignore_ascii_case("n/a")
     {
         return Ok(None);
     }
-    let (whole, part) = number.split_once(['.', ',']).unwrap_or((number, ""));
-    let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty() && part.is_empty() || !digits(whole) || !digits(part) {
+    let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
+    let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    if whole.is_empty() && fraction.is_empty() || !is_digits(whole) || !is_digits(fraction) {
         return Err("is not a number of milliseconds");
     }
     let whole: u32 = if whole.is_empty() { Ok(0) } else { whole.parse() }.unwrap_or(u32::MAX);
     if whole >= RTT_MAX_MS {
         return Err("is more than a minute");
     }
-    // Thousandths are kept, the rest is rounded.
-    let part = part
+    // Read four decimals, and round them to whole microseconds.
+    let fraction = fraction
         .bytes()
         .chain(*b"0000")
         .take(4)
         .fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'));
-    let us = whole * 1_000 + (part + 5) / 10;
+    let us = whole * 1_000 + (fraction + 5) / 10;
     Ok((us > 0).then_some(Rtt::us(us)))
 }
 
@@ -120,11 +120,11 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_can_be_read_and_written_by_hand() {
+    fn a_manually_written_link_round_trips() {
         let text = "Virginia,Dublin,74,South_Africa:0.4,226,178/179.5";
-        let (matrix, issues) = Matrix::from_link(text);
+        let (matrix, warnings) = Matrix::from_link(text);
         let matrix = matrix.expect("a matrix");
-        assert_eq!((issues.len(), matrix.to_link().as_str()), (0, text));
+        assert_eq!((warnings.len(), matrix.to_link().as_str()), (0, text));
         assert_eq!(matrix.rtt(1, 2), Rtt::us(178_000));
         assert_eq!(matrix.rtt(2, 1), Rtt::us(179_500));
         assert_eq!(matrix.rtt(2, 2), Rtt::us(400));
@@ -132,29 +132,29 @@ mod tests {
     }
 
     #[test]
-    fn a_bad_link_keeps_what_it_can() {
-        let (matrix, issues) = Matrix::from_link("A,B,fast,C,10,20");
+    fn an_invalid_link_keeps_its_valid_regions() {
+        let (matrix, warnings) = Matrix::from_link("A,B,fast,C,10,20");
         assert_eq!(matrix.map(|matrix| matrix.regions().len()), Some(2));
-        assert_eq!(issues.len(), 2, "{issues:?}");
+        assert_eq!(warnings.len(), 2, "{warnings:?}");
         assert_eq!(Matrix::from_link("").0, None);
     }
 
     proptest! {
         #[test]
-        fn any_text_is_read(text in ".{0,200}") {
+        fn parsing_never_panics(text in ".{0,200}") {
             let _ = Matrix::from_link(&text);
             let _ = crate::RttTable::read(&text);
         }
 
         #[test]
-        fn what_is_written_is_read(
+        fn any_matrix_round_trips_through_a_link(
             us in prop::collection::vec(1u32..60_000_000, REGIONS_MAX * REGIONS_MAX),
             count in 2..=REGIONS_MAX,
-            alike in any::<bool>(),
+            is_symmetric in any::<bool>(),
         ) {
-            let names = (0..count).map(|at| format!("Region {at}")).collect();
+            let names = (0..count).map(|index| format!("Region {index}")).collect();
             let rtt = |from: usize, to: usize| {
-                let (low, high) = if alike { (from.min(to), from.max(to)) } else { (from, to) };
+                let (low, high) = if is_symmetric { (from.min(to), from.max(to)) } else { (from, to) };
                 Some(Rtt::us(us[low * REGIONS_MAX + high]))
             };
             let rtts = (0..count).map(|from| (0..count).map(|to| rtt(from, to)).collect()).collect();

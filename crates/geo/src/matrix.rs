@@ -19,6 +19,7 @@ pub struct Region {
     /// The display name.
     pub name: String,
     /// The coordinates of the region's city, if known.
+    // RENAME place coordinates
     pub place: Option<Coordinates>,
 }
 
@@ -63,15 +64,18 @@ impl Region {
     /// Creates a region with any name. It has coordinates if the name is a known city or region.
     pub(crate) fn named(name: &str) -> Self {
         let mut id = String::new();
-        for letter in name.chars() {
-            if letter.is_ascii_alphanumeric() || !letter.is_ascii() {
-                id.push(letter.to_ascii_lowercase());
+        for c in name.chars() {
+            if c.is_ascii_alphanumeric() || !c.is_ascii() {
+                id.push(c.to_ascii_lowercase());
             } else if !id.is_empty() && !id.ends_with('-') {
                 id.push('-');
             }
         }
-        let place = City::find(name).map(|city| city.place);
-        Self { id: id.trim_end_matches('-').to_owned(), name: name.to_owned(), place }
+        Self {
+            id: id.trim_end_matches('-').to_owned(),
+            name: name.to_owned(),
+            place: City::find(name).map(|city| city.place),
+        }
     }
 }
 
@@ -83,7 +87,7 @@ impl Matrix {
         rtt: impl Fn(usize, usize) -> Rtt,
     ) -> Self {
         let count = regions.len();
-        let rtts = (0..count * count).map(|at| rtt(at / count, at % count)).collect();
+        let rtts = (0..count * count).map(|index| rtt(index / count, index % count)).collect();
         Self { regions, rtts, source }
     }
 
@@ -103,12 +107,12 @@ impl Matrix {
     #[must_use]
     pub fn find(&self, name: &str) -> Option<usize> {
         let name = name.trim();
-        let is = |region: &Region| {
+        let matches_name = |region: &Region| {
             region.id.eq_ignore_ascii_case(name) || region.name.eq_ignore_ascii_case(name)
         };
-        self.regions.iter().position(is).or_else(|| {
-            let place = City::find(name)?.place;
-            self.regions.iter().position(|region| region.place == Some(place))
+        self.regions.iter().position(matches_name).or_else(|| {
+            let coordinates = City::find(name)?.place;
+            self.regions.iter().position(|region| region.place == Some(coordinates))
         })
     }
 
@@ -129,8 +133,8 @@ impl Matrix {
     /// one-way delays in both directions.
     #[must_use]
     pub fn round_trip(&self, from: usize, to: usize) -> Rtt {
-        let both = self.one_way(from, to).as_us() + self.one_way(to, from).as_us();
-        Rtt::us(both as u32)
+        let total_us = self.one_way(from, to).as_us() + self.one_way(to, from).as_us();
+        Rtt::us(total_us as u32)
     }
 
     /// Returns the regions in `to`, sorted by round-trip time from `from`. The sort is stable.
@@ -140,9 +144,9 @@ impl Matrix {
     pub fn nearest(&self, from: usize, to: &[usize]) -> Vec<usize> {
         let mut sorted = Vec::with_capacity(to.len());
         for &region in to {
-            let far = self.round_trip(from, region);
-            let at = sorted.partition_point(|&other| self.round_trip(from, other) <= far);
-            sorted.insert(at, region);
+            let rtt = self.round_trip(from, region);
+            let index = sorted.partition_point(|&other| self.round_trip(from, other) <= rtt);
+            sorted.insert(index, region);
         }
         sorted
     }
@@ -158,9 +162,9 @@ impl Matrix {
     /// `None` if any region has no coordinates.
     #[must_use]
     pub fn at_light_speed(&self, medium: Medium) -> Option<Self> {
-        let floor =
+        let lower_bound =
             |from, to| self.min_delay(from, to, medium).map_or(Rtt::us(0), OneWayDelay::rtt);
-        self.has_coordinates().then(|| Self::new(self.regions.clone(), self.source, floor))
+        self.has_coordinates().then(|| Self::new(self.regions.clone(), self.source, lower_bound))
     }
 
     /// Returns true if every region has coordinates and can therefore be drawn on a map.
@@ -169,10 +173,11 @@ impl Matrix {
         self.regions.iter().all(|region| region.place.is_some())
     }
 
-    /// Returns the submatrix of the regions in `keep`, in that order.
+    /// Returns the submatrix of the regions in `indices`, in that order.
     #[must_use]
-    pub fn only(&self, keep: &[usize]) -> Self {
-        let regions = keep.iter().map(|&at| self.regions[at].clone()).collect();
-        Self::new(regions, self.source, |from, to| self.rtt(keep[from], keep[to]))
+    // RENAME only submatrix
+    pub fn only(&self, indices: &[usize]) -> Self {
+        let regions = indices.iter().map(|&index| self.regions[index].clone()).collect();
+        Self::new(regions, self.source, |from, to| self.rtt(indices[from], indices[to]))
     }
 }

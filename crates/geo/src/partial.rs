@@ -18,20 +18,20 @@ pub(crate) struct PartialMatrix {
 impl PartialMatrix {
     /// Builds the matrix, copying each missing direction from the opposite direction. Regions are
     /// dropped until every pair has a time. Returns `None` if fewer than two regions remain.
-    pub fn complete(mut self, issues: &mut Vec<String>) -> Option<Matrix> {
-        while let Some((at, other)) = self.least_known() {
-            let [out, other] = [at, other].map(|at| self.names[at].clone());
-            issues.push(format!(
-                "There is no round-trip time between {other} and {out}, so {out} is left out."
+    pub fn complete(mut self, warnings: &mut Vec<String>) -> Option<Matrix> {
+        while let Some((index, other)) = self.least_complete_region() {
+            let [dropped, other] = [index, other].map(|index| self.names[index].clone());
+            warnings.push(format!(
+                "There is no round-trip time between {other} and {dropped}, so {dropped} is left out."
             ));
-            self.names.remove(at);
-            self.rtts.remove(at);
+            self.names.remove(index);
+            self.rtts.remove(index);
             for row in &mut self.rtts {
-                row.remove(at);
+                row.remove(index);
             }
         }
         if self.names.len() < 2 {
-            issues.push("A matrix needs at least 2 regions.".to_owned());
+            warnings.push("A matrix needs at least 2 regions.".to_owned());
             return None;
         }
         let regions = self.names.iter().map(|name| Region::named(name)).collect();
@@ -39,14 +39,16 @@ impl PartialMatrix {
         Some(Matrix::new(regions, Source::Pasted, |from, to| rtt(from, to).unwrap_or(IN_REGION)))
     }
 
-    /// Returns the last of the regions with the most missing times, and a region to which it has none.
-    fn least_known(&self) -> Option<(usize, usize)> {
-        let lacks = |at: usize, other: usize| {
-            at != other && self.rtts[at][other].or(self.rtts[other][at]).is_none()
+    /// Returns the last of the regions with the most missing times, and a region to which it has
+    /// none.
+    fn least_complete_region(&self) -> Option<(usize, usize)> {
+        let is_missing = |index: usize, other: usize| {
+            index != other && self.rtts[index][other].or(self.rtts[other][index]).is_none()
         };
-        let all = 0..self.names.len();
-        let lacking = |at: usize| all.clone().filter(move |&other| lacks(at, other));
-        let worst = all.clone().max_by_key(|&at| lacking(at).count())?;
-        Some((worst, lacking(worst).next()?))
+        let regions = 0..self.names.len();
+        let missing_peers =
+            |index: usize| regions.clone().filter(move |&other| is_missing(index, other));
+        let worst = regions.clone().max_by_key(|&index| missing_peers(index).count())?;
+        Some((worst, missing_peers(worst).next()?))
     }
 }

@@ -11,10 +11,10 @@ use crate::link::{self, NAME_MAX};
 use crate::matrix::IN_REGION;
 use crate::partial::{PartialMatrix, REGIONS_MAX};
 use crate::{City, Matrix, Medium, Region, Rtt};
-use cells::{Times, key, list};
+use cells::{Times, join_limited, name_key};
 use input::quote;
 
-/// The most notes about one table. Further notes are only counted.
+/// The maximum number of notes about one table. Further notes are only counted.
 const NOTES_MAX: usize = 8;
 
 const NOT_A_TABLE: &str = "This is not a table of round-trip times. The first row and the first \
@@ -36,11 +36,12 @@ impl RttTable {
     /// milliseconds. `docs/your-data.md` describes the accepted forms.
     ///
     /// # Errors
-    /// The text is not such a table, or it has two readings. The message names the line or cell.
+    /// The text is not such a table, or it is ambiguous. The message names the line or cell.
     pub fn read(text: &str) -> Result<Self, String> {
         let text = input::normalize(text);
         // A title that happens to name a row gives a matrix of one region.
-        let grid = grid::read(&text).filter(|it| !it.as_ref().is_ok_and(|it| it.names.len() < 2));
+        let grid = grid::read(&text)
+            .filter(|result| !result.as_ref().is_ok_and(|cells| cells.names.len() < 2));
         let mut cells = grid.or_else(|| pairs::read(&text)).ok_or(NOT_A_TABLE)??;
         if cells.names.len() < 2 {
             return Err("A table needs at least 2 regions.".to_owned());
@@ -87,39 +88,44 @@ impl RttTable {
     /// the table has neither direction.
     #[must_use]
     pub fn round_trip(&self, from: usize, to: usize) -> Option<Rtt> {
-        let (there, back) = (self.rtt(from, to), self.rtt(to, from));
-        let there = there.or(back).or((from == to).then_some(IN_REGION))?;
-        let both = there.one_way().as_us() + back.unwrap_or(there).one_way().as_us();
-        Some(Rtt::us(both as u32))
+        let (forward, reverse) = (self.rtt(from, to), self.rtt(to, from));
+        let forward = forward.or(reverse).or((from == to).then_some(IN_REGION))?;
+        let total_us = forward.one_way().as_us() + reverse.unwrap_or(forward).one_way().as_us();
+        Some(Rtt::us(total_us as u32))
     }
 
-    /// Finds a region by its name. Failing that, it tries other letter case, accents and punctuation, one
-    /// word of a longer name, and another name of the same city.
+    /// Finds a region by its name. Failing that, it tries other letter case, accents and
+    /// punctuation, one word of a longer name, and another name of the same city.
     ///
     /// # Errors
     /// No region matches, or several match equally well.
     pub fn find(&self, name: &str) -> Result<usize, String> {
         let name = name.trim();
         let id = |name: &str| Region::named(name).id;
-        let letters = |name: &str| key(name).chars().filter_map(plain_letter).collect::<String>();
-        let city = |name: &str| City::find(name).or_else(|| City::find(&id(name))).map(|it| it.id);
+        let alphanumeric_key =
+            |name: &str| name_key(name).chars().filter_map(strip_accent).collect::<String>();
+        let city =
+            |name: &str| City::find(name).or_else(|| City::find(&id(name))).map(|city| city.id);
         let has_word = |known: &str| {
-            let mut words = known.split(|it: char| it.is_whitespace() || "(),".contains(it));
+            let mut words = known.split(|c: char| c.is_whitespace() || "(),".contains(c));
             !name.is_empty() && words.any(|word| word.eq_ignore_ascii_case(name))
         };
-        let tests: [&dyn Fn(&str) -> bool; 6] = [
-            &|known| key(known) == key(name),
+        let matchers: [&dyn Fn(&str) -> bool; 6] = [
+            &|known| name_key(known) == name_key(name),
             &|known| id(known) == id(name),
-            &|known| letters(known) == letters(name),
-            &|known| id(&link::name(known)) == id(name),
+            &|known| alphanumeric_key(known) == alphanumeric_key(name),
+            &|known| id(&link::normalize_name(known)) == id(name),
             // Only a code such as `us-east-1` identifies a region; `east` does not.
             &|known| name.contains(['-', '_']) && has_word(known),
             &|known| city(name).is_some() && city(known) == city(name),
         ];
-        let names = |of: &[usize]| list(of.iter().map(|&at| quote(&self.names[at])), 20);
+        let names = |indices: &[usize]| {
+            join_limited(indices.iter().map(|&index| quote(&self.names[index])), 20)
+        };
         let all: Vec<_> = (0..self.names.len()).collect();
-        for test in tests {
-            let found: Vec<_> = all.iter().copied().filter(|&at| test(&self.names[at])).collect();
+        for matcher in matchers {
+            let found: Vec<_> =
+                all.iter().copied().filter(|&index| matcher(&self.names[index])).collect();
             match found[..] {
                 [] => {}
                 [only] => return Ok(only),
@@ -129,37 +135,41 @@ impl RttTable {
         Err(format!("unknown region \"{}\"; expected one of {}", quote(name), names(&all)))
     }
 
-    /// Builds the matrix of the regions in `keep` for a page, with warnings about the selection.
+    /// Builds the matrix of the regions in `selection` for a page, with warnings about the
+    /// selection.
     ///
     /// It takes the first [`REGIONS_MAX`] of them, and leaves out regions until every pair has a
     /// time. Names are adapted to a link and stay distinct. The matrix is `None` if fewer than two
     /// regions remain.
     #[must_use]
-    pub fn select(&self, keep: &[usize]) -> (Option<Matrix>, Vec<String>) {
+    pub fn select(&self, selection: &[usize]) -> (Option<Matrix>, Vec<String>) {
         let mut notes = Vec::new();
-        if keep.len() > REGIONS_MAX {
-            let count = keep.len();
+        if selection.len() > REGIONS_MAX {
+            let count = selection.len();
             notes.push(format!(
                 "The table has {count} regions; only the first {REGIONS_MAX} are used."
             ));
         }
-        let keep = &keep[..keep.len().min(REGIONS_MAX)];
+        let selection = &selection[..selection.len().min(REGIONS_MAX)];
         let mut names = Vec::new();
-        for &at in keep {
-            let name = name_for_link(&self.names[at], &names);
-            if key(&name) != key(&self.names[at]) {
-                notes.push(format!("{} is shown as {name}.", quote(&self.names[at])));
+        for &index in selection {
+            let name = name_for_link(&self.names[index], &names);
+            if name_key(&name) != name_key(&self.names[index]) {
+                notes.push(format!("{} is shown as {name}.", quote(&self.names[index])));
             }
             names.push(name);
         }
-        let row = |&from: &usize| keep.iter().map(|&to| self.rtt(from, to)).collect();
-        let rtts = keep.iter().map(row).collect();
+        let row = |&from: &usize| selection.iter().map(|&to| self.rtt(from, to)).collect();
+        let rtts = selection.iter().map(row).collect();
         let matrix = PartialMatrix { names, rtts }.complete(&mut notes);
         notes.extend(matrix.as_ref().and_then(|matrix| {
             let all = || 0..matrix.regions().len();
             let mut pairs = all().flat_map(|from| all().map(move |to| (from, to)));
             pairs.find_map(|(from, to)| {
-                faster_than_light([from, to].map(|at| &matrix.regions()[at]), matrix.rtt(from, to))
+                faster_than_light(
+                    [from, to].map(|index| &matrix.regions()[index]),
+                    matrix.rtt(from, to),
+                )
             })
         }));
         (matrix, notes)
@@ -168,27 +178,27 @@ impl RttTable {
     /// Returns a warning if the time between two regions is less than light needs.
     #[must_use]
     pub fn implausible(&self, from: usize, to: usize) -> Option<String> {
-        let regions = [from, to].map(|at| Region::named(&self.names[at].replace('_', " ")));
+        let regions = [from, to].map(|index| Region::named(&self.names[index].replace('_', " ")));
         faster_than_light(regions.each_ref(), self.rtt(from, to).or(self.rtt(to, from))?)
     }
 }
 
 /// Returns a lower-case letter or digit without its accent, or `None` for any other character.
-fn plain_letter(letter: char) -> Option<char> {
+fn strip_accent(letter: char) -> Option<char> {
     let mut plain = "àáâãäåçèéêëìíîïñòóôõöùúûüý".chars().zip("aaaaaaceeeeiiiinooooouuuuy".chars());
-    let letter = plain.find(|it| it.0 == letter).map_or(letter, |it| it.1);
+    let letter = plain.find(|(accented, _)| *accented == letter).map_or(letter, |(_, base)| base);
     letter.is_alphanumeric().then_some(letter)
 }
 
 fn faster_than_light([from, to]: [&Region; 2], rtt: Rtt) -> Option<String> {
-    let floor = Medium::Vacuum.min_delay(from.place?, to.place?).rtt();
-    (rtt < floor).then(|| {
+    let lower_bound = Medium::Vacuum.min_delay(from.place?, to.place?).rtt();
+    (rtt < lower_bound).then(|| {
         format!(
             "{} to {}: {rtt} ms is less than the {} ms that light needs for the round trip. Are \
              these one-way delays?",
             from.name,
             to.name,
-            floor.as_us() / 1_000
+            lower_bound.as_us() / 1_000
         )
     })
 }
@@ -197,18 +207,19 @@ fn faster_than_light([from, to]: [&Region; 2], rtt: Rtt) -> Option<String> {
 /// loses its middle, because similar regions differ at the end.
 fn name_for_link(name: &str, taken: &[String]) -> String {
     let words = name.split(link::is_name_separator).filter(|word| !word.is_empty());
-    let letters: Vec<char> = words.collect::<Vec<_>>().join(" ").chars().collect();
+    let chars: Vec<char> = words.collect::<Vec<_>>().join(" ").chars().collect();
     let id = |name: &str| Region::named(name).id;
     let mut suffix = String::new();
     for number in 2.. {
-        let room = NAME_MAX - suffix.len();
-        let mut short: String = if letters.len() <= room {
-            letters.iter().collect()
+        let max_length = NAME_MAX - suffix.len();
+        let mut short: String = if chars.len() <= max_length {
+            chars.iter().collect()
         } else {
-            let (start, end) = (&letters[..room / 2], &letters[letters.len() - (room - 1) / 2..]);
+            let (start, end) =
+                (&chars[..max_length / 2], &chars[chars.len() - (max_length - 1) / 2..]);
             start.iter().chain(&['…']).chain(end).collect()
         };
-        short = link::name(&(short + &suffix));
+        short = link::normalize_name(&(short + &suffix));
         if !id(&short).is_empty() && taken.iter().all(|other| id(other) != id(&short)) {
             return short;
         }

@@ -54,10 +54,10 @@ impl OneWayDelay {
 /// Formats the time in milliseconds, with at most three decimals and no unit: `67`, `0.25`.
 impl fmt::Display for Rtt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (whole, part) = (self.0 / 1_000, self.0 % 1_000);
-        if part == 0 {
+        let (whole, fraction) = (self.0 / 1_000, self.0 % 1_000);
+        if fraction == 0 {
             return write!(f, "{whole}");
         }
-        write!(f, "{whole}.{}", format!("{part:03}").trim_end_matches('0'))
+        write!(f, "{whole}.{}", format!("{fraction:03}").trim_end_matches('0'))
     }
 }

@@ -18,7 +18,7 @@ pub enum Topology {
     Planet,
 }
 
-/// As published; its head has the provider's names.
+/// The measurements as published. The header has the provider's names for the regions.
 const MEASURED: &str = include_str!("../../../static/rtt/azure-p50-2024-04-09.csv");
 
 impl Topology {
@@ -30,41 +30,41 @@ impl Topology {
     #[must_use]
     pub fn matrix(self) -> Matrix {
         match self {
-            Self::Zone => alike(
+            Self::Zone => uniform(
                 &["Rack 1", "Rack 2", "Rack 3", "Rack 4", "Rack 5"],
                 Rtt::us(300),
                 Rtt::us(100),
             ),
-            Self::Region => alike(&["Zone 1", "Zone 2", "Zone 3"], IN_REGION, Rtt::us(300)),
-            Self::Continent => of(&["dub", "lon", "fra"]),
-            Self::Continents => of(&["dub", "lon", "fra", "iad", "sea"]),
+            Self::Region => uniform(&["Zone 1", "Zone 2", "Zone 3"], IN_REGION, Rtt::us(300)),
+            Self::Continent => measured_subset(&["dub", "lon", "fra"]),
+            Self::Continents => measured_subset(&["dub", "lon", "fra", "iad", "sea"]),
             Self::Planet => measured(),
         }
     }
 }
 
-/// Places all equally far from each other.
-fn alike(names: &[&str], apart: Rtt, own: Rtt) -> Matrix {
+/// Returns a matrix with one round-trip time `between` any two regions, and another `within` each.
+fn uniform(names: &[&str], between: Rtt, within: Rtt) -> Matrix {
     let regions = names.iter().map(|name| Region::named(name)).collect();
-    Matrix::new(regions, Source::Illustrative, |from, to| if from == to { own } else { apart })
+    Matrix::new(regions, Source::Illustrative, |from, to| if from == to { within } else { between })
 }
 
-fn of(ids: &[&str]) -> Matrix {
+fn measured_subset(ids: &[&str]) -> Matrix {
     let planet = measured();
-    let keep: Vec<_> = ids.iter().filter_map(|id| planet.find(id)).collect();
-    planet.only(&keep)
+    let indices: Vec<_> = ids.iter().filter_map(|id| planet.find(id)).collect();
+    planet.only(&indices)
 }
 
-/// The measured matrix, its regions named by their cities.
+/// Returns the measured matrix, whose regions are named after their cities.
 fn measured() -> Matrix {
-    // Reports ask for it, several times a second.
-    static READ: std::sync::LazyLock<Matrix> = std::sync::LazyLock::new(read);
-    READ.clone()
+    // The matrix is cached, because reports request it several times a second.
+    static MATRIX: std::sync::LazyLock<Matrix> = std::sync::LazyLock::new(parse_measured);
+    MATRIX.clone()
 }
 
 /// Reads the embedded file, which is a square table of whole milliseconds. The reader of users'
 /// tables is not used here, because every diagram would have to download it.
-fn read() -> Matrix {
+fn parse_measured() -> Matrix {
     let (mut regions, mut rtts) = (Vec::new(), Vec::new());
     for line in MEASURED.split('\n').skip(1) {
         let mut cells = line.split(',').map(str::trim);
@@ -83,20 +83,25 @@ mod tests {
     use crate::Medium;
 
     #[test]
-    fn nothing_measured_beats_light_in_fibre() {
+    fn no_measured_time_is_faster_than_light_in_fibre() {
         let planet = Topology::Planet.matrix();
         assert!(planet.has_coordinates());
         assert_eq!(planet.regions().len(), 11);
-        for (from, to) in (0..121).map(|at| (at / 11, at % 11)).filter(|(from, to)| from != to) {
-            let floor = planet.min_delay(from, to, Medium::Fibre).expect("places").rtt();
-            assert!(planet.rtt(from, to) > floor, "{from} to {to}: {floor} ms in fibre");
+        for (from, to) in
+            (0..121).map(|index| (index / 11, index % 11)).filter(|(from, to)| from != to)
+        {
+            let lower_bound = planet.min_delay(from, to, Medium::Fibre).expect("coordinates").rtt();
+            assert!(
+                planet.rtt(from, to) > lower_bound,
+                "{from} to {to}: {lower_bound} ms in fibre"
+            );
         }
     }
 
     #[test]
     fn the_general_reader_gives_the_same_measurements() {
         let (table, planet) = (crate::RttTable::read(MEASURED).expect("a table"), measured());
-        for (from, to) in (0..121).map(|at| (at / 11, at % 11)) {
+        for (from, to) in (0..121).map(|index| (index / 11, index % 11)) {
             assert_eq!(planet.find(&table.names()[from]), Some(from));
             assert_eq!(table.round_trip(from, to), Some(planet.round_trip(from, to)));
             assert_eq!(table.rtt(from, to).unwrap_or(IN_REGION), planet.rtt(from, to));
@@ -104,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn directions_are_kept_apart() {
+    fn each_direction_keeps_its_own_time() {
         let planet = Topology::Planet.matrix();
         let [virginia, dublin] = ["iad", "North Europe"].map(|name| planet.find(name).expect(name));
         assert_eq!(planet.rtt(virginia, dublin), Rtt::us(68_000));

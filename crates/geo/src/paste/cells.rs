@@ -36,7 +36,7 @@ pub(super) struct Cells {
     /// The corner of a matrix, or the header of a list's column of times.
     pub heading: String,
     /// The description of a list of pairs, or `None` for a matrix.
-    pub list: Option<String>,
+    pub list_description: Option<String>,
     separator: Separator,
     indices: BTreeMap<String, usize>,
 }
@@ -54,7 +54,7 @@ impl Cells {
                 .collect(),
             unit: None,
             heading: String::new(),
-            list: None,
+            list_description: None,
             separator: table.separator(),
             indices: BTreeMap::new(),
         }
@@ -62,7 +62,7 @@ impl Cells {
 
     /// Returns the index of a region, and adds the region if it is new.
     pub fn region(&mut self, name: &str) -> usize {
-        *self.indices.entry(key(name)).or_insert_with(|| {
+        *self.indices.entry(name_key(name)).or_insert_with(|| {
             self.names.push(label(name).to_owned());
             self.names.len() - 1
         })
@@ -70,7 +70,7 @@ impl Cells {
 
     /// Returns true if a region of this name has been added.
     pub fn has_region(&self, name: &str) -> bool {
-        self.indices.contains_key(&key(name))
+        self.indices.contains_key(&name_key(name))
     }
 
     /// Reads all cells. Returns the times and a summary, and adds a note for each invalid cell.
@@ -90,8 +90,9 @@ impl Cells {
         let legs = if is_one_way { 2 } else { 1 };
         let (mut times, mut notes) = (Times::new(), Vec::from_iter(note));
         for (cell, number) in self.cells.iter().zip(numbers) {
-            let problem =
-                |why: &str| format!("{}: \"{}\" {why}.", self.place(cell), quote(&cell.text));
+            let problem = |reason: &str| {
+                format!("{}: \"{}\" {reason}.", self.location(cell), quote(&cell.text))
+            };
             let number = match number {
                 Err(error @ NumberError::Ambiguous) => return Err(problem(&error.to_string())),
                 Ok(number) if number.is_zero() => continue,
@@ -101,8 +102,8 @@ impl Cells {
                     continue;
                 }
             };
-            let is_bare = number.unit.or(unit_of(cell)).is_none();
-            if is_bare && !units.is_empty() && !units.contains(&Unit::Millisecond) {
+            let lacks_unit = number.unit.or(unit_of(cell)).is_none();
+            if lacks_unit && !units.is_empty() && !units.contains(&Unit::Millisecond) {
                 let other = units[0].symbol();
                 return Err(problem(&format!(
                     "has no unit, but other cells are in {other}; add its unit"
@@ -114,16 +115,16 @@ impl Cells {
             };
             let (first, line) = *times.entry((cell.from, cell.to)).or_insert((rtt, cell.line));
             if first != rtt {
-                let why =
+                let reason =
                     format!("differs from the {first} ms in line {line}; keep one time per pair");
-                return Err(problem(&why));
+                return Err(problem(&reason));
             }
         }
         self.notes.extend(notes);
-        let mut between = times.iter().filter(|((from, to), _)| from != to).peekable();
+        let mut cross_region = times.iter().filter(|((from, to), _)| from != to).peekable();
         if units.is_empty()
-            && between.peek().is_some()
-            && between.all(|(_, it)| it.0.as_us() < 1_000)
+            && cross_region.peek().is_some()
+            && cross_region.all(|(_, (rtt, _))| rtt.as_us() < 1_000)
         {
             let note =
                 "Every time is below 1 ms. If the times are seconds, write (s) in the header.";
@@ -131,7 +132,7 @@ impl Cells {
         }
         let mut summary = self.summary(times.len(), &units, notation);
         let differs = |(&(from, to), (rtt, _)): (_, &(Rtt, usize))| {
-            times.get(&(to, from)).is_some_and(|(back, _)| back != rtt)
+            times.get(&(to, from)).is_some_and(|(reverse, _)| reverse != rtt)
         };
         if times.iter().any(differs) {
             summary += " Where the two directions differ, a round trip takes their mean.";
@@ -143,12 +144,12 @@ impl Cells {
     fn stated_unit(&self) -> Result<Option<Unit>, String> {
         let mut stated = self.unit;
         for (line, text) in &self.skipped {
-            let text = text.trim_matches(|it: char| it.is_whitespace() || ",;\"|*".contains(it));
+            let text = text.trim_matches(|c: char| c.is_whitespace() || ",;\"|*".contains(c));
             match (stated, Unit::in_label(text)) {
-                (Some(one), Some(other)) if one != other && self.unit.is_none() => {
-                    let [one, other] = [one, other].map(Unit::symbol);
+                (Some(earlier), Some(other)) if earlier != other && self.unit.is_none() => {
+                    let [earlier, other] = [earlier, other].map(Unit::symbol);
                     return Err(format!(
-                        "Line {line} names the unit {other}, but an earlier line names {one}. Put \
+                        "Line {line} names the unit {other}, but an earlier line names {earlier}. Put \
                          the unit into the header."
                     ));
                 }
@@ -158,15 +159,17 @@ impl Cells {
         Ok(stated)
     }
 
-    /// Decides the decimal sign. A reading that gives more than a minute is not a possible one.
+    /// Decides the decimal sign. A sign that would give a time above one minute is ruled out.
     fn notation(&self, stated: Option<Unit>) -> Notation {
-        let mut notation = Notation::of(self.cells.iter().map(|it| &it.text), Some(self.separator));
-        let is_fine = |cell: &Cell| {
-            let own = Number::parse(&cell.text, Decimal::Point).and_then(|number| number.unit);
-            matches!(own.or(cell.unit).or(stated), Some(Unit::Microsecond | Unit::Nanosecond))
+        let mut notation =
+            Notation::of(self.cells.iter().map(|cell| &cell.text), Some(self.separator));
+        let has_small_unit = |cell: &Cell| {
+            let cell_unit =
+                Number::parse(&cell.text, Decimal::Point).and_then(|number| number.unit);
+            matches!(cell_unit.or(cell.unit).or(stated), Some(Unit::Microsecond | Unit::Nanosecond))
         };
         // 40.000 µs is as likely to be 40 ms as 0.04 ms.
-        if notation.is_assumed && self.cells.iter().any(is_fine) {
+        if notation.is_assumed && self.cells.iter().any(has_small_unit) {
             notation.decimal = None;
         }
         if notation.decimal.is_none() && !notation.is_mixed {
@@ -184,9 +187,10 @@ impl Cells {
         notation
     }
 
-    fn place(&self, cell: &Cell) -> String {
-        let [from, to] = [cell.from, cell.to].map(|at| quote(&self.names[at]));
-        match self.list {
+    /// Describes the position of a cell for a message.
+    fn location(&self, cell: &Cell) -> String {
+        let [from, to] = [cell.from, cell.to].map(|index| quote(&self.names[index]));
+        match self.list_description {
             Some(_) => format!("Line {}, {from} to {to}", cell.line),
             None => format!("Row {from}, column {to}"),
         }
@@ -194,13 +198,13 @@ impl Cells {
 
     fn summary(&self, times: usize, units: &[Unit], notation: Notation) -> String {
         let (regions, format) = (self.names.len(), self.separator.name());
-        let layout = self.list.as_deref().unwrap_or("matrix");
+        let layout = self.list_description.as_deref().unwrap_or("matrix");
         let times = if times == 1 { "1 time".to_owned() } else { format!("{times} times") };
         let units = match units {
             [] => "No unit is given, so the times are in ms".to_owned(),
             _ => format!(
                 "The times are in {}",
-                list(units.iter().map(|it| it.symbol().to_owned()), 4)
+                join_limited(units.iter().map(|unit| unit.symbol().to_owned()), 4)
             ),
         };
         let sign = match notation.decimal {
@@ -208,7 +212,7 @@ impl Cells {
             Some(Decimal::Comma) => ", with a decimal comma",
             None => "",
         };
-        let lines = list(self.skipped.iter().map(|(line, _)| line.to_string()), 10);
+        let lines = join_limited(self.skipped.iter().map(|(line, _)| line.to_string()), 10);
         let skipped = if lines.is_empty() {
             lines
         } else {
@@ -233,14 +237,14 @@ pub(super) fn label(cell: &str) -> &str {
     let link = cell.strip_prefix('[').and_then(|rest| rest.strip_suffix(')')?.split_once("]("));
     let cell = link.map_or(cell, |(text, _)| text);
     cell.strip_prefix("__")
-        .and_then(|it| it.strip_suffix("__"))
+        .and_then(|rest| rest.strip_suffix("__"))
         .unwrap_or(cell)
         .trim_matches(['*', ':'])
 }
 
 /// Returns the form of a name under which a row and a column are the same region.
-pub(super) fn key(name: &str) -> String {
-    let words = label(name).split(|it: char| it.is_whitespace() || "_.-".contains(it));
+pub(super) fn name_key(name: &str) -> String {
+    let words = label(name).split(|c: char| c.is_whitespace() || "_.-".contains(c));
     words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ").to_lowercase()
 }
 
@@ -266,9 +270,9 @@ pub(super) fn rows<'a>(table: &Table<'a>) -> Result<Vec<Row<'a>>, String> {
     rows.filter(|row| !row.as_ref().is_ok_and(|row| row.cells == table.header().cells)).collect()
 }
 
-/// Joins at most `most` items with commas, and counts the rest.
-pub(super) fn list(items: impl ExactSizeIterator<Item = String>, most: usize) -> String {
-    let more = items.len().saturating_sub(most);
-    let shown = items.take(most).collect::<Vec<_>>().join(", ");
+/// Joins at most `limit` items with commas, and counts the rest.
+pub(super) fn join_limited(items: impl ExactSizeIterator<Item = String>, limit: usize) -> String {
+    let more = items.len().saturating_sub(limit);
+    let shown = items.take(limit).collect::<Vec<_>>().join(", ");
     if more > 0 { format!("{shown} and {more} more") } else { shown }
 }

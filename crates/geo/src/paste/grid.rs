@@ -1,6 +1,6 @@
 //! Finds the cells of a matrix, whose first row and first column name the regions.
 
-use super::cells::{Cell, Cells, is_text, key, label, rows, sample};
+use super::cells::{Cell, Cells, is_text, label, name_key, rows, sample};
 use input::number::{Decimal, Number, Unit, is_missing, is_number};
 use input::table::{Row, Table, unquote};
 use input::{quote, words};
@@ -30,90 +30,111 @@ pub(super) fn read(text: &str) -> Option<Result<Cells, String>> {
 struct Header {
     /// The column that holds the rows' names.
     name_column: usize,
+    /// The text before the first column of times, such as `From \ To`.
     corner: String,
     /// The name and unit of each column of times.
     columns: Vec<(String, Option<Unit>)>,
     /// The number of cells between a row's name and its first time, or `None` if the rows do not
     /// line up with the header.
     gap: Option<usize>,
+    /// The plausibility of this header. The number of columns that name a row counts most.
     score: usize,
 }
 
 /// A row of the matrix.
-struct Line {
+struct MatrixRow {
+    /// The line number in the text.
     number: usize,
     name: String,
     /// The column that has the same name.
     diagonal: Option<usize>,
     /// The cells after the name, without empty cells at the end.
     values: Vec<String>,
+    /// True if the column of each value is known.
     is_placed: bool,
     /// True if the row has a cell, which may be empty, for every column.
     is_full: bool,
 }
 
 impl Header {
+    /// Interprets the table's first row, with the most plausible column for the rows' names.
     fn of(table: &Table<'_>) -> Option<Self> {
         let cells = &table.header().cells;
-        let named = || cells.iter().skip(1).map(|cell| unquote(cell)).filter(|it| !it.is_empty());
+        let column_names =
+            || cells.iter().skip(1).map(|cell| unquote(cell)).filter(|cell| !cell.is_empty());
         // Numbers are names only if they count the regions. Otherwise, this row holds times.
-        let counts_from =
-            |first| named().zip(first..).all(|(it, at): (_, u32)| it.parse() == Ok(at));
-        let is_counted = !is_number(&cells.first()?[..]) && (counts_from(0) || counts_from(1));
-        if cells.len() < 2 || named().any(is_number) && !is_counted {
+        let counts_from = |first| {
+            column_names().zip(first..).all(|(cell, index): (_, u32)| cell.parse() == Ok(index))
+        };
+        let has_numbered_columns =
+            !is_number(&cells.first()?[..]) && (counts_from(0) || counts_from(1));
+        if cells.len() < 2 || column_names().any(is_number) && !has_numbered_columns {
             return None;
         }
         let rows = sample(table);
         let headers = (0..NAME_COLUMNS.min(cells.len())).rev();
-        headers.filter_map(|at| Self::with_names_in(at, table, &rows)).max_by_key(|it| it.score)
+        headers
+            .filter_map(|index| Self::with_names_in(index, table, &rows))
+            .max_by_key(|header| header.score)
     }
 
+    /// Interprets the first row on the assumption that `name_column` holds the rows' names. Returns
+    /// `None` if the table then looks like a list of pairs, or the row like a title.
     fn with_names_in(name_column: usize, table: &Table<'_>, rows: &[Row<'_>]) -> Option<Self> {
         let (cells, is_aligned) = (&table.header().cells, table.separator().is_aligned());
-        let names: BTreeSet<_> = rows.iter().map(|row| key(row.cell(name_column))).collect();
+        let names: BTreeSet<_> = rows.iter().map(|row| name_key(row.cell(name_column))).collect();
         // A bar or a comma between spaces is a separator, and not a name.
-        let is_row =
-            |name: &str| name.contains(char::is_alphanumeric) && names.contains(&key(name));
-        let has_corner = name_column > 0 || !is_row(&column(&cells[0]).0);
+        let names_a_row =
+            |name: &str| name.contains(char::is_alphanumeric) && names.contains(&name_key(name));
+        let has_corner = name_column > 0 || !names_a_row(&parse_column_header(&cells[0]).0);
         let first = name_column + usize::from(has_corner);
-        let continues = |cell: &str| is_aligned && !is_row(cell) && is_corner(cell);
-        let gap = cells[first..].iter().take_while(|cell| continues(cell)).count();
-        let mut columns: Vec<_> = cells[first + gap..].iter().map(|cell| column(cell)).collect();
+        let continues_corner = |cell: &str| is_aligned && !names_a_row(cell) && is_corner(cell);
+        let gap = cells[first..].iter().take_while(|cell| continues_corner(cell)).count();
+        let mut columns: Vec<_> =
+            cells[first + gap..].iter().map(|cell| parse_column_header(cell)).collect();
         while columns.last().is_some_and(|(name, _)| name.is_empty()) {
             columns.pop();
         }
-        let matches = columns.iter().filter(|(name, _)| is_row(name)).count();
+        let matches = columns.iter().filter(|(name, _)| names_a_row(name)).count();
         let rows: Vec<_> = rows.iter().filter(|row| row.cells.len() > name_column + 1).collect();
         // In a list of pairs, another name follows the first name of most rows.
-        let timed = || rows.iter().filter(|row| row.cells.iter().any(|it| is_number(unquote(it))));
-        let is_list = 2 * timed().filter(|row| is_text(row.cell(name_column + 1))).count()
-            > timed().count()
-            && columns.first().is_some_and(|(name, _)| is_row(name) || is_aligned || matches < 2);
+        let rows_with_times =
+            || rows.iter().filter(|row| row.cells.iter().any(|cell| is_number(unquote(cell))));
+        let is_list =
+            2 * rows_with_times().filter(|row| is_text(row.cell(name_column + 1))).count()
+                > rows_with_times().count()
+                && columns
+                    .first()
+                    .is_some_and(|(name, _)| names_a_row(name) || is_aligned || matches < 2);
         // A title may name regions too, but the real header then follows it.
         let is_title = rows.first().is_some_and(|next| {
             let rest = || next.cells[name_column + 1..].iter();
-            !rest().any(|it| is_number(unquote(it))) && rest().any(|it| is_row(it))
+            !rest().any(|cell| is_number(unquote(cell))) && rest().any(|cell| names_a_row(cell))
         });
         // Clients in rows and servers in columns share no name, but the corner says what they are.
         let is_rectangle = name_column == 0
             && words(&cells[0]).iter().any(|word| FROM.contains(&&**word) || word == "client")
             && !columns.iter().any(|(name, _)| is_corner(name) || !is_text(name))
-            && timed().next().is_some()
-            && timed().all(|row| !row.cells.iter().skip(1 + gap).any(|it| is_text(it)));
+            && rows_with_times().next().is_some()
+            && rows_with_times()
+                .all(|row| !row.cells.iter().skip(1 + gap).any(|cell| is_text(cell)));
         if matches == 0 && !is_rectangle || is_list || is_title {
             return None;
         }
+        // A clean row has only times and placeholders, each in a named column.
         let is_clean = |row: &&Row<'_>| {
             let mut values = row.cells.iter().skip(name_column + 1 + gap).enumerate();
-            values.all(|(at, it)| {
-                it.is_empty() || !is_text(it) && columns.get(at).is_some_and(|it| !it.0.is_empty())
+            values.all(|(index, cell)| {
+                cell.is_empty()
+                    || !is_text(cell)
+                        && columns.get(index).is_some_and(|(name, _)| !name.is_empty())
             })
         };
-        let is_column = |row: &&&Row<'_>| {
-            columns.iter().any(|it| it.0.eq_ignore_ascii_case(label(row.cell(name_column))))
+        let has_matching_column = |row: &&&Row<'_>| {
+            columns.iter().any(|(name, _)| name.eq_ignore_ascii_case(label(row.cell(name_column))))
         };
-        let clean = rows.iter().filter(is_column).all(is_clean);
-        let placed = rows.iter().filter(is_column).all(|row| row.is_placed);
+        let clean = rows.iter().filter(has_matching_column).all(is_clean);
+        let placed = rows.iter().filter(has_matching_column).all(|row| row.is_placed);
         Some(Self {
             name_column,
             corner: cells[..first + gap].join(" "),
@@ -123,20 +144,22 @@ impl Header {
         })
     }
 
+    /// Assigns each value of the table to its source and destination regions.
     fn cells(&self, table: &Table<'_>) -> Result<Cells, String> {
         let mut cells = Cells::new(table);
         cells.unit = Unit::in_label(unquote(self.corner.trim()));
         cells.heading.clone_from(&self.corner);
         let mut lines = self.lines(table, &mut cells)?;
         self.align(&mut lines)?;
-        let rows: BTreeSet<_> = lines.iter().map(|line| key(&line.name)).collect();
+        let rows: BTreeSet<_> = lines.iter().map(|line| name_key(&line.name)).collect();
         let from: Vec<_> = lines.iter().map(|line| cells.region(&line.name)).collect();
         let mut to = Vec::new();
-        for (at, (name, _)) in self.columns.iter().enumerate() {
-            let has_times =
-                || lines.iter().any(|line| line.values.get(at).is_some_and(|it| is_number(it)));
-            let is_region =
-                rows.contains(&key(name)) || !TOTALS.contains(&&*key(name)) && has_times();
+        for (index, (name, _)) in self.columns.iter().enumerate() {
+            let has_times = || {
+                lines.iter().any(|line| line.values.get(index).is_some_and(|cell| is_number(cell)))
+            };
+            let is_region = rows.contains(&name_key(name))
+                || !TOTALS.contains(&&*name_key(name)) && has_times();
             if !is_region && !name.is_empty() {
                 cells.notes.push(format!(
                     "Column {} has no round-trip times and is skipped.",
@@ -147,9 +170,9 @@ impl Header {
         }
         let is_transposed = starts_with_destination(&self.corner);
         for (line, from) in lines.into_iter().zip(from) {
-            for (at, text) in line.values.into_iter().enumerate() {
-                let column = self.columns.get(at).filter(|(name, _)| !name.is_empty());
-                if let (Some((_, unit)), Some(&Some(to))) = (column, to.get(at)) {
+            for (index, text) in line.values.into_iter().enumerate() {
+                let column = self.columns.get(index).filter(|(name, _)| !name.is_empty());
+                if let (Some((_, unit)), Some(&Some(to))) = (column, to.get(index)) {
                     let (from, to) = if is_transposed { (to, from) } else { (from, to) };
                     cells.cells.push(Cell { from, to, line: line.number, text, unit: *unit });
                 } else if column.is_none() && is_number(&text) {
@@ -170,13 +193,14 @@ impl Header {
     }
 
     /// Returns the rows that hold times, and records the other lines in `cells`.
-    fn lines(&self, table: &Table<'_>, cells: &mut Cells) -> Result<Vec<Line>, String> {
-        let columns: BTreeMap<_, _> = self.columns.iter().map(|it| key(&it.0)).zip(0..).collect();
-        let (mut lines, mut seen) = (Vec::<Line>::new(), BTreeSet::new());
+    fn lines(&self, table: &Table<'_>, cells: &mut Cells) -> Result<Vec<MatrixRow>, String> {
+        let columns: BTreeMap<_, _> =
+            self.columns.iter().map(|(name, _)| name_key(name)).zip(0..).collect();
+        let (mut lines, mut seen) = (Vec::<MatrixRow>::new(), BTreeSet::new());
         let mut second_header = None;
         for row in rows(table)? {
             let (name, number) = (label(row.cell(self.name_column)), row.line);
-            let diagonal = columns.get(&key(name)).copied().filter(|_| !name.is_empty());
+            let diagonal = columns.get(&name_key(name)).copied().filter(|_| !name.is_empty());
             let gap = self.gap.filter(|_| row.is_placed);
             let values = row.cells.iter().skip(self.name_column + 1 + gap.unwrap_or(0));
             let mut values: Vec<_> = values.map(|cell| unquote(cell).to_owned()).collect();
@@ -185,9 +209,9 @@ impl Header {
                 values.pop();
             }
             let has_times = values.iter().any(|value| is_number(value));
-            let words = values.iter().filter(|value| is_text(value)).count();
-            let is_prose =
-                words > 0 && (table.separator().is_aligned() || 2 * words >= values.len());
+            let text_cells = values.iter().filter(|value| is_text(value)).count();
+            let is_prose = text_cells > 0
+                && (table.separator().is_aligned() || 2 * text_cells >= values.len());
             if let Some(last) =
                 lines.last_mut().filter(|_| diagonal.is_none() && !is_text(row.text.trim()))
             {
@@ -195,10 +219,10 @@ impl Header {
                 last.values.push(row.text.trim().to_owned());
                 last.is_placed = false;
             } else if diagonal.is_none() && (!has_times || is_prose) {
-                let names = values
-                    .iter()
-                    .filter(|it| seen.contains(&key(it)) || columns.contains_key(&key(it)));
-                if names.clone().any(|it| !it.is_empty()) && !has_times && gap.is_some() {
+                let names = values.iter().filter(|cell| {
+                    seen.contains(&name_key(cell)) || columns.contains_key(&name_key(cell))
+                });
+                if names.clone().any(|cell| !cell.is_empty()) && !has_times && gap.is_some() {
                     second_header = Some(number);
                 }
                 cells.skipped.push((number, row.text.to_owned()));
@@ -206,14 +230,14 @@ impl Header {
                 return Err(format!(
                     "Line {header} starts a second table. Join the tables, or use one of them."
                 ));
-            } else if diagonal.is_none() && TOTALS.contains(&&*key(name)) {
+            } else if diagonal.is_none() && TOTALS.contains(&&*name_key(name)) {
                 cells.notes.push(format!("Row {} is not a region and is skipped.", quote(name)));
             } else if name.is_empty() {
                 return Err(format!("Line {number} has times, but it names no region."));
             } else {
-                seen.insert(key(name));
+                seen.insert(name_key(name));
                 let is_placed = gap.is_some();
-                lines.push(Line {
+                lines.push(MatrixRow {
                     number,
                     name: name.to_owned(),
                     diagonal,
@@ -227,11 +251,11 @@ impl Header {
     }
 
     /// Restores the empty cells that the rows have lost, if their lengths show which ones they are.
-    fn align(&self, lines: &mut [Line]) -> Result<(), String> {
+    fn align(&self, lines: &mut [MatrixRow]) -> Result<(), String> {
         let width = self.columns.len();
-        let filled = |line: &Line| line.values.iter().filter(|it| !it.is_empty()).count();
+        let filled = |line: &MatrixRow| line.values.iter().filter(|cell| !cell.is_empty()).count();
         let unplaced = lines.iter().find(|line| !line.is_placed && filled(line) > 0);
-        let is_packed = |line: &Line| filled(line) == line.values.len();
+        let is_packed = |line: &MatrixRow| filled(line) == line.values.len();
         let is_ragged = lines.iter().all(is_packed) && !lines.iter().all(|line| line.is_full);
         if unplaced.is_none() && !is_ragged {
             return Ok(());
@@ -240,7 +264,7 @@ impl Header {
             lines.iter().all(|line| shape.columns(line, width).count() == filled(line))
         };
         let shape = Shape::ALL.into_iter().find(fits);
-        let unclear = |line: &Line| {
+        let unclear = |line: &MatrixRow| {
             format!(
                 "Line {}: row {} has {} of {width} cells, and their columns are unclear. Put a dash \
                  into each empty cell.",
@@ -251,10 +275,12 @@ impl Header {
         };
         let shape = match (shape, unplaced) {
             (None, Some(first)) => {
-                let odd = lines.iter().find(|line| !line.is_placed && filled(line) != width);
-                return Err(unclear(odd.unwrap_or(first)));
+                let incomplete = lines.iter().find(|line| !line.is_placed && filled(line) != width);
+                return Err(unclear(incomplete.unwrap_or(first)));
             }
             (Some(shape), Some(_)) | (Some(shape @ Shape::UpperWithDiagonal), None) => shape,
+            // Short rows lack either their diagonal or their last cells. The values that would
+            // lie on the diagonal decide between the two.
             (Some(shape @ (Shape::NoDiagonal | Shape::Upper)), None) => {
                 match diagonal_as_placed(lines) {
                     Diagonal::Empty if shape == Shape::NoDiagonal => return Ok(()),
@@ -268,9 +294,10 @@ impl Header {
         };
         for line in lines {
             let mut values = vec![String::new(); width];
-            let given = std::mem::take(&mut line.values).into_iter().filter(|it| !it.is_empty());
-            for (at, value) in shape.columns(line, width).zip(given) {
-                values[at] = value;
+            let given =
+                std::mem::take(&mut line.values).into_iter().filter(|cell| !cell.is_empty());
+            for (index, value) in shape.columns(line, width).zip(given) {
+                values[index] = value;
             }
             line.values = values;
         }
@@ -300,16 +327,16 @@ impl Shape {
     ];
 
     /// Returns the columns that `line` fills. A row without a column of its own fills them all.
-    fn columns(self, line: &Line, width: usize) -> impl Iterator<Item = usize> + use<> {
+    fn columns(self, line: &MatrixRow, width: usize) -> impl Iterator<Item = usize> + use<> {
         let diagonal = line.diagonal;
-        (0..width).filter(move |&at| {
-            diagonal.is_none_or(|own| match self {
+        (0..width).filter(move |&index| {
+            diagonal.is_none_or(|diagonal| match self {
                 Self::Full => true,
-                Self::Lower => at < own,
-                Self::NoDiagonal => at != own,
-                Self::Upper => at > own,
-                Self::LowerWithDiagonal => at <= own,
-                Self::UpperWithDiagonal => at >= own,
+                Self::Lower => index < diagonal,
+                Self::NoDiagonal => index != diagonal,
+                Self::Upper => index > diagonal,
+                Self::LowerWithDiagonal => index <= diagonal,
+                Self::UpperWithDiagonal => index >= diagonal,
             })
         })
     }
@@ -322,15 +349,16 @@ enum Diagonal {
     Large,
 }
 
-/// Examines the diagonal that results if every cell is taken where it stands.
-fn diagonal_as_placed(lines: &[Line]) -> Diagonal {
+/// Classifies the diagonal that results if no cell is moved to another column.
+fn diagonal_as_placed(lines: &[MatrixRow]) -> Diagonal {
     let (mut within, mut between) = (0, u64::MAX);
     for line in lines {
-        for (at, value) in line.values.iter().enumerate().filter(|(_, it)| !is_missing(it)) {
+        for (index, value) in line.values.iter().enumerate().filter(|(_, cell)| !is_missing(cell)) {
             let number = Number::parse(value, Decimal::Point)
                 .or_else(|| Number::parse(value, Decimal::Comma));
-            let time = number.and_then(|it| it.duration(Unit::Millisecond, Unit::Nanosecond));
-            if Some(at) == line.diagonal {
+            let time =
+                number.and_then(|number| number.duration(Unit::Millisecond, Unit::Nanosecond));
+            if Some(index) == line.diagonal {
                 within = within.max(time.unwrap_or(0));
             } else {
                 between = between.min(time.unwrap_or(u64::MAX));
@@ -345,7 +373,7 @@ fn diagonal_as_placed(lines: &[Line]) -> Diagonal {
 }
 
 /// Splits a header cell such as `Oslo (ms)` into its name and its unit.
-fn column(cell: &str) -> (String, Option<Unit>) {
+fn parse_column_header(cell: &str) -> (String, Option<Unit>) {
     let name = label(cell);
     let parts = name.strip_suffix([')', ']']).and_then(|rest| rest.rsplit_once(['(', '[']));
     match parts
@@ -360,13 +388,14 @@ fn column(cell: &str) -> (String, Option<Unit>) {
 /// Returns true if the cell is a further part of the corner, and not a region.
 fn is_corner(cell: &str) -> bool {
     words(cell).into_iter().all(|word| {
-        FROM.iter().chain(&TO).chain(&CORNER).any(|it| *it == word)
+        FROM.iter().chain(&TO).chain(&CORNER).any(|known| *known == word)
             || Unit::parse(&word).is_some() && word != "us"
     })
 }
 
 /// Returns true for a corner such as `To \ From`, in which the rows are the destinations.
 fn starts_with_destination(corner: &str) -> bool {
-    let position = |of: &[&str]| words(corner).iter().position(|word| of.contains(&&**word));
+    let position =
+        |keywords: &[&str]| words(corner).iter().position(|word| keywords.contains(&&**word));
     corner.contains('\\') && position(&TO).zip(position(&FROM)).is_some_and(|(to, from)| to < from)
 }

@@ -1,4 +1,5 @@
-//! Tests that every layout of a table gives the same times, or a refusal that names the place.
+//! Tests that every layout of a table gives the same times, or an error that names the line or
+//! cell.
 
 use geo::{Matrix, RttTable};
 use proptest::prelude::*;
@@ -8,7 +9,7 @@ fn times(text: &str) -> Result<[f64; 3], String> {
     let table = RttTable::read(text)?;
     let [oslo, rome, lima] = [table.find("oslo")?, table.find("rome")?, table.find("lima")?];
     assert_eq!(table.names().len(), 3, "{text}");
-    let ms = |(from, to)| table.round_trip(from, to).map_or(0.0, |it| it.as_us() as f64 / 1e3);
+    let ms = |(from, to)| table.round_trip(from, to).map_or(0.0, |rtt| rtt.as_us() as f64 / 1e3);
     Ok([(oslo, rome), (oslo, lima), (rome, lima)].map(ms))
 }
 
@@ -55,7 +56,7 @@ fn every_layout_gives_the_same_times() {
 }
 
 #[test]
-fn two_readings_are_refused_with_their_place() {
+fn an_ambiguous_table_is_rejected_with_the_line_or_cell() {
     for (text, expected) in [
         (",a,b,c\na,,\"1,250\",40", "Row a, column b: \"1,250\" could have a decimal sign"),
         ("µs;a;b\na;;40.000", "Row a, column b: \"40.000\" could have"),
@@ -70,13 +71,13 @@ fn two_readings_are_refused_with_their_place() {
         ("0,40,210\n40,0,190\n210,190,0", "This is not a table"),
         (",40,210\n40,,190\n210,190,", "This is not a table"),
     ] {
-        let refusal = RttTable::read(text).expect_err(text);
-        assert!(refusal.starts_with(expected), "{text}: {refusal}");
+        let error = RttTable::read(text).expect_err(text);
+        assert!(error.starts_with(expected), "{text}: {error}");
     }
 }
 
 #[test]
-fn the_summary_reports_the_reading_and_the_skipped_lines() {
+fn the_summary_reports_the_format_and_the_skipped_lines() {
     let table = RttTable::read("Probes\n;a;b\na;;0,5\n\nBy Ann").expect("a table");
     assert_eq!(
         table.summary(),
@@ -100,10 +101,10 @@ fn names_are_found_as_spelled_and_never_merged() {
     assert_eq!(table.names(), names);
     assert_eq!(names.map(|name| table.find(name)), [0, 1, 2, 3, 4, 5].map(Ok));
     assert_eq!(["us-east-1", "iad", "eu-west-1"].map(|name| table.find(name)), [0, 0, 5].map(Ok));
-    assert!(table.find("northamerica-northeast1").is_err_and(|it| it.contains("could be")));
+    assert!(table.find("northamerica-northeast1").is_err_and(|error| error.contains("could be")));
     let matrix = table.select(&[0, 1, 2, 3, 4, 5]).0.expect("a matrix");
-    for (at, region) in matrix.regions().iter().enumerate() {
-        assert_eq!(matrix.find(&region.id), Some(at));
+    for (index, region) in matrix.regions().iter().enumerate() {
+        assert_eq!(matrix.find(&region.id), Some(index));
     }
     assert_eq!(Matrix::from_link(&matrix.to_link()), (Some(matrix), Vec::new()));
 }
@@ -111,8 +112,8 @@ fn names_are_found_as_spelled_and_never_merged() {
 #[test]
 fn any_region_of_a_large_table_can_be_used() {
     let row = |from: u64| (0..200).map(|to| format!(",{}", from.abs_diff(to))).collect::<String>();
-    let header: String = (0..200).map(|at| format!(",r{at}")).collect();
-    let rows: String = (0..200).map(|at| format!("\nr{at}{}", row(at))).collect();
+    let header: String = (0..200).map(|index| format!(",r{index}")).collect();
+    let rows: String = (0..200).map(|index| format!("\nr{index}{}", row(index))).collect();
     let table = RttTable::read(&(header + &rows)).expect("a table");
     let keep = ["r199", "r3"].map(|name| table.find(name).expect(name));
     assert_eq!(table.select(&keep).0.expect("a matrix").to_link(), "r199,r3,196");
@@ -193,7 +194,7 @@ fn the_corner_never_decides_whether_a_delimited_table_is_read() {
     let corners =
         ["", "Delay", "Mean delay", "Our own mean delay", "2024", "Q3 2024", "a / b", "-"];
     for corner in corners {
-        for (edge, sign) in
+        for (border, separator) in
             [("|", " | "), ("", " | "), ("", ","), ("", ", "), ("", " ; "), ("", "\t")]
         {
             let rows = [
@@ -202,8 +203,10 @@ fn the_corner_never_decides_whether_a_delimited_table_is_read() {
                 ["rome", "40", "0", "190"],
                 ["lima", "1250", "190", "0"],
             ];
-            let pad = if edge.is_empty() { "" } else { " " };
-            let text = rows.map(|row| [edge, pad, &row.join(sign), pad, edge].concat()).join("\n");
+            let pad = if border.is_empty() { "" } else { " " };
+            let text = rows
+                .map(|row| [border, pad, &row.join(separator), pad, border].concat())
+                .join("\n");
             assert_eq!(times(&text), Ok([40.0, 1250.0, 190.0]), "{text}");
         }
     }

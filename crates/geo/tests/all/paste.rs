@@ -18,7 +18,7 @@ AusE										347
 ";
 
 /// Reads a table and selects all its regions. Returns the matrix and all warnings.
-fn for_page(text: &str) -> (Option<Matrix>, Vec<String>) {
+fn read_and_select_all(text: &str) -> (Option<Matrix>, Vec<String>) {
     match RttTable::read(text) {
         Ok(table) => {
             let (matrix, notes) = table.select(&(0..table.names().len()).collect::<Vec<_>>());
@@ -29,45 +29,46 @@ fn for_page(text: &str) -> (Option<Matrix>, Vec<String>) {
 }
 
 fn paste(text: &str) -> Matrix {
-    let (matrix, issues) = for_page(text);
-    assert_eq!(issues, [""; 0], "{text}");
+    let (matrix, warnings) = read_and_select_all(text);
+    assert_eq!(warnings, [""; 0], "{text}");
     matrix.unwrap_or_else(|| panic!("no matrix from {text}"))
 }
 
-/// A leader in each region commits with the floor(n/2)-th nearest other.
-fn commits(matrix: &Matrix, names: &[&str]) -> Vec<u64> {
-    let places: Vec<_> = names.iter().map(|name| matrix.find(name).expect(name)).collect();
+/// Returns the commit latency in ms of a leader in each of n regions: the round-trip time to its
+/// floor(n/2)-th nearest follower.
+fn commit_latencies(matrix: &Matrix, names: &[&str]) -> Vec<u64> {
+    let regions: Vec<_> = names.iter().map(|name| matrix.find(name).expect(name)).collect();
     let commit = |&leader: &usize| {
-        let others: Vec<_> = places.iter().copied().filter(|&other| other != leader).collect();
-        let last = matrix.nearest(leader, &others)[places.len() / 2 - 1];
+        let others: Vec<_> = regions.iter().copied().filter(|&other| other != leader).collect();
+        let last = matrix.nearest(leader, &others)[regions.len() / 2 - 1];
         matrix.rtt(leader, last).as_us() / 1_000
     };
-    places.iter().map(commit).collect()
+    regions.iter().map(commit).collect()
 }
 
 #[test]
 fn a_majority_needs_only_the_near_regions() {
     let matrix = paste(P95);
     assert_eq!(matrix.regions().len(), 11);
-    assert_eq!(commits(&matrix, &["EastUS", "WUS2", "NEur"]), [74, 75, 74]);
-    assert_eq!(commits(&matrix, &["EastUS", "NEur", "SEAsia"]), [74, 74, 229]);
+    assert_eq!(commit_latencies(&matrix, &["EastUS", "WUS2", "NEur"]), [74, 75, 74]);
+    assert_eq!(commit_latencies(&matrix, &["EastUS", "NEur", "SEAsia"]), [74, 74, 229]);
     let five = ["EastUS", "WUS2", "NEur", "SEAsia", "JapanE"];
-    assert_eq!(commits(&matrix, &five), [75, 102, 135, 165, 102]);
+    assert_eq!(commit_latencies(&matrix, &five), [75, 102, 135, 165, 102]);
 }
 
 #[test]
-fn one_table_in_many_forms() {
+fn every_pasted_format_gives_the_same_matrix() {
     let expected =
         paste(",East US,Dublin,Oslo\nEast US,,70.5,100\nDublin,70.5,,30\nOslo,100,30,\n");
     assert_eq!(expected.rtt(0, 1), Rtt::us(70_500));
     for text in [
-        // Semicolons with a decimal comma, a mark of the byte order, and Windows' ends of lines.
+        // Semicolons with a decimal comma, a byte order mark, and Windows line endings.
         "\u{feff}from;East US;Dublin;Oslo\r\nEast US;0;70,5;100\r\nDublin;70,5;0;30\r\nOslo;100;30;0\r\n",
-        // An old Mac's ends of lines.
+        // Classic Mac OS line endings.
         ",East US,Dublin,Oslo\rEast US,,70.5,100\rDublin,70.5,,30\rOslo,100,30,\r",
         // Tabs, units, dashes.
         "ms\tEast US\tDublin\tOslo\nEast US\t-\t70,5 ms\t100 ms\nDublin\t70.5\t-\t30\nOslo\t100\t30\t-\n",
-        // Quotes around all.
+        // Every cell is quoted.
         "\"\",\"East US\",\"Dublin\",\"Oslo\"\n\"East US\",\"\",\"70,5\",\"100\"\n\"Dublin\",\"70,5\",\"\",\"30\"\n\"Oslo\",\"100\",\"30\",\"\"\n",
         // Spaces, no corner, a title above and an empty line.
         "Round trips, ms\n\n          \"East US\" Dublin  Oslo\n\"East US\"   0       70,5    100\nDublin      70,5    0       30\nOslo        100     30      0\n",
@@ -76,7 +77,7 @@ fn one_table_in_many_forms() {
         ",East US,Dublin,Oslo\nEast US,0,70.5,100\nDublin,0,0,30\nOslo,0,0,0\n",
         "\"East US\" Dublin Oslo\n\"East US\"\nDublin 70.5\nOslo 100 30\n",
         "\"East US\" Dublin Oslo\n\"East US\" 70.5 100\nDublin 30\nOslo\n",
-        // Rows in another order than columns, letters of another size, a note below.
+        // Rows in a different order from the columns, different letter case, and a note below.
         ",East US,Dublin,Oslo\neast us,,70.5,100\nOSLO,100,30,\nDublin,70.5,,30\n\nSource: our own probes\n",
     ] {
         let matrix = paste(text);
@@ -91,13 +92,13 @@ fn one_table_in_many_forms() {
 }
 
 #[test]
-fn a_bad_cell_is_named_and_the_rest_kept() {
-    let (matrix, issues) = for_page(",A,B,C\nA,,10,fast\nB,11,,20\nC,30,-5,\n");
-    let matrix = matrix.expect("the rest");
+fn an_invalid_cell_is_reported_and_the_other_cells_are_kept() {
+    let (matrix, warnings) = read_and_select_all(",A,B,C\nA,,10,fast\nB,11,,20\nC,30,-5,\n");
+    let matrix = matrix.expect("a matrix of the valid cells");
     assert_eq!(matrix.rtt(0, 2), Rtt::us(30_000), "from the other direction");
     assert_eq!((matrix.rtt(0, 1), matrix.rtt(1, 0)), (Rtt::us(10_000), Rtt::us(11_000)));
     assert_eq!(
-        issues,
+        warnings,
         [
             "Row A, column C: \"fast\" is not a number of milliseconds.",
             "Row C, column B: \"-5\" is not a number of milliseconds.",
@@ -106,32 +107,33 @@ fn a_bad_cell_is_named_and_the_rest_kept() {
 }
 
 #[test]
-fn what_is_not_known_in_either_direction_is_left_out() {
-    let (matrix, issues) = for_page(",A,B,C\nA,,10,20\nB,10,,\nC,20,,\n");
+fn a_region_is_dropped_if_a_time_is_missing_in_both_directions() {
+    let (matrix, warnings) = read_and_select_all(",A,B,C\nA,,10,20\nB,10,,\nC,20,,\n");
     assert_eq!(matrix.map(|matrix| matrix.regions().len()), Some(2));
-    assert_eq!(issues, ["There is no round-trip time between B and C, so C is left out."]);
+    assert_eq!(warnings, ["There is no round-trip time between B and C, so C is left out."]);
 }
 
 #[test]
-fn too_many_regions_and_too_few() {
-    let names: Vec<_> = (0..17).map(|at| format!("r{at}")).collect();
+fn too_many_or_too_few_regions_are_reported() {
+    let names: Vec<_> = (0..17).map(|index| format!("r{index}")).collect();
     let rows = names.iter().map(|name| format!("\n{name}{}", ",9".repeat(17)));
-    let (matrix, issues) = for_page(&format!(",{}{}", names.join(","), rows.collect::<String>()));
+    let (matrix, warnings) =
+        read_and_select_all(&format!(",{}{}", names.join(","), rows.collect::<String>()));
     assert_eq!(matrix.map(|matrix| matrix.regions().len()), Some(15));
-    assert_eq!(issues, ["The table has 17 regions; only the first 15 are used."]);
+    assert_eq!(warnings, ["The table has 17 regions; only the first 15 are used."]);
     for text in ["", "hello", ",A\nA,1", "1,2\n3,4", "\"", ",,,\n,,,"] {
-        let (matrix, issues) = for_page(text);
-        assert!(matrix.is_none() && issues.len() == 1, "{text}: {issues:?}");
+        let (matrix, warnings) = read_and_select_all(text);
+        assert!(matrix.is_none() && warnings.len() == 1, "{text}: {warnings:?}");
     }
 }
 
 #[test]
-fn one_way_delays_are_not_taken_for_round_trips_unsaid() {
-    let (matrix, issues) = for_page(",us-east-1,Dublin\nus-east-1,,35\nDublin,35,\n");
+fn a_round_trip_faster_than_light_gives_a_warning() {
+    let (matrix, warnings) = read_and_select_all(",us-east-1,Dublin\nus-east-1,,35\nDublin,35,\n");
     assert!(matrix.is_some());
-    assert_eq!(issues.len(), 1);
+    assert_eq!(warnings.len(), 1);
     assert!(
-        issues[0].starts_with("us-east-1 to Dublin: 35 ms is less than the 36 ms"),
-        "{issues:?}"
+        warnings[0].starts_with("us-east-1 to Dublin: 35 ms is less than the 36 ms"),
+        "{warnings:?}"
     );
 }
