@@ -20,7 +20,7 @@ pub enum DecodeError {
     Format {
         /// The format, with its article: "a gzip archive".
         name: &'static str,
-        /// The way to get text from it.
+        /// Advice on converting the file to text.
         advice: &'static str,
     },
     /// The file has an unknown binary format.
@@ -67,7 +67,7 @@ const SIGNATURES: [(&[u8], &str, &str); 11] = [
 ];
 
 /// The number of leading bytes that decide whether a file is text, and in which encoding.
-const SAMPLE: usize = 4096;
+const SAMPLE_BYTES: usize = 4096;
 
 /// The characters of the bytes 0x80 to 0x9F in Windows-1252. Unassigned bytes keep their value.
 const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
@@ -78,15 +78,16 @@ const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}
 /// # Errors
 /// The file is binary, or it is damaged UTF-16 or UTF-32.
 pub fn decode(mut bytes: Vec<u8>) -> Result<Decoded, DecodeError> {
-    if let Some(&(_, name, advice)) = SIGNATURES.iter().find(|it| bytes.starts_with(it.0)) {
+    if let Some(&(_, name, advice)) = SIGNATURES.iter().find(|(magic, ..)| bytes.starts_with(magic))
+    {
         return Err(DecodeError::Format { name, advice });
     }
     let (text, note) = if let Some((width, big_endian)) = wide_encoding(&bytes) {
         let text = decode_wide(&bytes, width, big_endian)?;
-        refuse_binary(text.as_bytes())?;
+        reject_binary(text.as_bytes())?;
         (text, None)
     } else {
-        refuse_binary(&bytes)?;
+        reject_binary(&bytes)?;
         if bytes.starts_with(b"\xef\xbb\xbf") {
             bytes.drain(..3);
         }
@@ -121,11 +122,15 @@ fn wide_encoding(bytes: &[u8]) -> Option<(usize, bool)> {
         [0xfe, 0xff, ..] => return Some((2, true)),
         _ => {}
     }
-    // Without a mark, UTF-16 shows in its digits and separators, whose high byte is zero.
-    let units = || bytes.chunks_exact(2).take(SAMPLE / 2);
-    let zeros = |side: usize| units().filter(|unit| unit[side] == 0).count();
-    let is_high = |side: usize| 3 * zeros(side) > units().count() + 3 * zeros(1 - side);
-    [(1, false), (0, true)].into_iter().find(|it| is_high(it.0)).map(|it| (2, it.1))
+    // Without a byte order mark, UTF-16 is recognized by its digits and separators, whose high byte
+    // is zero.
+    let units = || bytes.chunks_exact(2).take(SAMPLE_BYTES / 2);
+    let zeros = |position: usize| units().filter(|unit| unit[position] == 0).count();
+    let is_high_byte =
+        |position: usize| 3 * zeros(position) > units().count() + 3 * zeros(1 - position);
+    let byte_orders = [(1, false), (0, true)];
+    let (_, big_endian) = byte_orders.into_iter().find(|(position, _)| is_high_byte(*position))?;
+    Some((2, big_endian))
 }
 
 fn decode_wide(bytes: &[u8], width: usize, big_endian: bool) -> Result<String, DecodeError> {
@@ -134,9 +139,9 @@ fn decode_wide(bytes: &[u8], width: usize, big_endian: bool) -> Result<String, D
         if big_endian { unit.iter().fold(0, append) } else { unit.iter().rfold(0, append) }
     });
     let mut text = String::with_capacity(bytes.len() / width);
-    let mut push = |letter: Option<char>| letter.map(|letter| text.push(letter)).is_some();
+    let mut push = |c: Option<char>| c.map(|c| text.push(c)).is_some();
     let valid = if width == 2 {
-        char::decode_utf16(units.map(|unit| unit as u16)).all(|letter| push(letter.ok()))
+        char::decode_utf16(units.map(|unit| unit as u16)).all(|c| push(c.ok()))
     } else {
         units.map(char::from_u32).all(push)
     };
@@ -148,12 +153,13 @@ fn decode_wide(bytes: &[u8], width: usize, big_endian: bool) -> Result<String, D
     }
 }
 
-/// Refuses bytes that begin with too many control characters. A log may contain a few.
-fn refuse_binary(bytes: &[u8]) -> Result<(), DecodeError> {
-    let sample = &bytes[..bytes.len().min(SAMPLE)];
+/// Rejects bytes that begin with too many control characters. A log may contain a few.
+fn reject_binary(bytes: &[u8]) -> Result<(), DecodeError> {
+    let sample = &bytes[..bytes.len().min(SAMPLE_BYTES)];
     let controls = sample.iter().filter(|byte| matches!(byte, 0..=6 | 14..=25 | 28..=31)).count();
-    let is_utf8 = str::from_utf8(sample).map_or_else(|it| it.error_len().is_none(), |_| true);
-    if controls * if is_utf8 { 4 } else { 50 } <= sample.len() {
+    let is_utf8 = str::from_utf8(sample).map_or_else(|error| error.error_len().is_none(), |_| true);
+    let min_bytes_per_control = if is_utf8 { 4 } else { 50 };
+    if controls * min_bytes_per_control <= sample.len() {
         Ok(())
     } else if !is_utf8 && matches!(sample[0], 0xc0 | 0xe3..=0xef) {
         // These are Fressian's codes for a map, a list and a structure.
@@ -167,7 +173,7 @@ fn refuse_binary(bytes: &[u8]) -> Result<(), DecodeError> {
 fn decode_legacy(bytes: &[u8]) -> (String, &'static str) {
     let (mut valid, mut invalid) = (0_usize, 0_usize);
     for chunk in bytes.utf8_chunks() {
-        valid += chunk.valid().chars().filter(|letter| !letter.is_ascii()).count();
+        valid += chunk.valid().chars().filter(|c| !c.is_ascii()).count();
         invalid += chunk.invalid().len();
     }
     if valid >= invalid {
@@ -180,9 +186,10 @@ fn decode_legacy(bytes: &[u8]) -> (String, &'static str) {
         }
         return (text, "each invalid byte was replaced with a placeholder");
     }
-    let letter = |&byte: &u8| {
-        let special = byte.checked_sub(0x80).and_then(|at| WINDOWS_1252.chars().nth(at.into()));
+    let decode_byte = |&byte: &u8| {
+        let special =
+            byte.checked_sub(0x80).and_then(|index| WINDOWS_1252.chars().nth(index.into()));
         special.unwrap_or(char::from(byte))
     };
-    (bytes.iter().map(letter).collect(), "the file was read as Windows-1252")
+    (bytes.iter().map(decode_byte).collect(), "the file was read as Windows-1252")
 }

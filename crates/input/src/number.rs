@@ -73,9 +73,9 @@ fn is_quantity(name: &str) -> bool {
 fn snake_case(label: &str) -> String {
     let is_name = label.ends_with(char::is_lowercase) && label.chars().all(char::is_alphanumeric);
     let is_suffix =
-        |at: &usize| label.starts_with(char::is_lowercase) || is_quantity(&label[..*at]);
-    match label.rfind(char::is_uppercase).filter(|at| is_name && is_suffix(at)) {
-        Some(at) => format!("{}_{}", &label[..at], label[at..].to_ascii_lowercase()),
+        |offset: &usize| label.starts_with(char::is_lowercase) || is_quantity(&label[..*offset]);
+    match label.rfind(char::is_uppercase).filter(|offset| is_name && is_suffix(offset)) {
+        Some(offset) => format!("{}_{}", &label[..offset], label[offset..].to_ascii_lowercase()),
         None => label.to_owned(),
     }
 }
@@ -83,6 +83,7 @@ fn snake_case(label: &str) -> String {
 impl Unit {
     /// Parses a unit's symbol or name, in any letter case.
     pub fn parse(word: &str) -> Option<Self> {
+        // No unit has a longer name.
         if word.len() > "milissegundos".len() {
             return None;
         }
@@ -110,40 +111,46 @@ impl Unit {
             return Some(Self::Second);
         }
         let label = &snake_case(label);
-        let mut words = label.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+        let mut words = label.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
         let is_among =
-            |word: &str, words: &[&str]| words.iter().any(|it| it.eq_ignore_ascii_case(word));
+            |word: &str, words: &[&str]| words.iter().any(|known| known.eq_ignore_ascii_case(word));
         let mut before = "";
         words.find_map(|word| {
             let previous = std::mem::replace(&mut before, word);
             let unit = Self::parse(word)?;
-            let (head, tail) = label.split_at(word.as_ptr().addr() - label.as_ptr().addr());
-            let tail = &tail[word.len()..];
-            let is_last = tail.is_empty() || tail == "." || tail.starts_with([')', ']', ',', ';']);
-            let is_number = previous.starts_with(|it: char| it.is_ascii_digit());
-            let is_marked = head.ends_with(['(', '[']) || is_among(previous, &["in", "en", "em"]);
-            let is_quantity = is_quantity(previous);
-            let is_suffix = head.ends_with('_') || head.is_empty();
+            let (prefix, rest) = label.split_at(word.as_ptr().addr() - label.as_ptr().addr());
+            let rest = &rest[word.len()..];
+            let is_last = rest.is_empty() || rest == "." || rest.starts_with([')', ']', ',', ';']);
+            let follows_number = previous.starts_with(|c: char| c.is_ascii_digit());
+            let is_marked = prefix.ends_with(['(', '[']) || is_among(previous, &["in", "en", "em"]);
+            let follows_quantity = is_quantity(previous);
+            let is_suffix = prefix.ends_with('_') || prefix.is_empty();
             // A label with its own value, such as `Timeout (s): 60`, is not about the table.
             let value =
-                tail.trim_start_matches([')', ']']).strip_prefix([':', '=', ',', ';', '\t']);
+                rest.trim_start_matches([')', ']']).strip_prefix([':', '=', ',', ';', '\t']);
             let has_value =
-                value.is_some_and(|value| self::is_number(value.trim_matches([' ', ',', ';'])));
+                value.is_some_and(|value| is_number(value.trim_matches([' ', ',', ';'])));
+            // A word that has other meanings needs more evidence from its context.
             let is_unit = match word {
                 _ if has_value => false,
-                "US" => is_last && is_quantity && !head.contains(char::is_lowercase),
-                "us" => is_last && (is_quantity || is_marked || is_suffix),
+                "US" => is_last && follows_quantity && !prefix.contains(char::is_lowercase),
+                "us" => is_last && (follows_quantity || is_marked || is_suffix),
                 "s" | "S" => {
-                    let in_brackets = head.ends_with(" (") || head.ends_with('[') || head == "(";
-                    is_last && (is_quantity || in_brackets || is_suffix || head.ends_with(" in "))
+                    let in_brackets =
+                        prefix.ends_with(" (") || prefix.ends_with('[') || prefix == "(";
+                    is_last
+                        && (follows_quantity
+                            || in_brackets
+                            || is_suffix
+                            || prefix.ends_with(" in "))
                 }
                 _ if unit == Self::Second => {
-                    let is_item = head.trim_end().ends_with([',', ':', '/', '-']);
+                    let is_item = prefix.trim_end().ends_with([',', ':', '/', '-']);
                     is_marked
-                        || is_quantity
+                        || follows_quantity
                         || is_last && (is_suffix || is_item) && word != "second"
                 }
-                _ => is_marked || !is_number,
+                _ => is_marked || !follows_number,
             };
             is_unit.then_some(unit)
         })
@@ -230,7 +237,9 @@ impl Number {
         match factor {
             _ if self.is_negative => None,
             _ if shift >= 0 && self.digits > 0 => self.digits.checked_mul(factor?),
-            Some(by) if shift < 0 => Some(self.digits / by + u64::from(self.digits % by >= by / 2)),
+            Some(divisor) if shift < 0 => {
+                Some(self.digits / divisor + u64::from(self.digits % divisor >= divisor / 2))
+            }
             _ => Some(0),
         }
     }
@@ -242,10 +251,10 @@ fn is_digits(text: &str) -> bool {
 
 /// Returns true for digits in groups of three, such as `12 500 000`.
 fn is_grouped(whole: &str) -> bool {
-    let Some(mark) = whole.chars().find(|it| !it.is_ascii_digit()) else { return false };
-    let mut groups = whole.split(mark);
+    let Some(separator) = whole.chars().find(|c| !c.is_ascii_digit()) else { return false };
+    let mut groups = whole.split(separator);
     let first = groups.next().unwrap_or_default();
-    (mark.is_whitespace() || matches!(mark, '.' | ',' | '\'' | '’'))
+    (separator.is_whitespace() || matches!(separator, '.' | ',' | '\'' | '’'))
         && (1..=3).contains(&first.len())
         && !first.starts_with('0')
         && groups.all(|group| group.len() == 3 && is_digits(group))
@@ -258,9 +267,9 @@ pub fn is_number(cell: &str) -> bool {
 
 /// Returns true if the cell is empty, or holds a placeholder such as a dash or `n/a`.
 pub fn is_missing(cell: &str) -> bool {
-    let words = ["n/a", "#n/a", "na", "nan", "null", "none", "nil"];
-    cell.chars().all(|it| matches!(it, '-' | '–' | '—' | '−' | '·' | '×') || it.is_whitespace())
-        || words.iter().any(|word| word.eq_ignore_ascii_case(cell))
+    let placeholders = ["n/a", "#n/a", "na", "nan", "null", "none", "nil"];
+    cell.chars().all(|c| matches!(c, '-' | '–' | '—' | '−' | '·' | '×') || c.is_whitespace())
+        || placeholders.iter().any(|word| word.eq_ignore_ascii_case(cell))
 }
 
 /// The reason why a cell cannot be read. The message continues a sentence that quotes the cell.
@@ -286,7 +295,7 @@ impl fmt::Display for NumberError {
 
 impl std::error::Error for NumberError {}
 
-/// The way in which a set of cells writes its numbers.
+/// The number format of a set of cells.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Notation {
     /// The decimal sign for cells with two readings, if it is known.
@@ -309,33 +318,38 @@ impl Notation {
         cells: impl IntoIterator<Item = S>,
         separator: Option<Separator>,
     ) -> Self {
-        let [mut point, mut comma, mut maybe_point, mut maybe_comma, mut whole] = [false; 5];
+        let [mut needs_point, mut needs_comma, mut maybe_point, mut maybe_comma, mut has_integer] =
+            [false; 5];
         for cell in cells {
             let cell = cell.as_ref();
-            match [Decimal::Point, Decimal::Comma].map(|it| Number::parse(cell, it)) {
-                [Some(_), None] => point = true,
-                [None, Some(_)] => comma = true,
-                [Some(one), Some(other)] if one == other => whole |= !one.is_zero(),
+            match [Decimal::Point, Decimal::Comma].map(|decimal| Number::parse(cell, decimal)) {
+                [Some(_), None] => needs_point = true,
+                [None, Some(_)] => needs_comma = true,
+                [Some(with_point), Some(with_comma)] if with_point == with_comma => {
+                    has_integer |= !with_point.is_zero();
+                }
                 [Some(_), Some(_)] if cell.contains('.') => maybe_point = true,
                 [Some(_), Some(_)] => maybe_comma = true,
                 [None, None] => {}
             }
         }
-        let decimal = match (point, comma, maybe_point, maybe_comma) {
+        let decimal = match (needs_point, needs_comma, maybe_point, maybe_comma) {
             (true, false, ..) => Some(Decimal::Point),
             (false, true, ..) => Some(Decimal::Comma),
-            (false, false, true, false) if !whole || separator == Some(Separator::Comma) => {
+            (false, false, true, false) if !has_integer || separator == Some(Separator::Comma) => {
                 Some(Decimal::Point)
             }
-            (false, false, false, true) if !whole && separator == Some(Separator::Semicolon) => {
+            (false, false, false, true)
+                if !has_integer && separator == Some(Separator::Semicolon) =>
+            {
                 Some(Decimal::Comma)
             }
             _ => None,
         };
         Self {
             decimal,
-            is_mixed: point && comma,
-            is_assumed: decimal.is_some() && !point && !comma,
+            is_mixed: needs_point && needs_comma,
+            is_assumed: decimal.is_some() && !needs_point && !needs_comma,
         }
     }
 
@@ -347,9 +361,11 @@ impl Notation {
         if let Some(number) = self.decimal.and_then(|decimal| Number::parse(cell, decimal)) {
             return Ok(number);
         }
-        match [Decimal::Point, Decimal::Comma].map(|it| Number::parse(cell, it)) {
-            [Some(one), Some(other)] if one != other => Err(NumberError::Ambiguous),
-            [one, other] => one.or(other).ok_or(NumberError::Invalid),
+        match [Decimal::Point, Decimal::Comma].map(|decimal| Number::parse(cell, decimal)) {
+            [Some(with_point), Some(with_comma)] if with_point != with_comma => {
+                Err(NumberError::Ambiguous)
+            }
+            [with_point, with_comma] => with_point.or(with_comma).ok_or(NumberError::Invalid),
         }
     }
 }

@@ -18,7 +18,7 @@ mod vocabulary;
 use crate::number::Unit;
 pub use cells::{LONGEST_US, SAMPLES_MAX, Samples};
 
-/// The user's answers to the questions that a text leaves open.
+/// The user's choices for an ambiguous text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Choices {
     /// An index into [`Reading::options`].
@@ -32,7 +32,8 @@ pub struct Choices {
 pub struct Reading {
     /// The samples, or the reason why the text is refused.
     pub samples: Result<Samples, String>,
-    /// The columns, or the measurements of one column, that could hold the latencies, if there are several.
+    /// The columns, or the measurements of one column, that could hold the latencies, if there are
+    /// several.
     pub options: Vec<String>,
     /// The index of the option that was read.
     pub chosen: Option<usize>,
@@ -46,19 +47,24 @@ pub fn read(text: &str, choices: Choices) -> Reading {
     let (mut options, mut chosen) = (Vec::new(), None);
     let cells = if let Some(replies) = replies::find(&text) {
         replies
-    } else if let Some(reason) = summaries::refusal(&text) {
+    } else if let Some(reason) = summaries::rejection_reason(&text) {
         Err(reason)
     } else if let Some(table) = columns::Columns::find(&text) {
         let measurements = table.measurements();
-        options = measurements.as_ref().map_or_else(|| table.options(), |(_, it)| it.options());
-        chosen = choices.column.filter(|at| *at < options.len());
-        if let Some((values, all)) = measurements {
-            chosen = chosen.or_else(|| all.likely());
-            chosen.ok_or_else(|| all.question()).and_then(|at| {
-                Ok(all.label(at, table.cells(Some(values), |row| all.has_row(at, row))?))
+        options = measurements
+            .as_ref()
+            .map_or_else(|| table.options(), |(_, measurements)| measurements.options());
+        chosen = choices.column.filter(|index| *index < options.len());
+        if let Some((values, measurements)) = measurements {
+            chosen = chosen.or_else(|| measurements.likely_option());
+            chosen.ok_or_else(|| measurements.ambiguity_message()).and_then(|index| {
+                Ok(measurements.label(
+                    index,
+                    table.cells(Some(values), |row| measurements.has_row(index, row))?,
+                ))
             })
         } else {
-            chosen = chosen.or_else(|| table.likely());
+            chosen = chosen.or_else(|| table.likely_option());
             table.cells(chosen, |_| true)
         }
     } else {

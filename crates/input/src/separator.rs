@@ -1,6 +1,6 @@
 //! The separators between the cells of a table.
 
-/// The way in which cells are separated.
+/// The separator between the cells of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Separator {
     /// One tab.

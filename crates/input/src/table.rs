@@ -1,15 +1,16 @@
 //! Splits text into rows of cells.
 //!
 //! Only the caller knows what a header of its table looks like. [`Table::find`] therefore offers it
-//! each [`Separator`] with each of the first lines as the header, and keeps the best. Rows are split
-//! on demand, so a long table needs no memory of its own. The text must be
+//! each [`Separator`] with each of the first lines as the header, and keeps the best. Rows are
+//! split on demand, so a long table needs no memory of its own. The text must be
 //! [normalized](crate::normalize).
 //!
 //! ```
 //! use input::table::Table;
 //!
 //! let text = "Results\n\nName;Time\na;1,5\n";
-//! let table = Table::find(text, |it| usize::from(it.header().position("time").is_some())).unwrap();
+//! let score = |table: &Table| usize::from(table.header().position("time").is_some());
+//! let table = Table::find(text, score).unwrap();
 //! let row = table.rows().next().unwrap().unwrap();
 //! assert_eq!((row.line, row.cell(1)), (4, "1,5"));
 //! ```
@@ -96,9 +97,9 @@ impl<'a> Iterator for Lines<'a> {
 
 /// Returns false for a blank line, a spreadsheet's empty row and a rule such as `|---|---|`.
 fn has_content(line: &str) -> bool {
-    let is_blank = |it: char| it.is_whitespace() || matches!(it, ',' | ';' | '"' | '|');
-    let is_stroke = |it: char| matches!(it, '-' | '=' | '+' | ':' | '\u{2500}'..='\u{257f}');
-    if !line.chars().all(|it| is_blank(it) || is_stroke(it)) {
+    let is_blank = |c: char| c.is_whitespace() || matches!(c, ',' | ';' | '"' | '|');
+    let is_rule = |c: char| matches!(c, '-' | '=' | '+' | ':' | '\u{2500}'..='\u{257f}');
+    if !line.chars().all(|c| is_blank(c) || is_rule(c)) {
         return true;
     }
     // One or two dashes are a placeholder for a value.
@@ -113,7 +114,7 @@ pub struct Table<'a> {
     header: Row<'a>,
     body: Lines<'a>,
     layout: Layout,
-    /// True if bars also stand before the first cell of each row.
+    /// True if each row also has a bar before its first cell.
     has_border: bool,
 }
 
@@ -129,23 +130,23 @@ impl<'a> Table<'a> {
         if declared.is_some() {
             lines.next();
         }
-        let (mut titles, mut best) = (Vec::new(), (0, None));
+        let (mut titles, mut best_score, mut best) = (Vec::new(), 0, None);
         while titles.len() < HEADER_LINES
             && let Some(first) = lines.next()
         {
             for separator in Separator::ALL {
-                if declared.is_none_or(|it| it == separator)
+                if declared.is_none_or(|declared| declared == separator)
                     && let Some(table) = Self::new(separator, &titles, first, lines.clone())
                 {
                     let score = score(&table);
-                    if score > best.0 {
-                        best = (score, Some(table));
+                    if score > best_score {
+                        (best_score, best) = (score, Some(table));
                     }
                 }
             }
             titles.push(first);
         }
-        best.1
+        best
     }
 
     fn new(
@@ -194,11 +195,12 @@ impl<'a> Table<'a> {
 
     fn split(&self, line: usize, text: &'a str) -> Result<Row<'a>, OpenQuote> {
         let width = self.header.cells.len();
-        let by = |sign| delimited::split(text, sign, width).ok_or(OpenQuote { line });
+        let split_at =
+            |delimiter| delimited::split(text, delimiter, width).ok_or(OpenQuote { line });
         let (cells, is_placed) = match self.separator {
-            Separator::Tab => (by(b'\t')?, true),
-            Separator::Semicolon => (by(b';')?, true),
-            Separator::Comma => (by(b',')?, true),
+            Separator::Tab => (split_at(b'\t')?, true),
+            Separator::Semicolon => (split_at(b';')?, true),
+            Separator::Comma => (split_at(b',')?, true),
             Separator::Bar => (delimited::split_at_bars(text, self.has_border), true),
             Separator::Gaps | Separator::Spaces => self.layout.split(text),
         };
@@ -208,8 +210,8 @@ impl<'a> Table<'a> {
 
 /// Reads Excel's line `sep=;`.
 fn declared_separator(line: &str) -> Option<Separator> {
-    let (name, sign) = line.trim_start_matches('"').split_at_checked(4)?;
-    match sign.bytes().next().filter(|_| name.eq_ignore_ascii_case("sep="))? {
+    let (name, delimiter) = line.trim_start_matches('"').split_at_checked(4)?;
+    match delimiter.bytes().next().filter(|_| name.eq_ignore_ascii_case("sep="))? {
         b'\t' => Some(Separator::Tab),
         b';' => Some(Separator::Semicolon),
         b',' => Some(Separator::Comma),

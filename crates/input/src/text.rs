@@ -7,7 +7,7 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 /// The end-of-file mark that `copy` appends on Windows.
 const CONTROL_Z: char = '\u{1a}';
 
-/// The most characters of a quotation.
+/// The maximum length of a quotation, in characters.
 const QUOTE_MAX: usize = 60;
 
 /// Turns every line end into `\n`, and removes byte order marks at the start of a line (joined
@@ -37,12 +37,12 @@ pub fn normalize(text: &str) -> Cow<'_, str> {
 /// Escapes the characters that could break or reorder a line of output. The text is not cut.
 pub fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        let moves_text = matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-        if letter.is_control() || moves_text {
-            out.extend(letter.escape_default());
+    for c in text.chars() {
+        let moves_text = matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        if c.is_control() || moves_text {
+            out.extend(c.escape_default());
         } else {
-            out.push(letter);
+            out.push(c);
         }
     }
     out
@@ -60,15 +60,16 @@ pub fn quote(text: &str) -> String {
 /// Splits a header or a title into lower-case words. A capital starts a word inside a name, so
 /// `avg_rtt`, `AvgRTT` and `RTTAvg` each have two words.
 pub fn words(label: &str) -> Vec<String> {
-    let letters: Vec<char> = label.chars().collect();
+    let chars: Vec<char> = label.chars().collect();
     let mut spaced = String::new();
-    for (at, &letter) in letters.iter().enumerate() {
-        let is_small = |offset: usize| letters.get(at + offset).is_some_and(|it| it.is_lowercase());
-        let follows_capital = at > 0 && letters[at - 1].is_uppercase();
-        if letter.is_uppercase() && (!follows_capital || is_small(1) && is_small(2)) {
+    for (index, &c) in chars.iter().enumerate() {
+        let is_lowercase =
+            |offset: usize| chars.get(index + offset).is_some_and(|c| c.is_lowercase());
+        let follows_capital = index > 0 && chars[index - 1].is_uppercase();
+        if c.is_uppercase() && (!follows_capital || is_lowercase(1) && is_lowercase(2)) {
             spaced.push(' ');
         }
-        spaced.push(if letter.is_alphanumeric() { letter.to_ascii_lowercase() } else { ' ' });
+        spaced.push(if c.is_alphanumeric() { c.to_ascii_lowercase() } else { ' ' });
     }
     spaced.split_whitespace().map(str::to_owned).collect()
 }

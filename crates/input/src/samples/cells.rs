@@ -65,7 +65,7 @@ impl Cells<'_> {
 
     /// Records a skipped line. `reason` continues the words "Skipped 2 lines".
     pub fn skip(&mut self, line: usize, text: &str, reason: &'static str) {
-        match self.skipped.iter_mut().find(|it| it.reason == reason) {
+        match self.skipped.iter_mut().find(|skipped| skipped.reason == reason) {
             Some(known) => known.count += 1,
             None => {
                 let quotation = quote(text.trim());
@@ -79,37 +79,38 @@ impl Cells<'_> {
         self.unit.is_none() && self.values.iter().any(|(_, cell)| is_bare(cell))
     }
 
-    /// Reads the cells. `chosen` is the user's unit for numbers whose unit the text does not state.
-    pub fn into_samples(mut self, chosen: Option<Unit>) -> Result<Samples, String> {
+    /// Reads the cells. `chosen_unit` is the user's unit for numbers whose unit the text does not
+    /// state.
+    pub fn into_samples(mut self, chosen_unit: Option<Unit>) -> Result<Samples, String> {
         if self.values.len() > SAMPLES_MAX {
             return Err(format!("The text has more than {SAMPLES_MAX} samples."));
         }
-        let unit = self.unit.or(chosen).unwrap_or(Unit::Millisecond);
+        let unit = self.unit.or(chosen_unit).unwrap_or(Unit::Millisecond);
         let notation = self.notation(unit)?;
-        if chosen.is_none() && self.lacks_unit() {
+        if chosen_unit.is_none() && self.lacks_unit() {
             self.notes.push("Numbers without a unit are read as milliseconds.".to_owned());
         }
         let (values, mut sorted) = (std::mem::take(&mut self.values), Vec::new());
         for line in values.chunk_by(|a, b| a.0 == b.0) {
             let before = sorted.len();
-            for (number, cell) in line {
+            for (line_number, cell) in line {
                 match micros(cell, notation, unit) {
                     Ok(us) => sorted.push(us),
                     Err(reason) => {
                         sorted.truncate(before);
-                        self.skip(*number, cell, reason);
+                        self.skip(*line_number, cell, reason);
                         break;
                     }
                 }
             }
         }
-        self.skipped.sort_by_key(|it| it.first_line);
+        self.skipped.sort_by_key(|skipped| skipped.first_line);
         let mut notes: Vec<_> = self.skipped.iter().map(Skipped::sentence).collect();
-        let too_long = self.skipped.iter().find(|it| it.reason == TOO_LONG);
-        if let Some(it) = too_long.filter(|it| it.count > sorted.len()) {
+        let too_long = self.skipped.iter().find(|skipped| skipped.reason == TOO_LONG);
+        if let Some(skipped) = too_long.filter(|skipped| skipped.count > sorted.len()) {
             return Err(format!(
                 "Most values are above 60 s, such as \"{}\" in line {}. Check their unit.",
-                it.quotation, it.first_line
+                skipped.quotation, skipped.first_line
             ));
         }
         if sorted.is_empty() {
@@ -118,12 +119,12 @@ impl Cells<'_> {
         }
         sorted.sort_unstable();
         notes.append(&mut self.notes);
-        let skipped = self.skipped.iter().map(|it| it.count).sum();
+        let skipped = self.skipped.iter().map(|skipped| skipped.count).sum();
         Ok(Samples { sorted, source: self.source, skipped, notes })
     }
 
     /// Decides the decimal sign. Skipping a cell with two readings would bias the percentiles, so
-    /// such a cell refuses the whole text.
+    /// such a cell makes the whole text invalid.
     fn notation(&mut self, unit: Unit) -> Result<Notation, String> {
         // `12.400` may well be twelve thousand in a table with semicolons, or in a small unit.
         let may_group = self.separator == Some(Separator::Semicolon)
@@ -131,8 +132,8 @@ impl Cells<'_> {
                 && matches!(unit, Unit::Microsecond | Unit::Nanosecond);
         let has_points = self.values.iter().any(|(_, cell)| cell.contains('.'));
         // A whole number keeps the notation from assuming three decimals in every cell.
-        let whole = (may_group && has_points).then_some("1");
-        let cells = self.values.iter().map(|(_, cell)| &**cell).chain(whole);
+        let extra_integer = (may_group && has_points).then_some("1");
+        let cells = self.values.iter().map(|(_, cell)| &**cell).chain(extra_integer);
         let notation = Notation::of(cells, self.separator);
         for (line, cell) in &self.values {
             let problem = match notation.read(cell) {
@@ -179,6 +180,6 @@ fn micros(cell: &str, notation: Notation, unit: Unit) -> Result<u64, &'static st
 
 /// Returns the lines that are not blank, with their numbers.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> + Clone {
-    let is_blank = |it: char| it.is_whitespace() || ",;\"[]".contains(it);
+    let is_blank = |c: char| c.is_whitespace() || ",;\"[]".contains(c);
     (1..).zip(text.lines()).filter(move |(_, line)| !line.chars().all(is_blank))
 }

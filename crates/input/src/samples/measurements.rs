@@ -10,7 +10,7 @@ use crate::{quote, words};
 /// Words of a header whose cells name measurements.
 const HEADERS: &str = "metric measurement measure field quantity variable";
 
-/// The most measurements that are offered.
+/// The maximum number of measurements that the user can choose from.
 const MEASUREMENTS_MAX: usize = 100;
 
 /// The duration of a whole request in k6, which also reports the durations of other things.
@@ -18,44 +18,48 @@ const K6_REQUEST: &str = "http_req_duration";
 
 /// The measurements of a table. There are at least two.
 pub(super) struct Measurements {
-    column: usize,
+    name_column: usize,
     /// Each measurement's name and first value, in the order of the rows.
-    found: Vec<(String, String)>,
+    entries: Vec<(String, String)>,
 }
 
 impl Measurements {
-    /// Finds the column that says what the column `values` holds. Its header says so, or only some
-    /// of its cells name a latency although the values' own header names none.
-    pub fn find(table: &Table<'_>, values: usize, are_latencies: bool) -> Option<Self> {
+    /// Finds the column that names the measurement of each row. A column qualifies if its header
+    /// has one of the [`HEADERS`]. It also qualifies if only some of its cells name a latency,
+    /// unless the header of `value_column` already names one (`are_latencies`).
+    pub fn find(table: &Table<'_>, value_column: usize, are_latencies: bool) -> Option<Self> {
         let header = table.header();
-        let first = table.rows().flatten().find(|row| is_number(unquote(row.cell(values))))?;
+        let first =
+            table.rows().flatten().find(|row| is_number(unquote(row.cell(value_column))))?;
         let is_text = |cell: &str| !is_missing(cell) && !is_number(cell);
-        let columns = (0..header.cells.len()).filter(|&at| is_text(unquote(first.cell(at))));
-        columns.take(MEASUREMENTS_MAX).find_map(|column| {
-            let is_declared = has_word(&words(header.cell(column)), HEADERS);
-            let all = (is_declared || !are_latencies).then(|| Self::of(table, column, values))?;
-            let is_mixed = (1..all.found.len()).contains(&all.latencies().count());
-            (is_mixed || is_declared && all.found.len() > 1).then_some(all)
+        let columns = (0..header.cells.len()).filter(|&index| is_text(unquote(first.cell(index))));
+        columns.take(MEASUREMENTS_MAX).find_map(|name_column| {
+            let is_declared = has_word(&words(header.cell(name_column)), HEADERS);
+            let measurements = (is_declared || !are_latencies)
+                .then(|| Self::of(table, name_column, value_column))?;
+            let is_mixed =
+                (1..measurements.entries.len()).contains(&measurements.latencies().count());
+            (is_mixed || is_declared && measurements.entries.len() > 1).then_some(measurements)
         })
     }
 
-    fn of(table: &Table<'_>, column: usize, values: usize) -> Self {
-        let mut found: Vec<(String, String)> = Vec::new();
+    fn of(table: &Table<'_>, name_column: usize, value_column: usize) -> Self {
+        let mut entries: Vec<(String, String)> = Vec::new();
         for row in table.rows().flatten() {
-            let (name, value) = (unquote(row.cell(column)), unquote(row.cell(values)));
-            if found.len() == MEASUREMENTS_MAX {
+            let (name, value) = (unquote(row.cell(name_column)), unquote(row.cell(value_column)));
+            if entries.len() == MEASUREMENTS_MAX {
                 break;
-            } else if is_number(value) && found.iter().all(|known| known.0 != name) {
-                found.push((name.to_owned(), value.to_owned()));
+            } else if is_number(value) && entries.iter().all(|known| known.0 != name) {
+                entries.push((name.to_owned(), value.to_owned()));
             }
         }
-        Self { column, found }
+        Self { name_column, entries }
     }
 
     /// Returns the indices of the measurements that are named like a latency.
     fn latencies(&self) -> impl Iterator<Item = usize> {
-        (0..self.found.len()).filter(|&at| {
-            let name = words(&self.found[at].0);
+        (0..self.entries.len()).filter(|&index| {
+            let name = words(&self.entries[index].0);
             names_latency(&name) && !has_word(&name, OTHER)
         })
     }
@@ -65,20 +69,20 @@ impl Measurements {
         let describe = |(name, value): &(String, String)| {
             format!("Rows of \"{}\": {} …", quote(name), quote(value))
         };
-        self.found.iter().map(describe).collect()
+        self.entries.iter().map(describe).collect()
     }
 
     /// Returns the measurement that is the latency, unless several could be.
-    pub fn likely(&self) -> Option<usize> {
+    pub fn likely_option(&self) -> Option<usize> {
         match self.latencies().collect::<Vec<_>>()[..] {
             [only] => Some(only),
-            _ => self.found.iter().position(|(name, _)| name == K6_REQUEST),
+            _ => self.entries.iter().position(|(name, _)| name == K6_REQUEST),
         }
     }
 
     /// Explains why no measurement was picked.
-    pub fn question(&self) -> String {
-        let [first, second] = [0, 1].map(|at| quote(&self.found[at].0));
+    pub fn ambiguity_message(&self) -> String {
+        let [first, second] = [0, 1].map(|index| quote(&self.entries[index].0));
         format!(
             "The rows hold different measurements, such as \"{first}\" and \"{second}\". Choose \
              the one that is the latency."
@@ -87,12 +91,12 @@ impl Measurements {
 
     /// Returns true if a row is of the measurement with this index.
     pub fn has_row(&self, index: usize, row: &Row<'_>) -> bool {
-        unquote(row.cell(self.column)) == self.found[index].0
+        unquote(row.cell(self.name_column)) == self.entries[index].0
     }
 
     /// Gives the cells of a measurement its name, and the unit in that name.
     pub fn label<'a>(&self, index: usize, mut cells: Cells<'a>) -> Cells<'a> {
-        let name = &self.found[index].0;
+        let name = &self.entries[index].0;
         cells.source = format!("the rows of \"{}\"", quote(name));
         cells.unit = Unit::in_label(name).or(cells.unit);
         cells

@@ -27,15 +27,17 @@ struct Reply<'a> {
 
 /// Returns the times of the replies, or `None` if the text is not a log of replies.
 pub(super) fn find(text: &str) -> Option<Result<Cells<'_>, String>> {
-    let all: Vec<_> = lines(text).map(|(number, line)| (number, line, reply(line))).collect();
-    let replies = || all.iter().filter_map(|(line, _, reply)| Some((line, reply.as_ref()?)));
+    let parsed_lines: Vec<_> =
+        lines(text).map(|(line_number, line)| (line_number, line, reply(line))).collect();
+    let replies =
+        || parsed_lines.iter().filter_map(|(line, _, reply)| Some((line, reply.as_ref()?)));
     let is_ping = replies().any(|(_, reply)| reply.is_ping);
     if !is_ping {
-        if replies().count() * 2 <= all.len() {
+        if replies().count() * 2 <= parsed_lines.len() {
             return fping_lists(text).or_else(|| psql_timings(text)).map(Ok);
         }
         let (_, first) = replies().next()?;
-        if let Some((line, other)) = replies().find(|(_, it)| it.field != first.field) {
+        if let Some((line, other)) = replies().find(|(_, reply)| reply.field != first.field) {
             let [first, other] = [first.field, other.field].map(quote);
             return Some(Err(format!(
                 "Line {line} has the time \"{other}\", but earlier lines have \"{first}\". Keep \
@@ -45,11 +47,11 @@ pub(super) fn find(text: &str) -> Option<Result<Cells<'_>, String>> {
     }
     let mut cells = Cells::new(if is_ping { "ping replies" } else { "log lines" });
     let mut bounds = Vec::new();
-    for (number, line, reply) in all {
+    for (line_number, line, reply) in parsed_lines {
         match reply.filter(|reply| reply.is_ping == is_ping) {
-            None => cells.skip(number, line, "without a reply time"),
+            None => cells.skip(line_number, line, "without a reply time"),
             Some(_) if line.contains("DUP!") || line.contains("duplicate for") => {
-                cells.skip(number, line, "with a duplicate reply");
+                cells.skip(line_number, line, "with a duplicate reply");
             }
             Some(Reply { number: digits, unit, is_bound, .. }) => {
                 let mut digits = digits.to_owned();
@@ -57,8 +59,8 @@ pub(super) fn find(text: &str) -> Option<Result<Cells<'_>, String>> {
                     // Ping never groups thousands. A trailing 0 rules out that reading of `1,210`.
                     digits = digits.replace(',', ".") + "0000";
                 }
-                cells.values.push((number, format!("{digits} {}", unit.symbol()).into()));
-                bounds.extend(is_bound.then_some(number));
+                cells.values.push((line_number, format!("{digits} {}", unit.symbol()).into()));
+                bounds.extend(is_bound.then_some(line_number));
             }
         }
     }
@@ -74,36 +76,40 @@ pub(super) fn find(text: &str) -> Option<Result<Cells<'_>, String>> {
 }
 
 fn reply(line: &str) -> Option<Reply<'_>> {
-    let mut fields = line.match_indices(['=', '<']).filter_map(|(at, sign)| field(line, at, sign));
+    let mut fields = line
+        .match_indices(['=', '<'])
+        .filter_map(|(offset, operator)| field(line, offset, operator));
     match (fields.next(), fields.next()) {
-        (Some(reply), None) => Some(reply).filter(|it| !is_statistic(it.field)),
+        (Some(reply), None) => Some(reply).filter(|reply| !is_statistic(reply.field)),
         (None, _) => unnamed_time(line),
         // The summary of Windows has three times in one line.
         _ => None,
     }
 }
 
-/// Reads a field such as `time=1.21 ms`, whose `sign` is at the byte offset `at`.
-fn field<'a>(line: &'a str, at: usize, sign: &str) -> Option<Reply<'a>> {
-    let (number, word) = number_and_word(&line[at + 1..])?;
+/// Reads a field such as `time=1.21 ms`, whose `operator` is at the byte offset `offset`.
+fn field<'a>(line: &'a str, offset: usize, operator: &str) -> Option<Reply<'a>> {
+    let (number, word) = number_and_word(&line[offset + 1..])?;
     // Only the start of a line is searched, so that a long line takes linear time.
     let start = line[..line.floor_char_boundary(300)].to_ascii_lowercase();
-    let has_marker = ["ttl=", "hlim=", "seq=", "icmp_req="].iter().any(|it| start.contains(it));
+    let has_marker =
+        ["ttl=", "hlim=", "seq=", "icmp_req="].iter().any(|marker| start.contains(marker));
     // A console's code page can garble a translated `ms`.
-    let is_attached = line[at + 1..].strip_prefix(number).is_some_and(|it| it.starts_with(word));
+    let is_attached =
+        line[offset + 1..].strip_prefix(number).is_some_and(|rest| rest.starts_with(word));
     let is_garbled = is_attached && !word.is_ascii() && start.contains("ttl=");
     let is_translated = is_garbled || MILLISECONDS.contains(&word);
     let unit = Unit::parse(word).or(is_translated.then_some(Unit::Millisecond))?;
-    let before = line[..at].trim_end();
-    let name = before.rsplit(|it: char| it.is_whitespace() || ",;:\"=".contains(it)).next()?;
-    let is_time = TIME_FIELDS.split(' ').any(|it| it == name.to_lowercase());
+    let before = line[..offset].trim_end();
+    let name = before.rsplit(|c: char| c.is_whitespace() || ",;:\"=".contains(c)).next()?;
+    let is_time = TIME_FIELDS.split(' ').any(|known| known == name.to_lowercase());
     let is_ping = has_marker || is_time && before.contains([':', '：']);
-    Some(Reply { field: name, number, unit, is_bound: sign == "<", is_ping })
+    Some(Reply { field: name, number, unit, is_bound: operator == "<", is_ping })
 }
 
 /// Reads the lines of fping, psping and arping, whose times have no name.
 fn unnamed_time(line: &str) -> Option<Reply<'_>> {
-    let after = |mark: &str| line.rsplit_once(mark).map(|(_, rest)| rest);
+    let after = |marker: &str| line.rsplit_once(marker).map(|(_, rest)| rest);
     let begins = |start: &str| line.trim_start().starts_with(start);
     let time = if line.contains("], ") {
         after(" bytes, ")?
@@ -121,9 +127,9 @@ fn unnamed_time(line: &str) -> Option<Reply<'_>> {
 /// Splits the start of `text` into a number and the word after it.
 fn number_and_word(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_start();
-    let rest = text.trim_start_matches(|it: char| it.is_ascii_digit() || matches!(it, '.' | ','));
+    let rest = text.trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, '.' | ','));
     let number = &text[..text.len() - rest.len()];
-    let ends_word = |it: char| it == ' ' || it == '\t' || it.is_ascii_punctuation() && it != '/';
+    let ends_word = |c: char| c == ' ' || c == '\t' || c.is_ascii_punctuation() && c != '/';
     let word = rest.trim_start().split(ends_word).next()?;
     Some((number, word)).filter(|_| is_number(number) && !word.is_empty())
 }
@@ -132,10 +138,11 @@ fn number_and_word(text: &str) -> Option<(&str, &str)> {
 fn fping_lists(text: &str) -> Option<Cells<'_>> {
     let mut cells = Cells::new("ping replies");
     let mut lost = 0;
-    for (number, line) in lines(text) {
+    for (line_number, line) in lines(text) {
         let (host, times) = line.split_once(" : ")?;
         let times: Vec<_> = times.split_whitespace().collect();
-        let is_time = |it: &&str| *it == "-" || it.ends_with(char::is_numeric) && is_number(it);
+        let is_time =
+            |token: &&str| *token == "-" || token.ends_with(char::is_numeric) && is_number(token);
         if times.len() < 2 || host.trim().contains(' ') || !times.iter().all(is_time) {
             return None;
         }
@@ -143,7 +150,7 @@ fn fping_lists(text: &str) -> Option<Cells<'_>> {
             if is_missing(time) {
                 lost += 1;
             } else {
-                cells.values.push((number, time.into()));
+                cells.values.push((line_number, time.into()));
             }
         }
     }
@@ -151,7 +158,7 @@ fn fping_lists(text: &str) -> Option<Cells<'_>> {
     if lost > 0 {
         cells.notes.push(format!("Lost packets have no time, and are left out: {lost}."));
     }
-    Some(cells).filter(|it| !it.values.is_empty())
+    Some(cells).filter(|cells| !cells.values.is_empty())
 }
 
 /// Reads the lines of psql's `\timing`: `Time: 1.210 ms`, or `Time: 1210.000 ms (00:01.210)` from
@@ -160,18 +167,18 @@ fn psql_timings(text: &str) -> Option<Cells<'_>> {
     let timing = |line: &str| {
         let (name, rest) = line.split_once(':')?;
         let (number, word) = number_and_word(rest)?;
-        let is_time = TIME_FIELDS.split(' ').any(|it| it == name.trim().to_lowercase());
+        let is_time = TIME_FIELDS.split(' ').any(|known| known == name.trim().to_lowercase());
         let decimals = number.split_once(['.', ','])?.1.len();
         (is_time && word == "ms" && decimals == 3).then(|| format!("{number} ms"))
     };
     let mut cells = Cells::new("psql's timings");
-    for (number, line) in lines(text) {
+    for (line_number, line) in lines(text) {
         match timing(line) {
-            Some(time) => cells.values.push((number, time.into())),
+            Some(time) => cells.values.push((line_number, time.into())),
             // Other precisions show that another program wrote the text.
             None if line.starts_with("Time:") => return None,
-            None => cells.skip(number, line, "without a time"),
+            None => cells.skip(line_number, line, "without a time"),
         }
     }
-    Some(cells).filter(|it| !it.values.is_empty())
+    Some(cells).filter(|cells| !cells.values.is_empty())
 }

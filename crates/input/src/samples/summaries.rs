@@ -2,7 +2,7 @@
 
 use super::cells::lines;
 
-/// The end of every refusal of a summary.
+/// The last sentence of every message that rejects a summary.
 pub(super) const ADVICE: &str = "Paste individual measurements, such as the replies of ping, or set the median and the 99th \
      percentile directly.";
 
@@ -33,39 +33,39 @@ const LOAD_TEST: &str = "the report of a load test, which has statistics";
 const STATISTICS: &str = "a list of statistics";
 
 /// Returns the reason to refuse `text` if it is a summary.
-pub(super) fn refusal(text: &str) -> Option<String> {
-    let (mut numeric, mut statistics, mut hops) = (0, Vec::new(), Vec::new());
-    for (number, line) in lines(text) {
-        numeric += usize::from(line.contains(|it: char| it.is_ascii_digit()));
-        if !line.contains(|it: char| it.is_alphabetic() || it == '%') {
+pub(super) fn rejection_reason(text: &str) -> Option<String> {
+    let (mut numeric_lines, mut statistics, mut hops) = (0, Vec::new(), Vec::new());
+    for (line_number, line) in lines(text) {
+        numeric_lines += usize::from(line.contains(|c: char| c.is_ascii_digit()));
+        if !line.contains(|c: char| c.is_alphabetic() || c == '%') {
             continue;
         }
         let line = line.to_ascii_lowercase();
-        let report = REPORTS.iter().find(|(words, _)| words.iter().all(|it| line.contains(it)));
+        let report = REPORTS.iter().find(|(words, _)| words.iter().all(|word| line.contains(word)));
         if let Some((_, report)) = report {
-            return Some(sentence(report, number));
+            return Some(rejection_message(report, line_number));
         }
-        let mut words = line.split(|it: char| it.is_whitespace() || ",;:=|\"".contains(it));
-        let first = words.find(|it| !it.is_empty()).unwrap_or_default();
-        if is_statistic(first) && line.contains(|it: char| it.is_ascii_digit()) {
-            statistics.push(number);
+        let mut words = line.split(|c: char| c.is_whitespace() || ",;:=|\"".contains(c));
+        let first = words.find(|word| !word.is_empty()).unwrap_or_default();
+        if is_statistic(first) && line.contains(|c: char| c.is_ascii_digit()) {
+            statistics.push(line_number);
         }
         // A hop has its number, an address and three times.
         let words = || line.split_whitespace();
         if first.parse::<u8>().is_ok()
-            && words().filter(|it| *it == "ms").count() == 3
+            && words().filter(|word| *word == "ms").count() == 3
             && words().count() > 7
         {
-            hops.push(number);
+            hops.push(line_number);
         }
     }
     [(STATISTICS, statistics), (ROUTE, hops)]
         .into_iter()
-        .find(|(_, lines)| lines.len() * 2 > numeric)
-        .map(|(report, lines)| sentence(report, lines[0]))
+        .find(|(_, lines)| lines.len() * 2 > numeric_lines)
+        .map(|(report, lines)| rejection_message(report, lines[0]))
 }
 
-fn sentence(report: &str, line: usize) -> String {
+fn rejection_message(report: &str, line: usize) -> String {
     format!("This is {report} (line {line}). Its numbers are not samples. {ADVICE}")
 }
 
@@ -77,7 +77,7 @@ pub(super) fn is_statistic(word: &str) -> bool {
     let rank = word.strip_prefix('p').filter(|rank| rank.starts_with(['5', '7', '9']));
     let rank = rank.filter(|rank| rank.len() > 1);
     let rank = rank.or(word.strip_suffix('%')).or(word.strip_suffix("th"));
-    let is_rank = |rank: &str| rank.bytes().all(|it| it.is_ascii_digit() || it == b'.');
+    let is_rank = |rank: &str| rank.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     rank.is_some_and(|rank| !rank.is_empty() && is_rank(rank))
         || NAMES.split(' ').any(|name| name == word)
 }

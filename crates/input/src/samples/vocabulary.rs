@@ -15,7 +15,7 @@ pub(super) const DISTRIBUTION: &str = "percentile percentiles quantile bucket le
 
 /// Returns true if `word` is one of the space-separated `words`, in any letter case.
 pub(super) fn is_among(word: &str, words: &str) -> bool {
-    words.split(' ').any(|it| it.eq_ignore_ascii_case(word))
+    words.split(' ').any(|known| known.eq_ignore_ascii_case(word))
 }
 
 /// Returns true if one of a name's words is one of the space-separated `words`.

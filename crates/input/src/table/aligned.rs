@@ -4,7 +4,7 @@ use crate::number::{Unit, is_number};
 use std::borrow::Cow;
 
 /// The distance between tab stops.
-const TAB: usize = 8;
+const TAB_WIDTH: usize = 8;
 
 /// The number of rows that decide whether the header has an empty corner.
 const CORNER_ROWS: usize = 3;
@@ -80,12 +80,12 @@ impl Layout {
         let is_full = words.len() == width;
         let placed = match phrases.len() {
             1 if words.len() > 1 && words[0].left == 0 => None,
-            _ if is_full => self.place(&phrases, true),
-            _ => self.place(&phrases, false).or_else(|| self.place(&words, true)),
+            _ if is_full => self.assign_columns(&phrases, true),
+            _ => self.assign_columns(&phrases, false).or_else(|| self.assign_columns(&words, true)),
         };
         match placed {
             Some(cells) => {
-                let text = |cell: &Option<Span>| cell.map_or("", |it| it.text(line)).into();
+                let text = |cell: &Option<Span>| cell.map_or("", |span| span.text(line)).into();
                 (cells.iter().map(text).collect(), true)
             }
             None if self.by_gaps && !is_full && phrases.len() > 1 => (texts(&phrases, line), false),
@@ -95,16 +95,16 @@ impl Layout {
 
     /// Puts each span into the one column that it overlaps. Returns `None` if a span overlaps no
     /// column or several, or if two spans share a column.
-    fn place(&self, spans: &[Span], exactly: bool) -> Option<Vec<Option<Span>>> {
+    fn assign_columns(&self, spans: &[Span], must_line_up: bool) -> Option<Vec<Option<Span>>> {
         let mut cells = vec![None; self.columns.len()];
         for &span in spans {
             let first = self.columns.partition_point(|column| column.right <= span.left);
             let end = self.columns.partition_point(|column| column.left < span.right);
-            // The names of the rows may stand anywhere before the second column.
+            // Under an empty corner, a row's name may be anywhere before the second column.
             let is_name = end <= 1 && self.columns.first()?.bytes.1 == 0;
             let column = if is_name { 0 } else { first };
-            let fits =
-                is_name || end == first + 1 && (!exactly || span.lines_up(self.columns[first]));
+            let fits = is_name
+                || end == first + 1 && (!must_line_up || span.lines_up(self.columns[first]));
             if !fits || cells[column].replace(span).is_some() {
                 return None;
             }
@@ -133,17 +133,17 @@ fn phrases(words: &[Span]) -> Vec<Span> {
 /// number or its label: `40 ms`, `time (ms)`.
 fn words(line: &str) -> Vec<Span> {
     let mut words: Vec<Span> = Vec::new();
-    let (mut at, mut column) = (0, 0);
-    while let Some(letter) = line[at..].chars().next() {
-        if letter.is_whitespace() {
-            column += if letter == '\t' { TAB - column % TAB } else { 1 };
-            at += letter.len_utf8();
+    let (mut offset, mut column) = (0, 0);
+    while let Some(c) = line[offset..].chars().next() {
+        if c.is_whitespace() {
+            column += if c == '\t' { TAB_WIDTH - column % TAB_WIDTH } else { 1 };
+            offset += c.len_utf8();
             continue;
         }
-        let text = &line[at..at + word_length(&line[at..])];
-        let gap = words.last().map(|last| &line[last.bytes.1..at]);
+        let text = &line[offset..offset + word_length(&line[offset..])];
+        let gap = words.last().map(|last| &line[last.bytes.1..offset]);
         let word = Span {
-            bytes: (at, at + text.len()),
+            bytes: (offset, offset + text.len()),
             left: column,
             right: column + text.chars().count(),
             follows_closely: gap.is_some_and(|gap| gap != "\t" && gap.chars().nth(1).is_none()),
@@ -154,16 +154,16 @@ fn words(line: &str) -> Vec<Span> {
             }
             _ => words.push(word),
         }
-        (at, column) = (word.bytes.1, word.right);
+        (offset, column) = (word.bytes.1, word.right);
     }
     words
 }
 
 fn is_unit_of(word: &str, previous: &str) -> bool {
-    match word.strip_prefix('(').and_then(|it| it.strip_suffix(')')) {
+    match word.strip_prefix('(').and_then(|rest| rest.strip_suffix(')')) {
         Some(unit) => Unit::parse(unit).is_some(),
         None => {
-            previous.ends_with(|it: char| it.is_ascii_digit())
+            previous.ends_with(|c: char| c.is_ascii_digit())
                 && Unit::parse(word).is_some()
                 && is_number(previous)
         }
@@ -174,8 +174,8 @@ fn is_unit_of(word: &str, previous: &str) -> bool {
 fn word_length(text: &str) -> usize {
     let is_grouped = text.starts_with(['"', '[', '(', '{']) || text.starts_with("#{");
     let (mut depth, mut in_quotes, mut previous) = (0_usize, false, ' ');
-    for (at, letter) in text.char_indices() {
-        match letter {
+    for (offset, c) in text.char_indices() {
+        match c {
             '"' if is_grouped && previous != '\\' => in_quotes = !in_quotes,
             _ if in_quotes => {}
             '[' | '(' | '{' if is_grouped => depth += 1,
@@ -183,12 +183,11 @@ fn word_length(text: &str) -> usize {
             // A no-break space between digits separates thousands.
             '\u{a0}' | '\u{202f}' | '\u{2009}'
                 if previous.is_ascii_digit()
-                    && text[at + letter.len_utf8()..]
-                        .starts_with(|it: char| it.is_ascii_digit()) => {}
-            _ if letter.is_whitespace() && depth == 0 => return at,
+                    && text[offset + c.len_utf8()..].starts_with(|c: char| c.is_ascii_digit()) => {}
+            _ if c.is_whitespace() && depth == 0 => return offset,
             _ => {}
         }
-        previous = letter;
+        previous = c;
     }
     text.trim_end().len()
 }

@@ -6,8 +6,9 @@ use std::borrow::Cow;
 pub(super) const BARS: [char; 4] = ['|', '│', '┃', '┆'];
 
 /// Splits a line of CSV into about `width` cells. Returns `None` if a quote is not closed.
-pub(super) fn split(line: &str, sign: u8, width: usize) -> Option<Vec<Cow<'_, str>>> {
-    let end_of_cell = |text: &str| text.bytes().position(|it| it == sign).unwrap_or(text.len());
+pub(super) fn split(line: &str, delimiter: u8, width: usize) -> Option<Vec<Cow<'_, str>>> {
+    let end_of_cell =
+        |text: &str| text.bytes().position(|byte| byte == delimiter).unwrap_or(text.len());
     let mut cells = Vec::with_capacity(width.min(line.len() + 1));
     let mut rest = line;
     loop {
@@ -15,7 +16,7 @@ pub(super) fn split(line: &str, sign: u8, width: usize) -> Option<Vec<Cow<'_, st
         // After a space, quotes belong to the value, unless they are there to protect a separator.
         let quoted = match opened.map(quoted_cell) {
             Some(quoted) if rest.starts_with('"') => Some(quoted?),
-            Some(quoted) => quoted.filter(|(inside, _)| inside.as_bytes().contains(&sign)),
+            Some(quoted) => quoted.filter(|(inside, _)| inside.as_bytes().contains(&delimiter)),
             None => None,
         };
         let after = quoted.map_or(rest, |(_, after)| after);
@@ -34,13 +35,13 @@ pub(super) fn split(line: &str, sign: u8, width: usize) -> Option<Vec<Cow<'_, st
 
 /// Returns the text before and after the closing quote. Two quotes in a row do not close a cell.
 fn quoted_cell(text: &str) -> Option<(&str, &str)> {
-    let mut at = 0;
+    let mut offset = 0;
     loop {
-        at += text[at..].find('"')?;
-        if !text[at + 1..].starts_with('"') {
-            return Some((&text[..at], &text[at + 1..]));
+        offset += text[offset..].find('"')?;
+        if !text[offset + 1..].starts_with('"') {
+            return Some((&text[..offset], &text[offset + 1..]));
         }
-        at += 2;
+        offset += 2;
     }
 }
 
@@ -49,12 +50,14 @@ pub(super) fn split_at_bars(line: &str, has_border: bool) -> Vec<Cow<'_, str>> {
     let mut line = line.trim();
     if has_border {
         line = line.strip_prefix(BARS).unwrap_or(line);
-        line = line.strip_suffix(BARS).filter(|it| !it.ends_with('\\')).unwrap_or(line);
+        line = line.strip_suffix(BARS).filter(|rest| !rest.ends_with('\\')).unwrap_or(line);
     }
     let (mut cells, mut start) = (Vec::new(), 0);
-    for (at, bar) in line.match_indices(BARS).filter(|(at, _)| !line[..*at].ends_with('\\')) {
-        cells.push(without_markup(&line[start..at]));
-        start = at + bar.len();
+    for (offset, bar) in
+        line.match_indices(BARS).filter(|(offset, _)| !line[..*offset].ends_with('\\'))
+    {
+        cells.push(without_markup(&line[start..offset]));
+        start = offset + bar.len();
     }
     cells.push(without_markup(&line[start..]));
     cells
@@ -63,8 +66,8 @@ pub(super) fn split_at_bars(line: &str, has_border: bool) -> Vec<Cow<'_, str>> {
 fn without_markup(cell: &str) -> Cow<'_, str> {
     let mut cell = cell.trim();
     for mark in ["**", "`"] {
-        let inside = cell.strip_prefix(mark).and_then(|it| it.strip_suffix(mark));
-        cell = inside.filter(|it| !it.is_empty()).unwrap_or(cell);
+        let inside = cell.strip_prefix(mark).and_then(|rest| rest.strip_suffix(mark));
+        cell = inside.filter(|rest| !rest.is_empty()).unwrap_or(cell);
     }
     if cell.contains('\\') {
         cell.replace("\\|", "|").replace("\\_", "_").into()

@@ -8,7 +8,7 @@ fn text(bytes: &[u8]) -> String {
 }
 
 #[test]
-fn unicode_is_read_with_and_without_a_mark() {
+fn unicode_is_read_with_and_without_a_byte_order_mark() {
     let plain = "from,to\nZürich,東京 😀\n";
     for mark in ["", "\u{feff}"] {
         for end in ["\n", "\r\n", "\r", "\r\r\n"] {
@@ -19,7 +19,7 @@ fn unicode_is_read_with_and_without_a_mark() {
             assert_eq!(normalize(&saved), plain);
         }
     }
-    let wide: Vec<_> = "\u{feff}é\n".chars().flat_map(|it| u32::from(it).to_le_bytes()).collect();
+    let wide: Vec<_> = "\u{feff}é\n".chars().flat_map(|c| u32::from(c).to_le_bytes()).collect();
     assert_eq!(text(&wide), "é\n");
     assert_eq!(normalize("\u{feff}a\n\u{feff}b\u{1a}"), "a\nb");
     assert_eq!(text(b""), "");
@@ -39,17 +39,17 @@ fn a_code_page_is_reported_and_keeps_bytes_distinct() {
     assert_eq!(decoded.text, "a\nZürich €–Ÿ");
     let note = "Line 2 is not valid UTF-8, so the file was read as Windows-1252.";
     assert_eq!(decoded.note.as_deref(), Some(note));
-    let letters: BTreeSet<_> = (0x80..=0xff).map(|byte| text(&[b'a', byte])).collect();
-    assert_eq!(letters.len(), 128);
+    let chars: BTreeSet<_> = (0x80..=0xff).map(|byte| text(&[b'a', byte])).collect();
+    assert_eq!(chars.len(), 128);
     assert_eq!(text(b"\xc3\xa9\n\xe9"), "é\n\u{f7e9}");
 }
 
 #[test]
 fn binary_files_are_refused_by_name() {
-    let refusal = |bytes: &[u8]| decode(bytes.to_vec()).expect_err("binary").to_string();
-    assert!(refusal(b"PK\x03\x04\x14\0").contains("xlsx"));
-    assert!(refusal(b"\x1f\x8b\x08\0").contains("gzip"));
-    assert!(refusal(b"\xc0\xed\xca\xf7\xcd\xdetype\x01\x02").contains("Fressian"));
+    let error = |bytes: &[u8]| decode(bytes.to_vec()).expect_err("binary").to_string();
+    assert!(error(b"PK\x03\x04\x14\0").contains("xlsx"));
+    assert!(error(b"\x1f\x8b\x08\0").contains("gzip"));
+    assert!(error(b"\xc0\xed\xca\xf7\xcd\xdetype\x01\x02").contains("Fressian"));
     assert_eq!(decode(vec![0; 100]), Err(DecodeError::Binary));
     assert_eq!(decode(b"\xff\xfea\0\n\0b".to_vec()), Err(DecodeError::Damaged { line: 2 }));
     assert_eq!(text(b"a log with one \0 in it"), "a log with one \0 in it");

@@ -10,7 +10,7 @@ fn first(cells: &[&str], separator: Separator) -> Result<u64, NumberError> {
 }
 
 #[test]
-fn a_cell_with_one_reading_needs_no_other_cell() {
+fn an_unambiguous_cell_is_parsed_without_context() {
     for cell in [
         "1250.5",
         "1250,5",
@@ -60,7 +60,7 @@ fn the_other_cells_decide_the_decimal_sign() {
 }
 
 #[test]
-fn a_label_names_a_unit_only_where_it_means_one() {
+fn units_in_labels_are_distinguished_from_ordinary_words() {
     for label in ["rtt_us", "TIME_US", "Latency (us)", "RTT in µs", "p50 [usec]", "us", "rttUs"] {
         assert_eq!(Unit::in_label(label), Some(Unit::Microsecond), "{label}");
     }

@@ -9,7 +9,9 @@ fn samples(text: &str) -> Samples {
 
 /// Checks that each text gives the samples `expected`, in microseconds.
 fn assert_all(expected: &[u64], texts: &[&str]) {
-    let found = |text: &&str| read(text, Choices::default()).samples.map(|it| it.micros().to_vec());
+    let found = |text: &&str| {
+        read(text, Choices::default()).samples.map(|samples| samples.micros().to_vec())
+    };
     let wrong = texts.iter().map(|text| (text, found(text)));
     let wrong: Vec<_> = wrong.filter(|(_, found)| found.as_deref() != Ok(expected)).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
@@ -105,7 +107,10 @@ fn lists_and_tables_give_the_same_samples() {
 fn percentiles_use_the_nearest_rank() {
     let text: Vec<_> = (1..=200).map(|ms| ms.to_string()).collect();
     let found = samples(&text.join("\n"));
-    assert_eq!([0, 50, 99, 100].map(|it| found.percentile(it)), [1_000, 100_000, 198_000, 200_000]);
+    assert_eq!(
+        [0, 50, 99, 100].map(|percent| found.percentile(percent)),
+        [1_000, 100_000, 198_000, 200_000]
+    );
 }
 
 #[test]
@@ -122,7 +127,7 @@ fn a_skipped_line_gives_no_sample() {
 }
 
 #[test]
-fn summaries_and_texts_with_two_readings_are_refused() {
+fn summaries_and_ambiguous_texts_are_rejected() {
     let cases = [
         ("HOST: a  Loss%   Snt   Last   Avg\n  1.|-- gw  0.0%    10    0.4   0.5", "mtr"),
         ("Value     Percentile TotalCount 1/(1-Percentile)\n1.2 0.5 100 2.00", "HdrHistogram"),
@@ -149,17 +154,18 @@ fn summaries_and_texts_with_two_readings_are_refused() {
         ("", "no latency samples"),
     ];
     let wrong = cases.map(|(text, reason)| (text, reason, read(text, Choices::default()).samples));
-    let wrong =
-        wrong.iter().filter(|(_, reason, it)| !it.as_ref().is_err_and(|it| it.contains(reason)));
+    let wrong = wrong
+        .iter()
+        .filter(|(_, reason, result)| !result.as_ref().is_err_and(|error| error.contains(reason)));
     assert_eq!(wrong.collect::<Vec<_>>(), Vec::<&_>::new());
 }
 
 #[test]
 fn the_user_chooses_the_column_and_the_unit() {
     let table = "timeStamp,elapsed,label,Latency\n1700000000000,120,a,80\n1700000000200,140,b,90";
-    let open = read(table, Choices::default());
-    assert!(open.samples.is_err() && open.chosen.is_none());
-    assert_eq!(open.options[1], "Column \"elapsed\": 120; 140 …");
+    let ambiguous = read(table, Choices::default());
+    assert!(ambiguous.samples.is_err() && ambiguous.chosen.is_none());
+    assert_eq!(ambiguous.options[1], "Column \"elapsed\": 120; 140 …");
     let chosen = read(table, Choices { column: Some(1), unit: Some(Unit::Microsecond) });
     assert!(chosen.lacks_unit);
     assert_eq!(chosen.samples.expect("samples").micros(), [120, 140]);

@@ -3,7 +3,7 @@
 use input::table::{OpenQuote, Table};
 
 fn table(text: &str) -> Table<'_> {
-    Table::find(text, |it| usize::from(it.header().position("b").is_some())).expect("a table")
+    Table::find(text, |table| usize::from(table.header().position("b").is_some())).expect("a table")
 }
 
 /// The header and the rows, with `/` between cells and `?` after a row whose columns are unknown.
