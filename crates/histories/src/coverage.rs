@@ -1,4 +1,4 @@
-//! Says what a check covered: the model, the outcomes of the operations, and what was skipped.
+//! Reports the coverage of a check: the model, the operations' outcomes and the skipped input.
 
 use super::CheckedHistory;
 use super::hint::accesses;
@@ -16,7 +16,7 @@ pub(super) struct Outcomes {
     indeterminate: usize,
 }
 
-/// Counts and oddities of a history, which are found once when it is loaded.
+/// Counts and irregularities of a history, which are computed once when it is loaded.
 #[derive(Default)]
 pub(super) struct Coverage {
     pub(super) outcomes: Outcomes,
@@ -25,9 +25,11 @@ pub(super) struct Coverage {
     pub(super) nil_reads: usize,
     has_results: bool,
     /// True if some successful operation has a result that could contradict the model.
-    observes: bool,
-    /// The number of events with an earlier time than a preceding one, and the largest difference.
-    backwards: (usize, u64),
+    observes_state: bool,
+    /// The number of events with an earlier time than a preceding event.
+    backward_events: usize,
+    /// The largest amount by which the time goes back, in microseconds.
+    backward_max_us: u64,
     /// True if the times put two operations in the opposite order to the lines.
     is_unsorted: bool,
 }
@@ -52,16 +54,16 @@ impl Coverage {
             }
         }
         let mut results = operations.iter().filter(|op| op.status() == OpStatus::Ok);
-        coverage.observes = results.any(observes);
+        coverage.observes_state = results.any(observes_state);
         let mut latest = 0;
         for time in operations.events().iter().filter_map(|event| event.time_us) {
             if time < latest {
-                let (count, most) = coverage.backwards;
-                coverage.backwards = (count + 1, most.max(latest - time));
+                coverage.backward_events += 1;
+                coverage.backward_max_us = coverage.backward_max_us.max(latest - time);
             }
             latest = latest.max(time);
         }
-        coverage.is_unsorted = coverage.backwards.0 > 0 && is_unsorted(operations);
+        coverage.is_unsorted = coverage.backward_events > 0 && is_unsorted(operations);
         coverage
     }
 
@@ -72,21 +74,21 @@ impl Coverage {
 
     /// Returns the notes on a history that proves little, or whose order may be wrong.
     pub(super) fn notes(&self) -> impl Iterator<Item = String> {
-        let blind = (self.has_results() && !self.observes).then(|| {
+        let no_reads = (self.has_results() && !self.observes_state).then(|| {
             "no successful operation reads anything, so this history cannot reveal a lost or stale \
              write"
                 .to_owned()
         });
-        self.backwards_note().into_iter().chain(blind)
+        self.backwards_note().into_iter().chain(no_reads)
     }
 
     fn backwards_note(&self) -> Option<String> {
-        let (count, most) = (self.backwards.0, Time(self.backwards.1));
+        let (count, max_difference) = (self.backward_events, Time(self.backward_max_us));
         (count > 0).then(|| {
             format!(
-                "{} an earlier time than a preceding line, by up to {most} s; the check used the \
+                "{} an earlier time than a preceding line, by up to {max_difference} s; the check used the \
                  order of the lines",
-                counted(count, "line has", "lines have")
+                pluralize(count, "line has", "lines have")
             )
         })
     }
@@ -116,15 +118,15 @@ fn is_unsorted(operations: &Operations) -> bool {
 }
 
 /// Returns true if the result of a successful operation depends on the state.
-fn observes(op: Operation<'_>) -> bool {
+fn observes_state(op: Operation<'_>) -> bool {
     match op.f() {
         "txn" | "write" => accesses(op).iter().any(|access| !access.is_write),
         f => !matches!(f, "put" | "append" | "enqueue" | "add" | "broadcast"),
     }
 }
 
-fn counted(count: usize, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
+fn pluralize(count: usize, singular: &str, plural: &str) -> String {
+    format!("{count} {}", if count == 1 { singular } else { plural })
 }
 
 impl CheckedHistory<'_> {
@@ -143,7 +145,7 @@ impl CheckedHistory<'_> {
             let Outcomes { ok, failed, indeterminate } = coverage.outcomes;
             sentences.push(format!(
                 "{} succeeded, {failed} failed and {indeterminate} had an unknown outcome.",
-                counted(ok, "operation", "operations")
+                pluralize(ok, "operation", "operations")
             ));
         }
         let Skipped { nemesis_events, helper_events, lines } =
@@ -160,7 +162,7 @@ impl CheckedHistory<'_> {
         ];
         let skipped = skipped.into_iter().filter(|(count, ..)| *count > 0);
         let skipped: Vec<String> =
-            skipped.map(|(count, one, many)| counted(count, one, many)).collect();
+            skipped.map(|(count, singular, plural)| pluralize(count, singular, plural)).collect();
         if !skipped.is_empty() {
             sentences.push(format!("The check skipped {}.", skipped.join(", ")));
         }

@@ -6,19 +6,30 @@ use figure::VerdictStatus;
 use scene::{Font, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 use svg::Coloring;
 
-/// In CSS pixels: how wide a transaction is, and what is around it.
-const WIDTH: f32 = 520.0;
+// Sizes in CSS pixels. Each transaction is a box with padding around its text.
+const BOX_WIDTH: f32 = 520.0;
 const MARGIN: f32 = 12.0;
+const PADDING_X: f32 = 10.0;
+const PADDING_Y: f32 = 7.0;
+const CORNER_RADIUS: f32 = 3.0;
+const LINE_HEIGHT: f32 = 17.0;
 
-/// Between two lines of text, and the height of an arrow with its reason.
-const LINE: f32 = 17.0;
-const ARROW: f32 = 40.0;
+/// The gap between two boxes, which holds an arrow and its reason.
+const ARROW_HEIGHT: f32 = 40.0;
+/// The distance from the corner of a box to the point where an arrow meets the box.
+const ARROW_INSET: f32 = 16.0;
+const ARROW_HEAD_SIZE: f32 = 5.0;
+/// The position of a reason, relative to the start of its arrow.
+const REASON_X: f32 = 12.0;
+const REASON_Y: f32 = ARROW_HEIGHT / 2.0 - 3.0;
+/// The closing edge turns right this far above the end of a normal arrow.
+const TURN_OFFSET: f32 = 4.0;
 
 const FONT: Font = Font { size: 12.5, bold: false };
 
 impl CheckedHistory<'_> {
-    /// A picture of the anomaly that decides the question, if it is a cycle of transactions.
-    pub(super) fn cycle(&self) -> Option<String> {
+    /// Returns an SVG picture of the anomaly that decides the verdict, if it is a dependency cycle.
+    pub(super) fn cycle_svg(&self) -> Option<String> {
         let anomaly = self.judged.anomalies.first()?;
         if self.status() != VerdictStatus::Violated || anomaly.whys.len() != anomaly.ops.len() {
             return None;
@@ -34,55 +45,60 @@ impl CheckedHistory<'_> {
     }
 }
 
+fn box_height(lines: &[String]) -> f32 {
+    LINE_HEIGHT * lines.len() as f32 + 2.0 * PADDING_Y
+}
+
 fn draw(anomaly: &AnomalyDescription) -> Scene {
-    let texts: Vec<Vec<String>> = anomaly.ops.iter().map(text).collect();
-    let heights = texts.iter().map(|lines| LINE * lines.len() as f32 + 14.0 + ARROW);
+    let texts: Vec<Vec<String>> = anomaly.ops.iter().map(box_lines).collect();
+    let heights = texts.iter().map(|lines| box_height(lines) + ARROW_HEIGHT);
     let mut scene = Scene::default();
-    scene.clear(WIDTH + 4.0 * MARGIN, heights.sum::<f32>() + 2.0 * MARGIN);
+    // The closing edge needs two more margins on the right.
+    scene.clear(BOX_WIDTH + 4.0 * MARGIN, heights.sum::<f32>() + 2.0 * MARGIN);
     scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
     let style = Style::stroke(Token::Red, 1.75);
     let (mut top, count) = (MARGIN, texts.len());
-    for (index, (lines, why)) in texts.iter().zip(&anomaly.whys).enumerate() {
-        let rect = Rect::new(MARGIN, top, WIDTH, LINE * lines.len() as f32 + 14.0);
-        scene.rect(rect, 3.0, style.filled(Token::Surface));
-        for (at, line) in lines.iter().enumerate() {
-            let lettering = TextStyle::new(FONT.size);
-            let lettering = if at == 0 { lettering.bold() } else { lettering };
-            let y = rect.y + 7.0 + LINE * (at as f32 + 0.5);
-            scene.text_middle(Point::new(rect.x + 10.0, y), line.clone(), lettering);
+    for (index, (lines, reason)) in texts.iter().zip(&anomaly.whys).enumerate() {
+        let rect = Rect::new(MARGIN, top, BOX_WIDTH, box_height(lines));
+        scene.rect(rect, CORNER_RADIUS, style.filled(Token::Surface));
+        for (row, line) in lines.iter().enumerate() {
+            let text_style = TextStyle::new(FONT.size);
+            let text_style = if row == 0 { text_style.bold() } else { text_style };
+            let y = rect.y + PADDING_Y + LINE_HEIGHT * (row as f32 + 0.5);
+            scene.text_middle(Point::new(rect.x + PADDING_X, y), line.clone(), text_style);
         }
-        let from = Point::new(rect.x + 16.0, rect.bottom());
-        let to = from.offset(0.0, ARROW);
+        let from = Point::new(rect.x + ARROW_INSET, rect.bottom());
+        let to = from.offset(0.0, ARROW_HEIGHT);
         if index + 1 < count {
             scene.line(from, to, style);
-            scene.arrow_head(from, to, 5.0, style.filled(Token::Red));
+            scene.arrow_head(from, to, ARROW_HEAD_SIZE, style.filled(Token::Red));
         } else {
-            close(&mut scene, (from, to), style);
+            draw_closing_edge(&mut scene, (from, to), style);
         }
-        let reason = from.offset(12.0, ARROW / 2.0 - 3.0);
-        scene.text_middle(reason, why.clone(), TextStyle::new(FONT.size).muted());
+        let position = from.offset(REASON_X, REASON_Y);
+        scene.text_middle(position, reason.clone(), TextStyle::new(FONT.size).muted());
         top = to.y;
     }
     scene
 }
 
-/// The way from the last transaction back to the first, along the right.
-fn close(scene: &mut Scene, (from, below): (Point, Point), style: Style) {
-    let (right, first) = (MARGIN + WIDTH, MARGIN + 16.0);
+/// Draws the edge from the last transaction back to the first, along the right side.
+fn draw_closing_edge(scene: &mut Scene, (from, below): (Point, Point), style: Style) {
+    let (right, end_y) = (MARGIN + BOX_WIDTH, MARGIN + ARROW_INSET);
     let corners = [
         from,
-        Point::new(from.x, below.y - 4.0),
-        Point::new(right + 2.0 * MARGIN, below.y - 4.0),
-        Point::new(right + 2.0 * MARGIN, first),
-        Point::new(right, first),
+        Point::new(from.x, below.y - TURN_OFFSET),
+        Point::new(right + 2.0 * MARGIN, below.y - TURN_OFFSET),
+        Point::new(right + 2.0 * MARGIN, end_y),
+        Point::new(right, end_y),
     ];
     scene.path().polyline(corners).draw(style);
-    scene.arrow_head(corners[3], corners[4], 5.0, style.filled(Token::Red));
+    scene.arrow_head(corners[3], corners[4], ARROW_HEAD_SIZE, style.filled(Token::Red));
 }
 
-/// Whose a transaction is and where it stands, then what it did.
-fn text(op: &OpDescription) -> Vec<String> {
-    let head = format!("line {}, process {}", op.line, op.process);
-    let steps = metrics::wrap(&op.text, FONT, WIDTH - 20.0);
-    [vec![head], steps].concat()
+/// Returns the text of a transaction's box: its line number and process, and then its operations.
+fn box_lines(op: &OpDescription) -> Vec<String> {
+    let header = format!("line {}, process {}", op.line, op.process);
+    let steps = metrics::wrap(&op.text, FONT, BOX_WIDTH - 2.0 * PADDING_X);
+    [vec![header], steps].concat()
 }

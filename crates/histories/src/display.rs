@@ -13,7 +13,7 @@ use svg::Coloring;
 /// A history whose check has ended, with its layout.
 pub struct HistoryDisplay {
     history: ImportedHistory,
-    whole: Timeline,
+    full_timeline: Timeline,
     counterexample: Option<Timeline>,
     /// The state after each operation in the order that the checker found, or an empty string.
     states: Vec<String>,
@@ -28,8 +28,8 @@ impl HistoryDisplay {
     #[must_use]
     pub fn new(history: ImportedHistory) -> (Self, CheckSummary) {
         let checked = history.result();
-        let whole = timeline(&checked);
-        let counterexample = whole.counterexample();
+        let full_timeline = timeline(&checked);
+        let counterexample = full_timeline.counterexample();
         let mut states = vec![String::new(); history.operation_count()];
         for (&operation, state) in checked.order().iter().zip(checked.states()) {
             states[operation as usize].clone_from(state);
@@ -40,9 +40,9 @@ impl HistoryDisplay {
                 .zip(checked.order())
                 .for_each(|(position, &op)| positions[op as usize] = position);
         }
-        let summary = CheckSummary::new(&checked, &whole, counterexample.as_ref());
+        let summary = CheckSummary::new(&checked, &full_timeline, counterexample.as_ref());
         let label = checked.label();
-        (Self { history, whole, counterexample, states, positions, label }, summary)
+        (Self { history, full_timeline, counterexample, states, positions, label }, summary)
     }
 
     /// Draws a window as inline SVG, which takes its colours from the page.
@@ -63,7 +63,7 @@ impl HistoryDisplay {
     pub fn table(&self, window: TimelineWindow) -> TextAlternative {
         let (first, end) = (window.from as usize, (window.from + window.span).ceil() as usize);
         let mut spans: Vec<&Span> = Vec::new();
-        for lane in &self.whole.lanes {
+        for lane in &self.full_timeline.lanes {
             let rest = &lane[lane.partition_point(|span| span.end < first)..];
             spans.extend(rest.iter().take_while(|span| span.start < end).take(ROWS_MAX + 1));
         }
@@ -71,7 +71,7 @@ impl HistoryDisplay {
         let listed =
             if spans.len() > ROWS_MAX { format!("The first {ROWS_MAX}") } else { "The".into() };
         let caption = format!("{listed} operations between events {} and {end}", first + 1);
-        let head = [
+        let columns = [
             "Process",
             "Operation",
             "Outcome",
@@ -82,14 +82,14 @@ impl HistoryDisplay {
             "Resulting state",
         ];
         let rows = spans.iter().take(ROWS_MAX).map(|span| self.row(span)).collect();
-        TextAlternative { caption, head: head.map(str::to_owned).to_vec(), rows }
+        TextAlternative { caption, head: columns.map(str::to_owned).to_vec(), rows }
     }
 
     fn row(&self, span: &Span) -> Vec<String> {
         let [_, text, lines, times] = self.history.row(&self.history.operation(span.operation));
         let witness = if span.is_in_witness { ", in the counterexample" } else { "" };
-        let outcome = format!("{}{witness}", outcome_words(span.outcome));
-        let bands = self.whole.fault_rows.iter().flatten();
+        let outcome = format!("{}{witness}", outcome_text(span.outcome));
+        let bands = self.full_timeline.fault_rows.iter().flatten();
         let active = bands.filter(|band| band.start <= span.end && band.end > span.start);
         let mut faults: Vec<&str> = active.map(|band| band.name.as_str()).collect();
         faults.dedup();
@@ -107,14 +107,15 @@ impl HistoryDisplay {
         let labels = |span: &Span| self.labels(span);
         // Only linearizability rests on the real-time order alone.
         let has_arrows = self.history.model().is_linearizability();
-        Drawing::new(counterexample.unwrap_or(&self.whole), window, &labels).finish(has_arrows)
+        Drawing::new(counterexample.unwrap_or(&self.full_timeline), window, &labels)
+            .finish(has_arrows)
     }
 
     fn labels(&self, span: &Span) -> Labels {
         let [_, text, lines, times] = self.history.row(&self.history.operation(span.operation));
-        let place = if times.is_empty() { lines } else { format!("{lines}, {times}") };
-        let (process, outcome) = (span.process, outcome_words(span.outcome));
-        let description = format!("Process {process}: {text} ({place}). Outcome: {outcome}.");
+        let location = if times.is_empty() { lines } else { format!("{lines}, {times}") };
+        let (process, outcome) = (span.process, outcome_text(span.outcome));
+        let description = format!("Process {process}: {text} ({location}). Outcome: {outcome}.");
         let state = self.states[span.operation].as_str();
         let state = if state.is_empty() { String::new() } else { format!("state: {state}") };
         Labels { text, state, description }
@@ -127,7 +128,7 @@ impl HistoryDisplay {
     }
 }
 
-fn outcome_words(outcome: Outcome) -> &'static str {
+fn outcome_text(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Succeeded => "succeeded",
         Outcome::Failed => "failed",
@@ -161,7 +162,7 @@ fn timeline(checked: &CheckedHistory<'_>) -> Timeline {
                 Some(EventType::Info | EventType::Invoke) => Outcome::Unknown,
             },
             is_in_witness: false,
-            point: None,
+            linearization_point: None,
         });
     }
     for member in &checked.judged.witness {
@@ -173,7 +174,7 @@ fn timeline(checked: &CheckedHistory<'_>) -> Timeline {
         for &operation in checked.order() {
             let span = &mut spans[operation as usize];
             earliest = span.start.max(earliest);
-            span.point = Some(earliest).filter(|&point| point < span.end);
+            span.linearization_point = Some(earliest).filter(|&point| point < span.end);
         }
     }
     let faults = checked.history.faults().iter().map(|fault| band(fault, events)).collect();

@@ -6,18 +6,38 @@ use machine::Time;
 use scene::{Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 use serde::{Deserialize, Serialize};
 
-/// The height of a row of faults and of the axis, in CSS pixels, like all sizes here.
-const FAULT_ROW: f32 = 26.0;
-const AXIS: f32 = 44.0;
+// All sizes are in CSS pixels.
+const PICTURE_SIZE_MIN: f32 = 240.0;
+const MARGIN_TOP: f32 = 8.0;
+const MARGIN_RIGHT: f32 = 12.0;
+const FAULT_ROW_HEIGHT: f32 = 26.0;
+const AXIS_HEIGHT: f32 = 44.0;
+const LANE_HEIGHT_MIN: f32 = 22.0;
+const LANE_HEIGHT_MAX: f32 = 96.0;
+const BAR_HEIGHT_MAX: f32 = 30.0;
+/// The vertical gap between the bars of adjacent lanes or fault rows.
+const ROW_GAP: f32 = 4.0;
 
-/// The smallest and the largest height of a lane.
-const LANE: (f32, f32) = (22.0, 96.0);
+/// A narrower picture abbreviates the lanes' names.
+const NARROW_BREAKPOINT: f32 = 500.0;
+const NAME_COLUMN_WIDTH: f32 = 104.0;
+const NAME_COLUMN_WIDTH_NARROW: f32 = 48.0;
+const NAME_X: f32 = 4.0;
 
-/// Narrower operations are merged into grey stretches.
-const BAR_MIN: f32 = 6.0;
+/// The largest distance by which a bar extends outside the plot, where it is clipped.
+const OVERDRAW: f32 = 40.0;
+
+// Horizontal positions within an event's slot, from 0 to 1.
+const BAR_START: f64 = 0.2;
+const BAR_END: f64 = 0.8;
+const LINEARIZATION_MARK: f64 = 0.7;
+
+/// Narrower operations are merged into grey bars, if they are at most [`MERGE_GAP_MAX`] apart.
+const BAR_WIDTH_MIN: f32 = 6.0;
+const MERGE_GAP_MAX: f32 = 1.5;
 
 /// Narrower operations have no label.
-const LABELLED_MIN: f32 = 20.0;
+const LABELLED_WIDTH_MIN: f32 = 20.0;
 
 /// The smallest distance between two labels of the axis.
 const TICK_DISTANCE: f32 = 90.0;
@@ -98,14 +118,25 @@ impl<'a> Drawing<'a> {
         mut window: TimelineWindow,
         labels: &'a dyn Fn(&Span) -> Labels,
     ) -> Self {
-        (window.width, window.height) = (window.width.max(240.0), window.height.max(240.0));
+        window.width = window.width.max(PICTURE_SIZE_MIN);
+        window.height = window.height.max(PICTURE_SIZE_MIN);
         window.span = window.span.max(1.0);
-        let left = if window.width < 500.0 { 48.0 } else { 104.0 };
-        let top = 8.0 + FAULT_ROW * timeline.fault_rows.len() as f32;
-        let plot = Rect::new(left, top, window.width - left - 12.0, window.height - top - AXIS);
+        let left = if window.width < NARROW_BREAKPOINT {
+            NAME_COLUMN_WIDTH_NARROW
+        } else {
+            NAME_COLUMN_WIDTH
+        };
+        let top = MARGIN_TOP + FAULT_ROW_HEIGHT * timeline.fault_rows.len() as f32;
+        let plot = Rect::new(
+            left,
+            top,
+            window.width - left - MARGIN_RIGHT,
+            window.height - top - AXIS_HEIGHT,
+        );
         let lanes = timeline.lanes.len().max(1) as f32;
-        let lane_height = (plot.h / lanes).clamp(LANE.0, LANE.1);
-        let hidden_lanes = (lanes - (plot.h + 0.01) / lane_height).max(0.0);
+        let lane_height = (plot.h / lanes).clamp(LANE_HEIGHT_MIN, LANE_HEIGHT_MAX);
+        let rounding_tolerance = 0.01;
+        let hidden_lanes = (lanes - (plot.h + rounding_tolerance) / lane_height).max(0.0);
         window.lane = window.lane.max(0.0).min(hidden_lanes);
         let picture = TimelinePicture {
             plot_left: plot.x,
@@ -126,6 +157,7 @@ impl<'a> Drawing<'a> {
             self.draw_faults(&mut scene, row, bands);
         }
         let first = self.window.lane as usize;
+        // One more lane can be partly visible at each edge.
         let visible = (self.plot.h / self.picture.lane_height) as usize + 2;
         let lanes = first..(first + visible).min(self.timeline.lanes.len());
         lanes.clone().for_each(|lane| self.draw_lane_name(&mut scene, lane));
@@ -142,7 +174,7 @@ impl<'a> Drawing<'a> {
     /// Returns the x coordinate of a position, clamped to just outside the plot.
     fn x(&self, position: f64) -> f32 {
         let share = (position - self.window.from) / self.window.span;
-        self.plot.x + (share as f32 * self.plot.w).clamp(-40.0, self.plot.w + 40.0)
+        self.plot.x + (share as f32 * self.plot.w).clamp(-OVERDRAW, self.plot.w + OVERDRAW)
     }
 
     /// Returns the position at an x coordinate.
@@ -150,6 +182,7 @@ impl<'a> Drawing<'a> {
         self.window.from + f64::from((x - self.plot.x) / self.plot.w) * self.window.span
     }
 
+    /// Returns the y coordinate of a lane's line. Lanes that do not fill the plot are centred.
     fn y(&self, lane: usize) -> f32 {
         let height = self.picture.lane_height;
         let spare = (self.plot.h - height * self.timeline.lanes.len() as f32).max(0.0);
@@ -157,19 +190,20 @@ impl<'a> Drawing<'a> {
     }
 
     fn bar(&self, lane: usize, span: &Span) -> Rect {
-        let (left, right) = (self.x(span.start as f64 + 0.2), self.x(span.end as f64 + 0.8));
-        let height = (self.picture.lane_height - 4.0).min(30.0);
+        let (left, right) =
+            (self.x(span.start as f64 + BAR_START), self.x(span.end as f64 + BAR_END));
+        let height = (self.picture.lane_height - ROW_GAP).min(BAR_HEIGHT_MAX);
         Rect::new(left, self.y(lane) - height / 2.0, right - left, height)
     }
 
     /// Returns the index of the first operation of `spans` that ends to the right of `x`.
     fn first_after(&self, spans: &[Span], x: f32) -> usize {
         let position = self.position(x);
-        spans.partition_point(|span| span.end as f64 + 0.8 <= position)
+        spans.partition_point(|span| span.end as f64 + BAR_END <= position)
     }
 
     fn is_narrow(&self) -> bool {
-        self.plot.x < 100.0
+        self.window.width < NARROW_BREAKPOINT
     }
 
     fn add_item(&mut self, area: Rect, description: String) {
@@ -178,74 +212,91 @@ impl<'a> Drawing<'a> {
     }
 
     fn draw_axis(&self, scene: &mut Scene) {
+        const TICK_LENGTH: f32 = 4.0;
+        const LABEL_OFFSET: f32 = 14.0;
+        const NOTE_INSET: f32 = 9.0;
         let TimelineWindow { from, span, .. } = self.window;
-        let wanted = (span * f64::from(TICK_DISTANCE / self.plot.w)).ceil() as usize;
+        let min_stride = (span * f64::from(TICK_DISTANCE / self.plot.w)).ceil() as usize;
         // A power of two keeps the labels on the same events while the reader zooms.
-        let every = wanted.next_power_of_two();
+        let stride = min_stride.next_power_of_two();
         let ticks = &self.timeline.ticks;
         let (first, last) = (from as usize, ((from + span).ceil() as usize).min(ticks.len()));
         let times = ticks.get(first).zip(ticks.get(last.wrapping_sub(1)));
         let length = times.and_then(|(from, to)| Some(from.time_us?.abs_diff(to.time_us?)));
-        let grain = if length > Some(20_000) { 1_000 } else { 1 };
-        for index in (first.next_multiple_of(every)..last).step_by(every) {
+        // A window of more than 20 ms is labelled in whole milliseconds.
+        let resolution = if length > Some(20_000) { 1_000 } else { 1 };
+        for index in (first.next_multiple_of(stride)..last).step_by(stride) {
             let label = match ticks[index].time_us {
-                Some(time) => format!("{} s", Time::us(time / grain * grain)),
+                Some(time) => format!("{} s", Time::us(time / resolution * resolution)),
                 None => format!("line {}", ticks[index].line),
             };
-            let at = Point::new(self.x(index as f64 + 0.5), self.plot.bottom());
-            let half = metrics::text_width(&label, SMALL.font) / 2.0;
-            if at.x >= self.plot.x && at.x + half <= self.window.width {
-                scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Gray, 1.0));
-                scene.text_middle(at.offset(0.0, 14.0), label, SMALL.middle());
+            let anchor = Point::new(self.x(index as f64 + 0.5), self.plot.bottom());
+            let half_width = metrics::text_width(&label, SMALL.font) / 2.0;
+            if anchor.x >= self.plot.x && anchor.x + half_width <= self.window.width {
+                scene.line(
+                    anchor,
+                    anchor.offset(0.0, TICK_LENGTH),
+                    Style::stroke(Token::Gray, 1.0),
+                );
+                scene.text_middle(anchor.offset(0.0, LABEL_OFFSET), label, SMALL.middle());
             }
         }
-        let corner = Point::new(self.plot.right(), self.window.height - 9.0);
+        let corner = Point::new(self.plot.right(), self.window.height - NOTE_INSET);
         scene.text_middle(corner, "Time is not to scale.", SMALL.end());
     }
 
     fn draw_faults(&mut self, scene: &mut Scene, row: usize, bands: &[Band]) {
-        let top = 6.0 + FAULT_ROW * row as f32;
+        const FIRST_ROW_TOP: f32 = 6.0;
+        const HEIGHT: f32 = FAULT_ROW_HEIGHT - ROW_GAP;
+        const WIDTH_MIN: f32 = 3.0;
+        const LABEL_PADDING: f32 = 4.0;
+        const HIT_MARGIN: f32 = 4.0;
+        let top = FIRST_ROW_TOP + FAULT_ROW_HEIGHT * row as f32;
         if row == 0 {
-            scene.text_middle(Point::new(4.0, top + 11.0), "Faults", TextStyle::new(13.0).muted());
+            let anchor = Point::new(NAME_X, top + HEIGHT / 2.0);
+            scene.text_middle(anchor, "Faults", TextStyle::new(13.0).muted());
         }
         let mut drawn_to = f32::MIN;
         for band in bands {
             let (left, right) = (self.x(band.start as f64), self.x(band.end as f64));
             let (left, right) = (left.max(self.plot.x), right.min(self.plot.right()));
-            if right < left || right.max(left + 3.0) < drawn_to + 1.0 {
+            // Skip a fault that is outside the window, or that would add less than one pixel.
+            if right < left || right.max(left + WIDTH_MIN) < drawn_to + 1.0 {
                 continue;
             }
-            let rect = Rect::new(left, top, (right - left).max(3.0), FAULT_ROW - 4.0);
+            let rect = Rect::new(left, top, (right - left).max(WIDTH_MIN), HEIGHT);
             drawn_to = rect.right();
             let shade = Rect { y: self.plot.y, h: self.plot.h, ..rect };
             scene.rect(shade, 0.0, Style::fill(Token::Orange).alpha(18));
             scene.rect(rect, 3.0, Style::fill(Token::Orange).alpha(70));
-            let lettering = TextStyle::new(13.0);
-            if metrics::text_width(&band.name, lettering.font) + 8.0 <= rect.w {
-                scene.text_middle(rect.center(), band.name.clone(), lettering.middle());
+            let text_style = TextStyle::new(13.0);
+            if metrics::text_width(&band.name, text_style.font) + 2.0 * LABEL_PADDING <= rect.w {
+                scene.text_middle(rect.center(), band.name.clone(), text_style.middle());
             }
-            self.add_item(rect.inset(-4.0, 0.0), band.description.clone());
+            self.add_item(rect.inset(-HIT_MARGIN, 0.0), band.description.clone());
         }
     }
 
     /// Names a lane after the processes of its visible operations.
     fn draw_lane_name(&self, scene: &mut Scene, lane: usize) {
+        const EDGE_CLEARANCE: f32 = 5.0;
+        const GAP_TO_PLOT: f32 = 2.0;
         let (spans, y) = (&self.timeline.lanes[lane], self.y(lane));
-        if y < self.plot.y + 5.0 || y > self.plot.bottom() - 5.0 {
+        if y < self.plot.y + EDGE_CLEARANCE || y > self.plot.bottom() - EDGE_CLEARANCE {
             return;
         }
         let visible = &spans[self.first_after(spans, self.plot.x).min(spans.len() - 1)..];
         let end = self.window.from + self.window.span;
         let last = visible.partition_point(|span| (span.start as f64) < end).saturating_sub(1);
         let (first, last) = (visible[0].process, visible[last].process);
-        let lettering = TextStyle::new(13.0).muted();
+        let text_style = TextStyle::new(13.0).muted();
         let name = match (first == last, self.is_narrow()) {
             (true, false) => format!("Process {first}"),
             (true, true) => format!("P{first}"),
             (false, _) => format!("P{first} to P{last}"),
         };
-        let name = metrics::ellipsize(&name, lettering.font, self.plot.x - 6.0);
-        scene.text_middle(Point::new(4.0, y), name, lettering);
+        let name = metrics::ellipsize(&name, text_style.font, self.plot.x - (NAME_X + GAP_TO_PLOT));
+        scene.text_middle(Point::new(NAME_X, y), name, text_style);
     }
 
     /// Draws the operations of a lane that are not in the witness.
@@ -253,7 +304,7 @@ impl<'a> Drawing<'a> {
         let (spans, y) = (&self.timeline.lanes[lane], self.y(lane));
         let line = Style::stroke(Token::Line, 1.0);
         scene.line(Point::new(self.plot.x, y), Point::new(self.plot.right(), y), line);
-        let mut stretches: Vec<Rect> = Vec::new();
+        let mut merged_bars: Vec<Rect> = Vec::new();
         let mut index = self.first_after(spans, self.plot.x);
         while let Some(span) = spans.get(index) {
             let rect = self.bar(lane, span);
@@ -261,21 +312,21 @@ impl<'a> Drawing<'a> {
                 break;
             }
             index += 1;
-            if rect.w >= BAR_MIN {
+            if rect.w >= BAR_WIDTH_MIN {
                 if !span.is_in_witness {
                     self.draw_bar(scene, span, rect);
                 }
                 continue;
             }
             let rect = Rect { w: rect.w.max(1.0), ..rect.inset(0.0, rect.h / 4.0) };
-            match stretches.last_mut() {
-                Some(last) if rect.x <= last.right() + 1.5 => *last = last.union(rect),
-                _ => stretches.push(rect),
+            match merged_bars.last_mut() {
+                Some(last) if rect.x <= last.right() + MERGE_GAP_MAX => *last = last.union(rect),
+                _ => merged_bars.push(rect),
             }
             index = index.max(self.first_after(spans, rect.right()));
         }
-        for stretch in stretches {
-            scene.rect(stretch, 0.0, Style::fill(Token::Gray).alpha(150));
+        for bar in merged_bars {
+            scene.rect(bar, 0.0, Style::fill(Token::Gray).alpha(150));
         }
     }
 
@@ -284,9 +335,9 @@ impl<'a> Drawing<'a> {
         let mut drawn_to = vec![f32::MIN; lanes.len()];
         for (lane, span) in self.timeline.witness.iter().filter(|(lane, _)| lanes.contains(lane)) {
             let rect = self.bar(*lane, span);
-            let rect = Rect { w: rect.w.max(BAR_MIN), ..rect };
+            let rect = Rect { w: rect.w.max(BAR_WIDTH_MIN), ..rect };
             let drawn_to = &mut drawn_to[lane - lanes.start];
-            if rect.overlaps(self.plot) && rect.right() >= *drawn_to + BAR_MIN / 2.0 {
+            if rect.overlaps(self.plot) && rect.right() >= *drawn_to + BAR_WIDTH_MIN / 2.0 {
                 *drawn_to = rect.right();
                 self.draw_bar(scene, span, rect);
             }
@@ -294,13 +345,17 @@ impl<'a> Drawing<'a> {
     }
 
     fn draw_bar(&mut self, scene: &mut Scene, span: &Span, rect: Rect) {
+        const LARGE_FONT_BAR_HEIGHT_MIN: f32 = 24.0;
+        const LABEL_PADDING: f32 = 3.0;
+        const STATE_LANE_HEIGHT_MIN: f32 = 68.0;
+        const STATE_OFFSET: f32 = 12.0;
         let (token, width) = match span.outcome {
             _ if span.is_in_witness => (Token::Red, 2.25),
             Outcome::Succeeded => (Token::Ink, 1.25),
             Outcome::Failed | Outcome::Unknown | Outcome::Pending => (Token::Gray, 1.25),
         };
         let style = Style::stroke(token, width).filled(Token::Surface);
-        let (style, sign) = match span.outcome {
+        let (style, suffix) = match span.outcome {
             Outcome::Succeeded => (style, ""),
             Outcome::Failed => (style, " (failed)"),
             Outcome::Unknown => (style.dashed(), " (unknown)"),
@@ -308,40 +363,46 @@ impl<'a> Drawing<'a> {
         };
         scene.rect(rect, 4.0, style);
         let (left, right) = (rect.x.max(self.plot.x), rect.right().min(self.plot.right()));
-        let seen = Rect { x: left, w: right - left, ..rect };
-        if seen.w < LABELLED_MIN && !span.is_in_witness {
+        let visible = Rect { x: left, w: right - left, ..rect };
+        if visible.w < LABELLED_WIDTH_MIN && !span.is_in_witness {
             return;
         }
         let Labels { text, state, description } = (self.labels)(span);
-        let lettering = TextStyle::new(if rect.h < 24.0 { 12.0 } else { 14.0 }).middle();
-        let lettering = match token {
-            Token::Red => lettering.bold().token(Token::Red),
-            Token::Gray => lettering.muted(),
-            _ => lettering,
+        let font_size = if rect.h < LARGE_FONT_BAR_HEIGHT_MIN { 12.0 } else { 14.0 };
+        let text_style = TextStyle::new(font_size).middle();
+        let text_style = match token {
+            Token::Red => text_style.bold().token(Token::Red),
+            Token::Gray => text_style.muted(),
+            _ => text_style,
         };
-        scene.text_middle(seen.center(), fitted(&text, sign, lettering, seen.w - 6.0), lettering);
-        if let Some(point) = span.point {
-            let at = Point::new(self.x(point as f64 + 0.7), rect.bottom());
-            scene.mark(at, Shape::Tick, 4.0, Style::stroke(Token::Blue, 2.0));
+        let label = fit_label(&text, suffix, text_style, visible.w - 2.0 * LABEL_PADDING);
+        scene.text_middle(visible.center(), label, text_style);
+        if let Some(point) = span.linearization_point {
+            let anchor = Point::new(self.x(point as f64 + LINEARIZATION_MARK), rect.bottom());
+            scene.mark(anchor, Shape::Tick, 4.0, Style::stroke(Token::Blue, 2.0));
         }
-        let has_room = metrics::text_width(&state, SMALL.font) <= seen.w;
-        if has_room && self.picture.lane_height >= 68.0 && !state.is_empty() {
-            let below = Point::new(seen.center().x, rect.bottom() + 12.0);
+        let has_room = metrics::text_width(&state, SMALL.font) <= visible.w;
+        if has_room && self.picture.lane_height >= STATE_LANE_HEIGHT_MIN && !state.is_empty() {
+            let below = Point::new(visible.center().x, rect.bottom() + STATE_OFFSET);
             scene.text_middle(below, state, SMALL.middle());
         }
-        self.add_item(seen, description);
+        self.add_item(visible, description);
     }
 
     /// Draws an arrow for each pair of the witness that real time orders.
     fn draw_arrows(&self, scene: &mut Scene) {
+        /// The horizontal room that an arrow needs for its head.
+        const HEAD_ROOM: f32 = 8.0;
+        /// The distance from each end to its control point, as a share of the arrow's width.
+        const BEND_SHARE: f32 = 0.6;
         let style = Style::stroke(Token::Red, 1.5);
         for [(lane, span), (next_lane, next)] in self.timeline.precedences() {
             let (before, after) = (self.bar(*lane, span), self.bar(*next_lane, next));
             let from = Point::new(before.right(), before.center().y);
             let to = Point::new(after.x - 1.0, after.center().y);
-            if to.x - from.x >= 8.0 {
-                let bend = (to.x - from.x) * 0.6;
-                let (first, second) = (from.offset(bend, 0.0), to.offset(-bend - 8.0, 0.0));
+            if to.x - from.x >= HEAD_ROOM {
+                let bend = (to.x - from.x) * BEND_SHARE;
+                let (first, second) = (from.offset(bend, 0.0), to.offset(-bend - HEAD_ROOM, 0.0));
                 scene.path().move_to(from).cubic_to(first, second, to).draw(style);
                 scene.arrow_head(second, to, 5.0, style.filled(Token::Red));
             }
@@ -350,14 +411,14 @@ impl<'a> Drawing<'a> {
 }
 
 /// Returns the longest form of a label that fits into `width`.
-fn fitted(text: &str, sign: &str, lettering: TextStyle, width: f32) -> String {
+fn fit_label(text: &str, suffix: &str, text_style: TextStyle, width: f32) -> String {
     let brief = match text.split_once(' ') {
         Some(("read", rest)) => format!("r {rest}"),
         Some(("write", rest)) => format!("w {rest}"),
         _ => text.to_owned(),
     };
-    [format!("{text}{sign}"), text.to_owned()]
+    [format!("{text}{suffix}"), text.to_owned()]
         .into_iter()
-        .find(|label| metrics::text_width(label, lettering.font) <= width)
-        .unwrap_or_else(|| metrics::ellipsize(&brief, lettering.font, width))
+        .find(|label| metrics::text_width(label, text_style.font) <= width)
+        .unwrap_or_else(|| metrics::ellipsize(&brief, text_style.font, width))
 }

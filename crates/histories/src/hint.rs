@@ -2,7 +2,7 @@
 //! with Knossos.
 
 use super::ImportedHistory;
-use super::report::turning_operation;
+use super::report::violating_operation;
 use check::OpStatus;
 use check::import::{CheckResult, ModelName, Operation, Value};
 
@@ -30,7 +30,9 @@ pub(super) fn accesses(op: Operation<'_>) -> Vec<Access<'_>> {
     let access = |value, is_write| Access { key, value, is_write };
     match (invoke.f, argument) {
         ("read" | "get", _) => vec![access(result.keyed().1, false)],
-        ("cas", Value::Seq(pair)) => pair.zip([false, true]).map(|(v, w)| access(v, w)).collect(),
+        ("cas", Value::Seq(pair)) => {
+            pair.zip([false, true]).map(|(value, is_write)| access(value, is_write)).collect()
+        }
         _ => vec![access(argument, true)],
     }
 }
@@ -43,13 +45,14 @@ pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> 
     if history.init.is_some() || !matches!(model, Register | CasRegister | MultiRegister | Kv) {
         return None;
     }
-    let culprit = turning_operation(history, result)?;
-    let reader = history.operations().of_event(culprit.event);
+    let violator = violating_operation(history, result)?;
+    let reader = history.operations().of_event(violator.event);
     let is_blank = |value| matches!(value, Value::Nil | Value::Text(""));
     let mut reads: Vec<Access<'_>> = accesses(reader);
     reads.retain(|read| !read.is_write && !is_blank(read.value));
     reads.truncate(READS_MAX);
     let (start, end) = (reader.start(), reader.end()?);
+    // Discard each read that a write explains, or whose key had already been overwritten.
     for op in history.operations().iter().take_while(|op| op.start() < end) {
         if reads.is_empty() {
             break;
@@ -70,11 +73,11 @@ pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> 
     };
     let is_plain = init.bytes().all(|byte| byte.is_ascii_alphanumeric());
     let init = if is_plain { init } else { format!("'{init}'") };
-    (init.len() <= SHOWN_MAX).then(|| {
+    (init.len() <= SUGGESTION_BYTES_MAX).then(|| {
         format!(
             "line {} found {value}, which no operation had written; if that is the initial value, \
              set it with --init {init}",
-            culprit.end_line.unwrap_or(culprit.line)
+            violator.end_line.unwrap_or(violator.line)
         )
     })
 }
@@ -86,8 +89,8 @@ pub(super) fn nil_read(history: &ImportedHistory, result: &CheckResult) -> Optio
         ModelName::MultiRegister => "'{x 0, y 0}'",
         _ => return None,
     };
-    let culprit = turning_operation(history, result).filter(|_| history.init.is_none())?;
-    let reader = history.operations().of_event(culprit.event);
+    let violator = violating_operation(history, result).filter(|_| history.init.is_none())?;
+    let reader = history.operations().of_event(violator.event);
     let reads: Vec<_> = accesses(reader).into_iter().filter(|access| !access.is_write).collect();
     let is_nil = !reads.is_empty() && reads.iter().all(|read| read.value == Value::Nil);
     (is_nil && reader.f() != "cas").then(|| {
@@ -95,7 +98,7 @@ pub(super) fn nil_read(history: &ImportedHistory, result: &CheckResult) -> Optio
             "line {} read nil, which means here that nothing had been written; Jepsen's checker \
              Knossos accepts such a read as an unknown result, and so does this check if you give \
              an initial value, such as --init {example}",
-            culprit.end_line.unwrap_or(culprit.line)
+            violator.end_line.unwrap_or(violator.line)
         )
     })
 }
@@ -104,4 +107,4 @@ pub(super) fn nil_read(history: &ImportedHistory, result: &CheckResult) -> Optio
 const READS_MAX: usize = 8;
 
 /// The maximum length of a suggested value, in bytes.
-const SHOWN_MAX: usize = 80;
+const SUGGESTION_BYTES_MAX: usize = 80;

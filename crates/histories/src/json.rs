@@ -1,8 +1,8 @@
 //! The result of checking an imported history in the documented JSON format.
 
 use super::coverage::Outcomes;
-use super::report::{overlaps, word};
-use super::{CheckedHistory, ImportedHistory, kind, verdict};
+use super::report::{overlaps, status_name};
+use super::{CheckedHistory, ImportedHistory, event_type_name, verdict};
 use check::history::transactions::IsolationLevel;
 use check::import::{
     AnomalyDescription, CheckOptions, CheckResult, Fault, Format, OpDescription, Skipped,
@@ -167,7 +167,10 @@ impl CheckedHistory<'_> {
             notes,
             turned_line: *turned_line,
             order: Order(Some(self)),
-            models: models.iter().map(|(level, status)| (level.name(), word(*status))).collect(),
+            models: models
+                .iter()
+                .map(|(level, status)| (level.name(), status_name(*status)))
+                .collect(),
             anomalies: anomalies.iter().map(|anomaly| self.anomaly(anomaly)).collect(),
             model: model.name(),
             model_reason: self.history.loaded.reason.as_deref(),
@@ -201,7 +204,7 @@ impl CheckedHistory<'_> {
             text,
             line,
             invoked: op.invoke_event().time_us,
-            end: end.map_or("never", |end| kind(end.kind)),
+            end: end.map_or("never", |end| event_type_name(end.kind)),
             end_line,
             ended: end.and_then(|end| end.time_us),
             state: None,

@@ -50,7 +50,7 @@ pub fn check_initial_value(options: &CheckOptions<'_>) -> Result<(), ImportError
 const MESSAGE_MAX: usize = 300;
 
 /// Cuts an error's message to [`MESSAGE_MAX`] characters, and keeps it on one line.
-fn shortened(mut error: ImportError) -> ImportError {
+fn truncate_message(mut error: ImportError) -> ImportError {
     if let ImportError::Init(message) | ImportError::At(import::ParseError { message, .. }) =
         &mut error
     {
@@ -71,21 +71,21 @@ pub struct ImportedHistory {
 }
 
 impl ImportedHistory {
-    /// Parses a history and prepares its check. `watch` is called every few milliseconds with the
-    /// fraction that is done, and can stop the work.
+    /// Parses a history and prepares its check. `on_progress` is called every few milliseconds with
+    /// the fraction that is done, and can stop the work.
     ///
     /// # Errors
     /// Fails if an option cannot be honoured, or if the history is malformed or does not match the
-    /// model. An error in the history names its line. Also fails if `watch` breaks, or if the
+    /// model. An error in the history names its line. Also fails if `on_progress` breaks, or if the
     /// history does not fit in the memory budget.
     pub fn read(
         text: &str,
         format: Format,
         options: &CheckOptions<'_>,
-        watch: &mut dyn FnMut(f32) -> ControlFlow<()>,
+        on_progress: &mut dyn FnMut(f32) -> ControlFlow<()>,
     ) -> Result<Self, ImportError> {
-        let loaded = import::load(&input::normalize(text), format, options, watch);
-        let loaded = loaded.map_err(shortened)?;
+        let loaded = import::load(&input::normalize(text), format, options, on_progress);
+        let loaded = loaded.map_err(truncate_message)?;
         let coverage = Coverage::of(&loaded);
         Ok(Self { loaded, init: options.init.map(str::to_owned), coverage })
     }
@@ -140,25 +140,30 @@ impl ImportedHistory {
     /// Returns the result of the check so far.
     #[must_use]
     pub fn result(&self) -> CheckedHistory<'_> {
-        let (mut judged, events) = (self.loaded.checker.report(), self.operations().events());
-        judged.notes.extend(hint::initial_value(self, &judged));
-        judged.notes.extend(hint::nil_read(self, &judged));
-        judged.notes.extend(events.notes.iter().cloned());
-        judged.notes.extend(self.coverage.notes());
+        let (mut result, events) = (self.loaded.checker.report(), self.operations().events());
+        result.notes.extend(hint::initial_value(self, &result));
+        result.notes.extend(hint::nil_read(self, &result));
+        result.notes.extend(events.notes.iter().cloned());
+        result.notes.extend(self.coverage.notes());
         if !events.has_invocations {
             // Each invocation was put just before its completion, which is no real order.
-            judged.models.retain(|(level, _)| !level.needs_real_time());
-            judged.anomalies.retain(|anomaly| !anomaly.name.ends_with("-realtime"));
-            judged
+            result.models.retain(|(level, _)| !level.needs_real_time());
+            result.anomalies.retain(|anomaly| !anomaly.name.ends_with("-realtime"));
+            result
                 .notes
                 .push("the history has no invocations, so no real-time order was assumed".into());
         }
         if !self.coverage.has_results() {
             // A test that never reached its database must not pass.
-            judged.standing = Status::Unknown(Limit::Slice);
-            judged.models.iter_mut().for_each(|(_, standing)| *standing = judged.standing);
+            result.standing = Status::Unknown(Limit::Slice);
+            result.models.iter_mut().for_each(|(_, status)| *status = result.standing);
         }
-        CheckedHistory { history: self, judged, order: OnceCell::new(), states: OnceCell::new() }
+        CheckedHistory {
+            history: self,
+            judged: result,
+            order: OnceCell::new(),
+            states: OnceCell::new(),
+        }
     }
 }
 
@@ -166,6 +171,7 @@ impl ImportedHistory {
 pub struct CheckedHistory<'a> {
     history: &'a ImportedHistory,
     /// The checker's report.
+    // RENAME judged report
     pub judged: CheckResult,
     order: OnceCell<Vec<u32>>,
     states: OnceCell<Vec<String>>,
@@ -220,15 +226,15 @@ impl CheckedHistory<'_> {
     }
 }
 
-fn verdict(model: ModelName, standing: Status) -> &'static str {
-    match standing {
+fn verdict(model: ModelName, status: Status) -> &'static str {
+    match status {
         Status::Holds if model.is_linearizability() => "linearizable",
         Status::Violated if model.is_linearizability() => "not-linearizable",
-        other => report::word(other),
+        other => report::status_name(other),
     }
 }
 
-fn kind(kind: EventType) -> &'static str {
+fn event_type_name(kind: EventType) -> &'static str {
     match kind {
         EventType::Invoke => "invoke",
         EventType::Ok => "ok",

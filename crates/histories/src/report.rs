@@ -23,32 +23,38 @@ impl CheckedHistory<'_> {
     }
 
     /// Returns further notes as sentences: the attempted order, the extent of the valid prefix, and
-    /// any oddities in the history.
+    /// any irregularities in the history.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let CheckResult { turned_line, keys, notes, .. } = &self.judged;
-        let tried = self.tried();
-        let culprit =
-            self.turning_operation().map(|op| self.history.operations().of_event(op.event));
+        let attempted_order = self.attempted_order();
+        let violator =
+            self.violating_operation().map(|op| self.history.operations().of_event(op.event));
         let name =
-            culprit.and_then(|op| op.invoke().keyed().0).map(Value::spell).unwrap_or_default();
+            violator.and_then(|op| op.invoke().keyed().0).map(Value::spell).unwrap_or_default();
         // Several keys may be violated, and the witness belongs to one of them.
-        let bad = keys.iter().filter(|(_, standing)| *standing == check::Status::Violated);
-        let bad = bad.min_by_key(|(key, _)| *key != name);
-        let of = bad.filter(|_| keys.len() > 1).map(|(key, _)| format!(" of key {key}"));
-        let turned = turned_line.map(|line| {
-            let of = of.unwrap_or_default();
-            format!("Before line {line}, the history{of} has a valid order.")
+        let violated = keys.iter().filter(|(_, status)| *status == check::Status::Violated);
+        let violated = violated.min_by_key(|(key, _)| *key != name);
+        let key_suffix =
+            violated.filter(|_| keys.len() > 1).map(|(key, _)| format!(" of key {key}"));
+        let valid_prefix = turned_line.map(|line| {
+            let key_suffix = key_suffix.unwrap_or_default();
+            format!("Before line {line}, the history{key_suffix} has a valid order.")
         });
         // The coverage already has the warning about the order.
         let warning = self.history.coverage.order_warning().unwrap_or_default();
         let notes = notes.iter().filter(|note| !warning.starts_with(note.as_str()));
         let notes = notes.map(|note| sentence(note));
-        tried.into_iter().chain(turned).chain(self.fault_note()).chain(notes).collect()
+        attempted_order
+            .into_iter()
+            .chain(valid_prefix)
+            .chain(self.fault_note())
+            .chain(notes)
+            .collect()
     }
 
     /// Describes the longest valid order of a short witness, with the state after each operation.
-    fn tried(&self) -> Option<String> {
+    fn attempted_order(&self) -> Option<String> {
         if self.status() != VerdictStatus::Violated || self.judged.witness.len() > EXPLAINED_MAX + 1
         {
             return None;
@@ -70,8 +76,8 @@ impl CheckedHistory<'_> {
 
     /// Returns the operation of the witness whose completion made the history contradictory.
     #[must_use]
-    pub fn turning_operation(&self) -> Option<&OpDescription> {
-        turning_operation(self.history, &self.judged)
+    pub fn violating_operation(&self) -> Option<&OpDescription> {
+        violating_operation(self.history, &self.judged)
     }
 
     /// Returns true if the fault was active at the violation: during the operation at which the
@@ -91,7 +97,7 @@ impl CheckedHistory<'_> {
             short if self.judged.turned_line.is_none() && short.len() <= EXPLAINED_MAX => {
                 short.iter().map(span).collect()
             }
-            _ => self.turning_operation().map(span).into_iter().collect(),
+            _ => self.violating_operation().map(span).into_iter().collect(),
         }
     }
 
@@ -104,14 +110,16 @@ impl CheckedHistory<'_> {
         if active.is_empty() {
             let earlier = faults.iter().filter(|fault| fault.start <= end);
             let last = earlier.max_by_key(|fault| fault.end_line);
-            let last = last.map(|last| format!(" The last one before it was {}.", name(last)));
+            let last =
+                last.map(|last| format!(" The last one before it was {}.", describe_fault(last)));
             return Some(format!(
                 "No fault was active at the violation.{}",
                 last.unwrap_or_default()
             ));
         }
         let hidden = active.len().saturating_sub(FAULTS_NAMED_MAX);
-        let mut names: Vec<String> = active[hidden..].iter().map(|fault| name(fault)).collect();
+        let mut names: Vec<String> =
+            active[hidden..].iter().map(|fault| describe_fault(fault)).collect();
         names.extend((hidden > 0).then(|| format!("and {hidden} more")));
         Some(format!("Faults active at the violation: {}.", names.join(", ")))
     }
@@ -128,8 +136,8 @@ impl CheckedHistory<'_> {
             (count, true) => format!("These {count} operations contradict each other"),
             (count, false) => format!("The contradiction is among these {count} operations"),
         };
-        let turned = self.turning_operation().filter(|_| witness.len() > EXPLAINED_MAX);
-        let Some(op) = turned else { return Some(heading) };
+        let violator = self.violating_operation().filter(|_| witness.len() > EXPLAINED_MAX);
+        let Some(op) = violator else { return Some(heading) };
         let line = op.end_line.unwrap_or(op.line);
         Some(format!(
             "The history became contradictory on line {line}, when process {} completed {}. {heading}",
@@ -165,8 +173,8 @@ pub struct KnownVerdict {
     pub is_minimising: bool,
 }
 
-fn label(criterion: &str, standing: check::Status) -> String {
-    match standing {
+fn label(criterion: &str, status: check::Status) -> String {
+    match status {
         check::Status::Holds => criterion.to_owned(),
         check::Status::Violated => format!("not {criterion}"),
         check::Status::Unknown(_) => "unknown".to_owned(),
@@ -178,11 +186,11 @@ impl ImportedHistory {
     /// [`ImportedHistory::result`].
     #[must_use]
     pub fn known_verdict(&self) -> Option<KnownVerdict> {
-        let standing = self.loaded.checker.status();
-        let status = verdict_status(standing);
+        let checker_status = self.loaded.checker.status();
+        let status = verdict_status(checker_status);
         (status != VerdictStatus::Unknown && self.coverage.has_results()).then(|| KnownVerdict {
             status,
-            label: label(self.loaded.checker.criterion(), standing),
+            label: label(self.loaded.checker.criterion(), checker_status),
             is_minimising: status == VerdictStatus::Violated && self.model().is_linearizability(),
         })
     }
@@ -195,17 +203,19 @@ impl ImportedHistory {
             Some(end) => format!("lines {} to {end}", op.line),
             None => format!("line {}, never completed", op.line),
         };
-        let ended = |end: &RawEvent| end.time_us.map(|at| format!(" to {} s", Time::us(at)));
-        let times = invoke.time_us.map(|at| {
+        let ended =
+            |end: &RawEvent| end.time_us.map(|time_us| format!(" to {} s", Time::us(time_us)));
+        let times = invoke.time_us.map(|time_us| {
             let end = end.and_then(ended);
-            format!("from {} s{}", Time::us(at), end.unwrap_or_default())
+            format!("from {} s{}", Time::us(time_us), end.unwrap_or_default())
         });
         [format!("process {}", op.process), op.text.clone(), lines, times.unwrap_or_default()]
     }
 }
 
-/// Returns the operation of the witness that completes on the line of the violation, or else last.
-pub(super) fn turning_operation<'a>(
+/// Returns the operation of the witness that completes on the line of the violation, or else the
+/// operation that completes last.
+pub(super) fn violating_operation<'a>(
     history: &ImportedHistory,
     result: &'a CheckResult,
 ) -> Option<&'a OpDescription> {
@@ -227,7 +237,7 @@ pub(super) fn fault_title(Fault { name, node, .. }: &Fault) -> String {
 }
 
 /// Names a fault with its lines, such as `partition (lines 3 to 9)`.
-fn name(fault: &Fault) -> String {
+fn describe_fault(fault: &Fault) -> String {
     let (name, line) = (fault_title(fault), &fault.line);
     match fault.end_line {
         None => format!("{name} (from line {line})"),
@@ -238,14 +248,14 @@ fn name(fault: &Fault) -> String {
 
 /// Makes a sentence of a clause, with a capital letter and a full stop.
 #[must_use]
-pub fn sentence(words: &str) -> String {
-    let mut letters = words.chars();
-    let first = letters.next().into_iter().map(|letter| letter.to_ascii_uppercase());
-    first.chain(letters).chain(['.']).collect()
+pub fn sentence(clause: &str) -> String {
+    let mut chars = clause.chars();
+    let first = chars.next().into_iter().map(|c| c.to_ascii_uppercase());
+    first.chain(chars).chain(['.']).collect()
 }
 
-pub(super) fn word(standing: check::Status) -> &'static str {
-    match standing {
+pub(super) fn status_name(status: check::Status) -> &'static str {
+    match status {
         check::Status::Holds => "holds",
         check::Status::Violated => "violated",
         check::Status::Unknown(_) => "unknown",
@@ -254,8 +264,8 @@ pub(super) fn word(standing: check::Status) -> &'static str {
 
 /// Converts a checker's status to a verdict status.
 #[must_use]
-pub fn verdict_status(standing: check::Status) -> VerdictStatus {
-    match standing {
+pub fn verdict_status(status: check::Status) -> VerdictStatus {
+    match status {
         check::Status::Holds => VerdictStatus::Holds,
         check::Status::Violated => VerdictStatus::Violated,
         check::Status::Unknown(_) => VerdictStatus::Unknown,

@@ -1,4 +1,4 @@
-//! The result of a check in the words and lists of the page `check/`.
+//! The result of a check as the texts and lists that the page `check/` shows.
 
 use crate::draw::ARROWS_MAX;
 use crate::timeline::{Span, Timeline, TimelineOutline};
@@ -61,7 +61,7 @@ pub struct CheckedPart {
 impl CheckSummary {
     pub(crate) fn new(
         checked: &CheckedHistory<'_>,
-        whole: &Timeline,
+        full_timeline: &Timeline,
         counterexample: Option<&Timeline>,
     ) -> Self {
         let CheckResult { keys, models, .. } = &checked.judged;
@@ -81,15 +81,16 @@ impl CheckSummary {
             label: checked.label(),
             limit: checked.limit().unwrap_or_default(),
             sentence: headline_sentence(checked),
-            explanation: real_time_order(checked, whole).unwrap_or_else(|| explanation(checked)),
+            explanation: real_time_order(checked, full_timeline)
+                .unwrap_or_else(|| explanation(checked)),
             coverage: checked.coverage(),
             notes: checked.notes(),
             witness: witness_table(checked),
             parts_title: if models.is_empty() { "Keys" } else { "Isolation levels" },
             parts: listed.chain(levels).collect(),
             unlisted_parts: keys.len().saturating_sub(KEYS_MAX),
-            cycle: checked.cycle().unwrap_or_default(),
-            history: whole.outline(),
+            cycle: checked.cycle_svg().unwrap_or_default(),
+            history: full_timeline.outline(),
             counterexample: counterexample.map(Timeline::outline),
         }
     }
@@ -107,18 +108,19 @@ fn headline_sentence(checked: &CheckedHistory<'_>) -> String {
     }
 }
 
-/// Puts the arrows of a short counterexample into words, from the earliest to the latest.
-fn real_time_order(checked: &CheckedHistory<'_>, whole: &Timeline) -> Option<String> {
-    if !checked.history.model().is_linearizability() || whole.witness.len() > ARROWS_MAX / 2 {
+/// Describes the arrows of a short counterexample as text, from the earliest to the latest.
+fn real_time_order(checked: &CheckedHistory<'_>, full_timeline: &Timeline) -> Option<String> {
+    if !checked.history.model().is_linearizability() || full_timeline.witness.len() > ARROWS_MAX / 2
+    {
         return None;
     }
     let name = |span: &Span| checked.history.operation(span.operation).text;
-    let mut words = String::new();
-    for [(_, earlier), (_, later)] in whole.precedences() {
-        words += &format!("“{}” had returned before “{}” began. ", name(earlier), name(later));
+    let mut text = String::new();
+    for [(_, earlier), (_, later)] in full_timeline.precedences() {
+        text += &format!("“{}” had returned before “{}” began. ", name(earlier), name(later));
     }
-    let (_, last) = whole.focus().filter(|_| !words.is_empty())?;
-    Some(format!("{words}No order that respects real time can explain “{}”.", name(&last)))
+    let (_, last) = full_timeline.focus().filter(|_| !text.is_empty())?;
+    Some(format!("{text}No order that respects real time can explain “{}”.", name(&last)))
 }
 
 fn explanation(checked: &CheckedHistory<'_>) -> String {

@@ -17,7 +17,7 @@ const FAULT_ROWS_MAX: usize = 4;
 /// The number of marks that the overview can tell apart.
 const OVERVIEW_MARKS: usize = 400;
 
-/// The way in which an operation ended.
+/// The outcome of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
     Succeeded,
@@ -38,7 +38,7 @@ pub(crate) struct Span {
     pub(crate) outcome: Outcome,
     pub(crate) is_in_witness: bool,
     /// The position after which the operation takes effect in a valid order, if one was found.
-    pub(crate) point: Option<usize>,
+    pub(crate) linearization_point: Option<usize>,
 }
 
 /// One fault. It begins before the event at position `start`, and ends before the event at `end`.
@@ -50,7 +50,7 @@ pub(crate) struct Band {
     pub(crate) end: usize,
 }
 
-/// The place of an event in the file and in time.
+/// The line number and the time of an event.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Tick {
     pub(crate) line: usize,
@@ -110,7 +110,7 @@ impl Timeline {
         machine::sort(&mut events);
         let (&first, &last) = (events.first()?, events.last()?);
         let position = |event: usize| events.partition_point(|&other| other < event);
-        let moved = |(_, span): &(usize, Span)| Span {
+        let reposition = |(_, span): &(usize, Span)| Span {
             start: position(span.start),
             end: position(span.end),
             ..*span
@@ -119,7 +119,7 @@ impl Timeline {
         let faults = faults.filter(|band| band.start <= last && band.end > first).map(|band| {
             Band { start: position(band.start), end: position(band.end), ..band.clone() }
         });
-        let spans: Vec<Span> = self.witness.iter().map(moved).collect();
+        let spans: Vec<Span> = self.witness.iter().map(reposition).collect();
         let ticks = events.iter().map(|&event| self.ticks[event]).collect();
         Some(Self::new(ticks, &spans, faults.collect()))
     }
@@ -140,18 +140,18 @@ impl Timeline {
 
     pub(crate) fn outline(&self) -> TimelineOutline {
         let events = self.ticks.len();
-        let grain = events / OVERVIEW_MARKS;
+        let resolution = events / OVERVIEW_MARKS;
         let mut bands: Vec<_> = self.fault_rows.iter().flatten().collect();
         machine::sort_by_key(&mut bands, |band| band.start);
         let mut faults: Vec<[usize; 2]> = Vec::new();
         for band in bands {
             match faults.last_mut() {
-                Some([_, end]) if band.start <= *end + grain => *end = band.end.max(*end),
+                Some([_, end]) if band.start <= *end + resolution => *end = band.end.max(*end),
                 _ => faults.push([band.start, band.end]),
             }
         }
         let mut witness: Vec<usize> = self.witness.iter().map(|(_, span)| span.start).collect();
-        witness.dedup_by(|next, kept| *next <= *kept + grain);
+        witness.dedup_by(|next, kept| *next <= *kept + resolution);
         let focus = self.focus().map(|(lane, span)| TimelineFocus { end: span.end, lane });
         TimelineOutline { events, faults, witness, focus }
     }
@@ -164,6 +164,7 @@ fn pack_lanes(spans: &[Span]) -> Vec<Vec<Span>> {
     let are_shared = last_events.len() > OWN_LANES_MAX;
     let mut lanes: Vec<Vec<Span>> = Vec::new();
     let mut lane_of = BTreeMap::new();
+    // A min-heap of (last event, lane), whose top is the lane that becomes free first.
     let mut by_last_event: BinaryHeap<Reverse<(usize, usize)>> = BinaryHeap::new();
     for span in spans {
         let lane = *lane_of.entry(span.process).or_insert_with(|| {

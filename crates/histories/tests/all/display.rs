@@ -68,7 +68,8 @@ fn processes_that_replace_each_other_share_a_lane() {
 
 #[test]
 fn lanes_that_do_not_fit_are_reached_by_moving_the_window() {
-    let events = |kind| (0..50).map(move |at| format!("{at} :{kind} :write {}\n", at + 1));
+    let events =
+        |kind| (0..50).map(move |process| format!("{process} :{kind} :write {}\n", process + 1));
     let (display, _) = displayed(&events("invoke").chain(events("ok")).collect::<String>());
     let top = display.draw(window(0.0, 100.0));
     let bottom = display.draw(TimelineWindow { lane: top.hidden_lanes, ..window(0.0, 100.0) });
@@ -86,13 +87,14 @@ fn the_table_lists_a_window_with_its_faults() {
 }
 
 #[test]
-fn any_window_can_be_drawn_and_text_stays_text() {
+fn any_window_can_be_drawn_and_markup_is_escaped() {
     let (display, _) =
         displayed("0 :invoke :write \"<b>\"\n0 :ok :write \"<b>\"\n1 :invoke :read nil");
     for (from, span) in [(0.0, 3.0), (-5.0, 0.0), (1e12, 1e12), (2.9, 0.1)] {
-        let odd = TimelineWindow { lane: 99.0, width: 0.0, height: 0.0, ..window(from, span) };
-        assert!(!display.draw(odd).svg.contains("NaN"), "{from} {span}");
-        assert!(display.table(odd).rows.len() <= 2);
+        let degenerate =
+            TimelineWindow { lane: 99.0, width: 0.0, height: 0.0, ..window(from, span) };
+        assert!(!display.draw(degenerate).svg.contains("NaN"), "{from} {span}");
+        assert!(display.table(degenerate).rows.len() <= 2);
     }
     let svg = display.draw(window(0.0, 3.0)).svg;
     assert!(svg.contains("&lt;b&gt;") && svg.contains("(pending)"), "{svg}");

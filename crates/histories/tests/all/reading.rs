@@ -161,11 +161,11 @@ fn reading_reports_progress_and_stops_in_any_phase() {
     assert!((0.9..=1.0).contains(&fractions[fractions.len() - 1]), "{fractions:?}");
     for stop in 0..fractions.len() {
         let mut calls = 0..;
-        let mut watch = |_| match calls.next() == Some(stop) {
+        let mut on_progress = |_| match calls.next() == Some(stop) {
             true => ControlFlow::Break(()),
             false => ControlFlow::Continue(()),
         };
-        let result = ImportedHistory::read(&text, Format::Auto, &options, &mut watch);
+        let result = ImportedHistory::read(&text, Format::Auto, &options, &mut on_progress);
         assert_eq!(result.err(), Some(ImportError::Stopped), "call {stop}");
     }
 }

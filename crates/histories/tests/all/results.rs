@@ -1,4 +1,4 @@
-//! The result says what was checked, what was skipped, and where a violation happened.
+//! The result reports the coverage of the check and the location of a violation.
 
 use crate::reading::read_with;
 use check::import::{CheckOptions, ModelName};
@@ -51,7 +51,7 @@ fn the_result_counts_outcomes_and_everything_that_was_skipped() {
 }
 
 #[test]
-fn a_history_that_observes_nothing_says_so() {
+fn a_history_without_reads_gets_a_note() {
     assert!(notes(&sequence(&["write 1"])).starts_with("No successful operation reads anything"));
     assert!(notes(&sequence(&["txn [[:append :x 1]]"])).contains("reads anything"));
     assert_eq!(notes(&sequence(&["write 1", "read 1"])), "");
@@ -81,7 +81,7 @@ fn a_violation_names_the_faults_that_were_active() {
 #[test]
 fn a_long_contradiction_starts_with_the_operation_that_caused_it() {
     let appends: Vec<String> =
-        (b'a'..=b't').map(|at| format!("append \"{}\"", at as char)).collect();
+        (b'a'..=b't').map(|byte| format!("append \"{}\"", byte as char)).collect();
     let mut operations: Vec<&str> = appends.iter().map(String::as_str).collect();
     operations.push("get \"x\"");
     // The write is still running at the violation.
@@ -123,7 +123,8 @@ fn a_violation_names_the_nodes_whose_clocks_were_wrong() {
         {"process": 0, "type": "ok", "f": "read", "value": 1}"#;
     assert!(notes(text).contains("Faults active at the violation: clock on n2 (from line 1)."));
     let report = serde_json::to_value(checked(text, None).result().json_report()).unwrap();
-    let fault = |at: usize| ["name", "node", "active"].map(|field| &report["faults"][at][field]);
+    let fault =
+        |index: usize| ["name", "node", "active"].map(|field| &report["faults"][index][field]);
     assert_eq!(json!([fault(0), fault(1)]), json!([["clock", "n1", false], ["clock", "n2", true]]));
 }
 
