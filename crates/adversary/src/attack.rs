@@ -1,4 +1,5 @@
-//! The search for a run that breaks a script. It runs in slices, so that a page can show its progress.
+//! The search for a run that breaks a script. It runs in slices, so that a page can show its
+//! progress.
 
 use crate::challenge::{Challenge, Goal};
 use crate::execution::{Counterexample, Ending};
@@ -15,16 +16,17 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The work that the model checker may do.
+/// The work budget of the model checker, in the units of [`Protocol::work`].
 const EXHAUSTIVE_WORK: u64 = 30_000_000;
-/// The work of the seeded runs.
+/// The work budget of the seeded runs.
 const RANDOM_WORK: u64 = 30_000_000;
 /// The largest number of seeded runs.
 const RANDOM_RUNS: u32 = 20_000;
 /// The smallest number of seeded runs that a winning protocol has survived.
 const RANDOM_RUNS_MIN: u32 = 1_000;
-/// The work that follows the first counterexample, to find a shorter one and to test the other goals.
-const FURTHER_WORK: u64 = 1_000_000;
+/// The work that follows the first counterexample, to find a shorter one and to test the other
+/// goals.
+const WORK_AFTER_COUNTEREXAMPLE: u64 = 1_000_000;
 
 /// A search in progress.
 pub struct Attack {
@@ -38,9 +40,9 @@ pub struct Attack {
     random_work: u64,
     coverage: Coverage,
     /// The shortest counterexample of each goal. An error has no goal.
-    found: BTreeMap<Option<Goal>, Counterexample>,
+    counterexamples: BTreeMap<Option<Goal>, Counterexample>,
     /// The total work at which the search ends, once it has a counterexample.
-    deadline: u64,
+    work_limit: u64,
 }
 
 impl Attack {
@@ -61,11 +63,11 @@ impl Attack {
             exhaustive_work: 0,
             random_work: 0,
             coverage: Coverage::default(),
-            found: BTreeMap::new(),
-            deadline: u64::MAX,
+            counterexamples: BTreeMap::new(),
+            work_limit: u64::MAX,
         };
         if let Some(violation) = error {
-            attack.keep(Counterexample { steps: Vec::new(), violation });
+            attack.record_counterexample(Counterexample { steps: Vec::new(), violation });
         }
         Ok(attack)
     }
@@ -75,7 +77,10 @@ impl Attack {
         let before = self.total_work();
         let has_states = !self.bounds.is_empty() && self.exhaustive_work < EXHAUSTIVE_WORK;
         let has_runs = self.random_work < RANDOM_WORK && self.coverage.runs < RANDOM_RUNS;
-        if before >= self.deadline || self.found.contains_key(&None) || !(has_states || has_runs) {
+        if before >= self.work_limit
+            || self.counterexamples.contains_key(&None)
+            || !(has_states || has_runs)
+        {
             self.end_search();
             return Progress::Done;
         }
@@ -96,17 +101,21 @@ impl Attack {
         (self.random_work as f64 / RANDOM_WORK as f64).max(by_runs).min(1.0)
     }
 
-    /// Returns the result, and a replay of each of its runs. An unfinished search never gives a win.
+    /// Returns the result, and a replay of each of its runs. An unfinished search never gives a
+    /// win.
     #[must_use]
     pub fn finish(mut self) -> (Report, Vec<Replay>) {
         self.end_search();
         let (challenge, source) = (self.start.challenge, &self.source);
-        let has_error = self.found.contains_key(&None);
-        let runs = self.found.values().take(if has_error { 1 } else { usize::MAX });
+        let has_error = self.counterexamples.contains_key(&None);
+        let runs = self.counterexamples.values().take(if has_error { 1 } else { usize::MAX });
         let replay = |run: &Counterexample| Replay::of(challenge, source, &run.steps);
         let replays: Vec<Replay> = runs.filter_map(replay).collect();
-        debug_assert!(has_error || replays.len() == self.found.len(), "every run replays");
-        self.coverage.is_enough = self.found.is_empty()
+        debug_assert!(
+            has_error || replays.len() == self.counterexamples.len(),
+            "every run replays"
+        );
+        self.coverage.is_finished = self.counterexamples.is_empty()
             && self.bounds.is_empty()
             && self.progress() >= 1.0
             && self.coverage.runs >= RANDOM_RUNS_MIN;
@@ -119,9 +128,9 @@ impl Attack {
 
     fn search_state(&mut self) {
         let (protocol, start, bounds) = (&self.protocol, &self.start, self.bounds[0]);
-        let new = || Exhaustive::new(Rc::clone(protocol), start.clone(), bounds);
-        let (found, is_working) = self.search.get_or_insert_with(new).work();
-        found.into_iter().for_each(|run| self.keep(run));
+        let new_search = || Exhaustive::new(Rc::clone(protocol), start.clone(), bounds);
+        let (counterexamples, is_working) = self.search.get_or_insert_with(new_search).work();
+        counterexamples.into_iter().for_each(|run| self.record_counterexample(run));
         if !is_working {
             self.end_search();
         }
@@ -138,7 +147,7 @@ impl Attack {
             self.exhaustive_work = EXHAUSTIVE_WORK;
         }
         if let Some(run) = search.endless_run() {
-            self.keep(run);
+            self.record_counterexample(run);
         }
     }
 
@@ -148,17 +157,17 @@ impl Attack {
         match ending {
             Ending::Correct => {}
             Ending::Unresolved => self.coverage.is_unresolved = true,
-            Ending::Violated(run) => self.keep(run),
+            Ending::Violated(run) => self.record_counterexample(run),
         }
     }
 
     /// Shortens and keeps a counterexample, unless a shorter one is known.
-    fn keep(&mut self, run: Counterexample) {
+    fn record_counterexample(&mut self, run: Counterexample) {
         let goal = run.violation.goal(self.start.challenge);
-        if self.found.get(&goal).is_none_or(|known| run.steps.len() < known.steps.len()) {
+        if self.counterexamples.get(&goal).is_none_or(|known| run.steps.len() < known.steps.len()) {
             let run = shrink(&mut self.protocol.borrow_mut(), &self.start, run);
-            self.found.insert(goal, run);
-            self.deadline = self.deadline.min(self.total_work() + FURTHER_WORK);
+            self.counterexamples.insert(goal, run);
+            self.work_limit = self.work_limit.min(self.total_work() + WORK_AFTER_COUNTEREXAMPLE);
         }
     }
 }

@@ -9,8 +9,8 @@ pub const NODES: u8 = 3;
 /// The longest delay of a message in [`Challenge::Rounds`], in milliseconds.
 pub const DELAY_MAX: u32 = 99;
 
-/// Returns the letter that stands for a node in pictures and sentences.
-pub fn letter(node: u8) -> char {
+/// Returns the name of a node in pictures and sentences: `A`, `B` or `C`.
+pub fn node_name(node: u8) -> char {
     char::from(b'A' + node)
 }
 

@@ -1,5 +1,5 @@
-//! A run with its steps. It decides liveness: a node waits forever if nothing more can happen, or if
-//! the run has returned to an earlier configuration through a fair cycle.
+//! A run with its steps. It decides liveness: a node waits forever if nothing more can happen, or
+//! if the run has returned to an earlier configuration through a fair cycle.
 
 use crate::challenge::{Challenge, NODES};
 use crate::limits;
@@ -19,7 +19,8 @@ const DELIVERIES_PER_TIMER: usize = 25;
 #[derive(Clone)]
 struct Visit {
     hash: u64,
-    words: Vec<u32>,
+    /// The result of [`World::encode`].
+    encoding: Vec<u32>,
     /// The messages that the step has delivered, and the timers that it has ended or restarted.
     served: Vec<Event>,
     is_wait: bool,
@@ -67,12 +68,12 @@ impl Execution {
             self.visits.clear();
             return self.world.apply(protocol, step);
         }
-        let (words, before) = (self.world.encode(), self.world.pending.clone());
+        let (encoding, before) = (self.world.encode(), self.world.pending.clone());
         let transition = self.world.apply(protocol, step);
-        let served = before.iter().filter(|it| self.world.find(it.origin).is_none());
+        let served = before.iter().filter(|pending| self.world.find(pending.origin).is_none());
         let (served, is_wait) =
-            (served.map(|it| it.event).collect(), matches!(step, Step::Wait(_)));
-        self.visits.push(Visit { hash: hash_words(&words), words, served, is_wait });
+            (served.map(|pending| pending.event).collect(), matches!(step, Step::Wait(_)));
+        self.visits.push(Visit { hash: hash_words(&encoding), encoding, served, is_wait });
         transition
     }
 
@@ -82,8 +83,8 @@ impl Execution {
         if self.world.pending.is_empty() {
             return self.world.proposer().is_none().then_some(0);
         }
-        let words = self.world.encode();
-        let hash = hash_words(&words);
+        let encoding = self.world.encode();
+        let hash = hash_words(&encoding);
         let is_fair = |cycle: &[Visit]| {
             let is_served = |event| cycle.iter().any(|visit| visit.served.contains(event));
             let has_clocks = self.world.challenge == Challenge::Rounds;
@@ -91,7 +92,8 @@ impl Execution {
                 && (!has_clocks || cycle.iter().any(|visit| visit.is_wait))
         };
         let cycles = (0..self.visits.len()).rev().map(|start| &self.visits[start..]);
-        let mut cycles = cycles.filter(|cycle| cycle[0].hash == hash && cycle[0].words == words);
+        let mut cycles =
+            cycles.filter(|cycle| cycle[0].hash == hash && cycle[0].encoding == encoding);
         cycles.find(|cycle| is_fair(cycle)).map(<[Visit]>::len)
     }
 
@@ -106,7 +108,7 @@ impl Execution {
         Some(Counterexample { violation: self.violation()?, steps: self.steps.clone() })
     }
 
-    /// Continues the run fairly and without further faults, until all goals can be judged.
+    /// Continues the run fairly and without further faults, until all goals can be checked.
     pub fn finish(mut self, protocol: &mut Protocol) -> Ending {
         let is_answered = self.run_fairly(protocol, |run| run.world.waiting_node().is_none());
         if is_answered && self.world.challenge == Challenge::Converge {
@@ -116,8 +118,8 @@ impl Execution {
     }
 
     fn ending(&self, is_correct: bool) -> Ending {
-        let otherwise = if is_correct { Ending::Correct } else { Ending::Unresolved };
-        self.counterexample().map_or(otherwise, Ending::Violated)
+        let fallback = if is_correct { Ending::Correct } else { Ending::Unresolved };
+        self.counterexample().map_or(fallback, Ending::Violated)
     }
 
     /// Lets any retries run out, heals the partition, lets the nodes settle, and reads at each.

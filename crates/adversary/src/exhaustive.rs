@@ -62,34 +62,34 @@ impl Bounds {
 /// The first configuration in which a goal fails, and the action that makes it fail. Without an
 /// action, the goal fails when the run is finished fairly.
 struct Failure {
-    words: Vec<u32>,
+    encoding: Vec<u32>,
     action: Option<u32>,
 }
 
 /// The runs of a script as a model. The last word of a configuration counts the timeouts.
-struct Runs {
+struct ScriptModel {
     protocol: Rc<RefCell<Protocol>>,
     start: World,
     bounds: Bounds,
-    failed: Vec<Option<Goal>>,
+    failed_goals: Vec<Option<Goal>>,
     failures: Vec<Failure>,
     is_unresolved: bool,
 }
 
-impl Runs {
-    fn decode(&self, words: &[u32]) -> (World, u32) {
-        let (world, timeouts) = words.split_at(words.len() - 1);
+impl ScriptModel {
+    fn decode(&self, encoding: &[u32]) -> (World, u32) {
+        let (world, timeouts) = encoding.split_at(encoding.len() - 1);
         (World::decode(self.start.challenge, world), timeouts[0])
     }
 
     /// Returns the steps within the bounds, in an order that depends only on the configuration.
     fn steps(&self, world: &World, timeouts: u32) -> Vec<Step> {
-        let (challenge, asked) = (world.challenge, world.requests.len() as u8);
-        if asked == self.bounds.requests && world.waiting_node().is_none() {
+        let (challenge, request_count) = (world.challenge, world.requests.len() as u8);
+        if request_count == self.bounds.requests && world.waiting_node().is_none() {
             return Vec::new();
         }
         let mut steps = Vec::new();
-        if asked == 0 || challenge == Challenge::Converge {
+        if request_count == 0 || challenge == Challenge::Converge {
             steps
                 .extend((0..NODES).rev().flat_map(|node| [Step::Isolate(node), Step::Crash(node)]));
             steps.push(Step::Heal);
@@ -99,8 +99,8 @@ impl Runs {
             return steps;
         }
         let value = world.requests.iter().filter(|request| request.is_write).count() as u8 + 1;
-        for node in (0..NODES).filter(|_| asked < self.bounds.requests) {
-            let request = asked + 1;
+        for node in (0..NODES).filter(|_| request_count < self.bounds.requests) {
+            let request = request_count + 1;
             steps.extend([Step::Write { node, request, value }, Step::Read { node, request }]);
         }
         if let Some(node) = world.proposer() {
@@ -109,7 +109,8 @@ impl Runs {
         let mut pending = world.sorted_pending();
         pending.dedup_by_key(|pending| (pending.event, pending.remaining));
         let may_time_out = challenge == Challenge::Rounds || timeouts < self.bounds.timeouts;
-        for pending in pending.iter().filter(|it| it.event.from.is_some() || may_time_out) {
+        for pending in pending.iter().filter(|pending| pending.event.from.is_some() || may_time_out)
+        {
             steps.extend([Step::Deliver(pending.origin), Step::Lose(pending.origin)]);
         }
         steps.push(Step::Wait(world.longest_wait()));
@@ -124,30 +125,30 @@ impl Runs {
         u32::from(is_timer && world.challenge != Challenge::Rounds)
     }
 
-    fn fail(&mut self, goal: Option<Goal>, words: &[u32], action: Option<u32>) {
-        if !self.failed.contains(&goal) {
-            self.failed.push(goal);
-            self.failures.push(Failure { words: words.to_vec(), action });
+    fn record_failure(&mut self, goal: Option<Goal>, encoding: &[u32], action: Option<u32>) {
+        if !self.failed_goals.contains(&goal) {
+            self.failed_goals.push(goal);
+            self.failures.push(Failure { encoding: encoding.to_vec(), action });
         }
     }
 }
 
-impl Model for Runs {
+impl Model for ScriptModel {
     fn initial(&mut self, out: &mut Successors) {
         out.push(&[self.start.encode(), vec![0]].concat(), Actor::ENVIRONMENT);
     }
 
-    fn expand(&mut self, words: &[u32], out: &mut Successors) {
-        if words == ENDED {
+    fn expand(&mut self, encoding: &[u32], out: &mut Successors) {
+        if encoding == ENDED {
             return;
         }
-        let ((world, timeouts), shared) = (self.decode(words), Rc::clone(&self.protocol));
+        let ((world, timeouts), shared) = (self.decode(encoding), Rc::clone(&self.protocol));
         let (steps, protocol) = (self.steps(&world, timeouts), &mut *shared.borrow_mut());
         for (step, action) in steps.iter().zip(0..) {
             let mut next = world.clone();
             next.apply(protocol, *step);
             if let Some(violation) = &next.violation {
-                self.fail(violation.goal(world.challenge), words, Some(action));
+                self.record_failure(violation.goal(world.challenge), encoding, Some(action));
                 out.push(&ENDED, Actor::ENVIRONMENT);
                 continue;
             }
@@ -167,15 +168,15 @@ impl Model for Runs {
                 Ending::Correct => {}
                 Ending::Unresolved => self.is_unresolved = true,
                 Ending::Violated(run) => {
-                    self.fail(run.violation.goal(self.start.challenge), words, None);
+                    self.record_failure(run.violation.goal(self.start.challenge), encoding, None);
                 }
             }
         }
     }
 
-    fn inspect(&mut self, words: &[u32]) -> StateInfo {
-        let is_checked = !self.properties().is_empty() && words != ENDED;
-        let is_waiting = is_checked && self.decode(words).0.waiting_node().is_some();
+    fn inspect(&mut self, encoding: &[u32]) -> StateInfo {
+        let is_checked = !self.properties().is_empty() && encoding != ENDED;
+        let is_waiting = is_checked && self.decode(encoding).0.waiting_node().is_some();
         StateInfo { holds: u8::from(!is_waiting), ..StateInfo::default() }
     }
 
@@ -187,20 +188,21 @@ impl Model for Runs {
         if self.start.challenge.is_consensus() { &DECIDES } else { &[] }
     }
 
-    fn describe(&mut self, words: &[u32], action: u32) -> String {
-        let (world, timeouts) = self.decode(words);
+    fn describe(&mut self, encoding: &[u32], action: u32) -> String {
+        let (world, timeouts) = self.decode(encoding);
         self.steps(&world, timeouts)[action as usize].to_string()
     }
 }
 
 /// One search of the model checker.
-pub struct Exhaustive(Search<Runs>);
+pub struct Exhaustive(Search<ScriptModel>);
 
 impl Exhaustive {
     pub fn new(protocol: Rc<RefCell<Protocol>>, start: World, bounds: Bounds) -> Self {
-        let (failed, failures) = (Vec::new(), Vec::new());
-        let runs = Runs { protocol, start, bounds, failed, failures, is_unresolved: false };
-        Self(Search::new(runs, Limits::default()).tree_only())
+        let (failed_goals, failures) = (Vec::new(), Vec::new());
+        let model =
+            ScriptModel { protocol, start, bounds, failed_goals, failures, is_unresolved: false };
+        Self(Search::new(model, Limits::default()).tree_only())
     }
 
     pub fn states(&self) -> u32 {
@@ -211,7 +213,7 @@ impl Exhaustive {
         self.0.graph().is_complete()
     }
 
-    /// Returns true if some run could not be judged.
+    /// Returns true if some run ended without a verdict.
     pub fn is_unresolved(&self) -> bool {
         self.0.model().is_unresolved
     }
@@ -221,7 +223,7 @@ impl Exhaustive {
         let is_working = self.0.work(1) == Progress::Working;
         let failures = std::mem::take(&mut self.0.model_mut().failures);
         let runs = failures.iter().filter_map(|failure| {
-            let path = self.0.graph().path_to(self.0.number(&failure.words)?);
+            let path = self.0.graph().path_to(self.0.number(&failure.encoding)?);
             self.replay(path.steps.iter().map(|step| step.action).chain(failure.action))
         });
         (runs.collect(), is_working)
@@ -241,7 +243,7 @@ impl Exhaustive {
         let (mut run, mut timeouts) = (Execution::new(model.start.clone()), 0);
         for action in actions {
             let step = *model.steps(&run.world, timeouts).get(action as usize)?;
-            timeouts += Runs::timeouts_in(&run.world, step);
+            timeouts += ScriptModel::timeouts_in(&run.world, step);
             run.apply(protocol, step);
         }
         match run.finish(protocol) {

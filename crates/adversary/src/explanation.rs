@@ -1,6 +1,6 @@
-//! Says why a run is lost, and which step of an impossibility proof it has followed.
+//! Explains why a run violates a goal, and which step of an impossibility proof it has followed.
 
-use crate::challenge::{Challenge, letter};
+use crate::challenge::{Challenge, node_name};
 use crate::world::{Request, Violation, World};
 
 /// Describes a request with its value: `write x = 1`.
@@ -16,13 +16,13 @@ pub fn request_text(request: &Request) -> String {
 pub fn cause(world: &World, violation: &Violation) -> String {
     let answer = |read: usize, line: u32| {
         let Request { node, value, .. } = world.requests[read];
-        format!("Line {line} answers the read at {} with x = {value}", letter(node))
+        format!("Line {line} answers the read at {} with x = {value}", node_name(node))
     };
     match *violation {
         Violation::Error(ref error) => format!("Line {}: {}", error.line, error.message),
         Violation::Unwritten { read, value, line } => format!(
             "Line {line} answers the read at {} with x = {value}, which no client has written.",
-            letter(world.requests[read].node)
+            node_name(world.requests[read].node)
         ),
         Violation::NotLinearizable { read, line } => {
             format!("{}. {}", answer(read, line), contradiction(&world.requests, read))
@@ -30,7 +30,7 @@ pub fn cause(world: &World, violation: &Violation) -> String {
         Violation::Diverged { read, other, line } => format!(
             "{}, but {} has answered x = {}. The network has settled, so the replicas should agree.",
             answer(read, line),
-            letter(world.requests[other].node),
+            node_name(world.requests[other].node),
             world.requests[other].value
         ),
         Violation::Overwritten { read, line } => format!(
@@ -39,18 +39,18 @@ pub fn cause(world: &World, violation: &Violation) -> String {
         ),
         Violation::Disagreement { node, value, other, line } => format!(
             "Line {line} makes {} decide {value}, but {} has already decided {}.",
-            letter(node),
-            letter(other),
+            node_name(node),
+            node_name(other),
             1 - value
         ),
         Violation::Unproposed { node, value, line } => {
             format!(
                 "Line {line} makes {} decide {value}, which no node has proposed.",
-                letter(node)
+                node_name(node)
             )
         }
         Violation::Stuck { node, cycle } => {
-            let (name, end) = (letter(node), usize::from(world.next.step));
+            let (name, end) = (node_name(node), usize::from(world.next.step));
             let failure = match world.open_request(node) {
                 Some(index) => {
                     format!("{name} never answers the {}", request_text(&world.requests[index]))
@@ -72,8 +72,9 @@ pub fn cause(world: &World, violation: &Violation) -> String {
 
 /// Names an earlier request that shows the value of a read to be out of date.
 fn contradiction(requests: &[Request], read: usize) -> String {
-    let write_of = |value| requests.iter().position(|it| it.is_write && it.value == value);
-    let precedes = |earlier: usize, later: usize| requests[later].after >> earlier & 1 == 1;
+    let write_of =
+        |value| requests.iter().position(|request| request.is_write && request.value == value);
+    let precedes = |earlier: usize, later: usize| requests[later].predecessors >> earlier & 1 == 1;
     let (value, source) = (requests[read].value, write_of(requests[read].value));
     let is_newer = |index: &usize| {
         let other = requests[*index].value;
@@ -84,7 +85,7 @@ fn contradiction(requests: &[Request], read: usize) -> String {
         Some(newer) => format!(
             "That value is stale, because the {} at {} had finished before this read began.",
             request_text(newer),
-            letter(newer.node)
+            node_name(newer.node)
         ),
         None => {
             "No single order of the writes explains this read and the earlier reads.".to_owned()

@@ -1,15 +1,16 @@
 //! Runs a reader's protocol on three nodes, and searches for a run that breaks it.
 //!
-//! - `script` compiles and calls the protocol, which is written in Rhai, and `protocol` caches its steps.
+//! - `script` compiles and calls the protocol, which is written in Rhai, and `protocol` caches its
+//!   steps.
 //! - `world` applies the rules of a [`Challenge`] to one `step`. `execution` records a run, and
 //!   decides whether it can go on forever.
 //! - [`Attack`] searches. It alternates between the model checker (`exhaustive`) and seeded runs
 //!   (`random`), and shortens what it finds (`shrink`).
-//! - [`Replay`] narrates and draws a run, [`Report`] states the result, and [`ScriptLink`] stores both
-//!   the script and the run.
+//! - [`Replay`] narrates and draws a run, [`Report`] states the result, and [`ScriptLink`] stores
+//!   both the script and the run.
 //!
-//! This crate knows no particular protocol, and never reads a clock or a file. A script is untrusted:
-//! [`limits`] bounds everything that it can do.
+//! This crate knows no particular protocol, and never reads a clock or a file. A script is
+//! untrusted: [`limits`] bounds everything that it can do.
 
 mod attack;
 mod challenge;

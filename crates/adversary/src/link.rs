@@ -1,7 +1,7 @@
 //! Script links: the fragment `#v=1&script=…&run=…&challenge=cap` of the page `try/`.
 //!
-//! The script is compressed with zlib and written in base64url. The challenge comes last, so that the
-//! link ends in a letter, and a link that was cut short is recognised.
+//! The script is compressed with zlib and written in base64url. The challenge comes last, so that
+//! the link ends in a letter, and a link that was cut short is recognised.
 
 use crate::challenge::Challenge;
 use crate::limits;
@@ -43,8 +43,9 @@ impl FromStr for ScriptLink {
             return Err("This link needs a newer release of Bivalent.".to_owned());
         }
         let read = || {
-            let packed = URL_SAFE_NO_PAD.decode(value("script")?).ok()?;
-            let bytes = decompress_to_vec_zlib_with_limit(&packed, limits::SOURCE_BYTES).ok()?;
+            let compressed = URL_SAFE_NO_PAD.decode(value("script")?).ok()?;
+            let bytes =
+                decompress_to_vec_zlib_with_limit(&compressed, limits::SOURCE_BYTES).ok()?;
             let (script, run) = (String::from_utf8(bytes).ok()?, value("run")?.to_owned());
             Some(Self { challenge: value("challenge")?.parse().ok()?, script, run })
         };

@@ -1,8 +1,8 @@
 //! Draws a replay as the sequence diagram of the other pages. Step n happens at second n.
 
-use crate::challenge::{NODES, letter};
+use crate::challenge::{NODES, node_name};
 use crate::explanation::request_text;
-use crate::replay::{Arrow, Replay};
+use crate::replay::{Arrow, Delivery, Replay};
 use crate::world::{Violation, World};
 use diagrams::kit::lanes::{MessageStyle, SpaceTime};
 use diagrams::kit::sequence::{Band, Message, Sequence, TEXT};
@@ -14,9 +14,29 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, Target, Token};
 /// The smallest width of a step, in pixels. A longer run scrolls.
 const STEP_WIDTH_MIN: f32 = 62.0;
 /// The length of a band before its first step and after its last.
-const MARGIN: Time = Time::ms(450);
+const BAND_OVERHANG: Time = Time::ms(450);
 /// The largest number of characters in the label of a message.
 const LABEL_MAX: usize = 18;
+
+// Sizes in CSS pixels. The left margin holds the nodes' names, and the bottom margin the axis.
+const MARGIN_LEFT: f32 = 58.0;
+const MARGIN_RIGHT: f32 = 16.0;
+const MARGIN_Y: f32 = 24.0;
+const NAME_X: f32 = 4.0;
+const NAME_WIDTH: f32 = 48.0;
+/// The axis omits labels this close to its right edge, so its area is widened to keep them.
+const AXIS_OVERHANG: f32 = 28.0;
+/// The distance from the bottom of the lanes to the baseline of the axis title.
+const AXIS_TITLE_OFFSET: f32 = 17.0;
+/// The height of a note above its lane.
+const NOTE_OFFSET: f32 = 24.0;
+/// The line above the repeating steps, and the height of its label above that line.
+const CYCLE_LINE_Y: f32 = 21.0;
+const CYCLE_LABEL_OFFSET: f32 = 11.0;
+
+/// The share of a lane's height that a partition shades on each side of the lane's line.
+const PARTITION_HALF_SHARE: f32 = 0.42;
+const VISIBLE_STEPS_MIN: usize = 3;
 
 const MESSAGE: MessageStyle = MessageStyle {
     sign: "message",
@@ -24,17 +44,18 @@ const MESSAGE: MessageStyle = MessageStyle {
     head: (Shape::Circle, 3.0, Style::fill(Token::Blue)),
 };
 
-fn time(step: usize) -> Time {
+fn step_time(step: usize) -> Time {
     Time::s(step as u64)
 }
 
+/// Returns a band from the step `first` to the step `last`. `texts` has its labels, longest first.
 fn band(node: u8, (first, last): (usize, usize), texts: Vec<String>, outline: Style) -> Band {
     let hit = Hit::pointer_only(
         Target::parse(&format!("band:{node}:{first}")),
         &texts[0],
         Rect::default(),
     );
-    let period = (time(first).saturating_sub(MARGIN), time(last) + MARGIN);
+    let period = (step_time(first).saturating_sub(BAND_OVERHANG), step_time(last) + BAND_OVERHANG);
     Band { node: NodeId(node), period, texts, outline, hit }
 }
 
@@ -45,51 +66,57 @@ impl Replay {
         let (mut scene, end) = (Scene::default(), self.steps.len());
         let step = step.min(end);
         scene.clear(width, height);
-        let rect = Rect::new(58.0, 24.0, (width - 74.0).max(STEP_WIDTH_MIN), height - 48.0);
-        let span = ((rect.w / STEP_WIDTH_MIN) as usize).min(end + 1).max(3);
-        let from = time((step + 1).saturating_sub(span));
-        let (from_us, to_us) = (from.as_us(), (from + time(span)).as_us());
+        let plot_width = (width - (MARGIN_LEFT + MARGIN_RIGHT)).max(STEP_WIDTH_MIN);
+        let rect = Rect::new(MARGIN_LEFT, MARGIN_Y, plot_width, height - 2.0 * MARGIN_Y);
+        let span = ((rect.w / STEP_WIDTH_MIN) as usize).min(end + 1).max(VISIBLE_STEPS_MIN);
+        let from = step_time((step + 1).saturating_sub(span));
+        let (from_us, to_us) = (from.as_us(), (from + step_time(span)).as_us());
         let lanes = Lanes { rect, count: NODES.into(), from_us, to_us };
         let lane_of = (0..usize::from(NODES)).map(Some).collect();
-        // The playhead is a little past the step, so that the step's messages have set off.
-        let plot =
-            SpaceTime { steps: true, ..SpaceTime::new(lanes, lane_of, time(step) + MARGIN, 0) };
+        // The playhead is a little past the step, so that the step's messages are in flight.
+        let plot = SpaceTime {
+            steps: true,
+            ..SpaceTime::new(lanes, lane_of, step_time(step) + BAND_OVERHANG, 0)
+        };
         let arrows = self.arrows.iter().zip(0..).map(|(arrow, id)| self.message(arrow, id));
-        let is_visible =
-            |it: &Message| it.sent <= time(step) && it.until > from && it.ends.0 != it.ends.1;
+        let is_visible = |message: &Message| {
+            message.sent <= step_time(step)
+                && message.until > from
+                && message.ends.0 != message.ends.1
+        };
         let messages = arrows.filter(is_visible).collect();
         let sequence = Sequence { plot, messages, bands: self.bands(step) };
 
         self.draw_partitions(&mut scene, &sequence.plot.lanes, step);
-        sequence.plot.draw_axis(&mut scene, Rect { w: width + 28.0, x: 0.0, ..rect });
-        scene.text(Point::new(4.0, rect.bottom() + 17.0), "Step", TEXT.muted());
+        sequence.plot.draw_axis(&mut scene, Rect { w: width + AXIS_OVERHANG, x: 0.0, ..rect });
+        scene.text(Point::new(NAME_X, rect.bottom() + AXIS_TITLE_OFFSET), "Step", TEXT.muted());
         for node in 0..NODES {
-            let name = format!("{} ({node})", letter(node));
-            sequence.draw_lane(&mut scene, (node.into(), 4.0, 48.0), &name, false);
+            let name = format!("{} ({node})", node_name(node));
+            sequence.draw_lane(&mut scene, (node.into(), NAME_X, NAME_WIDTH), &name, false);
         }
         sequence.draw_arrows_and_bands(&mut scene);
         self.draw_notes(&mut scene, &sequence.plot.lanes, step);
         sequence.draw_labels(&mut scene, Vec::new(), &|message| {
             let label = &self.arrows[message.id as usize].label;
             match label.char_indices().nth(LABEL_MAX) {
-                Some((at, _)) => format!("{}\u{2026}", &label[..at]),
+                Some((offset, _)) => format!("{}\u{2026}", &label[..offset]),
                 None => label.clone(),
             }
         });
         scene
     }
 
-    /// Returns the arrow of a message. One that never arrives ends after the run.
+    /// Returns the arrow of a message. The arrow of an undelivered message ends after the run.
     fn message(&self, arrow: &Arrow, id: u32) -> Message {
         let (sent, ends) =
-            (time(arrow.origin.step.into()), (NodeId(arrow.ends.0), NodeId(arrow.ends.1)));
-        let (until, lost, look) = match arrow.end {
-            Some((step, true)) => (time(step.into()), false, MESSAGE),
-            Some((step, false)) => (time(step.into()) + MARGIN, true, MESSAGE),
-            None => {
+            (step_time(arrow.origin.step.into()), (NodeId(arrow.ends.0), NodeId(arrow.ends.1)));
+        let (until, lost, look) = match arrow.delivery {
+            Delivery::Arrived { step } => (step_time(step.into()), false, MESSAGE),
+            Delivery::Lost { step } => (step_time(step.into()) + BAND_OVERHANG, true, MESSAGE),
+            Delivery::InFlight => {
                 let line = Style::stroke(Token::Gray, 1.25).dashed();
                 let head = (Shape::Circle, 3.0, Style::fill(Token::Gray));
-                let end = time(self.steps.len() + 1);
+                let end = step_time(self.steps.len() + 1);
                 (end + (end - sent), false, MessageStyle { line, head, ..MESSAGE })
             }
         };
@@ -97,13 +124,13 @@ impl Replay {
     }
 
     /// Returns the first moment up to `step` at which the system has a property.
-    fn first(&self, step: usize, property: impl Fn(&World) -> bool) -> Option<usize> {
+    fn first_step_where(&self, step: usize, property: impl Fn(&World) -> bool) -> Option<usize> {
         self.worlds[..=step].iter().position(property)
     }
 
     fn bands(&self, step: usize) -> Vec<Band> {
         let (world, mut bands) = (&self.worlds[step], Vec::new());
-        let culprit = match self.violation {
+        let violating_request = match self.violation {
             _ if step < self.steps.len() => None,
             Violation::Stuck { node, .. } => world.open_request(node),
             Violation::Unwritten { read, .. }
@@ -112,13 +139,16 @@ impl Replay {
             | Violation::Overwritten { read, .. } => Some(read),
             _ => None,
         };
-        let crash = self.first(step, |world| world.crashed.is_some());
+        let crash = self.first_step_where(step, |world| world.crashed.is_some());
         for (index, request) in world.requests.iter().enumerate() {
-            let start = self.first(step, |it| it.requests.len() > index).unwrap_or(step);
-            let answer =
-                self.first(step, |it| it.requests.get(index).is_some_and(|it| it.is_answered));
-            let crash = crash.filter(|_| world.crashed == Some(request.node)).map(|at| at - 1);
-            let token = if culprit == Some(index) { Token::Red } else { Token::Cyan };
+            let start =
+                self.first_step_where(step, |world| world.requests.len() > index).unwrap_or(step);
+            let answer = self.first_step_where(step, |world| {
+                world.requests.get(index).is_some_and(|request| request.is_answered)
+            });
+            let crash =
+                crash.filter(|_| world.crashed == Some(request.node)).map(|moment| moment - 1);
+            let token = if violating_request == Some(index) { Token::Red } else { Token::Cyan };
             let outline = Style::stroke(token, 1.5);
             let outline = if answer.is_some() { outline } else { outline.dashed() };
             let text = request_text(request);
@@ -131,15 +161,19 @@ impl Replay {
             ));
         }
         for (node, value) in (0..NODES).zip(world.proposals) {
-            let at = self.first(step, |it| it.proposals[usize::from(node)].is_some());
+            let moment =
+                self.first_step_where(step, |world| world.proposals[usize::from(node)].is_some());
             let texts = |value| vec![format!("proposes {value}"), format!("input {value}")];
             let outline = Style::stroke(Token::Cyan, 1.5);
             bands.extend(
-                at.zip(value).map(|(at, value)| band(node, (at, at), texts(value), outline)),
+                moment
+                    .zip(value)
+                    .map(|(moment, value)| band(node, (moment, moment), texts(value), outline)),
             );
         }
         let outline = Style::stroke(Token::Gray, 1.5).dashed();
-        let crashed = |(node, at)| band(node, (at, step), vec!["crashed".to_owned()], outline);
+        let crashed =
+            |(node, moment)| band(node, (moment, step), vec!["crashed".to_owned()], outline);
         bands.extend(world.crashed.zip(crash).map(crashed));
         bands
     }
@@ -149,16 +183,23 @@ impl Replay {
         let mut start = 0;
         for period in self.worlds[..=step].chunk_by(|a, b| a.isolated == b.isolated) {
             let end = start + period.len();
-            let [left, right] = [start, end].map(|at| lanes.x(time(at).as_us()).max(lanes.rect.x));
+            let [left, right] =
+                [start, end].map(|moment| lanes.x(step_time(moment).as_us()).max(lanes.rect.x));
             if let Some(node) = period[0].isolated.filter(|_| left < right) {
-                let half = lanes.height() * 0.42;
-                let rect = Rect::new(left, lanes.y(node.into()) - half, right - left, 2.0 * half);
+                let half_height = lanes.height() * PARTITION_HALF_SHARE;
+                let rect = Rect::new(
+                    left,
+                    lanes.y(node.into()) - half_height,
+                    right - left,
+                    2.0 * half_height,
+                );
                 scene.rect(rect, 4.0, Style::fill(Token::Red).alpha(22));
-                let at = Point::new(left + 6.0, rect.bottom() - 10.0);
+                let (inset_x, inset_y) = (6.0, 10.0);
+                let position = Point::new(left + inset_x, rect.bottom() - inset_y);
                 first_fit(
                     scene,
                     rect,
-                    at,
+                    position,
                     &["cut off by a partition", "cut off"],
                     TEXT.token(Token::Red),
                 );
@@ -169,12 +210,12 @@ impl Replay {
 
     /// Labels the decisions, the timeouts, the repeating steps and the responsible line.
     fn draw_notes(&self, scene: &mut Scene, lanes: &Lanes, step: usize) {
-        let above = |at: usize, node: u8| {
-            Point::new(lanes.x(time(at).as_us()), lanes.y(node.into()) - 24.0)
+        let above = |moment: usize, node: u8| {
+            Point::new(lanes.x(step_time(moment).as_us()), lanes.y(node.into()) - NOTE_OFFSET)
         };
-        let mut note = |at: usize, node: u8, text: &str, token: Token| {
-            if at <= step && time(at).as_us() >= lanes.from_us {
-                pill(scene, above(at, node), text, token, true);
+        let mut note = |moment: usize, node: u8, text: &str, token: Token| {
+            if moment <= step && step_time(moment).as_us() >= lanes.from_us {
+                pill(scene, above(moment, node), text, token, true);
             }
         };
         let (end, line) = (self.steps.len(), self.line);
@@ -196,22 +237,26 @@ impl Replay {
             Violation::Error(_) => {}
         }
         for (node, value) in (0..NODES).zip(self.worlds[step].decisions) {
-            let at = self.first(step, |it| it.decisions[usize::from(node)].is_some());
-            if let Some((at, value)) = at.zip(value) {
-                note(at, node, &format!("decides {value}"), Token::Ink);
+            let moment =
+                self.first_step_where(step, |world| world.decisions[usize::from(node)].is_some());
+            if let Some((moment, value)) = moment.zip(value) {
+                note(moment, node, &format!("decides {value}"), Token::Ink);
             }
         }
-        for &(at, node) in &self.timeouts {
-            note(at.into(), node, "timer", Token::Gray);
+        for &(moment, node) in &self.timeouts {
+            note(moment.into(), node, "timer", Token::Gray);
         }
         if let Violation::Stuck { cycle: cycle @ 1.., .. } = self.violation
             && step == end
         {
-            let x = |at: usize| lanes.x((time(at) + MARGIN).as_us()).max(lanes.rect.x);
-            let (from, to) = (Point::new(x(end - cycle), 21.0), Point::new(x(end), 21.0));
+            let x = |moment: usize| {
+                lanes.x((step_time(moment) + BAND_OVERHANG).as_us()).max(lanes.rect.x)
+            };
+            let [from, to] = [end - cycle, end].map(|moment| Point::new(x(moment), CYCLE_LINE_Y));
             scene.line(from, to, Style::stroke(Token::Red, 2.5));
-            let (at, style) = (to.offset(0.0, -11.0), TEXT.bold().token(Token::Red).end());
-            first_fit(scene, scene.bounds(), at, &["repeats forever"], style);
+            let position = to.offset(0.0, -CYCLE_LABEL_OFFSET);
+            let style = TEXT.bold().token(Token::Red).end();
+            first_fit(scene, scene.bounds(), position, &["repeats forever"], style);
         }
     }
 }

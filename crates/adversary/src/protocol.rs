@@ -1,4 +1,4 @@
-//! A script as a state machine over numbered values. Each step is computed only once.
+//! A script as a state machine over interned values. Each transition is computed only once.
 
 use crate::script::{Effect, Effects, Script, ScriptError};
 use crate::value::Value;
@@ -7,13 +7,13 @@ use rhai::Dynamic;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The cost of a step, in the time of one operation of a script.
+/// The cost of a step. The unit of work is the time of one operation of a script.
 const STEP_COST: u64 = 8;
 
 /// The cost of each item of a new value. It is high, so that the budget also bounds the memory.
 const ITEM_COST: u64 = 4;
 
-/// The number of a [`Value`].
+/// The id of an interned [`Value`].
 pub type ValueId = u32;
 
 /// The event that a handler receives.
@@ -51,6 +51,7 @@ pub struct Transition {
 pub struct Protocol {
     pub script: Script,
     values: Interner<Value>,
+    /// The cached transitions, by state, node and input.
     transitions: BTreeMap<(ValueId, u8, Input), Rc<Transition>>,
     cost: u64,
 }
@@ -86,14 +87,14 @@ impl Protocol {
         state: ValueId,
         input: Input,
     ) -> Result<Rc<Transition>, ScriptError> {
-        if let Some(known) = self.transitions.get(&(state, node, input)) {
-            return Ok(Rc::clone(known));
+        if let Some(cached) = self.transitions.get(&(state, node, input)) {
+            return Ok(Rc::clone(cached));
         }
         let number = |value: u8| Dynamic::from_int(value.into());
         let arguments = match input {
             Input::Start => Vec::new(),
             Input::Write { request, value } => vec![number(request), number(value)],
-            Input::Read { request: only } | Input::Propose(only) => vec![number(only)],
+            Input::Read { request: argument } | Input::Propose(argument) => vec![number(argument)],
             Input::Message { from, message } => {
                 vec![number(from), self.value(message).to_dynamic()]
             }

@@ -15,21 +15,22 @@ const REQUESTS_MAX: u32 = 22;
 const STEPS_MAX: u32 = 400;
 /// The number of pending events above which only messages are delivered, so that holding them back
 /// never makes a protocol exceed its limit.
-const CROWDED: usize = 40;
+const CONGESTION_THRESHOLD: usize = 40;
 /// The weight of an ordinary delivery. A held message has the weight 1.
-const ORDINARY: u32 = 400;
+const NORMAL_WEIGHT: u32 = 400;
 
 /// One seed in this many withholds the replies to a first request.
 const STALE_REPLY_ODDS: u32 = 4;
 
 /// A run in which one client sends many requests, and the replies that one peer sent to the first
-/// request arrive during a later one. It exposes protocols that confuse the replies of two requests.
+/// request arrive during a later one. It exposes protocols that confuse the replies of two
+/// requests.
 #[derive(Clone, Copy)]
 struct StaleReplies {
     node: u8,
     peer: u8,
     /// The number of the request during which the replies arrive, counted from 1.
-    victim: usize,
+    target_request: usize,
     /// The step in which the second request began. The withheld replies were sent before it.
     second_request: u32,
 }
@@ -38,34 +39,40 @@ impl StaleReplies {
     fn new(rng: &mut Rng) -> Self {
         let node = rng.below(NODES.into()) as u8;
         let peer = (node + 1 + rng.below(u32::from(NODES) - 1) as u8) % NODES;
-        let longest = pick(rng, &[4, REQUESTS_MAX - 3]);
-        Self { node, peer, victim: 2 + rng.below(longest) as usize, second_request: u32::MAX }
+        let target_range = pick(rng, &[4, REQUESTS_MAX - 3]);
+        Self {
+            node,
+            peer,
+            target_request: 2 + rng.below(target_range) as usize,
+            second_request: u32::MAX,
+        }
     }
 
-    /// Once the victim has begun, its node's own messages are slow, so only stale replies answer it.
+    /// Returns the weight of a message that was sent in the step `sent`. Once the target request
+    /// has begun, its node's own messages are slow, so only stale replies answer it.
     fn weight(self, world: &World, (from, to): (u8, u8), sent: u32) -> u32 {
-        let has_begun = world.requests.len() >= self.victim;
+        let has_begun = world.requests.len() >= self.target_request;
         let is_stale = (from, to) == (self.peer, self.node) && sent < self.second_request;
         match (has_begun, is_stale) {
             (false, true) => 0,
             (true, _) if from == self.node => 1,
-            _ => ORDINARY,
+            _ => NORMAL_WEIGHT,
         }
     }
 }
 
-/// The habits of the adversary in one run.
+/// The random scheduling policy of one run. A step's probability is proportional to its weight.
 struct Schedule {
     rng: Rng,
     stale_replies: Option<StaleReplies>,
     seed: u32,
     requests: usize,
     write_percent: u32,
-    /// The chance that a request goes to the node of the previous one.
+    /// The probability that a request goes to the same node as the previous request.
     burst_percent: u32,
     held_percent: u32,
     /// The largest number of steps for which a message is held.
-    hold: u32,
+    hold_steps_max: u32,
     /// The bit set of the links that are slow.
     slow_links: u32,
     request_weight: u32,
@@ -86,7 +93,7 @@ impl Schedule {
         let stale = StaleReplies::new(&mut mixed.rng);
         Self {
             stale_replies: Some(stale),
-            requests: stale.victim + 1,
+            requests: stale.target_request + 1,
             request_weight: 20,
             timer_weight: 2,
             fault_weight: 0,
@@ -97,15 +104,16 @@ impl Schedule {
 
     fn mixed(seed: u32) -> Self {
         let mut rng = Rng::new(seed.into());
-        let most = pick(&mut rng, &[3, 3, 6, 6, REQUESTS_MAX - 2]);
+        let request_range = pick(&mut rng, &[3, 3, 6, 6, REQUESTS_MAX - 2]);
         Self {
             seed,
             stale_replies: None,
-            requests: 2 + rng.below(most) as usize,
+            requests: 2 + rng.below(request_range) as usize,
             write_percent: pick(&mut rng, &[25, 50, 50, 90]),
             burst_percent: pick(&mut rng, &[0, 0, 60, 92]),
             held_percent: pick(&mut rng, &[0, 15, 30, 45]),
-            hold: pick(&mut rng, &[15, 40, 100]),
+            hold_steps_max: pick(&mut rng, &[15, 40, 100]),
+            // One bit for each of the nine links. In half of the runs, about a quarter are slow.
             slow_links: pick(&mut rng, &[0, u32::MAX]) & rng.below(512) & rng.below(512),
             request_weight: pick(&mut rng, &[8, 60, 400]),
             timer_weight: pick(&mut rng, &[2, 20, 200]),
@@ -115,19 +123,19 @@ impl Schedule {
     }
 
     fn weight(&self, world: &World, pending: &Pending) -> u32 {
-        let is_crowded = world.pending.len() > CROWDED;
+        let is_congested = world.pending.len() > CONGESTION_THRESHOLD;
         let Some(from) = pending.event.from else {
-            return if is_crowded { 0 } else { self.timer_weight };
+            return if is_congested { 0 } else { self.timer_weight };
         };
         let (sent, index) = (u32::from(pending.origin.step), u32::from(pending.origin.index));
-        if let Some(stale) = self.stale_replies.filter(|_| !is_crowded) {
+        if let Some(stale) = self.stale_replies.filter(|_| !is_congested) {
             return stale.weight(world, (from, pending.event.to), sent);
         }
         let draw = hash_words(&[self.seed, sent, index]);
-        let release = sent + (draw >> 32) as u32 % self.hold;
+        let release = sent + (draw >> 32) as u32 % self.hold_steps_max;
         let is_held = draw as u32 % 100 < self.held_percent && u32::from(world.next.step) < release;
         let is_slow = self.slow_links >> (from * NODES + pending.event.to) & 1 == 1;
-        if (is_held || is_slow) && !is_crowded { 1 } else { ORDINARY }
+        if (is_held || is_slow) && !is_congested { 1 } else { NORMAL_WEIGHT }
     }
 
     /// Draws a request. Ids and values come in no order, so that neither can serve as a clock.
@@ -136,7 +144,7 @@ impl Schedule {
         let previous = world.requests.last().filter(|_| rng.below(100) < self.burst_percent);
         let node = previous.map_or_else(|| rng.below(NODES.into()) as u8, |request| request.node);
         let node = match self.stale_replies {
-            Some(stale) if world.requests.len() < stale.victim => stale.node,
+            Some(stale) if world.requests.len() < stale.target_request => stale.node,
             Some(stale) => (stale.node + 1 + rng.below(u32::from(NODES) - 1) as u8) % NODES,
             None => node,
         };
@@ -158,21 +166,22 @@ impl Schedule {
         let faults = [Step::Crash(node), Step::Isolate(node), Step::Heal];
         let mut options = faults.map(|fault| (fault, self.fault_weight)).to_vec();
         if let Some(node) = world.proposer() {
-            options.push((Step::Propose { node, value: self.rng.below(2) as u8 }, ORDINARY));
+            options.push((Step::Propose { node, value: self.rng.below(2) as u8 }, NORMAL_WEIGHT));
         }
-        if world.pending.len() <= CROWDED && world.requests.len() < self.requests {
+        if world.pending.len() <= CONGESTION_THRESHOLD && world.requests.len() < self.requests {
             options.push((self.request(world), self.request_weight));
         }
         let longest = world.longest_wait();
-        let any = 1 + self.rng.below(longest.max(1));
-        options.push((Step::Wait(pick(&mut self.rng, &[longest, any])), self.request_weight));
+        let random_wait = 1 + self.rng.below(longest.max(1));
+        options
+            .push((Step::Wait(pick(&mut self.rng, &[longest, random_wait])), self.request_weight));
         options.retain(|(step, _)| world.allows(*step));
         for pending in &world.pending {
             if world.is_ready(pending) {
                 options.push((Step::Deliver(pending.origin), self.weight(world, pending)));
             }
             if world.may_lose(pending) {
-                options.push((Step::Lose(pending.origin), ORDINARY));
+                options.push((Step::Lose(pending.origin), NORMAL_WEIGHT));
             }
         }
         let total: u32 = options.iter().map(|(_, weight)| weight).sum();

@@ -1,6 +1,7 @@
-//! Replays a run step by step, and records what the page shows: sentences, states, arrows and bands.
+//! Replays a run step by step, and records what the page shows: sentences, states, arrows and
+//! bands.
 
-use crate::challenge::{Challenge, Goal, NODES, letter};
+use crate::challenge::{Challenge, Goal, NODES, node_name};
 use crate::execution::Execution;
 use crate::explanation;
 use crate::link::ScriptLink;
@@ -27,10 +28,18 @@ pub struct Moment {
 /// A message between two nodes.
 pub(crate) struct Arrow {
     pub origin: Origin,
+    /// The sender and the receiver.
     pub ends: (u8, u8),
     pub label: String,
-    /// The step in which the message has arrived (true) or has been lost (false).
-    pub end: Option<(u16, bool)>,
+    pub delivery: Delivery,
+}
+
+/// The outcome of a message.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Delivery {
+    InFlight,
+    Arrived { step: u16 },
+    Lost { step: u16 },
 }
 
 /// A run that breaks a script.
@@ -83,7 +92,8 @@ impl Replay {
                 let actions =
                     recorder.record_effects(&protocol, &run.world, (node, &transition), &mut 0);
                 if !actions.is_empty() {
-                    sentence = format!("{sentence} {} {}.", letter(node), enumerate(&actions));
+                    sentence =
+                        format!("{sentence} {} {}.", node_name(node), join_actions(&actions));
                 }
             }
             recorder.record_ends(&before, &run.world, step);
@@ -100,10 +110,10 @@ impl Replay {
             | Violation::Disagreement { line, .. }
             | Violation::Unproposed { line, .. } => line,
         };
-        let code = steps.iter().map(Step::to_string).collect::<Vec<_>>().join(".");
+        let run_text = steps.iter().map(Step::to_string).collect::<Vec<_>>().join(".");
         let Recorder { moments, worlds, arrows, timeouts, .. } = recorder;
         Some(Self {
-            link: ScriptLink { challenge, script: source.to_owned(), run: code },
+            link: ScriptLink { challenge, script: source.to_owned(), run: run_text },
             cause: explanation::cause(&run.world, &violation),
             steps: run.steps,
             moments,
@@ -135,8 +145,8 @@ struct Recorder {
 }
 
 impl Recorder {
-    /// Records the messages of a handler, and returns its effects as verb phrases. `index` counts the
-    /// messages and timers of the step.
+    /// Records the messages of a handler, and returns its effects as verb phrases. `index` counts
+    /// the messages and timers of the step.
     fn record_effects(
         &mut self,
         protocol: &Protocol,
@@ -156,9 +166,13 @@ impl Recorder {
                         (protocol.value(message).label(), world.find(origin).is_none());
                     let verb = format!("sends \u{201c}{label}\u{201d} to ");
                     let receiver =
-                        format!("{}{}", letter(to), if is_lost { " (lost)" } else { "" });
-                    let end = is_lost.then_some((origin.step, false));
-                    self.arrows.push(Arrow { origin, ends: (node, to), label, end });
+                        format!("{}{}", node_name(to), if is_lost { " (lost)" } else { "" });
+                    let delivery = if is_lost {
+                        Delivery::Lost { step: origin.step }
+                    } else {
+                        Delivery::InFlight
+                    };
+                    self.arrows.push(Arrow { origin, ends: (node, to), label, delivery });
                     match actions.pop_if(|last| last.starts_with(&verb)) {
                         Some(last) => format!("{last} and {receiver}"),
                         None => format!("{verb}{receiver}"),
@@ -180,9 +194,13 @@ impl Recorder {
 
     /// Records the timeout of a step, and the messages that have arrived or have been lost in it.
     fn record_ends(&mut self, before: &World, after: &World, step: Step) {
-        for arrow in self.arrows.iter_mut().filter(|arrow| arrow.end.is_none()) {
+        for arrow in self.arrows.iter_mut().filter(|arrow| arrow.delivery == Delivery::InFlight) {
             if after.find(arrow.origin).is_none() {
-                arrow.end = Some((after.next.step, step == Step::Deliver(arrow.origin)));
+                arrow.delivery = if step == Step::Deliver(arrow.origin) {
+                    Delivery::Arrived { step: after.next.step }
+                } else {
+                    Delivery::Lost { step: after.next.step }
+                };
             }
         }
         if let Some((node, Input::Timer(_))) = before.input(step) {
@@ -200,9 +218,10 @@ impl Recorder {
             }
         };
         let pending = world.pending.iter().map(|pending| {
-            let (to, content) = (letter(pending.event.to), protocol.value(pending.event.content));
+            let (to, content) =
+                (node_name(pending.event.to), protocol.value(pending.event.content));
             match pending.event.from {
-                Some(from) => format!("{} to {to}: {content}", letter(from)),
+                Some(from) => format!("{} to {to}: {content}", node_name(from)),
                 None => format!("timer of {to}: {content}"),
             }
         });
@@ -218,16 +237,16 @@ fn describe(protocol: &Protocol, world: &World, step: Step) -> String {
     let event = |origin| world.find(origin).map(|pending| pending.event);
     match step {
         Step::Write { node, request, value } => {
-            format!("The client of {} writes x = {value} (request {request}).", letter(node))
+            format!("The client of {} writes x = {value} (request {request}).", node_name(node))
         }
         Step::Read { node, request } => {
-            format!("The client of {} reads x (request {request}).", letter(node))
+            format!("The client of {} reads x (request {request}).", node_name(node))
         }
-        Step::Propose { node, value } => format!("Node {} proposes {value}.", letter(node)),
+        Step::Propose { node, value } => format!("Node {} proposes {value}.", node_name(node)),
         Step::Deliver(origin) | Step::Lose(origin) => {
             let Some(Event { to, from, content }) = event(origin) else { return String::new() };
-            let (to, label) = (letter(to), protocol.value(content).label());
-            match (from.map(letter), step) {
+            let (to, label) = (node_name(to), protocol.value(content).label());
+            match (from.map(node_name), step) {
                 (Some(from), Step::Lose(_)) => {
                     format!("The crash keeps {from}'s \u{201c}{label}\u{201d} from reaching {to}.")
                 }
@@ -238,8 +257,10 @@ fn describe(protocol: &Protocol, world: &World, step: Step) -> String {
                 (None, _) => format!("The timer \u{201c}{label}\u{201d} of {to} expires."),
             }
         }
-        Step::Crash(node) => format!("Node {} crashes.", letter(node)),
-        Step::Isolate(node) => format!("A partition separates {} from the others.", letter(node)),
+        Step::Crash(node) => format!("Node {} crashes.", node_name(node)),
+        Step::Isolate(node) => {
+            format!("A partition separates {} from the others.", node_name(node))
+        }
         Step::Heal => "The partition heals.".to_owned(),
         Step::Wait(ms) => format!("Time advances by {ms} ms."),
         Step::Settle => {
@@ -254,7 +275,7 @@ fn describe(protocol: &Protocol, world: &World, step: Step) -> String {
 }
 
 /// Joins the actions of one step: "a", "a, and b", or "a, b, and c".
-fn enumerate(actions: &[String]) -> String {
+fn join_actions(actions: &[String]) -> String {
     match actions {
         [first @ .., last] if !first.is_empty() => format!("{}, and {last}", first.join(", ")),
         _ => actions.concat(),

@@ -15,10 +15,10 @@ pub struct Coverage {
     pub runs: u32,
     /// The bounds within which every run has been examined.
     pub complete: Vec<String>,
-    /// True if some run could not be judged.
+    /// True if some run ended without a verdict.
     pub is_unresolved: bool,
     /// True if all bounds and all seeded runs have been searched.
-    pub is_enough: bool,
+    pub is_finished: bool,
 }
 
 /// The outcome for the reader.
@@ -145,6 +145,7 @@ impl Report {
     }
 }
 
+/// Returns the status, the title and the summary of a report.
 fn outcome(
     challenge: Challenge,
     first: Option<&Replay>,
@@ -169,7 +170,7 @@ fn outcome(
     } else if challenge.is_impossible() {
         "The theorem says that such a run exists, but it may be too long for this search."
             .to_owned()
-    } else if !coverage.is_enough {
+    } else if !coverage.is_finished {
         "The search ended before it had covered its bounds.".to_owned()
     } else {
         let summary = format!(

@@ -48,7 +48,8 @@ impl Script {
         }
         let (context, operations) = (Rc::default(), Rc::default());
         let engine = engine(&context, Rc::clone(&operations));
-        let ast = engine.compile(source).map_err(|error| errors::of_parser(&error, source))?;
+        let ast =
+            engine.compile(source).map_err(|error| errors::from_parse_error(&error, source))?;
         let script = Self { source: source.to_owned(), engine, ast, context, operations };
         script.check_handlers()?;
         Ok(script)
@@ -104,7 +105,9 @@ impl Script {
         let result: Dynamic = self
             .engine
             .call_fn_with_options(options, scope, &self.ast, handler, arguments)
-            .map_err(|error| errors::of_call(&error, self.line_of(handler), &self.source))?;
+            .map_err(|error| {
+                errors::from_call_error(&error, self.line_of(handler), &self.source)
+            })?;
         let next = if handler == "start" && !result.is_unit() { result } else { this };
         let next = Value::of(&next).map_err(|problem| {
             ScriptError::new(self.line_of(handler), format!("The node's state {problem}."))

@@ -8,27 +8,31 @@ use crate::step::{Origin, Step};
 use crate::world::World;
 use std::ops::Range;
 
-/// The work that one counterexample may take.
+/// The work budget for shrinking one counterexample.
 const WORK_MAX: u64 = 6_000_000;
 
-/// Returns the shortest run that it finds, with its requests and values numbered in order if possible.
+/// Returns the shortest run that it finds, with its requests and values numbered in order if
+/// possible.
 pub fn shrink(protocol: &mut Protocol, start: &World, mut best: Counterexample) -> Counterexample {
     let (goal, limit) = (best.violation.goal(start.challenge), protocol.work() + WORK_MAX);
-    let is_same = |run: &Counterexample| run.violation.goal(start.challenge) == goal;
-    let mut width = best.steps.len().div_ceil(2);
-    while width > 0 {
+    let violates_same_goal = |run: &Counterexample| run.violation.goal(start.challenge) == goal;
+    let mut chunk_size = best.steps.len().div_ceil(2);
+    while chunk_size > 0 {
         let (mut from, length) = (0, best.steps.len());
         while from < best.steps.len() && protocol.work() < limit {
-            match replay(protocol, start, &best.steps, from..from + width).filter(is_same) {
+            match replay(protocol, start, &best.steps, from..from + chunk_size)
+                .filter(violates_same_goal)
+            {
                 Some(run) if run.steps.len() < best.steps.len() => best = run,
-                _ => from += width,
+                _ => from += chunk_size,
             }
         }
-        if width > 1 || best.steps.len() == length {
-            width /= 2;
+        if chunk_size > 1 || best.steps.len() == length {
+            chunk_size /= 2;
         }
     }
-    let ordered = replay(protocol, start, &numbered_in_order(&best.steps), 0..0).filter(is_same);
+    let ordered =
+        replay(protocol, start, &numbered_in_order(&best.steps), 0..0).filter(violates_same_goal);
     ordered.filter(|run| run.steps.len() <= best.steps.len()).unwrap_or(best)
 }
 
@@ -41,13 +45,14 @@ fn replay(
 ) -> Option<Counterexample> {
     let mut run = Execution::new(start.clone());
     // The new number of each old step.
-    let mut numbers = vec![Some(0)];
+    let mut new_numbers = vec![Some(0)];
     for (index, step) in steps.iter().enumerate() {
-        let moved =
-            |origin: Origin| Some(Origin { step: numbers[usize::from(origin.step)]?, ..origin });
+        let renumber = |origin: Origin| {
+            Some(Origin { step: new_numbers[usize::from(origin.step)]?, ..origin })
+        };
         let step = match *step {
-            Step::Deliver(origin) => moved(origin).map(Step::Deliver),
-            Step::Lose(origin) => moved(origin).map(Step::Lose),
+            Step::Deliver(origin) => renumber(origin).map(Step::Deliver),
+            Step::Lose(origin) => renumber(origin).map(Step::Lose),
             Step::Wait(ms) => Some(Step::Wait(ms.min(run.world.longest_wait()))),
             other => Some(other),
         };
@@ -55,7 +60,7 @@ fn replay(
         let is_needed = start.challenge == Challenge::Cap && matches!(step, Some(Step::Isolate(_)));
         let step =
             step.filter(|step| (is_needed || !removed.contains(&index)) && run.allows(*step));
-        numbers.push(step.map(|step| {
+        new_numbers.push(step.map(|step| {
             run.apply(protocol, step);
             run.world.next.step
         }));

@@ -36,7 +36,7 @@ pub enum Step {
     /// A partition separates the node from the others.
     Isolate(u8),
     Heal,
-    /// This many milliseconds pass.
+    /// Time advances by a number of milliseconds.
     Wait(u32),
     /// The writes end. From here on, all reads must agree.
     Settle,
@@ -53,15 +53,17 @@ impl Step {
         let origin =
             |step, index| Some(Origin { step: u16::try_from(step).ok()?, index: byte(index)? });
         Some(match (kind, &numbers[..]) {
-            ("w", &[at, id, value]) => {
-                Self::Write { node: node(at)?, request: byte(id)?, value: byte(value)? }
+            ("w", &[node_id, id, value]) => {
+                Self::Write { node: node(node_id)?, request: byte(id)?, value: byte(value)? }
             }
-            ("r", &[at, id]) => Self::Read { node: node(at)?, request: byte(id)? },
-            ("p", &[at, value @ 0..=1]) => Self::Propose { node: node(at)?, value: byte(value)? },
+            ("r", &[node_id, id]) => Self::Read { node: node(node_id)?, request: byte(id)? },
+            ("p", &[node_id, value @ 0..=1]) => {
+                Self::Propose { node: node(node_id)?, value: byte(value)? }
+            }
             ("d", &[step, index]) => Self::Deliver(origin(step, index)?),
             ("l", &[step, index]) => Self::Lose(origin(step, index)?),
-            ("x", &[at]) => Self::Crash(node(at)?),
-            ("i", &[at]) => Self::Isolate(node(at)?),
+            ("x", &[node_id]) => Self::Crash(node(node_id)?),
+            ("i", &[node_id]) => Self::Isolate(node(node_id)?),
             ("h", []) => Self::Heal,
             ("t", &[ms]) => Self::Wait(ms),
             ("s", []) => Self::Settle,

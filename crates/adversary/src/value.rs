@@ -74,7 +74,9 @@ impl Value {
         1 + match self {
             Self::Text(text) => text.len() / 16,
             Self::List(items) => items.iter().map(Self::size).sum(),
-            Self::Map(fields) => fields.iter().map(|(name, it)| name.len() / 16 + it.size()).sum(),
+            Self::Map(fields) => {
+                fields.iter().map(|(name, value)| name.len() / 16 + value.size()).sum()
+            }
             _ => 0,
         }
     }
@@ -82,10 +84,11 @@ impl Value {
     /// Returns a short label for a message or a timer: its kind, and its field `value`.
     pub fn label(&self) -> String {
         let Self::Map(fields) = self else { return self.to_string().replace('"', "") };
-        let field = |name: &str| fields.iter().find(|it| it.0 == name).map(|it| it.1.label());
+        let field =
+            |name: &str| fields.iter().find(|(key, _)| key == name).map(|(_, value)| value.label());
         match (KIND_FIELDS.into_iter().find_map(field), field("value")) {
             (Some(kind), Some(value)) => format!("{kind} {value}"),
-            (Some(word), None) | (None, Some(word)) => word,
+            (Some(label), None) | (None, Some(label)) => label,
             (None, None) => self.to_string(),
         }
     }
@@ -108,7 +111,8 @@ impl Display for Value {
                 )
             }
             Self::Map(fields) => {
-                let field = |(name, it): &(String, Self)| format!("{}: {it}", name.escape_debug());
+                let field =
+                    |(name, value): &(String, Self)| format!("{}: {value}", name.escape_debug());
                 write!(out, "#{{{}}}", fields.iter().map(field).collect::<Vec<_>>().join(", "))
             }
         }

@@ -1,4 +1,5 @@
-//! The state of the three nodes, their network and their clients, and the rules by which it changes.
+//! The state of the three nodes, their network and their clients, and the rules by which it
+//! changes.
 
 mod encoding;
 mod safety;
@@ -41,7 +42,7 @@ pub struct Request {
     pub value: u8,
     pub is_answered: bool,
     /// The bit set of the requests that had been answered when this one began.
-    pub after: u32,
+    pub predecessors: u32,
 }
 
 /// One configuration of the whole system.
@@ -102,7 +103,7 @@ impl World {
 
     /// Returns the index of the request for which a node's client waits.
     pub fn open_request(&self, node: u8) -> Option<usize> {
-        self.requests.iter().rposition(|it| it.node == node && !it.is_answered)
+        self.requests.iter().rposition(|request| request.node == node && !request.is_answered)
     }
 
     /// Returns a running node that still owes an answer or a decision.
@@ -134,28 +135,32 @@ impl World {
 
     /// Returns true if the rules of the challenge allow a step.
     pub fn allows(&self, step: Step) -> bool {
-        let may_ask = |node: u8, id: u8| {
+        let may_request = |node: u8, id: u8| {
             !self.challenge.is_consensus()
                 && self.crashed != Some(node)
                 && self.open_request(node).is_none()
                 && self.requests.len() < limits::REQUESTS
                 && self.requests.iter().all(|request| request.id != id)
         };
-        let is_open = self.settled.is_none();
-        let can_converge = self.challenge == Challenge::Converge && is_open;
+        let is_before_settling = self.settled.is_none();
+        let can_converge = self.challenge == Challenge::Converge && is_before_settling;
         self.violation.is_none()
             && match step {
                 Step::Write { node, request, value } => {
-                    let is_new = self.requests.iter().all(|it| it.value != value);
-                    may_ask(node, request) && is_open && is_new && value != 0
+                    let is_new = self.requests.iter().all(|earlier| earlier.value != value);
+                    may_request(node, request) && is_before_settling && is_new && value != 0
                 }
-                Step::Read { node, request } => may_ask(node, request),
+                Step::Read { node, request } => may_request(node, request),
                 Step::Propose { node, .. } => self.proposer() == Some(node),
-                Step::Deliver(origin) => self.find(origin).is_some_and(|it| self.is_ready(it)),
-                Step::Lose(origin) => self.find(origin).is_some_and(|it| self.may_lose(it)),
+                Step::Deliver(origin) => {
+                    self.find(origin).is_some_and(|pending| self.is_ready(pending))
+                }
+                Step::Lose(origin) => {
+                    self.find(origin).is_some_and(|pending| self.may_lose(pending))
+                }
                 Step::Crash(_) => !self.challenge.has_partitions() && self.crashed.is_none(),
                 Step::Isolate(_) => {
-                    self.challenge.has_partitions() && self.isolated.is_none() && is_open
+                    self.challenge.has_partitions() && self.isolated.is_none() && is_before_settling
                 }
                 Step::Heal => can_converge && self.isolated.is_some(),
                 Step::Wait(ms) => {
@@ -190,8 +195,8 @@ impl World {
         self.next = Origin { step: self.next.step + 1, index: 0 };
         let input = self.input(step);
         match step {
-            Step::Write { node, request, value } => self.begin(node, request, value),
-            Step::Read { node, request } => self.begin(node, request, 0),
+            Step::Write { node, request, value } => self.begin_request(node, request, value),
+            Step::Read { node, request } => self.begin_request(node, request, 0),
             Step::Propose { node, value } => self.proposals[usize::from(node)] = Some(value),
             Step::Deliver(origin) | Step::Lose(origin) => {
                 self.pending.retain(|pending| pending.origin != origin);
@@ -199,22 +204,23 @@ impl World {
             Step::Crash(node) => self.crashed = Some(node),
             Step::Isolate(node) => self.isolated = Some(node),
             Step::Heal => self.isolated = None,
-            Step::Wait(ms) => self.pending.iter_mut().for_each(|it| it.remaining -= ms),
+            Step::Wait(ms) => self.pending.iter_mut().for_each(|pending| pending.remaining -= ms),
             Step::Settle => self.settled = Some(self.requests.len() as u8),
         }
         if let Step::Crash(_) | Step::Isolate(_) = step {
             let pending = std::mem::take(&mut self.pending);
-            self.pending = pending.into_iter().filter(|it| self.can_arrive(it.event)).collect();
+            self.pending =
+                pending.into_iter().filter(|pending| self.can_arrive(pending.event)).collect();
         }
         input.and_then(|(node, input)| self.handle(protocol, node, input))
     }
 
     /// Records a request. A read has the value 0.
-    fn begin(&mut self, node: u8, id: u8, value: u8) {
-        let answered = self.requests.iter().enumerate().filter(|(_, it)| it.is_answered);
-        let after = answered.map(|(index, _)| 1 << index).sum();
+    fn begin_request(&mut self, node: u8, id: u8, value: u8) {
+        let answered = self.requests.iter().enumerate().filter(|(_, request)| request.is_answered);
+        let predecessors = answered.map(|(index, _)| 1 << index).sum();
         let is_write = value != 0;
-        self.requests.push(Request { node, id, is_write, value, is_answered: false, after });
+        self.requests.push(Request { node, id, is_write, value, is_answered: false, predecessors });
     }
 
     fn can_arrive(&self, Event { to, from, .. }: Event) -> bool {

@@ -7,7 +7,7 @@ use rhai::{Dynamic, Engine, EvalAltResult, NativeCallContext};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// An action that a handler has requested. `V` is a value or the number of one.
+/// An action that a handler has requested. `V` is a value or the id of an interned value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect<V> {
     Send { to: u8, message: V },
@@ -26,7 +26,7 @@ pub struct Context {
     pub effects: Effects<Value>,
 }
 
-type Outcome = Result<(), Box<EvalAltResult>>;
+type CallResult = Result<(), Box<EvalAltResult>>;
 
 /// Adds the functions to an interpreter.
 pub fn register(engine: &mut Engine, context: &Rc<RefCell<Context>>) {
@@ -35,7 +35,7 @@ pub fn register(engine: &mut Engine, context: &Rc<RefCell<Context>>) {
     engine.register_fn("nodes", || i64::from(NODES));
     engine.register_fn("majority", || i64::from(NODES / 2 + 1));
     // This replaces the interpreter's own function, which would block the search.
-    engine.register_fn("sleep", |_: i64| -> Outcome {
+    engine.register_fn("sleep", |_: i64| -> CallResult {
         Err("A handler cannot wait. Use set_timer(name, ms) and on_timer(name).".into())
     });
 
@@ -65,11 +65,15 @@ pub fn register(engine: &mut Engine, context: &Rc<RefCell<Context>>) {
 }
 
 /// An effect, or the reason why its arguments are invalid.
-type Requested = Result<Effect<Value>, String>;
-type Unary = fn(&Dynamic) -> Requested;
-type Binary = fn(&Dynamic, &Dynamic) -> Requested;
+type EffectResult = Result<Effect<Value>, String>;
+type Unary = fn(&Dynamic) -> EffectResult;
+type Binary = fn(&Dynamic, &Dynamic) -> EffectResult;
 
-fn record(context: &RefCell<Context>, call: &NativeCallContext<'_>, effect: Requested) -> Outcome {
+fn record(
+    context: &RefCell<Context>,
+    call: &NativeCallContext<'_>,
+    effect: EffectResult,
+) -> CallResult {
     let effects = &mut context.borrow_mut().effects;
     if effects.len() == limits::EFFECTS {
         let limit = limits::EFFECTS;
@@ -86,7 +90,7 @@ fn integer(value: &Dynamic, subject: &str) -> Result<i64, String> {
     })
 }
 
-fn send(to: &Dynamic, message: &Dynamic) -> Requested {
+fn send(to: &Dynamic, message: &Dynamic) -> EffectResult {
     let number = integer(to, "The receiver")?;
     let to = u8::try_from(number).ok().filter(|to| *to < NODES);
     Ok(Effect::Send {
@@ -95,12 +99,12 @@ fn send(to: &Dynamic, message: &Dynamic) -> Requested {
     })
 }
 
-fn reply(request: &Dynamic, value: &Dynamic) -> Requested {
+fn reply(request: &Dynamic, value: &Dynamic) -> EffectResult {
     let value = (!value.is_unit()).then(|| integer(value, "The value of a reply")).transpose()?;
     Ok(Effect::Reply { request: integer(request, "The request")?, value })
 }
 
-fn set_timer(name: &Dynamic, ms: &Dynamic) -> Requested {
+fn set_timer(name: &Dynamic, ms: &Dynamic) -> EffectResult {
     let ms = integer(ms, "The duration of a timer")?;
     if !(1..=limits::TIMER_MS).contains(&ms) {
         return Err(format!("A timer lasts from 1 to {} ms, not {ms}.", limits::TIMER_MS));

@@ -1,11 +1,12 @@
-//! Turns the interpreter's errors into plain sentences, with advice for habits from other languages.
+//! Turns the interpreter's errors into plain sentences, with advice for habits from other
+//! languages.
 
 use crate::limits;
 use rhai::{EvalAltResult, ParseError, ParseErrorType, Position};
 use serde::Serialize;
 
 /// Text that JavaScript or Python would accept, and the advice for a failing line that contains it.
-const HABITS: [(&str, &str); 19] = [
+const FOREIGN_SYNTAX: [(&str, &str); 19] = [
     ("function ", "Define a function with fn, not function."),
     ("def ", "Define a function with fn, and put its body in braces."),
     ("var ", "Declare a variable with let, not var."),
@@ -43,17 +44,18 @@ impl ScriptError {
         Self { line, message: message.into() }
     }
 
-    /// Begins the message with the advice for a habit that the failing line shows.
-    fn advised(mut self, source: &str) -> Self {
+    /// Prefixes the message with advice if the failing line uses the syntax of another language.
+    fn with_advice(mut self, source: &str) -> Self {
         let line = source.lines().nth(self.line as usize - 1).unwrap_or_default();
         let code = line.split("//").next().unwrap_or_default().trim();
-        let is_bare_map = code.match_indices('{').any(|(at, _)| {
-            let field = code[at + 1..].split_once(':').map(|(name, _)| name.trim());
-            let is_name = |name: &str| name.chars().all(|it| it.is_alphanumeric() || it == '_');
-            !code[..at].ends_with('#') && field.is_some_and(is_name)
+        let is_bare_map = code.match_indices('{').any(|(offset, _)| {
+            let field = code[offset + 1..].split_once(':').map(|(name, _)| name.trim());
+            let is_name = |name: &str| name.chars().all(|c| c.is_alphanumeric() || c == '_');
+            !code[..offset].ends_with('#') && field.is_some_and(is_name)
         });
-        let habit = HABITS.iter().find(|(text, _)| code.contains(text)).map(|(_, advice)| *advice);
-        let advice = habit
+        let syntax_advice =
+            FOREIGN_SYNTAX.iter().find(|(text, _)| code.contains(text)).map(|(_, advice)| *advice);
+        let advice = syntax_advice
             .or(is_bare_map
                 .then_some("Write a map as #{ name: value }, with a # before the brace."))
             .or(code.starts_with("# ").then_some("Start a comment with //."))
@@ -67,8 +69,8 @@ impl ScriptError {
     }
 }
 
-fn line(position: Position, otherwise: u32) -> u32 {
-    position.line().map_or(otherwise, |line| line as u32)
+fn line(position: Position, fallback: u32) -> u32 {
+    position.line().map_or(fallback, |line| line as u32)
 }
 
 fn sentence(text: &str) -> String {
@@ -83,7 +85,7 @@ fn unknown_variable(name: &str) -> String {
 }
 
 /// Describes a syntax error.
-pub fn of_parser(error: &ParseError, source: &str) -> ScriptError {
+pub fn from_parse_error(error: &ParseError, source: &str) -> ScriptError {
     let message = match error.err_type() {
         ParseErrorType::VariableUndefined(name) => unknown_variable(name),
         ParseErrorType::ExprTooDeep => {
@@ -92,14 +94,16 @@ pub fn of_parser(error: &ParseError, source: &str) -> ScriptError {
         other => sentence(&other.to_string()),
     };
     let last = source.lines().count().max(1) as u32;
-    ScriptError::new(line(error.position(), last).min(last), message).advised(source)
+    ScriptError::new(line(error.position(), last).min(last), message).with_advice(source)
 }
 
-/// Describes an error in a call of the function that starts at the line `outer`.
-pub fn of_call(error: &EvalAltResult, outer: u32, source: &str) -> ScriptError {
-    let at = line(error.position(), outer);
+/// Describes an error in a call of the function that starts at the line `function_line`.
+pub fn from_call_error(error: &EvalAltResult, function_line: u32, source: &str) -> ScriptError {
+    let error_line = line(error.position(), function_line);
     let message = match error {
-        EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => return of_call(inner, at, source),
+        EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => {
+            return from_call_error(inner, error_line, source);
+        }
         EvalAltResult::ErrorTooManyOperations(_) => format!(
             "One handler exceeds the limit of {} operations. Does a loop never end?",
             limits::OPERATIONS
@@ -119,9 +123,9 @@ pub fn of_call(error: &EvalAltResult, outer: u32, source: &str) -> ScriptError {
         EvalAltResult::ErrorFunctionNotFound(call, _) => {
             let hint = if call.contains("()") { " A missing field gives ()." } else { "" };
             let message = format!("No function or operator matches {call}.{hint}");
-            return ScriptError::new(at, message).advised(source);
+            return ScriptError::new(error_line, message).with_advice(source);
         }
-        EvalAltResult::ErrorMismatchDataType(wanted, found, _) if wanted == "string" => {
+        EvalAltResult::ErrorMismatchDataType(expected, found, _) if expected == "string" => {
             format!("A map's key must be a text, but its type is {found}. Use key.to_string().")
         }
         EvalAltResult::ErrorDotExpr(text, _) if text.contains("length") => {
@@ -132,5 +136,5 @@ pub fn of_call(error: &EvalAltResult, outer: u32, source: &str) -> ScriptError {
         }
         other => sentence(other.to_string().split(" (line ").next().unwrap_or_default()),
     };
-    ScriptError::new(at, message)
+    ScriptError::new(error_line, message)
 }

@@ -5,11 +5,11 @@ use super::{Event, Pending, Request, World};
 use crate::challenge::Challenge;
 use crate::step::Origin;
 
-/// The byte that stands for `None`.
+/// The byte that encodes `None`.
 const NONE: u8 = u8::MAX;
 
 /// The number of words before the requests.
-const HEAD: usize = 6;
+const HEADER_WORDS: usize = 6;
 
 fn pack(bytes: [Option<u8>; 4]) -> u32 {
     u32::from_le_bytes(bytes.map(|byte| byte.unwrap_or(NONE)))
@@ -27,17 +27,19 @@ impl World {
         sorted
     }
 
+    /// Encodes the configuration: the header, two words for each request, and three words for each
+    /// message or timer.
     pub fn encode(&self) -> Vec<u32> {
         let ([a, b, c], [d, e, f]) = (self.proposals, self.decisions);
         let mut words =
-            Vec::with_capacity(HEAD + 2 * self.requests.len() + 3 * self.pending.len() + 1);
+            Vec::with_capacity(HEADER_WORDS + 2 * self.requests.len() + 3 * self.pending.len() + 1);
         words.extend(self.states);
         words.extend([pack([a, b, c, self.crashed]), pack([d, e, f, self.isolated])]);
         words.push(pack([Some(self.requests.len() as u8), self.settled, None, None]));
         for request in &self.requests {
             let flags = u8::from(request.is_write) | u8::from(request.is_answered) << 1;
             words.push(u32::from_le_bytes([request.node, request.id, request.value, flags]));
-            words.push(request.after);
+            words.push(request.predecessors);
         }
         for Pending { event, remaining, .. } in self.sorted_pending() {
             words.extend([
@@ -53,11 +55,12 @@ impl World {
     pub fn decode(challenge: Challenge, words: &[u32]) -> Self {
         let ([a, b, c, crashed], [d, e, f, isolated]) = (unpack(words[3]), unpack(words[4]));
         let [count, settled, ..] = unpack(words[5]);
-        let (requests, pending) = words[HEAD..].split_at(2 * usize::from(count.unwrap_or(0)));
+        let (requests, pending) =
+            words[HEADER_WORDS..].split_at(2 * usize::from(count.unwrap_or(0)));
         let requests = requests.chunks(2).map(|words| {
             let [node, id, value, flags] = words[0].to_le_bytes();
             let (is_write, is_answered) = (flags & 1 != 0, flags & 2 != 0);
-            Request { node, id, is_write, value, is_answered, after: words[1] }
+            Request { node, id, is_write, value, is_answered, predecessors: words[1] }
         });
         let pending = pending.chunks(3).zip(0..=u8::MAX).map(|(words, index)| {
             let [to, from, ..] = unpack(words[0]);

@@ -85,7 +85,8 @@ impl World {
         }
         let missing = "The reply to a read needs an integer: reply(request, value).";
         let value = value.ok_or_else(|| error(line, missing))?;
-        let written = self.requests.iter().filter(|it| it.is_write).map(|it| it.value);
+        let written =
+            self.requests.iter().filter(|request| request.is_write).map(|request| request.value);
         let known = written.chain([0]).find(|known| i64::from(*known) == value);
         let value = known.ok_or(Violation::Unwritten { read: index, value, line })?;
         self.requests[index] = Request { value, is_answered: true, ..request };
@@ -97,17 +98,22 @@ impl World {
     }
 
     fn check_convergence(&self, read: usize, line: u32) -> Result<(), Violation> {
-        let Some(first) = self.settled.map(usize::from) else { return Ok(()) };
-        let (all, value) = (&self.requests, self.requests[read].value);
-        let differs = |other: &usize| all[*other].is_answered && all[*other].value != value;
-        if let Some(other) = (first..all.len()).find(differs) {
+        let Some(first_final_read) = self.settled.map(usize::from) else { return Ok(()) };
+        let (requests, value) = (&self.requests, self.requests[read].value);
+        let differs =
+            |other: &usize| requests[*other].is_answered && requests[*other].value != value;
+        if let Some(other) = (first_final_read..requests.len()).find(differs) {
             return Err(Violation::Diverged { read, other, line });
         }
-        let last_write = |node| all.iter().rfind(|it| it.is_write && it.node == node);
-        let candidates: Vec<u8> = (0..NODES).filter_map(last_write).map(|it| it.value).collect();
-        // A wrong value that only this replica has is reported as the difference that it is.
-        let is_last = all[first..].iter().filter(|it| it.is_answered).count() >= usize::from(NODES);
-        if is_last && !candidates.is_empty() && !candidates.contains(&value) {
+        let last_write =
+            |node| requests.iter().rfind(|request| request.is_write && request.node == node);
+        let candidates: Vec<u8> =
+            (0..NODES).filter_map(last_write).map(|request| request.value).collect();
+        // Wait for all replicas, so that a wrong value at only one is reported as divergence.
+        let have_all_answered =
+            requests[first_final_read..].iter().filter(|request| request.is_answered).count()
+                >= usize::from(NODES);
+        if have_all_answered && !candidates.is_empty() && !candidates.contains(&value) {
             return Err(Violation::Overwritten { read, line });
         }
         Ok(())
@@ -117,10 +123,12 @@ impl World {
         if !self.challenge.is_consensus() {
             return Err(error(line, "This challenge has no decisions. Answer with reply()."));
         }
-        let proposed = self.proposals.iter().flatten().find(|it| i64::from(**it) == value);
+        let proposed =
+            self.proposals.iter().flatten().find(|proposal| i64::from(**proposal) == value);
         let value = *proposed.ok_or(Violation::Unproposed { node, value, line })?;
-        let differs =
-            |other: &u8| self.decisions[usize::from(*other)].is_some_and(|it| it != value);
+        let differs = |other: &u8| {
+            self.decisions[usize::from(*other)].is_some_and(|decision| decision != value)
+        };
         if let Some(other) = (0..NODES).find(differs) {
             return Err(Violation::Disagreement { node, value, other, line });
         }
@@ -136,6 +144,7 @@ fn is_linearizable(requests: &[Request]) -> bool {
         false => RegisterOp::Read(request.value.into()),
     };
     let (mut checker, mut completed) = (RegisterChecker::default(), 0);
+    // Reports the completion of each request in the bit set that has not been reported yet.
     let mut complete = |checker: &mut RegisterChecker, set: u32| {
         for (index, request) in requests.iter().enumerate() {
             if request.is_answered && (set & !completed) >> index & 1 == 1 {
@@ -145,7 +154,7 @@ fn is_linearizable(requests: &[Request]) -> bool {
         completed = set;
     };
     for request in requests {
-        complete(&mut checker, request.after);
+        complete(&mut checker, request.predecessors);
         checker.invoke(Time::ZERO, request.node.into(), 0, operation(request));
     }
     complete(&mut checker, u32::MAX);

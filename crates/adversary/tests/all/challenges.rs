@@ -26,8 +26,8 @@ fn every_starting_point_is_short_and_loses_in_a_legible_run_that_replays() {
             assert_eq!(report.runs[0].proof.is_some(), text(challenge).proof.is_some());
             for replay in replays {
                 let link = replay.link.to_string().parse().expect("a link");
-                let again = Replay::of_link(&link).expect("the same run");
-                assert_eq!((&again.moments, &again.cause), (&replay.moments, &replay.cause));
+                let repeated = Replay::of_link(&link).expect("the same run");
+                assert_eq!((&repeated.moments, &repeated.cause), (&replay.moments, &replay.cause));
                 for step in 0..replay.moments.len() {
                     for size in [(640.0, 300.0), (340.0, 260.0)] {
                         let scene = replay.draw(step, size);
@@ -60,9 +60,9 @@ fn a_run_that_never_ends_is_shown_as_a_fair_cycle() {
         fn on_timer(name) { broadcast("again"); set_timer(0, 50); }"#;
     let (_, replays) = attack(Challenge::Cap, retries);
     assert!(replays[0].cause.contains("can repeat forever"), "{}", replays[0].cause);
-    let rally =
+    let ping_pong =
         "fn on_propose(value) { broadcast(0); } fn on_message(from, it) { send(from, it); }";
-    let (report, replays) = attack(Challenge::Flp, rally);
+    let (report, replays) = attack(Challenge::Flp, ping_pong);
     assert_eq!(replays[0].goal(), Some(Goal::Termination), "{report:?}");
 }
 

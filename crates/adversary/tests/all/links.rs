@@ -18,8 +18,8 @@ fn a_link_survives_punctuation_and_reports_damage() {
     for ending in ["", ").", "&utm_source=chat"] {
         assert_eq!(format!("{text}{ending}").parse(), Ok(link(STALE)));
     }
-    for cut in 1..text.len() {
-        assert!(text[..cut].parse::<ScriptLink>().is_err(), "{cut}");
+    for length in 1..text.len() {
+        assert!(text[..length].parse::<ScriptLink>().is_err(), "{length}");
     }
     let newer = text.replace("v=1", "v=2").parse::<ScriptLink>();
     assert!(newer.is_err_and(|error| error.contains("newer release")));
@@ -37,12 +37,12 @@ fn only_a_legal_run_that_breaks_the_script_replays() {
 fn stored_links_replay_the_same_runs() {
     let stored = include_str!("../../../../tests/compatibility/script-links.txt");
     for line in stored.lines() {
-        let [goal, responsible, link] = line.split(' ').collect::<Vec<_>>()[..] else {
+        let [goal, script_line, link] = line.split(' ').collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
         let replay = Replay::of_link(&link.parse().expect("a link")).expect(line);
         assert_eq!(format!("{:?}", replay.goal().expect("a goal")).to_lowercase(), goal);
-        assert_eq!(replay.line.to_string(), responsible);
+        assert_eq!(replay.line.to_string(), script_line);
     }
     assert!(stored.lines().count() >= Challenge::ALL.len());
 }

@@ -17,9 +17,10 @@ fn error(body: &str) -> ScriptError {
 }
 
 fn assert_errors(cases: &[(&str, u32, &str)]) {
-    let wrong = cases.iter().filter_map(|(body, line, words)| {
+    let wrong = cases.iter().filter_map(|(body, line, expected)| {
         let error = error(body);
-        (error.line != *line || !error.message.contains(words)).then(|| format!("{body}: {error}"))
+        (error.line != *line || !error.message.contains(expected))
+            .then(|| format!("{body}: {error}"))
     });
     assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
 }
@@ -88,16 +89,16 @@ proptest! {
         challenge in prop::sample::select(&Challenge::ALL[..]),
         bodies in prop::collection::vec(prop::collection::vec(prop::sample::select(&STATEMENTS[..]), 0..3), 5),
     ) {
-        let heads = ["on_write(a, b)", "on_read(a)", "on_propose(a)", "on_message(a, b)", "on_timer(a)"];
-        let handlers = heads.iter().zip(&bodies).map(|(head, body)| format!("fn {head} {{ {} }}\n", body.concat()));
+        let signatures = ["on_write(a, b)", "on_read(a)", "on_propose(a)", "on_message(a, b)", "on_timer(a)"];
+        let handlers = signatures.iter().zip(&bodies).map(|(signature, body)| format!("fn {signature} {{ {} }}\n", body.concat()));
         let script = handlers.collect::<String>() + "fn start() { #{ n: 0, list: [] } }";
         let result = || {
             let mut attack = Attack::new(challenge, &script).expect("a script");
             (0..200).for_each(|_| _ = attack.work());
             attack.finish()
         };
-        let ((report, replays), (again, _)) = (result(), result());
-        prop_assert_eq!(format!("{report:?}"), format!("{again:?}"));
+        let ((report, replays), (repeated, _)) = (result(), result());
+        prop_assert_eq!(format!("{report:?}"), format!("{repeated:?}"));
         prop_assert_ne!(report.status, Status::Won);
         for replay in replays {
             prop_assert_eq!(replay.draw(usize::MAX, (600.0, 300.0)).validate(), Ok(()));
