@@ -27,7 +27,7 @@ pub use reference::reference;
 pub use spec::{
     Kind, LARGEST, Opt, Scale, Spec, check, check_options, ms, percent, rate, secs, us,
 };
-pub use text::parse_duration_us;
+pub use text::{InvalidValue, parse_duration_us};
 pub use text_params::{TextParams, TextSpec, WithTexts};
 pub use values::{find, from_pairs, to_pairs};
 

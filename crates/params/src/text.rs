@@ -2,6 +2,19 @@
 
 use crate::{Kind, LARGEST, Spec, Warning};
 
+/// The reason why a text is not an allowed value of a parameter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum InvalidValue {
+    /// The text is not a value of the parameter's kind.
+    Malformed,
+    /// The value is below the minimum. The field is the nearest allowed value.
+    TooSmall(u64),
+    /// The value is above the maximum. The field is the nearest allowed value.
+    TooLarge(u64),
+    /// The value has too many decimals. The field is the rounded value.
+    TooPrecise(u64),
+}
+
 impl Spec {
     /// Parses a value from a link or from typed text.
     ///
@@ -10,21 +23,48 @@ impl Spec {
     /// value, and unparsable text yields `now`. Both cases also return a warning.
     #[must_use]
     pub fn parse(&self, text: &str, now: u64) -> (u64, Option<Warning>) {
-        let Some(number) = self.number(&normalize(text)) else {
-            let (what, stays) = (self.expected_input(), self.display(now));
-            return (now, Some(self.warning(text, &format!(" is not {what}; it stays {stays}."))));
+        let error = match self.parse_strict(text) {
+            Ok(value) => return (value, None),
+            Err(error) => error,
         };
+        let (value, correction) = match error {
+            InvalidValue::Malformed => (now, "stays"),
+            InvalidValue::TooSmall(value) | InvalidValue::TooLarge(value) => (value, "was set to"),
+            InvalidValue::TooPrecise(value) => (value, "was rounded to"),
+        };
+        let problem = self.describe_invalid(text, error);
+        let message = format!("{problem}; it {correction} {}.", self.display(value));
+        (value, Some(Warning { key: self.id.to_string(), message }))
+    }
+
+    /// Parses a value like [`Spec::parse`], but never substitutes another value.
+    ///
+    /// # Errors
+    /// Fails if the text is not an allowed value.
+    pub fn parse_strict(&self, text: &str) -> Result<u64, InvalidValue> {
+        let number = self.number(&normalize(text)).ok_or(InvalidValue::Malformed)?;
         let value = self.clamp(number.value);
-        let problem = if number.negative || number.value < self.min {
-            " is below the minimum; it was set to "
+        if number.negative || number.value < self.min {
+            Err(InvalidValue::TooSmall(value))
         } else if number.value > self.link_max {
-            " is above the maximum; it was set to "
+            Err(InvalidValue::TooLarge(value))
         } else if !number.exact {
-            " is too precise; it was rounded to "
+            Err(InvalidValue::TooPrecise(value))
         } else {
-            return (value, None);
+            Ok(value)
+        }
+    }
+
+    /// Describes the error in `text`: `replicas: "200" is above the maximum`.
+    #[must_use]
+    pub fn describe_invalid(&self, text: &str, error: InvalidValue) -> String {
+        let problem = match error {
+            InvalidValue::Malformed => &format!("not {}", self.expected_input()),
+            InvalidValue::TooSmall(_) => "below the minimum",
+            InvalidValue::TooLarge(_) => "above the maximum",
+            InvalidValue::TooPrecise(_) => "too precise",
         };
-        (value, Some(self.warning(text, &format!("{problem}{}.", self.display(value)))))
+        format!("{}: {} is {problem}", self.label, quote(text))
     }
 
     /// Formats a value for a link. [`Spec::parse`] reads the result back exactly.
@@ -112,11 +152,6 @@ impl Spec {
             }
         };
         what.to_string()
-    }
-
-    fn warning(&self, text: &str, problem: &str) -> Warning {
-        let message = format!("{}: {}{problem}", self.label, quote(text));
-        Warning { key: self.id.to_string(), message }
     }
 }
 

@@ -292,7 +292,7 @@ fn each_once<'a>(all: impl Iterator<Item = &'a Column>) -> Vec<&'a Column> {
     seen
 }
 
-/// A parameter and its values as a link writes them.
+/// Looks up a varied parameter, validates its values and converts them to canonical link syntax.
 fn values_of(
     figure: &dyn Figure,
     key: &str,
@@ -306,23 +306,38 @@ fn values_of(
     if spec.kind == Kind::Seed {
         return Err(Error::VariesSeed);
     }
-    let wrong = |wrong: String| Error::Value { key: spec.id, wrong };
+    let invalid = |problem: String| Error::Value { key: spec.id, wrong: problem };
     let mut written = Vec::new();
     for value in values {
         if value.trim().is_empty() {
-            return Err(wrong("a value is missing".to_owned()));
+            return Err(invalid("a value is missing".to_owned()));
         }
-        let (read, issue) = spec.parse(value, spec.default);
-        if let Some(issue) = issue {
-            // What is said of the value taken instead does not hold here: none is.
-            let said = issue.message.split("; it ").next().unwrap_or_default();
-            return Err(wrong(said.to_owned()));
-        }
-        let text = spec.text(read);
+        let parsed =
+            spec.parse_strict(value).map_err(|error| invalid(spec.describe_invalid(value, error)))?;
+        let text = spec.text(parsed);
         if written.contains(&text) {
-            return Err(wrong(format!("{text} is given twice")));
+            return Err(invalid(format!("{text} is given twice")));
         }
         written.push(text);
     }
     Ok((spec, written))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_error_for_an_invalid_value_mentions_no_substitute() {
+        let (figure, _) = open::link("cap").expect("a link");
+        for (value, problem) in [
+            ("400", "is above the maximum"),
+            ("0", "is below the minimum"),
+            ("4.5", "is too precise"),
+            ("3; it is", "is not a whole number"),
+        ] {
+            let error = values_of(figure.as_ref(), "n", &[value.to_owned()]).expect_err(value);
+            assert_eq!(error.to_string(), format!("n: replicas: \"{value}\" {problem}"));
+        }
+    }
 }

@@ -1,4 +1,4 @@
-use params::{Kind, LARGEST, Parameters, Spec, parse_duration_us};
+use params::{InvalidValue, Kind, LARGEST, Parameters, Spec, parse_duration_us};
 use proptest::prelude::*;
 
 use crate::sample::{Mode, Store};
@@ -199,4 +199,14 @@ fn a_duration_of_the_command_line_has_a_unit_or_is_seconds() {
             "{typed}"
         );
     }
+}
+
+#[test]
+fn strict_parsing_returns_the_kind_of_error() {
+    let spec = Spec::new("id", "Help.", Kind::Count { unit: "servers" }, 5).range(3..=9);
+    assert_eq!(spec.parse_strict("4"), Ok(4));
+    assert_eq!(spec.parse_strict("many"), Err(InvalidValue::Malformed));
+    assert_eq!(spec.parse_strict("2"), Err(InvalidValue::TooSmall(3)));
+    assert_eq!(spec.parse_strict("10"), Err(InvalidValue::TooLarge(9)));
+    assert_eq!(spec.parse_strict("4.5"), Err(InvalidValue::TooPrecise(5)));
 }
