@@ -14,6 +14,9 @@
 //! - `parts` has common legend symbols, menu entries and text.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
+//! - `replica_row` draws replicas in a row, and `row_traffic` draws the messages around them.
+//! - `request_cues` narrates the clients' requests.
+//! - `trace` converts simulator events to the events of an exported trace.
 //! - `facts` converts the protocols' notes to the facts that authors can expect.
 //! - `item_results` encodes the results of auxiliary runs for transfer between workers.
 //! - `plot` draws the axes and direct labels of a large chart.
@@ -39,6 +42,8 @@ pub(crate) mod request_cues;
 pub(crate) mod row_traffic;
 pub(crate) mod setups;
 pub(crate) mod target;
+#[cfg(feature = "files")]
+pub(crate) mod trace;
 
 pub use cluster::HISTORY_MAX;
 pub use geography::SERVERS_MAX;

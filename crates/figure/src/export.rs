@@ -4,6 +4,7 @@ use crate::Fact;
 use machine::Time;
 use scene::Target;
 use serde::Serialize;
+use sim::LossReason;
 
 /// An event in the trace of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,11 +19,14 @@ pub struct TraceEvent {
     pub message: Option<TraceMessage>,
     /// The description that follows the time in a plain-text trace.
     pub text: String,
+    /// The length in bytes of the start of `text` that only repeats other fields.
+    header_len: usize,
     /// The targets that show the event, besides its process (`n:NAME`) and its message (`m:ID`).
     pub targets: Vec<Target>,
     /// For a timeout, the time at which its timer was set.
-    // RENAME set timer_set_at
-    pub set: Option<Time>,
+    pub timer_set_at: Option<Time>,
+    /// For a lost message, the reason, if the diagram's trace reports reasons.
+    pub loss_reason: Option<LossReason>,
     /// The facts that only the protocol knows. [`TraceEvent::facts`] completes them.
     pub details: Vec<Fact>,
 }
@@ -32,8 +36,53 @@ impl TraceEvent {
     #[must_use]
     pub fn new(at: Time, kind: TraceKind, process: Option<String>, mut text: String) -> Self {
         crate::names::value::unmark(&mut text);
-        let (targets, details) = (Vec::new(), Vec::new());
-        Self { at, kind, process, message: None, text, targets, set: None, details }
+        Self {
+            at,
+            kind,
+            process,
+            message: None,
+            text,
+            header_len: 0,
+            targets: Vec::new(),
+            timer_set_at: None,
+            loss_reason: None,
+            details: Vec::new(),
+        }
+    }
+
+    /// Creates the event for the sending, arrival or loss of a message: `sent A->B #7 PAYLOAD`.
+    #[must_use]
+    pub fn of_message(at: Time, kind: TraceKind, message: TraceMessage, payload: String) -> Self {
+        let TraceMessage { id, from, to } = &message;
+        let (verb, process) = match kind {
+            TraceKind::Sent => ("sent", Some(from.clone())),
+            TraceKind::Arrived => ("arrived", Some(to.clone())),
+            _ => ("lost", None),
+        };
+        let header = format!("{verb} {from}->{to} #{id} ");
+        Self { message: Some(message), ..Self::new(at, kind, process, payload) }
+            .with_header(&header)
+    }
+
+    /// Prefixes the text with a header, which [`TraceEvent::body`] omits.
+    #[must_use]
+    pub fn with_header(mut self, header: &str) -> Self {
+        self.text.insert_str(0, header);
+        self.header_len += header.len();
+        self
+    }
+
+    /// Sets the reason for a loss, and appends its `description` to the text.
+    #[must_use]
+    pub fn with_loss_reason(self, reason: LossReason, description: &str) -> Self {
+        Self { text: format!("{} ({description})", self.text), loss_reason: Some(reason), ..self }
+    }
+
+    /// Adds targets that show the event.
+    #[must_use]
+    pub fn with_targets(mut self, targets: impl IntoIterator<Item = impl Into<Target>>) -> Self {
+        self.targets.extend(targets.into_iter().map(Into::into));
+        self
     }
 
     /// Adds facts that only the protocol knows.
@@ -62,29 +111,11 @@ impl TraceEvent {
         facts
     }
 
-    /// Creates the event for the expiry of a timer that was set at time `set`.
+    /// Returns the text after its header, or `None` if the text has no header. The body of a
+    /// message event is the payload, followed by the reason for any loss.
     #[must_use]
-    pub fn timeout(at: Time, process: String, set: Time) -> Self {
-        let text = format!("timeout {process}");
-        Self { set: Some(set), ..Self::new(at, TraceKind::Timeout, Some(process), text) }
-    }
-
-    /// Creates an event about a message. The processes get their default names: `A`, `B` and so on.
-    #[must_use]
-    pub fn of_message<M: std::fmt::Display>(
-        at: Time,
-        kind: TraceKind,
-        (verb, flight): (&str, &sim::InFlightMessage<M>),
-    ) -> Self {
-        let (from, to, id) = (flight.from.to_string(), flight.to.to_string(), flight.id.0);
-        let text = format!("{verb} {from}->{to} #{id} {}", flight.msg);
-        let process = match kind {
-            TraceKind::Sent => Some(from.clone()),
-            TraceKind::Arrived => Some(to.clone()),
-            _ => None,
-        };
-        let message = Some(TraceMessage { id: id.into(), from, to });
-        Self { message, ..Self::new(at, kind, process, text) }
+    pub fn body(&self) -> Option<&str> {
+        self.text.get(self.header_len..).filter(|_| self.header_len > 0)
     }
 }
 

@@ -18,7 +18,7 @@ pub enum Error {
     NoDiagram(#[from] UnknownDiagram),
     /// The links name different diagrams.
     #[error("{0} and {1} are different diagrams; both runs must use the same diagram")]
-    Apart(&'static str, &'static str),
+    DifferentDiagrams(&'static str, &'static str),
 }
 
 /// The first position at which the traces of two runs differ.
@@ -43,8 +43,8 @@ pub struct Interpolation {
     pub values: Vec<(String, String)>,
 }
 
-/// Into how many steps the way between two values is divided, at most.
-const STEPS: u32 = 12;
+/// The maximum number of steps between the two values of an interpolation.
+const INTERPOLATION_STEPS: u32 = 12;
 
 /// A comparison of two runs, which computes them incrementally.
 pub struct Comparison {
@@ -57,13 +57,14 @@ impl Comparison {
     /// # Errors
     /// Fails if a link names no known diagram, or if the links name different diagrams.
     pub fn new(links: [&str; 2]) -> Result<(Self, Vec<Warning>), Error> {
-        let [(one, mut issues), (other, more)] = [open::link(links[0])?, open::link(links[1])?];
-        let ids = [&one, &other].map(|run| run.entry().id);
+        let [(left, mut warnings), (right, right_warnings)] =
+            [open::link(links[0])?, open::link(links[1])?];
+        let ids = [&left, &right].map(|run| run.entry().id);
         if ids[0] != ids[1] {
-            return Err(Error::Apart(ids[0], ids[1]));
+            return Err(Error::DifferentDiagrams(ids[0], ids[1]));
         }
-        issues.extend(more);
-        Ok((Self { runs: [one, other] }, issues))
+        warnings.extend(right_warnings);
+        Ok((Self { runs: [left, right] }, warnings))
     }
 
     /// Computes one more slice. Returns false once both runs are computed and checked, with their
@@ -94,23 +95,23 @@ impl Comparison {
         let at = events.iter().flatten().map(|event| event.at).min()?;
         let lines = |describe: fn(&TraceEvent) -> String| {
             let line =
-                |event: &TraceEvent| format!("{}: {}", self.moment(event.at), describe(event));
+                |event: &TraceEvent| format!("{}: {}", self.format_time(event.at), describe(event));
             events.each_ref().map(|event| event.as_ref().map(line).unwrap_or_default())
         };
         // The sentence for an event omits details that its line in the trace has.
-        let sentences = Some(lines(why::words)).filter(|[one, other]| one != other);
+        let sentences = Some(lines(why::describe)).filter(|[left, right]| left != right);
         let events = sentences.unwrap_or_else(|| lines(|event| event.text.clone()));
         Some(Divergence { at: at.as_us(), events })
     }
 
     /// Returns the index of the first event whose time or `text` differs between the traces.
     fn first_difference(&self, text: fn(&TraceEvent) -> String) -> Option<usize> {
-        let [one, other] = &self.runs;
+        let [left, right] = &self.runs;
         let hash = |event: &TraceEvent| stable_hash(&(event.at, text(event)));
         let mut hashes = Vec::new();
-        one.trace(&mut |event| hashes.push(hash(event)));
+        left.trace(&mut |event| hashes.push(hash(event)));
         let (mut count, mut first) = (0, None);
-        other.trace(&mut |event| {
+        right.trace(&mut |event| {
             if first.is_none() && hashes.get(count) != Some(&hash(event)) {
                 first = Some(count);
             }
@@ -119,8 +120,8 @@ impl Comparison {
         first.or((count < hashes.len()).then_some(count))
     }
 
-    /// A moment as the diagram counts.
-    fn moment(&self, at: Time) -> String {
+    /// Formats a time in the diagram's unit, which is steps or seconds.
+    fn format_time(&self, at: Time) -> String {
         match self.runs[0].entry().clock {
             Clock::Steps(name) => format!("{name} {}", at.as_us() / 1_000_000),
             Clock::Time | Clock::Still => format!("{at} s"),
@@ -129,7 +130,7 @@ impl Comparison {
 
     fn verdict(&self, verdict: &Verdict) -> Field {
         let since =
-            verdict.since.map(|at| format!(" since {}", self.moment(at))).unwrap_or_default();
+            verdict.since.map(|at| format!(" since {}", self.format_time(at))).unwrap_or_default();
         let text = format!("{} {}{since}", crate::verdict_glyph(verdict), verdict.label);
         Field::new(verdict.id, verdict.id, text)
     }
@@ -138,8 +139,13 @@ impl Comparison {
     /// and that parameter is not a text.
     #[must_use]
     pub fn interpolation(&self) -> Option<Interpolation> {
-        let [one, other] = &self.runs;
-        if one.entry().texts.iter().any(|it| one.param_value(it.id) != other.param_value(it.id)) {
+        let [left, right] = &self.runs;
+        if left
+            .entry()
+            .texts
+            .iter()
+            .any(|text| left.param_value(text.id) != right.param_value(text.id))
+        {
             return None;
         }
         let ends = |spec: &Spec| {
@@ -150,7 +156,9 @@ impl Comparison {
         let specs = self.runs[0].entry().specs.iter().map(|spec| (spec, ends(spec)));
         let mut differing = specs.filter(|(_, ends)| ends[0] != ends[1]);
         let (spec, ends) = differing.next().filter(|_| differing.next().is_none())?;
-        let values = steps(spec, ends).into_iter().map(|at| (spec.text(at), spec.display(at)));
+        let values = interpolate(spec, ends)
+            .into_iter()
+            .map(|value| (spec.text(value), spec.display(value)));
         Some(Interpolation { id: spec.id, label: spec.label, values: values.collect() })
     }
 
@@ -161,8 +169,10 @@ impl Comparison {
         let reports = runs.map(Figure::report);
         let groups = [
             runs.map(rows::settings),
-            reports.each_ref().map(|it| it.verdicts.iter().map(|it| self.verdict(it)).collect()),
-            reports.each_ref().map(|it| it.readout.iter().map(rows::metric).collect()),
+            reports.each_ref().map(|report| {
+                report.verdicts.iter().map(|verdict| self.verdict(verdict)).collect()
+            }),
+            reports.each_ref().map(|report| report.readout.iter().map(rows::metric).collect()),
         ];
         let rows = groups.iter().flat_map(rows::differing).collect();
         let head = ["difference", "first run", "second run"].map(str::to_owned).into();
@@ -170,13 +180,14 @@ impl Comparison {
     }
 }
 
-/// Round values from one to another, evenly spaced on the parameter's own scale.
-fn steps(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
+/// Returns the values from `from` to `to`, evenly spaced on the parameter's scale and rounded to
+/// its step.
+fn interpolate(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
     let (a, b) = (from as f64, to as f64);
-    let inner = (1..STEPS).map(|step| {
-        let part = f64::from(step) / f64::from(STEPS);
+    let inner = (1..INTERPOLATION_STEPS).map(|step| {
+        let fraction = f64::from(step) / f64::from(INTERPOLATION_STEPS);
         let is_log = spec.scale == Scale::Log && from.min(to) > 0;
-        let value = if is_log { a * libm::pow(b / a, part) } else { a + (b - a) * part };
+        let value = if is_log { a * libm::pow(b / a, fraction) } else { a + (b - a) * fraction };
         ((value / spec.step as f64).round() as u64 * spec.step).clamp(from.min(to), from.max(to))
     });
     let mut values: Vec<u64> = [from].into_iter().chain(inner).chain([to]).collect();
@@ -186,20 +197,20 @@ fn steps(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
 
 /// Returns the event at `index` in the trace of a run.
 fn event(run: &dyn Figure, index: usize) -> Option<TraceEvent> {
-    let (mut at, mut found) = (0, None);
+    let (mut position, mut found) = (0, None);
     run.trace(&mut |event| {
-        if at == index {
+        if position == index {
             found = Some(event.clone());
         }
-        at += 1;
+        position += 1;
     });
     found
 }
 
-/// Returns the text of an event without the number of its message.
+/// Returns a text that identifies an event, apart from the number of its message.
 fn unnumbered_text(event: &TraceEvent) -> String {
-    match &event.message {
-        Some(message) => event.text.replacen(&format!("#{} ", message.id), "", 1),
+    match event.message.as_ref().zip(event.body()) {
+        Some((message, body)) => format!("{:?} {} {} {body}", event.kind, message.from, message.to),
         None => event.text.clone(),
     }
 }
@@ -208,42 +219,42 @@ fn unnumbered_text(event: &TraceEvent) -> String {
 mod tests {
     use super::*;
 
-    fn compared(one: &str, other: &str) -> (Option<Divergence>, Vec<Vec<String>>) {
-        let (mut compare, issues) = Comparison::new([one, other]).expect("two runs");
-        assert_eq!(issues, []);
-        while compare.work() {}
-        (compare.divergence(), compare.differences().rows)
+    fn compared(left: &str, right: &str) -> (Option<Divergence>, Vec<Vec<String>>) {
+        let (mut comparison, warnings) = Comparison::new([left, right]).expect("two runs");
+        assert_eq!(warnings, []);
+        while comparison.work() {}
+        (comparison.divergence(), comparison.differences().rows)
     }
 
     #[test]
-    fn two_runs_part_where_somebody_intervenes() {
-        let (parting, rows) = compared("cap?part=none&len=1s", "cap?part=none&len=1s&ev=xA@0.5");
-        let parting = parting.expect("A crashes in one of them");
-        assert_eq!((parting.at, parting.events[1].as_str()), (500_000, "0.5 s: crash A"));
+    fn runs_diverge_at_an_intervention() {
+        let (divergence, rows) = compared("cap?part=none&len=1s", "cap?part=none&len=1s&ev=xA@0.5");
+        let divergence = divergence.expect("A crashes in one of them");
+        assert_eq!((divergence.at, divergence.events[1].as_str()), (500_000, "0.5 s: crash A"));
         assert_eq!(rows[0], ["interventions", "none", "crash A"]);
     }
 
     #[test]
-    fn the_first_difference_is_that_of_the_traces_line_by_line() {
+    fn the_divergence_matches_a_line_by_line_comparison() {
         let lines = |link: &str| {
             let (mut run, _) = open::link(link).expect("a run");
             image::run_to_end(run.as_mut());
             let mut lines = Vec::new();
-            run.trace(&mut |event| lines.push(format!("{} s: {}", event.at, why::words(event))));
+            run.trace(&mut |event| lines.push(format!("{} s: {}", event.at, why::describe(event))));
             lines.into_iter().chain([String::new()])
         };
-        for other in ["cap?len=2s&loss=1%", "cap?len=2s&at=1200ms", "cap?len=2s&w=3", "cap?len=1s"]
+        for right in ["cap?len=2s&loss=1%", "cap?len=2s&at=1200ms", "cap?len=2s&w=3", "cap?len=1s"]
         {
-            let naive = lines("cap?len=2s").zip(lines(other)).find(|(a, b)| a != b).expect(other);
-            let parting = compared("cap?len=2s", other).0.expect(other);
-            assert_eq!(parting.events, <[String; 2]>::from(naive));
+            let naive = lines("cap?len=2s").zip(lines(right)).find(|(a, b)| a != b).expect(right);
+            let divergence = compared("cap?len=2s", right).0.expect(right);
+            assert_eq!(divergence.events, <[String; 2]>::from(naive));
         }
     }
 
     #[test]
-    fn a_slider_leads_through_the_one_number_that_differs() {
-        let between = |one, other| {
-            let between = Comparison::new([one, other]).expect("two runs").0.interpolation()?;
+    fn interpolation_needs_exactly_one_differing_parameter() {
+        let between = |left, right| {
+            let between = Comparison::new([left, right]).expect("two runs").0.interpolation()?;
             Some(between.values.into_iter().map(|(value, _)| value).collect::<Vec<_>>().join(" "))
         };
         assert_eq!(between("cap?w=3", "cap?w=1").as_deref(), Some("3 2 1"));
@@ -252,13 +263,13 @@ mod tests {
     }
 
     #[test]
-    fn a_run_is_as_itself() {
+    fn identical_runs_have_no_differences() {
         assert_eq!(compared("hol?k=4", "hol"), (None, Vec::new()));
     }
 
     #[test]
     fn runs_of_two_diagrams_are_not_compared() {
         let error = Comparison::new(["cap", "hol"]).err().expect("an error");
-        assert_eq!(error, Error::Apart("cap", "hol"));
+        assert_eq!(error, Error::DifferentDiagrams("cap", "hol"));
     }
 }

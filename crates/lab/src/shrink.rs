@@ -10,16 +10,17 @@ use figure::{Clock, TraceKind, Verdict, VerdictStatus};
 use figure::{Figure, image};
 use machine::Time;
 use params::{Kind, Link, Spec, Warning};
+use sim::LossReason;
 use std::collections::BTreeMap;
 
-/// Seeds that are tried for a run without a kind of fault that chance has made so far.
+/// The number of seeds that are tried after a fault type is disabled.
 pub const SEEDS: u64 = 40;
 
-/// The least chance of a loss there is, in millionths: as good as none.
-const HARDLY: u64 = 1;
+/// The smallest positive loss probability, in millionths. It counts as no loss.
+const NEGLIGIBLE_LOSS: u64 = 1;
 
-/// A run ends with the first of these after its verdict has fallen, in microseconds.
-const TENTH: u64 = 100_000;
+/// A shortened run ends at the first multiple of this time after its violation.
+const LENGTH_STEP_US: u64 = 100_000;
 
 /// The reason why a run cannot be shrunk.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -29,10 +30,10 @@ pub enum Error {
     NoDiagram(#[from] UnknownDiagram),
     /// No verdict is violated.
     #[error("no verdict is violated in this run")]
-    Sound,
+    NoViolation,
     /// The requested verdict is not violated, but others are.
     #[error("the verdict {0:?} is not violated in this run; violated verdicts: {1}")]
-    Other(String, String),
+    NotViolated(String, String),
 }
 
 /// A fully computed run in which the verdict is violated.
@@ -43,9 +44,12 @@ struct ViolatingRun {
 }
 
 impl ViolatingRun {
+    /// Computes the run. Returns `None` if it does not violate the verdict.
     fn of(mut figure: Box<dyn Figure>, verdict: &str) -> Option<Self> {
-        let found = violated(figure.as_mut()).into_iter().find(|found| found.id == verdict)?;
-        let since = found.since.unwrap_or_else(|| figure.end());
+        let violation = violated_verdicts(figure.as_mut())
+            .into_iter()
+            .find(|violation| violation.id == verdict)?;
+        let since = violation.since.unwrap_or_else(|| figure.end());
         Some(Self { figure, since })
     }
 
@@ -69,13 +73,12 @@ pub struct Size {
 
 /// The next reduction to try.
 enum Step {
-    /// Disabling the fault type at index `kind`, in attempt number `seed`. Attempt 0 uses the run's
-    /// own seed. `less` is true if this pass has disabled a fault type, so that another pass
-    /// follows.
-    Fault { kind: usize, seed: u64, less: bool },
-    /// Removing `count` interventions, starting at index `from`. `less` is true if removing a group
-    /// of this size has already succeeded.
-    Leave { from: usize, count: usize, less: bool },
+    /// Disabling the fault type at `index`. Attempt 0 uses the run's own seed, and attempt n uses
+    /// seed n - 1. If a pass over all fault types has `progressed`, another pass follows.
+    DisableFault { index: usize, attempt: u64, progressed: bool },
+    /// Removing `count` interventions, starting at index `from`. `progressed` is true if removing a
+    /// group of this size has already succeeded.
+    RemoveInterventions { from: usize, count: usize, progressed: bool },
     /// No reduction is left.
     Done,
 }
@@ -84,7 +87,7 @@ enum Step {
 pub struct Shrinker {
     verdict: &'static str,
     faults: Vec<&'static Spec>,
-    first: Size,
+    original_size: Size,
     best: ViolatingRun,
     step: Step,
     tried: u32,
@@ -97,27 +100,35 @@ impl Shrinker {
     /// # Errors
     /// Fails if the link names no known diagram, or if the verdict is not violated.
     pub fn new(link: &str, verdict: Option<&str>) -> Result<(Self, Vec<Warning>), Error> {
-        let (mut figure, mut issues) = open::link(link)?;
-        let ids: Vec<_> = violated(figure.as_mut()).iter().map(|verdict| verdict.id).collect();
-        issues.extend(figure.replay_warning().cloned());
-        let asked = ids.iter().find(|id| verdict.is_none_or(|verdict| verdict == **id));
-        let verdict = *asked.ok_or_else(|| match verdict {
-            Some(verdict) if !ids.is_empty() => Error::Other(verdict.to_owned(), ids.join(", ")),
-            _ => Error::Sound,
+        let (mut figure, mut warnings) = open::link(link)?;
+        let ids: Vec<_> =
+            violated_verdicts(figure.as_mut()).iter().map(|verdict| verdict.id).collect();
+        warnings.extend(figure.replay_warning().cloned());
+        let requested = ids.iter().find(|id| verdict.is_none_or(|verdict| verdict == **id));
+        let verdict = *requested.ok_or_else(|| match verdict {
+            Some(verdict) if !ids.is_empty() => {
+                Error::NotViolated(verdict.to_owned(), ids.join(", "))
+            }
+            _ => Error::NoViolation,
         })?;
         let faults = faults(figure.as_ref());
-        let best = ViolatingRun::of(figure, verdict).ok_or(Error::Sound)?;
-        let (first, step) = (best.size(), Step::Fault { kind: 0, seed: 0, less: false });
-        let mut shrink = Self { verdict, faults, first, best, step, tried: 1 };
-        shrink.shorten();
-        Ok((shrink, issues))
+        let best = ViolatingRun::of(figure, verdict).ok_or(Error::NoViolation)?;
+        let (original_size, step) =
+            (best.size(), Step::DisableFault { index: 0, attempt: 0, progressed: false });
+        let mut shrinker = Self { verdict, faults, original_size, best, step, tried: 1 };
+        shrinker.shorten();
+        Ok((shrinker, warnings))
     }
 
     /// Tries the next reduction, which takes a few runs at most. Returns false if none is left.
     pub fn work(&mut self) -> bool {
         match self.step {
-            Step::Fault { kind, seed, less } => self.switch_off(kind, seed, less),
-            Step::Leave { from, count, less } => self.leave_out(from, count, less),
+            Step::DisableFault { index, attempt, progressed } => {
+                self.disable_fault(index, attempt, progressed)
+            }
+            Step::RemoveInterventions { from, count, progressed } => {
+                self.remove_interventions(from, count, progressed)
+            }
             Step::Done => return false,
         }
         true
@@ -138,96 +149,102 @@ impl Shrinker {
     /// Returns the size of the original run and of the smallest counterexample so far.
     #[must_use]
     pub fn sizes(&self) -> [Size; 2] {
-        [self.first, self.best.size()]
+        [self.original_size, self.best.size()]
     }
 
     /// Returns a text that compares the smallest counterexample with the original run.
     #[must_use]
     pub fn summary(&self) -> String {
-        let [was, is] = self.sizes();
-        let mut words = String::new();
+        let [before, after] = self.sizes();
+        let mut text = String::new();
         let counts = [
-            ("Fault types", is.faults, was.faults),
-            ("Interventions", is.interventions, was.interventions),
+            ("Fault types", after.faults, before.faults),
+            ("Interventions", after.interventions, before.interventions),
         ];
-        for (what, is, was) in counts.into_iter().filter(|(_, is, was)| is + was > 0) {
-            words.push_str(&format!("{what}: {is} (was {was}). "));
+        for (label, after, before) in
+            counts.into_iter().filter(|(_, after, before)| after + before > 0)
+        {
+            text.push_str(&format!("{label}: {after} (was {before}). "));
         }
         if self.best.figure.entry().clock == Clock::Time {
-            words.push_str(&format!("Length: {} s (was {} s). ", is.length, was.length));
+            text.push_str(&format!("Length: {} s (was {} s). ", after.length, before.length));
         }
-        words + &format!("Runs tried: {}.", self.tried)
+        text + &format!("Runs tried: {}.", self.tried)
     }
 
-    fn switch_off(&mut self, kind: usize, seed: u64, less: bool) {
-        let Some(&spec) = self.faults.get(kind) else {
+    fn disable_fault(&mut self, index: usize, attempt: u64, progressed: bool) {
+        let Some(&spec) = self.faults.get(index) else {
             self.faults = faults(self.best.figure.as_ref());
             let count = self.best.figure.interventions().len().div_ceil(2);
-            self.step = match less {
-                true => Step::Fault { kind: 0, seed: 0, less: false },
-                false => Step::Leave { from: 0, count, less: false },
+            self.step = match progressed {
+                true => Step::DisableFault { index: 0, attempt: 0, progressed: false },
+                false => Step::RemoveInterventions { from: 0, count, progressed: false },
             };
             return;
         };
-        let seeds = self.best.figure.entry().seed();
+        let seed_spec = self.best.figure.entry().seed();
         let mut link = self.link();
-        put(&mut link, spec, spec.min);
-        if let Some((seeds, seed)) = seeds.zip(seed.checked_sub(1)) {
-            put(&mut link, seeds, seed);
+        set_param(&mut link, spec, spec.min);
+        if let Some((seed_spec, attempt)) = seed_spec.zip(attempt.checked_sub(1)) {
+            set_param(&mut link, seed_spec, attempt);
         }
-        // What goes wrong at a rate is that processes crash: they do so by hand now, at the same moments.
+        // A fault with a rate causes random crashes. Interventions at the same times replace them.
         if matches!(spec.kind, Kind::Rate { .. }) {
             link.ev = self.with_crashes(link.ev);
         }
-        let mut found = self.take(self.open(&link));
-        let is_last = found || seeds.is_none() || seed + 1 == SEEDS;
-        if is_last && !found && spec.id == "loss" {
-            found = self.lose_by_hand(spec);
+        let mut accepted = self.try_candidate(self.open(&link));
+        let is_last = accepted || seed_spec.is_none() || attempt + 1 == SEEDS;
+        if is_last && !accepted && spec.id == "loss" {
+            accepted = self.replace_random_losses(spec);
         }
-        let (kind, seed) = if is_last { (kind + 1, 0) } else { (kind, seed + 1) };
-        self.step = Step::Fault { kind, seed, less: less || found };
+        let (index, attempt) = if is_last { (index + 1, 0) } else { (index, attempt + 1) };
+        self.step = Step::DisableFault { index, attempt, progressed: progressed || accepted };
     }
 
-    /// Has the messages that chance has lost be lost by hand. What chance draws stays the same as long as it
-    /// may lose any.
-    fn lose_by_hand(&mut self, spec: &Spec) -> bool {
+    /// Tries to replace each random message loss with an intervention that drops the message. The
+    /// loss probability stays positive, so that the simulator draws the same random numbers.
+    fn replace_random_losses(&mut self, spec: &Spec) -> bool {
         let (mut sent, mut codes) = (BTreeMap::new(), Vec::new());
         self.best.figure.trace(&mut |event| match (event.kind, &event.message) {
             (TraceKind::Sent, Some(message)) => _ = sent.insert(message.id, event.at),
-            (TraceKind::Lost, Some(message)) if event.text.ends_with("(by chance)") => {
+            (TraceKind::Lost, Some(message)) if event.loss_reason == Some(LossReason::Chance) => {
                 codes.extend(sent.get(&message.id).map(|at| format!("d{}@{at}", message.id)));
             }
             _ => {}
         });
         let mut link = self.link();
-        put(&mut link, spec, HARDLY);
+        set_param(&mut link, spec, NEGLIGIBLE_LOSS);
         codes.extend(Some(link.ev).filter(|ev| !ev.is_empty()));
         link.ev = codes.join(",");
-        self.take(self.open(&link))
+        self.try_candidate(self.open(&link))
     }
 
-    fn leave_out(&mut self, from: usize, count: usize, less: bool) {
-        let all = self.best.figure.interventions().len();
-        if from >= all {
+    fn remove_interventions(&mut self, from: usize, count: usize, progressed: bool) {
+        let total = self.best.figure.interventions().len();
+        if from >= total {
             self.step = match count {
-                0 | 1 if !less => Step::Done,
-                _ => Step::Leave { from: 0, count: (count / 2).max(1), less: false },
+                0 | 1 if !progressed => Step::Done,
+                _ => Step::RemoveInterventions {
+                    from: 0,
+                    count: (count / 2).max(1),
+                    progressed: false,
+                },
             };
             return;
         }
         let mut figure = self.open(&self.link());
-        (from..all.min(from + count)).rev().for_each(|index| figure.remove_intervention(index));
-        let found = self.take(figure);
-        let from = if found { from } else { from + count };
-        self.step = Step::Leave { from, count, less: less || found };
+        (from..total.min(from + count)).rev().for_each(|index| figure.remove_intervention(index));
+        let accepted = self.try_candidate(figure);
+        let from = if accepted { from } else { from + count };
+        self.step = Step::RemoveInterventions { from, count, progressed: progressed || accepted };
     }
 
     fn open(&self, link: &Link) -> Box<dyn Figure> {
         self.best.figure.entry().open(link)
     }
 
-    /// Runs it; from now on it is the smallest, if the verdict is violated in it.
-    fn take(&mut self, figure: Box<dyn Figure>) -> bool {
+    /// Computes a candidate run. If it violates the verdict, keeps it as the best and returns true.
+    fn try_candidate(&mut self, figure: Box<dyn Figure>) -> bool {
         self.tried += 1;
         let Some(run) = ViolatingRun::of(figure, self.verdict) else { return false };
         self.best = run;
@@ -235,36 +252,37 @@ impl Shrinker {
         true
     }
 
-    /// Has the run end soon after the verdict has fallen, if it falls then too.
+    /// Ends the run soon after the violation, provided that the shorter run still violates the
+    /// verdict.
     fn shorten(&mut self) {
         let ViolatingRun { figure, since } = &self.best;
         let mut specs = figure.entry().specs.iter();
         let length = specs.find(|spec| spec.id == "len" && spec.kind == Kind::Duration);
         let Some(spec) = length else { return };
-        let end = spec.clamp((since.as_us() / TENTH + 1) * TENTH);
+        let end = spec.clamp((since.as_us() / LENGTH_STEP_US + 1) * LENGTH_STEP_US);
         if end >= figure.end().as_us() {
             return;
         }
         let mut link = self.link();
-        put(&mut link, spec, end);
+        set_param(&mut link, spec, end);
         self.tried += 1;
         if let Some(run) = ViolatingRun::of(self.open(&link), self.verdict) {
             self.best = run;
         }
     }
 
-    /// The interventions of `ev`, and all crashes and restarts of the run that are not among them.
+    /// Returns the intervention codes `ev`, extended with the run's random crashes and restarts.
     fn with_crashes(&self, ev: String) -> String {
         let known = self.best.figure.interventions();
         let mut codes: Vec<String> = Some(ev).into_iter().filter(|ev| !ev.is_empty()).collect();
         self.best.figure.trace(&mut |event| {
-            let sign = match event.kind {
+            let prefix = match event.kind {
                 TraceKind::Crash => 'x',
                 TraceKind::Restart => 'r',
                 _ => return,
             };
             let Some(process) = &event.process else { return };
-            let code = format!("{sign}{process}");
+            let code = format!("{prefix}{process}");
             if !known.iter().any(|known| known.at == event.at && known.code == code) {
                 codes.push(format!("{code}@{}", event.at));
             }
@@ -274,25 +292,25 @@ impl Shrinker {
 }
 
 /// Sets a parameter in a link.
-fn put(link: &mut Link, spec: &Spec, value: u64) {
+fn set_param(link: &mut Link, spec: &Spec, value: u64) {
     link.pairs.retain(|(key, _)| key != spec.id);
     link.pairs.push((spec.id.to_owned(), spec.text(value)));
 }
 
-/// The kinds of fault that are switched on.
+/// Returns the parameters of the enabled fault types.
 fn faults(figure: &dyn Figure) -> Vec<&'static Spec> {
     let specs = figure.entry().specs.iter().filter(|spec| spec.fault);
     specs
         .filter(|spec| {
-            let off = [Some(spec.min), Some(HARDLY).filter(|_| spec.id == "loss")];
-            let is_off = |now: String| off.iter().flatten().any(|off| now == spec.text(*off));
-            figure.param_value(spec.id).is_some_and(|now| !is_off(now))
+            let off = [Some(spec.min), Some(NEGLIGIBLE_LOSS).filter(|_| spec.id == "loss")];
+            let is_off = |value: String| off.iter().flatten().any(|off| value == spec.text(*off));
+            figure.param_value(spec.id).is_some_and(|value| !is_off(value))
         })
         .collect()
 }
 
-/// What is violated at the end of a run.
-fn violated(figure: &mut dyn Figure) -> Vec<Verdict> {
+/// Computes the run, and returns the verdicts that are violated at its end.
+fn violated_verdicts(figure: &mut dyn Figure) -> Vec<Verdict> {
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let mut verdicts = figure.report().verdicts;

@@ -4,7 +4,7 @@
 //! [`crate::trace`], a message for a paused process counts from its arrival.
 
 use figure::{Figure, image};
-use figure::{HistoryEventKind, RunTarget, TraceEvent, TraceKind, Verdict};
+use figure::{HistoryEventKind, RunTarget, TraceEvent, TraceKind, TraceMessage, Verdict};
 use machine::Time;
 use scene::Target;
 use serde::Serialize;
@@ -56,24 +56,24 @@ pub struct Cause {
 ///
 /// # Errors
 /// Fails if the query is malformed, or if its target has no event up to that time.
-pub fn causal_past(figure: &mut dyn Figure, question: &str) -> Result<CausalPast, Error> {
-    let (target, moment) = read(question).ok_or_else(|| Error::Unreadable(question.to_owned()))?;
+pub fn causal_past(figure: &mut dyn Figure, query: &str) -> Result<CausalPast, Error> {
+    let (target, time) = parse_query(query).ok_or_else(|| Error::Unreadable(query.to_owned()))?;
     let target = &target;
     while figure.work(image::SLICE) {}
-    figure.seek(moment.min(figure.computed_until()));
-    let order = CausalGraph::of(figure, moment);
-    let event = order.find(figure, target);
+    figure.seek(time.min(figure.computed_until()));
+    let graph = CausalGraph::of(figure, time);
+    let event = graph.find(figure, target);
     let event = event.ok_or_else(|| match verdict(figure, target) {
         Some(verdict) => Error::NoCause(verdict.label),
-        None => Error::NoEvent(target.to_string(), moment),
+        None => Error::NoEvent(target.to_string(), time),
     })?;
-    let past = order.past(event);
-    let path = std::iter::successors(Some(event), |at| order.trigger(*at)).collect();
-    let mut path = order.tell(figure, &path);
+    let past = graph.past(event);
+    let path = std::iter::successors(Some(event), |index| graph.trigger(*index)).collect();
+    let mut path = graph.describe_path(figure, &path);
     if verdict(figure, target).is_some_and(|verdict| verdict.since.is_none()) {
         path[0].words += ". No single event decided this verdict; this is only the latest event";
     }
-    Ok(CausalPast { events: past.len() - 1, targets: order.targets(&past), path })
+    Ok(CausalPast { events: past.len() - 1, targets: graph.targets(&past), path })
 }
 
 fn verdict(figure: &dyn Figure, target: &Target) -> Option<Verdict> {
@@ -81,8 +81,8 @@ fn verdict(figure: &dyn Figure, target: &Target) -> Option<Verdict> {
     figure.report().verdicts.into_iter().find(|verdict| verdict.id == id)
 }
 
-fn read(question: &str) -> Option<(Target, Time)> {
-    let (target, seconds) = question.split_once('@')?;
+fn parse_query(query: &str) -> Option<(Target, Time)> {
+    let (target, seconds) = query.split_once('@')?;
     Some((Target::parse(target), Time::us(params::parse_duration_us(seconds).ok()?)))
 }
 
@@ -93,23 +93,24 @@ struct Event {
     /// The target of its process.
     process: Target,
     /// The target of its message or operation.
-    about: Option<Target>,
+    subject: Option<Target>,
     /// Other targets that show the event.
     targets: Vec<Target>,
     /// True for a client's invocation, which no other event triggers.
-    is_call: bool,
+    is_invocation: bool,
     /// The previous event at the same process.
     previous: Option<usize>,
     /// For an arrival, the event that sent the message.
     sent: Option<usize>,
     /// For a timeout, the time at which its timer was set.
-    set: Option<Time>,
+    timer_set_at: Option<Time>,
 }
 
 impl Event {
     fn begins_step(&self) -> bool {
         use TraceKind::{Arrived, Crash, Pause, Restart, Resume, Timeout};
-        self.is_call || matches!(self.kind, Arrived | Timeout | Crash | Restart | Pause | Resume)
+        self.is_invocation
+            || matches!(self.kind, Arrived | Timeout | Crash | Restart | Pause | Resume)
     }
 }
 
@@ -121,20 +122,22 @@ impl CausalGraph {
         let (mut events, mut last, mut sent) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
         let mut operations = operations(figure);
         figure.trace(&mut |traced| {
-            let &TraceEvent { at, kind, ref process, ref message, ref targets, set, .. } = traced;
+            let &TraceEvent {
+                at, kind, ref process, ref message, ref targets, timer_set_at, ..
+            } = traced;
             let Some(process) = process.as_ref().filter(|_| at <= until) else { return };
             let message = message.as_ref().map(|message| message.id);
             let operation = if kind == TraceKind::Client { operations.next() } else { None };
-            let about = message.and_then(|id| id.try_into().ok()).map(RunTarget::Message);
-            let about = about.or(operation.map(|(index, _)| RunTarget::Operation(index)));
+            let subject = message.and_then(|id| id.try_into().ok()).map(RunTarget::Message);
+            let subject = subject.or(operation.map(|(index, _)| RunTarget::Operation(index)));
             let event = Event {
                 at,
                 kind,
                 process: RunTarget::Process(process).into(),
-                about: about.map(Target::from),
+                subject: subject.map(Target::from),
                 targets: targets.clone(),
-                is_call: operation.is_some_and(|(_, told)| told == HistoryEventKind::Invoke),
-                set,
+                is_invocation: operation.is_some_and(|(_, kind)| kind == HistoryEventKind::Invoke),
+                timer_set_at,
                 previous: last.insert(process.clone(), events.len()),
                 sent: message.and_then(|id| sent.remove(&id)),
             };
@@ -144,51 +147,57 @@ impl CausalGraph {
         Self(events)
     }
 
-    /// The last event of a target; of a verdict the last thing that a process noted before it turned.
+    /// Returns the index of the last event that concerns a target. For a verdict, this is the last
+    /// event that could have decided it.
     fn find(&self, figure: &dyn Figure, target: &Target) -> Option<usize> {
         let shows = |event: &Event| event.targets.contains(target);
         let Some(verdict) = verdict(figure, target) else {
             // A message has the past of its sender, not that of its receiver.
-            let about =
-                |event: &Event| event.about.as_ref() == Some(target) && event.sent.is_none();
+            let is_subject =
+                |event: &Event| event.subject.as_ref() == Some(target) && event.sent.is_none();
             return self
                 .0
                 .iter()
-                .rposition(|event| event.process == *target || about(event) || shows(event));
+                .rposition(|event| event.process == *target || is_subject(event) || shows(event));
         };
-        let turned = verdict.since.unwrap_or(figure.now());
-        // A verdict that no event names is of the whole run.
-        let is_of_all = !self.0.iter().any(shows);
+        let decided_at = verdict.since.unwrap_or(figure.now());
+        // If no event has the verdict as a target, any event may have decided it.
+        let is_global = !self.0.iter().any(shows);
         self.0.iter().rposition(|event| {
             let is_note =
                 !matches!(event.kind, TraceKind::Sent | TraceKind::Arrived | TraceKind::Timeout);
-            (is_of_all || shows(event))
-                && !event.is_call
-                && (event.at < turned && is_note
-                    || event.at == turned && event.kind != TraceKind::Sent)
+            (is_global || shows(event))
+                && !event.is_invocation
+                && (event.at < decided_at && is_note
+                    || event.at == decided_at && event.kind != TraceKind::Sent)
         })
     }
 
-    /// An event and all that happened before it.
+    /// Returns the indices of an event and of all events that happened before it.
     fn past(&self, event: usize) -> BTreeSet<usize> {
-        let (mut past, mut open) = (BTreeSet::new(), vec![event]);
-        while let Some(at) = open.pop() {
-            if past.insert(at) {
-                open.extend(self.0[at].previous.into_iter().chain(self.0[at].sent));
+        let (mut past, mut stack) = (BTreeSet::new(), vec![event]);
+        while let Some(index) = stack.pop() {
+            if past.insert(index) {
+                stack.extend(self.0[index].previous.into_iter().chain(self.0[index].sent));
             }
         }
         past
     }
 
-    /// What shows these events. A message counts where it arrived among them, or is the last of them.
+    /// Returns the targets of the events in `past`, each with its earliest time. A message is
+    /// included only if its arrival is in `past`, or if its sending is the last event.
     fn targets(&self, past: &BTreeSet<usize>) -> Vec<(u64, String)> {
         let (mut seen, mut targets) = (BTreeSet::new(), Vec::new());
-        for at in past {
-            let event = &self.0[*at];
-            let counts = event.kind != TraceKind::Sent || past.last() == Some(at);
-            let since = self.0[event.sent.unwrap_or(*at)].at.as_us();
-            for target in
-                event.about.iter().filter(|_| counts).chain([&event.process]).chain(&event.targets)
+        for index in past {
+            let event = &self.0[*index];
+            let includes_subject = event.kind != TraceKind::Sent || past.last() == Some(index);
+            let since = self.0[event.sent.unwrap_or(*index)].at.as_us();
+            for target in event
+                .subject
+                .iter()
+                .filter(|_| includes_subject)
+                .chain([&event.process])
+                .chain(&event.targets)
             {
                 if seen.insert(target) {
                     targets.push((since, target.to_string()));
@@ -198,27 +207,30 @@ impl CausalGraph {
         targets
     }
 
-    /// The event that made a process take the step which an event belongs to; none for a first cause.
-    fn trigger(&self, at: usize) -> Option<usize> {
-        let event = &self.0[at];
+    /// Returns the event that triggered the event at `index`, or `None` for a first cause.
+    fn trigger(&self, index: usize) -> Option<usize> {
+        let event = &self.0[index];
         if !event.begins_step() {
-            return self.step_before(at, event.at);
+            return self.step_before(index, event.at);
         }
-        // A timeout goes back to what set its timer, past the ticks of a timer that sets itself.
-        let setter = |at: &usize| self.step_before(*at, self.0[*at].set?);
-        let mut setters = std::iter::successors(setter(&at), setter);
-        event.sent.or_else(|| setters.find(|at| self.0[*at].set.is_none()))
+        // A timeout's trigger is the step that set its timer. Skip the ticks of a periodic timer.
+        let setter = |index: &usize| self.step_before(*index, self.0[*index].timer_set_at?);
+        let mut setters = std::iter::successors(setter(&index), setter);
+        event.sent.or_else(|| setters.find(|index| self.0[*index].timer_set_at.is_none()))
     }
 
-    /// The beginning of the last step that an event's process took at a moment, before that event.
-    fn step_before(&self, at: usize, moment: Time) -> Option<usize> {
-        let earlier = std::iter::successors(self.0[at].previous, |at| self.0[*at].previous);
-        let mut since = earlier.take_while(|at| self.0[*at].at >= moment);
-        since.find(|at| self.0[*at].at == moment && self.0[*at].begins_step())
+    /// Returns the first event of the last step that the process took at `time`, before its event
+    /// at `index`.
+    fn step_before(&self, index: usize, time: Time) -> Option<usize> {
+        let earlier =
+            std::iter::successors(self.0[index].previous, |index| self.0[*index].previous);
+        let mut since = earlier.take_while(|index| self.0[*index].at >= time);
+        since.find(|index| self.0[*index].at == time && self.0[*index].begins_step())
     }
 
-    /// Some events in words, the last first. The trace is read again, so that no other texts are kept.
-    fn tell(&self, figure: &dyn Figure, path: &BTreeSet<usize>) -> Vec<Cause> {
+    /// Describes the events of `path`, latest first. It replays the trace, so that the graph need
+    /// not store the text of every event.
+    fn describe_path(&self, figure: &dyn Figure, path: &BTreeSet<usize>) -> Vec<Cause> {
         let (mut index, mut causes) = (0, Vec::new());
         figure.trace(&mut |traced| {
             if traced.process.is_some() && path.contains(&index) {
@@ -226,10 +238,10 @@ impl CausalGraph {
                 let target = event
                     .targets
                     .first()
-                    .or(event.about.as_ref())
+                    .or(event.subject.as_ref())
                     .unwrap_or(&event.process)
                     .to_string();
-                causes.push(Cause { at: event.at.as_us(), words: words(traced), target });
+                causes.push(Cause { at: event.at.as_us(), words: describe(traced), target });
             }
             index += usize::from(traced.process.is_some());
         });
@@ -238,7 +250,7 @@ impl CausalGraph {
     }
 }
 
-/// For each call and return of the history, the index of its operation.
+/// Returns the operation index and the kind of each event in the client history.
 fn operations(figure: &dyn Figure) -> impl Iterator<Item = (usize, HistoryEventKind)> {
     let (mut count, mut open) = (0, BTreeMap::new());
     figure.history().into_iter().map(move |event| {
@@ -250,24 +262,20 @@ fn operations(figure: &dyn Figure) -> impl Iterator<Item = (usize, HistoryEventK
     })
 }
 
-/// An event as a sentence without its moment.
-pub(crate) fn words(TraceEvent { kind, process, message, text, .. }: &TraceEvent) -> String {
-    let carried = |id| text.split_once(&format!("#{id} ")).map_or(text.as_str(), |(_, what)| what);
-    match (kind, message) {
-        (TraceKind::Sent, Some(it)) => {
-            format!("{} sends to {}: {}", it.from, it.to, carried(it.id))
+/// Describes an event in a sentence, without its time.
+pub(crate) fn describe(event: &TraceEvent) -> String {
+    let body = event.body().unwrap_or(&event.text);
+    match (&event.message, event.kind) {
+        (Some(TraceMessage { from, to, .. }), kind) => match kind {
+            TraceKind::Sent => format!("{from} sends to {to}: {body}"),
+            TraceKind::Lost => format!("lost from {from} to {to}: {body}"),
+            _ if event.body().is_some() => format!("{to} receives from {from}: {body}"),
+            _ => format!("{to} receives from {from}"),
+        },
+        (None, TraceKind::Timeout) => {
+            format!("a timer of {} runs out", event.process.as_deref().unwrap_or("?"))
         }
-        (TraceKind::Lost, Some(it)) => {
-            format!("lost from {} to {}: {}", it.from, it.to, carried(it.id))
-        }
-        (_, Some(it)) if carried(it.id) != text => {
-            format!("{} receives from {}: {}", it.to, it.from, carried(it.id))
-        }
-        (_, Some(it)) => format!("{} receives from {}", it.to, it.from),
-        (TraceKind::Timeout, _) => {
-            format!("a timer of {} runs out", process.as_deref().unwrap_or("?"))
-        }
-        _ => text.trim_start_matches("client ").trim_start_matches("server ").to_owned(),
+        (None, _) => body.to_owned(),
     }
 }
 
@@ -276,44 +284,56 @@ mod tests {
     use super::*;
     use crate::{open, trace};
 
-    /// c1 writes twice, the second time behind a cut; then c2 reads on the other side.
+    /// c1 writes before and during a partition. Then c2 reads on the other side of the partition.
     const PROOF: &str = "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20ms&len=3s\
                          &ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6,h@2.6";
 
-    fn ask(link: &str, question: &str) -> Result<CausalPast, Error> {
-        causal_past(open::link(link).expect("a run").0.as_mut(), question)
+    fn past_of(link: &str, query: &str) -> Result<CausalPast, Error> {
+        causal_past(open::link(link).expect("a run").0.as_mut(), query)
+    }
+
+    #[test]
+    fn a_description_omits_the_header_and_keeps_the_loss_reason() {
+        let message = TraceMessage { id: 7, from: "A".into(), to: "B".into() };
+        let lost = TraceEvent::of_message(Time::ZERO, TraceKind::Lost, message, "ping".into())
+            .with_loss_reason(sim::LossReason::Cut, "link cut");
+        assert_eq!(lost.text, "lost A->B #7 ping (link cut)");
+        assert_eq!(describe(&lost), "lost from A to B: ping (link cut)");
+        let note = TraceEvent::new(Time::ZERO, TraceKind::Server, None, "A recovers".into());
+        assert_eq!(describe(&note.with_header("server ")), "A recovers");
     }
 
     #[test]
     fn a_stale_read_has_the_first_write_in_its_past_and_not_the_second() {
-        let past = ask(PROOF, "o:2@3").expect("the read");
-        let operations = past.targets.iter().map(|(_, it)| it).filter(|it| it.starts_with("o:"));
+        let past = past_of(PROOF, "o:2@3").expect("the read");
+        let operations =
+            past.targets.iter().map(|(_, target)| target).filter(|target| target.starts_with("o:"));
         assert_eq!(operations.collect::<Vec<_>>(), ["o:0", "o:2"]);
-        assert_eq!(ask(PROOF, "verdict:linearizable@3"), Ok(past));
+        assert_eq!(past_of(PROOF, "verdict:linearizable@3"), Ok(past));
     }
 
     #[test]
-    fn a_path_leads_from_an_answer_back_to_its_call() {
-        let path = ask(PROOF, "o:0@3").expect("the write").path;
+    fn a_path_leads_from_a_response_to_its_invocation() {
+        let path = past_of(PROOF, "o:0@3").expect("the write").path;
         assert!(path[0].words.starts_with("c1 is told") && path.len() > 4, "{path:?}");
         assert_eq!(path.last().map(|first| (first.at, &*first.target)), Some((450_000, "o:0")));
     }
 
     #[test]
-    fn a_path_leads_through_a_timeout_to_what_set_the_timer() {
-        let path = ask(PROOF, "o:2@3").expect("the read").path;
-        assert!(path.iter().any(|it| it.words == "a timer of C runs out"), "{path:?}");
+    fn a_path_leads_from_a_timeout_to_the_step_that_set_the_timer() {
+        let path = past_of(PROOF, "o:2@3").expect("the read").path;
+        assert!(path.iter().any(|cause| cause.words == "a timer of C runs out"), "{path:?}");
         assert_eq!(path.last().map(|first| (first.at, &*first.target)), Some((1_600_000, "o:2")));
     }
 
     #[test]
-    fn a_verdict_that_never_turned_is_not_laid_to_one_event() {
-        let path = ask(PROOF, "verdict:linearizable@0.7").expect("the verdict").path;
+    fn an_unchanged_verdict_is_not_attributed_to_one_event() {
+        let path = past_of(PROOF, "verdict:linearizable@0.7").expect("the verdict").path;
         assert!(path[0].words.contains("No single event"), "{path:?}");
     }
 
     #[test]
-    fn the_past_is_what_vector_clocks_say() {
+    fn the_causal_past_agrees_with_vector_clocks() {
         for link in [
             "cap?mode=cp&len=1s&loss=5%&dup=5%&crash=60",
             "layers?show=pbft",
@@ -327,42 +347,46 @@ mod tests {
             });
             let clock = |line: &str| serde_json::from_str(line.split_once(' ')?.1).ok();
             let clocks: Vec<BTreeMap<String, u64>> = log.lines().filter_map(clock).collect();
-            let order = CausalGraph::of(figure.as_ref(), figure.end());
-            assert!(clocks.len() == order.0.len() && clocks.len() > 30, "{link}");
+            let graph = CausalGraph::of(figure.as_ref(), figure.end());
+            assert!(clocks.len() == graph.0.len() && clocks.len() > 30, "{link}");
             for (event, clock) in clocks.iter().enumerate().step_by(7) {
-                let before =
-                    |at: &usize| clocks[*at].iter().all(|(of, n)| Some(n) <= clock.get(of));
-                assert_eq!(order.past(event), (0..clocks.len()).filter(before).collect(), "{link}");
+                let before = |index: &usize| {
+                    clocks[*index].iter().all(|(process, count)| Some(count) <= clock.get(process))
+                };
+                assert_eq!(graph.past(event), (0..clocks.len()).filter(before).collect(), "{link}");
             }
         }
     }
 
     #[test]
-    fn a_question_without_an_answer_is_told_why() {
-        assert!(matches!(ask("layers", "verdict:possible@0"), Err(Error::NoCause(_))));
-        assert_eq!(ask(PROOF, "o:2"), Err(Error::Unreadable("o:2".into())));
-        assert_eq!(ask(PROOF, "o:2@1"), Err(Error::NoEvent("o:2".into(), Time::s(1))));
+    fn invalid_queries_return_specific_errors() {
+        assert!(matches!(past_of("layers", "verdict:possible@0"), Err(Error::NoCause(_))));
+        assert_eq!(past_of(PROOF, "o:2"), Err(Error::Unreadable("o:2".into())));
+        assert_eq!(past_of(PROOF, "o:2@1"), Err(Error::NoEvent("o:2".into(), Time::s(1))));
     }
 
     #[test]
-    fn a_late_frame_goes_back_to_an_acknowledgement_and_to_nothing_of_the_other_transport() {
+    fn the_past_of_a_late_frame_has_an_acknowledgement_and_only_one_transport() {
         let link = "hol?mode=window&loss=0%&ev=d3@0";
-        let past = ask(link, "d:TCP:3@9").expect("the frame");
+        let past = past_of(link, "d:TCP:3@9").expect("the frame");
         assert!(
-            past.path.iter().any(|it| it.words.ends_with("acknowledgement")),
+            past.path.iter().any(|cause| cause.words.ends_with("acknowledgement")),
             "{:?}",
             past.path
         );
-        assert!(past.targets.iter().any(|it| it.1 == "p:TCP:3"), "the lost packet");
-        for past in [past, ask(link, "verdict:tcp-held@9").expect("the verdict")] {
-            assert!(past.targets.iter().all(|it| !it.1.contains("QUIC")));
+        assert!(past.targets.iter().any(|target| target.1 == "p:TCP:3"), "the lost packet");
+        for past in [past, past_of(link, "verdict:tcp-held@9").expect("the verdict")] {
+            assert!(past.targets.iter().all(|target| !target.1.contains("QUIC")));
         }
     }
 
     #[test]
     fn a_delivery_of_the_undecided_run_goes_back_to_a_first_message() {
-        let past = ask("bivalence", "turn:9@9").expect("the delivery");
-        assert_eq!((&*past.path[0].target, past.path.last().map(|it| it.at)), ("turn:9", Some(0)));
+        let past = past_of("bivalence", "turn:9@9").expect("the delivery");
+        assert_eq!(
+            (&*past.path[0].target, past.path.last().map(|cause| cause.at)),
+            ("turn:9", Some(0))
+        );
         assert!(past.path.len() > 2, "{:?}", past.path);
     }
 }

@@ -18,38 +18,24 @@ pub fn trace(state_graph: &StateGraph, run: &Run, each: &mut dyn FnMut(&TraceEve
             each(&delivery(state_graph, run, before));
         }
         for message in execution.messages().iter().filter(|message| message.since == step) {
-            let it = trace_message(message);
-            each(&TraceEvent {
-                at: Time::s(step.into()),
-                kind: TraceKind::Sent,
-                process: Some(it.from.clone()),
-                text: format!("sent {}->{} #{} {}", it.from, it.to, it.id, message.payload),
-                message: Some(it),
-                targets: vec![BivalenceTarget::Process(message.from.0).into()],
-                set: None,
-                details: Vec::new(),
-            });
+            let (at, payload) = (Time::s(step.into()), message.payload.to_string());
+            let sent = TraceEvent::of_message(at, TraceKind::Sent, trace_message(message), payload);
+            each(&sent.with_targets([BivalenceTarget::Process(message.from.0)]));
         }
     }
 }
 
 fn delivery(state_graph: &StateGraph, run: &Run, step: u32) -> TraceEvent {
-    let (what, execution) = (&run.turns[step as usize].what, &run.executions[step as usize]);
+    let (delivery, execution) = (&run.turns[step as usize].what, &run.executions[step as usize]);
     let shift = run.turns[..step as usize].last().map_or(0, |turn| turn.shift);
-    let is_suspicion = game::suspected(what.from).is_some();
-    TraceEvent {
-        at: Time::s(u64::from(step) + 1),
-        kind: if is_suspicion { TraceKind::Suspected } else { TraceKind::Arrived },
-        process: Some(game::name(what.to)),
-        message: execution.find(what, shift).map(|at| trace_message(&execution.messages()[at])),
-        text: text::turn(state_graph, run, step),
-        targets: vec![
-            BivalenceTarget::Turn(step + 1).into(),
-            BivalenceTarget::Process(what.to.0).into(),
-        ],
-        set: None,
-        details: details(run, step),
-    }
+    let is_suspicion = game::suspected(delivery.from).is_some();
+    let kind = if is_suspicion { TraceKind::Suspected } else { TraceKind::Arrived };
+    let (at, text) = (Time::s(u64::from(step) + 1), text::turn(state_graph, run, step));
+    let mut event = TraceEvent::new(at, kind, Some(game::name(delivery.to)), text);
+    event.message =
+        execution.find(delivery, shift).map(|index| trace_message(&execution.messages()[index]));
+    let targets = [BivalenceTarget::Turn(step + 1), BivalenceTarget::Process(delivery.to.0)];
+    event.with_targets(targets).with_details(details(run, step))
 }
 
 /// Returns the facts of a delivery: a forced suspicion, and the notes of the processes.

@@ -5,6 +5,7 @@ use super::report::{TRANSPORTS, VERDICTS};
 use super::run::{LinkConfig, setups};
 use super::target::{HolTarget, TargetConstructor, code};
 use super::text;
+use crate::kit::trace;
 use figure::run::Run;
 use figure::{Fact, RunTarget, TraceEvent, TraceKind, TraceMessage};
 use machine::{Machine, NodeId, Time};
@@ -42,35 +43,22 @@ impl Tracer<'_> {
         format!("{}.{node}", TRANSPORTS[self.lane])
     }
 
-    fn local(&self, at: Time, kind: TraceKind, node: NodeId, text: String) -> TraceEvent {
-        TraceEvent::new(at, kind, Some(self.name(node)), text)
-    }
-
-    fn packet<M>(
-        &self,
-        at: Time,
-        (kind, verb): (TraceKind, &str),
-        flight: &InFlightMessage<M>,
-    ) -> TraceEvent {
+    fn packet<M>(&self, at: Time, kind: TraceKind, flight: &InFlightMessage<M>) -> TraceEvent {
         let (load, transmissions) =
             (&self.paired.load, &self.paired.lanes[self.lane].transmissions);
         let index = transmissions.binary_search_by_key(&flight.id, |record| record.id).ok();
-        let what = index.map_or("acknowledgement".to_owned(), |index| {
+        let payload = index.map_or("acknowledgement".to_owned(), |index| {
             text::packet(load, &transmissions[index])
         });
         let (from, to) = (self.name(flight.from), self.name(flight.to));
+        // Both runs number their messages from 0, so TCP gets the even ids and QUIC the odd ones.
         let id = 2 * u64::from(flight.id.0) + self.lane as u64;
-        let text = format!("{verb} {from}->{to} #{id} {what}");
-        let node = if kind == TraceKind::Sent { flight.from } else { flight.to };
         let targets = index.map(|index| self.targets(kind, index)).unwrap_or_default();
         let lost = index.filter(|_| kind == TraceKind::Lost);
         let fact =
             lost.map(|index| Fact::new("lost").with("packet", text::number(&transmissions[index])));
-        TraceEvent {
-            message: Some(TraceMessage { id, from, to }),
-            targets,
-            ..self.local(at, kind, node, text).with_details(fact)
-        }
+        let message = TraceMessage { id, from, to };
+        TraceEvent::of_message(at, kind, message, payload).with_targets(targets).with_details(fact)
     }
 
     /// Returns the targets that a packet event causes. A frame can go missing after its first
@@ -92,38 +80,33 @@ impl Tracer<'_> {
 }
 
 impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
-        let mut event = match what {
-            SimEvent::Sent(flight) => self.packet(at, (TraceKind::Sent, "sent"), flight),
-            SimEvent::Arrived(flight) => self.packet(at, (TraceKind::Arrived, "arrived"), flight),
-            SimEvent::Lost(flight, why) => {
-                let lost = self.packet(at, (TraceKind::Lost, "lost"), flight);
-                TraceEvent {
-                    process: None,
-                    text: format!("{} ({})", lost.text, text::loss(*why)),
-                    ..lost
-                }
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
+        let convert = |text| trace::convert(at, event, text, &|node| self.name(node));
+        let mut traced = match event {
+            SimEvent::Sent(flight) => self.packet(at, TraceKind::Sent, flight),
+            SimEvent::Arrived(flight) => self.packet(at, TraceKind::Arrived, flight),
+            SimEvent::Lost(flight, reason) => {
+                let lost = self.packet(at, TraceKind::Lost, flight);
+                lost.with_loss_reason(*reason, text::loss(*reason))
             }
-            SimEvent::TimedOut(node, _, set) => TraceEvent::timeout(at, self.name(*node), *set),
+            SimEvent::TimedOut(node, ..) => convert(format!("timeout {}", self.name(*node))),
             SimEvent::Noted(node, Note::Delivered(frame)) => {
                 let (name, stream) = (self.name(*node), self.paired.load.stream(*frame));
-                let text =
-                    format!("server {name} delivers frame {} of stream {}", frame + 1, stream + 1);
-                let targets = vec![
+                let text = format!("{name} delivers frame {} of stream {}", frame + 1, stream + 1);
+                let targets = [
                     code(HolTarget::Delivered, self.lane, *frame),
                     code(HolTarget::Stream, self.lane, stream),
                 ];
                 let fact = Fact::new("deliver").with("stream", stream + 1).with("frame", frame + 1);
-                let event = self.local(at, TraceKind::Server, *node, text).with_details([fact]);
-                TraceEvent { targets, ..event }
+                convert(text).with_header("server ").with_targets(targets).with_details([fact])
             }
             _ => return,
         };
-        if event.process == Some(self.name(protocols::transport::RECEIVER)) {
-            event
+        if traced.process == Some(self.name(protocols::transport::RECEIVER)) {
+            traced
                 .targets
                 .extend(VERDICTS[self.lane].map(|id| Target::from(RunTarget::Verdict(id))));
         }
-        self.events.push(event);
+        self.events.push(traced);
     }
 }

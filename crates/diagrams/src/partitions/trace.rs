@@ -1,15 +1,14 @@
 //! The complete event trace of a run. Only exports use it, so it is not compiled into the web page.
 
-use super::cluster::{Cluster, Msg, Note};
+use super::cluster::{Cluster, Note};
 use super::record::{ProcessEventKind, SuspicionChange};
 use super::text;
-use crate::kit::facts;
 use crate::kit::parts::text as common;
+use crate::kit::{facts, trace};
 use figure::{TraceEvent, TraceKind};
-use machine::{NodeId, Time};
+use machine::Time;
 use protocols::detector::estimate::Method;
-use protocols::store::raft;
-use sim::{InFlightMessage, NodeNames, Observer, SimEvent};
+use sim::{NodeNames, Observer, SimEvent};
 
 /// An observer that converts simulator events into trace events.
 pub struct Tracer<'a> {
@@ -21,82 +20,41 @@ pub struct Tracer<'a> {
     pub each: &'a mut dyn FnMut(&TraceEvent),
 }
 
-impl Tracer<'_> {
-    fn emit(&mut self, at: Time, kind: TraceKind, process: Option<NodeId>, text: String) {
-        let process = process.map(|node| node.to_string());
-        (self.each)(&TraceEvent::new(at, kind, process, text));
-    }
-
-    fn of_process(&mut self, at: Time, kind: TraceKind, node: NodeId, what: &ProcessEventKind) {
-        self.emit(at, kind, Some(node), text::process_event(node, what));
-    }
-
-    fn of_message(
-        &mut self,
-        at: Time,
-        kind: TraceKind,
-        (verb, flight): (&str, &InFlightMessage<Msg>),
-    ) {
-        (self.each)(&TraceEvent::of_message(at, kind, (verb, flight)));
-    }
-
-    fn of_raft(&mut self, at: Time, node: NodeId, note: raft::Note) {
-        let text = match ProcessEventKind::of_raft(note) {
-            Some(what) => text::process_event(node, &what),
-            None => format!("{node} {note:?}"),
-        };
-        let event = TraceEvent::new(at, TraceKind::Server, Some(node.to_string()), text);
-        (self.each)(&event.with_details(facts::raft(&note)));
-    }
-}
-
 impl Observer<Cluster> for Tracer<'_> {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster>) {
-        match what {
-            SimEvent::Sent(flight) => self.of_message(at, TraceKind::Sent, ("sent", flight)),
-            SimEvent::Arrived(flight) => {
-                self.of_message(at, TraceKind::Arrived, ("arrived", flight));
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster>) {
+        let convert = |text| trace::convert(at, event, text, &|node| node.to_string());
+        let of_process = |node, kind| convert(text::process_event(node, &kind));
+        let traced = match *event {
+            SimEvent::Sent(flight) | SimEvent::Arrived(flight) | SimEvent::Lost(flight, _) => {
+                convert(flight.msg.to_string())
             }
-            SimEvent::Lost(flight, _) => self.of_message(at, TraceKind::Lost, ("lost", flight)),
             // Skip timers, because the detectors tick thirty times per heartbeat.
-            SimEvent::TimedOut(..) => {}
-            SimEvent::Noted(_, Note::Detector(note)) if note.method != self.method => {}
-            SimEvent::Noted(by, Note::Detector(note)) => {
-                let text = text::suspicion_change(&SuspicionChange {
-                    at,
-                    by: *by,
-                    note: *note,
-                    reset_by_crash: false,
-                });
-                let kind = if note.suspects { TraceKind::Suspected } else { TraceKind::Trusted };
-                let event = TraceEvent::new(at, kind, Some(by.to_string()), text);
-                (self.each)(&event.with_details([facts::suspicion(note.suspects, note.node)]));
+            SimEvent::TimedOut(..) => return,
+            SimEvent::Noted(_, Note::Detector(note)) if note.method != self.method => return,
+            SimEvent::Noted(by, &Note::Detector(note)) => {
+                let change = SuspicionChange { at, by, note, reset_by_crash: false };
+                let mut traced = convert(text::suspicion_change(&change));
+                traced.kind = if note.suspects { TraceKind::Suspected } else { TraceKind::Trusted };
+                traced.with_details([facts::suspicion(note.suspects, note.node)])
             }
-            SimEvent::Noted(node, Note::Raft(note)) => self.of_raft(at, *node, *note),
-            SimEvent::Crashed(node) => {
-                self.of_process(at, TraceKind::Crash, *node, &ProcessEventKind::Crashed);
+            SimEvent::Noted(node, Note::Raft(note)) => {
+                let traced = match ProcessEventKind::of_raft(*note) {
+                    Some(kind) => of_process(node, kind),
+                    None => convert(format!("{node} {note:?}")),
+                };
+                traced.with_details(facts::raft(note))
             }
-            SimEvent::Restarted(node, _) => {
-                self.of_process(at, TraceKind::Restart, *node, &ProcessEventKind::Restarted);
+            SimEvent::Crashed(node) => of_process(node, ProcessEventKind::Crashed),
+            SimEvent::Restarted(node, _) => of_process(node, ProcessEventKind::Restarted),
+            SimEvent::Paused(node) => of_process(node, ProcessEventKind::Paused),
+            SimEvent::Resumed(node) => of_process(node, ProcessEventKind::Resumed),
+            SimEvent::Rewired(blocked) => convert("links changed manually".to_owned())
+                .with_details([facts::network(self.names, blocked)]),
+            SimEvent::Missed(missed) => {
+                let intervention = common::intervention_in_trace(self.names, missed);
+                convert(format!("not possible then: {intervention}"))
             }
-            SimEvent::Paused(node) => {
-                self.of_process(at, TraceKind::Pause, *node, &ProcessEventKind::Paused);
-            }
-            SimEvent::Resumed(node) => {
-                self.of_process(at, TraceKind::Resume, *node, &ProcessEventKind::Resumed);
-            }
-            SimEvent::Rewired(blocked) => {
-                let text = "links changed manually".to_owned();
-                let event = TraceEvent::new(at, TraceKind::Network, None, text);
-                (self.each)(&event.with_details([facts::network(self.names, blocked)]));
-            }
-            SimEvent::Missed(what) => {
-                let text = format!(
-                    "not possible then: {}",
-                    common::intervention_in_trace(self.names, what)
-                );
-                self.emit(at, TraceKind::Impossible, None, text);
-            }
-        }
+        };
+        (self.each)(&traced);
     }
 }
