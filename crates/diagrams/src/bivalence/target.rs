@@ -94,7 +94,7 @@ impl TargetContext<'_> {
             BivalenceTarget::Configuration(step) => self.configuration(step),
             BivalenceTarget::Turn(step) => self.turn(step),
             BivalenceTarget::Process(index) => self.process(index.into()),
-            BivalenceTarget::Valency(sign) => Some(text::meaning(sign).to_owned()),
+            BivalenceTarget::Valency(symbol) => Some(text::meaning(symbol).to_owned()),
             BivalenceTarget::Lens(tab) => Some(text::tab_description(tab).to_owned()),
             _ => None,
         }
@@ -111,11 +111,12 @@ impl TargetContext<'_> {
                 },
             );
         }
-        let to =
-            |who: NodeId| self.snapshot.messages.iter().filter(move |message| message.to == who);
+        let to = |process: NodeId| {
+            self.snapshot.messages.iter().filter(move |message| message.to == process)
+        };
         let message = |message: &PendingMessage| Target::from(RunTarget::Message(message.id));
         match target.decode() {
-            Some(BivalenceTarget::Process(who)) => to(NodeId(who)).map(message).collect(),
+            Some(BivalenceTarget::Process(process)) => to(NodeId(process)).map(message).collect(),
             Some(BivalenceTarget::Pending(Deliverable(receiver, sender))) => {
                 let own = to(receiver).filter(|message| message.from == sender && message.now);
                 own.map(message).chain([BivalenceTarget::Process(receiver.0).into()]).collect()
@@ -127,17 +128,17 @@ impl TargetContext<'_> {
     fn pending(&self, (to, from): Endpoints) -> Option<String> {
         let branches = &self.snapshot.levels.last()?.branches;
         let branch = branches.iter().find(|branch| branch.pair() == (to, from))?;
-        let says = match branch.what.payload.as_str() {
+        let payload = match branch.what.payload.as_str() {
             "" => String::new(),
-            says => format!(" Message from {}: {}.", name(from), text::paraphrase(says)),
+            payload => format!(" Message from {}: {}.", name(from), text::paraphrase(payload)),
         };
-        Some(format!("{}.{says} If it arrives now, {}.", event(to, from), text::effect(branch)))
+        Some(format!("{}.{payload} If it arrives now, {}.", event(to, from), text::effect(branch)))
     }
 
     fn configuration(&self, step: u32) -> Option<String> {
         let state = (step <= self.run.len()).then(|| self.run.state(step))?;
-        let stand = text::status(self.state_graph.status(state));
-        Some(format!("After {}: {stand}.", text::deliveries(step)))
+        let status = text::status(self.state_graph.status(state));
+        Some(format!("After {}: {status}.", text::deliveries(step)))
     }
 
     /// Describes a delivery of the run, counted from 1.
@@ -151,12 +152,12 @@ impl TargetContext<'_> {
         if summary.dead {
             return Some(format!("{own} crashed before its first step."));
         }
-        let does = summary.decided.map_or_else(
+        let state = summary.decided.map_or_else(
             || format!("is in {}, {}", summary.phase, summary.value),
             |value| format!("has decided {value}"),
         );
         let wait = text::deliveries(self.snapshot.waits[index]);
-        Some(format!("{own} {does}. It last received a message {wait} ago."))
+        Some(format!("{own} {state}. It last received a message {wait} ago."))
     }
 
     fn in_flight(&self, id: u32) -> Option<&PendingMessage> {
@@ -172,7 +173,7 @@ impl TargetContext<'_> {
         } else {
             format!("{to} processes it in a later phase.")
         };
-        let says = text::paraphrase(&message.payload);
-        Some(format!("Message from {from} to {to}: {says}. In flight for {age}. {now}"))
+        let payload = text::paraphrase(&message.payload);
+        Some(format!("Message from {from} to {to}: {payload}. In flight for {age}. {now}"))
     }
 }

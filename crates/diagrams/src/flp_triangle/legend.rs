@@ -2,8 +2,8 @@
 
 use super::draw::{self, glyph};
 use crate::kit::agreement;
-use crate::kit::parts::symbols::MIDDLE;
-use figure::{LegendSymbol, concat_legends, words};
+use crate::kit::parts::symbols::{MIDDLE, symbol};
+use figure::{LegendSymbol, concat_legends};
 use scene::{Rect, Scene, Token};
 
 /// The symbols, in legend order.
@@ -11,67 +11,29 @@ pub static LEGEND: [LegendSymbol; OWN.len() + agreement::SIGNS.len()] =
     concat_legends(OWN, agreement::SIGNS);
 
 const OWN: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "assumed",
-        name: words("property that is kept"),
-        draw: |scene| glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (true, Token::Blue)),
-    },
-    LegendSymbol {
-        id: "dropped",
-        name: words("property that is given up"),
-        draw: |scene| glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (false, Token::Blue)),
-    },
-    LegendSymbol {
-        id: "knob",
-        name: words("the chosen combination of properties"),
-        draw: |scene| glyph::knob(scene, MIDDLE, (7.0, true)),
-    },
-    LegendSymbol {
-        id: "spot",
-        name: words("another choice"),
-        draw: |scene| glyph::spot(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "edge",
-        name: words("edge: keeps two corners and gives up the third"),
-        draw: |scene| agreement::across(scene, draw::EDGE),
-    },
-    LegendSymbol {
-        id: "impossible",
-        name: words("no protocol guarantees all three corners"),
-        draw: |scene| inside(scene, true),
-    },
-    LegendSymbol {
-        id: "possible",
-        name: words("a protocol guarantees all three corners"),
-        draw: |scene| inside(scene, false),
-    },
-    LegendSymbol {
-        id: "message",
-        name: words("message"),
-        draw: |scene| draw::MESSAGE.sample(scene),
-    },
-    LegendSymbol {
-        id: "late",
-        name: words("message that the adversary delays"),
-        draw: |scene| draw::LATE.sample(scene),
-    },
-    LegendSymbol {
-        id: "value",
-        name: words("value of a process"),
-        draw: |scene| tag(scene, "value"),
-    },
-    LegendSymbol {
-        id: "decision",
-        name: words("final decision of a process"),
-        draw: |scene| tag(scene, "decision"),
-    },
-    LegendSymbol {
-        id: "band",
-        name: words("round"),
-        draw: |scene| scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 0.0, agreement::glyph::BAND),
-    },
-    LegendSymbol { id: "crash", name: words("crash"), draw: |scene| tag(scene, "crash") },
+    symbol("assumed", "property that is kept", |scene| {
+        glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (true, Token::Blue));
+    }),
+    symbol("dropped", "property that is given up", |scene| {
+        glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (false, Token::Blue));
+    }),
+    symbol("knob", "the chosen combination of properties", |scene| {
+        glyph::knob(scene, MIDDLE, (7.0, true));
+    }),
+    symbol("spot", "another choice", |scene| glyph::spot(scene, MIDDLE)),
+    symbol("edge", "edge: keeps two corners and gives up the third", |scene| {
+        agreement::across(scene, draw::EDGE);
+    }),
+    symbol("impossible", "no protocol guarantees all three corners", |scene| inside(scene, true)),
+    symbol("possible", "a protocol guarantees all three corners", |scene| inside(scene, false)),
+    symbol("message", "message", |scene| draw::MESSAGE.sample(scene)),
+    symbol("late", "message that the adversary delays", |scene| draw::LATE.sample(scene)),
+    symbol("value", "value of a process", |scene| tag(scene, "value")),
+    symbol("decision", "final decision of a process", |scene| tag(scene, "decision")),
+    symbol("band", "round", |scene| {
+        scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 0.0, agreement::glyph::BAND);
+    }),
+    symbol("crash", "crash", |scene| tag(scene, "crash")),
 ];
 
 fn inside(scene: &mut Scene, impossible: bool) {

@@ -159,7 +159,8 @@ impl Picture<'_> {
             PARTS.into_iter().zip([sender, wire, buffer, application])
         {
             let at = Point::new(area.x + 14.0, part.center().y.min(part.y + streams * row / 2.0));
-            let at = if name == "wire" { Point { y: part.center().y, ..at } } else { at };
+            let at =
+                if target == HolTarget::Wire { Point { y: part.center().y, ..at } } else { at };
             scene.text_middle(at, name, TextStyle::new(13.0));
             scene.add_hit(Hit::pointer_only(
                 target,

@@ -1,37 +1,21 @@
 //! The legend symbols of head-of-line blocking.
 
 use super::draw::{MISSING, PACKET_LINE, PLAYHEAD, RETRANSMISSION, WAITING, fill_of_stream};
-use crate::kit::parts::symbols::{self, MIDDLE};
-use figure::{LegendSymbol, words};
+use crate::kit::parts::symbols::{self, MIDDLE, symbol};
+use figure::LegendSymbol;
 use scene::{Point, Rect, Scene, Style};
 
 /// The symbols, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
-    LegendSymbol { id: "stream", name: words("stream"), draw: streams },
-    LegendSymbol { id: "packet", name: words("packet"), draw: |scene| packet(MIDDLE, scene) },
-    LegendSymbol {
-        id: "way",
-        name: words("packet on the wire"),
-        draw: |scene| wire_line(PACKET_LINE, scene),
-    },
-    LegendSymbol { id: "lost", name: words("lost packet"), draw: symbols::lost },
-    LegendSymbol { id: "again", name: words("retransmitted packet"), draw: retransmission },
-    LegendSymbol {
-        id: "missing",
-        name: words("missing data"),
-        draw: |scene| bar(3.5, MISSING, scene),
-    },
-    LegendSymbol {
-        id: "waits",
-        name: words("data that has arrived but is blocked"),
-        draw: |scene| bar(7.0, WAITING, scene),
-    },
-    LegendSymbol {
-        id: "given",
-        name: words("frame delivered to the application"),
-        draw: |scene| packet(MIDDLE, scene),
-    },
-    LegendSymbol { id: "playhead", name: words("playhead"), draw: playhead },
+    symbol("stream", "stream", streams),
+    symbol("packet", "packet", |scene| packet(MIDDLE, scene)),
+    symbol("way", "packet on the wire", |scene| wire_line(PACKET_LINE, scene)),
+    symbol("lost", "lost packet", symbols::lost),
+    symbol("again", "retransmitted packet", retransmission),
+    symbol("missing", "missing data", |scene| bar(3.5, MISSING, scene)),
+    symbol("waits", "data that has arrived but is blocked", |scene| bar(7.0, WAITING, scene)),
+    symbol("given", "frame delivered to the application", |scene| packet(MIDDLE, scene)),
+    symbol("playhead", "playhead", playhead),
 ];
 
 fn streams(scene: &mut Scene) {

@@ -18,8 +18,9 @@ use machine::NodeId;
 use protocols::consensus::{Consensus, Note};
 use std::fmt::Display;
 
+pub use super::parts::symbols::across;
 pub use lanes::Lanes;
-pub use legend::{SIGNS, across};
+pub use legend::SIGNS;
 pub use narrator::{DECIDES, Narrator};
 pub use record::{ConsensusRun, DECIDED, EventKind, Record, RecordWriter, VALID};
 #[cfg(feature = "files")]

@@ -2,91 +2,39 @@
 
 use super::draw::{self, ProcessMarker};
 use super::ground_truth::LinkState;
-use crate::kit::parts::symbols::MIDDLE;
-use figure::{LegendSymbol, SAMPLE, words};
+use crate::kit::parts::symbols::{MIDDLE, symbol};
+use figure::{LegendSymbol, SAMPLE};
 use protocols::store::raft::Role;
 use scene::{Point, Rect, Scene, Token};
 
 /// The symbols, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "process",
-        name: words("node"),
-        draw: |scene| disc(scene, ProcessMarker::UP),
-    },
-    LegendSymbol {
-        id: "leader",
-        name: words("Raft's leader"),
-        draw: |scene| disc(scene, ProcessMarker { role: Some(Role::Leader), ..ProcessMarker::UP }),
-    },
-    LegendSymbol {
-        id: "candidate",
-        name: words("Raft candidate"),
-        draw: |scene| {
-            disc(scene, ProcessMarker { role: Some(Role::Candidate), ..ProcessMarker::UP });
-        },
-    },
-    LegendSymbol {
-        id: "crashed",
-        name: words("crashed"),
-        draw: |scene| disc(scene, ProcessMarker { crashed: true, ..ProcessMarker::UP }),
-    },
-    LegendSymbol {
-        id: "paused",
-        name: words("paused"),
-        draw: |scene| disc(scene, ProcessMarker { paused: true, ..ProcessMarker::UP }),
-    },
-    LegendSymbol {
-        id: "suspected",
-        name: words("number of nodes that suspect this node"),
-        draw: |scene| draw::badge(scene, MIDDLE, 2),
-    },
-    LegendSymbol {
-        id: "good",
-        name: words("working link"),
-        draw: |scene| link(scene, LinkState::Good),
-    },
-    LegendSymbol {
-        id: "poor",
-        name: words("link that loses or delays messages"),
-        draw: |scene| link(scene, LinkState::Poor),
-    },
-    LegendSymbol {
-        id: "resting",
-        name: words("flapping link that works now"),
-        draw: |scene| link(scene, LinkState::FlappingUp),
-    },
-    LegendSymbol {
-        id: "dead",
-        name: words("link that is down in this direction"),
-        draw: |scene| link(scene, LinkState::Dead),
-    },
-    LegendSymbol {
-        id: "heartbeat",
-        name: words("heartbeat"),
-        draw: |scene| message(scene, draw::HEARTBEAT),
-    },
-    LegendSymbol {
-        id: "probe",
-        name: words("SWIM's probe or answer"),
-        draw: |scene| message(scene, draw::PROBE),
-    },
-    LegendSymbol {
-        id: "raft",
-        name: words("Raft's message"),
-        draw: |scene| message(scene, draw::RAFT),
-    },
-    LegendSymbol { id: "state", name: words("state of the link over time"), draw: state },
-    LegendSymbol {
-        id: "wrongly",
-        name: words("suspected, but up"),
-        draw: |scene| bar(scene, Token::Red),
-    },
-    LegendSymbol {
-        id: "rightly",
-        name: words("suspected, and crashed"),
-        draw: |scene| bar(scene, Token::Gray),
-    },
+    symbol("process", "node", |scene| disc(scene, ProcessMarker::UP)),
+    symbol("leader", "Raft's leader", |scene| {
+        disc(scene, ProcessMarker { role: Some(Role::Leader), ..ProcessMarker::UP });
+    }),
+    symbol("candidate", "Raft candidate", |scene| {
+        disc(scene, ProcessMarker { role: Some(Role::Candidate), ..ProcessMarker::UP });
+    }),
+    symbol("crashed", "crashed", |scene| {
+        disc(scene, ProcessMarker { crashed: true, ..ProcessMarker::UP });
+    }),
+    symbol("paused", "paused", |scene| {
+        disc(scene, ProcessMarker { paused: true, ..ProcessMarker::UP });
+    }),
+    symbol("suspected", "number of nodes that suspect this node", |scene| {
+        draw::badge(scene, MIDDLE, 2);
+    }),
+    symbol("good", "working link", |scene| link(scene, LinkState::Good)),
+    symbol("poor", "link that loses or delays messages", |scene| link(scene, LinkState::Poor)),
+    symbol("resting", "flapping link that works now", |scene| link(scene, LinkState::FlappingUp)),
+    symbol("dead", "link that is down in this direction", |scene| link(scene, LinkState::Dead)),
+    symbol("heartbeat", "heartbeat", |scene| message(scene, draw::HEARTBEAT)),
+    symbol("probe", "SWIM's probe or answer", |scene| message(scene, draw::PROBE)),
+    symbol("raft", "Raft's message", |scene| message(scene, draw::RAFT)),
+    symbol("state", "state of the link over time", state),
+    symbol("wrongly", "suspected, but up", |scene| bar(scene, Token::Red)),
+    symbol("rightly", "suspected, and crashed", |scene| bar(scene, Token::Gray)),
 ];
 
 fn disc(scene: &mut Scene, disc: ProcessMarker) {

@@ -121,11 +121,11 @@ fn process(picture: &Picture<'_>, node: NodeId) -> Option<String> {
         return Some(format!("{node} has crashed. Suspected by {by}."));
     }
     let state = if world.paused(node) { "is paused" } else { "is up" };
-    let whom = names(nodes.iter().filter(|of| suspects(picture, (node, *of))));
+    let suspected = names(nodes.iter().filter(|of| suspects(picture, (node, *of))));
     let raft = world.state(node)?.server().map_or_else(String::new, |server| {
         format!(" {} term {} of Raft.", text::role(server.role()), server.term())
     });
-    Some(format!("{node} {state}. It suspects {whom}, and is suspected by {by}.{raft}"))
+    Some(format!("{node} {state}. It suspects {suspected}, and is suspected by {by}.{raft}"))
 }
 
 fn link(picture: &Picture<'_>, (a, b): (NodeId, NodeId)) -> String {
@@ -189,9 +189,9 @@ fn cell(picture: &Picture<'_>, row: usize, column: Option<usize>) -> Option<Stri
         || "no node is suspected".to_owned(),
         |at| format!("first suspicion after {}", duration(at.as_us())),
     );
-    let told = if cell.identifiable { "can" } else { "cannot" };
+    let verb = if cell.identifiable { "can" } else { "cannot" };
     Some(format!(
-        "{name}, {}: {first}; {} false suspicions per minute. B alone {told} distinguish \
+        "{name}, {}: {first}; {} false suspicions per minute. B alone {verb} distinguish \
          this fault from the others.",
         text::method(*Method::ALL.get(column)?),
         scene::chart::format_short(cell.false_milli as f64 / 1e3)

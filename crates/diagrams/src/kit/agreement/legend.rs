@@ -3,56 +3,27 @@
 use super::glyph;
 use super::lanes::{GST, UNBOUNDED};
 use crate::kit::lanes::HAIR;
-use crate::kit::lanes::PLAYHEAD;
-use crate::kit::parts::symbols::{self, MIDDLE};
-use figure::{LegendSymbol, SAMPLE, words};
-use scene::{Point, Rect, Scene, Shape, Style, Token};
+use crate::kit::parts::symbols::{self, MIDDLE, across, symbol, vertical_line};
+use figure::{LegendSymbol, SAMPLE};
+use scene::{Rect, Scene, Shape, Style, Token};
 
 /// The symbols in legend order. Each diagram adds symbols for its own kinds of message.
+// RENAME SIGNS LEGEND
 pub const SIGNS: &[LegendSymbol] = &[
-    LegendSymbol { id: "process", name: words("process"), draw: |scene| across(scene, HAIR) },
-    LegendSymbol {
-        id: "zero",
-        name: words("value 0 (at the left edge: the input)"),
-        draw: |scene| glyph::held_value(scene, MIDDLE, 0),
-    },
-    LegendSymbol {
-        id: "one",
-        name: words("value 1 (at the left edge: the input)"),
-        draw: |scene| glyph::held_value(scene, MIDDLE, 1),
-    },
-    LegendSymbol {
-        id: "decided",
-        name: words("decision"),
-        draw: |scene| glyph::decision(scene, MIDDLE, (Some(1), 5.5)),
-    },
-    LegendSymbol { id: "lost", name: words("lost message"), draw: symbols::lost },
-    LegendSymbol {
-        id: "round",
-        name: words("start of a round, ballot or view"),
-        draw: |scene| glyph::round(scene, MIDDLE),
-    },
-    LegendSymbol { id: "crashed", name: words("crashed process"), draw: crashed },
-    LegendSymbol {
-        id: "gst",
-        name: words("unbounded delays, before the global stabilization time (GST)"),
-        draw: gst,
-    },
-    LegendSymbol {
-        id: "playhead",
-        name: words("current time"),
-        draw: |scene| vertical_line(scene, PLAYHEAD),
-    },
+    symbol("process", "process", |scene| across(scene, HAIR)),
+    symbol("zero", "value 0 (at the left edge: the input)", |scene| {
+        glyph::held_value(scene, MIDDLE, 0);
+    }),
+    symbol("one", "value 1 (at the left edge: the input)", |scene| {
+        glyph::held_value(scene, MIDDLE, 1);
+    }),
+    symbol("decided", "decision", |scene| glyph::decision(scene, MIDDLE, (Some(1), 5.5))),
+    symbols::LOST_MESSAGE,
+    symbol("round", "start of a round, ballot or view", |scene| glyph::round(scene, MIDDLE)),
+    symbol("crashed", "crashed process", crashed),
+    symbol("gst", "unbounded delays, before the global stabilization time (GST)", gst),
+    symbols::CURRENT_TIME,
 ];
-
-/// Draws a horizontal line across a legend sample.
-pub fn across(scene: &mut Scene, style: Style) {
-    scene.line(Point::new(3.0, MIDDLE.y), Point::new(SAMPLE.0 - 3.0, MIDDLE.y), style);
-}
-
-fn vertical_line(scene: &mut Scene, style: Style) {
-    scene.line(Point::new(MIDDLE.x, 1.0), Point::new(MIDDLE.x, SAMPLE.1 - 1.0), style);
-}
 
 fn crashed(scene: &mut Scene) {
     scene.rect(Rect::around(MIDDLE, 12.0, 7.0), 4.0, Style::stroke(Token::Gray, 1.25).dashed());

@@ -1,10 +1,35 @@
 //! The legend symbols that several diagrams share.
 
-use figure::SAMPLE;
+use crate::kit::lanes;
+use figure::{LegendSymbol, SAMPLE, words};
 use scene::{Point, Scene, Shape, Style, Token};
 
 /// The centre of a legend sample.
 pub const MIDDLE: Point = Point { x: SAMPLE.0 / 2.0, y: SAMPLE.1 / 2.0 };
+
+/// The legend entry for a lost message.
+pub const LOST_MESSAGE: LegendSymbol = symbol(lanes::LOST, "lost message", lost);
+
+/// The legend entry for the playhead on lanes.
+pub const CURRENT_TIME: LegendSymbol =
+    symbol("playhead", "current time", |scene| vertical_line(scene, lanes::PLAYHEAD));
+
+/// Creates a legend entry. Its name goes through [`words`], and so stays out of a diagram's
+/// WebAssembly module.
+pub const fn symbol(id: &'static str, name: &'static str, draw: fn(&mut Scene)) -> LegendSymbol {
+    LegendSymbol { id, name: words(name), draw }
+}
+
+/// Draws a horizontal line across a legend sample.
+// RENAME across horizontal_line
+pub fn across(scene: &mut Scene, style: Style) {
+    scene.line(Point::new(3.0, MIDDLE.y), Point::new(SAMPLE.0 - 3.0, MIDDLE.y), style);
+}
+
+/// Draws a vertical line through a legend sample.
+pub fn vertical_line(scene: &mut Scene, style: Style) {
+    scene.line(Point::new(MIDDLE.x, 1.0), Point::new(MIDDLE.x, SAMPLE.1 - 1.0), style);
+}
 
 /// Draws a running process.
 pub fn process(scene: &mut Scene) {
