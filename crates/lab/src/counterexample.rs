@@ -15,16 +15,23 @@ targets! {
     }
 }
 
-/// Where the lanes begin, and how high one is, in CSS pixels.
+/// The position of the first lane's upper left corner, in CSS pixels.
 const LEFT: f32 = 64.0;
 const TOP: f32 = 40.0;
-const LANE: f32 = 68.0;
-/// Between two moments: at least, and at most, to have room for what messages say.
-const STEP: (f32, f32) = (64.0, 132.0);
-/// Between two rounds, in which many messages cross.
-const ROUND: f32 = 180.0;
-/// What messages say.
-const SMALL: TextStyle = TextStyle::new(11.0).middle();
+const LANE_HEIGHT: f32 = 68.0;
+/// The limits of a column's width. Within them, a column is as wide as the longest message label.
+const COLUMN_WIDTH_MIN: f32 = 64.0;
+const COLUMN_WIDTH_MAX: f32 = 132.0;
+/// The width of a column that shows a whole round, in which many messages cross.
+const ROUND_WIDTH: f32 = 180.0;
+/// The baseline of the column headings.
+const HEADING_Y: f32 = 16.0;
+/// The vertical offsets from a lane to the baselines of its labels.
+const LABEL_ABOVE: f32 = -11.0;
+const LABEL_BELOW: f32 = 19.0;
+/// The smallest gap between neighbouring labels that are not shortened.
+const LABEL_GAP: f32 = 10.0;
+const LABEL: TextStyle = TextStyle::new(11.0).middle();
 
 /// Renders the run as inline SVG. Each step is a hit region with a target such as `step:3`.
 #[must_use]
@@ -36,32 +43,38 @@ pub fn render_svg(run: &Witness) -> String {
 /// Draws the run as a scene.
 #[must_use]
 pub fn scene(run: &Witness) -> Scene {
-    let moments = run.lines.len();
-    let in_rounds = run.events.windows(2).any(|two| two[0].0 == two[1].0);
-    let letters = run.events.iter().filter_map(|(_, event)| letter(&event.what));
-    let widest = letters.map(|letter| metrics::text_width(&letter.says, SMALL.font));
-    let step = (widest.fold(0.0, f32::max) + 10.0).clamp(STEP.0, STEP.1);
-    let step = if in_rounds { ROUND } else { step };
+    let columns = run.lines.len();
+    let in_rounds = run.events.windows(2).any(|pair| pair[0].0 == pair[1].0);
+    let messages = run.events.iter().filter_map(|(_, event)| message(&event.what));
+    let widest = messages.map(|message| metrics::text_width(&message.says, LABEL.font));
+    let column_width =
+        (widest.fold(0.0, f32::max) + LABEL_GAP).clamp(COLUMN_WIDTH_MIN, COLUMN_WIDTH_MAX);
+    let column_width = if in_rounds { ROUND_WIDTH } else { column_width };
     let count = run.names.len();
-    let rect = Rect::new(LEFT, TOP, step * moments as f32, LANE * count as f32);
-    let lanes = Lanes { rect, count, from_us: 0, to_us: moments as u64 };
+    let rect = Rect::new(LEFT, TOP, column_width * columns as f32, LANE_HEIGHT * count as f32);
+    let lanes = Lanes { rect, count, from_us: 0, to_us: columns as u64 };
     let mut scene = Scene::default();
     scene.clear(rect.right(), rect.bottom());
-    let mut drawing = Drawing { run, lanes, step, in_rounds, written: Vec::new() };
-    drawing.draw_ground(&mut scene);
-    drawing.draw_letters(&mut scene);
+    let mut drawing = Drawing { run, lanes, column_width, in_rounds, used_slots: Vec::new() };
+    drawing.draw_background(&mut scene);
+    drawing.draw_messages(&mut scene);
     drawing.draw_events(&mut scene);
-    for (at, line) in run.lines.iter().enumerate() {
-        let column = Rect { x: rect.x + step * at as f32, w: step, y: 0.0, h: scene.height };
-        scene.add_hit(Hit::new(ScheduleTarget::Step(at), line, column));
+    for (index, line) in run.lines.iter().enumerate() {
+        let column = Rect {
+            x: rect.x + column_width * index as f32,
+            w: column_width,
+            y: 0.0,
+            h: scene.height,
+        };
+        scene.add_hit(Hit::new(ScheduleTarget::Step(index), line, column));
     }
     scene
 }
 
-/// What of an event is a message, arrived or lost.
-fn letter(what: &EventKind) -> Option<&MessageInfo> {
-    match what {
-        EventKind::Arrival(letter, _) | EventKind::Loss(letter) => Some(letter),
+/// Returns the message of an arrival or a loss.
+fn message(kind: &EventKind) -> Option<&MessageInfo> {
+    match kind {
+        EventKind::Arrival(message, _) | EventKind::Loss(message) => Some(message),
         _ => None,
     }
 }
@@ -69,49 +82,53 @@ fn letter(what: &EventKind) -> Option<&MessageInfo> {
 struct Drawing<'a> {
     run: &'a Witness,
     lanes: Lanes,
-    step: f32,
-    /// Whether many things happen at a moment.
+    column_width: f32,
+    /// True if a column is a round with many events, and false if it is a single step.
     in_rounds: bool,
-    /// At which moment and lane something is written already, and whether under the lane.
-    written: Vec<(usize, NodeId, bool)>,
+    /// The column and lane of each label so far, with true if the label is below the lane.
+    used_slots: Vec<(usize, NodeId, bool)>,
 }
 
 impl Drawing<'_> {
-    /// Where a process is at a moment: in the middle of its column.
-    fn place(&self, node: NodeId, moment: usize) -> Point {
-        let x = self.lanes.x(moment as u64) + self.step / 2.0;
+    /// Returns the point on a process's lane in the middle of a column.
+    fn position(&self, node: NodeId, column: usize) -> Point {
+        let x = self.lanes.x(column as u64) + self.column_width / 2.0;
         Point::new(x, self.lanes.y(node.index()))
     }
 
-    /// The numbers of the moments, the lanes, and what is repeated for ever.
-    fn draw_ground(&self, scene: &mut Scene) {
+    /// Draws the shading of a cycle that repeats forever, the column headings and the lanes.
+    fn draw_background(&self, scene: &mut Scene) {
         let rect = self.lanes.rect;
         if let Some(cycle) = self.run.cycle {
             let left = self.lanes.x(cycle as u64);
             let top = TOP - 16.0;
-            let again = Rect::new(left, top, rect.right() - left, rect.bottom() - top);
-            scene.rect(again, 4.0, Style::fill(Token::Line).alpha(110));
-            let words = metrics::ellipsize("repeats forever", SMALL.font, again.w - 8.0);
-            scene.text(Point::new(again.x + 6.0, TOP - 4.0), words, TextStyle::new(11.0));
+            let cycle_area = Rect::new(left, top, rect.right() - left, rect.bottom() - top);
+            scene.rect(cycle_area, 4.0, Style::fill(Token::Line).alpha(110));
+            let label = metrics::ellipsize("repeats forever", LABEL.font, cycle_area.w - 8.0);
+            scene.text(Point::new(cycle_area.x + 6.0, TOP - 4.0), label, TextStyle::new(11.0));
         }
-        for moment in 1..self.run.lines.len() {
-            let name = if self.in_rounds { format!("round {moment}") } else { moment.to_string() };
-            scene.text(Point::new(self.place(NodeId(0), moment).x, 16.0), name, SMALL.muted());
+        for column in 1..self.run.lines.len() {
+            let name = if self.in_rounds { format!("round {column}") } else { column.to_string() };
+            scene.text(
+                Point::new(self.position(NodeId(0), column).x, HEADING_Y),
+                name,
+                LABEL.muted(),
+            );
         }
         for (node, name) in (0..).map(NodeId).zip(&self.run.names) {
             let y = self.lanes.y(node.index());
             let at = Point::new(6.0, y);
             scene.text_middle(at, name, TextStyle::new(13.0).bold());
             if let Some(input) = self.run.inputs.get(node.index()..=node.index()) {
-                let beside =
+                let after_name =
                     at.offset(metrics::text_width(name, TextStyle::new(13.0).bold().font), 0.0);
-                scene.text_middle(beside, format!(": {input}"), TextStyle::new(13.0));
+                scene.text_middle(after_name, format!(": {input}"), TextStyle::new(13.0));
             }
             self.draw_lane(scene, node);
         }
     }
 
-    /// A process's lane, dotted while it is down.
+    /// Draws a process's lane, which is dotted while the process is down.
     fn draw_lane(&self, scene: &mut Scene, node: NodeId) {
         let (rect, y) = (self.lanes.rect, self.lanes.y(node.index()));
         let (mut from, mut up) = (rect.x, true);
@@ -121,8 +138,8 @@ impl Drawing<'_> {
             scene.line(Point::new(from, y), Point::new(to, y), style);
             from = to;
         };
-        for (moment, event) in self.run.events.iter().filter(|(_, event)| event.node == node) {
-            let x = self.place(node, *moment).x;
+        for (column, event) in self.run.events.iter().filter(|(_, event)| event.node == node) {
+            let x = self.position(node, *column).x;
             match event.what {
                 EventKind::Absence => draw(rect.x, up),
                 EventKind::Crash | EventKind::Recovery => draw(x, up),
@@ -133,31 +150,33 @@ impl Drawing<'_> {
         draw(rect.right(), up);
     }
 
-    /// Whether a message stands out among those of its moment.
-    fn is_told(&self, letter: &MessageInfo) -> bool {
-        !self.in_rounds || self.run.faulty.contains(letter.from)
+    /// Returns true if a message gets a label and a thick line. A round has too many messages, so
+    /// only those from faulty processes do.
+    fn is_prominent(&self, message: &MessageInfo) -> bool {
+        !self.in_rounds || self.run.faulty.contains(message.from)
     }
 
-    /// The colour of a message's way.
-    fn token(&self, letter: &MessageInfo) -> Token {
-        match self.run.faulty.contains(letter.from) {
+    /// Returns the colour of a message's arrow.
+    fn token(&self, message: &MessageInfo) -> Token {
+        match self.run.faulty.contains(message.from) {
             true => Token::Red,
             false if self.in_rounds => Token::Gray,
             false => Token::Ink,
         }
     }
 
-    /// The ways of messages, those that stand out last.
-    fn draw_letters(&self, scene: &mut Scene) {
-        let letters = self.run.events.iter().filter_map(|(moment, event)| {
+    /// Draws the arrows of the messages, with the prominent ones on top.
+    fn draw_messages(&self, scene: &mut Scene) {
+        let messages = self.run.events.iter().filter_map(|(column, event)| {
             let lost = matches!(event.what, EventKind::Loss(_));
-            Some((letter(&event.what)?, self.place(event.node, *moment), lost))
+            Some((message(&event.what)?, self.position(event.node, *column), lost))
         });
-        let (told, others): (Vec<_>, Vec<_>) = letters.partition(|(one, ..)| self.is_told(one));
-        for (letter, to, lost) in others.into_iter().chain(told) {
-            let (from, token) = (self.place(letter.from, letter.sent), self.token(letter));
+        let (prominent, others): (Vec<_>, Vec<_>) =
+            messages.partition(|(message, ..)| self.is_prominent(message));
+        for (message, to, lost) in others.into_iter().chain(prominent) {
+            let (from, token) = (self.position(message.from, message.sent), self.token(message));
             let end = if lost { from.lerp(to, 0.5) } else { to };
-            let width = if self.is_told(letter) { 1.5 } else { 1.0 };
+            let width = if self.is_prominent(message) { 1.5 } else { 1.0 };
             scene.line(from, end, Style::stroke(token, width));
             if lost {
                 scene.mark(end, Shape::Cross, 4.0, Style::stroke(Token::Red, 1.75));
@@ -167,26 +186,28 @@ impl Drawing<'_> {
         }
     }
 
-    /// What messages say, what else happens to processes, and what they come to.
+    /// Draws the labels of messages, and the timeouts, crashes and results of processes.
     fn draw_events(&mut self, scene: &mut Scene) {
         let run = self.run;
-        for (moment, event) in &run.events {
-            let (node, at) = (event.node, self.place(event.node, *moment));
+        for (column, event) in &run.events {
+            let (node, at) = (event.node, self.position(event.node, *column));
             match &event.what {
-                EventKind::Arrival(letter, _) | EventKind::Loss(letter) if self.is_told(letter) => {
-                    let under = letter.from < node;
-                    let lettering = SMALL.token(self.token(letter));
-                    self.write(scene, (*moment, node, under), &letter.says, lettering);
+                EventKind::Arrival(message, _) | EventKind::Loss(message)
+                    if self.is_prominent(message) =>
+                {
+                    let below = message.from < node;
+                    let style = LABEL.token(self.token(message));
+                    self.draw_label(scene, (*column, node, below), &message.says, style);
                 }
-                EventKind::Timeout(_, does) => {
+                EventKind::Timeout(_, action) => {
                     scene.mark(at, Shape::Diamond, 5.0, Style::fill(Token::Ink));
-                    self.write(scene, (*moment, node, false), does, SMALL);
+                    self.draw_label(scene, (*column, node, false), action, LABEL);
                 }
                 EventKind::Crash => {
                     scene.mark(at, Shape::Cross, 6.0, Style::stroke(Token::Red, 2.25));
                 }
                 EventKind::Absence => {
-                    let start = self.place(node, 0);
+                    let start = self.position(node, 0);
                     scene.mark(start, Shape::Cross, 6.0, Style::stroke(Token::Red, 2.25));
                 }
                 _ => {}
@@ -194,32 +215,33 @@ impl Drawing<'_> {
             if let Some(result) = &event.result {
                 let style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25);
                 scene.mark(at, Shape::Circle, 5.0, style);
-                self.write(scene, (*moment, node, true), result, SMALL.bold());
+                self.draw_label(scene, (*column, node, true), result, LABEL.bold());
             }
         }
     }
 
-    /// Writes beside a lane, on the other side where something stands on this one.
-    fn write(
+    /// Draws a label on the preferred side of a lane, or on the other side if that slot is used.
+    fn draw_label(
         &mut self,
         scene: &mut Scene,
-        (moment, node, under): (usize, NodeId, bool),
+        (column, node, below): (usize, NodeId, bool),
         text: &str,
-        lettering: TextStyle,
+        style: TextStyle,
     ) {
-        let free = |under: &bool| !self.written.contains(&(moment, node, *under));
-        let Some(under) = [under, !under].into_iter().find(free) else { return };
-        self.written.push((moment, node, under));
-        let at = self.place(node, moment).offset(0.0, if under { 19.0 } else { -11.0 });
-        let text = metrics::ellipsize(text, lettering.font, self.step - 4.0);
+        let free = |below: &bool| !self.used_slots.contains(&(column, node, *below));
+        let Some(below) = [below, !below].into_iter().find(free) else { return };
+        self.used_slots.push((column, node, below));
+        let at =
+            self.position(node, column).offset(0.0, if below { LABEL_BELOW } else { LABEL_ABOVE });
+        let text = metrics::ellipsize(text, style.font, self.column_width - 4.0);
         if text.is_empty() {
             return;
         }
-        // Lines that cross it leave it readable.
-        let half = metrics::text_width(&text, lettering.font) / 2.0 + 2.0;
-        let ground = Rect::around(at.offset(0.0, -4.0), half, 6.0);
-        scene.rect(ground, 2.0, Style::fill(Token::Surface).alpha(200));
-        scene.text(at, text, lettering);
+        // The backdrop keeps the label readable where arrows cross it.
+        let half_width = metrics::text_width(&text, style.font) / 2.0 + 2.0;
+        let backdrop = Rect::around(at.offset(0.0, -4.0), half_width, 6.0);
+        scene.rect(backdrop, 2.0, Style::fill(Token::Surface).alpha(200));
+        scene.text(at, text, style);
     }
 }
 
@@ -230,7 +252,7 @@ mod tests {
     use machine::Progress;
     use scene::Item;
 
-    /// What is written in the picture of the first violation of a model.
+    /// Returns the texts in the picture of a model's first violation.
     fn texts(spec: &str) -> Vec<String> {
         let mut exploration = models::start(spec, 100_000).expect("a model");
         while exploration.work(10_000) == Progress::Working {}
@@ -248,16 +270,22 @@ mod tests {
     }
 
     #[test]
-    fn a_run_shows_what_is_sent_and_what_comes_of_it() {
-        let has = |texts: &[String], wanted: &[&str]| {
+    fn a_picture_labels_messages_and_results() {
+        let assert_contains = |texts: &[String], wanted: &[&str]| {
             wanted
                 .iter()
                 .for_each(|text| assert!(texts.iter().any(|t| t == text), "{text}: {texts:?}"));
         };
-        has(&texts("wait-one"), &["A", ": 0", "x=1", "decides 0", "decides 1"]);
-        has(&texts("always-zero"), &["decides 0"]);
-        has(&texts("ben-or"), &["repeats forever", "R(1, 0)"]);
-        has(&texts("register write-back=never"), &["writes 1", "reads", "answers 0", "answers 1"]);
-        has(&texts("flood-set n=3 f=1 rounds=1"), &["round 1", "decides 0", "decides 1"]);
+        assert_contains(&texts("wait-one"), &["A", ": 0", "x=1", "decides 0", "decides 1"]);
+        assert_contains(&texts("always-zero"), &["decides 0"]);
+        assert_contains(&texts("ben-or"), &["repeats forever", "R(1, 0)"]);
+        assert_contains(
+            &texts("register write-back=never"),
+            &["writes 1", "reads", "answers 0", "answers 1"],
+        );
+        assert_contains(
+            &texts("flood-set n=3 f=1 rounds=1"),
+            &["round 1", "decides 0", "decides 1"],
+        );
     }
 }

@@ -17,11 +17,11 @@ pub enum HistoryFormat {
 }
 
 /// The formats, by the names that users type.
+// RENAME FORMS FORMATS
 pub const FORMS: [(&str, HistoryFormat); 3] =
     [("edn", HistoryFormat::Edn), ("json", HistoryFormat::Json), ("csv", HistoryFormat::Csv)];
 
-/// The columns of the table.
-const COLUMNS: [&str; 6] = ["time_us", "process", "type", "f", "key", "value"];
+const CSV_COLUMNS: [&str; 6] = ["time_us", "process", "type", "f", "key", "value"];
 
 /// An event in the JSON format.
 #[derive(Serialize)]
@@ -35,31 +35,31 @@ struct Line<'a> {
 }
 
 /// Formats the events in order, and calls `line` for each output line.
-pub fn write(events: &[HistoryEvent], form: HistoryFormat, line: &mut dyn FnMut(&str)) {
-    if form == HistoryFormat::Csv {
-        line(&csv(COLUMNS));
+pub fn write(events: &[HistoryEvent], file_format: HistoryFormat, line: &mut dyn FnMut(&str)) {
+    if file_format == HistoryFormat::Csv {
+        line(&csv(CSV_COLUMNS));
     }
-    events.iter().for_each(|event| line(&written(event, form)));
+    events.iter().for_each(|event| line(&format_event(event, file_format)));
 }
 
-fn written(event: &HistoryEvent, form: HistoryFormat) -> String {
-    let HistoryEvent { at: time, process, told, f, key, value } = event;
-    let text = |nothing: &str| value.map_or(nothing.to_owned(), |value| value.to_string());
-    let (kind, us) = (told.as_str(), time.as_us());
-    match form {
+fn format_event(event: &HistoryEvent, file_format: HistoryFormat) -> String {
+    let HistoryEvent { at: time, process, f, key, value, .. } = event;
+    let value_or = |absent: &str| value.map_or(absent.to_owned(), |value| value.to_string());
+    let (kind, us) = (event.told.as_str(), time.as_us());
+    match file_format {
         HistoryFormat::Edn => format!(
             "{{:process {process}, :type :{kind}, :f :{}, :key {key:?}, :value {}, :time {}}}",
             f.as_str(),
-            text("nil"),
+            value_or("nil"),
             us * 1000
         ),
         HistoryFormat::Json => {
             let (process, f, value) = (*process, *f, *value);
-            json(&Line { process, r#type: *told, f, key, value, time: *time })
+            json(&Line { process, r#type: event.told, f, key, value, time: *time })
         }
         HistoryFormat::Csv => {
             let (us, process) = (us.to_string(), process.to_string());
-            csv([&us, &process, kind, f.as_str(), key, &text("")])
+            csv([&us, &process, kind, f.as_str(), key, &value_or("")])
         }
     }
 }

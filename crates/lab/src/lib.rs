@@ -24,8 +24,8 @@ use serde::Serialize;
 
 /// Returns the symbol that the page's verdict chips show for a status.
 #[must_use]
-pub fn glyph(standing: VerdictStatus) -> char {
-    match standing {
+pub fn glyph(status: VerdictStatus) -> char {
+    match status {
         VerdictStatus::Holds => '✓',
         VerdictStatus::Violated => '✗',
         VerdictStatus::Unknown => '?',
@@ -38,10 +38,10 @@ pub fn verdict_glyph(verdict: &Verdict) -> char {
     if verdict.waiting { '…' } else { glyph(verdict.standing) }
 }
 
-/// Collects the lines that `hand_out` emits into one string, each followed by a newline.
-pub fn collect_lines(hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> String {
+/// Collects the lines that `write` emits into one string, each followed by a newline.
+pub fn collect_lines(write: impl FnOnce(&mut dyn FnMut(&str))) -> String {
     let mut text = String::new();
-    hand_out(&mut |line| {
+    write(&mut |line| {
         text.push_str(line);
         text.push('\n');
     });
@@ -51,7 +51,7 @@ pub fn collect_lines(hand_out: impl FnOnce(&mut dyn FnMut(&str))) -> String {
 /// Serializes a value as compact JSON.
 #[must_use]
 pub fn json(value: &impl Serialize) -> String {
-    // It fails only on keys that are no texts, and no type of this crate has such.
+    // Serialization fails only on map keys that are not strings, and this crate has none.
     serde_json::to_string(value).unwrap_or_default()
 }
 

@@ -19,11 +19,11 @@ pub enum UnknownDiagram {
 ///
 /// # Errors
 /// Fails if the link names no known diagram.
-pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Warning>), UnknownDiagram> {
-    let (link, mut issues) = Link::parse(typed);
+pub fn link(text: &str) -> Result<(Box<dyn Figure>, Vec<Warning>), UnknownDiagram> {
+    let (link, mut warnings) = Link::parse(text);
     let figure = entry(&link.diagram)?.open(&link);
-    issues.extend_from_slice(figure.warnings());
-    Ok((figure, issues))
+    warnings.extend_from_slice(figure.warnings());
+    Ok((figure, warnings))
 }
 
 /// Returns the catalogue entry of the diagram with this id.
@@ -32,9 +32,9 @@ pub fn link(typed: &str) -> Result<(Box<dyn Figure>, Vec<Warning>), UnknownDiagr
 /// Fails if the id is empty or unknown.
 pub fn entry(id: &str) -> Result<&'static Entry, UnknownDiagram> {
     let found = ENTRIES.iter().find(|entry| entry.id == id).copied();
-    let none = || match ENTRIES.first() {
+    let error = || match ENTRIES.first() {
         Some(first) if id.is_empty() => UnknownDiagram::Empty(first.id),
         _ => UnknownDiagram::Unknown(id.to_owned()),
     };
-    found.ok_or_else(none)
+    found.ok_or_else(error)
 }

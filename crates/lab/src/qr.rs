@@ -2,8 +2,8 @@
 
 use qrcodegen::{QrCode, QrCodeEcc};
 
-/// The light border that readers need, in modules (ISO/IEC 18004).
-const QUIET: i32 = 4;
+/// The width of the light border that scanners need, in modules (ISO/IEC 18004).
+const QUIET_ZONE: i32 = 4;
 
 /// Renders `text` as a QR code in SVG, dark on light in both themes. Returns `None` if the text is
 /// too long.
@@ -12,19 +12,19 @@ pub fn svg(text: &str) -> Option<String> {
     let code = QrCode::encode_text(text, QrCodeEcc::Medium).ok()?;
     let dark = |x: i32, y: i32| code.get_module(x, y).then(|| format!("M{x} {y}h1v1h-1z"));
     let modules = (0..code.size()).flat_map(|y| (0..code.size()).filter_map(move |x| dark(x, y)));
-    let (modules, whole) = (modules.collect::<String>(), code.size() + 2 * QUIET);
-    let view = format!("-{QUIET} -{QUIET} {whole} {whole}");
-    let ground = format!("M-{QUIET}-{QUIET}h{whole}v{whole}h-{whole}z");
+    let (modules, side) = (modules.collect::<String>(), code.size() + 2 * QUIET_ZONE);
+    let view = format!("-{QUIET_ZONE} -{QUIET_ZONE} {side} {side}");
+    let background = format!("M-{QUIET_ZONE}-{QUIET_ZONE}h{side}v{side}h-{side}z");
     Some(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{view}\" role=\"img\" aria-label=\"QR code of the \
-         link\" shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"{ground}\"/><path d=\"{modules}\"/></svg>"
+         link\" shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"{background}\"/><path d=\"{modules}\"/></svg>"
     ))
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_longer_link_has_a_larger_code_and_the_longest_none() {
+    fn the_code_grows_with_the_text_until_the_text_is_too_long() {
         let size = |text: &str| {
             let svg = super::svg(text)?;
             svg.split('"').nth(3)?.rsplit(' ').next()?.parse::<i32>().ok()

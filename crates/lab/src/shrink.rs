@@ -124,10 +124,10 @@ impl Shrinker {
     pub fn work(&mut self) -> bool {
         match self.step {
             Step::DisableFault { index, attempt, progressed } => {
-                self.disable_fault(index, attempt, progressed)
+                self.disable_fault(index, attempt, progressed);
             }
             Step::RemoveInterventions { from, count, progressed } => {
-                self.remove_interventions(from, count, progressed)
+                self.remove_interventions(from, count, progressed);
             }
             Step::Done => return false,
         }
@@ -185,8 +185,8 @@ impl Shrinker {
         let seed_spec = self.best.figure.entry().seed();
         let mut link = self.link();
         set_param(&mut link, spec, spec.min);
-        if let Some((seed_spec, attempt)) = seed_spec.zip(attempt.checked_sub(1)) {
-            set_param(&mut link, seed_spec, attempt);
+        if let Some((seed_spec, seed)) = seed_spec.zip(attempt.checked_sub(1)) {
+            set_param(&mut link, seed_spec, seed);
         }
         // A fault with a rate causes random crashes. Interventions at the same times replace them.
         if matches!(spec.kind, Kind::Rate { .. }) {

@@ -15,7 +15,7 @@ pub use chart::{PlotOptions, plot};
 pub use check::analysis::statistics::Summary;
 pub use plan::{ChartSummary, Column, Plan, PlanSummary, Setting, SweepRequest};
 pub use results::{
-    MetricSummary, ResultOptions, Row, STANDINGS, SweepResult, SweepRow, VerdictCounts,
+    MetricSummary, ResultOptions, Row, STATUSES, SweepResult, SweepRow, VerdictCounts,
 };
 pub use run::{Outcome, Outcomes, run};
 pub use shard::{MergeError, Shard, ShardMerger, format_shard, status_code, status_from_code};
@@ -45,52 +45,58 @@ pub enum Error {
     #[error("the seed cannot be varied like a parameter: every setting uses the same seeds")]
     VariesSeed,
     /// A value is invalid.
-    #[error("{key}: {wrong}")]
+    #[error("{key}: {problem}")]
     Value {
         /// The parameter's id.
         key: &'static str,
         /// A description of the problem.
-        wrong: String,
+        problem: String,
     },
     /// A parameter is varied twice.
     #[error("{0} is given twice")]
+    // RENAME Twice DuplicateParameter
     Twice(&'static str),
     /// The sweep has no runs, or more runs than fit in memory.
-    #[error("this sweep has {runs} runs; the allowed range is 1 to {most}")]
-    Runs {
+    #[error("this sweep has {runs} runs; the allowed range is 1 to {max}")]
+    RunCount {
         /// The requested number of runs.
         runs: u64,
         /// The maximum number of runs.
-        most: u64,
+        max: u64,
     },
     /// The runs have no metrics.
     #[error("{0} has no metrics to measure")]
-    NothingToMeasure(String),
+    NoMetrics(String),
     /// The runs have no metric with this id.
     #[error("these runs have no metric {id:?}")]
+    // RENAME NoReadout UnknownMetric
     NoReadout {
         /// The requested id.
         id: String,
         /// The available ids.
+        // RENAME there available
         there: Vec<String>,
     },
     /// The runs have no verdict or metric with this id.
     #[error("these runs have no verdict or metric {id:?}")]
+    // RENAME NoWorst UnknownQuantity
     NoWorst {
         /// The requested id.
         id: String,
         /// The available ids.
+        // RENAME there available
         there: Vec<String>,
     },
     /// The minimum of a verdict was requested, but a verdict is not a number.
-    #[error("a verdict has no minimum; expected a metric such as {first}")]
+    #[error("a verdict has no minimum; expected a metric such as {example}")]
+    // RENAME LeastVerdict MinimumOfVerdict
     LeastVerdict {
         /// The verdict's id.
         id: String,
         /// The id of a metric to suggest instead.
-        first: String,
+        example: String,
     },
     /// A plot was requested, but the number of varied parameters is not one or two.
     #[error("a plot needs one or two varied parameters; this sweep varies {0}")]
-    Directions(usize),
+    PlotDimensions(usize),
 }

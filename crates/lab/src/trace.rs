@@ -28,6 +28,7 @@ pub enum TraceFormat {
 }
 
 /// The formats, by the names that users type.
+// RENAME FORMS FORMATS
 pub const FORMS: [(&str, TraceFormat); 3] =
     [("text", TraceFormat::Text), ("json", TraceFormat::Json), ("shiviz", TraceFormat::Shiviz)];
 
@@ -35,12 +36,12 @@ pub const FORMS: [(&str, TraceFormat); 3] =
 pub const SHIVIZ_PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
 /// Formats a run's trace, and calls `line` for each output line.
-pub fn write(figure: &dyn Figure, form: TraceFormat, line: &mut dyn FnMut(&str)) {
-    match form {
+pub fn write(figure: &dyn Figure, file_format: TraceFormat, line: &mut dyn FnMut(&str)) {
+    match file_format {
         TraceFormat::Text => {
             figure.trace(&mut |event| line(&format!("{} {}", event.at, event.text)));
         }
-        TraceFormat::Json => figure.trace(&mut |event| line(&object(event))),
+        TraceFormat::Json => figure.trace(&mut |event| line(&json_line(event))),
         TraceFormat::Shiviz => {
             line(SHIVIZ_PARSER);
             line("");
@@ -72,7 +73,7 @@ struct Line<'a> {
     text: &'a str,
 }
 
-fn object(event: &TraceEvent) -> String {
+fn json_line(event: &TraceEvent) -> String {
     let message = event.message.as_ref();
     json(&Line {
         at: event.at,
@@ -91,25 +92,25 @@ type Clock = BTreeMap<String, u64>;
 /// The vector clocks of all processes and of the messages in flight.
 #[derive(Default)]
 struct Clocks {
-    of: BTreeMap<String, Clock>,
-    carried: BTreeMap<u64, Clock>,
+    by_process: BTreeMap<String, Clock>,
+    by_message: BTreeMap<u64, Clock>,
 }
 
 impl Clocks {
-    /// Takes in an event of `host`; its clock, as JSON.
+    /// Advances the clock of `host` for an event, and returns the new clock as JSON.
     fn tick(&mut self, host: &str, event: &TraceEvent) -> String {
-        let mine = self.of.entry(host.to_owned()).or_default();
+        let clock = self.by_process.entry(host.to_owned()).or_default();
         let message = event.message.as_ref().map(|message| message.id);
         if let (TraceKind::Arrived, Some(id)) = (event.kind, message) {
-            for (other, known) in self.carried.remove(&id).unwrap_or_default() {
-                let entry = mine.entry(other).or_default();
-                *entry = known.max(*entry);
+            for (other, count) in self.by_message.remove(&id).unwrap_or_default() {
+                let entry = clock.entry(other).or_default();
+                *entry = count.max(*entry);
             }
         }
-        *mine.entry(host.to_owned()).or_default() += 1;
+        *clock.entry(host.to_owned()).or_default() += 1;
         if let (TraceKind::Sent, Some(id)) = (event.kind, message) {
-            self.carried.insert(id, mine.clone());
+            self.by_message.insert(id, clock.clone());
         }
-        json(mine)
+        json(clock)
     }
 }

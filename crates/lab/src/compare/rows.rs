@@ -51,8 +51,9 @@ pub(super) fn settings(run: &dyn Figure) -> Vec<Field> {
 /// Returns the field for the interventions. It compares codes and times, as labels omit the time.
 fn interventions(run: &dyn Figure) -> Field {
     let records = run.interventions();
-    let labels: Vec<_> = records.iter().map(|it| it.label.as_str()).collect();
-    let codes: Vec<_> = records.iter().map(|it| format!("{}@{}", it.code, it.at)).collect();
+    let labels: Vec<_> = records.iter().map(|record| record.label.as_str()).collect();
+    let codes: Vec<_> =
+        records.iter().map(|record| format!("{}@{}", record.code, record.at)).collect();
     let display = if labels.is_empty() { "none".to_owned() } else { labels.join(", ") };
     Field { exact: codes.join(", "), ..Field::new("ev", "interventions", display) }
 }
@@ -70,17 +71,23 @@ pub(super) fn differing(runs: &[Vec<Field>; 2]) -> Vec<Vec<String>> {
     let mut ids = BTreeSet::new();
     let fields: Vec<_> = runs.iter().flatten().filter(|field| ids.insert(field.id)).collect();
     let row = |field: &&Field| {
-        let pair = runs.each_ref().map(|run| run.iter().find(|it| it.id == field.id));
-        let value = |part: fn(&Field) -> &str| pair.map(|it| it.map_or("\u{2013}", part));
-        let (exact, display) = (value(|it| &it.exact), value(|it| &it.display));
+        let pair = runs.each_ref().map(|run| run.iter().find(|candidate| candidate.id == field.id));
+        let value = |select: fn(&Field) -> &str| pair.map(|field| field.map_or("\u{2013}", select));
+        let (exact, display) = (value(|field| &field.exact), value(|field| &field.display));
         if exact[0] == exact[1] {
             return None;
         }
         let values = if display[0] == display[1] { exact } else { display };
-        let [one, other] = if field.is_text { excerpts(values) } else { values.map(str::to_owned) };
+        let [left, right] =
+            if field.is_text { excerpts(values) } else { values.map(str::to_owned) };
         let Field { id, label, .. } = **field;
-        let is_shared = fields.iter().any(|it| it.label == label && it.id != id);
-        Some(vec![if is_shared { format!("{label} ({id})") } else { label.to_owned() }, one, other])
+        let is_shared =
+            fields.iter().any(|candidate| candidate.label == label && candidate.id != id);
+        Some(vec![
+            if is_shared { format!("{label} ({id})") } else { label.to_owned() },
+            left,
+            right,
+        ])
     };
     fields.iter().filter_map(row).collect()
 }
@@ -92,15 +99,15 @@ fn excerpts(texts: [&str; 2]) -> [String; 2] {
     let start = if common < EXCERPT_LENGTH { 0 } else { common - EXCERPT_CONTEXT };
     texts.map(|text| {
         let mut excerpt = String::from(if start > 0 { "\u{2026}" } else { "" });
-        let mut letters = text.chars().skip(start);
-        for letter in letters.by_ref().take(EXCERPT_LENGTH) {
-            if letter.is_control() {
-                excerpt.extend(letter.escape_default());
+        let mut characters = text.chars().skip(start);
+        for character in characters.by_ref().take(EXCERPT_LENGTH) {
+            if character.is_control() {
+                excerpt.extend(character.escape_default());
             } else {
-                excerpt.push(letter);
+                excerpt.push(character);
             }
         }
-        excerpt.extend(letters.next().map(|_| '\u{2026}'));
+        excerpt.extend(characters.next().map(|_| '\u{2026}'));
         excerpt
     })
 }

@@ -1,21 +1,33 @@
 //! Plots a sweep: a line chart for one varied parameter, or a heat map for two.
 
-use super::{Column, Error, Plan, Row};
-use crate::open;
-use check::analysis::statistics::{SampleStatistics, wilson_interval};
-use figure::Chart;
-use params::{Kind, Link, Scale, Spec};
-use scene::chart::{Axis, Cell, HeatMap, LineChart, Sample, Series, SeriesStyle, format_short};
-use scene::{Address, Scene, Shape, Token};
+mod quantity;
+mod varied_param;
 
-/// What the title of an axis says of its scale.
-const LOG: &str = "log scale";
+use super::{Error, Plan, Row};
+use crate::open;
+use check::analysis::statistics::SampleStatistics;
+use figure::Chart;
+use params::Link;
+use quantity::Quantity;
+use scene::chart::{Axis, Cell, HeatMap, LineChart, Sample, Series, SeriesStyle};
+use scene::{Address, Scene, Shape, Token};
+use varied_param::VariedParam;
+
+/// The end of the title of a logarithmic axis.
+const LOG_SCALE_NOTE: &str = "log scale";
+
+/// The width that each tick of the x axis needs, in CSS pixels.
+const X_TICK_SPACING: f32 = 64.0;
+/// The limits of a line chart's height. Within them, the height is half the width.
+const HEIGHT_MIN: f32 = 260.0;
+const HEIGHT_MAX: f32 = 380.0;
 
 /// The quantity to plot and the width of the plot.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PlotOptions<'a> {
     /// The id of a metric, a verdict or one of the diagram's charts. A metric is plotted as its
     /// mean, and a verdict as the share of runs in which it holds.
+    // RENAME of quantity
     pub of: &'a str,
     /// The width in CSS pixels. A heat map with many columns becomes wider.
     pub width: f32,
@@ -30,21 +42,23 @@ pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: PlotOptions<'_>) -> Result<Scen
     let entry = open::entry(&link.diagram)?;
     let chart = entry.charts.iter().find(|chart| chart.id == plot.of);
     let curves = match chart {
-        Some(chart) => Line::all_of(plan, chart)?,
-        None => vec![Line::alone(Quantity::of(plan, plot.of)?)],
+        Some(chart) => Line::of_chart(plan, chart)?,
+        None => vec![Line::single(Quantity::of(plan, plot.of)?)],
     };
-    let mut swept = plan.vary.iter().filter_map(|(key, values)| {
+    let mut varied = plan.vary.iter().filter_map(|(key, values)| {
         let spec = entry.specs.iter().find(|spec| spec.id == key)?;
         Some(VariedParam::new(spec, values))
     });
-    let (first, second, more) = (swept.next(), swept.next(), swept.next());
+    let (first, second, more) = (varied.next(), varied.next(), varied.next());
     let mut scene = Scene::default();
     match (first, second, more) {
-        (Some(x), None, _) => lines(&mut scene, &PlotData { curves, chart, x, rows }, plot.width),
-        (Some(x), Some(y), None) => {
-            heat(&mut scene, &PlotData { curves, chart, x, rows }, &y, plot.width);
+        (Some(x), None, _) => {
+            draw_line_chart(&mut scene, &PlotData { curves, chart, x, rows }, plot.width);
         }
-        _ => return Err(Error::Directions(plan.vary.len())),
+        (Some(x), Some(y), None) => {
+            draw_heat_map(&mut scene, &PlotData { curves, chart, x, rows }, &y, plot.width);
+        }
+        _ => return Err(Error::PlotDimensions(plan.vary.len())),
     }
     Ok(scene)
 }
@@ -67,37 +81,38 @@ struct Line<'a> {
     token: Token,
 }
 
-/// Glyphs and colours of quantities that are measured side by side.
-const LOOKS: [(Shape, Token); 3] =
+/// The shapes and colours that distinguish the curves of one chart.
+const MARKERS: [(Shape, Token); 3] =
     [(Shape::Circle, Token::Ink), (Shape::Square, Token::Orange), (Shape::Triangle, Token::Purple)];
 
 impl<'a> Line<'a> {
-    fn alone(quantity: Quantity<'a>) -> Self {
+    fn single(quantity: Quantity<'a>) -> Self {
         let (shape, token) = (Shape::Circle, Token::Blue);
         Self { quantity, name: "", trace: SeriesStyle::Points, shape, token }
     }
 
-    /// A chart's curves, as far as these runs have them. What a closed form says has the colour of
-    /// what it is about, or none if it is about all.
-    fn all_of(plan: &'a Plan, chart: &'static Chart) -> Result<Vec<Self>, Error> {
+    /// Returns the curves of a chart whose metrics the runs have. If each measured curve has its
+    /// own closed form, the two share a colour. Otherwise the closed forms are grey.
+    fn of_chart(plan: &'a Plan, chart: &'static Chart) -> Result<Vec<Self>, Error> {
         let [measured, closed] = [false, true].map(|closed| {
-            let of = chart.curves.iter().filter(move |curve| curve.closed == closed);
-            of.filter_map(|curve| Some((curve, Quantity::of(plan, curve.of).ok()?)))
+            let curves = chart.curves.iter().filter(move |curve| curve.closed == closed);
+            curves
+                .filter_map(|curve| Some((curve, Quantity::of(plan, curve.of).ok()?)))
                 .collect::<Vec<_>>()
         });
         if measured.is_empty() {
             let there = plan.columns().into_iter().map(|column| column.id.clone()).collect();
             return Err(Error::NoReadout { id: chart.id.to_owned(), there });
         }
-        let each = closed.len() == measured.len();
-        let looks = LOOKS.into_iter().cycle();
+        let is_paired = closed.len() == measured.len();
+        let markers = MARKERS.into_iter().cycle();
         let mut out = Vec::new();
-        for ((curve, quantity), (shape, token)) in measured.into_iter().zip(looks.clone()) {
+        for ((curve, quantity), (shape, token)) in measured.into_iter().zip(markers.clone()) {
             let (name, trace) = (curve.name, SeriesStyle::Points);
             out.push(Self { quantity, name, trace, shape, token });
         }
-        for ((curve, quantity), (shape, token)) in closed.into_iter().zip(looks) {
-            let token = if each { token } else { Token::Muted };
+        for ((curve, quantity), (shape, token)) in closed.into_iter().zip(markers) {
+            let token = if is_paired { token } else { Token::Muted };
             out.push(Self {
                 quantity,
                 name: curve.name,
@@ -109,53 +124,48 @@ impl<'a> Line<'a> {
         Ok(out)
     }
 
-    /// The percentiles of a readout, each where there are runs enough for it. A line takes two points.
-    fn percentiles(&self, places: &[f64], rows: &[Row<'_>]) -> Vec<Series> {
-        let of = |(name, least, trace, value): Percentile| {
+    /// Returns a series for each percentile of a metric. A setting with too few runs has no point,
+    /// and a series without two adjacent points is omitted.
+    fn percentiles(&self, positions: &[f64], rows: &[Row<'_>]) -> Vec<Series> {
+        let to_series = |(name, runs_min, trace, value): Percentile| {
             let sample = |(x, row): (&f64, &Row<'_>)| {
-                let values = self.quantity.values(row).filter(|(n, _)| *n >= least);
+                let values = self.quantity.values(row).filter(|(n, _)| *n >= runs_min);
                 Sample { x: *x, y: values.map(|(_, values)| value(&values)), ..Sample::default() }
             };
-            let samples = in_order(places.iter().zip(rows).map(sample).collect());
+            let samples = sorted_by_x(positions.iter().zip(rows).map(sample).collect());
             let Self { shape, token, .. } = *self;
-            let is_line = samples.windows(2).any(|two| two.iter().all(|one| one.y.is_some()));
+            let is_line =
+                samples.windows(2).any(|pair| pair.iter().all(|sample| sample.y.is_some()));
             is_line.then(|| Series { name: name.to_owned(), trace, shape, token, samples })
         };
-        PERCENTILES.into_iter().filter_map(of).collect()
+        PERCENTILES.into_iter().filter_map(to_series).collect()
     }
 
-    fn series(&self, x: &VariedParam<'_>, places: &[f64], rows: &[Row<'_>]) -> Series {
+    fn series(&self, x: &VariedParam<'_>, positions: &[f64], rows: &[Row<'_>]) -> Series {
         let mut samples: Vec<Sample> = Vec::new();
         let expected = self.trace == SeriesStyle::Expected;
-        for (at, row) in rows.iter().enumerate() {
-            let measured = self.quantity.measured(row);
-            let (y, x_at) = (measured.as_ref().map(|measured| measured.middle), places[at]);
+        for (index, row) in rows.iter().enumerate() {
+            let estimate = self.quantity.estimate(row);
+            let (y, x_at) = (estimate.as_ref().map(|estimate| estimate.value), positions[index]);
             let target =
                 row.worst.as_ref().filter(|_| !expected).map(|worst| Address(&worst.link).into());
             samples.push(Sample {
                 x: x_at,
                 y,
-                band: measured.and_then(|measured| measured.band).filter(|_| !expected),
-                label: self.quantity.words(row, &format!("{} {}", x.spec.label, x.name(at))),
+                band: estimate.and_then(|estimate| estimate.band).filter(|_| !expected),
+                label: self.quantity.describe(row, &format!("{} {}", x.spec.label, x.name(index))),
                 target: target.unwrap_or_default(),
             });
         }
-        let samples = in_order(samples);
+        let samples = sorted_by_x(samples);
         let Self { trace, shape, token, .. } = *self;
         Series { name: self.name.to_owned(), trace, shape, token, samples }
     }
 }
 
-/// From left to right.
-fn in_order(mut samples: Vec<Sample>) -> Vec<Sample> {
+fn sorted_by_x(mut samples: Vec<Sample>) -> Vec<Sample> {
     samples.sort_by(|left, right| left.x.total_cmp(&right.x));
     samples
-}
-
-/// The metric or verdict that a curve shows.
-struct Quantity<'a> {
-    column: &'a Column,
-    is_verdict: bool,
 }
 
 /// A percentile that is drawn with a metric's mean: its name, the minimum number of runs that it
@@ -167,142 +177,8 @@ const PERCENTILES: [Percentile; 2] = [
     ("99th percentile", 100, SeriesStyle::Expected, |values| values.p99),
 ];
 
-/// The estimate of a quantity in one setting, with its 95% confidence interval.
-struct Estimate {
-    middle: f64,
-    band: Option<(f64, f64)>,
-    n: usize,
-}
-
-impl<'a> Quantity<'a> {
-    fn of(plan: &'a Plan, id: &str) -> Result<Self, Error> {
-        let (readout, verdicts) = (plan.columns(), plan.verdicts());
-        let find = |all: &[&'a Column]| all.iter().copied().find(|column| column.id == id);
-        if let Some(column) = find(&verdicts) {
-            return Ok(Self { column, is_verdict: true });
-        }
-        let Some(column) = find(&readout) else {
-            let there = readout.iter().chain(&verdicts).map(|column| column.id.clone());
-            return Err(Error::NoWorst { id: id.to_owned(), there: there.collect() });
-        };
-        Ok(Self { column, is_verdict: false })
-    }
-
-    /// Under its own label, or another.
-    fn title(&self, label: Option<&str>) -> String {
-        let Column { label: own, unit, .. } = self.column;
-        let label = label.unwrap_or(own);
-        if unit.is_empty() { label.to_owned() } else { format!("{label}, {unit}") }
-    }
-
-    /// What is known of it in a setting, if anything was measured.
-    fn measured(&self, row: &Row<'_>) -> Option<Estimate> {
-        if self.is_verdict {
-            let mut verdicts = row.verdicts.iter();
-            let (_, [holds, ..]) = verdicts.find(|(column, _)| column.id == self.column.id)?;
-            let n = row.n;
-            return (n > 0).then(|| {
-                let middle = 100.0 * *holds as f64 / n as f64;
-                let (low, high) = wilson_interval(*holds, n);
-                Estimate { middle, band: Some((100.0 * low, 100.0 * high)), n }
-            });
-        }
-        let (n, values) = self.values(row)?;
-        let middle = values.mean;
-        let band = values.ci95.map(|half| (middle - half, middle + half));
-        Some(Estimate { middle, band, n })
-    }
-
-    /// What a readout came to in a setting, and in how many runs.
-    fn values(&self, row: &Row<'_>) -> Option<(usize, SampleStatistics)> {
-        let (_, summary) = row.readout.iter().find(|(column, _)| column.id == self.column.id)?;
-        Some((summary.n, summary.of?))
-    }
-
-    /// A point in words.
-    fn words(&self, row: &Row<'_>, place: &str) -> String {
-        let Some(Estimate { middle, band, n }) = self.measured(row) else {
-            return format!("{place}: nothing was measured");
-        };
-        let Column { label, unit, .. } = self.column;
-        let unit = if unit.is_empty() { "" } else { &format!(" {unit}") };
-        let band = band.map(|(low, high)| {
-            format!(", 95 % confidence interval {} to {}", format_short(low), format_short(high))
-        });
-        let found =
-            row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.what));
-        format!(
-            "{place}: {label} {}{unit}{}, {n} runs{}",
-            format_short(middle),
-            band.unwrap_or_default(),
-            found.unwrap_or_default()
-        )
-    }
-}
-
-/// A varied parameter and its raw values.
-struct VariedParam<'a> {
-    spec: &'a Spec,
-    raw: Vec<u64>,
-}
-
-impl<'a> VariedParam<'a> {
-    fn new(spec: &'a Spec, values: &[String]) -> Self {
-        let raw = values.iter().map(|value| spec.parse(value, spec.default).0);
-        Self { spec, raw: raw.collect() }
-    }
-
-    /// A value for people.
-    fn name(&self, at: usize) -> String {
-        self.spec.display(self.raw[at])
-    }
-
-    /// Its values as numbers in a unit that suits the largest; none of a choice or a switch.
-    fn numbers(&self) -> Option<(Vec<f64>, &'static str)> {
-        let most = self.raw.iter().copied().fold(0, u64::max);
-        let (one, unit) = match self.spec.kind {
-            Kind::Count { unit } => (1.0, unit),
-            Kind::Rate { .. } if self.spec.factor => (1e5, "×"),
-            Kind::Rate { unit } => (1e3, unit),
-            Kind::Share => (1e4, "%"),
-            Kind::Duration => match most {
-                ..1_000 => (1.0, "\u{b5}s"),
-                1_000..10_000_000 => (1e3, "ms"),
-                _ => (1e6, "s"),
-            },
-            Kind::Switch | Kind::Choice(_) | Kind::Seed => return None,
-        };
-        Some((self.raw.iter().map(|raw| *raw as f64 / one).collect(), unit))
-    }
-
-    /// Its axis with so many ticks, and where on it its values are.
-    fn axis(&self, ticks_max: usize, log: bool) -> (Axis, Vec<f64>) {
-        let Some((numbers, unit)) = self.numbers() else { return self.names() };
-        let title = if unit.is_empty() || unit == self.spec.label {
-            self.spec.label.to_owned()
-        } else {
-            format!("{}, {unit}", self.spec.label)
-        };
-        let range = span(numbers.iter().copied());
-        let axis = match self.spec.scale {
-            scale if (log || scale == Scale::Log) && range.0 > 0.0 => {
-                Axis::log(format!("{title}, {LOG}"), range, ticks_max)
-            }
-            _ => Axis::linear(title, range, ticks_max),
-        };
-        (axis.with_ticks_at(&numbers, ticks_max), numbers)
-    }
-
-    /// An axis with a place for each value.
-    fn names(&self) -> (Axis, Vec<f64>) {
-        let names = (0..self.raw.len()).map(|at| self.name(at));
-        let places = (0..self.raw.len()).map(|at| at as f64);
-        (Axis::named(self.spec.label, names), places.collect())
-    }
-}
-
-/// The smallest and the largest.
-fn span(values: impl Iterator<Item = f64>) -> (f64, f64) {
+/// Returns the minimum and the maximum. Without values, the minimum exceeds the maximum.
+fn min_max(values: impl Iterator<Item = f64>) -> (f64, f64) {
     values.fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), value| {
         (low.min(value), high.max(value))
     })
@@ -311,16 +187,17 @@ fn span(values: impl Iterator<Item = f64>) -> (f64, f64) {
 const NOTE_MEAN: &str = "mean of the runs, with its 95 % confidence interval";
 const NOTE_SHARE: &str = "share of the runs, with its 95 % confidence interval";
 
-fn lines(scene: &mut Scene, drawn: &PlotData<'_>, width: f32) {
-    let PlotData { curves, chart, x, rows } = drawn;
+fn draw_line_chart(scene: &mut Scene, data: &PlotData<'_>, width: f32) {
+    let PlotData { curves, chart, x, rows } = data;
     let log = chart.is_some_and(|chart| chart.log);
-    let (axis, places) = x.axis((width / 64.0) as usize, log);
-    let mut series: Vec<Series> = curves.iter().map(|line| line.series(x, &places, rows)).collect();
+    let (axis, positions) = x.axis((width / X_TICK_SPACING) as usize, log);
+    let mut series: Vec<Series> =
+        curves.iter().map(|line| line.series(x, &positions, rows)).collect();
     if let ([line], Some(_)) = (&curves[..], x.numbers()) {
-        let beside = line.percentiles(&places, rows);
-        if !beside.is_empty() {
+        let percentiles = line.percentiles(&positions, rows);
+        if !percentiles.is_empty() {
             series[0].name = "mean".to_owned();
-            series.extend(beside);
+            series.extend(percentiles);
         }
     }
     let ends = series.iter().flat_map(|series| &series.samples).flat_map(|sample| {
@@ -329,45 +206,48 @@ fn lines(scene: &mut Scene, drawn: &PlotData<'_>, width: f32) {
     });
     let quantity = &curves[0].quantity;
     let title = quantity.title(chart.map(|chart| chart.label));
-    let y = match span(ends) {
+    let y = match min_max(ends) {
         _ if quantity.is_verdict => Axis::linear(title, (0.0, 100.0), 5),
         (low, high) if low > high => Axis::linear(title, (0.0, 1.0), 5),
-        range if log && range.0 > 0.0 => Axis::log(format!("{title}, {LOG}"), range, 6),
-        // What is far from nothing is looked at closely.
+        range if log && range.0 > 0.0 => Axis::log(format!("{title}, {LOG_SCALE_NOTE}"), range, 6),
+        // If all values are far from zero, the axis omits zero to show their differences.
         (low, high) if low > high / 2.0 => Axis::linear(title, (low, high), 5),
         (low, high) => Axis::linear(title, (low.min(0.0), high), 5),
     };
     let note = if quantity.is_verdict { NOTE_SHARE } else { NOTE_MEAN };
-    scene.clear(width, (width * 0.5).clamp(260.0, 380.0));
+    scene.clear(width, (width * 0.5).clamp(HEIGHT_MIN, HEIGHT_MAX));
     let bounds = scene.bounds();
     LineChart { x: &axis, y: &y, note, series: &series, rules: &[] }.draw(scene, bounds);
 }
 
-/// The first parameter downwards, the second to the right.
-fn heat(scene: &mut Scene, drawn: &PlotData<'_>, across: &VariedParam<'_>, width: f32) {
-    /// The narrowest column: a finger's width.
-    const COLUMN: f32 = 48.0;
-    let PlotData { curves, x: down, rows, .. } = drawn;
+/// Draws a heat map whose rows are the first parameter and whose columns are the second.
+fn draw_heat_map(scene: &mut Scene, data: &PlotData<'_>, across: &VariedParam<'_>, width: f32) {
+    /// The share of the width that remains for the columns beside the row labels.
+    const COLUMNS_SHARE: f32 = 0.7;
+    /// The width that a finger needs to tap a cell.
+    const COLUMN_WIDTH_MIN: f32 = 48.0;
+    let PlotData { curves, x: down, rows, .. } = data;
     let quantity = &curves[0].quantity;
-    let ((columns, _), (named, _)) = (across.names(), down.names());
+    let ((columns, _), (row_axis, _)) = (across.categorical_axis(), down.categorical_axis());
     let count = across.raw.len();
     let mut cells = Vec::new();
-    for (at, row) in rows.iter().enumerate() {
-        let (i, j) = (at / count, at % count);
-        let (above, left) = (format!("{} {}", down.spec.label, down.name(i)), across.name(j));
-        let place = format!("{above}, {} {left}", across.spec.label);
+    for (index, row) in rows.iter().enumerate() {
+        let (i, j) = (index / count, index % count);
+        let (row_label, column_value) =
+            (format!("{} {}", down.spec.label, down.name(i)), across.name(j));
+        let setting = format!("{row_label}, {} {column_value}", across.spec.label);
         cells.push(Cell {
             column: j,
             row: i,
-            value: quantity.measured(row).map(|measured| measured.middle),
-            label: quantity.words(row, &place),
+            value: quantity.estimate(row).map(|estimate| estimate.value),
+            label: quantity.describe(row, &setting),
             target: row.worst.as_ref().map(|worst| Address(&worst.link).into()).unwrap_or_default(),
         });
     }
     let note = if quantity.is_verdict { "share of the runs" } else { "mean of the runs" };
     let title = quantity.title(None);
-    let heat = HeatMap { title: &title, note, columns: &columns, rows: &named, cells: &cells };
-    let width = width.max(count as f32 * COLUMN / 0.7);
+    let heat = HeatMap { title: &title, note, columns: &columns, rows: &row_axis, cells: &cells };
+    let width = width.max(count as f32 * COLUMN_WIDTH_MIN / COLUMNS_SHARE);
     scene.clear(width, heat.height(width));
     let bounds = scene.bounds();
     heat.draw(scene, bounds);
@@ -376,37 +256,37 @@ fn heat(scene: &mut Scene, drawn: &PlotData<'_>, across: &VariedParam<'_>, width
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sweep::{Outcomes, ResultOptions, SweepRequest, WorstCriterion, run};
+    use crate::sweep::{Column, Outcomes, ResultOptions, SweepRequest, WorstCriterion, run};
     use figure::VerdictStatus;
     use scene::Hit;
 
-    fn swept(link: &str, vary: &[&str]) -> (Plan, Outcomes) {
-        swept_under(4, link, vary)
+    fn run_sweep(link: &str, vary: &[&str]) -> (Plan, Outcomes) {
+        run_sweep_with_seeds(4, link, vary)
     }
 
-    fn swept_under(seeds: u64, link: &str, vary: &[&str]) -> (Plan, Outcomes) {
+    fn run_sweep_with_seeds(seeds: u64, link: &str, vary: &[&str]) -> (Plan, Outcomes) {
         let (figure, _) = open::link(link).expect("a link");
         let vary =
-            vary.iter().map(|typed| SweepRequest::parse_vary(typed).expect("values")).collect();
-        let asked = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
-        let plan = Plan::new(figure.as_ref(), asked).expect("a plan");
+            vary.iter().map(|text| SweepRequest::parse_vary(text).expect("values")).collect();
+        let request = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
+        let plan = Plan::new(figure.as_ref(), request).expect("a plan");
         let outcomes = (0..plan.run_count()).map(|index| run(&plan, index).ok()).collect();
         (plan, outcomes)
     }
 
     #[test]
-    fn every_readout_and_verdict_can_be_plotted() {
+    fn every_metric_and_verdict_can_be_plotted() {
         let cases: [&[&str]; 3] =
             [&["lat=5ms,20ms,80ms"], &["mode=cp,ap"], &["mode=cp,ap", "n=3,5,7"]];
         for vary in cases {
-            let (plan, outcomes) = swept("cap?len=500ms", vary);
+            let (plan, outcomes) = run_sweep("cap?len=500ms", vary);
             let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
             for Column { id, .. } in plan.columns().into_iter().chain(plan.verdicts()) {
                 for width in [300.0, 900.0] {
                     let scene = plot(&plan, &rows, PlotOptions { of: id, width }).expect("a plot");
                     assert_eq!(scene.validate(), Ok(()), "{vary:?} {id} {width}");
-                    let named = |hit: &&Hit| !hit.target.as_str().starts_with("key:");
-                    let points: Vec<_> = scene.hits.iter().filter(named).collect();
+                    let is_point = |hit: &&Hit| !hit.target.as_str().starts_with("key:");
+                    let points: Vec<_> = scene.hits.iter().filter(is_point).collect();
                     let links = points.iter().all(|hit| hit.target.as_str().starts_with("cap?"));
                     assert!(links && points.len() <= plan.settings.len(), "{vary:?} {id}");
                 }
@@ -415,11 +295,11 @@ mod tests {
     }
 
     #[test]
-    fn a_point_says_what_it_is_and_leads_to_its_worst_run() {
-        let (plan, outcomes) = swept("cap?len=500ms", &["lat=5ms,20ms"]);
-        let shown =
+    fn a_point_has_a_description_and_links_to_its_worst_run() {
+        let (plan, outcomes) = run_sweep("cap?len=500ms", &["lat=5ms,20ms"]);
+        let options =
             ResultOptions { worst: Some(WorstCriterion::parse("p99")), ..ResultOptions::default() };
-        let rows = shown.rows(&plan, &outcomes).expect("rows");
+        let rows = options.rows(&plan, &outcomes).expect("rows");
         let scene = plot(&plan, &rows, PlotOptions { of: "p99", width: 600.0 }).expect("a plot");
         let worst = rows[0].worst.as_ref().expect("a worst run");
         let hit = scene.hits.iter().find(|hit| hit.target.as_str() == worst.link).expect("a point");
@@ -435,14 +315,14 @@ mod tests {
         );
     }
 
-    /// The names in the legend of a readout's chart.
+    /// Returns the names in the legend of a plot.
     fn keys(seeds: u64, vary: &str, of: &str) -> Vec<String> {
-        let (plan, outcomes) = swept_under(seeds, "hol?n=10", &[vary]);
-        let shown = ResultOptions {
+        let (plan, outcomes) = run_sweep_with_seeds(seeds, "hol?n=10", &[vary]);
+        let options = ResultOptions {
             worst: Some(WorstCriterion::parse("tcp-done")),
             ..ResultOptions::default()
         };
-        let rows = shown.rows(&plan, &outcomes).expect("rows");
+        let rows = options.rows(&plan, &outcomes).expect("rows");
         let scene = plot(&plan, &rows, PlotOptions { of, width: 600.0 }).expect("a plot");
         assert_eq!(scene.validate(), Ok(()));
         let keys = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("key:"));
@@ -450,30 +330,31 @@ mod tests {
     }
 
     #[test]
-    fn percentiles_are_drawn_beside_the_mean_where_runs_are_enough() {
+    fn percentiles_are_drawn_only_with_enough_runs() {
         assert_eq!(keys(100, "loss=1%,4%", "tcp-done"), ["mean", "median", "99th percentile"]);
         assert_eq!(keys(99, "loss=1%,4%", "tcp-done"), ["mean", "median"]);
         assert_eq!(keys(1, "loss=1%,4%", "tcp-done"), [""; 0]);
-        // One value makes no line, names have none, and a share has no percentiles.
+        // A single value, a categorical axis and a verdict get no percentile lines.
         assert_eq!(keys(4, "loss=1%", "tcp-done"), [""; 0]);
         assert_eq!(keys(4, "cc=newreno,cubic", "tcp-done"), [""; 0]);
         assert_eq!(keys(4, "loss=1%,4%", "tcp-held"), [""; 0]);
     }
 
     #[test]
-    fn a_verdict_is_called_by_what_is_so_where_it_holds() {
-        let (plan, outcomes) = swept("hol?n=10", &["loss=1%,4%"]);
+    fn a_verdict_is_plotted_with_the_label_of_its_property() {
+        let (plan, outcomes) = run_sweep("hol?n=10", &["loss=1%,4%"]);
         let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
         let scene =
             plot(&plan, &rows, PlotOptions { of: "tcp-order", width: 600.0 }).expect("a plot");
-        let words = "message loss 1 %: TCP delivers each frame once, in order 100 % of runs, ";
-        assert!(scene.hits[0].label.starts_with(words), "{}", scene.hits[0].label);
+        let prefix = "message loss 1 %: TCP delivers each frame once, in order 100 % of runs, ";
+        assert!(scene.hits[0].label.starts_with(prefix), "{}", scene.hits[0].label);
     }
 
-    /// The words of a verdict that does not hold as a run begins are not those that a sweep needs.
+    /// A sweep labels a verdict with its initial label. A verdict that does not hold initially
+    /// therefore needs a label in `Entry::claims`.
     #[test]
-    fn every_verdict_has_words_for_where_it_holds() {
-        let mut without = Vec::new();
+    fn every_verdict_has_a_label_for_its_property() {
+        let mut unlabelled = Vec::new();
         for entry in diagrams::ENTRIES {
             for query in
                 lessons::of(entry.id).examples.iter().map(lessons::Example::query).chain([""])
@@ -483,40 +364,40 @@ mod tests {
                     let claimed = entry.claims.iter().any(|(id, _)| *id == verdict.id);
                     !claimed && verdict.standing != VerdictStatus::Holds
                 });
-                without.extend(others.map(|verdict| (entry.id, verdict.id, verdict.label)));
+                unlabelled.extend(others.map(|verdict| (entry.id, verdict.id, verdict.label)));
             }
         }
-        assert_eq!(without, []);
+        assert_eq!(unlabelled, []);
     }
 
     #[test]
-    fn what_cannot_be_drawn_is_said() {
-        let (plan, outcomes) = swept("cap?len=500ms", &["n=3,5"]);
+    fn plotting_needs_a_known_quantity_and_a_varied_parameter() {
+        let (plan, outcomes) = run_sweep("cap?len=500ms", &["n=3,5"]);
         let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
-        let said =
-            plot(&plan, &rows, PlotOptions { of: "speed", width: 600.0 }).expect_err("no readout");
-        assert_eq!(said.to_string(), "these runs have no verdict or metric \"speed\"");
-        let (plan, outcomes) = swept("cap?len=500ms", &[]);
+        let error = plot(&plan, &rows, PlotOptions { of: "speed", width: 600.0 })
+            .expect_err("an unknown metric");
+        assert_eq!(error.to_string(), "these runs have no verdict or metric \"speed\"");
+        let (plan, outcomes) = run_sweep("cap?len=500ms", &[]);
         let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
-        let said =
-            plot(&plan, &rows, PlotOptions { of: "p99", width: 600.0 }).expect_err("no direction");
-        assert_eq!(said, Error::Directions(0));
+        let error = plot(&plan, &rows, PlotOptions { of: "p99", width: 600.0 })
+            .expect_err("no varied parameter");
+        assert_eq!(error, Error::PlotDimensions(0));
     }
 
     #[test]
-    fn a_chart_of_the_diagram_has_closed_forms_beside_what_was_measured() {
+    fn a_diagrams_chart_shows_closed_forms_and_measurements() {
         for (link, of, closed) in [
             ("hol?n=20", "done", 1),
             ("hol?n=20", "stalled", 2),
             ("hol?n=20&mode=window", "goodput", 1),
             ("hol?n=20&mode=window", "done", 0),
         ] {
-            let (plan, outcomes) = swept(link, &["loss=1%,4%"]);
-            let shown = ResultOptions {
+            let (plan, outcomes) = run_sweep(link, &["loss=1%,4%"]);
+            let options = ResultOptions {
                 worst: Some(WorstCriterion::parse("tcp-done")),
                 ..ResultOptions::default()
             };
-            let rows = shown.rows(&plan, &outcomes).expect("rows");
+            let rows = options.rows(&plan, &outcomes).expect("rows");
             for width in [300.0, 900.0] {
                 let scene = plot(&plan, &rows, PlotOptions { of, width }).expect("a plot");
                 assert_eq!(scene.validate(), Ok(()), "{link} {of} {width}");
@@ -530,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn charts_are_over_parameters_and_of_readouts_that_there_are() {
+    fn charts_refer_to_existing_parameters_and_metrics() {
         for entry in diagrams::ENTRIES {
             for chart in entry.charts {
                 let (key, values) = chart.over;
@@ -539,19 +420,19 @@ mod tests {
                 for value in values.split(", ") {
                     assert_eq!(spec.parse(value, spec.default).1, None, "{} {value}", chart.id);
                 }
-                let readout = |link: &str| {
+                let metrics = |link: &str| {
                     let (figure, _) = open::link(link).expect("a link");
                     let report = figure.report();
                     assert!(report.verdicts.iter().all(|verdict| verdict.id != chart.id));
-                    report.readout.into_iter().map(|reading| reading.id).collect::<Vec<_>>()
+                    report.readout.into_iter().map(|metric| metric.id).collect::<Vec<_>>()
                 };
                 let links = lessons::of(entry.id).examples.iter().map(lessons::Example::query);
                 let links = links.chain([""]).map(|query| format!("{}?{query}", entry.id));
-                let there: Vec<_> = links.flat_map(|link| readout(&link)).collect();
+                let metric_ids: Vec<_> = links.flat_map(|link| metrics(&link)).collect();
                 for curve in chart.curves {
-                    assert!(there.contains(&curve.of), "{} has no {}", entry.id, curve.of);
+                    assert!(metric_ids.contains(&curve.of), "{} has no {}", entry.id, curve.of);
                 }
-                assert!(!there.contains(&chart.id), "{} is a readout", chart.id);
+                assert!(!metric_ids.contains(&chart.id), "{} is also a metric", chart.id);
             }
         }
     }

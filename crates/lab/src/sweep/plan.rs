@@ -26,8 +26,8 @@ impl SweepRequest {
     /// Parses a parameter and its values, such as `et=100ms,150ms`. Returns `None` if the text has
     /// no `=`.
     #[must_use]
-    pub fn parse_vary(typed: &str) -> Option<(String, Vec<String>)> {
-        let (key, values) = typed.split_once('=')?;
+    pub fn parse_vary(text: &str) -> Option<(String, Vec<String>)> {
+        let (key, values) = text.split_once('=')?;
         Some((key.to_owned(), values.split(',').map(str::to_owned).collect()))
     }
 }
@@ -44,6 +44,7 @@ pub struct Plan {
     /// Every combination of those values. The last parameter varies fastest.
     pub settings: Vec<Setting>,
     /// The warnings from opening the settings' links.
+    // RENAME issues warnings
     pub issues: Vec<Warning>,
 }
 
@@ -55,6 +56,7 @@ pub struct Setting {
     /// The link, without a seed.
     pub link: String,
     /// The metrics.
+    // RENAME readout metrics
     pub readout: Vec<Column>,
     /// The verdicts. Each is measured as the share of runs in which it holds.
     pub verdicts: Vec<Column>,
@@ -104,7 +106,7 @@ impl Plan {
             charts: self.charts().into_iter().map(ChartSummary::of).collect(),
             readout: self.columns(),
             verdicts: self.verdicts(),
-            issues: self.issues.iter().map(|issue| &*issue.message).collect(),
+            issues: self.issues.iter().map(|warning| &*warning.message).collect(),
         }
     }
 
@@ -113,10 +115,10 @@ impl Plan {
     /// # Errors
     /// Fails if a parameter or value is invalid, the diagram has no seed or no metrics, or the
     /// number of runs is out of range.
-    pub fn new(figure: &dyn Figure, asked: SweepRequest) -> Result<Self, Error> {
+    pub fn new(figure: &dyn Figure, request: SweepRequest) -> Result<Self, Error> {
         let mut vary: Vec<(String, Vec<String>)> = Vec::new();
-        for (key, values) in &asked.vary {
-            let (spec, values) = values_of(figure, key, values)?;
+        for (key, values) in &request.vary {
+            let (spec, values) = parse_values(figure, key, values)?;
             if vary.iter().any(|(other, _)| other == spec.id) {
                 return Err(Error::Twice(spec.id));
             }
@@ -125,15 +127,20 @@ impl Plan {
         let seed = figure.entry().seed().ok_or(Error::NoSeed)?;
         let mut link = figure.link(false);
         link.pairs.retain(|(key, _)| key != seed.id);
-        let (settings, issues) = (Vec::new(), Vec::new());
-        let mut plan = Self { link: link.to_string(), seeds: asked.seeds, vary, settings, issues };
-        plan.check(asked.runs_max)?;
+        let mut plan = Self {
+            link: link.to_string(),
+            seeds: request.seeds,
+            vary,
+            settings: Vec::new(),
+            issues: Vec::new(),
+        };
+        plan.check(request.runs_max)?;
         for values in plan.grid() {
             let setting = plan.setting(&link, values)?;
             plan.settings.push(setting);
         }
         if plan.settings.iter().all(|setting| setting.readout.is_empty()) {
-            return Err(Error::NothingToMeasure(link.diagram));
+            return Err(Error::NoMetrics(link.diagram));
         }
         Ok(plan)
     }
@@ -145,34 +152,38 @@ impl Plan {
         let (link, _) = Link::parse(&self.link);
         let charts = open::entry(&link.diagram).map_or(&[][..], |entry| entry.charts);
         let columns = self.columns();
-        let of = |chart: &'static Chart| {
+        let with_metrics = |chart: &'static Chart| {
             let find = |id| columns.iter().copied().find(|column| column.id == id);
-            let of: Vec<_> = chart.curves.iter().filter_map(|curve| find(curve.of)).collect();
-            of.first().is_some_and(|first| first.id == chart.curves[0].of).then_some((chart, of))
+            let metrics: Vec<_> = chart.curves.iter().filter_map(|curve| find(curve.of)).collect();
+            metrics
+                .first()
+                .is_some_and(|first| first.id == chart.curves[0].of)
+                .then_some((chart, metrics))
         };
-        charts.iter().filter_map(of).collect()
+        charts.iter().filter_map(with_metrics).collect()
     }
 
     /// Checks that the number of runs is within range.
     ///
     /// # Errors
-    /// Fails if there are no runs, or more than `most`.
-    pub fn check(&self, most: u64) -> Result<(), Error> {
+    /// Fails if there are no runs, or more than `max`.
+    pub fn check(&self, max: u64) -> Result<(), Error> {
         let grid = self.vary.iter().map(|(_, values)| values.len() as u64);
         let seeds = self.seeds.end.saturating_sub(self.seeds.start);
         let runs = grid.fold(seeds, u64::saturating_mul);
-        if runs == 0 || runs > most { Err(Error::Runs { runs, most }) } else { Ok(()) }
+        if runs == 0 || runs > max { Err(Error::RunCount { runs, max }) } else { Ok(()) }
     }
 
     /// Returns all combinations of the varied values.
     pub fn grid(&self) -> Vec<Vec<String>> {
         let mut grid = vec![Vec::new()];
         for (_, values) in &self.vary {
-            let with = |row: &Vec<String>, value: &String| {
+            let extended = |row: &Vec<String>, value: &String| {
                 [&row[..], std::slice::from_ref(value)].concat()
             };
             let rows = grid.iter();
-            grid = rows.flat_map(|row| values.iter().map(move |value| with(row, value))).collect();
+            grid =
+                rows.flat_map(|row| values.iter().map(move |value| extended(row, value))).collect();
         }
         grid
     }
@@ -183,18 +194,18 @@ impl Plan {
             link.pairs.retain(|(other, _)| other != key);
             link.pairs.push((key.clone(), value.clone()));
         }
-        let (figure, issues) = open::link(&link.to_string())?;
-        self.issues.extend(issues);
+        let (figure, warnings) = open::link(&link.to_string())?;
+        self.issues.extend(warnings);
         let (report, claims) = (figure.report(), figure.entry().claims);
-        let own = report.readout.into_iter().filter(|reading| !reading.beside);
-        let readout = own.map(|reading| Column {
-            id: reading.id.to_owned(),
-            label: reading.label.to_owned(),
-            unit: reading.unit.to_owned(),
+        let main_run_metrics = report.readout.into_iter().filter(|metric| !metric.beside);
+        let metrics = main_run_metrics.map(|metric| Column {
+            id: metric.id.to_owned(),
+            label: metric.label.to_owned(),
+            unit: metric.unit.to_owned(),
         });
         let verdicts = report.verdicts.into_iter().map(|Verdict { id, label, .. }| {
-            let claim = claims.iter().find(|(of, _)| *of == id);
-            let label = claim.map_or(label, |(_, words)| (*words).to_owned());
+            let claim = claims.iter().find(|(claim_id, _)| *claim_id == id);
+            let label = claim.map_or(label, |(_, text)| (*text).to_owned());
             Column { id: id.to_owned(), label, unit: "% of runs".to_owned() }
         });
         let mut link = figure.link(false);
@@ -203,7 +214,7 @@ impl Plan {
         Ok(Setting {
             values,
             link: link.to_string(),
-            readout: readout.collect(),
+            readout: metrics.collect(),
             verdicts: verdicts.collect(),
         })
     }
@@ -224,22 +235,22 @@ impl Plan {
         (shard.index..self.run_count()).step_by(shard.of).collect()
     }
 
-    /// Returns the index of the run at position `turn` of the execution order. That order covers
+    /// Returns the index of the run at `position` of the execution order. That order covers
     /// the first seed of every setting, then the second, and so on. An interrupted sweep therefore
     /// has about the same number of runs for each setting.
-    pub fn interleaved_index(&self, turn: usize) -> usize {
+    pub fn interleaved_index(&self, position: usize) -> usize {
         let settings = self.settings.len();
-        turn % settings * self.seed_count() + turn / settings
+        position % settings * self.seed_count() + position / settings
     }
 
     /// Returns the distinct metrics of all settings. If an id has several units, the first is used.
     pub fn columns(&self) -> Vec<&Column> {
-        each_once(self.settings.iter().flat_map(|setting| &setting.readout))
+        distinct_by_id(self.settings.iter().flat_map(|setting| &setting.readout))
     }
 
     /// Returns the distinct verdicts of all settings.
     pub fn verdicts(&self) -> Vec<&Column> {
-        each_once(self.settings.iter().flat_map(|setting| &setting.verdicts))
+        distinct_by_id(self.settings.iter().flat_map(|setting| &setting.verdicts))
     }
 
     /// Returns the command line that runs this sweep.
@@ -256,8 +267,8 @@ impl Plan {
 
     /// Returns the setting and the seed of the run at `index`.
     pub fn setting_and_seed(&self, index: usize) -> (&Setting, u64) {
-        let each = self.seed_count();
-        (&self.settings[index / each], self.seeds.start + (index % each) as u64)
+        let seed_count = self.seed_count();
+        (&self.settings[index / seed_count], self.seeds.start + (index % seed_count) as u64)
     }
 }
 
@@ -282,18 +293,18 @@ impl Setting {
     }
 }
 
-fn each_once<'a>(all: impl Iterator<Item = &'a Column>) -> Vec<&'a Column> {
+fn distinct_by_id<'a>(all: impl Iterator<Item = &'a Column>) -> Vec<&'a Column> {
     let mut seen: Vec<&Column> = Vec::new();
-    for one in all {
-        if !seen.iter().any(|other| other.id == one.id) {
-            seen.push(one);
+    for column in all {
+        if !seen.iter().any(|other| other.id == column.id) {
+            seen.push(column);
         }
     }
     seen
 }
 
 /// Looks up a varied parameter, validates its values and converts them to canonical link syntax.
-fn values_of(
+fn parse_values(
     figure: &dyn Figure,
     key: &str,
     values: &[String],
@@ -306,21 +317,22 @@ fn values_of(
     if spec.kind == Kind::Seed {
         return Err(Error::VariesSeed);
     }
-    let invalid = |problem: String| Error::Value { key: spec.id, wrong: problem };
-    let mut written = Vec::new();
+    let invalid = |problem: String| Error::Value { key: spec.id, problem };
+    let mut texts = Vec::new();
     for value in values {
         if value.trim().is_empty() {
             return Err(invalid("a value is missing".to_owned()));
         }
-        let parsed =
-            spec.parse_strict(value).map_err(|error| invalid(spec.describe_invalid(value, error)))?;
+        let parsed = spec
+            .parse_strict(value)
+            .map_err(|error| invalid(spec.describe_invalid(value, error)))?;
         let text = spec.text(parsed);
-        if written.contains(&text) {
+        if texts.contains(&text) {
             return Err(invalid(format!("{text} is given twice")));
         }
-        written.push(text);
+        texts.push(text);
     }
-    Ok((spec, written))
+    Ok((spec, texts))
 }
 
 #[cfg(test)]
@@ -336,7 +348,7 @@ mod tests {
             ("4.5", "is too precise"),
             ("3; it is", "is not a whole number"),
         ] {
-            let error = values_of(figure.as_ref(), "n", &[value.to_owned()]).expect_err(value);
+            let error = parse_values(figure.as_ref(), "n", &[value.to_owned()]).expect_err(value);
             assert_eq!(error.to_string(), format!("n: replicas: \"{value}\" {problem}"));
         }
     }

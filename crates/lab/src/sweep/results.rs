@@ -12,13 +12,14 @@ use serde::{Serialize, Serializer};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResultOptions {
     /// The ids of the metrics to include, or `None` for all.
+    // RENAME readout metrics
     pub readout: Option<Vec<String>>,
     /// The criterion for the worst run. The default is the setting's first verdict.
     pub worst: Option<WorstCriterion>,
 }
 
 /// The verdict statuses, in the order of their counts in a row.
-pub const STANDINGS: [VerdictStatus; 3] =
+pub const STATUSES: [VerdictStatus; 3] =
     [VerdictStatus::Holds, VerdictStatus::Violated, VerdictStatus::Unknown];
 
 /// The result of one setting.
@@ -30,8 +31,9 @@ pub struct Row<'a> {
     /// The number of runs.
     pub n: usize,
     /// The statistics of each metric.
+    // RENAME readout metrics
     pub readout: Vec<(&'a Column, Summary)>,
-    /// For each verdict, the number of runs with each status of [`STANDINGS`].
+    /// For each verdict, the number of runs with each status of [`STATUSES`].
     pub verdicts: Vec<(&'a Column, [usize; 3])>,
     /// The worst run, if anything was measured.
     pub worst: Option<WorstRun>,
@@ -44,20 +46,24 @@ impl ResultOptions {
     /// Fails if an id is unknown, or if the options ask for the minimum of a verdict.
     pub fn check(&self, plan: &Plan) -> Result<(), Error> {
         let ids = |all: Vec<&Column>| all.into_iter().map(|column| column.id.clone()).collect();
-        let readout: Vec<String> = ids(plan.columns());
-        let absent = self.readout.iter().flatten().find(|id| !readout.contains(id));
+        let metrics: Vec<String> = ids(plan.columns());
+        let absent = self.readout.iter().flatten().find(|id| !metrics.contains(id));
         if let Some(id) = absent {
-            return Err(Error::NoReadout { id: id.clone(), there: readout });
+            return Err(Error::NoReadout { id: id.clone(), there: metrics });
         }
-        let Some(WorstCriterion { id, least }) = &self.worst else { return Ok(()) };
-        let mut there: Vec<String> = ids(plan.verdicts());
-        let is_verdict = there.contains(id);
-        if *least && is_verdict {
-            let first = readout.first().or(there.first()).cloned().unwrap_or_default();
-            return Err(Error::LeastVerdict { id: id.clone(), first });
+        let Some(WorstCriterion { id, is_minimum }) = &self.worst else { return Ok(()) };
+        let mut available: Vec<String> = ids(plan.verdicts());
+        let is_verdict = available.contains(id);
+        if *is_minimum && is_verdict {
+            let example = metrics.first().or(available.first()).cloned().unwrap_or_default();
+            return Err(Error::LeastVerdict { id: id.clone(), example });
         }
-        there.extend(readout);
-        if there.contains(id) { Ok(()) } else { Err(Error::NoWorst { id: id.clone(), there }) }
+        available.extend(metrics);
+        if available.contains(id) {
+            Ok(())
+        } else {
+            Err(Error::NoWorst { id: id.clone(), there: available })
+        }
     }
 
     /// Summarizes the outcomes, with one row per setting.
@@ -73,37 +79,39 @@ impl ResultOptions {
     #[must_use]
     pub fn worst_criterion(&self, plan: &Plan, row: usize) -> WorstCriterion {
         let first = || plan.settings[row].verdicts.first().map(|column| column.id.clone());
-        self.worst
-            .clone()
-            .unwrap_or_else(|| WorstCriterion { id: first().unwrap_or_default(), least: false })
+        self.worst.clone().unwrap_or_else(|| WorstCriterion {
+            id: first().unwrap_or_default(),
+            is_minimum: false,
+        })
     }
 
     fn row<'a>(&self, plan: &'a Plan, row: usize, outcomes: &Outcomes) -> Result<Row<'a>, Error> {
-        let (setting, each) = (&plan.settings[row], plan.seed_count());
-        let all = &outcomes[row * each..][..each];
+        let (setting, seed_count) = (&plan.settings[row], plan.seed_count());
+        let all = &outcomes[row * seed_count..][..seed_count];
         let runs: Vec<_> = all.iter().flatten().collect();
         let columns = setting.readout.iter().enumerate();
-        let columns = columns.filter(|(_, column)| self.has(&column.id));
-        let readout = columns.map(|(at, column)| {
-            let values: Vec<_> = runs.iter().map(|run| run.values[at].map(Amount::get)).collect();
+        let columns = columns.filter(|(_, column)| self.includes_metric(&column.id));
+        let metrics = columns.map(|(index, column)| {
+            let values: Vec<_> =
+                runs.iter().map(|run| run.values[index].map(Amount::get)).collect();
             (column, Summary::of(&values))
         });
-        let verdicts = setting.verdicts.iter().enumerate().map(|(at, column)| {
-            let count = |standing| runs.iter().filter(|run| run.verdicts[at] == standing).count();
-            (column, STANDINGS.map(count))
+        let verdicts = setting.verdicts.iter().enumerate().map(|(index, column)| {
+            let count = |status| runs.iter().filter(|run| run.verdicts[index] == status).count();
+            (column, STATUSES.map(count))
         });
         Ok(Row {
             values: &setting.values,
             link: &setting.link,
             n: runs.len(),
-            readout: readout.collect(),
+            readout: metrics.collect(),
             verdicts: verdicts.collect(),
             worst: self.worst_criterion(plan, row).find(plan, row, all)?,
         })
     }
 
-    fn has(&self, readout: &String) -> bool {
-        self.readout.as_ref().is_none_or(|ids| ids.contains(readout))
+    fn includes_metric(&self, id: &String) -> bool {
+        self.readout.as_ref().is_none_or(|ids| ids.contains(id))
     }
 
     /// Returns the result in the documented JSON format.
@@ -120,21 +128,23 @@ impl ResultOptions {
     /// Returns the result as CSV, with a header line and one line per setting.
     #[must_use]
     pub fn csv(&self, plan: &Plan, rows: &[Row<'_>]) -> String {
-        let readout = plan.columns().into_iter().filter(|column| self.has(&column.id));
-        let readout: Vec<&str> = readout.map(|column| column.id.as_str()).collect();
+        let metrics = plan.columns().into_iter().filter(|column| self.includes_metric(&column.id));
+        let metrics: Vec<&str> = metrics.map(|column| column.id.as_str()).collect();
         let verdicts: Vec<&str> =
             plan.verdicts().into_iter().map(|column| column.id.as_str()).collect();
-        let mut head: Vec<String> = plan.vary.iter().map(|(key, _)| key.clone()).collect();
-        head.push("n".to_owned());
-        for id in &readout {
-            head.extend(["n", "mean", "ci95", "p50", "p99"].map(|of| format!("{id}.{of}")));
+        let mut header: Vec<String> = plan.vary.iter().map(|(key, _)| key.clone()).collect();
+        header.push("n".to_owned());
+        for id in &metrics {
+            header.extend(
+                ["n", "mean", "ci95", "p50", "p99"].map(|statistic| format!("{id}.{statistic}")),
+            );
         }
         for id in &verdicts {
-            head.extend(STANDINGS.map(|of| format!("{id}.{}", of.as_str())));
+            header.extend(STATUSES.map(|status| format!("{id}.{}", status.as_str())));
         }
-        head.push("worst".to_owned());
-        let lines = rows.iter().map(|row| row.cells(&readout, &verdicts));
-        [head].into_iter().chain(lines).map(|cells| csv(cells) + "\n").collect()
+        header.push("worst".to_owned());
+        let lines = rows.iter().map(|row| row.cells(&metrics, &verdicts));
+        [header].into_iter().chain(lines).map(|cells| csv(cells) + "\n").collect()
     }
 }
 
@@ -143,18 +153,18 @@ impl Row<'_> {
     #[must_use]
     pub fn summary(&self) -> Option<String> {
         let (link, _) = Link::parse(self.link);
-        let says = open::entry(&link.diagram).ok()?.says?;
-        says(&|id| {
+        let summarize = open::entry(&link.diagram).ok()?.says?;
+        summarize(&|id| {
             let found = self.readout.iter().find(|(column, _)| column.id == id);
             found.map(|(_, summary)| *summary)
         })
     }
 
-    /// In a line of CSV; empty where this setting has no such readout or verdict.
-    fn cells(&self, readout: &[&str], verdicts: &[&str]) -> Vec<String> {
+    /// Returns the row's CSV cells. A cell is empty if the setting lacks its metric or verdict.
+    fn cells(&self, metrics: &[&str], verdicts: &[&str]) -> Vec<String> {
         let mut cells = self.values.to_vec();
         cells.push(self.n.to_string());
-        for id in readout {
+        for id in metrics {
             let found = self.readout.iter().find(|(column, _)| column.id == *id);
             let n = found.map(|(_, summary)| summary.n.to_string()).unwrap_or_default();
             cells.push(n);
@@ -162,8 +172,8 @@ impl Row<'_> {
         }
         for id in verdicts {
             let found = self.verdicts.iter().find(|(column, _)| column.id == *id);
-            let count = |at: usize| found.map(|(_, counts)| counts[at].to_string());
-            cells.extend([0, 1, 2].map(|at| count(at).unwrap_or_default()));
+            let count = |index: usize| found.map(|(_, counts)| counts[index].to_string());
+            cells.extend([0, 1, 2].map(|index| count(index).unwrap_or_default()));
         }
         cells.push(self.worst.as_ref().map(|worst| worst.link.clone()).unwrap_or_default());
         cells
@@ -252,16 +262,20 @@ impl<'a> SweepRow<'a> {
 impl<'a> MetricSummary<'a> {
     fn of((column, summary): &(&'a Column, Summary)) -> Self {
         let Column { id, label, unit } = column;
-        let Summary { n, skipped, of } = *summary;
-        let amount = |of_values: fn(&SampleStatistics) -> f64| {
-            of.as_ref().map(of_values).and_then(Amount::new)
+        let Summary { n, skipped, of: statistics } = *summary;
+        let amount = |select: fn(&SampleStatistics) -> f64| {
+            statistics.as_ref().map(select).and_then(Amount::new)
         };
-        let (mean, p50, p99) = (amount(|of| of.mean), amount(|of| of.p50), amount(|of| of.p99));
-        let ci95 = of.and_then(|of| of.ci95).and_then(Amount::new);
+        let (mean, p50, p99) = (
+            amount(|sample| sample.mean),
+            amount(|sample| sample.p50),
+            amount(|sample| sample.p99),
+        );
+        let ci95 = statistics.and_then(|sample| sample.ci95).and_then(Amount::new);
         Self { id, label, unit, n, skipped, mean, ci95, p50, p99 }
     }
 }
 
-fn as_object<S: Serializer>(pairs: &[(&str, &str)], to: S) -> Result<S::Ok, S::Error> {
-    to.collect_map(pairs.iter().copied())
+fn as_object<S: Serializer>(pairs: &[(&str, &str)], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(pairs.iter().copied())
 }

@@ -29,16 +29,16 @@ pub fn run(plan: &Plan, index: usize) -> Result<Outcome, Error> {
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let report = figure.report();
-    let reading = |id: &str| report.readout.iter().find(|reading| reading.id == id);
-    let amount = |id: &str| reading(id).and_then(|reading| reading.amount);
+    let metric = |id: &str| report.readout.iter().find(|metric| metric.id == id);
+    let amount = |id: &str| metric(id).and_then(|metric| metric.amount);
     Ok(Outcome {
         values: setting.readout.iter().map(|column| amount(&column.id)).collect(),
-        verdicts: setting.verdicts.iter().map(|column| standing(&report, &column.id)).collect(),
+        verdicts: setting.verdicts.iter().map(|column| status(&report, &column.id)).collect(),
         complete: figure.computed_until() >= figure.end(),
     })
 }
 
-fn standing(report: &Report, id: &str) -> VerdictStatus {
+fn status(report: &Report, id: &str) -> VerdictStatus {
     let verdict = report.verdicts.iter().find(|verdict| verdict.id == id);
     verdict.map_or(VerdictStatus::Unknown, |verdict| verdict.standing)
 }

@@ -2,7 +2,7 @@
 
 mod first_format;
 
-use super::{Column, Error, Outcome, Outcomes, Plan, STANDINGS, Setting, SweepRequest};
+use super::{Column, Error, Outcome, Outcomes, Plan, STATUSES, Setting, SweepRequest};
 use crate::json;
 use figure::VerdictStatus;
 use figure::metric::Amount;
@@ -15,6 +15,7 @@ pub struct Shard {
     /// The index of the shard, from 0.
     pub index: usize,
     /// The number of shards.
+    // RENAME of count
     pub of: usize,
 }
 
@@ -23,10 +24,10 @@ impl Shard {
     pub const WHOLE: Self = Self { index: 0, of: 1 };
 }
 
-/// Which program wrote it: another one's numbers may be of other runs.
+/// The version in a shard file. Another version may compute different runs from the same link.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// Larger amounts no run measures, and they could not be added up.
+/// The largest accepted magnitude. No run measures more, and larger values could overflow a sum.
 const AMOUNT_MAX: f64 = 1e100;
 
 /// The contents of a shard file, without the checksum.
@@ -63,17 +64,17 @@ struct SettingJson<'a> {
     readout: Vec<[&'a str; 3]>,
 }
 
-/// What stands at the end of a part: the fingerprint of all before it.
-const SUM: &str = ",\"sum\":\"";
+/// The start of a shard file's last field, which is the checksum of all text before it.
+const CHECKSUM_PREFIX: &str = ",\"sum\":\"";
 
-fn sum(text: &str) -> String {
+fn checksum(text: &str) -> String {
     format!("{:016x}", machine::stable_hash(text))
 }
 
-/// Whether a part is as it was written.
-fn is_whole(text: &str) -> bool {
-    let parts = text.trim_end().strip_suffix("\"}").and_then(|text| text.rsplit_once(SUM));
-    parts.is_some_and(|(before, found)| found == sum(before))
+fn has_valid_checksum(text: &str) -> bool {
+    let parts =
+        text.trim_end().strip_suffix("\"}").and_then(|text| text.rsplit_once(CHECKSUM_PREFIX));
+    parts.is_some_and(|(before, found)| found == checksum(before))
 }
 
 /// Returns the text of a shard file, including its checksum.
@@ -85,9 +86,10 @@ pub fn format_shard(plan: &Plan, shard: Shard, outcomes: &Outcomes) -> String {
     });
     let (shard, runs) = ([shard.index, shard.of], runs.collect());
     let mut text = json(&ShardFile { bivalent: VERSION, shard, sweep: SweepJson::of(plan), runs });
+    // Remove the closing brace, to append the checksum as the last field.
     text.pop();
-    let sum = sum(&text);
-    text + SUM + &sum + "\"}"
+    let checksum = checksum(&text);
+    text + CHECKSUM_PREFIX + &checksum + "\"}"
 }
 
 impl<'a> SweepJson<'a> {
@@ -95,7 +97,7 @@ impl<'a> SweepJson<'a> {
         let columns = |all: &'a [Column]| {
             all.iter().map(|column| [&*column.id, &column.label, &column.unit]).collect()
         };
-        let settled = |setting: &'a Setting| SettingJson {
+        let setting_json = |setting: &'a Setting| SettingJson {
             link: &setting.link,
             verdicts: columns(&setting.verdicts),
             readout: columns(&setting.readout),
@@ -104,15 +106,15 @@ impl<'a> SweepJson<'a> {
             link: &plan.link,
             seeds: [plan.seeds.start, plan.seeds.end],
             vary: plan.vary.iter().map(|(key, values)| VariedJson { key, values }).collect(),
-            settings: plan.settings.iter().map(settled).collect(),
+            settings: plan.settings.iter().map(setting_json).collect(),
         }
     }
 }
 
 /// Encodes a status as a number: 0 holds, 1 violated, 2 unknown.
 #[must_use]
-pub fn status_code(standing: VerdictStatus) -> u64 {
-    match standing {
+pub fn status_code(status: VerdictStatus) -> u64 {
+    match status {
         VerdictStatus::Holds => 0,
         VerdictStatus::Violated => 1,
         VerdictStatus::Unknown => 2,
@@ -122,10 +124,7 @@ pub fn status_code(standing: VerdictStatus) -> u64 {
 /// Decodes a number from [`status_code`]. Returns `None` for an invalid number.
 #[must_use]
 pub fn status_from_code(code: i64) -> Option<VerdictStatus> {
-    STANDINGS
-        .into_iter()
-        .zip(0..)
-        .find_map(|(standing, number)| (number == code).then_some(standing))
+    STATUSES.into_iter().zip(0..).find_map(|(status, number)| (number == code).then_some(status))
 }
 
 /// The reason why shards cannot be merged.
@@ -133,10 +132,10 @@ pub fn status_from_code(code: i64) -> Option<VerdictStatus> {
 pub enum MergeError {
     /// A file is not JSON.
     #[error("{0}: not a sweep shard: {1}")]
-    NoPart(String, serde_json::Error),
+    NotJson(String, serde_json::Error),
     /// A file is JSON, but not a shard.
     #[error("{0}: not a shard file; expected the output of `bivalent sweep --shard`")]
-    Unsigned(String),
+    NotAShard(String),
     /// A later release wrote the file, possibly in a format that this release cannot read.
     #[error(
         "{name} was written by bivalent {version}, and this is {VERSION}: merge it with that release or a later one"
@@ -172,10 +171,10 @@ pub enum MergeError {
     },
     /// The contents of a file are invalid.
     #[error("{0}: {1}")]
-    Wrong(String, ShardError),
+    Invalid(String, ShardError),
     /// Two files contain the same run.
     #[error("{name}: seed {seed} of {link} also appears in another shard")]
-    Twice {
+    DuplicateRun {
         /// The second file.
         name: String,
         /// The run's seed.
@@ -185,16 +184,16 @@ pub enum MergeError {
     },
     /// No files were given.
     #[error("no shard files were given")]
-    Nothing,
+    NoShards,
     /// Some runs are in none of the shards.
     #[error(
-        "{missing} of {of} runs are missing from the shards; the first is seed {seed} of {link}"
+        "{missing} of {total} runs are missing from the shards; the first is seed {seed} of {link}"
     )]
     Missing {
         /// The number of missing runs.
         missing: usize,
         /// The total number of runs.
-        of: usize,
+        total: usize,
         /// The seed of the first missing run.
         seed: u64,
         /// The link of that run's setting.
@@ -207,10 +206,10 @@ pub enum MergeError {
 pub enum ShardError {
     /// The file does not have the expected structure or values.
     #[error("this shard is corrupt")]
-    Garbled,
+    Corrupt,
     /// The checksum is missing or does not match.
     #[error("this shard was modified after it was written: its checksum is missing or wrong")]
-    Changed,
+    BadChecksum,
     /// The file describes an invalid sweep.
     #[error(transparent)]
     Sweep(#[from] Error),
@@ -219,14 +218,22 @@ pub enum ShardError {
 /// An accumulator that merges shard files into one sweep.
 #[derive(Default)]
 pub struct ShardMerger {
-    whole: Option<MergedSweep>,
+    merged: Option<MergedSweep>,
+}
+
+/// The program that wrote a shard file.
+#[derive(Clone, PartialEq, Eq)]
+struct Writer {
+    /// Its name and version, for messages.
+    name: String,
+    /// True if it has the version and the file format of this program.
+    is_current: bool,
 }
 
 struct MergedSweep {
     /// The name of the first file.
     first: String,
-    /// The version that wrote it.
-    writer: String,
+    writer: Writer,
     sweep: Value,
     plan: Plan,
     outcomes: Outcomes,
@@ -240,15 +247,15 @@ impl ShardMerger {
     /// run.
     pub fn add(&mut self, name: &str, text: &str) -> Result<(), MergeError> {
         let name = || name.to_owned();
-        let wrong = |fault| MergeError::Wrong(name(), fault);
-        let (part, writer) = read(&name(), text)?;
-        let whole = match &mut self.whole {
-            Some(whole) => whole,
+        let invalid = |error| MergeError::Invalid(name(), error);
+        let (shard, writer) = read(&name(), text)?;
+        let merged = match &mut self.merged {
+            Some(merged) => merged,
             None => {
-                let plan = plan(&part["sweep"]).map_err(wrong)?;
-                let (first, sweep) = (name(), part["sweep"].clone());
+                let plan = parse_plan(&shard["sweep"]).map_err(invalid)?;
+                let (first, sweep) = (name(), shard["sweep"].clone());
                 let outcomes = vec![None; plan.run_count()];
-                self.whole.insert(MergedSweep {
+                self.merged.insert(MergedSweep {
                     first,
                     writer: writer.clone(),
                     sweep,
@@ -257,24 +264,25 @@ impl ShardMerger {
                 })
             }
         };
-        if writer != whole.writer {
-            let (first, first_writer) = (whole.first.clone(), whole.writer.clone());
+        if writer != merged.writer {
+            let (first, first_writer) = (merged.first.clone(), merged.writer.name.clone());
+            let writer = writer.name;
             return Err(MergeError::MixedVersions { name: name(), writer, first, first_writer });
         }
-        if part["sweep"] != whole.sweep {
-            return Err(MergeError::OtherSweep { name: name(), first: whole.first.clone() });
+        if shard["sweep"] != merged.sweep {
+            return Err(MergeError::OtherSweep { name: name(), first: merged.first.clone() });
         }
-        for run in array(&part["runs"]).map_err(wrong)? {
-            let (index, outcome) = outcome(&whole.plan, run).map_err(wrong)?;
-            if whole.outcomes[index].is_some() {
-                let (setting, seed) = whole.plan.setting_and_seed(index);
-                return Err(MergeError::Twice {
+        for run in array(&shard["runs"]).map_err(invalid)? {
+            let (index, outcome) = parse_run(&merged.plan, run).map_err(invalid)?;
+            if merged.outcomes[index].is_some() {
+                let (setting, seed) = merged.plan.setting_and_seed(index);
+                return Err(MergeError::DuplicateRun {
                     name: name(),
                     seed,
                     link: quote_link(&setting.link),
                 });
             }
-            whole.outcomes[index] = Some(outcome);
+            merged.outcomes[index] = Some(outcome);
         }
         Ok(())
     }
@@ -282,8 +290,8 @@ impl ShardMerger {
     /// Returns the version that wrote the shards, if it is earlier than this one.
     #[must_use]
     pub fn earlier_writer(&self) -> Option<&str> {
-        let writer = self.whole.as_ref()?.writer.as_str();
-        (writer.strip_prefix("bivalent ") != Some(VERSION)).then_some(writer)
+        let writer = &self.merged.as_ref()?.writer;
+        (!writer.is_current).then_some(&writer.name)
     }
 
     /// Returns the plan and the outcomes of the merged sweep.
@@ -291,18 +299,19 @@ impl ShardMerger {
     /// # Errors
     /// Fails if no shard was added or a run is missing.
     pub fn finish(self) -> Result<(Plan, Outcomes), MergeError> {
-        let MergedSweep { plan, outcomes, .. } = self.whole.ok_or(MergeError::Nothing)?;
+        let MergedSweep { plan, outcomes, .. } = self.merged.ok_or(MergeError::NoShards)?;
         let missing = outcomes.iter().filter(|outcome| outcome.is_none()).count();
         if let Some(index) = outcomes.iter().position(Option::is_none) {
             let (setting, seed) = plan.setting_and_seed(index);
-            let (of, link) = (plan.run_count(), quote_link(&setting.link));
-            return Err(MergeError::Missing { missing, of, seed, link });
+            let (total, link) = (plan.run_count(), quote_link(&setting.link));
+            return Err(MergeError::Missing { missing, total, seed, link });
         }
         Ok((plan, outcomes))
     }
 }
 
-/// Shortens a link for a message. The end stays, because it may be all that tells two settings apart.
+/// Shortens a link for a message. It keeps the end, which may be the only difference between two
+/// settings.
 fn quote_link(link: &str) -> String {
     const END_CHARS: usize = 120;
     match link.char_indices().rev().nth(END_CHARS) {
@@ -311,31 +320,33 @@ fn quote_link(link: &str) -> String {
     }
 }
 
-/// Reads the file `name`. Returns the part in the current form, and the version that wrote it.
-fn read(name: &str, text: &str) -> Result<(Value, String), MergeError> {
+/// Parses a shard file. Returns its JSON in the current format, and the version that wrote it.
+fn read(name: &str, text: &str) -> Result<(Value, Writer), MergeError> {
     let name = name.to_owned();
-    let mut part: Value =
-        serde_json::from_str(text).map_err(|error| MergeError::NoPart(name.clone(), error))?;
-    let Some(version) = part["bivalent"].as_str().map(str::to_owned) else {
-        return Err(MergeError::Unsigned(name));
+    let mut shard: Value =
+        serde_json::from_str(text).map_err(|error| MergeError::NotJson(name.clone(), error))?;
+    let Some(version) = shard["bivalent"].as_str().map(str::to_owned) else {
+        return Err(MergeError::NotAShard(name));
     };
-    let numbers =
-        |version: &str| version.split('.').map(|it| it.parse().ok()).collect::<Option<Vec<u32>>>();
+    let numbers = |version: &str| {
+        version.split('.').map(|number| number.parse().ok()).collect::<Option<Vec<u32>>>()
+    };
     if numbers(&version).is_none() || numbers(&version) > numbers(VERSION) {
         return Err(MergeError::Version { name, version: input::quote(&version) });
     }
     let version = input::quote(&version);
-    if first_format::is_first_form(&part) {
-        first_format::migrate(&mut part);
-        return Ok((part, format!("bivalent {version} (first form)")));
+    if first_format::is_first_format(&shard) {
+        first_format::migrate(&mut shard);
+        let name = format!("bivalent {version} (first form)");
+        return Ok((shard, Writer { name, is_current: false }));
     }
-    if !is_whole(text) {
-        return Err(MergeError::Wrong(name, ShardError::Changed));
+    if !has_valid_checksum(text) {
+        return Err(MergeError::Invalid(name, ShardError::BadChecksum));
     }
-    Ok((part, format!("bivalent {version}")))
+    Ok((shard, Writer { name: format!("bivalent {version}"), is_current: version == VERSION }))
 }
 
-fn plan(sweep: &Value) -> Result<Plan, ShardError> {
+fn parse_plan(sweep: &Value) -> Result<Plan, ShardError> {
     let mut plan = Plan {
         link: text(&sweep["link"])?,
         seeds: number(&sweep["seeds"][0])?..number(&sweep["seeds"][1])?,
@@ -357,56 +368,58 @@ fn plan(sweep: &Value) -> Result<Plan, ShardError> {
     }
     let settings: usize = plan.vary.iter().map(|(_, values)| values.len()).product();
     if plan.settings.len() != settings {
-        return Err(ShardError::Garbled);
+        return Err(ShardError::Corrupt);
     }
     Ok(plan)
 }
 
 fn columns(value: &Value) -> Result<Vec<Column>, ShardError> {
     let column = |column: &Value| {
-        let [id, label, unit] = [0, 1, 2].map(|at| text(&column[at]));
+        let [id, label, unit] = [0, 1, 2].map(|index| text(&column[index]));
         Ok(Column { id: id?, label: label?, unit: unit? })
     };
     array(value)?.iter().map(column).collect()
 }
 
-fn outcome(plan: &Plan, run: &Value) -> Result<(usize, Outcome), ShardError> {
-    let index = usize::try_from(number(&run[0])?).map_err(|_| ShardError::Garbled)?;
+/// Parses a [`RunJson`] into the run's index and outcome.
+fn parse_run(plan: &Plan, run: &Value) -> Result<(usize, Outcome), ShardError> {
+    let index = usize::try_from(number(&run[0])?).map_err(|_| ShardError::Corrupt)?;
     if index >= plan.run_count() {
-        return Err(ShardError::Garbled);
+        return Err(ShardError::Corrupt);
     }
     let values = array(&run[1])?.iter().map(|value| match value {
         Value::Null => Ok(None),
         value => {
             let amount = value.as_f64().filter(|value| value.abs() <= AMOUNT_MAX);
-            amount.and_then(Amount::new).map(Some).ok_or(ShardError::Garbled)
+            amount.and_then(Amount::new).map(Some).ok_or(ShardError::Corrupt)
         }
     });
     let verdicts = array(&run[2])?
         .iter()
-        .map(|code| code.as_i64().and_then(status_from_code).ok_or(ShardError::Garbled));
+        .map(|code| code.as_i64().and_then(status_from_code).ok_or(ShardError::Corrupt));
     let outcome = Outcome {
         values: values.collect::<Result<_, ShardError>>()?,
         verdicts: verdicts.collect::<Result<_, ShardError>>()?,
-        // That some are not was said when they were made.
+        // Incomplete runs were already reported when the shard was computed.
         complete: true,
     };
     let (setting, _) = plan.setting_and_seed(index);
     let (values, verdicts) = (setting.readout.len(), setting.verdicts.len());
     if (outcome.values.len(), outcome.verdicts.len()) != (values, verdicts) {
-        return Err(ShardError::Garbled);
+        return Err(ShardError::Corrupt);
     }
     Ok((index, outcome))
 }
 
 fn array(value: &Value) -> Result<&Vec<Value>, ShardError> {
-    value.as_array().ok_or(ShardError::Garbled)
+    value.as_array().ok_or(ShardError::Corrupt)
 }
 
-/// A sweep writes no control characters, and they could forge lines in the merged output.
+/// Reads a string. It rejects control characters, which no sweep writes and which could forge
+/// lines in the merged output.
 fn text(value: &Value) -> Result<String, ShardError> {
     let text = value.as_str().filter(|text| !text.contains(char::is_control));
-    text.map(str::to_owned).ok_or(ShardError::Garbled)
+    text.map(str::to_owned).ok_or(ShardError::Corrupt)
 }
 
 fn texts(value: &Value) -> Result<Vec<String>, ShardError> {
@@ -414,5 +427,5 @@ fn texts(value: &Value) -> Result<Vec<String>, ShardError> {
 }
 
 fn number(value: &Value) -> Result<u64, ShardError> {
-    value.as_u64().ok_or(ShardError::Garbled)
+    value.as_u64().ok_or(ShardError::Corrupt)
 }

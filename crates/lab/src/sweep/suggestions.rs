@@ -17,11 +17,11 @@ pub struct SuggestedParam {
     pub values: String,
 }
 
-/// How many values are offered of a range.
-const VALUES: u64 = 5;
+/// The number of values that are suggested for a long range.
+const VALUE_COUNT: u64 = 5;
 
-/// Of a range with no more steps, every value is offered.
-const STEPS: u64 = 8;
+/// The largest number of steps in a range for which every value is suggested.
+const SHORT_RANGE_STEPS: u64 = 8;
 
 /// Returns suggested values for a parameter, in link syntax. A choice or a short range gives all
 /// its values. Any other range gives up to five values, spread over the scale of its control.
@@ -31,10 +31,12 @@ pub fn suggested_values(spec: &Spec) -> Vec<String> {
         Kind::Switch => vec![0, 1],
         Kind::Choice(options) => (0..options.len() as u64).collect(),
         Kind::Seed => Vec::new(),
-        _ if spec.scale == Scale::Linear && spec.max - spec.min <= STEPS * spec.step => {
+        _ if spec.scale == Scale::Linear
+            && spec.max - spec.min <= SHORT_RANGE_STEPS * spec.step =>
+        {
             (spec.min..=spec.max).step_by(spec.step as usize).collect()
         }
-        _ => (0..VALUES).map(|at| spread(spec, at)).collect(),
+        _ => (0..VALUE_COUNT).map(|index| spaced_value(spec, index)).collect(),
     };
     let mut texts = Vec::new();
     for value in raw {
@@ -46,30 +48,31 @@ pub fn suggested_values(spec: &Spec) -> Vec<String> {
     texts
 }
 
-/// Value number `at` of [`VALUES`].
-fn spread(spec: &Spec, at: u64) -> u64 {
-    let last = VALUES - 1;
-    if at == 0 {
+/// Returns the value at `index` among [`VALUE_COUNT`] values that are evenly spaced on the
+/// parameter's scale.
+fn spaced_value(spec: &Spec, index: u64) -> u64 {
+    let last = VALUE_COUNT - 1;
+    if index == 0 {
         return spec.min;
     }
-    if at == last {
+    if index == last {
         return spec.max;
     }
     let value = match spec.scale {
         Scale::Linear => {
             let steps = ((spec.max - spec.min) / spec.step).max(1);
-            spec.min + (steps * at + last / 2) / last * spec.step
+            spec.min + (steps * index + last / 2) / last * spec.step
         }
         Scale::Log => {
-            let (low, share) = (spec.min.max(1) as f64, at as f64 / last as f64);
-            one_digit(low * libm::pow(spec.max as f64 / low, share))
+            let (low, share) = (spec.min.max(1) as f64, index as f64 / last as f64);
+            round_to_one_digit(low * libm::pow(spec.max as f64 / low, share))
         }
     };
     spec.clamp(value).min(spec.max)
 }
 
-/// The nearest number of one digit and zeros.
-fn one_digit(value: f64) -> u64 {
+/// Rounds to one significant digit.
+fn round_to_one_digit(value: f64) -> u64 {
     let power = libm::pow(10.0, libm::log10(value).floor().max(0.0));
     ((value / power).round() * power) as u64
 }
@@ -81,7 +84,7 @@ mod tests {
 
     #[test]
     fn values_are_spread_over_the_scale() {
-        let spec = |kind, default| Spec::new("x", "What it is.", kind, default);
+        let spec = |kind, default| Spec::new("x", "Help.", kind, default);
         let timeout = spec(Kind::Duration, ms(150)).range(ms(10)..=ms(5000)).log();
         assert_eq!(suggested_values(&timeout), ["10ms", "50ms", "200ms", "1s", "5s"]);
         let loss = spec(Kind::Share, 0);
@@ -94,23 +97,23 @@ mod tests {
     }
 
     #[test]
-    fn of_a_choice_all_are_offered() {
+    fn all_options_of_a_choice_are_suggested() {
         const OPTIONS: &[Opt] = &[
             Opt { id: "cp", label: "consistent", help: "" },
             Opt { id: "ap", label: "available", help: "" },
         ];
-        let of = |kind| suggested_values(&Spec::new("x", "What it is.", kind, 0));
-        assert_eq!(of(Kind::Choice(OPTIONS)), ["cp", "ap"]);
-        assert_eq!(of(Kind::Switch), ["off", "on"]);
-        assert!(of(Kind::Seed).is_empty());
+        let suggest = |kind| suggested_values(&Spec::new("x", "Help.", kind, 0));
+        assert_eq!(suggest(Kind::Choice(OPTIONS)), ["cp", "ap"]);
+        assert_eq!(suggest(Kind::Switch), ["off", "on"]);
+        assert!(suggest(Kind::Seed).is_empty());
     }
 
     #[test]
-    fn what_is_offered_can_be_swept() {
+    fn every_suggested_value_is_valid() {
         for spec in diagrams::ENTRIES.iter().flat_map(|entry| entry.specs) {
             for text in suggested_values(spec) {
-                let (value, issue) = spec.parse(&text, spec.default);
-                assert_eq!((spec.text(value), issue), (text, None), "{}", spec.id);
+                let (value, warning) = spec.parse(&text, spec.default);
+                assert_eq!((spec.text(value), warning), (text, None), "{}", spec.id);
             }
         }
     }

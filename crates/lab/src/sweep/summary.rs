@@ -12,7 +12,7 @@ pub struct WorstCriterion {
     /// The id of a verdict or a metric.
     pub id: String,
     /// True if the smallest value of the metric is the worst, instead of the largest.
-    pub least: bool,
+    pub is_minimum: bool,
 }
 
 impl WorstCriterion {
@@ -20,8 +20,8 @@ impl WorstCriterion {
     #[must_use]
     pub fn parse(text: &str) -> Self {
         match text.strip_suffix(":min") {
-            Some(id) => Self { id: id.to_owned(), least: true },
-            None => Self { id: text.to_owned(), least: false },
+            Some(id) => Self { id: id.to_owned(), is_minimum: true },
+            None => Self { id: text.to_owned(), is_minimum: false },
         }
     }
 
@@ -37,27 +37,32 @@ impl WorstCriterion {
         runs: &[Option<Outcome>],
     ) -> Result<Option<WorstRun>, Error> {
         let setting = &plan.settings[row];
-        let place = setting.verdicts.iter().position(|column| column.id == self.id);
-        let column = setting.readout.iter().position(|column| column.id == self.id);
+        let verdict = setting.verdicts.iter().position(|column| column.id == self.id);
+        let metric = setting.readout.iter().position(|column| column.id == self.id);
         let mut worst: Option<(f64, u64, &Outcome)> = None;
         for (seed, run) in plan.seeds.clone().zip(runs) {
             let Some(run) = run else { continue };
-            let bad = match (place, column) {
-                (Some(place), _) => Some(badness(run.verdicts[place])),
-                (None, Some(column)) => run.values[column].map(Amount::get),
+            let score = match (verdict, metric) {
+                (Some(verdict), _) => Some(severity(run.verdicts[verdict])),
+                (None, Some(metric)) => run.values[metric].map(Amount::get),
                 (None, None) => None,
             };
-            let Some(bad) = bad.map(|bad| if self.least { -bad } else { bad }) else { continue };
-            if worst.as_ref().is_none_or(|(most, ..)| bad > *most) {
-                worst = Some((bad, seed, run));
+            let Some(score) = score.map(|score| if self.is_minimum { -score } else { score })
+            else {
+                continue;
+            };
+            if worst.as_ref().is_none_or(|(worst_score, ..)| score > *worst_score) {
+                worst = Some((score, seed, run));
             }
         }
         let Some((_, seed, run)) = worst else { return Ok(None) };
         let link = setting.open(seed)?.link(false).to_string();
-        let value = column.and_then(|column| run.values[column]);
-        let what = match (place, value) {
-            (Some(place), _) => run.verdicts[place].as_str().to_owned(),
-            (None, value) => value.map(|amount| thousandths(amount.get())).unwrap_or_default(),
+        let value = metric.and_then(|metric| run.values[metric]);
+        let what = match (verdict, value) {
+            (Some(verdict), _) => run.verdicts[verdict].as_str().to_owned(),
+            (None, value) => {
+                value.map(|amount| format_thousandths(amount.get())).unwrap_or_default()
+            }
         };
         Ok(Some(WorstRun { seed, link, what, value }))
     }
@@ -73,6 +78,7 @@ pub struct WorstRun {
     pub link: String,
     /// The status of the verdict, or the value of the metric rounded to three decimals.
     #[serde(rename = "found")]
+    // RENAME what description
     pub what: String,
     /// The exact value, if the criterion is a metric.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -80,9 +86,9 @@ pub struct WorstRun {
     pub value: Option<Amount>,
 }
 
-/// The worse, the larger.
-fn badness(standing: VerdictStatus) -> f64 {
-    match standing {
+/// Ranks a status. A worse status has a higher number.
+fn severity(status: VerdictStatus) -> f64 {
+    match status {
         VerdictStatus::Holds => 0.0,
         VerdictStatus::Unknown => 1.0,
         VerdictStatus::Violated => 2.0,
@@ -92,26 +98,28 @@ fn badness(standing: VerdictStatus) -> f64 {
 /// Formats the mean, confidence interval, median and 99th percentile at full precision. Missing
 /// values are empty.
 #[must_use]
-pub fn format_exact(of: Option<SampleStatistics>) -> [String; 4] {
-    each(of, |number| number.to_string())
+pub fn format_exact(statistics: Option<SampleStatistics>) -> [String; 4] {
+    format_each(statistics, |number| number.to_string())
 }
 
 /// Formats the mean, confidence interval, median and 99th percentile, rounded to three decimals.
 /// Missing values are empty.
 #[must_use]
-pub fn format_rounded(of: Option<SampleStatistics>) -> [String; 4] {
-    each(of, thousandths)
+pub fn format_rounded(statistics: Option<SampleStatistics>) -> [String; 4] {
+    format_each(statistics, format_thousandths)
 }
 
-fn each(of: Option<SampleStatistics>, text: impl Fn(f64) -> String) -> [String; 4] {
-    let Some(SampleStatistics { mean, ci95, p50, p99 }) = of else { return Default::default() };
+fn format_each(statistics: Option<SampleStatistics>, text: impl Fn(f64) -> String) -> [String; 4] {
+    let Some(SampleStatistics { mean, ci95, p50, p99 }) = statistics else {
+        return Default::default();
+    };
     [Some(mean), ci95, Some(p50), Some(p99)].map(|number| number.map(&text).unwrap_or_default())
 }
 
-/// To the nearest thousandth, without the zeros that say nothing.
-fn thousandths(number: f64) -> String {
-    let all = format!("{number:.3}");
-    let short = all.trim_end_matches('0').trim_end_matches('.');
+/// Formats a number with at most three decimals, without trailing zeros.
+fn format_thousandths(number: f64) -> String {
+    let padded = format!("{number:.3}");
+    let short = padded.trim_end_matches('0').trim_end_matches('.');
     if short == "-0" { "0".to_owned() } else { short.to_owned() }
 }
 
@@ -121,13 +129,13 @@ mod tests {
     use check::analysis::statistics::Summary;
 
     #[test]
-    fn programs_get_numbers_to_the_last_bit_and_people_thousandths() {
-        let of = Summary::of(&[Some(0.1), Some(0.2), Some(0.0002)]).of;
-        let [mean, _, p50, p99] = format_exact(of);
-        assert_eq!(mean.parse::<f64>().ok(), of.map(|of| of.mean));
+    fn statistics_are_formatted_exactly_or_to_three_decimals() {
+        let statistics = Summary::of(&[Some(0.1), Some(0.2), Some(0.0002)]).of;
+        let [mean, _, p50, p99] = format_exact(statistics);
+        assert_eq!(mean.parse::<f64>().ok(), statistics.map(|statistics| statistics.mean));
         assert_eq!([p50.as_str(), &p99], ["0.1", "0.2"]);
-        assert_eq!(format_rounded(of), ["0.1", "0.248", "0.1", "0.2"]);
+        assert_eq!(format_rounded(statistics), ["0.1", "0.248", "0.1", "0.2"]);
         assert_eq!(format_exact(None), [""; 4]);
-        assert_eq!([-0.0004, 10.0, 1.234_567].map(thousandths), ["0", "10", "1.235"]);
+        assert_eq!([-0.0004, 10.0, 1.234_567].map(format_thousandths), ["0", "10", "1.235"]);
     }
 }

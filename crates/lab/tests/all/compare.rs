@@ -5,14 +5,14 @@ use lab::compare::Comparison;
 
 const THREE_REGIONS: &str = "Oslo,Rome,41,Delhi,140,120";
 
-fn opened(one: &str, other: &str) -> Comparison {
-    let (comparison, warnings) = Comparison::new([one, other]).expect("two runs");
-    assert_eq!(warnings, [], "{one} {other}");
+fn opened(left: &str, right: &str) -> Comparison {
+    let (comparison, warnings) = Comparison::new([left, right]).expect("two runs");
+    assert_eq!(warnings, [], "{left} {right}");
     comparison
 }
 
-fn computed(one: &str, other: &str) -> Comparison {
-    let mut comparison = opened(one, other);
+fn computed(left: &str, right: &str) -> Comparison {
+    let mut comparison = opened(left, right);
     while comparison.work() {}
     comparison
 }
@@ -80,7 +80,7 @@ fn interventions_that_differ_only_in_their_times_are_listed() {
 
 #[test]
 fn there_is_no_slider_between_links_that_also_differ_in_a_text() {
-    let has_slider = |other| opened("latency?len=3s&from=tyo", other).interpolation().is_some();
+    let has_slider = |right| opened("latency?len=3s&from=tyo", right).interpolation().is_some();
     assert!(has_slider("latency?len=2s&from=tyo"));
     assert!(!has_slider("latency?len=2s&from=syd"));
 }
@@ -89,6 +89,6 @@ fn there_is_no_slider_between_links_that_also_differ_in_a_text() {
 fn renumbered_messages_are_not_the_first_difference() {
     let three = format!("latency?len=2s&net=own&rtt={THREE_REGIONS}");
     let divergence = computed(&three, &format!("{three},Lima,200,210,300")).divergence();
-    let [one, other] = divergence.expect("the fourth region adds a replica").events;
-    assert!(one != other && !one.contains('#') && !other.contains('#'), "{one} / {other}");
+    let [left, right] = divergence.expect("the fourth region adds a replica").events;
+    assert!(left != right && !left.contains('#') && !right.contains('#'), "{left} / {right}");
 }

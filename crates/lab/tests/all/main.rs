@@ -1,6 +1,6 @@
 //! Comparisons, metrics, shrinking and exports of whole runs.
 
 mod compare;
-mod readouts;
+mod exports;
+mod metrics;
 mod shrink;
-mod written;

@@ -5,20 +5,20 @@
 
 use serde_json::{Value, json};
 
-/// Returns true if a part has the first form.
-pub(super) fn is_first_form(part: &Value) -> bool {
-    let verdicts = &part["sweep"]["settings"][0]["verdicts"];
-    part["bivalent"] == "0.1.0" && part["sum"].is_null() && verdicts[0].is_string()
+/// Returns true if a shard has the first format.
+pub(super) fn is_first_format(shard: &Value) -> bool {
+    let verdicts = &shard["sweep"]["settings"][0]["verdicts"];
+    shard["bivalent"] == "0.1.0" && shard["sum"].is_null() && verdicts[0].is_string()
 }
 
-/// Rewrites a part in place. Malformed values stay as they are, for the reader to refuse.
-pub(super) fn migrate(part: &mut Value) {
-    for setting in items(part, "/sweep/settings") {
+/// Converts a shard in place. It keeps malformed values, which the parser rejects later.
+pub(super) fn migrate(shard: &mut Value) {
+    for setting in items(shard, "/sweep/settings") {
         for verdict in items(setting, "/verdicts") {
             *verdict = json!([verdict, verdict, "% of runs"]);
         }
     }
-    for run in items(part, "/runs") {
+    for run in items(shard, "/runs") {
         for amount in items(run, "/1") {
             if let Some(millionths) = amount.as_f64() {
                 *amount = json!(millionths / 1e6);
@@ -27,7 +27,7 @@ pub(super) fn migrate(part: &mut Value) {
     }
 }
 
-/// The items of the array at a JSON pointer; none if there is no array.
+/// Returns the items of the array at a JSON pointer, or no items if there is no such array.
 fn items<'a>(value: &'a mut Value, pointer: &str) -> impl Iterator<Item = &'a mut Value> {
     value.pointer_mut(pointer).and_then(Value::as_array_mut).into_iter().flatten()
 }

@@ -1,0 +1,85 @@
+//! The plotted quantity, and its estimate from the runs of one setting.
+
+use crate::sweep::{Column, Error, Plan, Row};
+use check::analysis::statistics::{SampleStatistics, wilson_interval};
+use scene::chart::format_short;
+
+/// The metric or verdict that a curve shows.
+pub(super) struct Quantity<'a> {
+    column: &'a Column,
+    pub(super) is_verdict: bool,
+}
+
+/// The estimate of a quantity in one setting, with its 95% confidence interval.
+pub(super) struct Estimate {
+    pub(super) value: f64,
+    pub(super) band: Option<(f64, f64)>,
+    n: usize,
+}
+
+impl<'a> Quantity<'a> {
+    pub(super) fn of(plan: &'a Plan, id: &str) -> Result<Self, Error> {
+        let (metrics, verdicts) = (plan.columns(), plan.verdicts());
+        let find = |all: &[&'a Column]| all.iter().copied().find(|column| column.id == id);
+        if let Some(column) = find(&verdicts) {
+            return Ok(Self { column, is_verdict: true });
+        }
+        let Some(column) = find(&metrics) else {
+            let ids = metrics.iter().chain(&verdicts).map(|column| column.id.clone());
+            return Err(Error::NoWorst { id: id.to_owned(), there: ids.collect() });
+        };
+        Ok(Self { column, is_verdict: false })
+    }
+
+    /// Returns an axis title with the unit. `label` replaces the quantity's own label.
+    pub(super) fn title(&self, label: Option<&str>) -> String {
+        let Column { label: default_label, unit, .. } = self.column;
+        let label = label.unwrap_or(default_label);
+        if unit.is_empty() { label.to_owned() } else { format!("{label}, {unit}") }
+    }
+
+    /// Returns a metric's mean in a setting, or the percentage of runs in which a verdict holds.
+    /// Returns `None` if nothing was measured.
+    pub(super) fn estimate(&self, row: &Row<'_>) -> Option<Estimate> {
+        if self.is_verdict {
+            let mut verdicts = row.verdicts.iter();
+            let (_, [holds, ..]) = verdicts.find(|(column, _)| column.id == self.column.id)?;
+            let n = row.n;
+            return (n > 0).then(|| {
+                let value = 100.0 * *holds as f64 / n as f64;
+                let (low, high) = wilson_interval(*holds, n);
+                Estimate { value, band: Some((100.0 * low, 100.0 * high)), n }
+            });
+        }
+        let (n, values) = self.values(row)?;
+        let value = values.mean;
+        let band = values.ci95.map(|half| (value - half, value + half));
+        Some(Estimate { value, band, n })
+    }
+
+    /// Returns the number of a setting's runs that measured the metric, and their statistics.
+    pub(super) fn values(&self, row: &Row<'_>) -> Option<(usize, SampleStatistics)> {
+        let (_, summary) = row.readout.iter().find(|(column, _)| column.id == self.column.id)?;
+        Some((summary.n, summary.of?))
+    }
+
+    /// Returns the tooltip of a setting's point.
+    pub(super) fn describe(&self, row: &Row<'_>, setting: &str) -> String {
+        let Some(Estimate { value, band, n }) = self.estimate(row) else {
+            return format!("{setting}: nothing was measured");
+        };
+        let Column { label, unit, .. } = self.column;
+        let unit = if unit.is_empty() { "" } else { &format!(" {unit}") };
+        let band = band.map(|(low, high)| {
+            format!(", 95 % confidence interval {} to {}", format_short(low), format_short(high))
+        });
+        let worst =
+            row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.what));
+        format!(
+            "{setting}: {label} {}{unit}{}, {n} runs{}",
+            format_short(value),
+            band.unwrap_or_default(),
+            worst.unwrap_or_default()
+        )
+    }
+}

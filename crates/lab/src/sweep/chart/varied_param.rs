@@ -1,0 +1,67 @@
+//! The axis of a varied parameter: its unit, its scale and the positions of its values.
+
+use super::{LOG_SCALE_NOTE, min_max};
+use params::{Kind, Scale, Spec};
+use scene::chart::Axis;
+
+/// A varied parameter and its raw values.
+pub(super) struct VariedParam<'a> {
+    pub(super) spec: &'a Spec,
+    pub(super) raw: Vec<u64>,
+}
+
+impl<'a> VariedParam<'a> {
+    pub(super) fn new(spec: &'a Spec, values: &[String]) -> Self {
+        let raw = values.iter().map(|value| spec.parse(value, spec.default).0);
+        Self { spec, raw: raw.collect() }
+    }
+
+    /// Formats the value at `index` for display.
+    pub(super) fn name(&self, index: usize) -> String {
+        self.spec.display(self.raw[index])
+    }
+
+    /// Returns the values in a unit that suits the largest, and that unit. Returns `None` if the
+    /// parameter is not numeric.
+    pub(super) fn numbers(&self) -> Option<(Vec<f64>, &'static str)> {
+        let largest = self.raw.iter().copied().fold(0, u64::max);
+        let (raw_per_unit, unit) = match self.spec.kind {
+            Kind::Count { unit } => (1.0, unit),
+            Kind::Rate { .. } if self.spec.factor => (1e5, "×"),
+            Kind::Rate { unit } => (1e3, unit),
+            Kind::Share => (1e4, "%"),
+            Kind::Duration => match largest {
+                ..1_000 => (1.0, "\u{b5}s"),
+                1_000..10_000_000 => (1e3, "ms"),
+                _ => (1e6, "s"),
+            },
+            Kind::Switch | Kind::Choice(_) | Kind::Seed => return None,
+        };
+        Some((self.raw.iter().map(|raw| *raw as f64 / raw_per_unit).collect(), unit))
+    }
+
+    /// Returns an axis with at most `ticks_max` ticks, and the position of each value on it.
+    pub(super) fn axis(&self, ticks_max: usize, log: bool) -> (Axis, Vec<f64>) {
+        let Some((numbers, unit)) = self.numbers() else { return self.categorical_axis() };
+        let title = if unit.is_empty() || unit == self.spec.label {
+            self.spec.label.to_owned()
+        } else {
+            format!("{}, {unit}", self.spec.label)
+        };
+        let range = min_max(numbers.iter().copied());
+        let axis = match self.spec.scale {
+            scale if (log || scale == Scale::Log) && range.0 > 0.0 => {
+                Axis::log(format!("{title}, {LOG_SCALE_NOTE}"), range, ticks_max)
+            }
+            _ => Axis::linear(title, range, ticks_max),
+        };
+        (axis.with_ticks_at(&numbers, ticks_max), numbers)
+    }
+
+    /// Returns an axis with one evenly spaced label per value, and the positions of those labels.
+    pub(super) fn categorical_axis(&self) -> (Axis, Vec<f64>) {
+        let names = (0..self.raw.len()).map(|index| self.name(index));
+        let positions = (0..self.raw.len()).map(|index| index as f64);
+        (Axis::named(self.spec.label, names), positions.collect())
+    }
+}
