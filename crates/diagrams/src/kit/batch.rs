@@ -87,13 +87,13 @@ mod tests {
     struct Ticks(u32);
 
     impl Observer<Clock> for Ticks {
-        fn on_event(&mut self, _: Time, what: &SimEvent<'_, Clock>) {
-            self.0 += u32::from(matches!(what, SimEvent::TimedOut(..)));
+        fn on_event(&mut self, _: Time, event: &SimEvent<'_, Clock>) {
+            self.0 += u32::from(matches!(event, SimEvent::TimedOut(..)));
         }
     }
 
     #[test]
-    fn runs_end_one_after_the_other_with_what_was_written_of_them() {
+    fn runs_finish_in_order_and_return_their_records() {
         let run = |ticks: u64| {
             let network = Network::uniform(Delay::Fixed(Time::ms(1)));
             let setup = Setup::new(Clock, 1, 1, network);

@@ -20,8 +20,8 @@ pub struct ItemResult {
 impl ItemResult {
     /// Appends the result to `out`.
     pub fn encode(&self, out: &mut Vec<f32>) {
-        let head = [self.item as u64, self.stamp, self.values.len() as u64];
-        for mut value in head.into_iter().chain(self.values.iter().copied()) {
+        let header = [self.item as u64, self.stamp, self.values.len() as u64];
+        for mut value in header.into_iter().chain(self.values.iter().copied()) {
             while value >= BASE {
                 out.push(-((value % BASE + 1) as f32));
                 value /= BASE;
@@ -53,13 +53,14 @@ fn integer(floats: &mut &[f32]) -> Option<u64> {
     None
 }
 
-/// Returns up to `count` of the `pending` items, starting at item `turn` and wrapping around.
-/// Advances `turn` past the returned items.
-pub fn take_turns(mut pending: Vec<usize>, turn: &mut usize, count: usize) -> Vec<usize> {
-    let first = pending.iter().position(|item| item >= turn).unwrap_or(0);
+/// Returns up to `count` of the `pending` items, starting at item `cursor` and wrapping around.
+/// Advances `cursor` past the returned items.
+// RENAME take_turns take_round_robin
+pub fn take_turns(mut pending: Vec<usize>, cursor: &mut usize, count: usize) -> Vec<usize> {
+    let first = pending.iter().position(|item| item >= cursor).unwrap_or(0);
     pending.rotate_left(first);
     pending.truncate(count);
-    *turn = pending.last().map_or(*turn, |last| last + 1);
+    *cursor = pending.last().map_or(*cursor, |last| last + 1);
     pending
 }
 
@@ -78,9 +79,9 @@ mod tests {
     }
 
     #[test]
-    fn pending_items_take_turns() {
-        let mut turn = 0;
-        let turns = [(); 2].map(|()| take_turns(vec![1, 4, 6], &mut turn, 2));
-        assert_eq!(turns, [[1, 4], [6, 1]]);
+    fn pending_items_are_taken_in_round_robin_order() {
+        let mut cursor = 0;
+        let batches = [(); 2].map(|()| take_turns(vec![1, 4, 6], &mut cursor, 2));
+        assert_eq!(batches, [[1, 4], [6, 1]]);
     }
 }

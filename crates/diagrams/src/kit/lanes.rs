@@ -9,6 +9,7 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageStyle {
     /// The id of the legend symbol, as in [`scene::Hit::sign`].
+    // RENAME sign symbol
     pub sign: &'static str,
     /// The style of the line.
     pub line: Style,
@@ -39,6 +40,7 @@ pub const ABSENCE: Style = Style::stroke(Token::Gray, 1.5).dotted();
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
 
 /// The style of a lane or a link. It is fainter than the events on it, but visible in both themes.
+// RENAME HAIR HAIRLINE
 pub const HAIR: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) };
 
 /// The id of the legend symbol for a lost message.
@@ -46,6 +48,13 @@ pub const LOST: &str = "lost";
 
 /// The largest number of messages to draw. More would form a grey field, so they are sampled.
 const LINES_MAX: usize = 600;
+
+/// The smallest distances between the ticks of an axis of times and of an axis of steps.
+const TIME_TICK_SPACING: f32 = 90.0;
+const STEP_TICK_SPACING: f32 = 36.0;
+/// The margins in which a tick has no room for its label.
+const LABEL_MARGIN_LEFT: f32 = 40.0;
+const LABEL_MARGIN_RIGHT: f32 = 28.0;
 
 /// The layout of one space-time diagram.
 pub struct SpaceTime {
@@ -56,6 +65,7 @@ pub struct SpaceTime {
     /// The time of the playhead.
     pub now: Time,
     /// The sampling interval: only messages whose id is a multiple of this number are drawn.
+    // RENAME every sample_interval
     pub every: u32,
     /// True if each second represents one step, so that the axis has no unit.
     pub steps: bool,
@@ -78,8 +88,9 @@ impl SpaceTime {
     /// Draws the time axis under the lanes.
     pub fn draw_axis(&self, scene: &mut Scene, area: Rect) {
         let lanes = &self.lanes;
+        // The width of slightly less than one step (a second), so that each step can get a tick.
         let step = lanes.rect.w * 0.99e6 / (lanes.to_us - lanes.from_us).max(1) as f32;
-        draw_axis(scene, lanes, area, self.steps.then_some(step.max(36.0)));
+        draw_axis(scene, lanes, area, self.steps.then_some(step.max(STEP_TICK_SPACING)));
     }
 }
 
@@ -87,11 +98,11 @@ impl SpaceTime {
 /// apart, and has no unit.
 pub fn draw_axis(scene: &mut Scene, lanes: &Lanes, area: Rect, step: Option<f32>) {
     scene.time_axis = Some((lanes.from_us, lanes.to_us));
-    for tick in lanes.ticks(step.unwrap_or(90.0)) {
+    for tick in lanes.ticks(step.unwrap_or(TIME_TICK_SPACING)) {
         let number = tick.label.strip_suffix(" s").filter(|_| step.is_some());
         let at = Point::new(tick.x, lanes.rect.bottom());
         scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
-        if tick.x > area.x + 40.0 && tick.x < area.right() - 28.0 {
+        if tick.x > area.x + LABEL_MARGIN_LEFT && tick.x < area.right() - LABEL_MARGIN_RIGHT {
             let style = TextStyle::new(13.0).middle().muted();
             scene.text(at.offset(0.0, 17.0), number.unwrap_or(&tick.label), style);
         }

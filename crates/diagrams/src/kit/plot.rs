@@ -4,26 +4,36 @@ use scene::layout::{LabelRequest, place_labels};
 use scene::metrics::text_width;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 
+/// A chart below either of these dimensions has smaller text and margins.
+const SMALL_WIDTH: f32 = 560.0;
+const SMALL_HEIGHT: f32 = 380.0;
+/// The distance between the small squares that keep labels clear of a line.
+const OBSTACLE_SPACING: f32 = 10.0;
+const AXIS: Style = Style::stroke(Token::Muted, 1.25);
+
 /// The data area of a chart, and the parts of it that labels must keep clear of.
 pub struct Plot {
     /// The data area.
     pub rect: Rect,
     /// The regular text style.
     pub text: TextStyle,
-    /// True if each label is drawn on a plate that covers the marks behind it.
+    /// True if each label has a backdrop that covers the marks behind it.
+    // RENAME has_plates has_backdrops
     pub has_plates: bool,
     /// The marks, lines and labels that have been drawn.
+    // RENAME taken occupied
     pub taken: Vec<Rect>,
 }
 
 impl Plot {
     /// Creates a chart in `area`, with margins for the ticks and titles of its axes.
     pub fn new(area: Rect) -> Self {
-        let is_small = area.w < 560.0 || area.h < 380.0;
-        let (size, left, top) = if is_small { (13.0, 50.0, 32.0) } else { (15.0, 68.0, 44.0) };
-        let (width, height) = (area.w - left - 20.0, area.h - top - 3.6 * size);
+        let is_small = area.w < SMALL_WIDTH || area.h < SMALL_HEIGHT;
+        let (font_size, left, top) = if is_small { (13.0, 50.0, 32.0) } else { (15.0, 68.0, 44.0) };
+        let (right, bottom) = (20.0, 3.6 * font_size);
+        let (width, height) = (area.w - left - right, area.h - top - bottom);
         let rect = Rect::new(area.x + left, area.y + top, width.max(1.0), height.max(1.0));
-        Self { rect, text: TextStyle::new(size), has_plates: false, taken: Vec::new() }
+        Self { rect, text: TextStyle::new(font_size), has_plates: false, taken: Vec::new() }
     }
 
     /// Returns the point at these fractions of the x and y axes, which are limited to 0..=1.
@@ -36,9 +46,13 @@ impl Plot {
     pub fn draw_axes(&self, scene: &mut Scene, x_title: &str, y_title: &str) {
         let corners = [self.point(0.0, 1.0), self.point(0.0, 0.0), self.point(1.0, 0.0)];
         scene.path().polyline(corners).draw(AXIS);
-        let size = self.text.font.size;
-        scene.text(self.point(0.5, 0.0).offset(-14.0, 3.0 * size), x_title, self.text.middle());
-        scene.text(corners[0].offset(-3.2 * size, -1.1 * size), y_title, self.text);
+        let font_size = self.text.font.size;
+        scene.text(
+            self.point(0.5, 0.0).offset(-14.0, 3.0 * font_size),
+            x_title,
+            self.text.middle(),
+        );
+        scene.text(corners[0].offset(-3.2 * font_size, -1.1 * font_size), y_title, self.text);
     }
 
     /// Draws a labelled tick at a fraction of the x axis, or else of the y axis.
@@ -59,7 +73,7 @@ impl Plot {
     pub fn draw_line(&mut self, scene: &mut Scene, points: &[Point], style: Style) {
         scene.path().polyline(points.iter().copied()).draw(style);
         for pair in points.windows(2) {
-            let steps = (pair[0].distance(pair[1]) / 10.0) as u32 + 1;
+            let steps = (pair[0].distance(pair[1]) / OBSTACLE_SPACING) as u32 + 1;
             let along = (0..steps).map(|step| pair[0].lerp(pair[1], step as f32 / steps as f32));
             self.taken.extend(along.map(|at| Rect::around(at, 3.0, 3.0)));
         }
@@ -80,25 +94,25 @@ impl Plot {
             let styles = [title].into_iter().chain(std::iter::repeat(self.text));
             text.split('\n').zip(styles)
         };
-        let pitch = 1.25 * title.font.size;
+        let line_height = 1.25 * title.font.size;
         let width = lines().map(|(line, style)| text_width(line, style.font)).fold(0.0, f32::max);
-        let (width, height) = (width + 6.0, lines().count() as f32 * pitch);
+        let (width, height) = (width + 6.0, lines().count() as f32 * line_height);
         let gap = toward.distance(Point::new(0.0, 0.0));
         let toward = Point::new(toward.x / gap, toward.y / gap);
-        let place = anchors.iter().find_map(|at| {
+        let label_rect = anchors.iter().find_map(|at| {
             let request = LabelRequest { at: *at, gap, toward, width, height };
             place_labels(self.rect.inset(3.0, 3.0), &[request], &self.taken)[0]
         })?;
         if self.has_plates {
-            scene.rect(place, 4.0, Style::fill(Token::Surface).alpha(225));
+            scene.rect(label_rect, 4.0, Style::fill(Token::Surface).alpha(225));
         }
-        let mut at = Point::new(place.center().x, place.y + pitch / 2.0);
+        let mut at = Point::new(label_rect.center().x, label_rect.y + line_height / 2.0);
         for (line, style) in lines() {
             scene.text_middle(at, line, style.middle());
-            at.y += pitch;
+            at.y += line_height;
         }
-        self.taken.push(place);
-        Some(place)
+        self.taken.push(label_rect);
+        Some(label_rect)
     }
 
     /// Draws a label for the mark at `at`, with a thin line that leads to the mark. Draw the mark
@@ -110,14 +124,12 @@ impl Plot {
         at: Point,
         toward: Point,
     ) {
-        let place = [1.0, 2.2, 4.0].into_iter().find_map(|reach| {
-            let toward = Point::new(toward.x * reach, toward.y * reach);
+        let label_rect = [1.0, 2.2, 4.0].into_iter().find_map(|distance_factor| {
+            let toward = Point::new(toward.x * distance_factor, toward.y * distance_factor);
             self.draw_label(scene, text, &[at], toward)
         });
-        if let Some(end) = place.map(|place| place.nearest(at)) {
+        if let Some(end) = label_rect.map(|label_rect| label_rect.nearest(at)) {
             self.draw_line(scene, &[at, end], AXIS);
         }
     }
 }
-
-const AXIS: Style = Style::stroke(Token::Muted, 1.25);

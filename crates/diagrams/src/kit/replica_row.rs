@@ -12,6 +12,14 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Value};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
+/// The smallest radius of a replica that has room for a second line of text.
+const TWO_LINE_RADIUS: f32 = 15.0;
+/// The smallest heights of a client's box for two lines of text, and for a larger font.
+const TWO_LINE_HEIGHT: f32 = 32.0;
+const LARGE_FONT_HEIGHT: f32 = 42.0;
+/// The height of one segment of a partition's jagged line.
+const TOOTH_HEIGHT: f32 = 14.0;
+
 /// The layout of a row of replicas. Each replica is in the middle of its own column.
 #[derive(Clone, Copy)]
 pub struct ReplicaRow {
@@ -32,14 +40,14 @@ impl ReplicaRow {
         Rect { x: self.area.x + w * index as f32, w, ..self.area }
     }
 
-    /// Returns the replicas inside the loop `trail`, by the even-odd rule.
-    pub fn inside(&self, trail: &[Point]) -> NodeSet {
+    /// Returns the replicas inside the loop `lasso`, by the even-odd rule.
+    pub fn inside(&self, lasso: &[Point]) -> NodeSet {
         let is_inside = |node: &NodeId| {
             let at = self.column(node.index()).center();
             let crosses = |(a, b): &(&Point, &Point)| {
                 (a.y > at.y) != (b.y > at.y) && at.x < a.lerp(**b, (at.y - a.y) / (b.y - a.y)).x
             };
-            trail.iter().zip(trail.iter().cycle().skip(1)).filter(crosses).count() % 2 == 1
+            lasso.iter().zip(lasso.iter().cycle().skip(1)).filter(crosses).count() % 2 == 1
         };
         NodeSet::first(self.count).iter().filter(is_inside).collect()
     }
@@ -47,24 +55,25 @@ impl ReplicaRow {
     /// Draws the replicas with their values and tags. Those in `byzantine` are tagged as such.
     pub fn draw<S: ObservableStore>(
         &self,
-        watch: &ClusterMonitor,
+        monitor: &ClusterMonitor,
         run: &Run<S>,
         byzantine: NodeSet,
         scene: &mut Scene,
     ) {
-        let (snapshot, radius) = (watch.snapshot(), self.radius);
-        let report = watch.report(run, snapshot.at);
+        let (snapshot, radius) = (monitor.snapshot(), self.radius);
+        let report = monitor.report(run, snapshot.at);
         for id in snapshot.all_servers().iter() {
-            let (face, column) = (&snapshot.nodes[id.index()].face, self.column(id.index()));
+            let (server, column) = (&snapshot.nodes[id.index()].face, self.column(id.index()));
             let crashed = run.playhead().state(id).is_none();
-            let stale = face.holds && is_stale(report.operations(), face.value, snapshot.at);
-            let (tag, symbol) = match face.role {
-                _ if crashed => ("crashed", "crashed"),
-                _ if run.playhead().paused(id) => ("paused", "paused"),
-                _ if byzantine.contains(id) => ("Byzantine", "replica"),
-                _ if !face.apart.is_empty() => (face.apart, "replica"),
-                Role::Leader => ("leader", "leader"),
-                _ => (if stale && self.tags_stale { "stale" } else { "" }, "replica"),
+            let stale = server.holds && is_stale(report.operations(), server.value, snapshot.at);
+            let (tag, tag_token, symbol) = match server.role {
+                _ if crashed => ("crashed", Token::Ink, "crashed"),
+                _ if run.playhead().paused(id) => ("paused", Token::Ink, "paused"),
+                _ if byzantine.contains(id) => ("Byzantine", Token::Red, "replica"),
+                _ if !server.apart.is_empty() => (server.apart, Token::Ink, "replica"),
+                Role::Leader => ("leader", Token::Ink, "leader"),
+                _ if stale && self.tags_stale => ("stale", Token::Red, "replica"),
+                _ => ("", Token::Ink, "replica"),
             };
             let outline = match symbol {
                 "crashed" => Style::stroke(Token::Gray, 1.5).dashed(),
@@ -77,24 +86,26 @@ impl ReplicaRow {
             let size = (radius * 0.42).clamp(13.0, 20.0);
             let style = TextStyle::new(size).middle();
             // A replica without a register shows its state instead, such as "decided 1".
-            let state = if face.holds || !face.apart.is_empty() { "" } else { &*face.version };
-            let has_details = face.holds || !state.is_empty();
-            let step = if has_details && radius >= 15.0 { size * 0.55 } else { 0.0 };
-            first_fit(scene, rect, at.offset(0.0, -step), &[&name], style.bold());
-            let value = assignment(0, face.value);
-            if step > 0.0 && !face.holds {
+            let state =
+                if server.holds || !server.apart.is_empty() { "" } else { &*server.version };
+            let has_details = server.holds || !state.is_empty();
+            let has_second_line = has_details && radius >= TWO_LINE_RADIUS;
+            let line_offset = if has_second_line { size * 0.55 } else { 0.0 };
+            first_fit(scene, rect, at.offset(0.0, -line_offset), &[&name], style.bold());
+            let value = assignment(0, server.value);
+            if has_second_line && !server.holds {
                 let texts = [state, state.split_once(' ').map_or("", |(_, last)| last)];
                 let style = TextStyle::new(13.0).middle();
-                first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, step), &texts, style);
-            } else if step > 0.0 {
+                first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
+            } else if has_second_line {
                 let style = if stale { style.token(Token::Red) } else { style };
                 let [word, short] =
-                    ["empty", "–"].map(|initial| text::value_or(face.value, initial));
-                let texts = [if face.value == 0 { &*word } else { &*value }, &*short];
-                first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, step), &texts, style);
+                    ["empty", "–"].map(|initial| text::value_or(server.value, initial));
+                let texts = [if server.value == 0 { &*word } else { &*value }, &*short];
+                first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
             }
-            self.draw_tag(scene, column, tag);
-            let details = [tag, if face.holds { &value } else { state }];
+            self.draw_tag(scene, column, tag, tag_token);
+            let details = [tag, if server.holds { &value } else { state }];
             let details = details.iter().filter(|text| !text.is_empty());
             let label = details.fold(format!("Replica {name}"), |all, text| all + ", " + text);
             scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
@@ -105,7 +116,7 @@ impl ReplicaRow {
     /// allow. Returns each client with its box.
     pub fn place_clients(
         &self,
-        watch: &ClusterMonitor,
+        monitor: &ClusterMonitor,
         clients: NodeSet,
         strip: Rect,
         width_max: f32,
@@ -113,7 +124,7 @@ impl ReplicaRow {
         let slot = (strip.w / clients.len().max(1) as f32).min(width_max);
         let mut next = strip.x;
         let place = |(index, id): (usize, NodeId)| {
-            let home = self.column(watch.snapshot().nodes[id.index()].home.index()).center();
+            let home = self.column(monitor.snapshot().nodes[id.index()].home.index()).center();
             let last = strip.right() - slot * (clients.len() - index) as f32;
             let x = (home.x - slot / 2.0).max(next).min(last);
             next = x + slot;
@@ -122,9 +133,8 @@ impl ReplicaRow {
         clients.iter().enumerate().map(place).collect()
     }
 
-    fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str) {
-        let is_fault = matches!(tag, "stale" | "Byzantine");
-        let style = TextStyle::new(13.0).token(if is_fault { Token::Red } else { Token::Ink });
+    fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str, token: Token) {
+        let style = TextStyle::new(13.0).token(token);
         let at = column.center().offset(0.0, -self.radius - 4.0);
         let rect = Rect::around(at, metrics::text_width(tag, style.font) / 2.0 + 5.0, 8.5);
         if !tag.is_empty() && scene.bounds().covers(rect) && is_free(scene, rect.inset(0.0, 2.0)) {
@@ -135,10 +145,11 @@ impl ReplicaRow {
 
     /// Draws a jagged line between neighbouring replicas wherever no link crosses from left to
     /// right. Returns the failed links that these lines do not show.
-    pub fn draw_partitions(&self, watch: &ClusterMonitor, scene: &mut Scene) -> Vec<[NodeId; 2]> {
-        let (cuts, all) = (&watch.snapshot().cuts, NodeSet::first(self.count));
+    pub fn draw_partitions(&self, monitor: &ClusterMonitor, scene: &mut Scene) -> Vec<[NodeId; 2]> {
+        let (blocked, all) = (&monitor.snapshot().cuts, NodeSet::first(self.count));
         let links = || all.iter().flat_map(|a| all.iter().map(move |b| [a, b]));
-        let has_failed = |[a, b]: &[NodeId; 2]| cuts.is_blocked(*a, *b) || cuts.is_blocked(*b, *a);
+        let has_failed =
+            |[a, b]: &[NodeId; 2]| blocked.is_blocked(*a, *b) || blocked.is_blocked(*b, *a);
         let mut failed: Vec<_> = links().filter(|[a, b]| a < b).filter(has_failed).collect();
         for index in 1..self.count {
             let crosses = |[a, b]: &[NodeId; 2]| a.index() < index && index <= b.index();
@@ -147,10 +158,10 @@ impl ReplicaRow {
             }
             failed.retain(|link| !crosses(link));
             let Rect { x, y, h, .. } = self.column(index);
-            let teeth = (h / 14.0).max(2.0) as u16;
-            let tooth = |at: u16| {
-                let swing = if at.is_multiple_of(2) { -4.0 } else { 4.0 };
-                Point::new(x + swing, y + h * f32::from(at) / f32::from(teeth))
+            let teeth = (h / TOOTH_HEIGHT).max(2.0) as u16;
+            let tooth = |index: u16| {
+                let swing = if index.is_multiple_of(2) { -4.0 } else { 4.0 };
+                Point::new(x + swing, y + h * f32::from(index) / f32::from(teeth))
             };
             scene.path().polyline((0..=teeth).map(tooth)).draw(Style::stroke(Token::Red, 2.5));
             let (label, rect) = ("Network partition", Rect::new(x - 6.0, y, 12.0, h));
@@ -161,8 +172,11 @@ impl ReplicaRow {
 }
 
 /// Returns a client's latest operation as of `now`.
+// RENAME latest_of latest_operation
 pub fn latest_of(all: &[ClientOperation], client: NodeId, now: Time) -> Option<&ClientOperation> {
-    all[..all.partition_point(|it| it.invoked <= now)].iter().rfind(|it| it.id.client == client)
+    all[..all.partition_point(|operation| operation.invoked <= now)]
+        .iter()
+        .rfind(|operation| operation.id.client == client)
 }
 
 /// Returns the labels of an operation, longest first, and their colour, which is red if the
@@ -180,26 +194,27 @@ pub fn result_labels(operation: &ClientOperation, now: Time) -> ([String; 3], To
     (labels, if failed { Token::Red } else { Token::Ink })
 }
 
-/// Draws a client's box with its latest operation. A low box has both in one line.
+/// Draws a box with a client's name and latest operation, on one line if the box is low.
 pub fn draw_client<S: ObservableStore>(
-    watch: &ClusterMonitor,
+    monitor: &ClusterMonitor,
     run: &Run<S>,
     (id, rect): (NodeId, Rect),
     scene: &mut Scene,
 ) {
-    let snapshot = watch.snapshot();
-    let report = watch.report(run, snapshot.at);
+    let snapshot = monitor.snapshot();
+    let report = monitor.report(run, snapshot.at);
     let (labels, token) = latest_of(report.operations(), id, snapshot.at).map_or_else(
         || (["idle", "", ""].map(str::to_owned), Token::Muted),
-        |it| result_labels(it, snapshot.at),
+        |operation| result_labels(operation, snapshot.at),
     );
     let (name, short) = (report.name(id), process_name(run, id));
-    let size = if rect.h < 42.0 { 13.0 } else { (rect.w / 8.5).clamp(13.0, 15.0) };
-    let (number, style) = (name.trim_start_matches("Client "), TextStyle::new(size).token(token));
+    let size = if rect.h < LARGE_FONT_HEIGHT { 13.0 } else { (rect.w / 8.5).clamp(13.0, 15.0) };
+    let number = &(id.index() + 1 - snapshot.all_servers().len()).to_string();
+    let style = TextStyle::new(size).token(token);
     let width = if token == Token::Muted { 0.75 } else { 1.5 };
     let outline = Style::stroke(token, width).filled(Token::Surface);
-    if rect.h < 32.0 {
-        let [long, brief] = [0, 1].map(|at| format!("{name}: {}", labels[at]));
+    if rect.h < TWO_LINE_HEIGHT {
+        let [long, brief] = [0, 1].map(|index| format!("{name}: {}", labels[index]));
         let brief = if labels[1].is_empty() { &name } else { &brief };
         labelled_box(scene, rect, outline, &[(&[&long, brief, &name, number], style)]);
     } else {
@@ -220,10 +235,13 @@ pub fn failed_link_labels(links: &[[NodeId; 2]]) -> [String; 2] {
 
 /// Returns true if the latest acknowledged write of x began after the write of `value` had ended.
 fn is_stale(operations: &[ClientOperation], value: Value, now: Time) -> bool {
-    let begun = &operations[..operations.partition_point(|it| it.invoked <= now)];
-    let latest = begun.iter().rfind(|it| matches!(it.op, Op::Write(0, _)) && it.answered_by(now));
+    let begun = &operations[..operations.partition_point(|operation| operation.invoked <= now)];
+    let latest = begun
+        .iter()
+        .rfind(|operation| matches!(operation.op, Op::Write(0, _)) && operation.answered_by(now));
     latest.is_some_and(|latest| {
-        let own = || begun.iter().rfind(|it| it.op == Op::Write(0, value));
-        value == 0 || own().is_some_and(|own| own.answered_by(latest.invoked))
+        let value_write = || begun.iter().rfind(|operation| operation.op == Op::Write(0, value));
+        value == 0
+            || value_write().is_some_and(|value_write| value_write.answered_by(latest.invoked))
     })
 }

@@ -7,8 +7,8 @@ use figure::Cue;
 use protocols::store::client::Op;
 
 /// Returns a short cue that lasts from a request until its response.
-pub fn request(known: &ClusterReport<'_>, operation: &ClientOperation) -> Cue {
-    let (client, home) = (known.name(operation.id.client), known.home(operation.id.client));
+pub fn request(report: &ClusterReport<'_>, operation: &ClientOperation) -> Cue {
+    let (client, home) = (report.name(operation.id.client), report.home(operation.id.client));
     let text = match operation.op {
         Op::Read(name) => format!("{client} asks {home} for {}.", key(name)),
         Op::Write(name, value) => format!("{client} writes {}.", assignment(name, value)),
@@ -19,14 +19,18 @@ pub fn request(known: &ClusterReport<'_>, operation: &ClientOperation) -> Cue {
 /// Returns the requests that the reader or a script has made.
 pub fn requested<'a>(
     narrator: &Narrator<'_>,
-    known: &'a ClusterReport<'_>,
+    report: &'a ClusterReport<'_>,
 ) -> Vec<&'a ClientOperation> {
-    known.operations().iter().filter(|it| narrator.is_requested(it)).collect()
+    report.operations().iter().filter(|operation| narrator.is_requested(operation)).collect()
 }
 
 /// Returns the cues for the failures and stale reads of the steady traffic.
 pub fn steady_traffic(narrator: &Narrator<'_>, requested: &[&ClientOperation]) -> Vec<Cue> {
     let mut cues = narrator.requests();
-    cues.retain(|cue| requested.iter().all(|it| it.invoked != cue.at && it.ended != Some(cue.at)));
+    cues.retain(|cue| {
+        requested
+            .iter()
+            .all(|operation| operation.invoked != cue.at && operation.ended != Some(cue.at))
+    });
     cues
 }

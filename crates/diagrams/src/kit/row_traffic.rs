@@ -19,6 +19,7 @@ const SEGMENTS: u8 = 20;
 /// The layout of the messages around a row of replicas.
 pub struct RowTraffic<'a> {
     /// The monitor, which has the messages at the playhead.
+    // RENAME watch monitor
     pub watch: &'a ClusterMonitor,
     /// The replicas.
     pub row: ReplicaRow,
@@ -39,6 +40,7 @@ struct Route {
 }
 
 impl Route {
+    /// Returns the point at `share` of the route. An arc is a quartic curve, so its middle is flat.
     fn point(self, share: f32) -> Point {
         let at = self.ends.0.lerp(self.ends.1, share);
         let square = (2.0 * share - 1.0) * (2.0 * share - 1.0);
@@ -61,7 +63,7 @@ pub struct Flight {
 }
 
 /// Returns the colour of a kind of message, and true if it is a request.
-fn look(kind: MessageKind) -> (Token, bool) {
+fn appearance(kind: MessageKind) -> (Token, bool) {
     match kind {
         MessageKind::Read | MessageKind::Write => (Token::Cyan, true),
         MessageKind::Answer => (Token::Cyan, false),
@@ -86,7 +88,7 @@ impl RowTraffic<'_> {
             return (from != to).then_some(Route { ends, lane: Some(self.lane) });
         }
         let (client, replica) = (from.max(to), self.centre(from.min(to)));
-        let rect = self.clients.iter().find(|it| it.0 == client)?.1;
+        let (_, rect) = self.clients.iter().find(|(id, _)| *id == client)?;
         let outer = rect.inset((rect.w / 2.0).min(16.0), 0.0).nearest(replica);
         let inner = replica.toward(outer, self.row.radius);
         let ends = if from == client { (outer, inner) } else { (inner, outer) };
@@ -96,10 +98,11 @@ impl RowTraffic<'_> {
     /// Returns the share of its route after which a message is lost: at the first replica that the
     /// sender cannot reach, or else halfway.
     fn loss_share(&self, (from, to): (NodeId, NodeId)) -> f32 {
-        let (cuts, distance) = (&self.watch.snapshot().cuts, from.0.abs_diff(to.0));
+        let (blocked, distance) = (&self.watch.snapshot().cuts, from.0.abs_diff(to.0));
         let passed = |step: u8| NodeId(if from < to { from.0 + step } else { from.0 - step });
-        let is_cut = from.max(to).index() < self.row.count && cuts.is_blocked(from, to);
-        let first = (1..=distance).find(|step| is_cut && cuts.is_blocked(from, passed(*step)));
+        let is_blocked = from.max(to).index() < self.row.count && blocked.is_blocked(from, to);
+        let first =
+            (1..=distance).find(|step| is_blocked && blocked.is_blocked(from, passed(*step)));
         first.map_or(0.5, |step| (f32::from(step) - 0.5) / f32::from(distance))
     }
 
@@ -131,29 +134,40 @@ impl RowTraffic<'_> {
     pub fn draw_paths(&self, scene: &mut Scene) -> Vec<Flight> {
         let snapshot = self.watch.snapshot();
         let latest = snapshot.crossings.iter().rev().take(MESSAGES_MAX);
-        let lost = latest.filter(|it| it.lost && snapshot.at < it.ended + (it.ended - it.sent) * 2);
-        for message in lost.filter(|it| self.is_shown(it.kind, it.ends, it.sent)) {
+        // A loss stays visible for twice as long as the message travelled.
+        let lost = latest.filter(|message| {
+            message.lost && snapshot.at < message.ended + (message.ended - message.sent) * 2
+        });
+        for message in
+            lost.filter(|message| self.is_shown(message.kind, message.ends, message.sent))
+        {
             let Some(route) = self.route(message.ends) else { continue };
             let share = self.loss_share(message.ends);
             route.draw(scene, share, Style::stroke(Token::Muted, 1.0).dashed());
             let at = route.point(share);
             scene.circle(at, 7.0, Style::fill(Token::Surface));
             lost_at(at, scene);
-            let (target, place) = (RunTarget::Message(message.id), Rect::around(at, 7.0, 7.0));
-            scene.add_hit(Hit::pointer_only(target, "message lost", place).symbol("lost"));
+            let (target, rect) = (RunTarget::Message(message.id), Rect::around(at, 7.0, 7.0));
+            scene.add_hit(Hit::pointer_only(target, "message lost", rect).symbol("lost"));
         }
         let mut flights = Vec::new();
-        let shown = snapshot.flights.iter().filter(|it| self.is_shown(it.kind, it.ends, it.sent));
+        let shown = snapshot
+            .flights
+            .iter()
+            .filter(|message| self.is_shown(message.kind, message.ends, message.sent));
         for message in shown.take(MESSAGES_MAX) {
             let Some(route) = self.route(message.ends) else { continue };
+            // The progress of a message that will be lost ends at 0.5. Scale it to its cross.
             let scale = if message.doomed { 2.0 * self.loss_share(message.ends) } else { 1.0 };
             let share = (message.progress(snapshot.at) * scale).min(1.0);
-            let token = look(message.kind).0;
+            let token = appearance(message.kind).0;
             route.draw(scene, share, Style::stroke(token, 1.25));
             scene.circle(route.point(share), 3.5, Style::fill(token));
             flights.push(Flight { id: message.id, kind: message.kind, route, share });
         }
-        machine::sort_by_key(&mut flights, |it| (it.kind == MessageKind::Heartbeat, it.id));
+        machine::sort_by_key(&mut flights, |flight| {
+            (flight.kind == MessageKind::Heartbeat, flight.id)
+        });
         flights
     }
 
@@ -164,26 +178,32 @@ impl RowTraffic<'_> {
         flights: &[Flight],
         scene: &mut Scene,
     ) {
-        let mut taken: Vec<Rect> = Vec::new();
+        let mut occupied: Vec<Rect> = Vec::new();
         for flight in flights.iter().take(LABELS_MAX) {
             let text = ClusterMonitor::message_label(run, flight.id);
-            let half = metrics::text_width(&text, TextStyle::new(13.0).bold().font) / 2.0 + 10.0;
-            let (at, (token, filled)) = (flight.route.point(flight.share), look(flight.kind));
+            let half_width =
+                metrics::text_width(&text, TextStyle::new(13.0).bold().font) / 2.0 + 10.0;
+            let (at, (token, filled)) = (flight.route.point(flight.share), appearance(flight.kind));
             let middle = flight.route.point(0.5);
-            let places = match flight.route.lane {
+            let positions = match flight.route.lane {
                 Some(lane) => vec![Point::new(at.x, lane)],
-                None => vec![at, middle.offset(half + 4.0, 0.0), middle.offset(-half - 4.0, 0.0)],
+                None => vec![
+                    at,
+                    middle.offset(half_width + 4.0, 0.0),
+                    middle.offset(-half_width - 4.0, 0.0),
+                ],
             };
             let has_room = |at: &Point| {
-                let rect = Rect::around(*at, half, 10.0);
+                let rect = Rect::around(*at, half_width, 10.0);
                 let covers =
                     |index| rect.distance(self.row.column(index).center()) < self.row.radius - 3.0;
-                !taken.iter().any(|it| it.overlaps(rect)) && !(0..self.row.count).any(covers)
+                !occupied.iter().any(|other| other.overlaps(rect))
+                    && !(0..self.row.count).any(covers)
             };
-            let mut places = places.into_iter().filter(has_room);
-            if let Some(rect) = places.find_map(|at| pill(scene, at, &text, token, filled)) {
+            let mut positions = positions.into_iter().filter(has_room);
+            if let Some(rect) = positions.find_map(|at| pill(scene, at, &text, token, filled)) {
                 scene.add_hit(Hit::pointer_only(RunTarget::Message(flight.id), text, rect));
-                taken.push(rect);
+                occupied.push(rect);
             }
         }
     }

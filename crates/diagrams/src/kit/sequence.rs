@@ -1,5 +1,5 @@
-//! The sequence diagram of a run, shared by the stores and the consensus protocols. Each process has
-//! a named lane. Bands on a lane show its roles and requests, and messages are labelled arrows.
+//! The sequence diagram of a run, shared by the stores and the consensus protocols. Each process
+//! has a named lane. Bands on a lane show its roles and requests, and messages are labelled arrows.
 
 use super::lanes::{self, HAIR, LOST, MessageStyle, SpaceTime};
 use super::parts::label::first_fit;
@@ -16,8 +16,20 @@ pub const TEXT: TextStyle = TextStyle::new(13.0);
 const LABELLED_MAX: usize = 64;
 /// The area of the lanes, in square pixels, that each label needs for the arrows to stay visible.
 const AREA_PER_LABEL: f32 = 11_000.0;
-/// The distance within which a label also stands for equal messages.
+/// The distance within which equal messages share one label.
 const REPEAT_DISTANCE: f32 = 45.0;
+/// The distance within which a label could be mistaken for that of another arrow.
+const AMBIGUOUS_DISTANCE: f32 = 12.0;
+/// The height that a lane's name needs. If lanes are lower, only some of them are named.
+const NAME_HEIGHT: f32 = 15.0;
+/// The smallest half height of a name's box that gets an outline.
+const OUTLINED_HALF_HEIGHT: f32 = 9.0;
+/// The smallest lane height that has room for three rows of labels.
+const TALL_LANE: f32 = 80.0;
+/// The length above which an arrow gets a head.
+const ARROW_LENGTH_MIN: f32 = 6.0;
+/// The distance between a lost message's cross and its receiver, in lane heights.
+const LOSS_GAP: f32 = 0.36;
 
 /// A message in a sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,6 +45,7 @@ pub struct Message {
     /// True if the message was or will be lost. Its arrow then stops short of the receiver.
     pub lost: bool,
     /// The style of the arrow.
+    // RENAME look style
     pub look: MessageStyle,
 }
 
@@ -80,19 +93,19 @@ impl Sequence {
         is_client: bool,
     ) -> Rect {
         let lanes = &self.plot.lanes;
-        let (y, half) = (lanes.y(lane), (lanes.height() / 2.0 - 1.0).clamp(0.5, 13.0));
+        let (y, half_height) = (lanes.y(lane), (lanes.height() / 2.0 - 1.0).clamp(0.5, 13.0));
         let line = if is_client { HAIR.dotted() } else { HAIR };
         scene.line(Point::new(lanes.rect.x, y), Point::new(lanes.rect.right(), y), line);
-        let place = Rect::new(left, y - half, width, 2.0 * half);
-        if half >= 9.0 {
+        let name_box = Rect::new(left, y - half_height, width, 2.0 * half_height);
+        if half_height >= OUTLINED_HALF_HEIGHT {
             let outline = Style::stroke(Token::Ink, if is_client { 1.0 } else { 1.5 });
-            scene.rect(place, if is_client { 4.0 } else { half }, outline);
+            scene.rect(name_box, if is_client { 4.0 } else { half_height }, outline);
         }
-        if lane.is_multiple_of((15.0 / lanes.height()).ceil().max(1.0) as usize) {
+        if lane.is_multiple_of((NAME_HEIGHT / lanes.height()).ceil().max(1.0) as usize) {
             let style = if is_client { TEXT } else { TEXT.bold() };
-            scene.text_middle(place.center(), name, style.middle());
+            scene.text_middle(name_box.center(), name, style.middle());
         }
-        place
+        name_box
     }
 
     /// Draws the playhead, the arrows and the bands.
@@ -109,7 +122,7 @@ impl Sequence {
             for arrow in &arrows {
                 if self.has_been_lost(arrow.message) {
                     symbols::lost_at(arrow.tip, scene);
-                } else if arrow.from.distance(arrow.tip) > 6.0 {
+                } else if arrow.from.distance(arrow.tip) > ARROW_LENGTH_MIN {
                     arrow.message.look.draw_tip(scene, arrow.from, arrow.tip);
                 }
             }
@@ -120,46 +133,49 @@ impl Sequence {
         }
     }
 
-    /// Labels the latest messages, once for each broadcast. `label` returns the words of a message,
-    /// or an empty text if it needs none. Labels avoid all earlier text and the rectangles `taken`.
+    /// Labels the latest messages, once for each broadcast. `label` returns a message's text, which
+    /// is empty if it needs no label. Labels avoid all earlier text and the `occupied` rectangles.
     pub fn draw_labels(
         &self,
         scene: &mut Scene,
-        mut taken: Vec<Rect>,
+        mut occupied: Vec<Rect>,
         label: &dyn Fn(&Message) -> String,
     ) {
         let (rect, mut arrows) = (self.plot.lanes.rect, self.arrows());
         machine::sort_by_key(&mut arrows, |arrow| arrow.message.id);
         let crosses = arrows.iter().filter(|arrow| self.has_been_lost(arrow.message));
-        taken.extend(crosses.map(|arrow| Rect::around(arrow.to, 4.0, 3.0)));
+        occupied.extend(crosses.map(|arrow| Rect::around(arrow.to, 4.0, 3.0)));
         let arrows = &arrows[arrows.len().saturating_sub(LABELLED_MAX)..];
         let mut labelled: Vec<(&Arrow<'_>, String)> = Vec::new();
-        // In a crowded picture, the newest messages have the first choice of a place.
-        let room = (rect.w * rect.h / AREA_PER_LABEL) as usize + 2;
-        let is_crowded = arrows.len() > 2 * room;
+        // In a crowded picture, the newest messages are labelled first.
+        let labels_max = (rect.w * rect.h / AREA_PER_LABEL) as usize + 2;
+        let is_crowded = arrows.len() > 2 * labels_max;
         for index in 0..arrows.len() {
             let arrow = &arrows[if is_crowded { arrows.len() - 1 - index } else { index }];
             let text = label(arrow.message);
-            let repeats =
-                labelled.iter().any(|(other, its)| *its == text && self.is_near(arrow, other));
+            let repeats = labelled
+                .iter()
+                .any(|(other, other_text)| *other_text == text && self.is_near(arrow, other));
             if text.is_empty() || repeats {
                 continue;
             }
-            let half = metrics::text_width(&text, TEXT.bold().font) / 2.0 + 9.0;
+            let half_width = metrics::text_width(&text, TEXT.bold().font) / 2.0 + 9.0;
             let token = arrow.message.look.line.stroke.unwrap_or(Token::Ink);
             let drawn = self.label_positions(arrow, arrows).into_iter().find_map(|at| {
-                let at = Point::new(at.x.min(rect.right() - half).max(rect.x + half), at.y);
-                let place = Rect::around(at, half, 11.0);
-                let is_free = rect.covers(place) && !taken.iter().any(|it| it.overlaps(place));
+                let at =
+                    Point::new(at.x.min(rect.right() - half_width).max(rect.x + half_width), at.y);
+                let bounds = Rect::around(at, half_width, 11.0);
+                let is_free =
+                    rect.covers(bounds) && !occupied.iter().any(|other| other.overlaps(bounds));
                 is_free.then(|| pill(scene, at, &text, token, false)).flatten()
             });
-            if let Some(place) = drawn {
-                taken.push(place.inset(-3.0, -1.0));
-                let hit = Hit::pointer_only(RunTarget::Message(arrow.message.id), &text, place);
+            if let Some(bounds) = drawn {
+                occupied.push(bounds.inset(-3.0, -1.0));
+                let hit = Hit::pointer_only(RunTarget::Message(arrow.message.id), &text, bounds);
                 scene.add_hit(hit.symbol(arrow.message.look.sign));
                 labelled.push((arrow, text));
             }
-            if labelled.len() == room {
+            if labelled.len() == labels_max {
                 break;
             }
         }
@@ -179,11 +195,11 @@ impl Sequence {
         first_fit(scene, scene.bounds(), at, &[&long, &short], TEXT.muted().end());
     }
 
-    /// Returns true if one label can stand for two equal messages, which leave at about the same
+    /// Returns true if two equal messages can share a label, because they leave at about the same
     /// time. Among few processes, each sender has its own label.
-    fn is_near(&self, one: &Arrow<'_>, other: &Arrow<'_>) -> bool {
-        let is_shared = self.plot.lanes.count > 3 || one.message.ends.0 == other.message.ends.0;
-        is_shared && (one.from.x - other.from.x).abs() < REPEAT_DISTANCE
+    fn is_near(&self, arrow: &Arrow<'_>, other: &Arrow<'_>) -> bool {
+        let is_shared = self.plot.lanes.count > 3 || arrow.message.ends.0 == other.message.ends.0;
+        is_shared && (arrow.from.x - other.from.x).abs() < REPEAT_DISTANCE
     }
 
     fn has_been_lost(&self, message: &Message) -> bool {
@@ -195,8 +211,10 @@ impl Sequence {
         let (lanes, (start, end)) = (&self.plot.lanes, band.period);
         let at = self.plot.position(band.node, start)?;
         let (left, right) = (at.x.max(lanes.rect.x), lanes.x(end.as_us()).min(lanes.rect.right()));
-        let half = (lanes.height() * 0.25).clamp(1.0, 11.0);
-        (left <= right).then(|| Rect::new(left, at.y - half, (right - left).max(2.0), 2.0 * half))
+        let half_height = (lanes.height() * 0.25).clamp(1.0, 11.0);
+        (left <= right).then(|| {
+            Rect::new(left, at.y - half_height, (right - left).max(2.0), 2.0 * half_height)
+        })
     }
 
     fn draw_bands(&self, scene: &mut Scene) {
@@ -209,7 +227,7 @@ impl Sequence {
             scene.rect(rect, radius, band.outline);
             scene.add_hit(Hit { rect, ..band.hit.clone() });
         }
-        for &(band, rect) in placed.iter().filter(|(_, rect)| rect.h >= 13.0) {
+        for &(band, rect) in placed.iter().filter(|(_, rect)| rect.h >= TEXT.font.size) {
             let fits = |text: &&String| metrics::text_width(text, TEXT.font) + 4.0 <= rect.w;
             let width = metrics::text_width(&band.texts[0], TEXT.font) + 8.0;
             let before = Rect { x: rect.x - width - 1.0, w: width, ..rect };
@@ -229,19 +247,20 @@ impl Sequence {
     }
 
     fn arrows(&self) -> Vec<Arrow<'_>> {
-        let bands: Vec<Rect> = self.bands.iter().filter_map(|it| self.band_rect(it)).collect();
+        let bands: Vec<Rect> = self.bands.iter().filter_map(|band| self.band_rect(band)).collect();
         // An arrow starts and ends at the edge of a band, which would otherwise hide its tip.
         let outside = |at: Point, direction: f32| {
             let band = bands.iter().find(|band| band.inset(-1.0, 0.0).contains(at));
             at.offset(0.0, band.map_or(0.0, |band| direction * band.h / 2.0))
         };
-        let sampled = self.messages.iter().filter(|it| it.id.is_multiple_of(self.plot.every));
+        let sampled =
+            self.messages.iter().filter(|message| message.id.is_multiple_of(self.plot.every));
         let arrows = sampled.filter_map(|message| {
             let from = self.plot.position(message.ends.0, message.sent)?;
             let to = self.plot.position(message.ends.1, message.until)?;
             let down = (to.y - from.y).signum();
             // A lost message ends between two lanes, so that its cross is not taken for a crash.
-            let short = to.offset(0.0, -down * self.plot.lanes.height() * 0.36);
+            let short = to.offset(0.0, -down * self.plot.lanes.height() * LOSS_GAP);
             let to = if message.lost { short } else { outside(to, -down) };
             let from = outside(from, down);
             let delay = (message.until - message.sent).as_us().max(1) as f32;
@@ -252,19 +271,21 @@ impl Sequence {
         arrows.collect()
     }
 
-    /// Returns the points between two lanes that an arrow has passed. Points that lie on the arrow of
-    /// another broadcast come last, because a label there could belong to either.
+    /// Returns the points between two lanes that an arrow has passed. Points that lie on the arrow
+    /// of another broadcast come last, because a label there could belong to either.
     fn label_positions(&self, arrow: &Arrow<'_>, all: &[Arrow<'_>]) -> Vec<Point> {
         let (lanes, rise) = (&self.plot.lanes, arrow.to.y - arrow.from.y);
-        let offsets: &[f32] = if lanes.height() >= 80.0 { &[0.25, 0.5, 0.75] } else { &[0.5] };
-        let heights = (0..lanes.count)
-            .flat_map(|lane| offsets.iter().map(move |it| lanes.y(lane) + lanes.height() * it));
+        let offsets: &[f32] = if lanes.height() >= TALL_LANE { &[0.25, 0.5, 0.75] } else { &[0.5] };
+        let heights = (0..lanes.count).flat_map(|lane| {
+            offsets.iter().map(move |offset| lanes.y(lane) + lanes.height() * offset)
+        });
         let passed = heights.filter(|y| (y - arrow.from.y) * (arrow.tip.y - y) > 0.0);
         let points = passed.map(|y| arrow.from.lerp(arrow.to, (y - arrow.from.y) / rise));
         let mut points: Vec<Point> = points.filter(|at| at.x >= lanes.rect.x).collect();
         machine::sort_by_key(&mut points, |at| {
-            let mut others = all.iter().filter(|it| it.from.distance(arrow.from) > 1.0);
-            let is_shared = others.any(|other| at.distance_to_line(other.from, other.to) < 12.0);
+            let mut others = all.iter().filter(|other| other.from.distance(arrow.from) > 1.0);
+            let is_shared =
+                others.any(|other| at.distance_to_line(other.from, other.to) < AMBIGUOUS_DISTANCE);
             (is_shared, at.distance(arrow.from) as u32)
         });
         points
@@ -276,10 +297,10 @@ impl Sequence {
         if tip.x < rect.x || from.x > rect.right() {
             return;
         }
-        let sign = if self.has_been_lost(message) { LOST } else { message.look.sign };
+        let symbol = if self.has_been_lost(message) { LOST } else { message.look.sign };
         let from = from.lerp(tip, (rect.x - from.x).max(0.0) / (tip.x - from.x).max(0.001));
-        let place = Rect::around(from.lerp(tip, 0.5), 3.0, 3.0);
-        let hit = Hit::pointer_only(RunTarget::Message(message.id), "message", place);
-        scene.add_hit(hit.symbol(sign).along(from, tip));
+        let bounds = Rect::around(from.lerp(tip, 0.5), 3.0, 3.0);
+        let hit = Hit::pointer_only(RunTarget::Message(message.id), "message", bounds);
+        scene.add_hit(hit.symbol(symbol).along(from, tip));
     }
 }

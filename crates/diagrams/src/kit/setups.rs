@@ -91,6 +91,7 @@ pub type AnyStore = OneOfFour<Levels, Dynamo, Pnuts, IsrLog>;
 
 /// The number of heartbeat intervals before clients start. By then a leader is elected and holds a
 /// lease.
+// RENAME BEGIN_BEATS WARM_UP_HEARTBEATS
 pub const BEGIN_BEATS: u64 = 8;
 
 /// Returns the time at which clients start, for replicas placed at `sites`.
@@ -112,7 +113,7 @@ pub fn levels(sites: &Sites, level: Level, acknowledged: WriteConcern) -> Levels
 /// Returns a leaderless store with replicas at `sites`. Each key has `owners` replicas, and a read
 /// or write needs `quorum` responses.
 pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: bool) -> Dynamo {
-    let (servers, far) = (sites.servers.len() as u8, sites.diameter());
+    let (servers, diameter) = (sites.servers.len() as u8, sites.diameter());
     Dynamo {
         servers,
         n: owners.min(servers),
@@ -120,9 +121,9 @@ pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: 
         w: quorum.min(servers),
         conflict: dynamo::ConflictResolution::LastWriterWins,
         sloppy,
-        handoff: Some(far),
-        anti_entropy: Some(far * 4),
-        suspect_after: (far + far / 2).min(timeout / 3).max(Time::ms(1)),
+        handoff: Some(diameter),
+        anti_entropy: Some(diameter * 4),
+        suspect_after: (diameter + diameter / 2).min(timeout / 3).max(Time::ms(1)),
         request_timeout: timeout * 9 / 10,
         ..Dynamo::default()
     }
@@ -166,7 +167,7 @@ impl Setup {
     /// Returns the configured store with replicas at `sites`. `timeout` is the clients' request
     /// timeout, and `in_sync` applies only to [`Setup::Kafka`].
     pub fn store(self, sites: &Sites, timeout: Time, in_sync: &InSync) -> AnyStore {
-        let (servers, far) = (sites.servers.len() as u8, sites.diameter());
+        let (servers, diameter) = (sites.servers.len() as u8, sites.diameter());
         let levels = |level, acknowledged| First(levels(sites, level, acknowledged));
         let dynamo = |owners, quorum, sloppy| dynamo(sites, timeout, (owners, quorum), sloppy);
         let clocked = |store, completion| with_wall_clock(&store, timeout, completion);
@@ -175,7 +176,7 @@ impl Setup {
             Self::Follower => levels(Level::Eventual, WriteConcern::ByMajority),
             Self::Session => levels(Level::ReadYourWrites, WriteConcern::ByMajority),
             Self::Leader => levels(Level::Primary, WriteConcern::ByLeader),
-            Self::Timeline => Third(Pnuts::new(servers, far, ReadMode::Any)),
+            Self::Timeline => Third(Pnuts::new(servers, diameter, ReadMode::Any)),
             Self::Strict => Second(dynamo(3, 2, false)),
             Self::Sloppy => Second(dynamo(3, 2, true)),
             // Every replica owns every key, so the nearest replica can answer.
@@ -190,7 +191,7 @@ impl Setup {
             Self::Cosmos => Third(Pnuts {
                 write_region: Some(NodeId(sites.leader as u8)),
                 moves_after: 0,
-                ..Pnuts::new(servers, far, ReadMode::Critical)
+                ..Pnuts::new(servers, diameter, ReadMode::Critical)
             }),
             Self::Bounded => {
                 let level = Level::Bounded { age: heartbeat(sites) * 8, refuses: true };

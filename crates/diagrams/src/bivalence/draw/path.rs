@@ -2,7 +2,7 @@
 //! valency has a labelled band, and branches show the shortest ways out of the bivalent band.
 
 use super::{LEVELS, PENDING, Picture, glyph, taken};
-use crate::bivalence::game::{Delivery, event, suspected};
+use crate::bivalence::game::{self, Delivery, event, suspected};
 use crate::bivalence::play::Chooser;
 use crate::bivalence::snapshot::{BOTH_DECIDED, ConfigStatus, Level};
 use crate::bivalence::target::{BivalenceTarget, Deliverable};
@@ -34,8 +34,11 @@ fn band_of(valency: Valency) -> usize {
 }
 
 /// Names a delivery without symbols: `p2 to p1`.
-fn message_name(what: &Delivery) -> String {
-    event(what.to, what.from).replace(" \u{2192} ", " to ")
+fn message_name(&Delivery { to, from, .. }: &Delivery) -> String {
+    match suspected(from) {
+        Some(_) => event(to, from),
+        None => format!("{} to {}", game::name(from), game::name(to)),
+    }
 }
 
 struct PathView<'a> {

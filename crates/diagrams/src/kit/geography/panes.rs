@@ -14,6 +14,16 @@ pub const MAP_VIEW: View = View::new("map", "Map").about(
 /// The tab of the messages.
 pub const MESSAGES_VIEW: View = crate::kit::cluster::VIEWS[1];
 
+/// The indices of the views.
+const CHART: usize = 0;
+const MAP: usize = 1;
+const SPACE_TIME: usize = 2;
+const HISTORY: usize = 3;
+
+/// The map's share of the height beside the chart, and of the width below the chart.
+const MAP_HEIGHT_SHARE: f32 = 0.54;
+const MAP_WIDTH_SHARE: f32 = 0.45;
+
 /// The position of the chart when all views are shown.
 #[derive(Clone, Copy)]
 pub enum ChartPosition {
@@ -23,48 +33,50 @@ pub enum ChartPosition {
     Above(f32),
 }
 
-/// Draws the views that `frame` requests. View 0 is the chart, view 1 is the map, and the cluster's
-/// space-time and history views follow.
+/// Draws the view that `frame` requests, or else the chart, the map and one view of the cluster.
 pub fn draw_views<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
-    stage: DrawContext<'_, C>,
+    context: DrawContext<'_, C>,
     map: &Map,
-    (frame, side): (Frame, ChartPosition),
+    (frame, position): (Frame, ChartPosition),
     scene: &mut Scene,
     chart: &dyn Fn(Rect, &mut Scene),
 ) {
-    let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-    scene.rect(all, 0.0, Style::fill(Token::Surface));
-    let DrawContext { params, run, watch } = stage;
+    let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
+    scene.rect(canvas, 0.0, Style::fill(Token::Surface));
+    let DrawContext { params, run, watch } = context;
     let mut draw = |view: usize, area: Rect, scene: &mut Scene| {
-        let world = |watch| MapView { sites: params.told.sites(), run, watch, map };
+        let map_view = |watch| MapView { sites: params.told.sites(), run, watch, map };
         match view {
-            0 => chart(area, scene),
-            1 if world(&*watch).draw(area, scene) => {}
-            // Where regions have no coordinates, the cluster's first view stands for the map.
+            CHART => chart(area, scene),
+            MAP if map_view(&*watch).draw(area, scene) => {}
+            // If a region has no coordinates, the cluster's first view replaces the map.
             view => watch.draw_view(run, (view - 1, area, frame.zoom), scene),
         }
     };
     if let Some(view) = frame.view {
-        return draw(view, all, scene);
+        return draw(view, canvas, scene);
     }
-    let down = |area: Rect| Point::new(area.x, all.h);
-    let across = |area: Rect| Point::new(all.w, area.y);
-    let (own, land, cluster, view, hairlines) = match side {
+    let bottom_end = |area: Rect| Point::new(area.x, canvas.h);
+    let right_end = |area: Rect| Point::new(canvas.w, area.y);
+    // A divider runs from the upper left corner of an area to a point on the canvas's edge.
+    let (chart_area, map_area, cluster, view, dividers) = match position {
         ChartPosition::Left(share) => {
-            let (own, rest) = all.split_left((all.w * share).round());
-            let (land, cluster) = rest.split_top((all.h * 0.54).round());
-            (own, land, cluster, 2, [(rest, down(rest)), (cluster, across(cluster))])
+            let (chart_area, rest) = canvas.split_left((canvas.w * share).round());
+            let (map_area, cluster) = rest.split_top((canvas.h * MAP_HEIGHT_SHARE).round());
+            let dividers = [(rest, bottom_end(rest)), (cluster, right_end(cluster))];
+            (chart_area, map_area, cluster, SPACE_TIME, dividers)
         }
         ChartPosition::Above(share) => {
-            let (own, rest) = all.split_top((all.h * share).round());
-            let (land, cluster) = rest.split_left((all.w * 0.45).round());
-            (own, land, cluster, 3, [(rest, across(rest)), (cluster, down(cluster))])
+            let (chart_area, rest) = canvas.split_top((canvas.h * share).round());
+            let (map_area, cluster) = rest.split_left((canvas.w * MAP_WIDTH_SHARE).round());
+            let dividers = [(rest, right_end(rest)), (cluster, bottom_end(cluster))];
+            (chart_area, map_area, cluster, HISTORY, dividers)
         }
     };
-    draw(0, own, scene);
-    draw(1, land, scene);
+    draw(CHART, chart_area, scene);
+    draw(MAP, map_area, scene);
     draw(view, cluster, scene);
-    for (area, to) in hairlines {
+    for (area, to) in dividers {
         scene.line(Point::new(area.x, area.y), to, Style::stroke(Token::Line, 1.25));
     }
 }

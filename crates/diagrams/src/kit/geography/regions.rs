@@ -24,20 +24,27 @@ choice! {
     }
 }
 
+/// The indices of the parameters in [`Regions::ALL`].
+const MATRIX: usize = 0;
+const REPLICAS: usize = 1;
+const LEADER: usize = 2;
+const OWN_CLIENT: usize = 3;
+const CLIENTS: usize = 4;
+
 /// The region parameters of a link, and the placement that results from them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Regions {
-    own: Option<Matrix>,
+    custom_matrix: Option<Matrix>,
     /// The region ids for the replicas, the leader, the reader's client and all clients. A string
     /// is empty if the link does not set it.
-    named: [String; 4],
+    region_ids: [String; 4],
     sites: Sites,
 }
 
 impl Default for Regions {
     fn default() -> Self {
-        let sites = Sites::usual(Topology::Planet.matrix());
-        Self { own: None, named: Default::default(), sites }
+        let sites = Sites::default_placement(Topology::Planet.matrix());
+        Self { custom_matrix: None, region_ids: Default::default(), sites }
     }
 }
 
@@ -58,19 +65,19 @@ impl TextParams for Regions {
 
     fn text(&self, index: usize) -> Option<String> {
         match index {
-            0 => self.own.as_ref().map(Matrix::to_link),
-            _ => Some(self.named[index - 1].clone()).filter(|named| !named.is_empty()),
+            MATRIX => self.custom_matrix.as_ref().map(Matrix::to_link),
+            _ => Some(self.region_ids[index - 1].clone()).filter(|ids| !ids.is_empty()),
         }
     }
 
     fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String> {
-        if index > 0 {
-            self.named[index - 1] = text.trim().to_owned();
+        if index != MATRIX {
+            self.region_ids[index - 1] = text.trim().to_owned();
             return Ok(());
         }
-        let (own, issues) = Matrix::from_link(text);
-        self.own = own;
-        if issues.is_empty() { Ok(()) } else { Err(issues.join(" ")) }
+        let (custom_matrix, warnings) = Matrix::from_link(text);
+        self.custom_matrix = custom_matrix;
+        if warnings.is_empty() { Ok(()) } else { Err(warnings.join(" ")) }
     }
 }
 
@@ -86,65 +93,66 @@ impl Regions {
         &mut self,
         spread: Spread,
         jitter: Ratio,
-        users: ClientPlacement,
+        client_placement: ClientPlacement,
     ) -> Vec<Warning> {
-        let mut issues = Vec::new();
-        let mut issue = |at: usize, message| {
-            issues.push(Warning { key: Self::ALL[at].id.to_owned(), message });
+        let mut warnings = Vec::new();
+        let mut warn = |index: usize, message| {
+            warnings.push(Warning { key: Self::ALL[index].id.to_owned(), message });
         };
         let matrix = self.matrix(spread).unwrap_or_else(|| {
-            issue(
-                0,
+            warn(
+                MATRIX,
                 "You have not supplied round-trip times, so the figure uses the worldwide regions."
                     .to_owned(),
             );
             Topology::Planet.matrix()
         });
-        let mut sites = Sites::usual(matrix);
-        let mut find = |at: usize| {
+        let mut sites = Sites::default_placement(matrix);
+        let mut find = |index: usize| {
             let mut found = Vec::new();
-            for name in self.named[at - 1].split('.').filter(|name| !name.is_empty()) {
+            for name in self.region_ids[index - 1].split('.').filter(|name| !name.is_empty()) {
                 match sites.matrix.find(name) {
                     Some(region) if found.contains(&region) => {}
                     Some(region) if found.len() < SERVERS_MAX => found.push(region),
-                    Some(_) => issue(
-                        at,
+                    Some(_) => warn(
+                        index,
                         format!("{name} is ignored, because the limit is {SERVERS_MAX} regions."),
                     ),
                     None => {
-                        issue(at, format!("{name} is not an available region, and is ignored."));
+                        warn(index, format!("{name} is not an available region, and is ignored."));
                     }
                 }
             }
             found
         };
-        let (replicas, named_users) = (find(1), find(4));
-        let usual = sites.servers.clone();
+        let (replicas, clients) = (find(REPLICAS), find(CLIENTS));
+        let default_regions = sites.servers.clone();
         if !replicas.is_empty() {
-            sites.place(replicas);
+            sites.place_replicas(replicas);
         }
-        if !named_users.is_empty() {
-            sites.clients = named_users;
-        } else if users == ClientPlacement::Usual {
-            sites.clients = usual;
+        if !clients.is_empty() {
+            sites.clients = clients;
+        } else if client_placement == ClientPlacement::Usual {
+            sites.clients = default_regions;
         }
         sites.from = sites.clients.len() - 1;
         let region = |name: &String| sites.matrix.find(name).filter(|_| !name.is_empty());
-        let [leader, from] = [1, 2].map(|at| region(&self.named[at]));
+        let [_, leader_id, own_client_id, _] = &self.region_ids;
+        let [leader, own_client] = [leader_id, own_client_id].map(region);
         match leader.map(|region| sites.servers.iter().position(|server| *server == region)) {
             Some(Some(server)) => sites.leader = server,
-            None if self.named[1].is_empty() => {}
-            _ => issue(2, format!("There is no replica in {}.", self.named[1])),
+            None if leader_id.is_empty() => {}
+            _ => warn(LEADER, format!("There is no replica in {leader_id}.")),
         }
-        match from {
-            Some(region) => sites.ask_from(region),
-            None if self.named[2].is_empty() => {}
-            None => issue(3, format!("{} is not an available region.", self.named[2])),
+        match own_client {
+            Some(region) => sites.place_own_client(region),
+            None if own_client_id.is_empty() => {}
+            None => warn(OWN_CLIENT, format!("{own_client_id} is not an available region.")),
         }
         sites.jitter = jitter;
-        self.named = sites.named(users);
+        self.region_ids = sites.region_ids(client_placement);
         self.sites = sites;
-        issues
+        warnings
     }
 
     /// Applies the latency and message loss sliders. Call this after [`Regions::normalize`].
@@ -159,7 +167,7 @@ impl Regions {
             Spread::Continent => Topology::Continent,
             Spread::Continents => Topology::Continents,
             Spread::Planet => Topology::Planet,
-            Spread::Own => return self.own.clone(),
+            Spread::Own => return self.custom_matrix.clone(),
         };
         Some(topology.matrix())
     }
@@ -169,8 +177,10 @@ impl Regions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientPlacement {
     /// In the regions of the replicas.
+    // RENAME Beside WithReplicas
     Beside,
     /// In the default regions, regardless of where the replicas are.
+    // RENAME Usual DefaultRegions
     Usual,
 }
 
@@ -179,44 +189,46 @@ mod tests {
     use super::*;
     use machine::Time;
 
-    fn taken(texts: &[(usize, &str)], spread: Spread) -> (Regions, Vec<String>) {
+    fn normalized(texts: &[(usize, &str)], spread: Spread) -> (Regions, Vec<String>) {
         let mut regions = Regions::default();
         for (index, text) in texts {
-            regions.parse_text(*index, text).expect("it can be read");
+            regions.parse_text(*index, text).expect("a valid text");
         }
-        let issues = regions.normalize(spread, Ratio::ZERO, ClientPlacement::Beside);
-        (regions, issues.into_iter().map(|issue| issue.message).collect())
+        let warnings = regions.normalize(spread, Ratio::ZERO, ClientPlacement::Beside);
+        (regions, warnings.into_iter().map(|warning| warning.message).collect())
     }
 
     #[test]
-    fn regions_are_named_in_a_link_only_where_they_are_not_the_usual_ones() {
-        let (regions, issues) = taken(&[], Spread::Planet);
-        assert_eq!((regions.text(1), issues.len()), (None, 0));
+    fn a_link_omits_default_regions() {
+        let (regions, warnings) = normalized(&[], Spread::Planet);
+        assert_eq!((regions.text(REPLICAS), warnings.len()), (None, 0));
         assert_eq!(
             (regions.sites.region_name(0), regions.sites.region_name(2)),
             ("Virginia", "Singapore")
         );
-        let (regions, _) = taken(&[(1, "tyo.syd.fra"), (2, "syd"), (3, "fra")], Spread::Planet);
-        let texts = [1, 2, 3].map(|index| regions.text(index).unwrap_or_default());
+        let settings = [(REPLICAS, "tyo.syd.fra"), (LEADER, "syd"), (OWN_CLIENT, "fra")];
+        let (regions, _) = normalized(&settings, Spread::Planet);
+        let texts = settings.map(|(index, _)| regions.text(index).unwrap_or_default());
         assert_eq!(texts, ["tyo.syd.fra", "syd", ""]);
         assert_eq!((regions.sites.leader, regions.sites.from), (1, 2));
     }
 
     #[test]
-    fn what_is_not_there_is_said_and_the_rest_is_kept() {
-        let (regions, issues) = taken(&[(1, "dub.atlantis.lon"), (2, "iad")], Spread::Continent);
+    fn unknown_regions_cause_warnings_and_the_others_are_kept() {
+        let (regions, warnings) =
+            normalized(&[(REPLICAS, "dub.atlantis.lon"), (LEADER, "iad")], Spread::Continent);
         assert_eq!(regions.sites.servers.len(), 2);
-        assert_eq!(issues.len(), 2, "{issues:?}");
-        let (regions, issues) = taken(&[], Spread::Own);
-        assert_eq!((regions.sites.matrix.regions().len(), issues.len()), (11, 1));
+        assert_eq!(warnings.len(), 2, "{warnings:?}");
+        let (regions, warnings) = normalized(&[], Spread::Own);
+        assert_eq!((regions.sites.matrix.regions().len(), warnings.len()), (11, 1));
     }
 
     #[test]
     fn a_custom_matrix_goes_into_the_link() {
-        let (regions, _) = taken(&[(0, "Oslo,Rome,41")], Spread::Own);
+        let (regions, _) = normalized(&[(MATRIX, "Oslo,Rome,41")], Spread::Own);
         assert_eq!(regions.sites.diameter(), Time::ms(41));
-        let text = regions.text(0).expect("it fits into a link");
-        let (again, _) = taken(&[(0, &text)], Spread::Own);
-        assert_eq!(again.sites.diameter(), Time::ms(41));
+        let text = regions.text(MATRIX).expect("it fits into a link");
+        let (reparsed, _) = normalized(&[(MATRIX, &text)], Spread::Own);
+        assert_eq!(reparsed.sites.diameter(), Time::ms(41));
     }
 }

@@ -16,7 +16,7 @@ use sim::{Delay, Network};
 pub const SERVERS_MAX: usize = 7;
 
 /// The default regions of the replicas in the worldwide topology.
-const USUAL: [&str; 3] = ["iad", "dub", "sin"];
+const DEFAULT_REGIONS: [&str; 3] = ["iad", "dub", "sin"];
 
 /// The placement of replicas and clients in regions. By default a region has at most one replica,
 /// each replica has a client next to it, and the reader's client may be in another region.
@@ -31,6 +31,7 @@ pub struct Sites {
     /// The region of each client.
     pub clients: Vec<usize>,
     /// The reader's client, as an index into `clients`.
+    // RENAME from own_client_index
     pub from: usize,
     /// The jitter, as a fraction of each delay.
     pub(super) jitter: Ratio,
@@ -42,12 +43,12 @@ pub struct Sites {
 
 impl Sites {
     /// Returns the default placement.
-    pub(super) fn usual(matrix: Matrix) -> Self {
-        let known: Vec<usize> = USUAL.iter().filter_map(|id| matrix.find(id)).collect();
+    pub(super) fn default_placement(matrix: Matrix) -> Self {
+        let known: Vec<usize> = DEFAULT_REGIONS.iter().filter_map(|id| matrix.find(id)).collect();
         let all = (0..matrix.regions().len().min(5)).collect();
-        let servers = if known.len() == USUAL.len() { known } else { all };
+        let servers = if known.len() == DEFAULT_REGIONS.len() { known } else { all };
         let mut sites = Self::round_robin(matrix, (0, 0), Ratio::ZERO);
-        sites.place(servers);
+        sites.place_replicas(servers);
         sites
     }
 
@@ -70,7 +71,7 @@ impl Sites {
     }
 
     /// Places the replicas. The first is the leader, and the reader's client is next to the last.
-    pub(super) fn place(&mut self, servers: Vec<usize>) {
+    pub(super) fn place_replicas(&mut self, servers: Vec<usize>) {
         (self.leader, self.from) = (0, servers.len() - 1);
         self.clients.clone_from(&servers);
         self.servers = servers;
@@ -83,7 +84,7 @@ impl Sites {
     }
 
     /// Puts the reader's client into a region.
-    pub(super) fn ask_from(&mut self, region: usize) {
+    pub(super) fn place_own_client(&mut self, region: usize) {
         let known = self.clients.iter().position(|client| *client == region);
         self.from = known.unwrap_or(self.clients.len());
         if known.is_none() {
@@ -98,13 +99,14 @@ impl Sites {
         NodeId(server.unwrap_or_default() as u8)
     }
 
-    /// Returns a client's read and write latency. `of` is a closed form for a client next to its
-    /// home replica, and the result is corrected for the client's actual distance.
-    pub fn latency(&self, client: usize, of: impl Fn(NodeId) -> Latency) -> Latency {
+    /// Returns a client's read and write latency. `closed_form` assumes a client next to its home
+    /// replica, so its result is corrected for the client's actual distance.
+    pub fn latency(&self, client: usize, closed_form: impl Fn(NodeId) -> Latency) -> Latency {
         let home = self.home(client);
-        let beside = self.round_trip(home, home);
-        let (way, Latency { read, write }) = (self.client_round_trip(client, home), of(home));
-        Latency { read: read - beside + way, write: write - beside + way }
+        let local = self.round_trip(home, home);
+        let (actual, Latency { read, write }) =
+            (self.client_round_trip(client, home), closed_form(home));
+        Latency { read: read - local + actual, write: write - local + actual }
     }
 
     /// Returns the round-trip time between a client and a replica.
@@ -133,25 +135,29 @@ impl Sites {
     }
 
     /// Returns the link values for the replicas, leader and clients. Defaults are empty.
-    pub(super) fn named(&self, users: ClientPlacement) -> [String; 4] {
-        let usual = Self::usual(self.matrix.clone());
+    pub(super) fn region_ids(&self, client_placement: ClientPlacement) -> [String; 4] {
+        let default = Self::default_placement(self.matrix.clone());
         let id = |region: usize| self.matrix.regions()[region].id.clone();
         let ids = |regions: &[usize]| {
             regions.iter().map(|region| id(*region)).collect::<Vec<_>>().join(".")
         };
-        let all = ids(&self.servers);
+        let replicas = ids(&self.servers);
         // The placement of the clients if the link named only the reader's region.
-        let together = if users == ClientPlacement::Usual { &usual.servers } else { &self.servers };
-        let mut plain = Self { clients: together.clone(), ..usual.clone() };
-        plain.ask_from(self.clients[self.from]);
-        let beside = plain.clients == self.clients;
-        let last = if beside { together.len() } else { self.clients.len() } - 1;
-        let unless = |usual: bool, text: String| if usual { String::new() } else { text };
+        let implied_clients = if client_placement == ClientPlacement::Usual {
+            &default.servers
+        } else {
+            &self.servers
+        };
+        let mut implied = Self { clients: implied_clients.clone(), ..default.clone() };
+        implied.place_own_client(self.clients[self.from]);
+        let clients_are_implied = implied.clients == self.clients;
+        let last = if clients_are_implied { implied_clients.len() } else { self.clients.len() } - 1;
+        let unless = |is_default: bool, text: String| if is_default { String::new() } else { text };
         [
-            unless(usual.servers == self.servers, all),
+            unless(default.servers == self.servers, replicas),
             unless(self.leader == 0, id(self.servers[self.leader])),
             unless(self.from == last, id(self.clients[self.from])),
-            unless(beside, ids(&self.clients)),
+            unless(clients_are_implied, ids(&self.clients)),
         ]
     }
 
@@ -173,8 +179,8 @@ impl Sites {
 
     /// Returns the part of the world that a replica is in, if its region has coordinates.
     pub fn continent(&self, server: usize) -> Option<&'static str> {
-        let place = self.matrix.regions()[self.servers[server]].place?;
-        Some(match (place.longitude, place.latitude) {
+        let location = self.matrix.regions()[self.servers[server]].place?;
+        Some(match (location.longitude, location.latitude) {
             (..-30.0, _) => "America",
             (..45.0, 35.0..) => "Europe",
             (..45.0, _) => "Africa",
@@ -203,8 +209,8 @@ impl Sites {
 
     /// Returns the one-way delay between the two clients that are farthest apart.
     pub fn max_client_delay(&self) -> Time {
-        let ways = self.clients.iter().flat_map(|a| self.clients.iter().map(move |b| (*a, *b)));
-        let delays = ways.map(|(a, b)| self.one_way(a, b));
+        let pairs = self.clients.iter().flat_map(|a| self.clients.iter().map(move |b| (*a, *b)));
+        let delays = pairs.map(|(a, b)| self.one_way(a, b));
         delays.max().unwrap_or(Time::ZERO)
     }
 
@@ -226,7 +232,9 @@ impl Sites {
     /// Returns the region that a target names, directly (`r:4`) or through its replica (`n:B`).
     fn region(&self, target: &Target) -> Option<usize> {
         match (target.decode(), target.decode()) {
-            (Some(MapTarget::Region(at)), _) => (at < self.matrix.regions().len()).then_some(at),
+            (Some(MapTarget::Region(index)), _) => {
+                (index < self.matrix.regions().len()).then_some(index)
+            }
             (_, Some(RunTarget::Process(name))) => {
                 let letter = name.bytes().next()?.checked_sub(b'A')?;
                 self.servers.get(usize::from(letter)).copied().filter(|_| name.len() == 1)
@@ -238,37 +246,37 @@ impl Sites {
     /// Describes a region and its round-trip time from the reader's client.
     pub fn describe(&self, target: &Target) -> Option<String> {
         let region = self.region(target)?;
-        let far = self.region_round_trip(self.clients[self.from], region).as_us();
-        let (far, from) = (number::duration(far), self.own_region_name());
-        Some(format!("{}: {far} round trip from {from}", self.matrix.regions()[region].name))
+        let round_trip = self.region_round_trip(self.clients[self.from], region).as_us();
+        let (round_trip, from) = (number::duration(round_trip), self.own_region_name());
+        Some(format!("{}: {round_trip} round trip from {from}", self.matrix.regions()[region].name))
     }
 
     /// Returns the actions for a region.
     pub fn menu(&self, target: &Target) -> Vec<MenuItem> {
         let Some(region) = self.region(target) else { return Vec::new() };
         let Region { id, name, .. } = &self.matrix.regions()[region];
-        let offer = |query, label| MenuItem::in_menu(Action::Set(query), label);
-        let mut choices = Vec::new();
+        let item = |query, label| MenuItem::in_menu(Action::Set(query), label);
+        let mut items = Vec::new();
         let server = self.servers.iter().position(|server| *server == region);
         if server.is_some_and(|server| server != self.leader) {
-            choices.push(offer(format!("lead={id}"), format!("Move the leader to {name}")));
+            items.push(item(format!("lead={id}"), format!("Move the leader to {name}")));
         }
         if self.clients[self.from] != region {
-            choices.push(offer(format!("from={id}"), format!("Move your client to {name}")));
+            items.push(item(format!("from={id}"), format!("Move your client to {name}")));
         }
-        if let Some(query) = self.toggled(region) {
+        if let Some(query) = self.toggle_replica_query(region) {
             let verb =
                 if server.is_some() { "Remove the replica from" } else { "Add a replica in" };
-            choices.push(offer(query, format!("{verb} {name}")));
+            items.push(item(query, format!("{verb} {name}")));
         }
-        choices
+        items
     }
 
     /// Returns the query that adds a replica to a region, or removes the region's replica.
-    fn toggled(&self, region: usize) -> Option<String> {
+    fn toggle_replica_query(&self, region: usize) -> Option<String> {
         let mut servers = self.servers.clone();
         match servers.iter().position(|server| *server == region) {
-            Some(at) if servers.len() > 2 => _ = servers.remove(at),
+            Some(index) if servers.len() > 2 => _ = servers.remove(index),
             None if servers.len() < SERVERS_MAX => servers.push(region),
             _ => return None,
         }
@@ -287,29 +295,33 @@ impl NetworkModel for Sites {
     }
 
     fn network(&self, servers: usize, clients: usize) -> Network {
-        let mut places = self.servers.clone();
-        let mut place_of = |region: usize| {
-            places.iter().position(|place| *place == region).unwrap_or_else(|| {
-                places.push(region);
-                places.len() - 1
+        // Each replica is a site, and so is each region that has only clients. The network stores
+        // one delay per pair of sites, and maps each pair of nodes to one of those delays.
+        let mut sites = self.servers.clone();
+        let mut site_of_region = |region: usize| {
+            sites.iter().position(|site| *site == region).unwrap_or_else(|| {
+                sites.push(region);
+                sites.len() - 1
             })
         };
-        let of_clients: Vec<usize> = self.clients.iter().map(|region| place_of(*region)).collect();
-        let count = places.len();
+        let client_sites: Vec<usize> =
+            self.clients.iter().map(|region| site_of_region(*region)).collect();
+        let site_count = sites.len();
         let one_way = |link: usize| {
-            let (from, to) = (places[link / count], places[link % count]);
+            let (from, to) = (sites[link / site_count], sites[link % site_count]);
             let delay = self.one_way(from, to);
             match self.jitter.of(delay) {
                 Time::ZERO => Delay::Fixed(delay),
                 spread => Delay::Uniform(delay - spread, delay + spread),
             }
         };
-        let place = |node: usize| if node < servers { node } else { of_clients[node - servers] };
-        let all = servers + clients;
-        let kind = |link: usize| (place(link / all) * count + place(link % all)) as u8;
+        let site = |node: usize| if node < servers { node } else { client_sites[node - servers] };
+        let node_count = servers + clients;
+        let delay_index =
+            |link: usize| (site(link / node_count) * site_count + site(link % node_count)) as u8;
         Network {
-            delays: (0..count * count).map(one_way).collect(),
-            kinds: (0..all * all).map(kind).collect(),
+            delays: (0..site_count * site_count).map(one_way).collect(),
+            kinds: (0..node_count * node_count).map(delay_index).collect(),
             loss: self.loss,
             ..Network::uniform(Delay::Fixed(Time::ZERO))
         }

@@ -2,6 +2,12 @@
 
 use scene::{Anchor, Item, Point, Rect, Scene, Style, TextStyle, metrics};
 
+/// The extent of a line of text above its middle, and its full height, in font sizes.
+const ASCENT: f32 = 0.45;
+const HEIGHT: f32 = 1.02;
+/// The vertical distance beyond which a text is not measured for overlap.
+const OVERLAP_RANGE: f32 = 60.0;
+
 /// Returns the rectangle that a line of text occupies when it is vertically centred on `at`.
 fn extent(at: Point, text: &str, style: TextStyle) -> Rect {
     let (width, size) = (metrics::text_width(text, style.font), style.font.size);
@@ -10,16 +16,16 @@ fn extent(at: Point, text: &str, style: TextStyle) -> Rect {
         Anchor::Middle => width / 2.0,
         Anchor::End => width,
     };
-    Rect::new(at.x - before, at.y - 0.45 * size, width, 1.02 * size)
+    Rect::new(at.x - before, at.y - ASCENT * size, width, HEIGHT * size)
 }
 
-/// Returns true if `place` overlaps none of the text in the scene.
-pub fn is_free(scene: &Scene, place: Rect) -> bool {
+/// Returns true if `rect` overlaps none of the text in the scene.
+pub fn is_free(scene: &Scene, rect: Rect) -> bool {
     !scene.items.iter().any(|item| match item {
-        Item::Text { at, text, font, anchor, token } if (at.y - place.y).abs() < 60.0 => {
+        Item::Text { at, text, font, anchor, token } if (at.y - rect.y).abs() < OVERLAP_RANGE => {
             let style = TextStyle { font: *font, anchor: *anchor, token: *token };
             let middle = at.offset(0.0, -font.baseline_offset());
-            extent(middle, text, style).inset(-2.0, 0.0).overlaps(place)
+            extent(middle, text, style).inset(-2.0, 0.0).overlaps(rect)
         }
         _ => false,
     })
@@ -34,23 +40,23 @@ pub fn first_fit(
     texts: &[&str],
     style: TextStyle,
 ) -> Option<Rect> {
-    let (text, place) = texts.iter().find_map(|text| {
-        let place = extent(at, text, style);
-        let inside = bounds.covers(place) && scene.bounds().covers(place);
-        (inside && !text.is_empty() && is_free(scene, place)).then_some((*text, place))
+    let (text, rect) = texts.iter().find_map(|text| {
+        let rect = extent(at, text, style);
+        let inside = bounds.covers(rect) && scene.bounds().covers(rect);
+        (inside && !text.is_empty() && is_free(scene, rect)).then_some((*text, rect))
     })?;
     scene.text_middle(at, text, style);
-    Some(place)
+    Some(rect)
 }
 
 /// Draws a rounded box with centred lines of text. Each line lists its wordings, longest first.
 /// The last lines are left out if the box is too low for them.
 pub fn labelled_box(scene: &mut Scene, rect: Rect, style: Style, lines: &[(&[&str], TextStyle)]) {
     scene.rect(rect, 6.0_f32.min(rect.h / 2.0).min(rect.w / 2.0), style);
-    let step = lines.iter().map(|(_, style)| style.font.size).fold(0.0, f32::max) + 3.0;
-    let count = lines.len().min((rect.h / step) as usize);
+    let line_height = lines.iter().map(|(_, style)| style.font.size).fold(0.0, f32::max) + 3.0;
+    let count = lines.len().min((rect.h / line_height) as usize);
     for (index, (texts, style)) in lines.iter().take(count).enumerate() {
-        let at = rect.center().offset(0.0, step * (index as f32 - (count - 1) as f32 / 2.0));
+        let at = rect.center().offset(0.0, line_height * (index as f32 - (count - 1) as f32 / 2.0));
         first_fit(scene, rect.inset(3.0, -1.0), at, texts, style.middle());
     }
 }

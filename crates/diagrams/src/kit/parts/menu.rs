@@ -12,9 +12,10 @@ pub fn process_named(names: NodeNames, name: &str) -> Option<NodeId> {
 }
 
 /// Returns the menu entry for an intervention.
-pub fn offer(names: NodeNames, what: &Intervention) -> MenuItem {
-    let label = text::capitalize(&text::intervention(names, what));
-    MenuItem::in_menu(Action::Intervene(names.write(what)), label)
+// RENAME offer intervention_item
+pub fn offer(names: NodeNames, intervention: &Intervention) -> MenuItem {
+    let label = text::capitalize(&text::intervention(names, intervention));
+    MenuItem::in_menu(Action::Intervene(names.write(intervention)), label)
 }
 
 /// Returns the interventions that apply to a process in its current state.
@@ -35,13 +36,17 @@ pub fn of_link<M: Machine>(
     let Some((a, b)) = pair.among(names.servers) else {
         return Vec::new();
     };
-    let (forth, back) =
+    let (forward_blocked, reverse_blocked) =
         (world.blocked_links().is_blocked(a, b), world.blocked_links().is_blocked(b, a));
     let choices = [
-        (!forth || !back, Intervention::CutLink(a, b)),
-        (!forth, Intervention::CutOneWay(a, b)),
-        (!back, Intervention::CutOneWay(b, a)),
-        (forth || back, Intervention::Mend(a, b)),
+        (!forward_blocked || !reverse_blocked, Intervention::CutLink(a, b)),
+        (!forward_blocked, Intervention::CutOneWay(a, b)),
+        (!reverse_blocked, Intervention::CutOneWay(b, a)),
+        (forward_blocked || reverse_blocked, Intervention::Mend(a, b)),
     ];
-    choices.into_iter().filter(|(can, _)| *can).map(|(_, what)| what).collect()
+    choices
+        .into_iter()
+        .filter(|(applies, _)| *applies)
+        .map(|(_, intervention)| intervention)
+        .collect()
 }

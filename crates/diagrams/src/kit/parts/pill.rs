@@ -5,15 +5,16 @@ use scene::{Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 const TEXT_SIZE: f32 = 13.0;
 const HEIGHT: f32 = 21.0;
+const PADDING: f32 = 8.0;
 
 /// Draws `text` in a pill around `at`, moved inside the scene if necessary. A request is filled
 /// with `token`, and an answer is outlined. Returns the pill's rectangle, or `None` without drawing
 /// anything if the pill would cover other text.
 pub fn pill(scene: &mut Scene, at: Point, text: &str, token: Token, filled: bool) -> Option<Rect> {
     let style = TextStyle::new(TEXT_SIZE).bold().middle();
-    let half = metrics::text_width(text, style.font) / 2.0 + 8.0;
-    let x = at.x.min(scene.width - half - 1.0).max(half + 1.0);
-    let rect = Rect::around(Point::new(x, at.y), half, HEIGHT / 2.0);
+    let half_width = metrics::text_width(text, style.font) / 2.0 + PADDING;
+    let x = at.x.min(scene.width - half_width - 1.0).max(half_width + 1.0);
+    let rect = Rect::around(Point::new(x, at.y), half_width, HEIGHT / 2.0);
     if text.is_empty() || !scene.bounds().covers(rect) || !is_free(scene, rect) {
         return None;
     }

@@ -6,6 +6,9 @@ use machine::NodeSet;
 use protocols::store::client::{Key, Value};
 use sim::{Intervention, NodeNames};
 
+/// The size of the largest group of a partition whose members are listed by name.
+const LISTED_MAX: usize = 8;
+
 /// Returns a register's name: x, y, z, u, v, w, then k6, k7 and so on.
 pub fn key(key: Key) -> String {
     match b"xyzuvw".get(usize::from(key)) {
@@ -31,9 +34,9 @@ pub fn register(name: Key, value: Value) -> String {
 
 /// Describes an intervention: `crash A`. A command to a client is described as a read or a write of
 /// a register.
-pub fn intervention(names: NodeNames, what: &Intervention) -> String {
+pub fn intervention(names: NodeNames, action: &Intervention) -> String {
     let name = |node: &_| names.name(*node);
-    match what {
+    match action {
         Intervention::Crash(node) => format!("crash {}", name(node)),
         Intervention::Restart { node, wiped: false } => format!("restart {}", name(node)),
         Intervention::Restart { node, wiped: true } => {
@@ -46,7 +49,7 @@ pub fn intervention(names: NodeNames, what: &Intervention) -> String {
             format!("run {}'s clock at {percent} %", name(node))
         }
         Intervention::Part(groups) => {
-            format!("partition {} from the others", separated(names, groups))
+            format!("partition {} from the others", partition_groups(names, groups))
         }
         Intervention::CutOneWay(a, b) => format!("block messages from {} to {}", name(a), name(b)),
         Intervention::CutLink(a, b) => format!("cut the link between {} and {}", name(a), name(b)),
@@ -68,11 +71,11 @@ pub fn intervention(names: NodeNames, what: &Intervention) -> String {
 
 /// Describes an intervention on the network in the fixed wording of traces, which programs read.
 #[cfg(feature = "files")]
-pub fn intervention_in_trace(names: NodeNames, what: &Intervention) -> String {
+pub fn intervention_in_trace(names: NodeNames, action: &Intervention) -> String {
     let name = |node: &_| names.name(*node);
-    match what {
-        Intervention::Part(groups) if groups.iter().any(|group| group.len() > 8) => {
-            format!("part {} from the others", separated(names, groups))
+    match action {
+        Intervention::Part(groups) if groups.iter().any(|group| group.len() > LISTED_MAX) => {
+            format!("part {} from the others", partition_groups(names, groups))
         }
         Intervention::Part(groups) => {
             let groups: Vec<String> = groups.iter().map(|group| nodes(names, *group)).collect();
@@ -87,8 +90,8 @@ pub fn intervention_in_trace(names: NodeNames, what: &Intervention) -> String {
 }
 
 /// Lists the groups of a partition, or counts their members if a group is large.
-fn separated(names: NodeNames, groups: &[NodeSet]) -> String {
-    if groups.iter().any(|group| group.len() > 8) {
+fn partition_groups(names: NodeNames, groups: &[NodeSet]) -> String {
+    if groups.iter().any(|group| group.len() > LISTED_MAX) {
         let count: usize = groups.iter().map(|group| group.len()).sum();
         return format!("{count} replicas");
     }
