@@ -41,18 +41,18 @@ impl Prediction {
         let (load, resend_after, link) =
             (params.transport(), params.later as u32, params.link_config());
         match load.pace {
-            Pacing::Ideal { every, .. } => {
+            Pacing::Ideal { every: packet_time, .. } => {
                 let frames = [1, load.streams]
                     .map(|sequences| expected(&load, sequences, resend_after, loss));
                 // The frame model does not cover headers that QPACK blocks.
                 let frames = Some(frames).filter(|_| !load.qpack);
                 let packet_times =
                     f64::from(load.packets - 1) + completion(load.packets, resend_after, loss);
-                let done = packet_times * every.as_us() as f64 + link.one_way.as_us() as f64;
+                let done = packet_times * packet_time.as_us() as f64 + link.one_way.as_us() as f64;
                 Self { frames, done: Some(done), goodput: None }
             }
             Pacing::Window { control, .. } => {
-                let link = f64::from(load.bytes) / params.every.as_s_f64();
+                let link = f64::from(load.bytes) / params.packet_time.as_s_f64();
                 let goodput = (loss > 0.0 && control == CongestionControl::NewReno)
                     .then(|| mathis(load.bytes, params.rtt, loss))
                     .filter(|goodput| *goodput < link);

@@ -153,10 +153,10 @@ impl Diagram for Hol {
             arrived.filter_map(|packet| packet.number).max().or(Some(0))
         };
         let drop = |number: u32| {
-            let what = Intervention::Drop(MsgId(number));
-            let new = at.run.inputs().iter().all(|input| input.what != what);
-            let label = capitalize(&text::intervention(&what));
-            let item = MenuItem::in_menu(Action::Intervene(NAMES.write(&what)), label);
+            let intervention = Intervention::Drop(MsgId(number));
+            let new = at.run.inputs().iter().all(|input| input.what != intervention);
+            let label = capitalize(&text::intervention(&intervention));
+            let item = MenuItem::in_menu(Action::Intervene(NAMES.write(&intervention)), label);
             new.then(|| MenuItem { direct: selected.is_some(), ..item })
         };
         number.unwrap_or_else(latest).and_then(drop).into_iter().collect()
@@ -164,8 +164,8 @@ impl Diagram for Hol {
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let span = match at.params.mode {
-            Mode::Ideal => at.params.every * (at.params.later * 5 / 2 + 12),
-            Mode::Window => at.params.every * 24 + at.params.rtt * 2,
+            Mode::Ideal => at.params.packet_time * (at.params.later * 5 / 2 + 12),
+            Mode::Window => at.params.packet_time * 24 + at.params.rtt * 2,
         };
         let end = at.run.end();
         let span = Time::us(((span.as_us() as f32 * frame.zoom).max(1.0) as u64).min(end.as_us()));
@@ -175,7 +175,7 @@ impl Diagram for Hol {
             measured: self.measured(at.now),
             now: at.now,
             span,
-            every: at.params.every,
+            packet_time: at.params.packet_time,
             one_way: at.params.link_config().one_way,
             end,
         };

@@ -22,6 +22,17 @@ pub use stream_style::fill as fill_of_stream;
 
 use plot::Plot;
 
+/// The space to the left of a lane's heading and row labels.
+const LEFT_MARGIN: f32 = 14.0;
+/// The space above a lane's plot, and the space above and below it together.
+const HEADING_HEIGHT: f32 = 30.0;
+const VERTICAL_MARGINS: f32 = 38.0;
+/// The part of a lane's height that is not available to the rows of the streams.
+const RESERVED_HEIGHT: f32 = 150.0;
+/// The limits on the height of a stream's row.
+const ROW_HEIGHT_MIN: f32 = 5.0;
+const ROW_HEIGHT_MAX: f32 = 22.0;
+
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The workload and the transport settings.
@@ -35,7 +46,7 @@ pub struct Picture<'a> {
     /// The length of time that the lanes show.
     pub span: Time,
     /// The packet-time: the time that the link takes to transmit one packet.
-    pub every: Time,
+    pub packet_time: Time,
     /// The one-way delay of the link.
     pub one_way: Time,
     /// The end time of the run.
@@ -56,6 +67,8 @@ const AXIS_HEIGHT: f32 = 24.0;
 const PATTERNED_PACKETS_MAX: usize = 400;
 /// The maximum number of hit regions of one kind in a lane.
 const HITS_MAX: usize = 100;
+/// The smallest distance between two boxes that are both drawn, as a share of their width.
+const BOX_PITCH_MIN: f32 = 0.9;
 /// The line style of the playhead.
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
 /// The parts of a lane, from the sender down.
@@ -93,8 +106,8 @@ impl Picture<'_> {
             Some(CHARTS) => self.charts(all, scene),
             Some(index) => self.lanes(all, &[(index - 1).min(1)], scene),
             None => {
-                let (charts, left) = ((all.w * 0.29).min(300.0), all.w);
-                let (lanes, charts) = all.split_left(left - charts);
+                let charts_width = (all.w * 0.29).min(300.0);
+                let (lanes, charts) = all.split_left(all.w - charts_width);
                 self.lanes(lanes, &[0, 1], scene);
                 scene.line(Point::new(charts.x, 0.0), Point::new(charts.x, all.h), HAIRLINE);
                 self.charts(charts, scene);
@@ -131,42 +144,53 @@ impl Picture<'_> {
         let rect = Rect::new(area.x + GUTTER, area.y, area.w - GUTTER - RIGHT_MARGIN, area.h);
         let lanes = self.window(rect);
         scene.time_axis = Some((lanes.from_us, lanes.to_us));
-        for tick in lanes.ticks(90.0) {
+        let (tick_spacing, tick_length, label_drop) = (90.0, 4.0, 16.0);
+        for tick in lanes.ticks(tick_spacing) {
             let at = Point::new(tick.x, area.y);
-            scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
-            if tick.x > rect.x + 12.0 && tick.x < rect.right() - 16.0 {
-                scene.text(at.offset(0.0, 16.0), tick.label, TextStyle::new(13.0).middle().muted());
+            scene.line(at, at.offset(0.0, tick_length), Style::stroke(Token::Line, 1.25));
+            let label_fits = tick.x > rect.x + 12.0 && tick.x < rect.right() - 16.0;
+            if label_fits {
+                scene.text(
+                    at.offset(0.0, label_drop),
+                    tick.label,
+                    TextStyle::new(13.0).middle().muted(),
+                );
             }
         }
     }
 
     fn lane(&self, index: usize, area: Rect, scene: &mut Scene) {
         let streams = self.load.streams as f32;
-        let row = ((area.h - 150.0) / (2.0 * streams)).clamp(5.0, 22.0);
+        let row =
+            ((area.h - RESERVED_HEIGHT) / (2.0 * streams)).clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX);
         let left = area.x + GUTTER;
-        let rect = Rect::new(left, area.y + 30.0, area.w - GUTTER - RIGHT_MARGIN, area.h - 38.0);
-        let (sender, rest) = rect.split_top(16.0);
-        let (wire, rest) = rest.split_top(rest.h - 2.0 * streams * row - 12.0);
+        let rect = Rect::new(
+            left,
+            area.y + HEADING_HEIGHT,
+            area.w - GUTTER - RIGHT_MARGIN,
+            area.h - VERTICAL_MARGINS,
+        );
+        let (sender_height, application_gap, total_gaps) = (16.0, 8.0, 12.0);
+        let (sender, rest) = rect.split_top(sender_height);
+        let (wire, rest) = rest.split_top(rest.h - 2.0 * streams * row - total_gaps);
         let (buffer, rest) = rest.split_top(streams * row);
-        let (_, application) = rest.split_top(8.0);
+        let (_, application) = rest.split_top(application_gap);
         let (lane, window) = (&self.lanes[index], self.window(rect));
         let sent = lane.transmissions.partition_point(|record| record.sent <= self.now);
         let seen = (0..).zip(&lane.transmissions[..sent]);
         let shown = seen.filter(|(_, record)| record.ended.as_us() >= window.from_us).collect();
         let plot = Plot { picture: self, index, lane, window, row, shown };
         plot.heading(area, scene);
-        for ((target, name, about), part) in
+        for ((target, name, description), part) in
             PARTS.into_iter().zip([sender, wire, buffer, application])
         {
-            let at = Point::new(area.x + 14.0, part.center().y.min(part.y + streams * row / 2.0));
+            let at =
+                Point::new(area.x + LEFT_MARGIN, part.center().y.min(part.y + streams * row / 2.0));
             let at =
                 if target == HolTarget::Wire { Point { y: part.center().y, ..at } } else { at };
             scene.text_middle(at, name, TextStyle::new(13.0));
-            scene.add_hit(Hit::pointer_only(
-                target,
-                about,
-                Rect::new(at.x, at.y - 7.0, 56.0, 14.0),
-            ));
+            let label_bounds = Rect::new(at.x, at.y - 7.0, 56.0, 14.0);
+            scene.add_hit(Hit::pointer_only(target, description, label_bounds));
         }
         for part in [buffer, application] {
             plot.rows(part, scene);

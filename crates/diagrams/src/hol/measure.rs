@@ -35,7 +35,7 @@ pub struct Measurements {
     /// For each stream, the total time in which one of its frames was due but not delivered.
     pub stalls: Vec<Time>,
     /// Packets retransmitted.
-    pub again: u32,
+    pub retransmitted: u32,
     /// Packets lost.
     pub lost: u32,
     /// The number of frames that waited only for other streams' data.
@@ -63,7 +63,7 @@ pub fn measure(load: &TransportConfig, lane: &Lane, now: Time) -> Measurements {
         ..Measurements::default()
     };
     for record in lane.transmissions.iter().take_while(|record| record.sent <= now) {
-        out.again += u32::from(record.again);
+        out.retransmitted += u32::from(record.is_retransmission);
         out.lost += u32::from(record.lost.is_some() && record.ended <= now);
     }
     let (mut ready, mut stall_end) = (vec![Some(Time::ZERO); streams], vec![Time::ZERO; streams]);
@@ -133,7 +133,8 @@ fn earliest_missing_packet(load: &TransportConfig, lane: &Lane, at: Time) -> u32
 /// Returns the number of the first packet of `frame` that is lost or has not arrived by `at`.
 fn first_missing_packet(load: &TransportConfig, lane: &Lane, frame: u32, at: Time) -> u32 {
     let is_missing = |record: &&PacketRecord| {
-        (record.lost.is_some() || record.ended > at) && record.frames(load).any(|one| one == frame)
+        (record.lost.is_some() || record.ended > at)
+            && record.frames(load).any(|carried| carried == frame)
     };
     lane.transmissions.iter().find(is_missing).map_or(0, text::number)
 }

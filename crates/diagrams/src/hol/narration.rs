@@ -4,7 +4,7 @@
 use super::measure::Measurements;
 use super::paired_run::PairedRun;
 use super::run::{Lane, PacketRecord};
-use super::target::{HolTarget, code};
+use super::target::{HolTarget, lane_target};
 use super::text;
 use figure::{Cue, Reason};
 use machine::Time;
@@ -29,8 +29,8 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
         1 => "One stream sends its packets over TCP and over QUIC.".to_owned(),
         count => format!("{count} streams share one connection, and take turns to send data."),
     };
-    let calm = gaps.first().map_or(end, |gap| gap.from);
-    let mut cues = vec![Cue::new(Time::ZERO, introduction).until(calm)];
+    let first_gap_at = gaps.first().map_or(end, |gap| gap.from);
+    let mut cues = vec![Cue::new(Time::ZERO, introduction).until(first_gap_at)];
     let mut is_summarized = false;
     for (index, gap) in gaps.iter().enumerate() {
         let is_manual = gap.lost.iter().any(|packet| packet.lost == Some(LossReason::Dropped));
@@ -57,7 +57,10 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
 /// Returns the gaps of the TCP receiver in order. Overlapping losses form one gap.
 fn gaps(run: &PairedRun) -> Vec<Gap<'_>> {
     let (lane, mut gaps) = (&run.lanes[0], Vec::<Gap<'_>>::new());
-    for packet in lane.transmissions.iter().filter(|packet| packet.lost.is_some() && !packet.again)
+    for packet in lane
+        .transmissions
+        .iter()
+        .filter(|packet| packet.lost.is_some() && !packet.is_retransmission)
     {
         let Some(frame) = packet.frames(&run.load).next() else { continue };
         let Some(from) = lane.due[frame as usize] else { continue };
@@ -78,17 +81,17 @@ fn gaps(run: &PairedRun) -> Vec<Gap<'_>> {
 fn gap_cues(run: &PairedRun, gap: &Gap<'_>) -> Vec<Cue> {
     let (first, end) = (gap.lost[0], gap.to.unwrap_or_else(|| run.end()));
     let third = end.saturating_sub(gap.from) / 3;
-    let fate = match first.lost {
+    let outcome = match first.lost {
         Some(LossReason::Dropped) => "is dropped on purpose",
         Some(LossReason::Queue) => "is lost in a full queue",
         _ => "is lost",
     };
-    let sequel = match gap.lost.len() - 1 {
+    let further_losses = match gap.lost.len() - 1 {
         0 => "so its data is missing".to_owned(),
         more => format!("and {more} more will be lost soon"),
     };
     let packet = crate::kit::parts::text::capitalize(&text::packet(&run.load, first));
-    let loss = Cue::new(gap.from, format!("{packet} {fate}, {sequel}."));
+    let loss = Cue::new(gap.from, format!("{packet} {outcome}, {further_losses}."));
     let mut cues = vec![loss.until(gap.from + third).named("packet lost")];
     for transport in 0..2 {
         let at = gap.from + third * (transport as u64 + 1);
@@ -141,7 +144,7 @@ pub fn reason(run: &PairedRun, measured: &[Measurements; 2], now: Time) -> Reaso
     let sentences: Vec<_> = (0..2).filter_map(|transport| stall(run, transport, now)).collect();
     let streams = |transport| {
         let stalled = stalled(run, transport, now).into_iter();
-        stalled.map(move |(stream, _)| code(HolTarget::Stream, transport, stream))
+        stalled.map(move |(stream, _)| lane_target(HolTarget::Stream, transport, stream))
     };
     let text = if !sentences.is_empty() {
         sentences.join(" ")

@@ -17,7 +17,7 @@ pub struct PairedRun {
     pub lanes: [Lane; 2],
     link_config: LinkConfig,
     /// The packet-time: the time that the link takes to transmit one packet.
-    every: Time,
+    packet_time: Time,
     /// The user's interventions, each of which drops one packet.
     drops: Vec<Input>,
     now: Time,
@@ -30,7 +30,7 @@ impl PairedRun {
             load: params.transport(),
             lanes: Default::default(),
             link_config: params.link_config(),
-            every: params.every,
+            packet_time: params.packet_time,
             drops,
             now: Time::ZERO,
         };
@@ -48,7 +48,7 @@ impl PairedRun {
     pub fn end(&self) -> Time {
         let ends =
             self.lanes.iter().flat_map(|lane| &lane.transmissions).map(|record| record.ended);
-        ends.max().unwrap_or_default() + self.every
+        ends.max().unwrap_or_default() + self.packet_time
     }
 
     fn sends(&self, number: u32) -> bool {

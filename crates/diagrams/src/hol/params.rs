@@ -79,13 +79,13 @@ params! {
         "reorder" reorder: Share = 0, in 0..=percent(30),
             label "reordering", group "Network", fault;
         /// The extra delay of a reordered packet.
-        "by" behind: Count("packet intervals") = 4, in 1..=60,
+        "by" reorder_distance: Count("packet intervals") = 4, in 1..=60,
             label "reordering delay", group "Network";
         /// The amount of data to send, in packets of 1200 bytes.
         "n" packets: Count("packets") = 60, in 8..=400, link 4_000, log,
             label "data to send", group "Run";
         /// The time that the link needs to transmit a packet of 1200 bytes.
-        "pt" every: Duration = ms(20), in ms(1)..=ms(100), log,
+        "pt" packet_time: Duration = ms(20), in ms(1)..=ms(100), log,
             label "packet interval", group "Network";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 3, label "seed", group "Run";
@@ -95,7 +95,7 @@ params! {
 impl Params {
     /// Returns the workload and the pacing.
     pub fn transport(&self) -> TransportConfig {
-        let every = self.every;
+        let packet_time = self.packet_time;
         TransportConfig {
             streams: self.streams as u32,
             frame: self.frame as u32,
@@ -103,7 +103,7 @@ impl Params {
             bytes: BYTES,
             qpack: self.qpack,
             pace: match self.mode {
-                Mode::Ideal => Pacing::Ideal { every, later: self.later as u32 },
+                Mode::Ideal => Pacing::Ideal { every: packet_time, later: self.later as u32 },
                 Mode::Window => Pacing::Window {
                     control: match self.congestion {
                         Congestion::NewReno => CongestionControl::NewReno,
@@ -121,15 +121,15 @@ impl Params {
         let one_way = match self.mode {
             // The round trip lasts d - 1/2 packet-times, so the acknowledgement arrives before the
             // retransmission is due.
-            Mode::Ideal => self.every * (2 * self.later - 1) / 4,
+            Mode::Ideal => self.packet_time * (2 * self.later - 1) / 4,
             Mode::Window => self.rtt / 2,
         };
         LinkConfig {
             one_way,
-            every: (self.mode == Mode::Window).then_some(self.every),
+            packet_time: (self.mode == Mode::Window).then_some(self.packet_time),
             queue: self.queue as u32,
             losses: LossModel::bursts(self.loss, self.burst as u32),
-            behind: (self.reorder, self.every * self.behind),
+            reordering: (self.reorder, self.packet_time * self.reorder_distance),
             seed: self.seed,
         }
     }

@@ -125,7 +125,7 @@ impl ReportInput<'_> {
             || "and is still waiting".to_owned(),
             |until| format!("and waited {}", number::duration((until - held.since).as_us())),
         );
-        let why = format!(
+        let reason = format!(
             "{} {} complete but waited for another stream's data. The first, in stream {}, was \
              complete at {} s {until}, because packet {} was missing.",
             measured.held,
@@ -134,8 +134,13 @@ impl ReportInput<'_> {
             held.since,
             held.packet,
         );
-        Verdict::new(id, format!("{name}: streams block each other"), VerdictStatus::Violated, why)
-            .since(Some(held.since))
+        Verdict::new(
+            id,
+            format!("{name}: streams block each other"),
+            VerdictStatus::Violated,
+            reason,
+        )
+        .since(Some(held.since))
     }
 
     /// Returns the measured and the predicted metrics.
@@ -148,14 +153,17 @@ impl ReportInput<'_> {
         }
         self.push_predictions(&mut out);
         for (index, (measured, ids)) in self.measured.iter().zip(METRICS).enumerate() {
-            let [_, _, p99, complete, goodput, again] = ids;
+            let [_, _, p99, complete, goodput, retransmissions] = ids;
             let done = self.lanes[index].done().filter(|done| *done <= self.now);
             out.push(Metric::ms(p99.0, p99.1, measured.p99().map(us)).decimals(1));
             out.push(Metric::s(complete.0, complete.1, done).decimals(3));
             // Bytes per millisecond equal kilobytes per second.
             let rate = f64::from(measured.bytes) / done.unwrap_or(self.now).as_ms_f64();
             out.push(kb_per_s(goodput, rate));
-            out.push(Metric::count(again.0, again.1, measured.again.into()).unit("packets"));
+            out.push(
+                Metric::count(retransmissions.0, retransmissions.1, measured.retransmitted.into())
+                    .unit("packets"),
+            );
         }
         out
     }
@@ -166,7 +174,7 @@ impl ReportInput<'_> {
             for (expected, [stalled, late]) in both.iter().zip(PREDICTED_METRICS) {
                 let share = Metric::new(stalled.0, stalled.1, Some(expected.stalled * 100.0));
                 out.push(share.unit("%").decimals(1));
-                let us = expected.late * self.params.every.as_us() as f64;
+                let us = expected.late * self.params.packet_time.as_us() as f64;
                 out.push(Metric::ms(late.0, late.1, Some(us)).decimals(1));
             }
         }

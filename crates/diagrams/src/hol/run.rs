@@ -25,13 +25,13 @@ pub struct LinkConfig {
     /// The one-way propagation delay.
     pub one_way: Time,
     /// The time to transmit one packet, or `None` if the link rate is unlimited.
-    pub every: Option<Time>,
+    pub packet_time: Option<Time>,
     /// The capacity of the link's queue, in packets.
     pub queue: u32,
     /// The model of random packet loss.
     pub losses: LossModel,
     /// The probability that a packet is reordered, and its extra delay.
-    pub behind: (Ratio, Time),
+    pub reordering: (Ratio, Time),
     /// The random seed.
     pub seed: u64,
 }
@@ -47,7 +47,7 @@ pub struct PacketRecord {
     /// The byte ranges of the workload that the packet carries.
     pub data: RangeSet,
     /// True if some of these bytes were sent before.
-    pub again: bool,
+    pub is_retransmission: bool,
     /// The send time.
     pub sent: Time,
     /// The time of arrival or loss.
@@ -100,7 +100,10 @@ trait RecordedTransport: Machine<Note = Note> {
     /// Describes a message to the ideal link: it has full size, and a retransmission cannot be
     /// lost.
     fn ideal_packet_info(msg: &Self::Msg) -> PacketInfo {
-        PacketInfo { bytes: BYTES, sure: Self::data(msg).is_some_and(|(_, again)| again) }
+        PacketInfo {
+            bytes: BYTES,
+            sure: Self::data(msg).is_some_and(|(_, is_retransmission)| is_retransmission),
+        }
     }
     /// Describes a message to the congestion-controlled link: it has its real size and can be lost.
     fn packet_info(msg: &Self::Msg) -> PacketInfo {
@@ -111,8 +114,8 @@ trait RecordedTransport: Machine<Note = Note> {
 impl RecordedTransport for Tcp {
     fn data(msg: &tcp::Msg) -> Option<(RangeSet, bool)> {
         match msg {
-            tcp::Msg::Segment { number, again } => {
-                Some((once(number * BYTES..(number + 1) * BYTES).collect(), *again))
+            tcp::Msg::Segment { number, again: is_retransmission } => {
+                Some((once(number * BYTES..(number + 1) * BYTES).collect(), *is_retransmission))
             }
             tcp::Msg::Ack { .. } => None,
         }
@@ -122,7 +125,9 @@ impl RecordedTransport for Tcp {
 impl RecordedTransport for Quic {
     fn data(msg: &quic::Msg) -> Option<(RangeSet, bool)> {
         match msg {
-            quic::Msg::Packet { data, again, .. } => Some((data.clone(), *again)),
+            quic::Msg::Packet { data, again: is_retransmission, .. } => {
+                Some((data.clone(), *is_retransmission))
+            }
             quic::Msg::Ack { .. } => None,
         }
     }
@@ -139,12 +144,12 @@ struct Recorder {
 }
 
 impl<M: RecordedTransport> Observer<M> for Recorder {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
-        self.lane.fingerprint.add_message(at, what);
-        match what {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
+        self.lane.fingerprint.add_message(at, event);
+        match event {
             SimEvent::Sent(flight) => {
-                if let Some((data, again)) = M::data(&flight.msg) {
-                    self.on_sent::<M>(flight, data, again);
+                if let Some((data, is_retransmission)) = M::data(&flight.msg) {
+                    self.on_sent::<M>(flight, data, is_retransmission);
                 }
             }
             SimEvent::Arrived(flight) => {
@@ -173,9 +178,9 @@ impl Recorder {
         &mut self,
         flight: &InFlightMessage<M::Msg>,
         data: RangeSet,
-        again: bool,
+        is_retransmission: bool,
     ) {
-        let number = (!self.load.is_ideal() || !again).then_some(self.next_number);
+        let number = (!self.load.is_ideal() || !is_retransmission).then_some(self.next_number);
         self.next_number += u32::from(number.is_some());
         let (id, sent) = (flight.id, flight.sent);
         // Compute the delay that the packet would have had without loss. A packet is lost halfway
@@ -194,7 +199,8 @@ impl Recorder {
             self.sent.insert(bytes);
         }
         let lost = flight.doomed;
-        let record = PacketRecord { id, number, data, again, sent, ended: flight.due, lost };
+        let record =
+            PacketRecord { id, number, data, is_retransmission, sent, ended: flight.due, lost };
         self.lane.transmissions.push(record);
     }
 
@@ -241,7 +247,7 @@ pub fn setups(
     drops: &BTreeSet<u32>,
 ) -> (Setup<Tcp>, Setup<Quic>) {
     let tcp = link_config.one_way + link_config.one_way;
-    let quic = tcp + link_config.every.unwrap_or(Time::ZERO);
+    let quic = tcp + link_config.packet_time.unwrap_or(Time::ZERO);
     (
         setup(Tcp(*load, tcp), load, link_config, drops),
         setup(Quic(*load, quic), load, link_config, drops),
@@ -256,8 +262,9 @@ fn setup<M: RecordedTransport>(
 ) -> Setup<M> {
     let network = Network::uniform(Delay::Fixed(link_config.one_way));
     let mut setup = Setup::new(machine, 2, link_config.seed, network);
-    let rate =
-        link_config.every.map_or(0, |every| u64::from(BYTES) * 1_000_000 / every.as_us().max(1));
+    let rate = link_config
+        .packet_time
+        .map_or(0, |packet_time| u64::from(BYTES) * 1_000_000 / packet_time.as_us().max(1));
     setup.bottlenecks.push(Bottleneck {
         from: SENDER,
         to: RECEIVER,
@@ -265,7 +272,7 @@ fn setup<M: RecordedTransport>(
         rate,
         queue: u64::from(link_config.queue) * u64::from(BYTES),
         losses: link_config.losses,
-        behind: link_config.behind,
+        behind: link_config.reordering,
         drops: drops.iter().copied().collect(),
     });
     setup

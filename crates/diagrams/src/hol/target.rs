@@ -60,7 +60,7 @@ impl Field<'_> for LaneId {
 pub type TargetConstructor = fn(LaneId, u32) -> HolTarget;
 
 /// Builds the target of a numbered part of a transport's lane.
-pub fn code(kind: TargetConstructor, lane: usize, number: u32) -> Target {
+pub fn lane_target(kind: TargetConstructor, lane: usize, number: u32) -> Target {
     kind(LaneId(lane), number).into()
 }
 
@@ -143,9 +143,9 @@ impl<'a> ResolvedTarget<'a> {
         let (load, lane, now) = (self.context.load, self.lane(), self.context.now);
         let record = &lane.transmissions[self.number as usize];
         let frames: Vec<u32> = record.frames(load).map(|frame| frame + 1).collect();
-        let word = if frames.len() == 1 { "frame" } else { "frames" };
+        let noun = if frames.len() == 1 { "frame" } else { "frames" };
         let mut out = format!(
-            "{} over {name}: {} bytes of {word} {}. Sent at {} s, ",
+            "{} over {name}: {} bytes of {noun} {}. Sent at {} s, ",
             text::packet(load, record),
             record.data.count(),
             list(&frames),
@@ -156,14 +156,14 @@ impl<'a> ResolvedTarget<'a> {
             _ if ended > now => "still in flight.".to_owned(),
             None => format!("arrived at {ended} s."),
             Some(LossReason::Queue) => "lost because the link's queue was full.".to_owned(),
-            Some(why) => format!("lost at {ended} s, {}.", text::loss(why)),
+            Some(reason) => format!("lost at {ended} s, {}.", text::loss(reason)),
         };
-        let again = lane.transmissions[self.number as usize + 1..]
+        let retransmission = lane.transmissions[self.number as usize + 1..]
             .iter()
-            .filter(|other| other.again && other.sent <= now)
+            .filter(|other| other.is_retransmission && other.sent <= now)
             .find(|other| share_bytes(other, record));
-        if let Some(again) = again.filter(|_| record.lost.is_some()) {
-            out += &format!(" Retransmitted at {} s.", again.sent);
+        if let Some(retransmission) = retransmission.filter(|_| record.lost.is_some()) {
+            out += &format!(" Retransmitted at {} s.", retransmission.sent);
         }
         capitalize(&out)
     }
@@ -190,7 +190,7 @@ impl<'a> ResolvedTarget<'a> {
         };
         let frame = self.number + 1;
         let streams = self.context.load.streams;
-        let same = |(when, other): &&(Time, u32)| *when == at && other % streams == stream - 1;
+        let same = |(time, other): &&(Time, u32)| *time == at && other % streams == stream - 1;
         let more = match lane.order.iter().filter(same).count() - 1 {
             0 => String::new(),
             more => format!(" Its stream delivered {more} more at the same time."),
@@ -204,19 +204,19 @@ impl<'a> ResolvedTarget<'a> {
         let stream = self.context.load.stream(self.number) + 1;
         let Bar { from, to, frame } = self.bar()?;
         let long = duration((to - from).as_us());
-        let still = if to == self.context.now { " so far" } else { "" };
+        let suffix = if to == self.context.now { " so far" } else { "" };
         let frame_number = frame + 1;
         Some(if matches!(self.kind, Missing(..)) {
             format!(
                 "Stream {stream} over {name}: frame {frame_number} was due at {from} s and \
-                 has been missing for {long}{still}."
+                 has been missing for {long}{suffix}."
             )
         } else {
             let packet =
                 awaited_packet(self.context.load, self.context.lanes, (self.lane, frame), from);
             format!(
                 "Stream {stream} over {name}: from {from} s, frame {frame_number} and later \
-                 frames wait in the buffer for packet {packet}. The wait has lasted {long}{still}."
+                 frames wait in the buffer for packet {packet}. The wait has lasted {long}{suffix}."
             )
         })
     }
@@ -234,7 +234,7 @@ impl<'a> ResolvedTarget<'a> {
     pub fn related(&self) -> Vec<Target> {
         match self.kind {
             Packet(..) => self.related_to_packet(),
-            Stream(..) => vec![code(Stream, 1 - self.lane, self.number)],
+            Stream(..) => vec![lane_target(Stream, 1 - self.lane, self.number)],
             Delivered(..) => self.packets_carrying(self.number..self.number + 1),
             _ => self.related_to_bar(),
         }
@@ -249,10 +249,10 @@ impl<'a> ResolvedTarget<'a> {
         if let Some(number) = record.number {
             let other = lanes[1 - self.lane].transmissions.iter();
             let other = (0..).zip(other).find(|(_, other)| other.number == Some(number));
-            out.extend(other.map(|(position, _)| code(Packet, 1 - self.lane, position)));
+            out.extend(other.map(|(position, _)| lane_target(Packet, 1 - self.lane, position)));
         }
         out.extend(self.packets_sharing_bytes(record));
-        if record.lost.is_some() || record.again {
+        if record.lost.is_some() || record.is_retransmission {
             for frame in record.frames(self.context.load) {
                 out.extend(self.bars_caused_by(frame));
             }
@@ -263,7 +263,7 @@ impl<'a> ResolvedTarget<'a> {
     fn packets_sharing_bytes(&self, record: &PacketRecord) -> impl Iterator<Item = Target> {
         let matching =
             (0..).zip(&self.lane().transmissions).filter(|(_, other)| share_bytes(other, record));
-        matching.map(|(position, _)| code(Packet, self.lane, position))
+        matching.map(|(position, _)| lane_target(Packet, self.lane, position))
     }
 
     /// Returns the packets that carried bytes of these frames.
@@ -272,7 +272,7 @@ impl<'a> ResolvedTarget<'a> {
         let carries =
             |record: &PacketRecord| record.frames(load).any(|frame| frames.contains(&frame));
         let matching = (0..).zip(&self.lane().transmissions).filter(|(_, record)| carries(record));
-        matching.map(|(position, _)| code(Packet, self.lane, position)).collect()
+        matching.map(|(position, _)| lane_target(Packet, self.lane, position)).collect()
     }
 
     /// Returns the bar of a missing frame, and the bars of blocked data that overlap it in time.
@@ -287,7 +287,7 @@ impl<'a> ResolvedTarget<'a> {
                 let kind = if waits { Waiting } else { Missing };
                 let overlapping = bars.iter().filter(|bar| bar.from < until && bar.to > due);
                 let own = overlapping.filter(|bar| waits || bar.frame == frame);
-                out.extend(own.map(|bar| code(kind, self.lane, bar.frame)));
+                out.extend(own.map(|bar| lane_target(kind, self.lane, bar.frame)));
             }
         }
         out
@@ -304,7 +304,7 @@ impl<'a> ResolvedTarget<'a> {
         let is_awaited = |record: &PacketRecord| number(record) == packet;
         let matching =
             (0..).zip(&self.lane().transmissions).filter(|(_, record)| is_awaited(record));
-        matching.map(|(position, _)| code(Packet, self.lane, position)).collect()
+        matching.map(|(position, _)| lane_target(Packet, self.lane, position)).collect()
     }
 }
 

@@ -12,14 +12,14 @@ use std::collections::BTreeSet;
 use std::iter::once;
 use std::ops::Range;
 
-const EVERY: Time = Time::ms(20);
+const PACKET_TIME: Time = Time::ms(20);
 const NEVER: (Ratio, Time) = (Ratio::ZERO, Time::ZERO);
 const WINDOW: Pacing =
     Pacing::Window { control: CongestionControl::NewReno, buffer: 100_000, stream_buffer: 100_000 };
 
 /// Returns an ideal workload with `frames` whole frames per packet.
 fn ideal(streams: u32, frames: u32, later: u32) -> TransportConfig {
-    let pace = Pacing::Ideal { every: EVERY, later };
+    let pace = Pacing::Ideal { every: PACKET_TIME, later };
     TransportConfig {
         streams,
         frame: BYTES / frames,
@@ -32,13 +32,13 @@ fn ideal(streams: u32, frames: u32, later: u32) -> TransportConfig {
 
 fn link_config(load: &TransportConfig, losses: LossModel, seed: u64) -> LinkConfig {
     match load.pace {
-        Pacing::Ideal { every, later } => {
-            let one_way = Time::us((2 * u64::from(later) - 1) * every.as_us() / 4);
-            LinkConfig { one_way, every: None, queue: 0, losses, behind: NEVER, seed }
+        Pacing::Ideal { every: packet_time, later } => {
+            let one_way = Time::us((2 * u64::from(later) - 1) * packet_time.as_us() / 4);
+            LinkConfig { one_way, packet_time: None, queue: 0, losses, reordering: NEVER, seed }
         }
         Pacing::Window { .. } => {
-            let (one_way, every) = (Time::ms(20), Some(Time::ms(1)));
-            LinkConfig { one_way, every, queue: 20, losses, behind: NEVER, seed }
+            let (one_way, packet_time) = (Time::ms(20), Some(Time::ms(1)));
+            LinkConfig { one_way, packet_time, queue: 20, losses, reordering: NEVER, seed }
         }
     }
 }
@@ -55,7 +55,7 @@ fn measured(load: &TransportConfig, lane: &Lane) -> ExpectedDelay {
     let count = late.len() as f64;
     let stalled = late.iter().filter(|late| **late > Time::ZERO).count() as f64 / count;
     let sum: u64 = late.iter().map(|late| late.as_us()).sum();
-    ExpectedDelay { stalled, late: sum as f64 / EVERY.as_us() as f64 / count }
+    ExpectedDelay { stalled, late: sum as f64 / PACKET_TIME.as_us() as f64 / count }
 }
 
 /// `1 - (1-p)^d`, and `D(d) = d - ((1-p)/p) (1 - (1-p)^d)`.
@@ -68,8 +68,8 @@ fn closed_forms(p: f64, d: f64) -> (f64, f64) {
 fn expected_delay_of_a_long_run_matches_the_closed_forms() {
     let (p, d, k) = (0.02, 12, 4);
     let load = TransportConfig { packets: 100_000, ..ideal(k, 1, d) };
-    let near = |got: f64, predicted: f64| {
-        assert!((got / predicted - 1.0).abs() < 1e-3, "{got} for {predicted}");
+    let near = |actual: f64, predicted: f64| {
+        assert!((actual / predicted - 1.0).abs() < 1e-3, "{actual} for {predicted}");
     };
     let (tcp, quic) = (expected(&load, 1, d, p), expected(&load, k, d, p));
     let ((tcp_stalled, tcp_late), (quic_stalled, quic_late)) =
@@ -102,14 +102,14 @@ fn runs_agree_with_the_closed_forms_within_their_confidence_interval() {
             assert_agrees(all.iter().map(|pair| pair[index].late), predicted.late);
         }
         // Both transports complete at the same time, with the predicted delay.
-        let whole = Time::us(EVERY.as_us() * u64::from(load.packets - 1));
+        let whole = Time::us(PACKET_TIME.as_us() * u64::from(load.packets - 1));
         let without = whole + link_config(&load, losses, 0).one_way;
         let runs =
             (0..1_000).map(|seed| run(&load, &link_config(&load, losses, seed), &BTreeSet::new()));
         let late: Vec<f64> = runs
             .map(|[tcp, quic]| {
                 assert_eq!(tcp.done(), quic.done());
-                (tcp.done().expect("done") - without).as_us() as f64 / EVERY.as_us() as f64
+                (tcp.done().expect("done") - without).as_us() as f64 / PACKET_TIME.as_us() as f64
             })
             .collect();
         let predicted = completion(load.packets, later, f64::from(percent) / 100.0);
@@ -197,7 +197,9 @@ fn a_quic_sender_uses_its_credit_to_the_last_byte() {
     let begun = [8_000..8_400, 9_000..9_400, 10_000..10_400, 11_000..11_400];
     let sent = quic.transmissions.iter().take(8).flat_map(|record| record.data.iter());
     assert_eq!(sent.collect::<RangeSet>(), first.iter().chain(begun).collect());
-    assert!(quic.done().is_some() && quic.transmissions.iter().all(|record| !record.again));
+    assert!(
+        quic.done().is_some() && quic.transmissions.iter().all(|record| !record.is_retransmission)
+    );
 }
 
 /// RFC 9204, sec. 2.2.1: a header that refers to missing table entries blocks its stream.
@@ -242,8 +244,8 @@ fn cubic_recovers_faster_than_newreno_on_a_long_path() {
     let done = |control| {
         let pace = Pacing::Window { control, buffer: 100_000, stream_buffer: 100_000 };
         let load = TransportConfig { packets: 8_000, pace, ..ideal(4, 1, 1) };
-        let (one_way, every) = (Time::ms(100), Some(Time::us(500)));
-        let link = LinkConfig { one_way, every, queue: 60, ..link_config(&load, none, 1) };
+        let (one_way, packet_time) = (Time::ms(100), Some(Time::us(500)));
+        let link = LinkConfig { one_way, packet_time, queue: 60, ..link_config(&load, none, 1) };
         run(&load, &link, &[900].into()).map(|lane| lane.done().expect("done"))
     };
     let (reno, cubic) = (done(CongestionControl::NewReno), done(CongestionControl::Cubic));
@@ -254,16 +256,16 @@ fn cubic_recovers_faster_than_newreno_on_a_long_path() {
 /// others is not declared lost.
 #[test]
 fn slight_reordering_causes_no_spurious_retransmission() {
-    let again = |by: u64| {
+    let retransmissions = |by: u64| {
         let load = TransportConfig { pace: WINDOW, packets: 1_000, ..ideal(4, 1, 1) };
         let none = LossModel::independent(Ratio::ZERO);
-        let behind = (Ratio::percent(5), Time::us(1_000 * by - 500));
-        let link = LinkConfig { behind, queue: 10_000, ..link_config(&load, none, 1) };
+        let reordering = (Ratio::percent(5), Time::us(1_000 * by - 500));
+        let link = LinkConfig { reordering, queue: 10_000, ..link_config(&load, none, 1) };
         run(&load, &link, &BTreeSet::new())
-            .map(|lane| lane.transmissions.iter().filter(|record| record.again).count())
+            .map(|lane| lane.transmissions.iter().filter(|record| record.is_retransmission).count())
     };
-    assert_eq!(again(3), [0, 0]);
-    assert!(again(12).iter().all(|count| *count > 10), "{:?}", again(12));
+    assert_eq!(retransmissions(3), [0, 0]);
+    assert!(retransmissions(12).iter().all(|count| *count > 10), "{:?}", retransmissions(12));
 }
 
 #[test]
@@ -272,7 +274,7 @@ fn an_undelivered_frame_counts_with_its_delay_so_far() {
     let none = LossModel::independent(Ratio::ZERO);
     let [tcp, quic] = run(&load, &link_config(&load, none, 1), &[20].into());
     let due = tcp.due[20].expect("sent");
-    let after = |packets: u64| measure(&load, &tcp, due + Time::us(packets * EVERY.as_us()));
+    let after = |packets: u64| measure(&load, &tcp, due + Time::us(packets * PACKET_TIME.as_us()));
     assert_eq!((after(0).stalled, after(1).stalled), (0, 1), "due, and then late");
     let five = after(5);
     assert_eq!((five.stalled, five.frames), (5, 20), "20 to 24 wait");
@@ -363,13 +365,14 @@ fn arrived(lane: &Lane, at: Time) -> RangeSet {
 /// Counts the bytes that belong to `stream`, or all bytes if `stream` is `None`.
 fn stream_bytes(load: &TransportConfig, bytes: &RangeSet, stream: Option<u32>) -> u32 {
     let count_in = |bytes: Range<u32>| {
-        let mine =
+        let own_frames =
             load.frames(&bytes).filter(|frame| stream.is_none_or(|s| s == load.stream(*frame)));
-        mine.map(|frame| {
-            let frame = load.frame(frame);
-            frame.end.min(bytes.end) - frame.start.max(bytes.start)
-        })
-        .sum::<u32>()
+        own_frames
+            .map(|frame| {
+                let frame = load.frame(frame);
+                frame.end.min(bytes.end) - frame.start.max(bytes.start)
+            })
+            .sum::<u32>()
     };
     bytes.iter().map(count_in).sum()
 }
@@ -381,19 +384,19 @@ proptest! {
         (streams, frame, window, qpack) in (1u32..=6, 300u32..4_000, any::<bool>(), any::<bool>()),
         (cubic, buffer, stream_buffer) in (any::<bool>(), 4u32..40, 1u32..20),
         (later, loss, burst) in (1u32..30, 0u32..35, 1u32..8),
-        (behind, by) in (0u32..30, 0u64..60),
+        (reordering, by) in (0u32..30, 0u64..60),
         (queue, seed) in (1u32..60, any::<u64>()),
         drops in prop::collection::btree_set(0u32..200, 0..12),
     ) {
         let control = if cubic { CongestionControl::Cubic } else { CongestionControl::NewReno };
         let pace = match window {
             true => Pacing::Window { control, buffer, stream_buffer },
-            false => Pacing::Ideal { every: EVERY, later },
+            false => Pacing::Ideal { every: PACKET_TIME, later },
         };
         let load = TransportConfig { packets: 80, frame, qpack, pace, ..ideal(streams, 1, later) };
         let losses = LossModel::bursts(Ratio::percent(loss), burst);
-        let behind = (Ratio::percent(behind), Time::ms(by));
-        let link = LinkConfig { queue, behind, ..link_config(&load, losses, seed) };
+        let reordering = (Ratio::percent(reordering), Time::ms(by));
+        let link = LinkConfig { queue, reordering, ..link_config(&load, losses, seed) };
         let lanes = run(&load, &link, &drops);
         lanes.iter().for_each(|lane| delivered_once_and_in_order(&load, lane));
         waits_for_its_own_stream_only(&load, &lanes[1]);
@@ -418,30 +421,33 @@ fn without_loss_the_window_opens_until_the_link_is_full() {
         // 2000 packets of 1 ms, a one-way delay of 20 ms, and two round trips of 40 ms until 40
         // packets are in flight.
         assert!(done < Time::ms(2_000 + 20 + 2 * 40) && done > Time::ms(2_020), "{done}");
-        assert!(lane.transmissions.iter().all(|record| !record.again), "nothing is sent twice");
+        assert!(
+            lane.transmissions.iter().all(|record| !record.is_retransmission),
+            "nothing is sent twice"
+        );
     }
 }
 
 /// Counts each transport's unnecessary packets on a lossless link that delays every packet after
-/// the handshake by `behind`. These are retransmissions, and probes beyond the initial window that
-/// are sent before the first acknowledgement.
+/// the handshake by `extra_delay`. These are retransmissions, and probes beyond the initial window
+/// that are sent before the first acknowledgement.
 fn spurious_packets(
     control: CongestionControl,
     one_way: Time,
-    every: Time,
-    behind: Time,
+    packet_time: Time,
+    extra_delay: Time,
 ) -> [usize; 2] {
     let pace = Pacing::Window { control, buffer: 100_000, stream_buffer: 100_000 };
     let load = TransportConfig { pace, ..ideal(4, 1, 1) };
-    let first = one_way + every + behind + one_way;
-    let (every, behind) = (Some(every), (Ratio::percent(100), behind));
+    let first = one_way + packet_time + extra_delay + one_way;
+    let (packet_time, reordering) = (Some(packet_time), (Ratio::percent(100), extra_delay));
     let none = link_config(&load, LossModel::independent(Ratio::ZERO), 1);
-    let link = LinkConfig { one_way, every, behind, queue: 10_000, ..none };
+    let link = LinkConfig { one_way, packet_time, reordering, queue: 10_000, ..none };
     run(&load, &link, &BTreeSet::new()).map(|lane| {
         assert!(lane.done().is_some(), "a frame was never delivered");
         let transmissions = (0..).zip(&lane.transmissions);
         transmissions
-            .filter(|(index, sent)| sent.again || *index >= 10 && sent.sent < first)
+            .filter(|(index, sent)| sent.is_retransmission || *index >= 10 && sent.sent < first)
             .count()
     })
 }
@@ -452,9 +458,14 @@ fn spurious_packets(
 #[test]
 fn the_handshake_measures_the_first_round_trip() {
     for control in [CongestionControl::NewReno, CongestionControl::Cubic] {
-        for (one_way, every) in [(2, 1), (2, 20), (2, 100), (500, 1), (500, 20), (900, 1)] {
-            let sent = spurious_packets(control, Time::ms(one_way), Time::ms(every), Time::ZERO);
-            assert_eq!(sent, [0, 0], "{control:?}, {one_way} ms there, a packet each {every} ms");
+        for (one_way, packet_time) in [(2, 1), (2, 20), (2, 100), (500, 1), (500, 20), (900, 1)] {
+            let sent =
+                spurious_packets(control, Time::ms(one_way), Time::ms(packet_time), Time::ZERO);
+            assert_eq!(
+                sent,
+                [0, 0],
+                "{control:?}, {one_way} ms there, a packet each {packet_time} ms"
+            );
         }
     }
 }
@@ -464,8 +475,8 @@ fn the_handshake_measures_the_first_round_trip() {
 /// retransmissions forever.
 #[test]
 fn a_round_trip_that_exceeds_the_rto_causes_one_spurious_timeout() {
-    let (short, every, behind) = (Time::ms(20), Time::ms(1), Time::ms(1_160));
-    let [tcp, _] = spurious_packets(CongestionControl::NewReno, short, every, behind);
+    let (short, packet_time, extra_delay) = (Time::ms(20), Time::ms(1), Time::ms(1_160));
+    let [tcp, _] = spurious_packets(CongestionControl::NewReno, short, packet_time, extra_delay);
     assert_eq!(tcp, 10, "the first flight");
 }
 
@@ -475,13 +486,13 @@ fn goodput_under_periodic_loss_is_that_of_mathis() {
     for period in [100usize, 400] {
         let load = TransportConfig { packets: 20_000, pace: WINDOW, ..ideal(4, 1, 1) };
         let none = LossModel::independent(Ratio::ZERO);
-        let every = Some(Time::us(50));
+        let packet_time = Some(Time::us(50));
         let link = LinkConfig {
             one_way: Time::ms(50),
-            every,
+            packet_time,
             queue: 10_000,
             losses: none,
-            behind: NEVER,
+            reordering: NEVER,
             seed: 1,
         };
         let drops = (period as u32..40_000).step_by(period).collect();

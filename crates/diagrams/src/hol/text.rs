@@ -11,8 +11,8 @@ use scene::number::{decimal, duration};
 use sim::{Intervention, LossReason, MsgId};
 
 /// Returns the label of an intervention.
-pub fn intervention(what: &Intervention) -> String {
-    match what {
+pub fn intervention(intervention: &Intervention) -> String {
+    match intervention {
         Intervention::Drop(MsgId(number)) => format!("drop packet {}", number + 1),
         _ => String::new(),
     }
@@ -33,14 +33,14 @@ pub fn packet(load: &TransportConfig, record: &PacketRecord) -> String {
     let mut streams: Vec<u32> = record.frames(load).map(|frame| load.stream(frame) + 1).collect();
     machine::sort(&mut streams);
     streams.dedup();
-    let again = if record.again { ", retransmitted" } else { "" };
-    format!("packet {} ({}{again})", number(record), of_streams(&streams))
+    let suffix = if record.is_retransmission { ", retransmitted" } else { "" };
+    format!("packet {} ({}{suffix})", number(record), of_streams(&streams))
 }
 
 /// Formats stream numbers, such as `stream 4` or `streams 1, 2`.
 fn of_streams(streams: &[u32]) -> String {
-    let word = if streams.len() == 1 { "stream" } else { "streams" };
-    format!("{word} {}", list(streams))
+    let noun = if streams.len() == 1 { "stream" } else { "streams" };
+    format!("{noun} {}", list(streams))
 }
 
 /// Joins numbers with commas, such as `1, 2, 3`.
@@ -65,8 +65,8 @@ pub fn lines(
     let ended =
         lane.transmissions.iter().filter(|record| record.ended > from && record.ended <= to);
     let line = |record: &PacketRecord| match record.lost {
-        Some(why) => Some(format!("{name} loses {}, {}", packet(load, record), loss(why))),
-        None if record.again => Some(retransmission_line(load, lane, name, record)),
+        Some(reason) => Some(format!("{name} loses {}, {}", packet(load, record), loss(reason))),
+        None if record.is_retransmission => Some(retransmission_line(load, lane, name, record)),
         None => None,
     };
     let mut lines: Vec<_> =
@@ -94,8 +94,8 @@ fn retransmission_line(
 ) -> String {
     let at = record.ended;
     let late = |frame: u32| lane.due[frame as usize].is_some_and(|due| due < at);
-    let first = lane.order.partition_point(|(when, _)| *when < at);
-    let frames = lane.order[first..].iter().take_while(|(when, _)| *when == at);
+    let first = lane.order.partition_point(|(time, _)| *time < at);
+    let frames = lane.order[first..].iter().take_while(|(time, _)| *time == at);
     let frames: Vec<u32> = frames.map(|(_, frame)| *frame).filter(|frame| late(*frame)).collect();
     if frames.is_empty() {
         return format!("{name} receives {}", packet(load, record));
@@ -103,9 +103,9 @@ fn retransmission_line(
     let mut streams: Vec<u32> = frames.iter().map(|frame| load.stream(*frame) + 1).collect();
     machine::sort(&mut streams);
     streams.dedup();
-    let word = if frames.len() == 1 { "frame is" } else { "frames are" };
+    let noun = if frames.len() == 1 { "frame is" } else { "frames are" };
     format!(
-        "{name}: {} waited for packet {}; {} {word} now delivered",
+        "{name}: {} waited for packet {}; {} {noun} now delivered",
         of_streams(&streams),
         number(record),
         frames.len(),
@@ -126,7 +126,7 @@ pub fn detail_lines(
         if new(record.sent) {
             lines.push((record.sent, format!("{name} sends {}", packet(load, record))));
         }
-        if new(record.ended) && record.lost.is_none() && !record.again {
+        if new(record.ended) && record.lost.is_none() && !record.is_retransmission {
             lines.push((record.ended, format!("{name} receives {}", packet(load, record))));
         }
     }

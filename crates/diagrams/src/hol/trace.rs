@@ -3,7 +3,7 @@
 use super::paired_run::{PairedRun, dropped};
 use super::report::{TRANSPORTS, VERDICTS};
 use super::run::{LinkConfig, setups};
-use super::target::{HolTarget, TargetConstructor, code};
+use super::target::{HolTarget, TargetConstructor, lane_target};
 use super::text;
 use crate::kit::trace;
 use figure::run::Run;
@@ -66,12 +66,12 @@ impl Tracer<'_> {
     fn targets(&self, kind: TraceKind, index: usize) -> Vec<Target> {
         let record = &self.paired.lanes[self.lane].transmissions[index];
         let bars = |kind: TargetConstructor| {
-            record.frames(&self.paired.load).map(move |frame| code(kind, self.lane, frame))
+            record.frames(&self.paired.load).map(move |frame| lane_target(kind, self.lane, frame))
         };
         if kind == TraceKind::Sent {
-            [code(HolTarget::Packet, self.lane, index as u32)]
+            [lane_target(HolTarget::Packet, self.lane, index as u32)]
                 .into_iter()
-                .chain(bars(HolTarget::Missing).filter(|_| !record.again))
+                .chain(bars(HolTarget::Missing).filter(|_| !record.is_retransmission))
                 .collect()
         } else {
             bars(HolTarget::Waiting).collect()
@@ -94,8 +94,8 @@ impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
                 let (name, stream) = (self.name(*node), self.paired.load.stream(*frame));
                 let text = format!("{name} delivers frame {} of stream {}", frame + 1, stream + 1);
                 let targets = [
-                    code(HolTarget::Delivered, self.lane, *frame),
-                    code(HolTarget::Stream, self.lane, stream),
+                    lane_target(HolTarget::Delivered, self.lane, *frame),
+                    lane_target(HolTarget::Stream, self.lane, stream),
                 ];
                 let fact = Fact::new("deliver").with("stream", stream + 1).with("frame", frame + 1);
                 convert(text).with_header("server ").with_targets(targets).with_details([fact])

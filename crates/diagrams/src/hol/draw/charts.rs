@@ -3,7 +3,7 @@
 
 use super::Picture;
 use crate::hol::report::TRANSPORTS;
-use crate::hol::target::{HolTarget, LaneId, code};
+use crate::hol::target::{HolTarget, LaneId, lane_target};
 use machine::Time;
 use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle, format_short};
 use scene::number::duration;
@@ -19,7 +19,8 @@ impl Picture<'_> {
     pub(super) fn charts(&self, area: Rect, scene: &mut Scene) {
         let area = area.inset(14.0, 8.0);
         let gap = 16.0;
-        let (first, second) = if area.w > 1.2 * area.h {
+        let is_wide = area.w > 1.2 * area.h;
+        let (first, second) = if is_wide {
             let (left, right) = area.split_left((area.w - gap) / 2.0);
             (left, right.split_left(gap).1)
         } else {
@@ -42,7 +43,7 @@ impl Picture<'_> {
                     stream + 1,
                     duration(stall.as_us())
                 ),
-                target: code(HolTarget::Stream, index, stream as u32),
+                target: lane_target(HolTarget::Stream, index, stream as u32),
                 ..Sample::at(stream as f64, stall.as_ms_f64())
             };
             let samples = measured.stalls.iter().enumerate().map(sample).collect();
@@ -89,15 +90,15 @@ impl Picture<'_> {
 
     /// Returns the running total of `events` at evenly spaced times across the run.
     fn cumulative(&self, events: impl Iterator<Item = (Time, u32)>) -> Vec<(Time, u32)> {
-        let every = self.end.as_us().div_ceil(SAMPLES as u64).max(1);
+        let interval_us = self.end.as_us().div_ceil(SAMPLES as u64).max(1);
         let mut counts = vec![0; SAMPLES + 1];
         for (at, count) in events {
-            counts[(at.as_us().div_ceil(every) as usize).min(SAMPLES)] += count;
+            counts[(at.as_us().div_ceil(interval_us) as usize).min(SAMPLES)] += count;
         }
         let mut sum = 0;
         let totals = counts.into_iter().enumerate().map(|(index, count)| {
             sum += count;
-            (Time::us(index as u64 * every), sum)
+            (Time::us(index as u64 * interval_us), sum)
         });
         totals.collect()
     }

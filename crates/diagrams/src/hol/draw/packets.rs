@@ -1,9 +1,9 @@
 //! Draws a lane's packets, as boxes at the sender and as lines across the wire.
 
 use super::plot::Plot;
-use super::{PATTERNED_PACKETS_MAX, sample_for_hits, stream_style};
+use super::{BOX_PITCH_MIN, PATTERNED_PACKETS_MAX, sample_for_hits, stream_style};
 use crate::hol::run::PacketRecord;
-use crate::hol::target::{HolTarget, code};
+use crate::hol::target::{HolTarget, lane_target};
 use crate::hol::text;
 use crate::kit::parts::pill::pill;
 use crate::kit::parts::symbols;
@@ -15,6 +15,10 @@ pub const PACKET_LINE: Style = Style::stroke(Token::Ink, 1.0).alpha(130);
 pub const RETRANSMISSION: Style = Style::stroke(Token::Ink, 2.0);
 /// The distance in pixels below which two lines look like one, if it holds at both ends.
 const LINE_GAP_MIN: f32 = 0.5;
+
+/// The wire's height above which packets have labels, and half the width of a label.
+const LABELLED_HEIGHT: f32 = 70.0;
+const LABEL_HALF_WIDTH: f32 = 56.0;
 
 impl Plot<'_> {
     /// Draws the packets at the sender and on the wire. Shapes of the same style are drawn
@@ -40,14 +44,17 @@ impl Plot<'_> {
     /// Names the first visible loss and the first visible retransmission.
     fn labels(&self, wire: Rect, scene: &mut Scene) {
         let packets = || self.shown.iter().map(|(_, packet)| *packet);
+        let (lost_label_drop, resent_label_drop) = (20.0, 16.0);
         let lost = packets().find(|it| it.lost.is_some() && it.ended <= self.picture.now);
-        let lost =
-            lost.map(|it| (it, self.loss_point(it, wire).offset(0.0, 20.0), "lost", Token::Red));
-        let resent = packets().find(|it| it.again);
-        let resent =
-            resent.map(|it| (it, Point::new(self.x(it.sent), wire.y + 16.0), "resent", Token::Ink));
+        let lost = lost.map(|it| {
+            (it, self.loss_point(it, wire).offset(0.0, lost_label_drop), "lost", Token::Red)
+        });
+        let resent = packets().find(|it| it.is_retransmission);
+        let resent = resent.map(|it| {
+            (it, Point::new(self.x(it.sent), wire.y + resent_label_drop), "resent", Token::Ink)
+        });
         for (packet, at, verb, token) in lost.into_iter().chain(resent) {
-            if wire.h > 70.0 && wire.inset(56.0, 0.0).contains(at) {
+            if wire.h > LABELLED_HEIGHT && wire.inset(LABEL_HALF_WIDTH, 0.0).contains(at) {
                 pill(scene, at, &format!("packet {} {verb}", text::number(packet)), token, false);
             }
         }
@@ -60,9 +67,13 @@ impl Plot<'_> {
 
     /// Draws a line for each packet, but skips lines that would coincide with the previous one.
     fn wire_lines(&self, wire: Rect, scene: &mut Scene) {
-        for (again, style) in [(false, PACKET_LINE), (true, RETRANSMISSION)] {
+        for (is_retransmission, style) in [(false, PACKET_LINE), (true, RETRANSMISSION)] {
             let mut last = (f32::MIN, f32::MIN);
-            for (_, record) in self.shown.iter().filter(|(_, record)| record.again == again) {
+            for (_, record) in self
+                .shown
+                .iter()
+                .filter(|(_, record)| record.is_retransmission == is_retransmission)
+            {
                 let ends = (self.x(record.sent), self.x(record.ended));
                 let near = ends.0 - last.0 < LINE_GAP_MIN && (ends.1 - last.1).abs() < LINE_GAP_MIN;
                 if near && record.lost.is_none() {
@@ -89,7 +100,7 @@ impl Plot<'_> {
     /// new packet can be sent at the same time.
     fn packet_box(&self, record: &PacketRecord, sender: Rect) -> Rect {
         let whole = Rect::new(self.x(record.sent), sender.y, self.width(), sender.h - 2.0);
-        if record.again { whole.split_top(whole.h * 0.4).1 } else { whole }
+        if record.is_retransmission { whole.split_top(whole.h * 0.4).1 } else { whole }
     }
 
     /// Draws the boxes in the colours of their streams. If boxes overlap, only the first is drawn.
@@ -98,11 +109,11 @@ impl Plot<'_> {
             (self.shown.len() > PATTERNED_PACKETS_MAX, f32::MIN, Vec::new());
         for (_, record) in &self.shown {
             let bounds = self.packet_box(record, sender);
-            if !record.again {
+            if !record.is_retransmission {
                 if bounds.x < free_x {
                     continue;
                 }
-                free_x = bounds.x + 0.9 * bounds.w;
+                free_x = bounds.x + BOX_PITCH_MIN * bounds.w;
             }
             self.parts(record, bounds, &mut parts);
         }
@@ -110,7 +121,7 @@ impl Plot<'_> {
         for (_, stream, rect) in parts {
             stream_style::fill(rect, stream, plain, scene);
         }
-        for (_, record) in self.shown.iter().filter(|(_, record)| record.again) {
+        for (_, record) in self.shown.iter().filter(|(_, record)| record.is_retransmission) {
             scene.rect(self.packet_box(record, sender), 0.0, RETRANSMISSION);
         }
     }
@@ -126,7 +137,7 @@ impl Plot<'_> {
                 let length = part.end.min(bytes.end) - part.start.max(bytes.start);
                 let rect = Rect { y, h: length as f32 * height, ..bounds };
                 y = rect.bottom();
-                parts.push((record.again, load.stream(frame), rect));
+                parts.push((record.is_retransmission, load.stream(frame), rect));
             }
         }
     }
@@ -143,7 +154,7 @@ impl Plot<'_> {
             let hit = self.hit(*index, record, Rect::around(from.lerp(to, 0.5), 6.0, 6.0));
             scene.add_hit(hit.along(from, to).symbol("way"));
             if rect.x >= left {
-                let symbol = if record.again { "again" } else { "packet" };
+                let symbol = if record.is_retransmission { "again" } else { "packet" };
                 scene.add_hit(self.hit(*index, record, rect).symbol(symbol));
             }
         }
@@ -151,6 +162,6 @@ impl Plot<'_> {
 
     fn hit(&self, index: u32, record: &PacketRecord, rect: Rect) -> Hit {
         let label = text::packet(&self.picture.load, record);
-        Hit::pointer_only(code(HolTarget::Packet, self.index, index), label, rect)
+        Hit::pointer_only(lane_target(HolTarget::Packet, self.index, index), label, rect)
     }
 }

@@ -1,11 +1,14 @@
 //! Draws a lane's heading, receive buffer and application rows. `packets` draws the sender and
 //! wire.
 
-use super::{HITS_MAX, PATTERNED_PACKETS_MAX, Picture, sample_for_hits, stream_style};
+use super::{
+    BOX_PITCH_MIN, HITS_MAX, LEFT_MARGIN, PATTERNED_PACKETS_MAX, Picture, sample_for_hits,
+    stream_style,
+};
 use crate::hol::bars::{Bar, bars};
 use crate::hol::report::TRANSPORTS;
 use crate::hol::run::{Lane, PacketRecord};
-use crate::hol::target::{HolTarget, TargetConstructor, code};
+use crate::hol::target::{HolTarget, TargetConstructor, lane_target};
 use crate::hol::text;
 use machine::Time;
 use scene::layout::Lanes;
@@ -15,6 +18,17 @@ use scene::{Hit, LegendTarget, Point, Rect, Scene, Style, TextStyle, Token};
 pub const MISSING: Style = Style::fill(Token::Red);
 /// The style of data that has arrived but is blocked by missing data.
 pub const WAITING: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.0);
+
+/// The width above which the heading also describes the transport.
+const DESCRIBED_WIDTH: f32 = 680.0;
+/// The width of the colour key, and the distance between its entries.
+const KEY_WIDTH: f32 = 190.0;
+const KEY_PITCH: f32 = 74.0;
+/// The row height below which only every second stream shows its number.
+const NUMBERED_ROW_MIN: f32 = 10.0;
+/// The space that the label of a batch needs.
+const BATCH_LABEL_WIDTH: f32 = 20.0;
+const BATCH_LABEL_HEIGHT: f32 = 11.0;
 
 /// The data and geometry needed to draw one lane.
 pub struct Plot<'a> {
@@ -49,31 +63,34 @@ impl Plot<'_> {
 
     /// Returns the width of a packet's box: one packet-time, less a one-pixel gap if there is room.
     pub fn width(&self) -> f32 {
-        let every = self.x(self.picture.every) - self.x(Time::ZERO);
-        (every - 1.0).max(every.min(2.0)).max(1.0)
+        let pitch = self.x(self.picture.packet_time) - self.x(Time::ZERO);
+        (pitch - 1.0).max(pitch.min(2.0)).max(1.0)
     }
 
     /// Draws the transport's name and the key to the buffer's colours.
     pub fn heading(&self, area: Rect, scene: &mut Scene) {
-        let about = ["one ordered byte stream", "each stream is ordered separately"][self.index];
-        let at = Point::new(area.x + 14.0, area.y + 20.0);
+        let description =
+            ["one ordered byte stream", "each stream is ordered separately"][self.index];
+        let at = Point::new(area.x + LEFT_MARGIN, area.y + 20.0);
         let small = TextStyle::new(13.0);
         scene.text(at, TRANSPORTS[self.index], TextStyle::new(15.0).bold());
-        if area.w > 680.0 {
+        if area.w > DESCRIBED_WIDTH {
             let zoom = if self.shown.len() > HITS_MAX && !scene.print {
                 "; zoom in to point at each packet"
             } else {
                 ""
             };
-            scene.text(at.offset(52.0, 0.0), format!("{about}{zoom}"), small);
+            let name_width = 52.0;
+            scene.text(at.offset(name_width, 0.0), format!("{description}{zoom}"), small);
         }
-        let mut x = area.right() - 190.0;
+        let mut x = area.right() - KEY_WIDTH;
         for (style, id, text) in [(MISSING, "missing", "missing"), (WAITING, "waits", "blocked")] {
-            scene.rect(Rect::new(x, area.y + 11.0, 12.0, 9.0), 0.0, style);
-            scene.text(Point::new(x + 17.0, area.y + 20.0), text, small);
+            let swatch = Rect::new(x, area.y + 11.0, 12.0, 9.0);
+            scene.rect(swatch, 0.0, style);
+            scene.text(Point::new(x + 17.0, at.y), text, small);
             let hit = Rect::new(x, area.y + 9.0, 66.0, 13.0);
             scene.add_hit(Hit::pointer_only(LegendTarget::Symbol(id), text, hit));
-            x += 74.0;
+            x += KEY_PITCH;
         }
     }
 
@@ -84,19 +101,20 @@ impl Plot<'_> {
             let y = area.y + stream as f32 * self.row;
             scene.line(Point::new(area.x, y), Point::new(area.right(), y), hairline);
         }
+        let (swatch_x, swatch_width, number_x) = (area.x - 27.0, 9.0, area.x - 8.0);
         for stream in 0..self.picture.load.streams {
             let y = area.y + stream as f32 * self.row;
-            let size = (self.row - 2.0).min(9.0);
-            let swatch = Rect::new(area.x - 27.0, y + (self.row - size) / 2.0, 9.0, size);
+            let size = (self.row - 2.0).min(swatch_width);
+            let swatch = Rect::new(swatch_x, y + (self.row - size) / 2.0, swatch_width, size);
             stream_style::fill(swatch, stream, false, scene);
             let number = (stream + 1).to_string();
             let label = format!("Stream {number} over {}", TRANSPORTS[self.index]);
-            if self.row >= 10.0 || stream % 2 == 0 {
-                let at = Point::new(area.x - 8.0, y + self.row / 2.0);
+            if self.row >= NUMBERED_ROW_MIN || stream % 2 == 0 {
+                let at = Point::new(number_x, y + self.row / 2.0);
                 scene.text_middle(at, number, TextStyle::new(self.row.clamp(11.0, 13.0)).middle());
             }
             let rect = Rect::new(swatch.x, y, area.right() - swatch.x, self.row);
-            let target = code(HolTarget::Stream, self.index, stream);
+            let target = lane_target(HolTarget::Stream, self.index, stream);
             scene.add_hit(Hit::pointer_only(target, label, rect).symbol("stream"));
         }
     }
@@ -106,12 +124,12 @@ impl Plot<'_> {
         let (load, lane) = (&self.picture.load, self.lane);
         let (mut waiting, mut missing) = (Vec::new(), Vec::new());
         for stream in 0..load.streams {
-            let seen = (Time::us(self.window.from_us), self.picture.now);
-            let [holes, waits] = bars(load, lane, stream, seen);
+            let period = (Time::us(self.window.from_us), self.picture.now);
+            let [holes, waits] = bars(load, lane, stream, period);
             let y = area.y + stream as f32 * self.row + 1.0;
-            let place = |bar: Bar, share: f32| (bar, self.bar(bar, y, share));
-            waiting.extend(waits.into_iter().map(|bar| place(bar, 1.0)));
-            missing.extend(holes.into_iter().map(|bar| place(bar, 0.5)));
+            let with_rect = |bar: Bar, share: f32| (bar, self.bar(bar, y, share));
+            waiting.extend(waits.into_iter().map(|bar| with_rect(bar, 1.0)));
+            missing.extend(holes.into_iter().map(|bar| with_rect(bar, 0.5)));
         }
         for (bars, style, kind, symbol) in [
             (waiting, WAITING, HolTarget::Waiting as TargetConstructor, "waits"),
@@ -120,7 +138,7 @@ impl Plot<'_> {
             bars.iter().for_each(|(_, rect)| scene.rect(*rect, 0.0, style));
             for (bar, rect) in sample_for_hits(&bars) {
                 let label = text::bar_label(load.stream(bar.frame), symbol);
-                let target = code(kind, self.index, bar.frame);
+                let target = lane_target(kind, self.index, bar.frame);
                 scene.add_hit(Hit::pointer_only(target, label, *rect).symbol(symbol));
             }
         }
@@ -128,13 +146,14 @@ impl Plot<'_> {
 
     /// Returns the rectangle of a bar that fills `share` of the height of the row at `y`.
     fn bar(&self, bar: Bar, y: f32, share: f32) -> Rect {
+        // A bar that began earlier starts outside the clip region, which hides its left outline.
         let left = self.x(bar.from).max(self.window.rect.x - 4.0);
         Rect::new(left, y, (self.x(bar.to) - left).max(0.0), (self.row - 2.0) * share)
     }
 
     /// Returns the deliveries between the start of the window and the playhead.
     fn delivery_batches(&self) -> Vec<DeliveryBatch> {
-        let from = self.window.from_us.saturating_sub(self.picture.every.as_us());
+        let from = self.window.from_us.saturating_sub(self.picture.packet_time.as_us());
         let mut batches: Vec<DeliveryBatch> = Vec::new();
         let first = self.lane.order.partition_point(|(at, _)| at.as_us() < from);
         let order = self.lane.order[first..].iter().take_while(|(at, _)| *at <= self.picture.now);
@@ -152,21 +171,22 @@ impl Plot<'_> {
     pub fn application(&self, area: Rect, scene: &mut Scene) {
         let all = self.delivery_batches();
         let plain = all.len() > PATTERNED_PACKETS_MAX;
-        let place = |batch: &DeliveryBatch| {
+        let batch_rect = |batch: &DeliveryBatch| {
             let y = area.y + batch.stream as f32 * self.row + 1.0;
             Rect::new(self.x(batch.at), y, self.width(), self.row - 2.0)
         };
         // For each stream, the x coordinate from which its row is empty.
         let mut free_x = vec![f32::MIN; self.picture.load.streams as usize];
         // Draw stream by stream, because changing the colour costs more than filling a box.
-        let of = |stream| all.iter().enumerate().filter(move |(_, batch)| batch.stream == stream);
-        for (index, batch) in (0..self.picture.load.streams).flat_map(of) {
-            let (rect, free_x) = (place(batch), &mut free_x[batch.stream as usize]);
+        let batches_of =
+            |stream| all.iter().enumerate().filter(move |(_, batch)| batch.stream == stream);
+        for (index, batch) in (0..self.picture.load.streams).flat_map(batches_of) {
+            let (rect, free_x) = (batch_rect(batch), &mut free_x[batch.stream as usize]);
             if rect.x >= *free_x {
-                *free_x = rect.x + 0.9 * rect.w;
+                *free_x = rect.x + BOX_PITCH_MIN * rect.w;
                 stream_style::fill(rect, batch.stream, plain, scene);
             }
-            if batch.count > 1 && self.row >= 11.0 {
+            if batch.count > 1 && self.row >= BATCH_LABEL_HEIGHT {
                 let next = all[index + 1..].iter().find(|next| next.stream == batch.stream);
                 let room = next.map_or(f32::MAX, |next| self.x(next.at) - rect.right());
                 self.batch_size_label(batch.count, rect, room, scene);
@@ -174,19 +194,19 @@ impl Plot<'_> {
         }
         for batch in sample_for_hits(&all) {
             let label = format!("Stream {}: frame delivered", batch.stream + 1);
-            let target = code(HolTarget::Delivered, self.index, batch.frame);
-            scene.add_hit(Hit::pointer_only(target, label, place(batch)).symbol("given"));
+            let target = lane_target(HolTarget::Delivered, self.index, batch.frame);
+            scene.add_hit(Hit::pointer_only(target, label, batch_rect(batch)).symbol("given"));
         }
     }
 
     /// Labels a batch with its number of frames, if there is room.
     fn batch_size_label(&self, count: u32, rect: Rect, room: f32, scene: &mut Scene) {
-        if room <= 20.0 {
+        if room <= BATCH_LABEL_WIDTH {
             return;
         }
         // Move the label aside if the playhead would cross it.
         let (end, now) = (rect.right(), self.x(self.picture.now));
-        let left = if (end..end + 20.0).contains(&now) { now } else { end };
+        let left = if (end..end + BATCH_LABEL_WIDTH).contains(&now) { now } else { end };
         let at = Point::new(left + 3.0, rect.center().y);
         scene.text_middle(at, format!("\u{d7}{count}"), TextStyle::new(11.0));
     }

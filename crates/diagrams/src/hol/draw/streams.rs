@@ -6,7 +6,7 @@ use crate::hol::bars::bars;
 use crate::hol::measure::awaited_packet;
 use crate::hol::report::TRANSPORTS;
 use crate::hol::run::{BYTES, PacketRecord};
-use crate::hol::target::{HolTarget, TargetConstructor, code};
+use crate::hol::target::{HolTarget, TargetConstructor, lane_target};
 use crate::hol::text;
 use machine::Time;
 use protocols::transport::Pacing;
@@ -15,6 +15,21 @@ use scene::metrics::text_width;
 use scene::number::duration;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use sim::LossReason;
+
+/// The width from which the picture uses longer labels and larger text.
+const WIDE_WIDTH: f32 = 600.0;
+/// The height from which the picture uses larger vertical gaps.
+const ROOMY_HEIGHT: f32 = 400.0;
+/// The corner radius of lanes, bands and packets.
+const CORNER_RADIUS: f32 = 4.0;
+/// The height that a stream's labels need. With thinner lanes, only some streams have labels.
+const LABEL_HEIGHT: f32 = 16.0;
+/// The gap between a lane and its status, in the wide layout.
+const STATUS_GAP: f32 = 12.0;
+/// The distance between a stream's packets below which only lost packets are drawn.
+const CROWDED_PITCH: f32 = 7.0;
+/// The smallest gap before a packet's box.
+const PACKET_GAP: f32 = 2.0;
 
 /// The outcome of a packet at the receiver. Annotations get their space in this order.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -51,20 +66,22 @@ struct Panel<'a> {
 
 /// Draws both transports over one time axis.
 pub fn draw(picture: &Picture<'_>, all: Rect, scene: &mut Scene) {
-    let wide = all.w >= 600.0;
-    let (margin, left, right) = if wide { (22.0, 74.0, 196.0) } else { (8.0, 64.0, 60.0) };
-    let roomy = all.h >= 400.0;
-    let (top, axis, heading, gap) =
+    let wide = all.w >= WIDE_WIDTH;
+    let (margin, names_width, status_width) =
+        if wide { (22.0, 74.0, 196.0) } else { (8.0, 64.0, 60.0) };
+    let roomy = all.h >= ROOMY_HEIGHT;
+    let (top, axis_height, heading_height, gap) =
         if roomy { (10.0, 46.0, 50.0, 16.0) } else { (3.0, 37.0, 39.0, 5.0) };
-    let height = ((all.h - top - axis - gap) / 2.0).max(heading + 4.0);
+    let height = ((all.h - top - axis_height - gap) / 2.0).max(heading_height + 4.0);
     let packet_width = if wide { 46.0 } else { 30.0 };
-    let width = (all.w - 2.0 * margin - left - right - packet_width).max(8.0);
+    let width = (all.w - 2.0 * margin - names_width - status_width - packet_width).max(8.0);
     let (from, to) = window(picture);
     let text = TextStyle::new(if wide { 14.0 } else { 13.0 });
     for transport in 0..2 {
         let y = top + transport as f32 * (height + gap);
         let area = Rect::new(margin, y, all.w - 2.0 * margin, height);
-        let rect = Rect::new(margin + left, y + heading, width, height - heading);
+        let rect =
+            Rect::new(margin + names_width, y + heading_height, width, height - heading_height);
         let count = picture.load.streams as usize;
         let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
         let panel = Panel { picture, transport, area, lanes, packet_width, wide, text };
@@ -87,9 +104,9 @@ fn window(picture: &Picture<'_>) -> (Time, Time) {
 
 /// Draws a lightly tinted box with a solid outline.
 fn tinted(rect: Rect, token: Token, alpha: u8, scene: &mut Scene) {
-    scene.rect(rect, 4.0, Style::fill(Token::Surface));
-    scene.rect(rect, 4.0, Style::fill(token).alpha(alpha));
-    scene.rect(rect, 4.0, Style::stroke(token, 1.5));
+    scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Surface));
+    scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(alpha));
+    scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.5));
 }
 
 impl Panel<'_> {
@@ -108,7 +125,7 @@ impl Panel<'_> {
             };
             self.bands(stream, row, scene);
             self.packets(stream, row, &mut notes, scene);
-            if stream % (16.0 / height).ceil().max(1.0) as u32 == 0 {
+            if stream % (LABEL_HEIGHT / height).ceil().max(1.0) as u32 == 0 {
                 self.labels(stream, row, scene);
             }
         }
@@ -133,7 +150,7 @@ impl Panel<'_> {
         };
         let style = TextStyle::new(if self.wide { 16.0 } else { 14.0 }).bold();
         if self.wide {
-            let x = self.lanes.rect.right() + self.packet_width + 12.0;
+            let x = self.lanes.rect.right() + self.packet_width + STATUS_GAP;
             scene.text(Point { x, ..at }, summary, style);
         } else {
             scene.text(Point { x: self.area.right(), ..at }, summary, style.end());
@@ -152,15 +169,19 @@ impl Panel<'_> {
     fn bands(&self, stream: u32, row: Rect, scene: &mut Scene) {
         let Picture { load, lanes, now, .. } = self.picture;
         let lane = &lanes[self.transport];
-        scene.rect(row, 4.0, Style::fill(Token::Gray).alpha(16));
+        scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(16));
         let name = format!("Stream {} over {}", stream + 1, TRANSPORTS[self.transport]);
         let whole = Rect { x: self.area.x, w: self.area.w, ..row };
-        let target = code(HolTarget::Stream, self.transport, stream);
+        let target = lane_target(HolTarget::Stream, self.transport, stream);
         scene.add_hit(Hit::pointer_only(target, name, whole).symbol("stream"));
         if let Some(start) =
             lane.due.get(stream as usize).and_then(|due| due.filter(|at| at <= now))
         {
-            scene.rect(self.period(row, start, *now), 4.0, Style::fill(Token::Green).alpha(45));
+            scene.rect(
+                self.period(row, start, *now),
+                CORNER_RADIUS,
+                Style::fill(Token::Green).alpha(45),
+            );
         }
         let [missing, waiting] = bars(load, lane, stream, (Time::us(self.lanes.from_us), *now));
         for (bars, token, alpha, kind, symbol) in [
@@ -171,7 +192,7 @@ impl Panel<'_> {
                 let rect = self.period(row, bar.from, bar.to);
                 if rect.w > 0.0 {
                     tinted(rect, token, alpha, scene);
-                    let target = code(kind, self.transport, bar.frame);
+                    let target = lane_target(kind, self.transport, bar.frame);
                     let label = text::bar_label(stream, symbol);
                     scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
                 }
@@ -201,37 +222,41 @@ impl Panel<'_> {
             let outcome = match packet.lost {
                 Some(_) => Outcome::Lost,
                 None if is_held => Outcome::Held,
-                None if packet.again => Outcome::Resent,
+                None if packet.is_retransmission => Outcome::Resent,
                 None => Outcome::Delivered,
             };
             arrivals.push(Arrival { index, packet, at, outcome });
         }
-        machine::sort_by_key(&mut arrivals, |arrival| (arrival.at, !arrival.packet.again));
+        machine::sort_by_key(&mut arrivals, |arrival| {
+            (arrival.at, !arrival.packet.is_retransmission)
+        });
         arrivals
     }
 
     /// Draws a stream's packets as numbered boxes, and collects candidates for annotations.
     fn packets(&self, stream: u32, row: Rect, notes: &mut Vec<(Outcome, Rect)>, scene: &mut Scene) {
-        let Picture { load, every, .. } = self.picture;
-        let turn = if load.frame <= BYTES { (load.streams * load.frame / BYTES).max(1) } else { 1 };
-        let pitch = (self.lanes.x(every.as_us()) - self.lanes.x(0)) * turn as f32;
+        let Picture { load, packet_time, .. } = self.picture;
+        let packets_per_cycle =
+            if load.frame <= BYTES { (load.streams * load.frame / BYTES).max(1) } else { 1 };
+        let pitch =
+            (self.lanes.x(packet_time.as_us()) - self.lanes.x(0)) * packets_per_cycle as f32;
         let width = (pitch - 3.0).clamp(4.0, self.packet_width - 3.0);
         let arrivals = self.arrivals(stream);
-        let crowded = pitch < 7.0 || arrivals.len() > HITS_MAX;
-        let mut free = f32::MIN;
+        let crowded = pitch < CROWDED_PITCH || arrivals.len() > HITS_MAX;
+        let mut free_x = f32::MIN;
         for Arrival { index, packet, at, outcome } in arrivals {
             // A box moves aside for an earlier one, but by no more than its own width.
-            let ideal = self.lanes.x(at.as_us()) + 2.0;
-            let x = ideal.max(free);
-            let fits = x <= row.right() - width && x <= ideal + width + 2.0;
+            let ideal = self.lanes.x(at.as_us()) + PACKET_GAP;
+            let x = ideal.max(free_x);
+            let fits = x <= row.right() - width && x <= ideal + width + PACKET_GAP;
             if !fits || (crowded && outcome != Outcome::Lost) {
                 continue;
             }
-            free = x + width + 2.0;
+            free_x = x + width + PACKET_GAP;
             let rect = Rect { x, w: width, ..row.inset(0.0, row.h * 0.13) };
             self.packet(rect, outcome, text::number(packet), scene);
             let symbol = ["lost", "waits", "again", "packet"][outcome as usize];
-            let target = code(HolTarget::Packet, self.transport, index);
+            let target = lane_target(HolTarget::Packet, self.transport, index);
             let label = text::packet(load, packet);
             scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
             if stream == 0 || outcome == Outcome::Lost {
@@ -244,11 +269,15 @@ impl Panel<'_> {
         let mut style = self.text.middle();
         match outcome {
             Outcome::Lost => {
-                scene.rect(rect, 4.0, Style::fill(Token::Red));
+                scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Red));
                 style = style.bold().token(Token::Surface);
             }
             Outcome::Held => {
-                scene.rect(rect, 4.0, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
+                scene.rect(
+                    rect,
+                    CORNER_RADIUS,
+                    Style::fill(Token::Yellow).outlined(Token::Ink, 1.25),
+                );
                 style = style.token(Token::Night);
             }
             Outcome::Resent => tinted(rect, Token::Ink, 0, scene),
@@ -257,11 +286,13 @@ impl Panel<'_> {
         let label = number.to_string();
         let spare = rect.w - text_width(&label, style.font);
         let cross = Style::stroke(Token::Surface, 2.0);
-        if rect.h < 14.0 || spare < 3.0 {
-            if outcome == Outcome::Lost && rect.w.min(rect.h) >= 9.0 {
+        let is_too_small = rect.h < 14.0 || spare < 3.0;
+        let (fits_cross, fits_cross_and_label) = (rect.w.min(rect.h) >= 9.0, spare >= 15.0);
+        if is_too_small {
+            if outcome == Outcome::Lost && fits_cross {
                 scene.mark(rect.center(), Shape::Cross, 3.0, cross);
             }
-        } else if outcome == Outcome::Lost && spare >= 15.0 {
+        } else if outcome == Outcome::Lost && fits_cross_and_label {
             scene.mark(
                 Point::new(rect.x + spare / 2.0 - 2.0, rect.center().y),
                 Shape::Cross,
@@ -299,7 +330,7 @@ impl Panel<'_> {
             _ => "flowing".to_owned(),
         };
         let style = if waiting + missing > 0 { self.text.bold() } else { self.text };
-        let x = row.right() + if self.wide { 12.0 } else { 8.0 };
+        let x = row.right() + if self.wide { STATUS_GAP } else { 8.0 };
         scene.text_middle(Point::new(x, y), state, style);
     }
 
@@ -321,24 +352,25 @@ impl Panel<'_> {
             let width = text_width(label, style.font);
             let centred = matches!(outcome, Outcome::Lost | Outcome::Resent);
             let indent = if centred { 0.0 } else { 12.0 };
-            let places = notes.iter().filter(|note| note.0 == outcome).map(|(_, packet)| {
+            let (label_top, label_height) = (self.lanes.rect.y - 19.0, 13.0);
+            let candidates = notes.iter().filter(|note| note.0 == outcome).map(|(_, packet)| {
                 let x = packet.center().x - if centred { width / 2.0 } else { 0.0 };
-                (Rect::new(x, self.lanes.rect.y - 19.0, width + indent, 13.0), packet)
+                (Rect::new(x, label_top, width + indent, label_height), packet)
             });
-            let mut free = places.filter(|(place, _)| {
-                let padded = place.inset(-4.0, 0.0);
-                place.right() <= self.area.right() && !taken.iter().any(|it| it.overlaps(padded))
+            let mut free = candidates.filter(|(bounds, _)| {
+                let padded = bounds.inset(-4.0, 0.0);
+                bounds.right() <= self.area.right() && !taken.iter().any(|it| it.overlaps(padded))
             });
-            if let Some((place, packet)) = free.next() {
-                scene.text(Point::new(place.x + indent, place.bottom()), label, style);
+            if let Some((bounds, packet)) = free.next() {
+                scene.text(Point::new(bounds.x + indent, bounds.bottom()), label, style);
                 if !centred {
                     let (corner, tip) =
-                        (Point::new(place.x, place.y + 8.0), Point::new(place.x, packet.y));
+                        (Point::new(bounds.x, bounds.y + 8.0), Point::new(bounds.x, packet.y));
                     let line = [corner.offset(8.0, 0.0), corner, tip.offset(0.0, -3.0)];
                     scene.path().polyline(line).draw(Style::stroke(Token::Ink, 1.25));
                     scene.arrow_head(corner, tip, 4.0, Style::fill(Token::Ink));
                 }
-                taken.push(place);
+                taken.push(bounds);
             }
         }
     }
@@ -349,22 +381,25 @@ impl Panel<'_> {
         let style = TextStyle::new(13.0).middle().muted();
         scene.line(Point::new(rect.x, y), Point::new(rect.right() + self.packet_width, y), line);
         scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
-        for tick in self.lanes.ticks(70.0) {
+        let (tick_spacing, tick_length, label_drop) = (70.0, 4.0, 16.0);
+        for tick in self.lanes.ticks(tick_spacing) {
             let at = Point::new(tick.x, y);
-            scene.line(at, at.offset(0.0, 4.0), line);
-            scene.text(at.offset(0.0, 16.0), tick.label, style);
+            scene.line(at, at.offset(0.0, tick_length), line);
+            scene.text(at.offset(0.0, label_drop), tick.label, style);
         }
-        let below = if self.area.y > 200.0 { 35.0 } else { 31.0 };
-        scene.text(Point::new(rect.center().x, y + below), self.axis_title(), style);
+        let is_tall = self.area.y > 200.0;
+        let title_drop = if is_tall { 35.0 } else { 31.0 };
+        scene.text(Point::new(rect.center().x, y + title_drop), self.axis_title(), style);
     }
 
     /// Returns the title of the time axis. At a constant rate, it also gives the time between two
     /// packets and the time until a retransmission.
     fn axis_title(&self) -> String {
-        let Pacing::Ideal { every, later } = self.picture.load.pace else {
+        let Pacing::Ideal { every: packet_time, later } = self.picture.load.pace else {
             return "Arrival time at the receiver".to_owned();
         };
-        let [interval, wait] = [every, every * u64::from(later)].map(|it| duration(it.as_us()));
+        let [interval, wait] =
+            [packet_time, packet_time * u64::from(later)].map(|it| duration(it.as_us()));
         if self.wide {
             format!(
                 "Arrival time (one packet every {interval}; a lost packet is resent after {wait})"
