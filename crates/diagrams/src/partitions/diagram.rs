@@ -135,13 +135,13 @@ impl Diagram for Partitions {
         let mut lines: Vec<_> =
             changes.map(|change| LogLine::new(change.at, text::suspicion_change(change))).collect();
         let events = record.until(to).iter().filter(|event| event.at > from);
-        lines.extend(events.map(|m| LogLine::new(m.at, text::process_event(m.node, &m.what))));
+        lines.extend(events.map(|m| LogLine::new(m.at, text::process_event(m.node, &m.kind))));
         if at.params.has_fault() {
             let fault = at.params.fault_span();
             let begins = format!("the fault begins: {}", FaultKind::describe(at.params));
             let both = [(fault.start, begins), (fault.end, "the fault ends".to_owned())];
             let new = both.into_iter().filter(|(at, _)| *at > from && *at <= to);
-            lines.extend(new.map(|(at, words)| LogLine::new(at, words)));
+            lines.extend(new.map(|(at, line)| LogLine::new(at, line)));
         }
         lines
     }
@@ -151,14 +151,14 @@ impl Diagram for Partitions {
         let new =
             at.run.trail().messages().filter(|message| message.ended > from && message.ended <= to);
         let line = |message: &sim::MessageRecord<Msg>| {
-            let does = if message.lost.is_some() { "does not receive" } else { "receives" };
-            let words = format!(
-                "{} {does} from {}: {}",
+            let verb = if message.lost.is_some() { "does not receive" } else { "receives" };
+            let sentence = format!(
+                "{} {verb} from {}: {}",
                 message.to,
                 message.from,
                 text::message(&message.msg)
             );
-            LogLine::minor(message.ended, words)
+            LogLine::minor(message.ended, sentence)
         };
         let mut lines: Vec<_> = new.map(line).collect();
         for flight in at
@@ -167,9 +167,9 @@ impl Diagram for Partitions {
             .in_flight_messages()
             .filter(|message| message.sent > from && message.sent <= to)
         {
-            let words = text::message(&flight.msg);
-            let words = format!("{} sends to {}: {words}", flight.from, flight.to);
-            lines.push(LogLine::minor(flight.sent, words));
+            let content = text::message(&flight.msg);
+            let line = format!("{} sends to {}: {content}", flight.from, flight.to);
+            lines.push(LogLine::minor(flight.sent, line));
         }
         lines
     }
@@ -194,8 +194,8 @@ impl Diagram for Partitions {
         let interventions: Vec<Intervention> = match (target.decode(), target.decode()) {
             (Some(RunTarget::Process(name)), _) => {
                 menu::process_named(names, name).map_or_else(Vec::new, |node| {
-                    let keeps_disk = |what: &Intervention| {
-                        !matches!(what, Intervention::Restart { wiped: true, .. })
+                    let keeps_disk = |intervention: &Intervention| {
+                        !matches!(intervention, Intervention::Restart { wiped: true, .. })
                     };
                     menu::of_process(world, node).into_iter().filter(keeps_disk).collect()
                 })
@@ -227,7 +227,7 @@ impl Diagram for Partitions {
             _ if world.blocked_links().any() => vec![Intervention::Heal],
             _ => Vec::new(),
         };
-        interventions.iter().map(|what| menu::offer(names, what)).collect()
+        interventions.iter().map(|intervention| menu::offer(names, intervention)).collect()
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {

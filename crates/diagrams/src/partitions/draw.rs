@@ -15,7 +15,7 @@ use super::run::Run;
 use super::table::Table;
 pub use cluster::{HEARTBEAT, MessageStyle, PROBE, ProcessMarker, RAFT, badge, link};
 use figure::Frame;
-pub use levels::{over_time, suspicion};
+pub use levels::{link_state_style, suspicion};
 use machine::{NodeSet, Time};
 use protocols::detector::estimate::Method;
 use scene::{Point, Rect, Scene, Shape, Style, Token};
@@ -43,8 +43,9 @@ impl Picture<'_> {
             Some(2) => matrix::draw(self, all, scene),
             Some(_) => self.lower_panel(all, frame.zoom, scene),
             None => {
-                let (left, right) = all.split_left((all.w * 0.42).round());
-                let (top, bottom) = left.split_top((all.h * 0.56).round());
+                let (left_share, cluster_share) = (0.42, 0.56);
+                let (left, right) = all.split_left((all.w * left_share).round());
+                let (top, bottom) = left.split_top((all.h * cluster_share).round());
                 cluster::draw(self, top, scene);
                 matrix::draw(self, bottom, scene);
                 self.lower_panel(right, frame.zoom, scene);

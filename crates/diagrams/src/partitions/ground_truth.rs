@@ -33,7 +33,7 @@ impl FaultKind {
             Self::Healthy
         } else if params.flap {
             Self::Flapping
-        } else if params.way != Direction::Both {
+        } else if params.direction != Direction::Both {
             Self::Asymmetric
         } else if params.loss < Ratio::ONE {
             Self::Degraded
@@ -74,16 +74,16 @@ impl FaultKind {
         if !params.has_fault() {
             return "no fault".to_owned();
         }
-        let place = match params.place {
+        let faulty_links = match params.faulty_links {
             FaultyLinks::All => "all links",
             FaultyLinks::Node => "links of A",
             FaultyLinks::Side => "links between two sides",
             FaultyLinks::Pair => "the link between A and B",
         };
-        let way = ["both ways", "towards A", "from A"][params.way as usize];
-        let when = if params.flap { ", flapping" } else { "" };
+        let direction = ["both ways", "towards A", "from A"][params.direction as usize];
+        let flapping = if params.flap { ", flapping" } else { "" };
         let share = scene::number::fixed(i64::from(params.loss.as_ppm() / 10), 1);
-        format!("{place}, {way}, {share} % lost{when}")
+        format!("{faulty_links}, {direction}, {share} % lost{flapping}")
     }
 }
 
@@ -162,13 +162,13 @@ impl GroundTruth<'_> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DetectionOutcome {
     /// The process is trusted and is up.
-    Right,
+    CorrectlyTrusted,
     /// The process is suspected and has crashed.
-    Found,
+    Detected,
     /// The process is suspected and is up, but none of its messages arrive.
-    CutOff,
+    Partitioned,
     /// The process is suspected, although it is up and its messages arrive.
-    Wrong,
+    FalseAlarm,
     /// The process is trusted but has crashed.
     Missed,
 }
@@ -178,21 +178,21 @@ impl DetectionOutcome {
     /// from it.
     pub fn of(suspected: bool, down: bool, link: LinkState) -> Self {
         match (suspected, down) {
-            (false, false) => Self::Right,
-            (true, true) => Self::Found,
+            (false, false) => Self::CorrectlyTrusted,
+            (true, true) => Self::Detected,
             (false, true) => Self::Missed,
-            (true, false) if link == LinkState::Dead => Self::CutOff,
-            (true, false) => Self::Wrong,
+            (true, false) if link == LinkState::Dead => Self::Partitioned,
+            (true, false) => Self::FalseAlarm,
         }
     }
 
     /// Returns a short label.
     pub fn label(self) -> &'static str {
         match self {
-            Self::Right => "trusted, up",
-            Self::Found => "suspected, crashed",
-            Self::CutOff => "suspected, up but partitioned",
-            Self::Wrong => "suspected, up: wrong",
+            Self::CorrectlyTrusted => "trusted, up",
+            Self::Detected => "suspected, crashed",
+            Self::Partitioned => "suspected, up but partitioned",
+            Self::FalseAlarm => "suspected, up: wrong",
             Self::Missed => "trusted, crashed: missed",
         }
     }

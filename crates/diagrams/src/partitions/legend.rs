@@ -51,8 +51,8 @@ fn message(scene: &mut Scene, (_, shape, size, style): draw::MessageStyle) {
 
 fn state(scene: &mut Scene) {
     let rect = Rect::around(MIDDLE, 6.0, 6.0);
-    scene.rect(Rect { x: rect.x - 6.0, ..rect }, 0.0, draw::over_time(LinkState::Good));
-    scene.rect(Rect { x: rect.x + 6.0, ..rect }, 0.0, draw::over_time(LinkState::Dead));
+    scene.rect(Rect { x: rect.x - 6.0, ..rect }, 0.0, draw::link_state_style(LinkState::Good));
+    scene.rect(Rect { x: rect.x + 6.0, ..rect }, 0.0, draw::link_state_style(LinkState::Dead));
 }
 
 fn bar(scene: &mut Scene, token: Token) {

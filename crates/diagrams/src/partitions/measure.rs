@@ -57,7 +57,7 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
 fn detection_allowance(params: &Params) -> Time {
     let wait = match params.method() {
         Method::Fixed => params.timeout + params.beat,
-        Method::Swim => params.swim_period * (params.nodes * 3) + params.objection,
+        Method::Swim => params.swim_period * (params.nodes * 3) + params.suspicion_timeout,
         // These detectors lengthen their timeouts under message loss.
         _ => params.timeout + params.beat * 50,
     };
@@ -114,11 +114,11 @@ pub fn explanation(params: &Params, record: &Record, now: Time) -> Option<Explan
 
 /// Explains a partition that ends before the timeout expires.
 fn unnoticed(params: &Params, record: &Record, now: Time) -> Option<Explanation> {
-    let observed = params.lasts.min(now.saturating_sub(params.at));
-    let is_cut = params.has_fault() && params.loss == Ratio::ONE && observed > Time::ZERO;
+    let observed = params.fault_duration.min(now.saturating_sub(params.at));
+    let is_partitioned = params.has_fault() && params.loss == Ratio::ONE && observed > Time::ZERO;
     let silence = if params.flap { params.duty.of(params.period).min(observed) } else { observed };
     let is_quiet = record.quality(params.nodes as usize, Method::Fixed, now).mistakes == 0;
-    if !is_cut || !is_quiet || params.timeout <= silence {
+    if !is_partitioned || !is_quiet || params.timeout <= silence {
         return None;
     }
     let cause = format!(

@@ -111,7 +111,7 @@ impl ReportInput<'_> {
 
     fn process_changes(&self) -> impl Iterator<Item = Cue> {
         self.record.events.iter().filter_map(|event| {
-            let (verb, effect) = match event.what {
+            let (verb, effect) = match event.kind {
                 ProcessEventKind::Crashed => ("crashes", "it falls silent"),
                 ProcessEventKind::Paused => ("pauses", "it falls silent"),
                 ProcessEventKind::Restarted => ("restarts", "it sends messages again"),
@@ -192,7 +192,7 @@ impl ReportInput<'_> {
         let (mut cues, mut challenger) = (Vec::new(), None);
         for event in &self.record.events {
             let (at, node) = (event.at, event.node);
-            match event.what {
+            match event.kind {
                 ProcessEventKind::StartedElection(_) => challenger = challenger.or(Some(node)),
                 ProcessEventKind::BecameLeader(_) if cues.len() == LEADERS_MAX => {
                     let text = "Raft keeps changing its leader, because the elections continue.";

@@ -102,9 +102,9 @@ params! {
     /// Kinds of partition, and the detectors that watch.
     pub struct Params {
         /// The links that the fault affects.
-        "on" place: Choice(FaultyLinks) = FaultyLinks::Node, label "faulty links";
+        "on" faulty_links: Choice(FaultyLinks) = FaultyLinks::Node, label "faulty links";
         /// The direction in which the faulty links fail.
-        "way" way: Choice(Direction) = Direction::In, label "direction";
+        "way" direction: Choice(Direction) = Direction::In, label "direction";
         /// The probability that a faulty link loses a message. At 100 %, the link is down.
         "loss" loss: Share = percent(100), in 0..=percent(100), label "loss on faulty links", fault;
         /// Makes the faulty links alternate between failing and working.
@@ -137,7 +137,7 @@ params! {
         /// The time at which the fault starts.
         "at" at: Duration = secs(4), in 0..=secs(60), label "fault start", group "Faults";
         /// The duration of the fault.
-        "for" lasts: Duration = secs(8), in 0..=secs(60), link secs(600),
+        "for" fault_duration: Duration = secs(8), in 0..=secs(60), link secs(600),
             label "fault duration", group "Faults";
         /// The time at which the last node crashes. At 0, it does not crash.
         "crash" crash: Duration = 0, in 0..=secs(60), link secs(600),
@@ -158,7 +158,7 @@ params! {
         "sp" swim_period: Duration = ms(200), in ms(20)..=secs(10), log,
             label "SWIM period", group "Detectors";
         /// The time that a SWIM suspect has to refute the suspicion before it is declared dead.
-        "so" objection: Duration = ms(400), in 0..=secs(30),
+        "so" suspicion_timeout: Duration = ms(400), in 0..=secs(30),
             label "SWIM suspicion timeout", group "Detectors";
         /// Median delay of a message on a link without a fault.
         "p50" p50: Duration = ms(5), in 100..=ms(500), link secs(10), log,
@@ -239,7 +239,7 @@ impl Params {
                 period,
                 wait: self.swim_period / 3,
                 proxies: 3,
-                objection: self.objection,
+                objection: self.suspicion_timeout,
             },
         }
     }
@@ -288,13 +288,13 @@ impl Params {
 
     /// Returns the period of the scheduled fault.
     pub fn fault_span(&self) -> std::ops::Range<Time> {
-        self.at..self.at + self.lasts
+        self.at..self.at + self.fault_duration
     }
 
     /// Returns true if the scheduled fault has a duration, and loses or delays messages.
     pub fn has_fault(&self) -> bool {
         let is_faulty = self.loss > Ratio::ZERO || self.slow.max(self.jitter) > Time::ZERO;
-        is_faulty && self.lasts > Time::ZERO
+        is_faulty && self.fault_duration > Time::ZERO
     }
 
     /// Returns the inputs of the Bayesian estimate: the prior probability that a process is up, and
@@ -306,22 +306,24 @@ impl Params {
 
     /// Returns, for each sender, the destinations of its faulty links.
     pub fn links(&self) -> Vec<NodeSet> {
-        let inner = match self.place {
+        let inner = match self.faulty_links {
             FaultyLinks::Side => (self.nodes as u8).div_ceil(2) - 1,
             _ => 1,
         };
-        let on = |from: u8, to: u8| match self.place {
+        let is_faulty = |from: u8, to: u8| match self.faulty_links {
             FaultyLinks::All => from != to,
             FaultyLinks::Node | FaultyLinks::Side => (from < inner) != (to < inner),
             FaultyLinks::Pair => from != to && from < 2 && to < 2,
         };
-        let way = |from: u8, to: u8| match self.way {
+        let has_faulty_direction = |from: u8, to: u8| match self.direction {
             Direction::Both => true,
             Direction::In => from > to,
             Direction::Out => from < to,
         };
         let nodes = self.nodes as u8;
-        let of = |from: u8| (0..nodes).filter(move |&to| on(from, to) && way(from, to));
-        (0..nodes).map(|from| of(from).map(NodeId).collect()).collect()
+        let faulty_from = |from: u8| {
+            (0..nodes).filter(move |&to| is_faulty(from, to) && has_faulty_direction(from, to))
+        };
+        (0..nodes).map(|from| faulty_from(from).map(NodeId).collect()).collect()
     }
 }

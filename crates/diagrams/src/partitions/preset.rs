@@ -12,8 +12,8 @@ fn with_preset(params: &Params, preset: FaultPreset) -> Params {
         _ => (Ratio::ONE, 0, 0),
     };
     Params {
-        place: FaultyLinks::Node,
-        way: if preset == FaultPreset::OneWay { Direction::In } else { Direction::Both },
+        faulty_links: FaultyLinks::Node,
+        direction: if preset == FaultPreset::OneWay { Direction::In } else { Direction::Both },
         flap: preset == FaultPreset::Flapping,
         loss,
         slow: Time::ms(slow),

@@ -41,7 +41,7 @@ pub struct SuspicionLevels {
     /// The time of the sample.
     pub at: Time,
     /// The levels in thousandths of each detector's threshold, in the order of [`Method::ALL`].
-    pub of: [u16; 6],
+    pub by_method: [u16; 6],
 }
 
 /// The number of detector ticks between stored samples while no suspicion level falls.
@@ -68,7 +68,7 @@ pub struct ProcessEvent {
     /// The affected process.
     pub node: NodeId,
     /// The kind of event.
-    pub what: ProcessEventKind,
+    pub kind: ProcessEventKind,
 }
 
 /// The kind of a [`ProcessEvent`].
@@ -112,8 +112,8 @@ impl ProcessEventKind {
 
 /// Returns true if an event is visible in the diagram. Timers are not, because the detectors tick
 /// thirty times per heartbeat and most ticks do nothing.
-pub fn is_visible(what: &SimEvent<'_, Cluster>) -> bool {
-    match what {
+pub fn is_visible(event: &SimEvent<'_, Cluster>) -> bool {
+    match event {
         SimEvent::TimedOut(..) => false,
         SimEvent::Noted(_, Note::Raft(note)) => ProcessEventKind::of_raft(*note).is_some(),
         _ => true,
@@ -140,16 +140,16 @@ impl Record {
     }
 
     /// Returns the periods in which a process was up, each as its start and its crash time, if any.
-    pub fn lives(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
-        let mut lives = vec![(Time::ZERO, None)];
+    pub fn up_periods(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
+        let mut up_periods = vec![(Time::ZERO, None)];
         for event in self.events.iter().filter(|event| event.node == node) {
-            match (&event.what, lives.last_mut()) {
+            match (&event.kind, up_periods.last_mut()) {
                 (ProcessEventKind::Crashed, Some(last)) => last.1 = Some(event.at),
-                (ProcessEventKind::Restarted, _) => lives.push((event.at, None)),
+                (ProcessEventKind::Restarted, _) => up_periods.push((event.at, None)),
                 _ => {}
             }
         }
-        lives
+        up_periods
     }
 
     /// Returns the processes that are down at `now`.
@@ -210,16 +210,17 @@ impl Record {
     /// Measures a detector's quality of service over the monitoring processes that are up at `now`.
     pub fn quality(&self, nodes: usize, method: Method, now: Time) -> QualityOfService {
         let mut quality = QualityOfService::default();
-        let lives: Vec<_> = NodeSet::first(nodes).iter().map(|node| self.lives(node)).collect();
+        let up_periods: Vec<_> =
+            NodeSet::first(nodes).iter().map(|node| self.up_periods(node)).collect();
         let up = |node: NodeId| {
-            let begun = lives[node.index()].iter().rfind(|(from, _)| *from <= now);
+            let begun = up_periods[node.index()].iter().rfind(|(from, _)| *from <= now);
             begun.is_some_and(|(_, crash)| crash.is_none_or(|at| at > now))
         };
         for by in NodeSet::first(nodes).iter().filter(|&by| up(by)) {
             for of in NodeSet::first(nodes).iter().filter(|&of| of != by) {
                 let flips = self.outputs((by, of), method, now);
-                let lives = &lives[of.index()];
-                quality.add(&DetectorTrace { flips: &flips, lives, until: now });
+                let up_periods = &up_periods[of.index()];
+                quality.add(&DetectorTrace { flips: &flips, lives: up_periods, until: now });
             }
         }
         quality
@@ -257,8 +258,8 @@ impl RecordWriter {
         Self { record: Record::default(), watch, network, pair, ticked: false, before: None }
     }
 
-    fn add_event(&mut self, at: Time, node: NodeId, what: ProcessEventKind) {
-        self.record.events.push(ProcessEvent { at, node, what });
+    fn add_event(&mut self, at: Time, node: NodeId, kind: ProcessEventKind) {
+        self.record.events.push(ProcessEvent { at, node, kind });
     }
 
     fn add_change(&mut self, at: Time, by: NodeId, note: monitor::Note) {
@@ -280,7 +281,11 @@ impl RecordWriter {
         let levels = &mut self.record.levels;
         let ticks_since = match self.before {
             Some((before, ticks_since))
-                if before.of.iter().zip(now.of).any(|(was, is)| is < *was) =>
+                if before
+                    .by_method
+                    .iter()
+                    .zip(now.by_method)
+                    .any(|(previous, current)| current < *previous) =>
             {
                 levels.extend(Some(before).filter(|_| ticks_since > 0));
                 TICKS_PER_SAMPLE
@@ -308,15 +313,15 @@ impl RecordWriter {
 }
 
 impl Observer<Cluster> for RecordWriter {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, Cluster>) {
-        match what {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster>) {
+        match event {
             SimEvent::Sent(flight) => self.count(at, &flight.msg),
             SimEvent::TimedOut(node, Timer::Detector(_), _) => self.ticked |= *node == self.pair.0,
             SimEvent::Noted(by, Note::Detector(note)) => self.add_change(at, *by, *note),
             SimEvent::Noted(node, Note::Raft(note)) => {
                 ProcessEventKind::of_raft(*note)
                     .into_iter()
-                    .for_each(|what| self.add_event(at, *node, what));
+                    .for_each(|kind| self.add_event(at, *node, kind));
             }
             SimEvent::Crashed(node) => {
                 self.record.set_liveness(at, *node, false);
@@ -342,7 +347,7 @@ impl Observer<Cluster> for RecordWriter {
         if let Some(state) = world.state(node) {
             let level = |method| state.watch.level_milli(&self.watch, method, self.pair.1);
             let of = Method::ALL.map(|method| level(method).min(u16::MAX.into()) as u16);
-            self.level(SuspicionLevels { at: world.now(), of });
+            self.level(SuspicionLevels { at: world.now(), by_method: of });
         }
     }
 }

@@ -131,7 +131,7 @@ impl ReportInput<'_> {
         let mut missing = up
             .iter()
             .flat_map(|by| down.minus(suspects[by.index()]).iter().map(move |of| (by, of)));
-        let (label, status, why) = match missing.next() {
+        let (label, status, reason) = match missing.next() {
             _ if down.is_empty() => (
                 "no crash to detect yet",
                 VerdictStatus::Unknown,
@@ -148,7 +148,7 @@ impl ReportInput<'_> {
                 format!("{of} has crashed, and {by} does not suspect it."),
             ),
         };
-        Verdict::new(COMPLETE.0, label, status, why)
+        Verdict::new(COMPLETE.0, label, status, reason)
     }
 
     fn accuracy_verdict(&self) -> Verdict {
@@ -183,7 +183,7 @@ impl ReportInput<'_> {
                     format!(
                         "{by} suspects {of}, which is {}.",
                         match outcome {
-                            DetectionOutcome::CutOff => "up, but its messages do not arrive",
+                            DetectionOutcome::Partitioned => "up, but its messages do not arrive",
                             _ => "up, and its messages arrive",
                         }
                     ),
@@ -196,7 +196,7 @@ impl ReportInput<'_> {
     /// Checks that Raft has kept its first leader.
     fn leader_verdict(&self) -> Verdict {
         let led = |event: &&super::record::ProcessEvent| {
-            matches!(event.what, ProcessEventKind::BecameLeader(_))
+            matches!(event.kind, ProcessEventKind::BecameLeader(_))
         };
         let leaders: Vec<_> = self.record.until(self.now).iter().filter(led).collect();
         let since = leaders.get(1).map(|event| event.at);
@@ -206,26 +206,26 @@ impl ReportInput<'_> {
             1 => (VerdictStatus::Holds, STABLE_LEADER.1.to_owned()),
             _ => (VerdictStatus::Violated, format!("{count} successive leaders")),
         };
-        let why = leaders.last().map_or_else(
+        let reason = leaders.last().map_or_else(
             || "No leader has been elected.".to_owned(),
             |event| {
-                let stood = self.elections_since(Time::ZERO);
-                let word = if stood == 1 { "election" } else { "elections" };
+                let elections = self.elections_since(Time::ZERO);
+                let noun = if elections == 1 { "election" } else { "elections" };
                 format!(
-                    "{} became leader at {}, and the run has had {stood} {word}.",
+                    "{} became leader at {}, and the run has had {elections} {noun}.",
                     event.node,
                     number::duration(event.at.as_us())
                 )
             },
         );
-        Verdict::new(STABLE_LEADER.0, label, status, why).since(since)
+        Verdict::new(STABLE_LEADER.0, label, status, reason).since(since)
     }
 
     /// Counts the elections that started between `from` and the playhead.
     fn elections_since(&self, from: Time) -> usize {
         let moments = self.record.until(self.now).iter();
         moments
-            .filter(|m| m.at >= from && matches!(m.what, ProcessEventKind::StartedElection(_)))
+            .filter(|m| m.at >= from && matches!(m.kind, ProcessEventKind::StartedElection(_)))
             .count()
     }
 
@@ -254,8 +254,8 @@ impl ReportInput<'_> {
         out.push(per_s("beats", "heartbeats sent", beats));
         out.push(per_s("probes", "SWIM messages sent", probes));
         if self.params.raft {
-            let stood = self.elections_since(Time::ZERO) as u64;
-            out.push(Metric::count("elections", "elections started", stood));
+            let elections = self.elections_since(Time::ZERO) as u64;
+            out.push(Metric::count("elections", "elections started", elections));
         }
         out
     }
@@ -265,18 +265,18 @@ impl ReportInput<'_> {
     /// correlated and percentiles over them would overstate the evidence.
     fn detection(&self) -> Option<Time> {
         let crashed =
-            |event: &&super::record::ProcessEvent| event.what == ProcessEventKind::Crashed;
+            |event: &&super::record::ProcessEvent| event.kind == ProcessEventKind::Crashed;
         let crash = self.record.until(self.now).iter().find(crashed)?;
         let (of, (first, _)) = (crash.node, self.params.pair());
         let down = self.truth.down(self.now);
         let mut candidates =
             (0..self.nodes() as u8).map(|k| NodeId((first.0 + k) % self.nodes() as u8));
         let by = candidates.find(|by| *by != of && !down.contains(*by))?;
-        let lives = self.record.lives(of);
-        let until = lives.get(1).map_or(self.now, |(again, _)| self.now.min(*again));
+        let up_periods = self.record.up_periods(of);
+        let until = up_periods.get(1).map_or(self.now, |(restart, _)| self.now.min(*restart));
         let flips = self.record.outputs((by, of), self.params.method(), self.now);
         let mut quality = QualityOfService::default();
-        quality.add(&DetectorTrace { flips: &flips, lives: &lives[..1], until });
+        quality.add(&DetectorTrace { flips: &flips, lives: &up_periods[..1], until });
         quality.detections.first().copied()
     }
 
@@ -315,12 +315,12 @@ impl ReportInput<'_> {
         let is_severe = params.raft
             && params.flap
             && params.loss >= Ratio::percent(90)
-            && params.lasts >= three_periods;
+            && params.fault_duration >= three_periods;
         let led = self
             .record
             .until(begun)
             .iter()
-            .any(|m| matches!(m.what, ProcessEventKind::BecameLeader(_)));
+            .any(|m| matches!(m.kind, ProcessEventKind::BecameLeader(_)));
         is_severe && led && self.now >= begun + three_periods && self.elections_since(begun) == 0
     }
 
@@ -346,7 +346,7 @@ impl ReportInput<'_> {
         let mut next_mark_from = Time::ZERO;
         for event in &self.record.events {
             let (at, node) = (event.at, event.node);
-            match event.what {
+            match event.kind {
                 ProcessEventKind::Crashed => mark(at, MarkKind::Crash, format!("{node} crashes")),
                 ProcessEventKind::Restarted => {
                     mark(at, MarkKind::Restart, format!("{node} restarts"));

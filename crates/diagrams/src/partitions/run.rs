@@ -37,10 +37,10 @@ pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster
     setup.inputs = inputs;
     setup.limits = Limits { events, checkpoints: CHECKPOINTS, ..Limits::default() };
     if params.crash > Time::ZERO {
-        let what = |_: &_, setup: &Setup<Cluster>| {
+        let crash = |_: &_, setup: &Setup<Cluster>| {
             vec![Intervention::Crash(NodeId(setup.nodes as u8 - 1))]
         };
-        setup.plan = vec![PlannedIntervention { at: params.crash, what }];
+        setup.plan = vec![PlannedIntervention { at: params.crash, what: crash }];
     }
     setup.crashes = (params.crashes > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),

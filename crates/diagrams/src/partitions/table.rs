@@ -72,8 +72,8 @@ impl Scenario {
         // Scale the run with the timeout, but cap it so that a page computes it in a few seconds.
         let beats = params.beat.max(params.timeout / 3).min(params.beat * 30);
         let mut params = Params {
-            place: FaultyLinks::Node,
-            way: Direction::Both,
+            faulty_links: FaultyLinks::Node,
+            direction: Direction::Both,
             flap: self == Self::Flapping,
             loss: Ratio::ONE,
             slow: Time::ZERO,
@@ -82,7 +82,7 @@ impl Scenario {
             crash: Time::ZERO,
             crashes: 0,
             at: beats * 40,
-            lasts: beats * 120,
+            fault_duration: beats * 120,
             length: beats * 160,
             ..params.clone()
         };
@@ -93,8 +93,8 @@ impl Scenario {
                 (params.loss, params.slow, params.jitter) =
                     (Ratio::percent(10), params.p50, params.beat / 2);
             }
-            Self::InboundLost => params.way = Direction::In,
-            Self::OutboundLost => params.way = Direction::Out,
+            Self::InboundLost => params.direction = Direction::In,
+            Self::OutboundLost => params.direction = Direction::Out,
             Self::Crash => {
                 params.loss = Ratio::ZERO;
                 let at = params.at;
@@ -132,11 +132,11 @@ impl Opinion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// The time from the start of the fault to the first suspicion across A's links.
-    pub noticed: Option<Time>,
+    pub detection_time: Option<Time>,
     /// False suspicions per minute, summed over all processes, in thousandths.
     pub false_milli: u64,
     /// B's opinion of A and A's opinion of B during the second half of the fault.
-    pub sees: (Opinion, Opinion),
+    pub opinions: (Opinion, Opinion),
     /// True if B alone can identify the fault, because no other fault gives it the same opinion.
     pub identifiable: bool,
     /// True if B and A together could identify the fault, given a way to communicate.
@@ -173,11 +173,11 @@ impl Table {
     fn compare(&mut self) {
         for index in 0..self.rows.len() {
             for method in 0..6 {
-                let sees = self.rows[index].1[method].sees;
+                let opinions = self.rows[index].1[method].opinions;
                 let others = self.rows.iter().enumerate().filter(|(other, _)| *other != index);
-                let others = others.map(|(_, row)| row.1[method].sees);
-                let alone = others.clone().all(|other| other.0 != sees.0);
-                let both = others.into_iter().all(|other| other != sees);
+                let others = others.map(|(_, row)| row.1[method].opinions);
+                let alone = others.clone().all(|other| other.0 != opinions.0);
+                let both = others.into_iter().all(|other| other != opinions);
                 let cell = &mut self.rows[index].1[method];
                 (cell.identifiable, cell.identifiable_by_pair) = (alone, both);
             }
@@ -195,9 +195,9 @@ fn cell(run: &Run, method: Method) -> Cell {
         change.at >= begins && change.note.method == method && change.note.suspects && across
     });
     Cell {
-        noticed: first.map(|change| change.at - begins),
+        detection_time: first.map(|change| change.at - begins),
         false_milli: u64::from(quality.mistakes) * 60_000_000_000 / end.as_us().max(1),
-        sees: (opinion(record, (B, A), method, end), opinion(record, (A, B), method, end)),
+        opinions: (opinion(record, (B, A), method, end), opinion(record, (A, B), method, end)),
         identifiable: false,
         identifiable_by_pair: false,
     }

@@ -153,10 +153,12 @@ fn suspicion(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
     let since = record.outputs((by, of), method, now).last().map_or(Time::ZERO, |(at, _)| *at);
     let verb = if suspects(picture, (by, of)) { "suspected" } else { "trusted" };
     let truth = match outcome(picture, (by, of)) {
-        DetectionOutcome::Right => format!("rightly: {of} is up"),
-        DetectionOutcome::Found => format!("rightly: {of} has crashed"),
-        DetectionOutcome::CutOff => format!("wrongly: {of} is up, but nothing it sends arrives"),
-        DetectionOutcome::Wrong => format!("wrongly: {of} is up, and its messages arrive"),
+        DetectionOutcome::CorrectlyTrusted => format!("rightly: {of} is up"),
+        DetectionOutcome::Detected => format!("rightly: {of} has crashed"),
+        DetectionOutcome::Partitioned => {
+            format!("wrongly: {of} is up, but nothing it sends arrives")
+        }
+        DetectionOutcome::FalseAlarm => format!("wrongly: {of} is up, and its messages arrive"),
         DetectionOutcome::Missed => format!("wrongly: {of} has crashed"),
     };
     format!("{by} has {verb} {of} since {since} s, {truth}. ({})", text::method(method))
@@ -185,7 +187,7 @@ fn cell(picture: &Picture<'_>, row: usize, column: Option<usize>) -> Option<Stri
         return Some(format!("Fault at A: {name}."));
     };
     let cell = picture.table.rows.get(row)?.1.get(column)?;
-    let first = cell.noticed.map_or_else(
+    let first = cell.detection_time.map_or_else(
         || "no node is suspected".to_owned(),
         |at| format!("first suspicion after {}", duration(at.as_us())),
     );

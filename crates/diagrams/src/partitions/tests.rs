@@ -37,8 +37,8 @@ fn a_healthy_cluster_has_no_false_suspicion_and_detects_a_crash() {
     for method in ["fixed", "add", "phi", "phi-exp", "swim"] {
         for seed in 1..6 {
             // Use latencies without a long tail, as phi's normal fit assumes.
-            let calm = format!("loss=0%&p99=8ms&crash=8s&det={method}&seed={seed}");
-            let report = report(&calm);
+            let baseline = format!("loss=0%&p99=8ms&crash=8s&det={method}&seed={seed}");
+            let report = report(&baseline);
             assert_eq!(number(&report, "mistakes"), Some(0.0), "{method}, seed {seed}");
             assert_eq!(status(&report, "complete"), VerdictStatus::Holds, "{method}, seed {seed}");
             let found = number(&report, "detect").expect("found");
@@ -205,8 +205,8 @@ fn hysteresis_turns_many_mistakes_of_a_flapping_link_into_few() {
 #[test]
 fn a_node_that_receives_nothing_disrupts_raft_without_pre_vote() {
     let churn = number(&report("raft=on"), "elections").expect("counted");
-    let calm = number(&report("raft=on&prevote=on"), "elections").expect("counted");
-    assert!(churn > 5.0 && calm <= 3.0, "{churn} without pre-vote, {calm} with");
+    let baseline = number(&report("raft=on&prevote=on"), "elections").expect("counted");
+    assert!(churn > 5.0 && baseline <= 3.0, "{churn} without pre-vote, {baseline} with");
 }
 
 #[test]
@@ -329,7 +329,10 @@ fn detection_time_is_that_of_the_selected_monitor() {
     let single: Vec<f64> = (1..=4).map(|by| number(&of(by), "detect").expect("found")).collect();
     let mean = number(&of(1), "detects").expect("found");
     assert!((single.iter().sum::<f64>() / 4.0 - mean).abs() < 1.0, "{single:?}, {mean}");
-    assert!(single.iter().any(|one| (one - mean).abs() > 1.0), "{single:?} are not of one watcher");
+    assert!(
+        single.iter().any(|value| (value - mean).abs() > 1.0),
+        "{single:?} are not of one watcher"
+    );
     // If the selected monitoring node has crashed, the next node is used.
     assert_eq!(number(&of(5), "detect"), Some(single[0]));
     assert_eq!(number(&report("loss=0%"), "detect"), None);

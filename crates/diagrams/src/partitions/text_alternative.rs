@@ -85,11 +85,11 @@ fn of_table(table: &Table) -> TextAlternative {
             rows.push(vec![
                 row.label().to_owned(),
                 text::method(method).to_owned(),
-                cell.noticed
+                cell.detection_time
                     .map_or_else(|| "not noticed".to_owned(), |at| number::duration(at.as_us())),
                 number::fixed(cell.false_milli as i64, 1),
-                cell.sees.0.label().to_owned(),
-                cell.sees.1.label().to_owned(),
+                cell.opinions.0.label().to_owned(),
+                cell.opinions.1.label().to_owned(),
                 identifiable.to_owned(),
             ]);
         }

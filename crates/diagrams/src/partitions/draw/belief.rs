@@ -46,8 +46,6 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let y = Axis::linear("probability that the node is up, %", (0.0, 100.0), 5);
     let note = format!("prior probability: {} %", share(params.prior.into()));
     let chart = LineChart { x: &x, y: &y, note: &note, series: &series, rules: &[] };
-    chart.draw_beside_a_table(
-        scene,
-        Rect::new(area.x + 14.0, area.y + 12.0, area.w - 28.0, area.h - 22.0),
-    );
+    let inside_margins = Rect::new(area.x + 14.0, area.y + 12.0, area.w - 28.0, area.h - 22.0);
+    chart.draw_beside_a_table(scene, inside_margins);
 }

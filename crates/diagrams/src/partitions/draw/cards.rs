@@ -14,26 +14,38 @@ const TEXTS: [(&str, &str); 5] = [
     ("Full", "both directions fail"),
 ];
 
+/// The row's width above which the cards are further apart.
+const WIDE_ROW: f32 = 700.0;
+/// The size from which a card has a larger picture and a description.
+const WIDE_CARD_WIDTH: f32 = 120.0;
+const WIDE_CARD_HEIGHT: f32 = 80.0;
+/// The card's width from which its description uses larger text.
+const LARGE_TEXT_WIDTH: f32 = 150.0;
+/// The corner radius of a card.
+const CORNER_RADIUS: f32 = 8.0;
+
 /// Draws the five cards into `area`, and emphasizes the kind of the current run.
 pub fn draw(current: FaultKind, area: Rect, scene: &mut Scene) {
-    let gap = if area.w > 700.0 { 12.0 } else { 3.0 };
-    let width = ((area.w - 4.0 * gap) / 5.0).max(1.0);
+    let gap = if area.w > WIDE_ROW { 12.0 } else { 3.0 };
+    let count = FaultKind::ALL.len() as f32;
+    let width = ((area.w - (count - 1.0) * gap) / count).max(1.0);
+    let (top_padding, bottom_padding) = (7.0, 9.0);
     for (index, kind) in FaultKind::ALL.into_iter().enumerate() {
         let rect = Rect { x: area.x + index as f32 * (width + gap), w: width, ..area };
         if kind == current {
-            scene.rect(rect, 8.0, Style::fill(kind.marker().0).alpha(28));
-            scene.rect(rect, 8.0, Style::stroke(Token::Ink, 2.0));
+            scene.rect(rect, CORNER_RADIUS, Style::fill(kind.marker().0).alpha(28));
+            scene.rect(rect, CORNER_RADIUS, Style::stroke(Token::Ink, 2.0));
         } else {
-            scene.rect(rect, 8.0, Style::stroke(Token::Line, 1.25));
+            scene.rect(rect, CORNER_RADIUS, Style::stroke(Token::Line, 1.25));
         }
         let (title, description) = TEXTS[index];
-        let (wide, x) = (width >= 120.0 && area.h >= 80.0, rect.center().x);
+        let (wide, x) = (width >= WIDE_CARD_WIDTH && area.h >= WIDE_CARD_HEIGHT, rect.center().x);
         let style = TextStyle::new(if wide { 16.0 } else { 13.0 }).bold().middle();
         let title = if wide && kind == FaultKind::Full { "Full partition" } else { title };
-        scene.text(Point::new(x, rect.y + style.font.size + 7.0), title, style);
-        let small = TextStyle::new(if width >= 150.0 { 14.0 } else { 13.0 }).middle();
+        scene.text(Point::new(x, rect.y + style.font.size + top_padding), title, style);
+        let small = TextStyle::new(if width >= LARGE_TEXT_WIDTH { 14.0 } else { 13.0 }).middle();
         if wide && text_width(description, small.font) < width {
-            scene.text(Point::new(x, rect.bottom() - 9.0), description, small);
+            scene.text(Point::new(x, rect.bottom() - bottom_padding), description, small);
         }
         let y = rect.center().y + if wide { 2.0 } else { 10.0 };
         nodes(kind, Rect::new(rect.x, y, width, 0.0), wide, scene);
@@ -51,10 +63,10 @@ fn nodes(kind: FaultKind, line: Rect, wide: bool, scene: &mut Scene) {
         scene.circle(at, radius, Style::fill(Token::Surface).outlined(Token::Ink, 1.5));
         scene.text_middle(at, name, TextStyle::new(radius.max(13.0)).bold().middle());
     }
-    let (reach, apart) = (radius + 1.0, radius * 0.2 + 5.0);
+    let (dx, dy) = (radius + 1.0, radius * 0.2 + 5.0);
     let outward = if kind == FaultKind::Asymmetric { FaultKind::Healthy } else { kind };
-    arrow(outward, a.offset(reach, -apart), b.offset(-reach, -apart), scene);
-    arrow(kind, b.offset(-reach, apart), a.offset(reach, apart), scene);
+    arrow(outward, a.offset(dx, -dy), b.offset(-dx, -dy), scene);
+    arrow(kind, b.offset(-dx, dy), a.offset(dx, dy), scene);
 }
 
 /// Draws one direction of a link.
@@ -70,8 +82,9 @@ fn arrow(kind: FaultKind, from: Point, to: Point, scene: &mut Scene) {
         }
         FaultKind::Flapping => {
             // A square wave: the link alternates between working and failing.
-            let corners = [(0.0, 0.0), (0.16, 0.0), (0.16, 6.0), (0.32, 6.0), (0.32, 0.0)];
-            let wave = [0.0, 0.32].into_iter().flat_map(|start| {
+            let (period, half, depth) = (0.32, 0.16, 6.0);
+            let corners = [(0.0, 0.0), (half, 0.0), (half, depth), (period, depth), (period, 0.0)];
+            let wave = [0.0, period].into_iter().flat_map(|start| {
                 corners.map(|(along, down)| from.lerp(to, start + along).offset(0.0, down))
             });
             scene.path().polyline(wave).line_to(to).draw(Style { width: 2.0, ..style });

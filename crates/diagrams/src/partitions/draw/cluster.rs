@@ -15,9 +15,15 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 /// The distance of each direction of a link from the line between the nodes.
 const DIRECTION_OFFSET: f32 = 3.0;
 
+/// The distance from a node's outline to the inner ring that shows its Raft role.
+const ROLE_RING_INSET: f32 = 3.5;
+/// The radius of the badge that counts suspicions.
+const BADGE_RADIUS: f32 = 8.0;
+
 /// Draws the cluster into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let field = Rect { y: area.y + 14.0, h: area.h - 48.0, ..area };
+    let (top_margin, vertical_margins) = (14.0, 48.0);
+    let field = Rect { y: area.y + top_margin, h: area.h - vertical_margins, ..area };
     let nodes = picture.params.nodes as usize;
     let view = ClusterView { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
     view.links(scene);
@@ -48,7 +54,8 @@ impl ClusterView<'_> {
         let (dx, dy) =
             ((b.y - a.y) / length * DIRECTION_OFFSET, (a.x - b.x) / length * DIRECTION_OFFSET);
         let (a, b) = (a.offset(dx, dy), b.offset(dx, dy));
-        (a.toward(b, self.ring.radius + 2.0), b.toward(a, self.ring.radius + 4.0))
+        let (tail_gap, head_gap) = (2.0, 4.0);
+        (a.toward(b, self.ring.radius + tail_gap), b.toward(a, self.ring.radius + head_gap))
     }
 
     fn links(&self, scene: &mut Scene) {
@@ -63,12 +70,12 @@ impl ClusterView<'_> {
         for (a, b) in self.pairs().filter(|(a, b)| a < b) {
             let (from, to) = (self.at(a), self.at(b));
             let rect = Rect::around(from.lerp(to, 0.42), 10.0, 10.0);
-            let line = |direction| self.picture.truth.link_state(direction, self.picture.now());
-            let (forth, back) = (line((a, b)), line((b, a)));
-            let label = format!("Link {a} to {b}: {}, back: {}", forth.label(), back.label());
+            let state = |direction| self.picture.truth.link_state(direction, self.picture.now());
+            let (forward, back) = (state((a, b)), state((b, a)));
+            let label = format!("Link {a} to {b}: {}, back: {}", forward.label(), back.label());
             // Use the legend symbol of the worse direction, because the reader is looking for
             // faults.
-            let symbol_id = if forth as u8 > back as u8 { forth } else { back }.symbol_id();
+            let symbol_id = if forward as u8 > back as u8 { forward } else { back }.symbol_id();
             let hit =
                 Hit::pointer_only(RunTarget::Link(ServerPair(a, b)), label, rect).symbol(symbol_id);
             let reach = self.ring.radius + 2.0;
@@ -113,48 +120,55 @@ impl ClusterView<'_> {
             let style = if suspects.is_empty() { style.muted() } else { style.bold() };
             let is_left = self.at(node).x < area.center().x - 1.0;
             let (side, style) = if is_left { (-1.0, style.end()) } else { (1.0, style) };
-            let at = self.at(node).offset(side * (self.ring.radius + 14.0), -8.0);
+            let (label_gap, first_line_dy, line_height) = (14.0, -8.0, 18.0);
+            let at = self.at(node).offset(side * (self.ring.radius + label_gap), first_line_dy);
             first_fit(scene, area, at, &[&opinion], style);
-            first_fit(scene, area, at.offset(0.0, 18.0), &[&role.unwrap_or_default()], style);
+            first_fit(
+                scene,
+                area,
+                at.offset(0.0, line_height),
+                &[&role.unwrap_or_default()],
+                style,
+            );
         }
     }
 
     fn nodes(&self, scene: &mut Scene) {
         let suspects = self.picture.suspects(self.picture.params.method());
         let down = self.picture.truth.down(self.picture.now());
-        for (index, place) in self.ring.places.iter().enumerate() {
+        for (index, position) in self.ring.places.iter().enumerate() {
             let (node, radius) = (NodeId(index as u8), self.ring.radius);
             let world = self.picture.run.playhead();
             let (crashed, paused) = (down.contains(node), world.paused(node));
             let server = world.state(node).and_then(|state| state.server());
             let role = server.map(protocols::store::raft::State::role);
             let disc = ProcessMarker { crashed, paused, role };
-            disc.draw(scene, place.at, radius);
+            disc.draw(scene, position.at, radius);
             let text_style = TextStyle::new(14.0).bold().middle();
             let text_style = if crashed { text_style.muted() } else { text_style };
-            scene.text_middle(place.at, node.to_string(), text_style);
+            scene.text_middle(position.at, node.to_string(), text_style);
             let by = suspects
                 .iter()
                 .enumerate()
                 .filter(|(by, set)| set.contains(node) && !down.contains(NodeId(*by as u8)));
             let by = by.count();
             if by > 0 {
-                let at = place.at.offset(radius * 0.8, -radius * 0.8);
+                let at = position.at.offset(radius * 0.8, -radius * 0.8);
                 badge(scene, at, by);
                 let hit = Hit::pointer_only(
                     RunTarget::Process(&node.to_string()),
                     format!("{by} suspect {node}"),
-                    Rect::around(at, 8.0, 8.0),
+                    Rect::around(at, BADGE_RADIUS, BADGE_RADIUS),
                 );
                 scene.add_hit(hit.symbol("suspected"));
             }
             let term = server.map_or_else(String::new, |server| {
-                let word = match server.role() {
+                let verb = match server.role() {
                     Role::Leader => "leads",
                     Role::Follower => "follows in",
                     _ => "is a candidate in",
                 };
-                format!(", {word} term {}", server.term())
+                format!(", {verb} term {}", server.term())
             });
             let state = if crashed {
                 "crashed"
@@ -164,7 +178,8 @@ impl ClusterView<'_> {
                 "up"
             };
             let label = format!("{node}, {state}, suspected by {by}{term}");
-            let rect = Rect::around(place.at, radius.max(14.0), radius.max(14.0));
+            let hit_radius = radius.max(14.0);
+            let rect = Rect::around(position.at, hit_radius, hit_radius);
             scene.add_hit(
                 Hit::new(RunTarget::Process(&node.to_string()), label, rect)
                     .symbol(disc.symbol_id()),
@@ -210,10 +225,14 @@ impl ProcessMarker {
         }
         match self.role {
             Some(Role::Leader) => {
-                scene.circle(at, radius - 3.5, Style::stroke(Token::Blue, 1.5));
+                scene.circle(at, radius - ROLE_RING_INSET, Style::stroke(Token::Blue, 1.5));
             }
             Some(Role::Candidate | Role::PreCandidate) => {
-                scene.circle(at, radius - 3.5, Style::stroke(Token::Muted, 1.25).dashed());
+                scene.circle(
+                    at,
+                    radius - ROLE_RING_INSET,
+                    Style::stroke(Token::Muted, 1.25).dashed(),
+                );
             }
             _ => {}
         }
@@ -222,27 +241,28 @@ impl ProcessMarker {
 
 /// Draws a badge with the number of nodes that suspect a process.
 pub fn badge(scene: &mut Scene, at: Point, count: usize) {
-    scene.circle(at, 8.0, Style::fill(Token::Ink));
+    scene.circle(at, BADGE_RADIUS, Style::fill(Token::Ink));
     let text_style = TextStyle::new(11.0).bold().middle().token(Token::Surface);
     scene.text_middle(at, count.to_string(), text_style);
 }
 
 /// Draws one direction of a link.
-pub fn link(scene: &mut Scene, (from, to): (Point, Point), line: LinkState) {
-    let (token, style) = match line {
+pub fn link(scene: &mut Scene, (from, to): (Point, Point), state: LinkState) {
+    let (token, style) = match state {
         LinkState::Good => (Token::Line, crate::kit::lanes::HAIR),
         LinkState::Poor => (Token::Yellow, Style::stroke(Token::Muted, 1.25).dashed()),
         LinkState::FlappingUp => (Token::Orange, Style::stroke(Token::Orange, 1.25).dashed()),
         LinkState::Dead => (Token::Red, Style::stroke(Token::Red, 1.5).dotted()),
     };
-    if line == LinkState::Poor {
+    if state == LinkState::Poor {
         scene.line(from, to, Style::stroke(Token::Yellow, 4.0));
     }
-    if line == LinkState::Dead {
+    if state == LinkState::Dead {
         // A dead link has a gap with a cross in the middle.
         let middle = from.lerp(to, 0.5);
-        scene.line(from, middle.toward(from, 5.0), style);
-        scene.line(middle.toward(to, 5.0), to, style);
+        let half_gap = 5.0;
+        scene.line(from, middle.toward(from, half_gap), style);
+        scene.line(middle.toward(to, half_gap), to, style);
         scene.mark(middle, Shape::Cross, 4.0, Style::stroke(Token::Red, 1.5));
     } else {
         scene.line(from, to, style);

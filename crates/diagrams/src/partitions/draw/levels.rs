@@ -24,24 +24,35 @@ const COLUMNS: u64 = 200;
 /// The maximum number of peaks on a curve that have a tooltip.
 const PEAKS: u64 = 60;
 /// Height of a row under the chart.
-const ROW: f32 = 19.0;
+const ROW_HEIGHT: f32 = 19.0;
 /// The chart's left indent, which leaves room for the row labels.
 const INDENT: f32 = 62.0;
+
+/// The chart's width below which it has no legend.
+const LEGEND_WIDTH_MIN: f32 = 330.0;
+/// The distance from a row's bar to its label or marker.
+const LABEL_GAP: f32 = 10.0;
 
 /// Draws the chart and the rows into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let ((by, of), now) = (picture.params.pair(), picture.now());
     let (from, to) = run::window(picture.params, now, zoom);
     scene.time_axis = Some((from.as_us(), to.as_us()));
-    let rect =
-        Rect::new(area.x + INDENT, area.y + 10.0, area.w - INDENT - 8.0, area.h - 24.0 - 7.0 * ROW);
+    let (top_margin, right_margin, vertical_margins) = (10.0, 8.0, 24.0);
+    let rows_height = (Method::ALL.len() + 1) as f32 * ROW_HEIGHT;
+    let rect = Rect::new(
+        area.x + INDENT,
+        area.y + top_margin,
+        area.w - INDENT - right_margin,
+        area.h - vertical_margins - rows_height,
+    );
     let x = Axis::window("Time (s)", (from.as_s_f64(), to.as_s_f64()), 6);
     let title = format!("{by}'s suspicion of {of} (% of threshold)");
     let y = Axis::linear(&title, (0.0, LEVEL_MAX), 3);
     let mut series = Method::ALL.map(|method| curve(picture, method, &(from..to)));
     // On a phone a legend would leave no room for the curves; the rows below name them too.
-    if rect.w < 330.0 {
-        series.iter_mut().for_each(|one| one.name.clear());
+    if rect.w < LEGEND_WIDTH_MIN {
+        series.iter_mut().for_each(|line| line.name.clear());
     }
     let rules = [Rule::Level(100.0, String::new()), Rule::Moment(now.as_s_f64(), String::new())];
     let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules };
@@ -63,24 +74,24 @@ fn curve(picture: &Picture<'_>, method: Method, window: &Range<Time>) -> Series 
     let shown = downsample(&levels[first..last], method as usize, part(COLUMNS));
     let percent = |index: usize| {
         let levels: Option<&&SuspicionLevels> = shown.get(index);
-        levels.map_or(0.0, |levels| f64::from(levels.of[method as usize]) / 10.0)
+        levels.map_or(0.0, |levels| f64::from(levels.by_method[method as usize]) / 10.0)
     };
     let mut samples: Vec<Sample> = Vec::new();
-    let (mut next_peak_from, words) = (Time::ZERO, text::method(method));
+    let (mut next_peak_from, name) = (Time::ZERO, text::method(method));
     let gap = part(COLUMNS / 2) + picture.params.beat / 2;
-    for (index, here) in shown.iter().enumerate() {
+    for (index, current) in shown.iter().enumerate() {
         let before = index.wrapping_sub(1);
-        if shown.get(before).is_some_and(|before| here.at - before.at > gap) {
+        if shown.get(before).is_some_and(|before| current.at - before.at > gap) {
             // The monitoring node was down, so leave a gap in the curve.
-            samples.push(Sample { x: here.at.as_s_f64(), ..Sample::default() });
+            samples.push(Sample { x: current.at.as_s_f64(), ..Sample::default() });
         }
         let level = percent(index);
-        let mut sample = Sample::at(here.at.as_s_f64(), level.min(LEVEL_MAX));
+        let mut sample = Sample::at(current.at.as_s_f64(), level.min(LEVEL_MAX));
         let peaks =
-            here.at >= next_peak_from && percent(before) < level && percent(index + 1) < level;
+            current.at >= next_peak_from && percent(before) < level && percent(index + 1) < level;
         if peaks || index + 1 == shown.len() {
-            next_peak_from = here.at + part(PEAKS);
-            sample.label = format!("{words}: {level:.0} % of its threshold at {} s", here.at);
+            next_peak_from = current.at + part(PEAKS);
+            sample.label = format!("{name}: {level:.0} % of its threshold at {} s", current.at);
             sample.target = DetectorTarget::Detector(method as usize).into();
         }
         samples.push(sample);
@@ -102,8 +113,8 @@ fn downsample(levels: &[SuspicionLevels], method: usize, column: Time) -> Vec<&S
     for part in
         levels.chunk_by(|a, b| a.at.as_us() / column.as_us() == b.at.as_us() / column.as_us())
     {
-        let low = part.iter().min_by_key(|levels| levels.of[method]);
-        let high = part.iter().max_by_key(|levels| levels.of[method]);
+        let low = part.iter().min_by_key(|levels| levels.by_method[method]);
+        let high = part.iter().max_by_key(|levels| levels.by_method[method]);
         let (Some(low), Some(high)) = (low, high) else { continue };
         let (first, second) = if low.at < high.at { (low, high) } else { (high, low) };
         out.push(first);
@@ -113,8 +124,8 @@ fn downsample(levels: &[SuspicionLevels], method: usize, column: Time) -> Vec<&S
 }
 
 /// Returns the style of a link state in the row that shows the link over time.
-pub fn over_time(line: LinkState) -> Style {
-    match line {
+pub fn link_state_style(state: LinkState) -> Style {
+    match state {
         LinkState::Good => Style::fill(Token::Green).alpha(90),
         LinkState::Poor => Style::fill(Token::Yellow).outlined(Token::Ink, 1.0),
         LinkState::FlappingUp => Style::fill(Token::Orange).alpha(60),
@@ -144,8 +155,9 @@ impl Rows<'_> {
     /// Returns the bar of a row, from the left end of the window to the playhead.
     fn bar(&self, row: usize) -> Rect {
         let (left, right) = (self.x(self.from), self.x(self.picture.now()));
-        let y = self.rect.bottom() + 6.0 + row as f32 * ROW;
-        Rect::new(left, y, right - left, ROW - 5.0)
+        let (chart_gap, row_gap) = (6.0, 5.0);
+        let y = self.rect.bottom() + chart_gap + row as f32 * ROW_HEIGHT;
+        Rect::new(left, y, right - left, ROW_HEIGHT - row_gap)
     }
 
     /// Draws the state of the link to the monitoring node, sampled every two pixels. The bar is
@@ -154,20 +166,21 @@ impl Rows<'_> {
         let ((by, of), now) = (self.picture.params.pair(), self.picture.now());
         let (bar, truth) = (self.bar(0), self.picture.truth);
         let name = TextStyle::new(13.0).end().muted();
-        let name_at = Point::new(bar.x - 10.0, bar.center().y);
+        let name_at = Point::new(bar.x - LABEL_GAP, bar.center().y);
         scene.text_middle(name_at, format!("link {of} to {by}"), name);
         let state = |at| (truth.link_state((of, by), at), truth.down(at).contains(of));
         let span = (now.saturating_sub(self.from)).as_us();
         let piece = Time::us((span / u64::from((bar.w / 2.0).max(1.0) as u32)).max(1));
         let mut at = self.from;
         while at < now {
-            let (begun, here) = (at, state(at));
-            while at < now && state(at) == here {
+            let (begun, current) = (at, state(at));
+            while at < now && state(at) == current {
                 at += piece;
             }
             let (left, right) = (self.x(begun), self.x(at.min(now)));
             let rect = Rect::new(left, bar.y, right - left, bar.h);
-            let style = if here.1 { Style::fill(Token::Gray) } else { over_time(here.0) };
+            let style =
+                if current.1 { Style::fill(Token::Gray) } else { link_state_style(current.0) };
             scene.rect(rect, 0.0, style);
         }
         let label = format!("The link from {of} to {by}, over time");
@@ -188,9 +201,9 @@ impl Rows<'_> {
             if !suspects || until < self.from {
                 continue;
             }
-            let right = self.picture.truth.down(until).contains(of);
+            let is_correct = self.picture.truth.down(until).contains(of);
             let (token, symbol_id) =
-                if right { (Token::Gray, "rightly") } else { (Token::Red, "wrongly") };
+                if is_correct { (Token::Gray, "rightly") } else { (Token::Red, "wrongly") };
             let rect = Rect::new(self.x(at), bar.y, self.x(until) - self.x(at), bar.h);
             suspicion(scene, rect, token);
             let label = format!("{}: {by} suspects {of} from {at} s on", text::method(method));
@@ -201,8 +214,9 @@ impl Rows<'_> {
         }
         let verb = if quality::is_suspected_at(&outputs, now) { "suspects" } else { "trusts" };
         let label = format!("{}: {by} {verb} {of}", text::method(method));
-        let x = bar.x - INDENT - 36.0;
-        let whole = Rect::new(x, bar.y - 2.0, self.rect.right() - x, ROW - 1.0);
+        let y_axis_width = 36.0;
+        let x = bar.x - INDENT - y_axis_width;
+        let whole = Rect::new(x, bar.y - 2.0, self.rect.right() - x, ROW_HEIGHT - 1.0);
         scene.add_hit(Hit::new(DetectorTarget::Detector(method as usize), label, whole));
     }
 
@@ -212,19 +226,22 @@ impl Rows<'_> {
         let (shape, token) = marker(method);
         let text_style = TextStyle::new(13.0).end();
         let text_style = if is_selected { text_style.bold() } else { text_style };
-        let middle = Point::new(bar.x - 10.0, bar.center().y);
-        scene.text_middle(middle.offset(-12.0, 0.0), text::short(method), text_style);
+        let middle = Point::new(bar.x - LABEL_GAP, bar.center().y);
+        let marker_width = 12.0;
+        scene.text_middle(middle.offset(-marker_width, 0.0), text::short(method), text_style);
         let style = match shape {
             scene::Shape::Check => Style::stroke(token, 2.0),
             _ => Style::fill(token),
         };
         scene.mark(middle, shape, 4.0, style);
         if is_selected {
-            let rect = Rect::new(bar.x - 96.0, bar.y - 2.0, 94.0, ROW - 1.0);
+            let (box_left, box_width) = (bar.x - 96.0, 94.0);
+            let rect = Rect::new(box_left, bar.y - 2.0, box_width, ROW_HEIGHT - 1.0);
             scene.rect(rect, 6.0, Style::stroke(Token::Ink, 1.25));
         }
         let y = bar.bottom() + 2.0;
-        let ends = (Point::new(bar.x, y), Point::new(self.rect.right() - 22.0, y));
+        let plot_right = self.rect.right() - 22.0;
+        let ends = (Point::new(bar.x, y), Point::new(plot_right, y));
         scene.line(ends.0, ends.1, Style::stroke(Token::Line, 1.25));
     }
 }

@@ -11,16 +11,20 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 /// The height of the column headings.
 const HEADING: f32 = 24.0;
 
+/// The width from which the table uses longer row labels and larger text.
+const WIDE_WIDTH: f32 = 560.0;
+
 /// Draws the table into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let count = picture.params.nodes as usize;
-    let (gutter, size) = if area.w >= 560.0 { (104.0, 15.0) } else { (44.0, 13.0) };
+    let (gutter, size) = if area.w >= WIDE_WIDTH { (104.0, 15.0) } else { (44.0, 13.0) };
     let (headers, body) = area.inset(10.0, 8.0).split_top(HEADING);
     let (names, body) = body.split_left(gutter);
     let (width, height) = (body.w / count as f32, body.h / (count + 1) as f32);
+    let (padding_x, padding_y) = ((width / 30.0).min(3.0), (height / 20.0).min(3.0));
     let cell = |row: usize, column: usize| {
         let (x, y) = (body.x + column as f32 * width, body.y + row as f32 * height);
-        Rect::new(x, y, width, height).inset((width / 30.0).min(3.0), (height / 20.0).min(3.0))
+        Rect::new(x, y, width, height).inset(padding_x, padding_y)
     };
     let (text, down) = (TextStyle::new(size), picture.truth.down(picture.now()));
     let name_row = |row: usize, labels: &[&str], scene: &mut Scene| {
@@ -56,10 +60,10 @@ fn opinion(
     let is_down = truth.down(now).contains(of);
     let outcome = DetectionOutcome::of(is_suspected, is_down, truth.link_state((of, by), now));
     let notes: &[&str] = match outcome {
-        DetectionOutcome::Right => &[],
-        DetectionOutcome::Found => &["correct"],
-        DetectionOutcome::CutOff => &["wrong: the link is down", "wrong"],
-        DetectionOutcome::Wrong => &["wrong: a false alarm", "wrong"],
+        DetectionOutcome::CorrectlyTrusted => &[],
+        DetectionOutcome::Detected => &["correct"],
+        DetectionOutcome::Partitioned => &["wrong: the link is down", "wrong"],
+        DetectionOutcome::FalseAlarm => &["wrong: a false alarm", "wrong"],
         DetectionOutcome::Missed => &["wrong: a missed crash", "wrong"],
     };
     let (verb, short, style, text) = if is_suspected {

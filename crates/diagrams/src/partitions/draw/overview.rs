@@ -22,6 +22,17 @@ const GUTTER: f32 = 144.0;
 /// The number of times at which the state of the link is sampled across the timeline.
 const LINK_SAMPLES: u64 = 800;
 
+/// The width from which the row labels are beside the rows.
+const WIDE_WIDTH: f32 = 600.0;
+/// The height from which a wide picture also shows the suspicion level.
+const TALL_HEIGHT: f32 = 410.0;
+/// The space below the timeline.
+const AXIS_HEIGHT: f32 = 40.0;
+/// The corner radius of a row and of a period in it.
+const CORNER_RADIUS: f32 = 3.0;
+/// The smallest width of a false suspicion that is marked with a cross.
+const CROSS_WIDTH: f32 = 12.0;
+
 /// The start and end of a period.
 type Period = (Time, Time);
 
@@ -36,8 +47,8 @@ struct Timeline<'a> {
 /// Draws the main picture into `all`.
 pub fn draw(picture: &Picture<'_>, all: Rect, zoom: f32, scene: &mut Scene) {
     let (params, now) = (picture.params, picture.now());
-    let wide = all.w >= 600.0;
-    let tall = wide && all.h >= 410.0;
+    let wide = all.w >= WIDE_WIDTH;
+    let tall = wide && all.h >= TALL_HEIGHT;
     let (margin, gutter) = if wide { (20.0, GUTTER) } else { (8.0, 0.0) };
     let height = if tall { 88.0 } else { 56.0 };
     let top = Rect::new(margin, 8.0, (all.w - 2.0 * margin).max(1.0), height);
@@ -49,15 +60,21 @@ pub fn draw(picture: &Picture<'_>, all: Rect, zoom: f32, scene: &mut Scene) {
     let live = Rect { y: top.bottom() + gap, h: height, ..top };
     wire::draw(picture, live, scene);
     let y = live.bottom() + if wide { gap } else { 0.0 };
-    let rect =
-        Rect::new(margin + gutter, y, (top.w - gutter).max(1.0), (all.h - y - 40.0).max(1.0));
+    let rect = Rect::new(
+        margin + gutter,
+        y,
+        (top.w - gutter).max(1.0),
+        (all.h - y - AXIS_HEIGHT).max(1.0),
+    );
     let to_us = now.as_us().max(span);
     let scale = Lanes { rect, count: 1, from_us: to_us - span, to_us };
     let text = TextStyle::new(if wide { 15.0 } else { 13.0 });
     let timeline = Timeline { picture, scale, wide, text };
 
     let (by, of) = params.pair();
-    let pitch = rect.h / if tall { 5.9 } else { 4.0 };
+    // The timeline has four rows of unit height, and may have a taller row for the suspicion level.
+    let (level_units, total_units) = (1.9, if tall { 5.9 } else { 4.0 });
+    let pitch = rect.h / total_units;
     let mut y = rect.y;
     let mut row = |share: f32, label: String, scene: &mut Scene| {
         let slot = Rect { y, h: pitch * share, ..rect };
@@ -72,7 +89,7 @@ pub fn draw(picture: &Picture<'_>, all: Rect, zoom: f32, scene: &mut Scene) {
         } else {
             format!("{by}'s suspicion of {of}")
         };
-        timeline.level(row(1.9, label, scene), scene);
+        timeline.level(row(level_units, label, scene), scene);
     }
     timeline.opinion((by, of), row(1.0, format!("{by}'s view of {of}"), scene), scene);
     timeline.truth(of, row(1.0, format!("The truth about {of}"), scene), scene);
@@ -85,14 +102,20 @@ impl Timeline<'_> {
     fn row(&self, slot: Rect, label: String, scene: &mut Scene) -> Rect {
         let style = self.text.bold();
         if !self.wide {
-            scene.text(Point::new(slot.x, slot.y + 14.0), label, style);
-            return Rect { y: slot.y + 20.0, h: (slot.h - 23.0).max(1.0), ..slot };
+            let (baseline, label_height, label_and_gap) = (14.0, 20.0, 23.0);
+            scene.text(Point::new(slot.x, slot.y + baseline), label, style);
+            return Rect { y: slot.y + label_height, h: (slot.h - label_and_gap).max(1.0), ..slot };
         }
         let bar = slot.inset(0.0, (slot.h / 4.0).min(5.0));
-        let lines = scene::metrics::wrap(&label, style.font, 132.0);
-        let top = bar.center().y - 9.0 * (lines.len() as f32 - 1.0);
+        let (label_width, line_height) = (132.0, 18.0);
+        let lines = scene::metrics::wrap(&label, style.font, label_width);
+        let top = bar.center().y - line_height / 2.0 * (lines.len() as f32 - 1.0);
         for (index, line) in lines.into_iter().enumerate() {
-            scene.text_middle(Point::new(slot.x - GUTTER, top + 18.0 * index as f32), line, style);
+            scene.text_middle(
+                Point::new(slot.x - GUTTER, top + line_height * index as f32),
+                line,
+                style,
+            );
         }
         bar
     }
@@ -106,20 +129,21 @@ impl Timeline<'_> {
 
     /// Writes the first of `labels` that fits into `rect`. Returns false if none fits.
     fn caption(rect: Rect, labels: &[&str], style: TextStyle, scene: &mut Scene) -> bool {
-        let fitting = labels.iter().find(|it| text_width(it, style.font) + 6.0 <= rect.w);
+        let padding = 6.0;
+        let fitting = labels.iter().find(|it| text_width(it, style.font) + padding <= rect.w);
         fitting.map(|label| scene.text_middle(rect.center(), *label, style.middle())).is_some()
     }
 
     fn tinted(&self, rect: Rect, token: Token, labels: &[&str], scene: &mut Scene) {
         let alpha = if token == Token::Yellow { 90 } else { 40 };
-        scene.rect(rect, 3.0, Style::fill(token).alpha(alpha));
-        scene.rect(rect, 3.0, Style::stroke(token, 1.25));
+        scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(alpha));
+        scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.25));
         Self::caption(rect, labels, self.text, scene);
     }
 
     /// Draws a period in which a node has crashed, or is believed to have crashed.
     fn dark(&self, rect: Rect, labels: &[&str], scene: &mut Scene) -> bool {
-        scene.rect(rect, 3.0, Style::fill(Token::Ink));
+        scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Ink));
         Self::caption(rect, labels, self.text.bold().token(Token::Surface), scene)
     }
 
@@ -138,7 +162,7 @@ impl Timeline<'_> {
 
     /// Draws the state of the link, sampled about once per pixel.
     fn link(&self, row: Rect, scene: &mut Scene) {
-        scene.rect(row, 3.0, Style::fill(Token::Gray).alpha(14));
+        scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
         let Lanes { from_us, to_us, .. } = self.scale;
         let mut periods: Vec<(FaultKind, Period)> = Vec::new();
         for step in 0..LINK_SAMPLES {
@@ -182,9 +206,12 @@ impl Timeline<'_> {
         let first = levels.partition_point(|it| it.at.as_us() < self.scale.from_us);
         let shown = levels[first..].iter().take_while(|it| it.at <= self.picture.now());
         let mut points: Vec<Point> = shown
-            .map(|it| Point::new(self.scale.x(it.at.as_us()), y(it.of[method as usize].into())))
+            .map(|it| {
+                Point::new(self.scale.x(it.at.as_us()), y(it.by_method[method as usize].into()))
+            })
             .collect();
-        points.dedup_by(|next, last| next.distance(*last) < 1.5);
+        let point_distance_min = 1.5;
+        points.dedup_by(|next, last| next.distance(*last) < point_distance_min);
         // The label of the threshold takes the place of the curve above it.
         let label = match method {
             Method::Fixed => format!("timeout: {}", duration(params.timeout.as_us())),
@@ -197,6 +224,7 @@ impl Timeline<'_> {
         for piece in pieces.filter(|piece| piece.len() > 1) {
             scene.path().polyline(piece.iter().copied()).draw(Style::stroke(Token::Ink, 1.5));
             let tip = piece[piece.len() - 1];
+            // A point some way back gives the arrowhead a steady direction.
             let tail = piece.iter().rfind(|point| point.distance(tip) > 12.0);
             if let Some(tail) = tail.filter(|_| is_clipped(&tip)) {
                 scene.arrow_head(*tail, tip, 5.5, Style::fill(Token::Ink));
@@ -206,13 +234,14 @@ impl Timeline<'_> {
         if let Some(crossing) = above.map(|point| Point::new(point.x, threshold)) {
             scene.circle(crossing, 4.0, Style::fill(Token::Ink));
             let note = "the silence is too long, and looks like a crash";
-            if crossing.x + 10.0 + text_width(note, style.font) < row.right() {
-                scene.text(crossing.offset(10.0, 20.0), note, style);
+            let (note_dx, note_dy) = (10.0, 20.0);
+            if crossing.x + note_dx + text_width(note, style.font) < row.right() {
+                scene.text(crossing.offset(note_dx, note_dy), note, style);
             }
         }
-        let backing =
+        let label_background =
             Rect::new(row.x, threshold - 20.0, text_width(&label, style.font) + 6.0, 18.0);
-        scene.rect(backing, 0.0, Style::fill(Token::Surface));
+        scene.rect(label_background, 0.0, Style::fill(Token::Surface));
         scene.text(Point::new(row.x, threshold - 6.0), label, style);
         let ends = [row.x, row.right()].map(|x| Point::new(x, threshold));
         scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25).dashed());
@@ -222,13 +251,13 @@ impl Timeline<'_> {
 
     /// Draws the periods in which `by` trusts and suspects `of`, while `by` itself is up.
     fn opinion(&self, (by, of): (NodeId, NodeId), row: Rect, scene: &mut Scene) {
-        scene.rect(row, 3.0, Style::fill(Token::Gray).alpha(14));
+        scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
         let (record, now) = (self.picture.truth.record, self.picture.now());
         let outputs = record.outputs((by, of), self.picture.params.method(), now);
-        let lives = record.lives(of);
+        let up_periods = record.up_periods(of);
         let (up, crashed) = (format!("believes {of} is up"), format!("believes {of} has crashed"));
         let wrongly = format!("wrongly suspects {of}");
-        for (start, crash) in record.lives(by) {
+        for (start, crash) in record.up_periods(by) {
             let end = crash.unwrap_or(now).min(now);
             let changes = outputs.iter().copied().filter(|(at, _)| (start..end).contains(at));
             let mut state = (start, false);
@@ -239,8 +268,8 @@ impl Timeline<'_> {
                     self.tinted(rect, Token::Blue, &[&up, "up"], scene);
                     continue;
                 }
-                // The suspicion is wrong for as long as it overlaps a life of the suspect.
-                let overlaps = lives.iter().map(|(started, crashed_at)| {
+                // The suspicion is wrong for as long as it overlaps an up period of the suspect.
+                let overlaps = up_periods.iter().map(|(started, crashed_at)| {
                     crashed_at.unwrap_or(to).min(to).saturating_sub(from.max(*started)).as_us()
                 });
                 let wrong: u64 = overlaps.sum();
@@ -251,7 +280,7 @@ impl Timeline<'_> {
                 let time = duration(wrong.div_ceil(1_000) * 1_000);
                 let long = format!("{crashed}: wrong for {time}");
                 let labels = [&*long, &wrongly, "wrong"];
-                if !self.dark(rect, &labels, scene) && rect.w >= 12.0 {
+                if !self.dark(rect, &labels, scene) && rect.w >= CROSS_WIDTH {
                     scene.mark(
                         rect.center(),
                         Shape::Cross,
@@ -267,9 +296,9 @@ impl Timeline<'_> {
 
     /// Draws the periods in which a node was really up or down.
     fn truth(&self, node: NodeId, row: Rect, scene: &mut Scene) {
-        scene.rect(row, 3.0, Style::fill(Token::Gray).alpha(14));
-        let (lives, now) = (self.picture.truth.record.lives(node), self.picture.now());
-        for (index, (start, crash)) in lives.iter().enumerate() {
+        scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
+        let (up_periods, now) = (self.picture.truth.record.up_periods(node), self.picture.now());
+        for (index, (start, crash)) in up_periods.iter().enumerate() {
             let end = crash.unwrap_or(now);
             if let Some(rect) = self.period_rect(row, (*start, end)) {
                 let always = index == 0 && crash.is_none_or(|at| at > now);
@@ -277,7 +306,7 @@ impl Timeline<'_> {
                 let labels = [&format!("{plain} the whole time"), &*plain, "up"];
                 self.tinted(rect, Token::Blue, &labels[usize::from(!always)..], scene);
             }
-            let restart = lives.get(index + 1).map_or(now, |life| life.0);
+            let restart = up_periods.get(index + 1).map_or(now, |period| period.0);
             if let Some(rect) = self.period_rect(row, (end, restart)) {
                 self.dark(rect, &[&format!("{node} has crashed"), "crashed"], scene);
             }
@@ -293,12 +322,13 @@ impl Timeline<'_> {
         let style = TextStyle::new(13.0).middle().muted();
         scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), line);
         scene.time_axis = Some((self.scale.from_us, self.scale.to_us));
-        for tick in self.scale.ticks(64.0) {
-            scene.line(Point::new(tick.x, y), Point::new(tick.x, y + 4.0), line);
+        let (tick_spacing, tick_length, label_drop, title_drop) = (64.0, 4.0, 17.0, 33.0);
+        for tick in self.scale.ticks(tick_spacing) {
+            scene.line(Point::new(tick.x, y), Point::new(tick.x, y + tick_length), line);
             let half = text_width(&tick.label, style.font) / 2.0 + 2.0;
             let x = tick.x.max(half).min(scene.width - half);
-            scene.text(Point::new(x, y + 17.0), tick.label, style);
+            scene.text(Point::new(x, y + label_drop), tick.label, style);
         }
-        scene.text(Point::new(rect.center().x, y + 33.0), "Time", style);
+        scene.text(Point::new(rect.center().x, y + title_drop), "Time", style);
     }
 }

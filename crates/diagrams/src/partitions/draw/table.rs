@@ -8,15 +8,32 @@ use protocols::detector::estimate::Method;
 use scene::chart::format_short;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, number};
 
+/// The space at the sides of the table and below it.
+const MARGIN: f32 = 8.0;
+/// The space above the table, for the heading and the note.
+const TITLE_HEIGHT: f32 = 58.0;
+/// The height of the column headings.
+const HEADER_HEIGHT: f32 = 26.0;
+/// The largest row height, and the height from which a tick fits below a cell's numbers.
+const ROW_HEIGHT_MAX: f32 = 64.0;
+const TALL_ROW: f32 = 46.0;
+
 /// Draws the table into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     scene.heading(area, "Each detector under each kind of fault at A");
     let text_style = TextStyle::new(11.0).muted();
-    let text = metrics::ellipsize(note(picture.params), text_style.font, area.w - 28.0);
-    scene.text(Point::new(area.x + 16.0, area.y + 43.0), text, text_style);
-    let names = (area.w * 0.21).min(112.0);
-    let rect = Rect::new(area.x + names, area.y + 58.0, area.w - names - 8.0, area.h - 66.0);
-    let (width, height) = (rect.w / 6.0, ((rect.h - 26.0) / 7.0).min(64.0));
+    let (note_width, note_at) = (area.w - 28.0, Point::new(area.x + 16.0, area.y + 43.0));
+    let text = metrics::ellipsize(note(picture.params), text_style.font, note_width);
+    scene.text(note_at, text, text_style);
+    let names_width = (area.w * 0.21).min(112.0);
+    let rect = Rect::new(
+        area.x + names_width,
+        area.y + TITLE_HEIGHT,
+        area.w - names_width - MARGIN,
+        area.h - (TITLE_HEIGHT + MARGIN),
+    );
+    let (columns, rows) = (Method::ALL.len() as f32, Scenario::ALL.len() as f32);
+    let (width, height) = (rect.w / columns, ((rect.h - HEADER_HEIGHT) / rows).min(ROW_HEIGHT_MAX));
     for (index, method) in Method::ALL.into_iter().enumerate() {
         let is_selected = method == picture.params.method();
         let header = TextStyle::new(11.0).middle();
@@ -28,13 +45,13 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         );
     }
     for (index, row) in Scenario::ALL.into_iter().enumerate() {
-        let y = rect.y + 26.0 + index as f32 * height;
-        let line = Rect::new(area.x + 8.0, y, area.w - 16.0, height);
-        row_header(row, line, names - 8.0, scene);
-        let name = Rect::new(line.x, y, names - 8.0, height);
+        let y = rect.y + HEADER_HEIGHT + index as f32 * height;
+        let line = Rect::new(area.x + MARGIN, y, area.w - 2.0 * MARGIN, height);
+        row_header(row, line, names_width - MARGIN, scene);
+        let name = Rect::new(line.x, y, names_width - MARGIN, height);
         scene.add_hit(Hit::pointer_only(DetectorTarget::Row(index), row.label(), name));
         let Some((_, cells)) = picture.table.rows.get(index) else {
-            let at = Point::new(rect.x + 8.0, y + height / 2.0);
+            let at = Point::new(rect.x + MARGIN, y + height / 2.0);
             scene.text_middle(at, "computing", TextStyle::new(11.0).muted());
             continue;
         };
@@ -58,28 +75,31 @@ fn row_header(row: Scenario, line: Rect, width: f32, scene: &mut Scene) {
     };
     scene.mark(at, shape, 4.5, style);
     let text_style = TextStyle::new(11.5);
+    let (marker_width, label_gap, line_height) = (20.0, 11.0, 14.0);
     for (index, text) in
-        metrics::wrap(row.label(), text_style.font, width - 20.0).iter().enumerate()
+        metrics::wrap(row.label(), text_style.font, width - marker_width).iter().enumerate()
     {
-        let lines = metrics::wrap(row.label(), text_style.font, width - 20.0).len() as f32;
-        let dy = (index as f32 - (lines - 1.0) / 2.0) * 14.0;
-        scene.text_middle(at.offset(11.0, dy), text.clone(), text_style);
+        let lines = metrics::wrap(row.label(), text_style.font, width - marker_width).len() as f32;
+        let dy = (index as f32 - (lines - 1.0) / 2.0) * line_height;
+        scene.text_middle(at.offset(label_gap, dy), text.clone(), text_style);
     }
 }
 
 fn draw_cell(row: Scenario, cell: &Cell, bounds: Rect, scene: &mut Scene) {
     let center = bounds.center();
-    let first =
-        cell.noticed.map_or_else(|| "\u{2013}".to_owned(), |at| number::duration(at.as_us()));
+    let first = cell
+        .detection_time
+        .map_or_else(|| "\u{2013}".to_owned(), |at| number::duration(at.as_us()));
     // A suspicion in a healthy network is a mistake, so it is not emphasized.
     let text_style = TextStyle::new(12.0).middle();
     let text_style = if row == Scenario::Healthy { text_style } else { text_style.bold() };
-    scene.text_middle(center.offset(0.0, -8.0), first, text_style);
+    let half_line = 8.0;
+    scene.text_middle(center.offset(0.0, -half_line), first, text_style);
     let rate = format!("{}/min", format_short(cell.false_milli as f64 / 1e3));
-    scene.text_middle(center.offset(0.0, 8.0), rate, TextStyle::new(11.0).middle().muted());
+    scene.text_middle(center.offset(0.0, half_line), rate, TextStyle::new(11.0).middle().muted());
     if cell.identifiable {
         // The tick goes below the numbers, or to their left if the row is too low.
-        let low = bounds.h < 46.0;
+        let low = bounds.h < TALL_ROW;
         let at = if low { bounds.x + 4.0 } else { center.x };
         let at = Point::new(at, if low { center.y } else { bounds.bottom() - 6.0 });
         scene.mark(at, Shape::Check, 4.0, Style::stroke(Token::Green, 2.0));

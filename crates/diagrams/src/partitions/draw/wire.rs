@@ -16,11 +16,15 @@ const DIRECTION_OFFSET: f32 = 12.0;
 /// The distance from the centre of a message's label to the end of its path.
 const LABEL_REACH: f32 = 44.0;
 
+/// The width from which each node has its status beside it, and the space for that status.
+const WIDE_WIDTH: f32 = 560.0;
+const STATUS_WIDTH: f32 = 144.0;
+
 /// Draws the monitoring node on the left of `area`, and the monitored node on the right.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (by, of) = picture.params.pair();
     let (radius, y) = ((area.h / 2.0 - 2.0).clamp(1.0, 25.0), area.center().y);
-    let margin = radius + if area.w >= 560.0 { 144.0 } else { 0.0 };
+    let margin = radius + if area.w >= WIDE_WIDTH { STATUS_WIDTH } else { 0.0 };
     let (left, right) = (Point::new(area.x + margin, y), Point::new(area.right() - margin, y));
     let reach = radius + 2.0;
     let outward = (left.offset(reach, -DIRECTION_OFFSET), right.offset(-reach, -DIRECTION_OFFSET));
@@ -33,11 +37,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         direction(picture.truth.link_state(nodes, picture.now()), ends, scene);
         messages(picture, nodes, ends, scene);
     }
+    let status_gap = 10.0;
     for (nodes, at, side) in [((by, of), left, -1.0), ((of, by), right, 1.0)] {
         let status = node(picture, nodes, (at, radius), scene);
         let style = TextStyle::new(15.0).bold();
         let style = if side < 0.0 { style.end() } else { style };
-        first_fit(scene, area, at.offset(side * (radius + 10.0), 0.0), &[&status], style);
+        first_fit(scene, area, at.offset(side * (radius + status_gap), 0.0), &[&status], style);
     }
 }
 
@@ -73,12 +78,19 @@ fn direction(state: LinkState, (from, to): (Point, Point), scene: &mut Scene) {
         return scene.arrow_head(from, to, 5.0, style);
     }
     let middle = from.lerp(to, 0.5);
-    scene.line(from, middle.toward(from, 9.0), style);
+    let (gap_before_cross, gap_after_cross) = (9.0, 14.0);
+    scene.line(from, middle.toward(from, gap_before_cross), style);
     scene.mark(middle, Shape::Cross, 7.0, Style::stroke(Token::Red, 3.0));
     let style = TextStyle::new(14.0).bold().token(Token::Red);
     let style = if to.x < from.x { style.end() } else { style };
     let room = Rect::around(middle, from.distance(middle), DIRECTION_OFFSET);
-    first_fit(scene, room, middle.toward(to, 14.0), &["messages are lost here", "lost"], style);
+    first_fit(
+        scene,
+        room,
+        middle.toward(to, gap_after_cross),
+        &["messages are lost here", "lost"],
+        style,
+    );
 }
 
 /// Draws the selected detector's messages that travel in one direction.
