@@ -233,11 +233,11 @@ fn key(config: &Config) -> Vec<u32> {
         let pair = u32::from(from.0) << 2 | u32::from(to.0);
         (round - base) << 16 | since << 8 | pair << 4 | kind << 1 | u32::from(value)
     };
-    let mut words = vec![8 | u32::from(config.accurate)];
-    words.extend(config.processes.iter().map(process));
-    words.extend(config.messages.iter().map(encode_message));
-    words[1 + usize::from(PROCESSES)..].sort_unstable();
-    words
+    let mut encoded = vec![8 | u32::from(config.accurate)];
+    encoded.extend(config.processes.iter().map(process));
+    encoded.extend(config.messages.iter().map(encode_message));
+    encoded[1 + usize::from(PROCESSES)..].sort_unstable();
+    encoded
 }
 
 impl Model for DetectorGame {
@@ -256,8 +256,8 @@ impl Model for DetectorGame {
         }
     }
 
-    fn expand(&mut self, words: &[u32], out: &mut Successors) {
-        let config = self.found[words].clone();
+    fn expand(&mut self, encoded: &[u32], out: &mut Successors) {
+        let config = self.found[encoded].clone();
         for (process_event, next) in self.allowed(&config) {
             self.push(next, Actor::process(process_event.to().0), out);
         }
@@ -266,8 +266,8 @@ impl Model for DetectorGame {
         }
     }
 
-    fn inspect(&mut self, words: &[u32]) -> StateInfo {
-        let decided = self.found[words].decided();
+    fn inspect(&mut self, encoded: &[u32]) -> StateInfo {
+        let decided = self.found[encoded].decided();
         StateInfo { decided, holds: 0, end: decided != 0 }
     }
 
@@ -275,12 +275,12 @@ impl Model for DetectorGame {
         PROCESSES
     }
 
-    fn describe(&mut self, words: &[u32], action: u32) -> String {
-        self.delivery(words, action).payload
+    fn describe(&mut self, encoded: &[u32], action: u32) -> String {
+        self.delivery(encoded, action).payload
     }
 
-    fn action_status(&mut self, words: &[u32], taken: u32, event: u32) -> ActionStatus {
-        let config = self.found[words].clone();
+    fn action_status(&mut self, encoded: &[u32], taken: u32, event: u32) -> ActionStatus {
+        let config = self.found[encoded].clone();
         let allowed = self.allowed(&config);
         let (Some((taken, next)), Some((event, _))) =
             (allowed.get(taken as usize), allowed.get(event as usize))
@@ -302,8 +302,8 @@ impl Model for DetectorGame {
 }
 
 impl Game for DetectorGame {
-    fn delivery(&mut self, words: &[u32], action: u32) -> Delivery {
-        let config = &self.found[words];
+    fn delivery(&mut self, encoded: &[u32], action: u32) -> Delivery {
+        let config = &self.found[encoded];
         let clock = || Delivery::clock(NodeId(0));
         self.allowed(config).get(action as usize).map_or_else(clock, |(process_event, _)| {
             match process_event {
@@ -312,11 +312,11 @@ impl Game for DetectorGame {
                 }
                 ProcessEvent::Suspect(to) => {
                     let round = config.state(*to).map_or(1, State::round);
-                    let whom = self.machine().inner.coordinator(round);
+                    let suspect = self.machine().inner.coordinator(round);
                     let has =
-                        if self.dead == Some(whom) { "has crashed" } else { "has not crashed" };
-                    let payload = format!("{} {has}", name(whom));
-                    Delivery { to: *to, from: detector(whom), outcome: 0, payload }
+                        if self.dead == Some(suspect) { "has crashed" } else { "has not crashed" };
+                    let payload = format!("{} {has}", name(suspect));
+                    Delivery { to: *to, from: detector(suspect), outcome: 0, payload }
                 }
             }
         })
@@ -331,8 +331,8 @@ impl Game for DetectorGame {
     }
 
     fn oracle_name(&self) -> String {
-        let whom = self.trusted().map_or_else(String::new, name);
-        format!("failure detection of {whom}")
+        let trusted = self.trusted().map_or_else(String::new, name);
+        format!("failure detection of {trusted}")
     }
 
     fn start(&self, inputs: u32) -> Execution {

@@ -50,7 +50,7 @@ impl Bivalence {
             state_graph: &at.run.state_graph,
             params: at.params,
             run: &played.run,
-            odds: played.odds.as_ref(),
+            curves: played.curves.as_ref(),
             snapshot: &self.snapshot,
             now: step_of(at.now),
         })
@@ -126,32 +126,32 @@ impl Diagram for Bivalence {
 
     fn work_auxiliary(&mut self, params: &Params, run: &mut Schedule, events: u32) -> bool {
         let Some((state_graph, played, _)) = run.parts() else { return false };
-        if played.odds.is_none() {
-            played.odds = UndecidedCurves::of(state_graph, &played.layers, params);
+        if played.curves.is_none() {
+            played.curves = UndecidedCurves::of(state_graph, &played.layers, params);
         }
-        let measured = played.odds.as_mut();
-        measured.is_some_and(|odds| {
-            odds.measure(state_graph, params, events.div_ceil(RUN_EVENTS) as usize)
+        let measured = played.curves.as_mut();
+        measured.is_some_and(|curves| {
+            curves.measure(state_graph, params, events.div_ceil(RUN_EVENTS) as usize)
         })
     }
 
     /// Applies a view command: `at:3`, `why:12`, `lens:diamond`, `levels:more`, `zoom:in`,
     /// `pan:12,-3` or `siblings`.
     fn change_view(&mut self, run: &mut Schedule, code: &str) -> Result<(), String> {
-        let (what, which) = code.split_once(':').unwrap_or((code, ""));
+        let (command, argument) = code.split_once(':').unwrap_or((code, ""));
         let view = &mut self.view;
-        match (what, which) {
+        match (command, argument) {
             ("at", step) => run.seek(Time::s(step.parse().unwrap_or(0))),
             ("why", code) => {
                 if let Some(UserChoice::Deliver(to, from)) = play::read(code) {
                     view.picked = Some((run.step_now(), (to, from)));
-                    view.tab = Some(ExplanationTab::Waits);
+                    view.tab = Some(ExplanationTab::Delay);
                 }
             }
-            ("lens", name) => view.tab = Some(ExplanationTab::named(name)),
+            ("lens", name) => view.tab = Some(ExplanationTab::from_id(name)),
             ("levels", "more") => view.levels = (view.levels * 2).min(40),
             ("levels", "less") => view.levels = (view.levels / 2).max(3),
-            ("zoom", way) => view.camera = view.camera.zoomed(way == "in"),
+            ("zoom", direction) => view.camera = view.camera.zoomed(direction == "in"),
             ("pan", by) => view.camera = self.drag_regions.panned(view.camera, by),
             ("siblings", _) => view.siblings = !view.siblings,
             _ => return Err(format!("There is no {code}.")),
@@ -164,14 +164,14 @@ impl Diagram for Bivalence {
     }
 
     fn intervention_label(_params: &Params, input: &ScheduleInput) -> String {
-        text::choice(input.what)
+        text::choice(input.choice)
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
         let Some(played) = at.run.played() else { return Vec::new() };
         let turn = |step| {
-            let words = text::turn(&at.run.state_graph, &played.run, step);
-            LogLine::new(Time::s(u64::from(step) + 1), words)
+            let line = text::turn(&at.run.state_graph, &played.run, step);
+            LogLine::new(Time::s(u64::from(step) + 1), line)
         };
         (step_of(from)..step_of(to)).map(turn).collect()
     }
@@ -203,18 +203,18 @@ impl Diagram for Bivalence {
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let Some(played) = at.run.played() else {
-            super::draw::waiting(frame, at.run.state_graph.search().graph().states(), into);
+            super::draw::placeholder(frame, at.run.state_graph.search().graph().states(), into);
             return;
         };
         // Where the theorem does not apply, the interesting question is how soon a run decides.
         let first = if at.params.has_coin_or_oracle() {
-            ExplanationTab::Odds
+            ExplanationTab::Probability
         } else {
-            ExplanationTab::Waits
+            ExplanationTab::Delay
         };
         let picture = Picture {
             snapshot: &self.snapshot,
-            odds: played.odds.as_ref(),
+            curves: played.curves.as_ref(),
             has_rounds: at.params.has_rounds(),
             state_graph: &at.run.state_graph,
             layers: &played.layers,
@@ -278,7 +278,7 @@ impl Diagram for Bivalence {
 
     fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
         let alternative = |played: &super::schedule::PlayedRun| {
-            super::text_alternative::text_alternative(&self.snapshot, played.odds.as_ref())
+            super::text_alternative::text_alternative(&self.snapshot, played.curves.as_ref())
         };
         at.run.played().map_or_else(TextAlternative::default, alternative)
     }

@@ -23,12 +23,15 @@ use scene::{Point, Rect, Scene, Style, TextStyle, Token, metrics};
 /// The number of levels of the path that are shown at first.
 pub const LEVELS: u32 = 5;
 
+/// The left margin of a view's heading and captions.
+const MARGIN: f32 = 16.0;
+
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
     /// The probability that a run is still undecided, once it has been computed.
-    pub odds: Option<&'a UndecidedCurves>,
+    pub curves: Option<&'a UndecidedCurves>,
     /// True if the protocol has rounds. Without rounds, no probabilities are computed.
     pub has_rounds: bool,
     /// The protocol's state graph.
@@ -49,28 +52,28 @@ pub struct Picture<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExplanationTab {
     /// Lemma 3: the delivery that must be delayed, and the deliveries that go before it.
-    Waits,
+    Delay,
     /// Two events at different processes commute.
     Diamond,
     /// Lemma 2: some initial configuration is bivalent.
     Inputs,
     /// The probability that a run is still undecided.
-    Odds,
+    Probability,
 }
 
 impl ExplanationTab {
     /// All tabs in display order, each with its id in view commands and its label.
     pub const ALL: [(Self, &'static str, &'static str); 4] = [
-        (Self::Waits, "waits", "delay"),
+        (Self::Delay, "waits", "delay"),
         (Self::Diamond, "diamond", "reorder"),
         (Self::Inputs, "inputs", "inputs"),
-        (Self::Odds, "odds", "probability"),
+        (Self::Probability, "odds", "probability"),
     ];
 
     /// Returns the tab with this id, or the first tab if the id is unknown.
     #[must_use]
-    pub fn named(name: &str) -> Self {
-        Self::ALL.iter().find(|(_, own, _)| *own == name).map_or(Self::Waits, |(tab, ..)| *tab)
+    pub fn from_id(name: &str) -> Self {
+        Self::ALL.iter().find(|(_, id, _)| *id == name).map_or(Self::Delay, |(tab, ..)| *tab)
     }
 }
 
@@ -92,9 +95,10 @@ impl Picture<'_> {
     }
 
     fn draw_side_by_side(&self, all: Rect, scene: &mut Scene) -> DragRegions {
-        let (left, rest) = all.split_left((all.w * 0.47).round());
-        let (middle, right) = rest.split_left((all.w * 0.32).round());
-        let (top, bottom) = middle.split_top((all.h * 0.53).round());
+        let (tree_share, middle_share, processes_share) = (0.47, 0.32, 0.53);
+        let (left, rest) = all.split_left((all.w * tree_share).round());
+        let (middle, right) = rest.split_left((all.w * middle_share).round());
+        let (top, bottom) = middle.split_top((all.h * processes_share).round());
         let tree = Some(tree::draw(self, left, scene));
         processes::draw(self, top, scene);
         explanation::draw(self, bottom, scene);
@@ -109,7 +113,7 @@ impl Picture<'_> {
 }
 
 /// Draws a placeholder while the graph is searched.
-pub fn waiting(frame: Frame, states: u32, scene: &mut Scene) {
+pub fn placeholder(frame: Frame, states: u32, scene: &mut Scene) {
     let all = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(all, 0.0, Style::fill(Token::Surface));
     let text = format!("Searching all schedules: {states} configurations");
@@ -119,6 +123,7 @@ pub fn waiting(frame: Frame, states: u32, scene: &mut Scene) {
 /// Draws a view's heading.
 fn heading(scene: &mut Scene, area: Rect, text: &str) {
     let style = TextStyle::new(13.0).bold();
-    let text = metrics::ellipsize(text, style.font, area.w - 24.0);
-    scene.text(Point::new(area.x + 16.0, area.y + 25.0), text, style);
+    let (max_width, baseline) = (area.w - 24.0, area.y + 25.0);
+    let text = metrics::ellipsize(text, style.font, max_width);
+    scene.text(Point::new(area.x + MARGIN, baseline), text, style);
 }

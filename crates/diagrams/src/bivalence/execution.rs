@@ -40,7 +40,7 @@ pub struct PendingMessage {
     /// The step at which the message was sent.
     pub since: u32,
     /// True if the receiver would process the message now rather than in a later phase.
-    pub now: bool,
+    pub is_ready: bool,
 }
 
 /// The states of all processes and the messages in flight, at one step of a run.
@@ -84,14 +84,14 @@ impl Execution {
 
     /// Returns the index of the message that a delivery refers to. If no text matches because the
     /// graph numbers rounds differently, returns the message that the receiver would process now.
-    pub fn find(&self, what: &Delivery, shift: u32) -> Option<usize> {
-        let own = |(from, to): (&NodeId, &NodeId)| (*from, *to) == (what.from, what.to);
+    pub fn find(&self, delivery: &Delivery, shift: u32) -> Option<usize> {
+        let own = |(from, to): (&NodeId, &NodeId)| (*from, *to) == (delivery.from, delivery.to);
         let matching = self.messages.iter().position(|(from, to, msg, _)| {
             let mut shifted = msg.clone();
             if shift > 0 {
                 self.view.shift(&mut shifted, shift);
             }
-            own((from, to)) && self.view.describe_message(&shifted) == what.payload
+            own((from, to)) && self.view.describe_message(&shifted) == delivery.payload
         });
         let is_ready = |to: &NodeId, from, msg: &Msg| {
             self.view.disposition(*to, &self.states[to.index()], from, msg) == Disposition::Now
@@ -156,22 +156,22 @@ impl Execution {
 
     /// Performs a delivery at `step`. The graph's round numbers are `shift` lower than the
     /// machines'.
-    pub fn deliver(&mut self, what: &Delivery, shift: u32, step: u32) {
-        if what.is_clock() {
-            let state = &mut self.states[what.to.index()];
+    pub fn deliver(&mut self, delivery: &Delivery, shift: u32, step: u32) {
+        if delivery.is_clock() {
+            let state = &mut self.states[delivery.to.index()];
             let mut out = Effects::default();
-            return self.machine.step(what.to, state, Event::Timeout(()), &mut out);
+            return self.machine.step(delivery.to, state, Event::Timeout(()), &mut out);
         }
         self.notes.clear();
-        if suspected(what.from).is_some() {
-            return self.suspect(what.to, step);
+        if suspected(delivery.from).is_some() {
+            return self.suspect(delivery.to, step);
         }
-        let Some(at) = self.find(what, shift) else { return };
+        let Some(at) = self.find(delivery, shift) else { return };
         let (from, to, msg, _) = self.messages.remove(at);
         let mut out = Effects::default();
         let state = &mut self.states[to.index()];
         self.machine.step(to, state, Event::Message { from, msg }, &mut out);
-        self.apply_effects(to, out, (what.outcome, step));
+        self.apply_effects(to, out, (delivery.outcome, step));
     }
 
     /// Returns a summary of each process.
@@ -207,7 +207,7 @@ impl Execution {
                 to: *to,
                 payload: display_text(&self.view.describe_message(msg)),
                 since: *since,
-                now: self.view.disposition(*to, &self.states[to.index()], *from, msg)
+                is_ready: self.view.disposition(*to, &self.states[to.index()], *from, msg)
                     == Disposition::Now,
             };
         self.messages.iter().map(message).collect()

@@ -35,7 +35,7 @@ impl<M: Machine> FaultModel<M> {
     fn forward_effects(from: &mut Effects<M>, to: &mut Effects<Self>) {
         for effect in from.drain() {
             match effect {
-                Effect::Send { to: whom, msg } => to.send(whom, msg),
+                Effect::Send { to: receiver, msg } => to.send(receiver, msg),
                 Effect::Choose { of } => to.choose(of),
                 Effect::Note(note) => to.note(note),
                 Effect::SetTimer(..) | Effect::CancelTimer(_) => {}

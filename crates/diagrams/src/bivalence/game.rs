@@ -14,10 +14,10 @@ use protocols::consensus::naive::{NaiveConsensus, Rule};
 /// The number of processes that try to agree.
 pub const PROCESSES: u8 = 3;
 
-/// Returns the pseudo-sender of the event in which the receiver's detector suspects `whom`.
+/// Returns the pseudo-sender of the event in which the receiver's detector suspects `suspect`.
 #[must_use]
-pub fn detector(whom: NodeId) -> NodeId {
-    NodeId(PROCESSES + 1 + whom.0)
+pub fn detector(suspect: NodeId) -> NodeId {
+    NodeId(PROCESSES + 1 + suspect.0)
 }
 
 /// Returns the suspected process if `from` is a pseudo-sender. Inverse of [`detector`].
@@ -28,12 +28,12 @@ pub fn suspected(from: NodeId) -> Option<NodeId> {
 
 /// A model of a protocol whose actions a scheduler can choose one at a time.
 pub trait Game: Model {
-    /// Returns the delivery that `action` performs in the state encoded by `words`.
-    fn delivery(&mut self, words: &[u32], action: u32) -> Delivery;
+    /// Returns the delivery that `action` performs in the `encoded` state.
+    fn delivery(&mut self, encoded: &[u32], action: u32) -> Delivery;
 
     /// Returns the number of rounds that all processes have completed in a configuration, not
     /// counting rounds that the graph has already subtracted.
-    fn completed_rounds(&mut self, words: &[u32]) -> u32;
+    fn completed_rounds(&mut self, encoded: &[u32]) -> u32;
     /// Returns the number of rounds by which a process may lead the slowest one, or `None` if the
     /// game includes all schedules.
     fn max_round_lead(&self) -> Option<u32>;
@@ -87,7 +87,7 @@ pub fn name(node: NodeId) -> String {
 #[must_use]
 pub fn event(to: NodeId, from: NodeId) -> String {
     match suspected(from) {
-        Some(whom) => format!("{} suspects {}", name(to), name(whom)),
+        Some(suspect) => format!("{} suspects {}", name(to), name(suspect)),
         None => format!("{} \u{2192} {}", name(from), name(to)),
     }
 }
@@ -95,7 +95,7 @@ pub fn event(to: NodeId, from: NodeId) -> String {
 /// Creates the game that the parameters select.
 pub fn open(params: &Params) -> Box<dyn Game> {
     let dead = match params.crashed {
-        CrashedProcess::Nobody => None,
+        CrashedProcess::None => None,
         CrashedProcess::P1 => Some(NodeId(0)),
         CrashedProcess::P2 => Some(NodeId(1)),
         CrashedProcess::P3 => Some(NodeId(2)),
@@ -202,17 +202,17 @@ impl MachineGame {
 
 impl MachineGame {
     /// Returns the number of unreliable clocks. Their actions come last among a state's actions.
-    fn clocks(&self, words: &[u32]) -> usize {
+    fn clocks(&self, encoded: &[u32]) -> usize {
         let timers = |process: &Process<FaultModel<Protocol>>| match process {
             Process::Up(_, timers) => timers.len(),
             Process::Down(_) => 0,
         };
-        self.system.processes(words).into_iter().map(timers).sum()
+        self.system.processes(encoded).into_iter().map(timers).sum()
     }
 
     /// Returns true if no process leads the slowest by more than `max_lead` rounds.
-    fn within_bound(&self, words: &[u32], max_lead: u32) -> bool {
-        let processes = self.system.processes(words);
+    fn within_bound(&self, encoded: &[u32], max_lead: u32) -> bool {
+        let processes = self.system.processes(encoded);
         let states = processes.into_iter().filter_map(|process| process.state());
         let rounds: Vec<u32> = states.filter_map(|state| self.view.round(state)).collect();
         let (least, most) = (rounds.iter().min(), rounds.iter().max());
@@ -220,9 +220,9 @@ impl MachineGame {
     }
 
     /// Returns the indices of the system's actions that the game allows.
-    fn allowed(&mut self, words: &[u32], out: &mut Successors) -> Vec<u32> {
+    fn allowed(&mut self, encoded: &[u32], out: &mut Successors) -> Vec<u32> {
         out.clear();
-        self.system.expand(words, out);
+        self.system.expand(encoded, out);
         let mut allowed: Vec<u32> = Vec::new();
         let mut first = 0;
         while first < out.len() {
@@ -284,12 +284,12 @@ impl Model for MachineGame {
 }
 
 impl Game for MachineGame {
-    fn delivery(&mut self, words: &[u32], action: u32) -> Delivery {
+    fn delivery(&mut self, encoded: &[u32], action: u32) -> Delivery {
         let action = match self.max_lead {
             None => action,
-            Some(_) => self.allowed(words, &mut Successors::default())[action as usize],
+            Some(_) => self.allowed(encoded, &mut Successors::default())[action as usize],
         };
-        match self.system.action(words, action) {
+        match self.system.action(encoded, action) {
             Action::Deliver { from, to, msg, outcome } => {
                 Delivery { to, from, outcome, payload: self.view.describe_message(&msg) }
             }
@@ -299,9 +299,9 @@ impl Game for MachineGame {
         }
     }
 
-    fn completed_rounds(&mut self, words: &[u32]) -> u32 {
+    fn completed_rounds(&mut self, encoded: &[u32]) -> u32 {
         // Skip the coin dealer, which comes after the processes and may lag behind them.
-        let processes = self.system.processes(words).into_iter().take(PROCESSES.into());
+        let processes = self.system.processes(encoded).into_iter().take(PROCESSES.into());
         let states = processes.filter_map(|process| process.state());
         states.filter_map(|state| self.view.round(state)).min().map_or(0, |first| first - 1)
     }

@@ -9,7 +9,7 @@ pub struct GraphLayers {
     /// states, then the 1-valent states.
     pub layers: Vec<Vec<u32>>,
     /// The layer of each reachable state, and its index in that layer.
-    place: Vec<Option<(u32, u32)>>,
+    positions: Vec<Option<(u32, u32)>>,
     /// The number of edges that lead to an earlier layer.
     pub back: u32,
     /// The total number of edges.
@@ -21,8 +21,8 @@ impl GraphLayers {
     #[must_use]
     pub fn of(state_graph: &StateGraph, start: u32) -> Self {
         let graph = state_graph.search().graph();
-        let mut place = vec![None; graph.states() as usize];
-        place[start as usize] = Some((0, 0));
+        let mut positions = vec![None; graph.states() as usize];
+        positions[start as usize] = Some((0, 0));
         let (mut layers, mut back, mut edges) = (vec![vec![start]], 0, 0);
         loop {
             let at = layers.len() as u32;
@@ -30,7 +30,7 @@ impl GraphLayers {
             for state in &layers[layers.len() - 1] {
                 for edge in graph.actions(*state) {
                     edges += 1;
-                    let target = &mut place[edge.to as usize];
+                    let target = &mut positions[edge.to as usize];
                     match target {
                         None => {
                             *target = Some((at, next.len() as u32));
@@ -42,7 +42,7 @@ impl GraphLayers {
                 }
             }
             if next.is_empty() {
-                return Self { layers, place, back, edges };
+                return Self { layers, positions, back, edges };
             }
             let side = |state: &u32| match state_graph.valency(*state) {
                 Valency::Zero => 0,
@@ -53,7 +53,7 @@ impl GraphLayers {
                 .flat_map(|own| next.iter().copied().filter(move |state| side(state) == own))
                 .collect();
             for (index, state) in next.iter().enumerate() {
-                place[*state as usize] = Some((at, index as u32));
+                positions[*state as usize] = Some((at, index as u32));
             }
             layers.push(next);
         }
@@ -61,8 +61,8 @@ impl GraphLayers {
 
     /// Returns the layer of a state and its index in that layer.
     #[must_use]
-    pub fn place(&self, state: u32) -> Option<(u32, u32)> {
-        self.place.get(state as usize).copied().flatten()
+    pub fn position(&self, state: u32) -> Option<(u32, u32)> {
+        self.positions.get(state as usize).copied().flatten()
     }
 
     /// Returns the number of reachable states.

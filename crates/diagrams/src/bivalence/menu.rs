@@ -33,18 +33,18 @@ pub fn choices(
         Some(BivalenceTarget::Configuration(step)) => {
             direct_view_item(&format!("at:{step}"), format!("Go to delivery {step}"))
         }
-        Some(BivalenceTarget::Alternative(other @ ScheduleInput { at: step, what })) => vec![
+        Some(BivalenceTarget::Alternative(other @ ScheduleInput { at: step, choice })) => vec![
             intervention_item(
                 &play::write_all(&[other]),
-                format!("Go back, and {} instead", text::choice(what)),
+                format!("Go back, and {} instead", text::choice(choice)),
             ),
             view_item(&format!("at:{step}"), &format!("Go back to delivery {step}")),
         ],
         Some(BivalenceTarget::Lens(lens)) => {
             direct_view_item(&format!("lens:{lens}"), "Show this step".to_owned())
         }
-        Some(BivalenceTarget::Zoom(way)) => {
-            direct_view_item(&format!("zoom:{way}"), "Zoom".to_owned())
+        Some(BivalenceTarget::Zoom(direction)) => {
+            direct_view_item(&format!("zoom:{direction}"), "Zoom".to_owned())
         }
         Some(BivalenceTarget::Inputs(digits)) => {
             let set = Action::Set(format!("inputs={digits}"));
@@ -70,12 +70,12 @@ fn current(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem
     let now = snapshot.levels.last();
     if now.is_some_and(is_open) {
         for value in 0..2u8 {
-            let way = now.is_some_and(|level| {
+            let is_reachable = now.is_some_and(|level| {
                 let only = if value == 0 { Valency::Zero } else { Valency::One };
                 level.status.decided == 0
                     && (level.status.valency == Valency::Bivalent || level.status.valency == only)
             });
-            if way {
+            if is_reachable {
                 all.push(choice_item(&format!("d{value}")));
             }
         }

@@ -18,7 +18,7 @@ fn cue(step: u32, text: impl Into<String>) -> Cue {
 
 /// Describes a delivery as a clause, with its scheduler as the subject.
 fn delivery(turn: &Turn) -> String {
-    let (to, from) = (turn.what.to, turn.what.from);
+    let (to, from) = (turn.delivery.to, turn.delivery.from);
     let message = || format!("message from {} to {}", name(from), name(to));
     match (turn.by, suspected(from).is_some()) {
         (_, true) => format!("Process {}", event(to, from)),
@@ -29,7 +29,7 @@ fn delivery(turn: &Turn) -> String {
 }
 
 /// States the decisions that remain possible.
-fn outlook(valency: Valency) -> &'static str {
+fn describe_outcomes(valency: Valency) -> &'static str {
     match valency {
         Valency::Bivalent => "The order of messages can still lead to either value.",
         Valency::Zero => "Only 0 can be decided, whatever arrives next.",
@@ -49,7 +49,7 @@ impl ReportInput<'_> {
             let mut added = if turns[0].by == Chooser::Adversary {
                 self.strategy(start, end)
             } else {
-                vec![cue(start + 1, self.delivery_and_outlook(start + 1))]
+                vec![cue(start + 1, self.delivery_and_outcomes(start + 1))]
             };
             added.retain(|new| cues.iter().all(|cue| cue.at != new.at));
             cues.extend(added);
@@ -70,9 +70,9 @@ impl ReportInput<'_> {
         self.state_graph.valency(self.run.state(step))
     }
 
-    fn delivery_and_outlook(&self, step: u32) -> String {
+    fn delivery_and_outcomes(&self, step: u32) -> String {
         let turn = &self.run.turns[step as usize - 1];
-        format!("{}. {}", delivery(turn), outlook(self.valency(step)))
+        format!("{}. {}", delivery(turn), describe_outcomes(self.valency(step)))
     }
 
     /// Returns the cue for a step that starts the run, changes its outlook or is the reader's move.
@@ -85,7 +85,7 @@ impl ReportInput<'_> {
                 (Protocol::BenOr, Valency::Bivalent) => {
                     "They vote in rounds, and each counts only the first vote that it gets."
                 }
-                _ => outlook(valency),
+                _ => describe_outcomes(valency),
             };
             return Some(cue(0, format!("{task} {rule}")));
         };
@@ -103,14 +103,15 @@ impl ReportInput<'_> {
         }
         if turn.stabilized {
             let oracle = self.state_graph.game().oracle_name();
-            let text = format!("From here on, {oracle} can be trusted. {}", outlook(valency));
+            let text =
+                format!("From here on, {oracle} can be trusted. {}", describe_outcomes(valency));
             return Some(cue(step, text).named("stable"));
         }
         let is_changed = valency != self.valency(before);
         if !is_changed && turn.by != Chooser::User {
             return None;
         }
-        let cue = cue(step, self.delivery_and_outlook(step));
+        let cue = cue(step, self.delivery_and_outcomes(step));
         let cue = if is_changed { cue.named(text::possible_decisions(valency)) } else { cue };
         Some(if turn.by == Chooser::User { cue.outcome() } else { cue })
     }
@@ -131,7 +132,7 @@ impl ReportInput<'_> {
     fn strategy(&self, start: u32, end: u32) -> Vec<Cue> {
         let mut threats = (start..end).filter_map(|step| Some((step, self.avoided(step)?)));
         let Some((step, (receiver, valency))) = threats.next() else {
-            let mut cues = vec![cue(start + 1, self.delivery_and_outlook(start + 1))];
+            let mut cues = vec![cue(start + 1, self.delivery_and_outcomes(start + 1))];
             if self.state_graph.tosses_coins() && self.valency(end) == Valency::Bivalent {
                 let text = "The adversary avoids a decision only while the coin tosses suit it.";
                 cues.push(cue(start + 2, text));
@@ -151,7 +152,7 @@ impl ReportInput<'_> {
             ),
         ];
         if start > 0 && step > start + 1 {
-            cues.push(cue(start + 1, self.delivery_and_outlook(start + 1)));
+            cues.push(cue(start + 1, self.delivery_and_outcomes(start + 1)));
         }
         let cycle = self.cycle(step + 2, end);
         let again = threats.find(|(later, _)| *later > step + 1).map(|(later, _)| later);
@@ -200,11 +201,11 @@ impl ReportInput<'_> {
              cannot wait for such a message, because its sender might have crashed."
                 .to_owned()
         } else if valency == Valency::Bivalent {
-            format!("No delivery has settled the outcome so far. {}", outlook(valency))
+            format!("No delivery has settled the outcome so far. {}", describe_outcomes(valency))
         } else if since == 0 {
-            format!("The protocol and its start fixed the outcome. {}", outlook(valency))
+            format!("The protocol and its start fixed the outcome. {}", describe_outcomes(valency))
         } else {
-            format!("Delivery {since} settled the outcome. {}", outlook(valency))
+            format!("Delivery {since} settled the outcome. {}", describe_outcomes(valency))
         };
         Reason::new(cause, vec![state(now), state(since)])
     }

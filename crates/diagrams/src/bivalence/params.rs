@@ -67,9 +67,9 @@ choice! {
         /// Avoids a decision, but lets every process take steps.
         Adversary "adversary" => "adversary",
         /// Every possible delivery is equally likely.
-        Chance "chance" => "random",
+        Random "chance" => "random",
         /// You choose each delivery.
-        Hand "hand" => "you",
+        User "hand" => "you",
     }
 }
 
@@ -77,7 +77,7 @@ choice! {
     /// The process that crashed before its first step.
     pub enum CrashedProcess {
         /// No process crashes.
-        Nobody "none" => "none",
+        None "none" => "none",
         /// Process p1.
         P1 "p1" => "p1",
         /// Process p2.
@@ -99,7 +99,7 @@ params! {
         /// The scheduler chooses each next message until you choose one yourself.
         "player" player: Choice(Player) = Player::Adversary, label "message scheduler";
         /// The process that crashed before its first step. The theorem allows at most one.
-        "crashed" crashed: Choice(CrashedProcess) = CrashedProcess::Nobody, label "crashed process";
+        "crashed" crashed: Choice(CrashedProcess) = CrashedProcess::None, label "crashed process";
         /// Timeouts eventually become reliable, so a process can wait for every process that has not crashed. Until then, the adversary can make them expire early. [Dwork, Lynch & Stockmeyer 1988]
         "clocks" clocks: Switch = false, label "eventually reliable timeouts", when ("protocol", "ben-or");
         /// The number of deliveries after which timeouts are reliable. No process knows this global stabilization time (GST).

@@ -19,7 +19,7 @@ pub struct ScheduleInput {
     /// The number of deliveries before the choice.
     pub at: u32,
     /// The choice.
-    pub what: UserChoice,
+    pub choice: UserChoice,
 }
 
 /// An action that the user can take at a step of the run.
@@ -40,7 +40,7 @@ pub enum UserChoice {
 #[derive(Clone)]
 pub struct Turn {
     /// The delivery.
-    pub what: Delivery,
+    pub delivery: Delivery,
     /// The scheduler that chose the delivery.
     pub by: Chooser,
     /// The state after the delivery.
@@ -75,9 +75,9 @@ pub struct Run {
     /// The execution before the first delivery and after each delivery.
     pub executions: Vec<Execution>,
     /// The number of the user's choices that were applied. The next choice, if any, was impossible.
-    pub made: usize,
+    pub applied_choices: usize,
     /// The reason why that choice was impossible.
-    pub refused: Option<String>,
+    pub rejection: Option<String>,
     /// The scheduler that is in control at the end of the run.
     pub turn: Player,
 }
@@ -107,7 +107,7 @@ impl Run {
     pub fn waits(&self, step: u32) -> [u32; PROCESSES as usize] {
         let mut waits = [step; PROCESSES as usize];
         for (at, turn) in self.turns.iter().take(step as usize).enumerate() {
-            if let Some(wait) = waits.get_mut(turn.what.to.index()) {
+            if let Some(wait) = waits.get_mut(turn.delivery.to.index()) {
                 *wait = step - at as u32 - 1;
             }
         }
@@ -131,8 +131,8 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
             start,
             turns: Vec::new(),
             executions: vec![state_graph.game().start(inputs)],
-            made: 0,
-            refused: None,
+            applied_choices: 0,
+            rejection: None,
             turn: params.player,
         },
         state_graph,
@@ -146,21 +146,21 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
         let step = builder.run.len();
         let own = choices.next_if(|input| input.at == step);
         if let Some(input) = own {
-            if let Err(why) = builder.apply_choice(input.what, params.length as u32) {
-                builder.run.refused =
-                    Some(format!("{} at delivery {step}: {why}", write(input.what)));
+            if let Err(reason) = builder.apply_choice(input.choice, params.length as u32) {
+                builder.run.rejection =
+                    Some(format!("{} at delivery {step}: {reason}", write(input.choice)));
                 break;
             }
-            builder.run.made += 1;
+            builder.run.applied_choices += 1;
             continue;
         }
         // If choices remain for later steps, the scheduler must continue until it reaches them.
         let continues = choices.peek().map_or(step < builder.until, |_| step < TURNS_MAX);
         if !continues || !builder.schedule_next() {
             if let Some(input) = choices.peek() {
-                let what = write(input.what);
-                builder.run.refused =
-                    Some(format!("{what}@{}: the run has only {step} deliveries", input.at));
+                let choice = write(input.choice);
+                builder.run.rejection =
+                    Some(format!("{choice}@{}: the run has only {step} deliveries", input.at));
             }
             break;
         }
@@ -192,14 +192,14 @@ impl RunBuilder<'_> {
         match choice {
             UserChoice::Deliver(to, from) => {
                 let moves = self.state_graph.moves(self.state());
-                let found = moves
-                    .into_iter()
-                    .find(|candidate| (candidate.what.to, candidate.what.from) == (to, from));
+                let found = moves.into_iter().find(|candidate| {
+                    (candidate.delivery.to, candidate.delivery.from) == (to, from)
+                });
                 let Some(found) = found else {
                     return Err(format!("{} cannot happen there", event(to, from)));
                 };
                 self.deliver(&found, Chooser::User);
-                self.run.turn = Player::Hand;
+                self.run.turn = Player::User;
             }
             UserChoice::Play(player) => {
                 self.run.turn = player;
@@ -215,7 +215,7 @@ impl RunBuilder<'_> {
                 let Some(path) = path.filter(by_messages) else {
                     return Err(format!("{value} cannot be decided any more"));
                 };
-                self.run.turn = Player::Hand;
+                self.run.turn = Player::User;
                 self.plan = path.steps.into_iter().map(|step| (step, Chooser::Shortcut)).collect();
                 self.until = self.run.len() + self.plan.len() as u32;
             }
@@ -231,15 +231,19 @@ impl RunBuilder<'_> {
             self.plan_adversary(state);
         }
         if let Some((step, by)) = self.plan.pop_front() {
-            let what = self.state_graph.delivery(state, step);
+            let delivery = self.state_graph.delivery(state, step);
             let edge = self.state_graph.search().graph().action(state, step.action);
-            self.push_turn(what, edge.map_or((step.to, 0), |edge| (edge.to, edge.by.rounds())), by);
+            self.push_turn(
+                delivery,
+                edge.map_or((step.to, 0), |edge| (edge.to, edge.by.rounds())),
+                by,
+            );
             return true;
         }
         let by = match self.run.turn {
-            Player::Hand => return false,
+            Player::User => return false,
             Player::Adversary => Chooser::Adversary,
-            Player::Chance => Chooser::Random,
+            Player::Random => Chooser::Random,
         };
         let moves = self.state_graph.moves(state);
         let Some(pick) = self.pick(&moves, by) else { return false };
@@ -274,13 +278,13 @@ impl RunBuilder<'_> {
         for (at, candidate) in moves.iter().enumerate() {
             let sum: f64 =
                 candidate.edges.iter().map(|edge| self.state_graph.undecided(edge.to)).sum();
-            let chance = sum / candidate.edges.len() as f64;
-            let wait = waits.get(candidate.what.to.index()).copied().unwrap_or(0);
+            let probability = sum / candidate.edges.len() as f64;
+            let wait = waits.get(candidate.delivery.to.index()).copied().unwrap_or(0);
             let better = best.is_none_or(|(_, most, longest)| {
-                chance > most || (chance >= most && wait > longest)
+                probability > most || (probability >= most && wait > longest)
             });
             if better {
-                best = Some((at, chance, wait));
+                best = Some((at, probability, wait));
             }
         }
         best.map(|(at, ..)| at)
@@ -290,15 +294,15 @@ impl RunBuilder<'_> {
         let random = stable_hash(&(self.seed, self.run.len(), 1u8));
         let outcome = (random % candidate.edges.len() as u64) as u32;
         let edge = candidate.edge(outcome);
-        let what = Delivery { outcome, ..candidate.what.clone() };
-        self.push_turn(what, (edge.to, edge.by.rounds()), by);
+        let delivery = Delivery { outcome, ..candidate.delivery.clone() };
+        self.push_turn(delivery, (edge.to, edge.by.rounds()), by);
     }
 
-    fn push_turn(&mut self, what: Delivery, (to, rounds): (u32, u32), by: Chooser) {
+    fn push_turn(&mut self, delivery: Delivery, (to, rounds): (u32, u32), by: Chooser) {
         let before = self.run.turns.last().map_or(0, |turn| turn.shift);
         let mut execution = self.run.executions[self.run.turns.len()].clone();
         let step = self.run.len() + 1;
-        execution.deliver(&what, before, step);
+        execution.deliver(&delivery, before, step);
         let stabilized = self.gst == Some(step);
         let to = if stabilized { self.state_graph.stabilized(to) } else { to };
         if stabilized {
@@ -307,7 +311,7 @@ impl RunBuilder<'_> {
                 .for_each(|node| execution.deliver(&Delivery::clock(NodeId(node)), 0, step));
         }
         self.run.executions.push(execution);
-        self.run.turns.push(Turn { what, by, to, stabilized, shift: before + rounds });
+        self.run.turns.push(Turn { delivery, by, to, stabilized, shift: before + rounds });
     }
 }
 
@@ -318,8 +322,8 @@ pub fn write(choice: UserChoice) -> String {
     match choice {
         UserChoice::Deliver(to, from) => [digit(to), digit(from)].iter().collect(),
         UserChoice::Play(Player::Adversary) => "a".to_owned(),
-        UserChoice::Play(Player::Chance) => "c".to_owned(),
-        UserChoice::Play(Player::Hand) => "h".to_owned(),
+        UserChoice::Play(Player::Random) => "c".to_owned(),
+        UserChoice::Play(Player::User) => "h".to_owned(),
         UserChoice::Decide(value) => format!("d{value}"),
     }
 }
@@ -330,8 +334,8 @@ pub fn read(code: &str) -> Option<UserChoice> {
     let node = |byte: &u8| (b'1'..=b'7').contains(byte).then(|| NodeId(byte - b'1'));
     match code.as_bytes() {
         b"a" => Some(UserChoice::Play(Player::Adversary)),
-        b"c" => Some(UserChoice::Play(Player::Chance)),
-        b"h" => Some(UserChoice::Play(Player::Hand)),
+        b"c" => Some(UserChoice::Play(Player::Random)),
+        b"h" => Some(UserChoice::Play(Player::User)),
         b"d0" => Some(UserChoice::Decide(0)),
         b"d1" => Some(UserChoice::Decide(1)),
         [to, from] if to != from => Some(UserChoice::Deliver(node(to)?, node(from)?)),
@@ -346,7 +350,7 @@ pub fn read_all(text: &str) -> (Vec<ScheduleInput>, Vec<String>) {
     for item in text.split(',').map(str::trim).filter(|item| !item.is_empty()) {
         let read = item.split_once('@').and_then(|(code, at)| {
             let at = at.parse::<u32>().ok().filter(|at| *at < TURNS_MAX)?;
-            Some(ScheduleInput { at, what: read(code)? })
+            Some(ScheduleInput { at, choice: read(code)? })
         });
         match read {
             Some(input) if choices.len() < TURNS_MAX as usize => choices.push(input),
@@ -360,7 +364,7 @@ pub fn read_all(text: &str) -> (Vec<ScheduleInput>, Vec<String>) {
 /// Encodes choices as a link's `ev` value.
 #[must_use]
 pub fn write_all(choices: &[ScheduleInput]) -> String {
-    let candidate = |input: &ScheduleInput| format!("{}@{}", write(input.what), input.at);
+    let candidate = |input: &ScheduleInput| format!("{}@{}", write(input.choice), input.at);
     choices.iter().map(candidate).collect::<Vec<_>>().join(",")
 }
 

@@ -23,7 +23,7 @@ pub struct UndecidedCurves {
     /// The unit that indexes the curves.
     pub after: CurveUnit,
     /// The exact probabilities under a random scheduler.
-    pub chance: Vec<f64>,
+    pub random: Vec<f64>,
     /// The exact probabilities under an adversary that sees everything, including coin tosses, and
     /// only tries to delay the decision.
     pub adversary: Vec<f64>,
@@ -47,7 +47,7 @@ impl UndecidedCurves {
     /// if the protocol has no rounds.
     pub fn of(state_graph: &mut StateGraph, layers: &GraphLayers, params: &Params) -> Option<Self> {
         let start = state_graph.start(params.inputs as u32);
-        let (after, (chance, adversary)) = match params.stabilization_step() {
+        let (after, (random, adversary)) = match params.stabilization_step() {
             _ if !params.has_rounds() => return None,
             None => (CurveUnit::Rounds, by_rounds(state_graph, start)?),
             Some(gst) => (
@@ -55,7 +55,7 @@ impl UndecidedCurves {
                 since_stabilization(state_graph, (layers, start), gst)?,
             ),
         };
-        Some(Self { after, chance, adversary, measured: Vec::new() })
+        Some(Self { after, random, adversary, measured: Vec::new() })
     }
 
     /// Measures up to `runs` more runs on the real state machines. Returns true if more remain.
@@ -65,7 +65,7 @@ impl UndecidedCurves {
         for index in from..(from + runs).min(RUNS) {
             let seed = stable_hash(&(params.seed, index));
             let length = gst.map_or(LENGTH, |gst| u64::from(gst + STABILIZED_MAX));
-            let params = Params { player: Player::Chance, seed, length, ..params.clone() };
+            let params = Params { player: Player::Random, seed, length, ..params.clone() };
             let run = play::play(state_graph, &params, &[]);
             let decided = run.decided_at(state_graph);
             self.measured.push(match (decided, gst) {
@@ -92,23 +92,23 @@ impl UndecidedCurves {
     /// Returns the table row for `after` rounds or deliveries.
     #[must_use]
     pub fn row(&self, after: usize) -> Vec<String> {
-        let what = match self.after {
+        let label = match self.after {
             CurveUnit::Rounds => format!("undecided after {after} rounds"),
             CurveUnit::SinceStabilization => {
                 format!("undecided {} after stabilization", text::deliveries(after as u32))
             }
         };
-        let chance = text::percent(self.chance[after]);
+        let random = text::percent(self.random[after]);
         let measured = format!("measured {} of {}", self.undecided(after), self.runs());
         let adversary = text::percent(self.adversary[after]);
-        vec![what, format!("random order {chance}"), format!("adversary {adversary}"), measured]
+        vec![label, format!("random order {random}"), format!("adversary {adversary}"), measured]
     }
 
     /// Returns the worst-case and the longest measured time to a decision, if every schedule
     /// decides.
     #[must_use]
     pub fn at_most(&self) -> Option<(usize, u32)> {
-        let most = self.adversary.iter().position(|chance| *chance == 0.0)?;
+        let most = self.adversary.iter().position(|probability| *probability == 0.0)?;
         Some((most, self.measured.iter().copied().max().unwrap_or(0)))
     }
 }
@@ -140,19 +140,19 @@ fn since_stabilization(
     let ends: Vec<u32> = states.map(|state| state_graph.stabilized(state)).collect();
     let mut adversary = Vec::new();
     while adversary.last() != Some(&0.0) && adversary.len() <= STABILIZED_MAX as usize {
-        let chances = undecided.probabilities();
-        adversary.push(ends.iter().map(|end| chances[*end as usize]).fold(0.0, f64::max));
+        let probabilities = undecided.probabilities();
+        adversary.push(ends.iter().map(|end| probabilities[*end as usize]).fold(0.0, f64::max));
         undecided.advance();
     }
     let mut spread = StateDistribution::at(state_graph, start);
     (0..gst).for_each(|_| spread.advance());
     spread.stabilize();
-    let mut chance = vec![spread.undecided()];
-    while chance.len() < adversary.len() {
+    let mut random = vec![spread.undecided()];
+    while random.len() < adversary.len() {
         spread.advance();
-        chance.push(spread.undecided());
+        random.push(spread.undecided());
     }
-    Some((chance, adversary))
+    Some((random, adversary))
 }
 
 /// The probability of each state under a random scheduler.

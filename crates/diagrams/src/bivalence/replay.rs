@@ -20,8 +20,8 @@ pub fn replay(model: &str, run: &Witness) -> Option<String> {
     for (_, event) in &run.events {
         match &event.what {
             EventKind::Arrival(message, None) => {
-                let what = UserChoice::Deliver(event.node, message.from);
-                choices.push(ScheduleInput { at: choices.len() as u32, what });
+                let choice = UserChoice::Deliver(event.node, message.from);
+                choices.push(ScheduleInput { at: choices.len() as u32, choice });
             }
             EventKind::Absence => crashed = format!("p{}", event.node.0 + 1),
             EventKind::Result => {}

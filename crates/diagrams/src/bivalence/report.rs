@@ -24,7 +24,7 @@ pub struct ReportInput<'a> {
     /// The run.
     pub run: &'a Run,
     /// The probability that a run is still undecided, once it has been computed.
-    pub odds: Option<&'a UndecidedCurves>,
+    pub curves: Option<&'a UndecidedCurves>,
     /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
     /// The playhead, in deliveries.
@@ -69,9 +69,10 @@ impl ReportInput<'_> {
             return Headline::of(decided, "Blocked", sentence);
         }
         let valency = self.state_graph.valency(self.run.state(self.now));
-        let endless = self.snapshot.endless.is_some() && !self.params.has_coin_or_oracle();
-        let outlook = if endless { " A run without a decision exists." } else { "" };
-        let sentence = format!("After {count}, {}.{outlook}", describe_valency(valency));
+        let can_run_forever =
+            self.snapshot.fair_cycle_length.is_some() && !self.params.has_coin_or_oracle();
+        let cycle_note = if can_run_forever { " A run without a decision exists." } else { "" };
+        let sentence = format!("After {count}, {}.{cycle_note}", describe_valency(valency));
         let title = if valency == Valency::Bivalent { "Still bivalent" } else { "Not decided yet" };
         let tone = if self.now == 0 { Tone::Waiting } else { Tone::Measured };
         Headline::new(tone, title, sentence).explained_by(decided.id)
@@ -85,7 +86,7 @@ impl ReportInput<'_> {
     pub fn explanation(&self) -> Option<Explanation> {
         let is_flp = self.params.protocol == Protocol::BenOr
             && self.params.player == Player::Adversary
-            && self.params.crashed == CrashedProcess::Nobody
+            && self.params.crashed == CrashedProcess::None
             && !self.params.has_coin_or_oracle();
         if !is_flp || self.began_bivalent() {
             return None;
@@ -121,8 +122,8 @@ impl ReportInput<'_> {
     fn round(&self) -> Option<u32> {
         let (at, _) = self.first_decision()?;
         let mut notes = self.run.executions.get(at as usize)?.notes().iter();
-        let (who, _) = notes.find(|(_, note)| matches!(note, Note::Decided(_)))?;
-        let began = notes.filter(|(node, _)| node == who).find_map(|(_, note)| match note {
+        let (process, _) = notes.find(|(_, note)| matches!(note, Note::Decided(_)))?;
+        let began = notes.filter(|(node, _)| node == process).find_map(|(_, note)| match note {
             Note::Began(round) => Some(*round),
             _ => None,
         });
@@ -133,19 +134,20 @@ impl ReportInput<'_> {
         let id = "decided";
         let count = text::deliveries(self.now);
         if let Some((at, value)) = self.first_decision() {
-            let why = format!("After {}, the first process decided {value}.", text::deliveries(at));
+            let reason =
+                format!("After {}, the first process decided {value}.", text::deliveries(at));
             let since = Some(Time::s(at.into()));
-            return Verdict::new(id, format!("decided {value}"), VerdictStatus::Holds, why)
+            return Verdict::new(id, format!("decided {value}"), VerdictStatus::Holds, reason)
                 .since(since);
         }
         if self.is_blocked() {
-            let why = "No process has decided, and no message in flight can be processed. The \
+            let reason = "No process has decided, and no message in flight can be processed. The \
                        running processes wait forever."
                 .to_owned();
-            return Verdict::new(id, "blocked", VerdictStatus::Violated, why);
+            return Verdict::new(id, "blocked", VerdictStatus::Violated, reason);
         }
         let state = self.run.state(self.now);
-        let why = match self.snapshot.endless {
+        let reason = match self.snapshot.fair_cycle_length {
             Some(_) if self.params.stabilization_step().is_some() => format!(
                 "No process has decided after {count}. As long as {} cannot be trusted, the run can stay undecided.",
                 self.state_graph.game().oracle_name()
@@ -161,7 +163,7 @@ impl ReportInput<'_> {
                 describe_valency(self.state_graph.valency(state))
             ),
         };
-        Verdict::new(id, "undecided", VerdictStatus::Unknown, why)
+        Verdict::new(id, "undecided", VerdictStatus::Unknown, reason)
     }
 
     fn agreement(&self) -> Verdict {
@@ -169,13 +171,13 @@ impl ReportInput<'_> {
         let split = (0..=self.now)
             .find(|step| self.state_graph.decided(self.run.state(*step)) == BOTH_DECIDED);
         if let Some(at) = split {
-            let why = "One process has decided 0 and another 1. A process that waits for only one other input cannot know the third.".to_owned();
+            let reason = "One process has decided 0 and another 1. A process that waits for only one other input cannot know the third.".to_owned();
             let since = Some(Time::s(at.into()));
             let label = "two decided differently".to_owned();
-            return Verdict::new(id, label, VerdictStatus::Violated, why).since(since);
+            return Verdict::new(id, label, VerdictStatus::Violated, reason).since(since);
         }
-        let why = "No two processes have decided differently.".to_owned();
-        Verdict::new(id, "agreement", VerdictStatus::Holds, why)
+        let reason = "No two processes have decided differently.".to_owned();
+        Verdict::new(id, "agreement", VerdictStatus::Holds, reason)
     }
 
     fn validity(&self) -> Verdict {
@@ -185,13 +187,14 @@ impl ReportInput<'_> {
         let decided = self.state_graph.decided(self.run.state(self.now));
         let wrong = (0..2u8).find(|value| decided >> value & 1 == 1 && !proposed(*value));
         if let Some(value) = wrong {
-            let why =
+            let reason =
                 format!("A process decided {value}, but the inputs are {}.", text::inputs(inputs));
             let label = "decided value was not an input".to_owned();
-            return Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(Time::ZERO));
+            return Verdict::new(id, label, VerdictStatus::Violated, reason)
+                .since(Some(Time::ZERO));
         }
-        let why = "Every value decided so far was the input of some process.".to_owned();
-        Verdict::new(id, "validity", VerdictStatus::Holds, why)
+        let reason = "Every value decided so far was the input of some process.".to_owned();
+        Verdict::new(id, "validity", VerdictStatus::Holds, reason)
     }
 
     fn fair(&self) -> Verdict {
@@ -199,22 +202,23 @@ impl ReportInput<'_> {
         let alive = |index: &usize| !self.snapshot.summaries[*index].dead;
         let longest =
             (0..usize::from(PROCESSES)).filter(alive).max_by_key(|at| self.snapshot.waits[*at]);
-        let (who, wait) = longest.map_or((0, 0), |at| (at, self.snapshot.waits[at]));
+        let (process, wait) = longest.map_or((0, 0), |at| (at, self.snapshot.waits[at]));
         let oldest = self.oldest();
-        let own = name(NodeId(who as u8));
-        let stopped = self.snapshot.summaries[who].decided.is_some() || self.is_blocked();
+        let process_name = name(NodeId(process as u8));
+        let stopped = self.snapshot.summaries[process].decided.is_some() || self.is_blocked();
         if wait > FAIR_WAIT_MAX && !stopped {
-            let why = format!("{own} has not taken a step for {}.", text::deliveries(wait));
-            let label = format!("{own} is being starved");
-            return Verdict::new(id, label, VerdictStatus::Violated, why);
+            let reason =
+                format!("{process_name} has not taken a step for {}.", text::deliveries(wait));
+            let label = format!("{process_name} is being starved");
+            return Verdict::new(id, label, VerdictStatus::Violated, reason);
         }
-        let crashes = u32::from(self.params.crashed != CrashedProcess::Nobody);
-        let why = format!(
+        let crashes = u32::from(self.params.crashed != CrashedProcess::None);
+        let reason = format!(
             "Crashes: {crashes}. Lost messages: 0. No process is waiting longer than {}, and the oldest relevant message is {} old. An obsolete message counts as delivered at once and is ignored.",
             text::deliveries(wait),
             text::deliveries(oldest)
         );
-        Verdict::new(id, "fair so far", VerdictStatus::Holds, why)
+        Verdict::new(id, "fair so far", VerdictStatus::Holds, reason)
     }
 
     /// Returns the age of the oldest message, in deliveries.
@@ -230,7 +234,7 @@ impl ReportInput<'_> {
         let kept = kept.take_while(|valency| **valency == Valency::Bivalent).count();
         let by_user = self.run.turns.iter().take(self.now as usize);
         let by_user = by_user.filter(|turn| turn.by == Chooser::User).count();
-        let crashes = u32::from(self.params.crashed != CrashedProcess::Nobody);
+        let crashes = u32::from(self.params.crashed != CrashedProcess::None);
         let count = |id, label, count: u32| Metric::count(id, label, count.into());
         let of = format!("of {}", self.run.len());
         let mut metrics = vec![
@@ -264,21 +268,22 @@ impl ReportInput<'_> {
     /// Returns the number of suspicions so far, and the number of those that were false.
     fn suspicions(&self) -> [usize; 2] {
         let turns = self.run.turns.iter().take(self.now as usize);
-        let whom: Vec<NodeId> = turns.filter_map(|turn| suspected(turn.what.from)).collect();
-        let is_up = |whom: &&NodeId| !self.snapshot.summaries[whom.index()].dead;
-        [whom.len(), whom.iter().filter(is_up).count()]
+        let suspects: Vec<NodeId> =
+            turns.filter_map(|turn| suspected(turn.delivery.from)).collect();
+        let is_up = |suspect: &&NodeId| !self.snapshot.summaries[suspect.index()].dead;
+        [suspects.len(), suspects.iter().filter(is_up).count()]
     }
 
     /// Adds the probability of being undecided after four rounds, or the longest time to a
     /// decision.
     fn add_probability_metrics(&self, metrics: &mut Vec<Metric>) {
-        let Some(odds) = self.odds else { return };
+        let Some(curves) = self.curves else { return };
         // If the game bounds the lead in rounds, both schedulers choose only within that bound.
         let is_bounded = self.state_graph.game().max_round_lead().is_some();
         let among = if is_bounded { "processes at most one round apart" } else { "exact" };
-        let runs = odds.runs();
+        let runs = curves.runs();
         if let (CurveUnit::SinceStabilization, Some((most, measured))) =
-            (odds.after, odds.at_most())
+            (curves.after, curves.at_most())
         {
             let count = |id, label, count| Metric::count(id, label, count).unit("deliveries");
             metrics.push(count("settled", "time to decide, worst case", most as u64).note(among));
@@ -289,12 +294,12 @@ impl ReportInput<'_> {
         let exact = |id, label, share: f64| {
             Metric::new(id, label, Some(share * 100.0)).unit("%").note(among)
         };
-        let measured = (odds.undecided(4) as u64, runs as u64);
+        let measured = (curves.undecided(4) as u64, runs as u64);
         let measured = Metric::percent("measured", "undecided after 4 rounds, measured", measured);
         metrics.extend([
-            exact("chance", "undecided after 4 rounds, random order", odds.chance[4]).decimals(1),
+            exact("chance", "undecided after 4 rounds, random order", curves.random[4]).decimals(1),
             measured.decimals(1).note(format!("of {runs}")),
-            exact("adversary", "undecided after 4 rounds, adversary", odds.adversary[4])
+            exact("adversary", "undecided after 4 rounds, adversary", curves.adversary[4])
                 .decimals(1),
         ]);
     }
@@ -315,8 +320,8 @@ impl ReportInput<'_> {
         }
         for (at, turn) in self.run.turns.iter().enumerate() {
             if turn.stabilized {
-                let whom = self.state_graph.game().oracle_name();
-                let label = format!("{whom} can be trusted from here");
+                let oracle = self.state_graph.game().oracle_name();
+                let label = format!("{oracle} can be trusted from here");
                 marks.push(Mark { at: Time::s(at as u64 + 1), kind: MarkKind::Heal, label });
             }
         }
@@ -327,7 +332,7 @@ impl ReportInput<'_> {
     pub fn user_marks(&self) -> Vec<Mark> {
         let turns = self.run.turns.iter().enumerate();
         let chosen = turns.filter(|(_, turn)| turn.by == Chooser::User).map(|(at, turn)| {
-            let label = super::game::event(turn.what.to, turn.what.from);
+            let label = super::game::event(turn.delivery.to, turn.delivery.from);
             Mark { at: Time::s(at as u64 + 1), kind: MarkKind::Act, label }
         });
         chosen.collect()

@@ -35,7 +35,7 @@ pub struct PlayedRun {
     pub layers: GraphLayers,
     /// The probability that a run is still undecided. It is computed after the first frame is
     /// drawn.
-    pub odds: Option<UndecidedCurves>,
+    pub curves: Option<UndecidedCurves>,
 }
 
 impl Schedule {
@@ -62,7 +62,7 @@ impl Schedule {
         let same_stabilization = params.stabilization_step() == self.params.stabilization_step();
         (self.params, self.choices) = (params.clone(), choices);
         if let Some(played) = &mut self.played {
-            played.odds = played.odds.take().filter(|_| same_stabilization);
+            played.curves = played.curves.take().filter(|_| same_stabilization);
             self.play();
         }
     }
@@ -89,10 +89,10 @@ impl Schedule {
 
     /// Returns true if the user chooses the next delivery.
     pub fn is_users_turn(&self) -> bool {
-        let hand = |played: &PlayedRun| {
-            played.run.turn == Player::Hand && self.step_now() == played.run.len()
+        let awaits_user = |played: &PlayedRun| {
+            played.run.turn == Player::User && self.step_now() == played.run.len()
         };
-        self.played.as_ref().is_some_and(hand)
+        self.played.as_ref().is_some_and(awaits_user)
     }
 
     /// Returns the fingerprint of the deliveries, suspicions and decisions. Delivery N happens at
@@ -101,8 +101,8 @@ impl Schedule {
         let mut fingerprint = Fingerprint::default();
         let Some(PlayedRun { run, .. }) = &self.played else { return fingerprint };
         let steps = (1..).map(Time::s).zip(run.turns.iter().zip(&run.executions[1..]));
-        for (at, (turn, after)) in steps.filter(|(_, (turn, _))| !turn.what.is_clock()) {
-            let (from, to) = (turn.what.from, turn.what.to);
+        for (at, (turn, after)) in steps.filter(|(_, (turn, _))| !turn.delivery.is_clock()) {
+            let (from, to) = (turn.delivery.from, turn.delivery.to);
             let event = match game::suspected(from) {
                 Some(of) => ObservedEvent::Suspicion { by: to, of, suspected: true },
                 None => ObservedEvent::Delivered { from, to, sent: Time::ZERO },
@@ -133,15 +133,15 @@ impl Schedule {
     fn play(&mut self) {
         let run = play::play(&mut self.state_graph, &self.params, &self.choices);
         self.at = self.at.min(Time::s(run.len().into()));
-        let (layers, odds) = match self.played.take() {
-            Some(played) if played.run.inputs == run.inputs => (played.layers, played.odds),
+        let (layers, curves) = match self.played.take() {
+            Some(played) if played.run.inputs == run.inputs => (played.layers, played.curves),
             _ => (GraphLayers::of(&self.state_graph, run.start), None),
         };
-        self.played = Some(PlayedRun { run, layers, odds });
+        self.played = Some(PlayedRun { run, layers, curves });
     }
 
-    fn refused(&self) -> Option<&String> {
-        self.played.as_ref()?.run.refused.as_ref()
+    fn rejection(&self) -> Option<&String> {
+        self.played.as_ref()?.run.rejection.as_ref()
     }
 }
 
@@ -202,23 +202,23 @@ impl RunTrait for Schedule {
     }
 
     /// Applies a choice before a delivery, and rebuilds the rest of the run.
-    fn intervene(&mut self, ScheduleInput { at, what }: ScheduleInput) -> Result<(), String> {
+    fn intervene(&mut self, ScheduleInput { at, choice }: ScheduleInput) -> Result<(), String> {
         if self.played.is_none() {
             return Err("The graph is still being searched.".to_owned());
         }
-        let delivers = matches!(what, UserChoice::Deliver(..));
+        let delivers = matches!(choice, UserChoice::Deliver(..));
         let (before, moment) = (self.choices.clone(), self.at);
         self.choices.retain(|input| {
             input.at < at
-                || (delivers && input.at == at && matches!(input.what, UserChoice::Play(_)))
+                || (delivers && input.at == at && matches!(input.choice, UserChoice::Play(_)))
         });
-        self.choices.push(ScheduleInput { at, what });
+        self.choices.push(ScheduleInput { at, choice });
         self.at = Time::s(at.into());
         self.play();
-        if let Some(why) = self.refused().cloned() {
+        if let Some(reason) = self.rejection().cloned() {
             (self.choices, self.at) = (before, moment);
             self.play();
-            return Err(format!("{why}."));
+            return Err(format!("{reason}."));
         }
         if delivers {
             self.seek(Time::s(u64::from(at) + 1));
@@ -235,11 +235,11 @@ impl RunTrait for Schedule {
     }
 
     fn warnings(&self, _notation: &ScheduleNotation) -> Vec<Warning> {
-        let refused = self.refused().map(|why| {
-            let message = format!("{why}. The run is shown up to that point.");
+        let rejection = self.rejection().map(|reason| {
+            let message = format!("{reason}. The run is shown up to that point.");
             Warning { key: "ev".to_owned(), message }
         });
-        refused.into_iter().collect()
+        rejection.into_iter().collect()
     }
 }
 
@@ -263,15 +263,15 @@ impl Notation for ScheduleNotation {
     }
 
     fn read(&self, code: &str, now: Time) -> Result<ScheduleInput, String> {
-        let (what, at) = code.split_once('@').unwrap_or((code, ""));
+        let (choice, at) = code.split_once('@').unwrap_or((code, ""));
         let now = step_of(now);
         let at = at.parse().unwrap_or(now).min(now);
-        let what = play::read(what).ok_or_else(|| format!("\"{code}\" cannot be done now"))?;
-        Ok(ScheduleInput { at, what })
+        let choice = play::read(choice).ok_or_else(|| format!("\"{code}\" cannot be done now"))?;
+        Ok(ScheduleInput { at, choice })
     }
 
     fn write(&self, input: &ScheduleInput) -> String {
-        play::write(input.what)
+        play::write(input.choice)
     }
 
     fn time_of(&self, input: &ScheduleInput) -> Time {

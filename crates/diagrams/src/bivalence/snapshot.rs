@@ -29,7 +29,7 @@ pub struct Snapshot {
     /// For each process, the number of deliveries since its last step.
     pub waits: [u32; PROCESSES as usize],
     /// The explanation of the selected pending delivery.
-    pub why: Option<DelayExplanation>,
+    pub delay: Option<DelayExplanation>,
     /// Two deliveries that commute.
     pub diamond: Option<Diamond>,
     /// The valency of each of the eight initial configurations.
@@ -38,7 +38,7 @@ pub struct Snapshot {
     pub start: u32,
     /// The length in deliveries of a fair cycle of bivalent configurations, if one is reachable.
     /// Such a cycle lets the run continue forever.
-    pub endless: Option<u32>,
+    pub fair_cycle_length: Option<u32>,
 }
 
 /// One row of the schedule tree: a configuration of the run and the deliveries possible in it.
@@ -69,7 +69,7 @@ pub struct ConfigStatus {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
     /// The delivery.
-    pub what: Delivery,
+    pub delivery: Delivery,
     /// The status of the configuration after the delivery.
     pub status: ConfigStatus,
     /// True if the delivery causes a coin toss.
@@ -80,7 +80,7 @@ impl Branch {
     /// Returns the receiver and the sender.
     #[must_use]
     pub fn pair(&self) -> Endpoints {
-        (self.what.to, self.what.from)
+        (self.delivery.to, self.delivery.from)
     }
 }
 
@@ -131,7 +131,7 @@ impl StateGraph {
                 },
             },
             tossed: candidate.edges.len() > 1,
-            what: candidate.what,
+            delivery: candidate.delivery,
         };
         moves.into_iter().map(branch).collect()
     }
@@ -150,8 +150,8 @@ impl StateGraph {
         let execution = &run.executions[step as usize];
         let state = run.state(step);
         let pending = levels.last().map_or(&[][..], |level| &level.branches);
-        let why = self.why(state, pending, picked);
-        let around = why.as_ref().map(|why| why.pair);
+        let delay = self.explain_delay(state, pending, picked);
+        let around = delay.as_ref().map(|delay| delay.pair);
         Snapshot {
             step,
             trail: (0..=step).map(|at| self.valency(run.state(at))).collect(),
@@ -161,14 +161,14 @@ impl StateGraph {
             diamond: self.diamond(state, around),
             inputs: (0..1 << PROCESSES).map(|inputs| self.valency(self.start(inputs))).collect(),
             start: run.inputs,
-            endless: self.endless(state),
-            why,
+            fair_cycle_length: self.fair_cycle_length(state),
+            delay,
             levels,
         }
     }
 
     /// Returns the length in deliveries of a fair bivalent cycle, if one is reachable.
-    fn endless(&self, state: u32) -> Option<u32> {
+    fn fair_cycle_length(&self, state: u32) -> Option<u32> {
         let path = self.valencies()?.bivalent_lasso(self.search().graph(), state, PROCESSES)?;
         Some((path.steps.len() - path.cycle?) as u32)
     }
@@ -178,13 +178,13 @@ impl StateGraph {
         let branches = self.branches(state);
         let turn = run.turns.get(step as usize).filter(|_| !last);
         let taken = turn.and_then(|turn| {
-            let pair = (turn.what.to, turn.what.from);
+            let pair = (turn.delivery.to, turn.delivery.from);
             branches.iter().position(|branch| branch.pair() == pair).map(|at| (at, turn.by))
         });
         Level { step, state, status: self.status(state), branches, taken }
     }
 
-    fn why(
+    fn explain_delay(
         &mut self,
         state: u32,
         pending: &[Branch],
@@ -194,25 +194,26 @@ impl StateGraph {
         let own = picked.and_then(|pair| pending.iter().find(|branch| branch.pair() == pair));
         let branch = own.or_else(|| pending.iter().find(waits)).or_else(|| pending.first())?;
         let pair = branch.pair();
-        let mut why = DelayExplanation { pair, now: branch.status, path: Vec::new(), late: false };
+        let mut delay =
+            DelayExplanation { pair, now: branch.status, path: Vec::new(), late: false };
         if !waits(&branch) || self.valency(state) != Valency::Bivalent || branch.tossed {
-            return Some(why);
+            return Some(delay);
         }
-        let event = self.find(state, &branch.what)?.edges[0].action;
+        let event = self.find(state, &branch.delivery)?.edges[0].action;
         let waits = self.bivalent_extension(state, event)?;
         for (from, step) in waits.schedule.moves().collect::<Vec<_>>() {
-            let what = self.delivery(from, step);
-            why.path.push(((what.to, what.from), self.status(step.to)));
+            let delivery = self.delivery(from, step);
+            delay.path.push(((delivery.to, delivery.from), self.status(step.to)));
         }
         // A clock that becomes reliable is not a message that could be delivered first.
         let kept = |(pair, status): &(Endpoints, ConfigStatus)| {
             pair.0 != pair.1 && status.valency == Valency::Bivalent
         };
-        if !why.path.iter().all(kept) {
-            why.path.clear();
+        if !delay.path.iter().all(kept) {
+            delay.path.clear();
         }
-        why.late = waits.late;
-        Some(why)
+        delay.late = waits.late;
+        Some(delay)
     }
 
     /// Finds two events that commute, including `around` if possible.
@@ -220,13 +221,17 @@ impl StateGraph {
         let moves = self.moves(state);
         let plain: Vec<&Move> =
             moves.iter().filter(|candidate| candidate.edges.len() == 1).collect();
-        let is = |candidate: &&&Move| around == Some((candidate.what.to, candidate.what.from));
-        let firsts = plain.iter().filter(is).chain(plain.iter().filter(|candidate| !is(candidate)));
-        let pairs = firsts.flat_map(|a| plain.iter().map(move |b| (*a, *b)));
-        for (a, b) in pairs.filter(|(a, b)| a.what.to != b.what.to) {
+        let is_selected =
+            |candidate: &&&Move| around == Some((candidate.delivery.to, candidate.delivery.from));
+        let preferred = plain
+            .iter()
+            .filter(is_selected)
+            .chain(plain.iter().filter(|candidate| !is_selected(candidate)));
+        let pairs = preferred.flat_map(|a| plain.iter().map(move |b| (*a, *b)));
+        for (a, b) in pairs.filter(|(a, b)| a.delivery.to != b.delivery.to) {
             let (left, right) = (a.edges[0].to, b.edges[0].to);
             let (Some(then_b), Some(then_a)) =
-                (self.find(left, &b.what), self.find(right, &a.what))
+                (self.find(left, &b.delivery), self.find(right, &a.delivery))
             else {
                 continue;
             };
@@ -234,7 +239,7 @@ impl StateGraph {
                 continue;
             }
             return Some(Diamond {
-                events: [(a.what.to, a.what.from), (b.what.to, b.what.from)],
+                events: [(a.delivery.to, a.delivery.from), (b.delivery.to, b.delivery.from)],
                 sides: [self.status(left), self.status(right)],
                 end: self.status(then_b.edges[0].to),
                 same: then_b.edges[0].to == then_a.edges[0].to,

@@ -30,7 +30,7 @@ pub struct StateGraph {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
     /// The delivery.
-    pub what: Delivery,
+    pub delivery: Delivery,
     /// One edge for each outcome of the coin, or a single edge if no coin is tossed.
     pub edges: Vec<Edge>,
 }
@@ -120,13 +120,13 @@ impl StateGraph {
     /// Returns the number of rounds that all processes have completed, not counting rounds that the
     /// graph has already subtracted.
     pub fn completed_rounds(&mut self, state: u32) -> u32 {
-        let words = self.search.state(state);
-        self.search.model_mut().completed_rounds(&words)
+        let encoded = self.search.state(state);
+        self.search.model_mut().completed_rounds(&encoded)
     }
 
     /// Returns the possible deliveries in a state, sorted by receiver and sender.
     pub fn moves(&mut self, state: u32) -> Vec<Move> {
-        let words = self.search.state(state);
+        let encoded = self.search.state(state);
         let edges: Vec<Edge> = self.search.graph().actions(state).collect();
         let mut moves: Vec<Move> = Vec::new();
         for edge in edges {
@@ -139,12 +139,14 @@ impl StateGraph {
                 }
                 continue;
             }
-            let what = self.search.model_mut().delivery(&words, edge.action);
-            moves.push(Move { what, edges: vec![edge] });
+            let delivery = self.search.model_mut().delivery(&encoded, edge.action);
+            moves.push(Move { delivery, edges: vec![edge] });
         }
-        machine::sort_by_key(&mut moves, |candidate| (candidate.what.to, candidate.what.from));
+        machine::sort_by_key(&mut moves, |candidate| {
+            (candidate.delivery.to, candidate.delivery.from)
+        });
         // Of several messages to the dealer of the common coin, the earliest goes first.
-        moves.dedup_by_key(|candidate| (candidate.what.to, candidate.what.from));
+        moves.dedup_by_key(|candidate| (candidate.delivery.to, candidate.delivery.from));
         moves
     }
 
@@ -229,15 +231,15 @@ impl StateGraph {
 
     /// Returns the delivery that a step of a schedule performs.
     pub fn delivery(&mut self, from: u32, step: Step) -> Delivery {
-        let words = self.search.state(from);
-        self.search.model_mut().delivery(&words, step.action)
+        let encoded = self.search.state(from);
+        self.search.model_mut().delivery(&encoded, step.action)
     }
 
     /// Returns the move in `state` that has the same receiver and sender as `like`.
     pub fn find(&mut self, state: u32, like: &Delivery) -> Option<Move> {
-        self.moves(state)
-            .into_iter()
-            .find(|candidate| (candidate.what.to, candidate.what.from) == (like.to, like.from))
+        self.moves(state).into_iter().find(|candidate| {
+            (candidate.delivery.to, candidate.delivery.from) == (like.to, like.from)
+        })
     }
 }
 

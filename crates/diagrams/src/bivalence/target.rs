@@ -35,7 +35,7 @@ targets! {
         /// An initial configuration, by the input digits of the processes.
         Inputs(&'a str) = "in",
         /// A sample of the chart of undecided runs, by number of deliveries.
-        Odds(usize) = "odds",
+        Probability(usize) = "odds",
         /// The overview of the whole run.
         Trail = "trail",
         /// The graph of all configurations.
@@ -69,7 +69,7 @@ impl Field<'_> for ScheduleInput {
 
     fn read(text: &str) -> Option<Self> {
         let (code, at) = text.split_once('@')?;
-        Some(Self { at: u32::read(at)?, what: play::read(code)? })
+        Some(Self { at: u32::read(at)?, choice: play::read(code)? })
     }
 }
 
@@ -104,7 +104,7 @@ impl TargetContext<'_> {
     /// message and receiver of a delivery.
     pub fn related(&self, target: &Target) -> Vec<Target> {
         if let Some(RunTarget::Message(id)) = target.decode() {
-            return self.in_flight(id).filter(|message| message.now).map_or_else(
+            return self.in_flight(id).filter(|message| message.is_ready).map_or_else(
                 Vec::new,
                 |message| {
                     vec![BivalenceTarget::Pending(Deliverable(message.to, message.from)).into()]
@@ -118,7 +118,7 @@ impl TargetContext<'_> {
         match target.decode() {
             Some(BivalenceTarget::Process(process)) => to(NodeId(process)).map(message).collect(),
             Some(BivalenceTarget::Pending(Deliverable(receiver, sender))) => {
-                let own = to(receiver).filter(|message| message.from == sender && message.now);
+                let own = to(receiver).filter(|message| message.from == sender && message.is_ready);
                 own.map(message).chain([BivalenceTarget::Process(receiver.0).into()]).collect()
             }
             _ => Vec::new(),
@@ -128,7 +128,7 @@ impl TargetContext<'_> {
     fn pending(&self, (to, from): Endpoints) -> Option<String> {
         let branches = &self.snapshot.levels.last()?.branches;
         let branch = branches.iter().find(|branch| branch.pair() == (to, from))?;
-        let payload = match branch.what.payload.as_str() {
+        let payload = match branch.delivery.payload.as_str() {
             "" => String::new(),
             payload => format!(" Message from {}: {}.", name(from), text::paraphrase(payload)),
         };
@@ -168,7 +168,7 @@ impl TargetContext<'_> {
         let message = self.in_flight(id)?;
         let (from, to) = (name(message.from), name(message.to));
         let age = text::deliveries(self.snapshot.step - message.since);
-        let now = if message.now {
+        let now = if message.is_ready {
             "It can arrive now.".to_owned()
         } else {
             format!("{to} processes it in a later phase.")

@@ -28,7 +28,7 @@ impl TaskChecker<'_> {
     pub fn all(&self) -> [(&'static str, bool); 5] {
         [
             ("twelve", self.twelve()),
-            ("endless", self.endless()),
+            ("endless", self.has_fair_cycle()),
             ("shortest", self.shortest()),
             ("wait", self.delayed_critical_message()),
             ("beat", self.caused_disagreement()),
@@ -53,7 +53,7 @@ impl TaskChecker<'_> {
 
     /// Returns true if the run contains a cycle of bivalent configurations in which every process
     /// takes a step. Such a cycle can repeat forever.
-    fn endless(&self) -> bool {
+    fn has_fair_cycle(&self) -> bool {
         let mut from = self.now;
         // Examine the longest stretch of bivalent configurations that ends at each step.
         for end in (0..=self.now).rev().filter(|end| self.bivalent(*end)) {
@@ -63,7 +63,7 @@ impl TaskChecker<'_> {
             }
             let mut movers = 0u32;
             for start in (from..end).rev() {
-                movers |= 1 << self.run.turns[start as usize].what.to.0;
+                movers |= 1 << self.run.turns[start as usize].delivery.to.0;
                 let all = (1u32 << PROCESSES) - 1;
                 if self.run.state(start) == self.run.state(end) && movers & all == all {
                     return true;
@@ -109,7 +109,7 @@ impl TaskChecker<'_> {
                         break;
                     }
                     let turn = &self.run.turns[later as usize];
-                    if turn.what.to.0 == receiver {
+                    if turn.delivery.to.0 == receiver {
                         return true;
                     }
                 }

@@ -89,31 +89,31 @@ pub fn noun((to, from): Endpoints) -> String {
 
 /// Returns a two-line caption on why an event must be delayed, or on its effect.
 #[must_use]
-pub fn why(why: &DelayExplanation, now: ConfigStatus) -> [String; 2] {
-    let name = event(why.pair.0, why.pair.1);
-    let made = if suspected(why.pair.1).is_some() { "Made" } else { "Delivered" };
-    let only = short(why.now.valency);
-    match (now.valency, why.now.valency) {
-        _ if why.now.decided != 0 && why.path.is_empty() => {
-            [format!("{made} now, {name} decides {}.", why.now.decided >> 1), String::new()]
+pub fn delay_caption(delay: &DelayExplanation, now: ConfigStatus) -> [String; 2] {
+    let name = event(delay.pair.0, delay.pair.1);
+    let verb = if suspected(delay.pair.1).is_some() { "Made" } else { "Delivered" };
+    let only = short(delay.now.valency);
+    match (now.valency, delay.now.valency) {
+        _ if delay.now.decided != 0 && delay.path.is_empty() => {
+            [format!("{verb} now, {name} decides {}.", delay.now.decided >> 1), String::new()]
         }
         (Valency::Bivalent, Valency::Bivalent) => {
-            [format!("{made} now, both decisions stay possible:"), "no delay is needed.".to_owned()]
+            [format!("{verb} now, both decisions stay possible:"), "no delay is needed.".to_owned()]
         }
-        (Valency::Bivalent, _) if why.path.is_empty() => {
-            [format!("{made} now, it leaves {only} possible."), String::new()]
+        (Valency::Bivalent, _) if delay.path.is_empty() => {
+            [format!("{verb} now, it leaves {only} possible."), String::new()]
         }
         (Valency::Bivalent, _) => {
             let first: Vec<String> =
-                why.path.iter().map(|((to, from), _)| event(*to, *from)).collect();
-            let first = if why.late { &first[..] } else { &first[..first.len() - 1] };
+                delay.path.iter().map(|((to, from), _)| event(*to, *from)).collect();
+            let first = if delay.late { &first[..] } else { &first[..first.len() - 1] };
             let first = match first {
                 [] => "Another message".to_owned(),
-                [one] => one.clone(),
-                [one, rest @ ..] => format!("{one} and {} more", rest.len()),
+                [earliest] => earliest.clone(),
+                [earliest, rest @ ..] => format!("{earliest} and {} more", rest.len()),
             };
             [
-                format!("{made} now, {only} can be decided."),
+                format!("{verb} now, {only} can be decided."),
                 format!("With {first} first, both can."),
             ]
         }
@@ -147,18 +147,18 @@ pub fn chain(order: &[u32], valencies: &[Valency], turning: Option<usize>) -> [S
 
 /// Returns a two-line caption for the probability curves.
 #[must_use]
-pub fn odds(odds: &UndecidedCurves) -> [String; 2] {
-    let last = odds.adversary.len() - 1;
-    match (odds.after, odds.at_most()) {
+pub fn probability_caption(curves: &UndecidedCurves) -> [String; 2] {
+    let last = curves.adversary.len() - 1;
+    match (curves.after, curves.at_most()) {
         (CurveUnit::SinceStabilization, Some((most, measured))) => [
             format!("Every schedule decides within {}.", deliveries(most as u32)),
-            format!("Of {} runs the longest took {measured}.", odds.runs()),
+            format!("Of {} runs the longest took {measured}.", curves.runs()),
         ],
         _ => {
-            let (half, end) = (odds.adversary[last / 2], odds.adversary[last]);
+            let (half, end) = (curves.adversary[last / 2], curves.adversary[last]);
             let first = format!(
                 "In random order, {} are undecided after {last} rounds.",
-                percent(odds.chance[last])
+                percent(curves.random[last])
             );
             let second = match percent(end) {
                 _ if end >= 1.0 => "With an adversary, all runs are.".to_owned(),
@@ -196,8 +196,8 @@ pub fn paraphrase(payload: &str) -> String {
 
 /// Explains the legend symbol of a configuration.
 #[must_use]
-pub fn meaning(sign: &str) -> &'static str {
-    match sign {
+pub fn meaning(symbol: &str) -> &'static str {
+    match symbol {
         "both" => "Some schedules from here decide 0, others 1: the configuration is bivalent.",
         "zero" => "Whatever arrives next, only 0 can be decided from here.",
         "one" => "Whatever arrives next, only 1 can be decided from here.",
@@ -233,12 +233,12 @@ pub fn percent(share: f64) -> String {
 pub fn choice(choice: UserChoice) -> String {
     match choice {
         UserChoice::Deliver(to, from) => match suspected(from) {
-            Some(whom) => format!("let {} suspect {}", name(to), name(whom)),
+            Some(suspect) => format!("let {} suspect {}", name(to), name(suspect)),
             None => format!("deliver {}", event(to, from)),
         },
         UserChoice::Play(Player::Adversary) => "let the adversary play".to_owned(),
-        UserChoice::Play(Player::Chance) => "deliver in random order".to_owned(),
-        UserChoice::Play(Player::Hand) => "choose each delivery yourself".to_owned(),
+        UserChoice::Play(Player::Random) => "deliver in random order".to_owned(),
+        UserChoice::Play(Player::User) => "choose each delivery yourself".to_owned(),
         UserChoice::Decide(value) => format!("take the shortest path to deciding {value}"),
     }
 }
@@ -248,15 +248,19 @@ pub fn choice(choice: UserChoice) -> String {
 pub fn turn(state_graph: &StateGraph, run: &Run, step: u32) -> String {
     let turn = &run.turns[step as usize];
     let execution = &run.executions[step as usize + 1];
-    let who = match turn.by {
+    let scheduler = match turn.by {
         Chooser::User | Chooser::Shortcut => "you",
         Chooser::Adversary => "the adversary",
         Chooser::Random => "random order",
     };
-    let mut line = format!("{who}, delivery {}: {}", step + 1, event(turn.what.to, turn.what.from));
-    if suspected(turn.what.from).is_some() {
+    let mut line = format!(
+        "{scheduler}, delivery {}: {}",
+        step + 1,
+        event(turn.delivery.to, turn.delivery.from)
+    );
+    if suspected(turn.delivery.from).is_some() {
         line.push_str("; ");
-        line.push_str(&turn.what.payload);
+        line.push_str(&turn.delivery.payload);
     }
     for (node, note) in execution.notes() {
         let outcome = match note {

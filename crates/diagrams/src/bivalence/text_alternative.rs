@@ -8,17 +8,18 @@ use figure::TextAlternative;
 use machine::NodeId;
 
 /// Returns a table with a row for each possible delivery, process and probability sample.
-pub fn text_alternative(snapshot: &Snapshot, odds: Option<&UndecidedCurves>) -> TextAlternative {
+pub fn text_alternative(snapshot: &Snapshot, curves: Option<&UndecidedCurves>) -> TextAlternative {
     let mut rows = Vec::new();
     let now = snapshot.levels.last();
     for branch in now.iter().flat_map(|level| &level.branches) {
         let pending = snapshot
             .messages
             .iter()
-            .find(|message| (message.to, message.from) == branch.pair() && message.now);
+            .find(|message| (message.to, message.from) == branch.pair() && message.is_ready);
         rows.push(vec![
-            event(branch.what.to, branch.what.from),
-            pending.map_or_else(|| branch.what.payload.clone(), |message| message.payload.clone()),
+            event(branch.delivery.to, branch.delivery.from),
+            pending
+                .map_or_else(|| branch.delivery.payload.clone(), |message| message.payload.clone()),
             text::effect(branch),
             pending.map_or_else(String::new, |message| {
                 text::deliveries(snapshot.step - message.since)
@@ -35,11 +36,13 @@ pub fn text_alternative(snapshot: &Snapshot, odds: Option<&UndecidedCurves>) -> 
             text::deliveries(snapshot.waits[index]),
         ]);
     }
-    rows.extend(odds.iter().flat_map(|odds| (0..odds.adversary.len()).map(|at| odds.row(at))));
-    let stands = now.map_or_else(String::new, |level| text::status(level.status));
+    rows.extend(
+        curves.iter().flat_map(|curves| (0..curves.adversary.len()).map(|at| curves.row(at))),
+    );
+    let status = now.map_or_else(String::new, |level| text::status(level.status));
     TextAlternative {
         caption: format!(
-            "After {} from inputs {}: {stands}",
+            "After {} from inputs {}: {status}",
             text::deliveries(snapshot.step),
             text::inputs(snapshot.start)
         ),

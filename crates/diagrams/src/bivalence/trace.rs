@@ -26,7 +26,8 @@ pub fn trace(state_graph: &StateGraph, run: &Run, each: &mut dyn FnMut(&TraceEve
 }
 
 fn delivery(state_graph: &StateGraph, run: &Run, step: u32) -> TraceEvent {
-    let (delivery, execution) = (&run.turns[step as usize].what, &run.executions[step as usize]);
+    let (delivery, execution) =
+        (&run.turns[step as usize].delivery, &run.executions[step as usize]);
     let shift = run.turns[..step as usize].last().map_or(0, |turn| turn.shift);
     let is_suspicion = game::suspected(delivery.from).is_some();
     let kind = if is_suspicion { TraceKind::Suspected } else { TraceKind::Arrived };
@@ -40,7 +41,7 @@ fn delivery(state_graph: &StateGraph, run: &Run, step: u32) -> TraceEvent {
 
 /// Returns the facts of a delivery: a forced suspicion, and the notes of the processes.
 fn details(run: &Run, step: u32) -> Vec<Fact> {
-    let suspected = game::suspected(run.turns[step as usize].what.from);
+    let suspected = game::suspected(run.turns[step as usize].delivery.from);
     let notes = run.executions[step as usize + 1].notes().iter();
     let noted = notes.filter_map(|&(node, note)| match note {
         Note::Suspects(_) | Note::Trusts(_) => None,

@@ -51,13 +51,14 @@ fn is_locked(config: &Config, value: u8, lock: u32) -> bool {
 fn the_round_bound_preserves_valencies() {
     let mut search = Search::new(DetectorGame::new(None), Limits::default()).run_to_end();
     let valencies = Valencies::of(search.graph());
-    let words: Vec<Vec<u32>> =
+    let encoded: Vec<Vec<u32>> =
         (0..search.graph().states()).map(|state| search.state(state)).collect();
-    let numbers: BTreeSet<Vec<u32>> = words.iter().cloned().collect();
+    let numbers: BTreeSet<Vec<u32>> = encoded.iter().cloned().collect();
     let game = search.model_mut();
     for (value, only) in [(0, Valency::Zero), (1, Valency::One)] {
-        let univalent = (0..).zip(&words).filter(|(state, _)| valencies.of_state(*state) == only);
-        let mut open: Vec<Config> = univalent.map(|(_, words)| game.found[words].clone()).collect();
+        let univalent = (0..).zip(&encoded).filter(|(state, _)| valencies.of_state(*state) == only);
+        let mut open: Vec<Config> =
+            univalent.map(|(_, encoded)| game.found[encoded].clone()).collect();
         let mut seen: BTreeSet<Vec<u32>> = open.iter().map(key).collect();
         let (mut locked, mut outside) = (0, 0);
         while let Some(config) = open.pop() {
@@ -94,7 +95,7 @@ fn equal_keys_have_equal_successors() {
     let starts: Vec<Vec<u32>> =
         search.starts().to_vec().into_iter().map(|start| search.state(start)).collect();
     let game = search.model_mut();
-    let nexts = |config: &Config| -> Vec<(NodeId, bool, Vec<u32>)> {
+    let successors = |config: &Config| -> Vec<(NodeId, bool, Vec<u32>)> {
         let each = game.allowed(config).into_iter();
         let mut all: Vec<_> = each
             .map(|(process_event, next)| {
@@ -110,7 +111,7 @@ fn equal_keys_have_equal_successors() {
         for step in 0..80u32 {
             let canonical = &game.found[&key(&config)];
             renamed += u32::from(canonical.messages != config.messages);
-            assert_eq!(nexts(&config), nexts(canonical), "walk {walk}, step {step}");
+            assert_eq!(successors(&config), successors(canonical), "walk {walk}, step {step}");
             let mut all = game.allowed(&config);
             if all.is_empty() {
                 break;

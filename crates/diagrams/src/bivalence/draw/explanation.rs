@@ -1,7 +1,7 @@
 //! The explanation view, which illustrates the steps of the proof: a delivery that must be delayed,
 //! two deliveries that commute, and the bivalent initial configurations.
 
-use super::{ExplanationTab, Picture, glyph, heading};
+use super::{ExplanationTab, MARGIN, Picture, glyph, heading};
 use crate::bivalence::game::event;
 use crate::bivalence::snapshot::{ConfigStatus, DelayExplanation, Diamond};
 use crate::bivalence::target::BivalenceTarget;
@@ -16,52 +16,72 @@ const GRID_HEIGHT: f32 = 420.0;
 /// The line height of a caption.
 const LINE_HEIGHT: f32 = 15.0;
 
+/// The space above and below an illustration.
+const HEADING_HEIGHT: f32 = 40.0;
+const CAPTION_HEIGHT: f32 = 40.0;
+/// The height that the heading, the caption and their padding take together.
+const RESERVED_HEIGHT: f32 = 90.0;
+/// The gap between the end of an edge and a configuration.
+const EDGE_GAP: f32 = 3.0;
+/// The offset of a label from the middle of a sloping edge.
+const LABEL_DX: f32 = 10.0;
+const LABEL_RISE: f32 = 3.0;
+/// The vertical distance between configurations above which every edge has a label.
+const LABELLED_RISE_MIN: f32 = 24.0;
+
 /// Draws all steps side by side if `area` is large enough, and otherwise the chosen step.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     if area.w >= GRID_WIDTH && area.h >= GRID_HEIGHT {
         return draw_all(picture, area, scene);
     }
-    let (body, tabs) = area.split_top(area.h - if scene.print { 6.0 } else { 30.0 });
+    let tabs_height = if scene.print { 6.0 } else { 30.0 };
+    let (body, tabs) = area.split_top(area.h - tabs_height);
     if !scene.print {
         draw_tabs(picture, scene, tabs);
     }
     match picture.tab {
-        ExplanationTab::Waits => draw_delay(picture, scene, body),
+        ExplanationTab::Delay => draw_delay(picture, scene, body),
         ExplanationTab::Diamond => draw_commuting(picture, scene, body),
         ExplanationTab::Inputs => draw_inputs(picture, scene, body),
-        ExplanationTab::Odds => super::probability::draw(picture, scene, body),
+        ExplanationTab::Probability => super::probability::draw(picture, scene, body),
     }
 }
 
 fn draw_all(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let (top, bottom) = area.split_top((area.h * 0.45).round());
-    let [(inputs, commuting), (waits, odds)] =
+    let top_share = 0.45;
+    let (top, bottom) = area.split_top((area.h * top_share).round());
+    let [(inputs, commuting), (delay, probability)] =
         [top, bottom].map(|row| row.inset(0.0, 3.0).split_left(area.w / 2.0));
     draw_inputs(picture, scene, inputs);
     draw_commuting(picture, scene, commuting);
-    draw_delay(picture, scene, waits);
-    super::probability::draw(picture, scene, odds);
+    draw_delay(picture, scene, delay);
+    super::probability::draw(picture, scene, probability);
     let hairline = Style::stroke(Token::Line, 1.25);
-    scene.line(Point::new(odds.x, area.y), Point::new(odds.x, area.bottom()), hairline);
+    scene.line(
+        Point::new(probability.x, area.y),
+        Point::new(probability.x, area.bottom()),
+        hairline,
+    );
     scene.line(Point::new(area.x, bottom.y), Point::new(area.right(), bottom.y), hairline);
 }
 
 fn draw_tabs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let font = Font { size: 13.0, bold: false };
-    let mut x = area.x + 16.0;
-    for (tab, code, label) in ExplanationTab::ALL {
+    let (tab_gap, hit_padding, hit_height) = (16.0, 6.0, 26.0);
+    let mut x = area.x + MARGIN;
+    for (tab, id, label) in ExplanationTab::ALL {
         let width = metrics::text_width(label, font);
         let at = Point::new(x, area.y + 13.0);
-        let own = picture.tab == tab;
+        let is_selected = picture.tab == tab;
         let text_style = TextStyle::new(13.0);
-        scene.text_middle(at, label, if own { text_style } else { text_style.muted() });
-        if own {
-            let line = at.offset(0.0, 9.0);
-            scene.line(line, line.offset(width, 0.0), Style::stroke(Token::Ink, 1.5));
+        scene.text_middle(at, label, if is_selected { text_style } else { text_style.muted() });
+        if is_selected {
+            let underline = at.offset(0.0, 9.0);
+            scene.line(underline, underline.offset(width, 0.0), Style::stroke(Token::Ink, 1.5));
         }
-        let rect = Rect::new(x - 6.0, area.y + 1.0, width + 12.0, 26.0);
-        scene.add_hit(Hit::new(BivalenceTarget::Lens(code), format!("Proof step: {label}"), rect));
-        x += width + 16.0;
+        let rect = Rect::new(x - hit_padding, area.y + 1.0, width + 2.0 * hit_padding, hit_height);
+        scene.add_hit(Hit::new(BivalenceTarget::Lens(id), format!("Proof step: {label}"), rect));
+        x += width + tab_gap;
     }
 }
 
@@ -75,38 +95,47 @@ pub(super) fn draw_caption(scene: &mut Scene, area: Rect, lines: [String; 2]) {
     } else {
         metrics::wrap(lines.join(" ").trim(), text_style.font, room)
     };
-    let top = area.bottom() - 9.0 - LINE_HEIGHT * (lines.len() as f32 - 1.0);
+    let last_line_y = area.bottom() - 9.0;
+    let top = last_line_y - LINE_HEIGHT * (lines.len() as f32 - 1.0);
     for (line, text) in lines.into_iter().enumerate().filter(|(_, text)| !text.is_empty()) {
         let y = top + LINE_HEIGHT * line as f32;
         scene.text_middle(Point::new(area.center().x, y), text, text_style);
     }
 }
 
+/// Returns the radius of a configuration, which grows with the height of the illustration.
+fn glyph_size(area: Rect) -> f32 {
+    ((area.h - RESERVED_HEIGHT) * 0.1).clamp(14.0, 18.0)
+}
+
 fn draw_delay(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let levels = &picture.snapshot.levels;
     let now = levels.last().map(|level| level.status);
-    let (Some(why), Some(now)) = (&picture.snapshot.why, now) else {
+    let (Some(delay), Some(now)) = (&picture.snapshot.delay, now) else {
         heading(scene, area, "Delaying a message");
         let lines = ["No message is left to deliver.".to_owned(), String::new()];
         return draw_caption(scene, area, lines);
     };
-    let name = event(why.pair.0, why.pair.1);
-    let must = !why.path.is_empty();
-    let noun = text::noun(why.pair);
-    let title =
-        if must { format!("Why {noun} must wait") } else { format!("Must {noun} be delayed?") };
+    let name = event(delay.pair.0, delay.pair.1);
+    let must_wait = !delay.path.is_empty();
+    let noun = text::noun(delay.pair);
+    let title = if must_wait {
+        format!("Why {noun} must wait")
+    } else {
+        format!("Must {noun} be delayed?")
+    };
     heading(scene, area, &title);
-    let size = ((area.h - 90.0) * 0.1).clamp(14.0, 18.0);
-    let top = Point::new(area.center().x, area.y + 40.0 + size);
-    if must {
-        draw_detour(scene, area, (top, now, size), why);
+    let size = glyph_size(area);
+    let top = Point::new(area.center().x, area.y + HEADING_HEIGHT + size);
+    if must_wait {
+        draw_detour(scene, area, (top, now, size), delay);
     } else {
         let end = Point::new(top.x, area.y + area.h * 0.62);
         step(scene, (top, end, size), (&name, true));
-        glyph::draw(scene, end, why.now, (size, glyph::OPAQUE));
+        glyph::draw(scene, end, delay.now, (size, glyph::OPAQUE));
     }
     glyph::draw(scene, top, now, (size, glyph::OPAQUE));
-    draw_caption(scene, area, text::why(why, now));
+    draw_caption(scene, area, text::delay_caption(delay, now));
 }
 
 /// Draws the immediate delivery on the right, and the path that stays bivalent on the left.
@@ -114,36 +143,38 @@ fn draw_detour(
     scene: &mut Scene,
     area: Rect,
     (top, now, size): (Point, ConfigStatus, f32),
-    why: &DelayExplanation,
+    delay: &DelayExplanation,
 ) {
-    let name = event(why.pair.0, why.pair.1);
-    let bottom = area.bottom() - 40.0 - size;
-    let right = Point::new(area.x + area.w * 0.74, top.y + (bottom - top.y) * 0.5);
+    let name = event(delay.pair.0, delay.pair.1);
+    let bottom = area.bottom() - CAPTION_HEIGHT - size;
+    let (detour_share, immediate_share) = (0.27, 0.74);
+    let right = Point::new(area.x + area.w * immediate_share, top.y + (bottom - top.y) * 0.5);
     step(scene, (top, right, size), (&name, false));
-    glyph::draw(scene, right, why.now, (size, glyph::OPAQUE));
-    let text = text::short(why.now.valency);
+    glyph::draw(scene, right, delay.now, (size, glyph::OPAQUE));
+    let text = text::short(delay.now.valency);
     scene.text_middle(right.offset(size + 8.0, 0.0), text, TextStyle::new(13.0));
     // A message that arrives too late is drawn as an extra step that changes nothing.
     let mut path: Vec<(String, ConfigStatus)> =
-        why.path.iter().map(|((to, from), status)| (event(*to, *from), *status)).collect();
-    if why.late {
+        delay.path.iter().map(|((to, from), status)| (event(*to, *from), *status)).collect();
+    if delay.late {
         let last = path.last().map_or(now, |(_, status)| *status);
         path.push((format!("{name}, late, ignored"), last));
     }
     let rise = (bottom - top.y) / path.len() as f32;
-    let size = size.min((rise * 0.42).max(5.0));
-    let x = area.x + area.w * 0.27;
+    let fitting_size = (rise * 0.42).max(5.0);
+    let size = size.min(fitting_size);
+    let x = area.x + area.w * detour_share;
     let mut from = top;
     let shown = path.len();
     for (index, (label, status)) in path.into_iter().enumerate() {
         let to = Point::new(x, top.y + rise * (index as f32 + 1.0));
         let style = Style::stroke(Token::Red, 2.25);
-        scene.line(from.toward(to, size + 3.0), to.toward(from, size + 3.0), style);
+        scene.line(from.toward(to, size + EDGE_GAP), to.toward(from, size + EDGE_GAP), style);
         let at = from.lerp(to, 0.5);
         let text_style = TextStyle::new(13.0).bold().token(Token::Red);
         if index == 0 {
-            scene.text_middle(at.offset(-10.0, -3.0), label, text_style.end());
-        } else if rise > 24.0 || index + 1 == shown {
+            scene.text_middle(at.offset(-LABEL_DX, -LABEL_RISE), label, text_style.end());
+        } else if rise > LABELLED_RISE_MIN || index + 1 == shown {
             scene.text_middle(at.offset(12.0, 0.0), label, text_style);
         }
         glyph::draw(scene, to, status, (size, glyph::OPAQUE));
@@ -152,14 +183,14 @@ fn draw_detour(
 }
 
 /// Draws a labelled edge between two configurations: red if chosen, and otherwise dashed.
-fn step(scene: &mut Scene, (from, to, size): (Point, Point, f32), (name, red): (&str, bool)) {
-    let style = if red {
+fn step(scene: &mut Scene, (from, to, size): (Point, Point, f32), (name, is_chosen): (&str, bool)) {
+    let style = if is_chosen {
         Style::stroke(Token::Red, 2.25)
     } else {
         Style::stroke(Token::Gray, 1.5).dashed()
     };
-    scene.line(from.toward(to, size + 3.0), to.toward(from, size + 3.0), style);
-    let text_style = if red {
+    scene.line(from.toward(to, size + EDGE_GAP), to.toward(from, size + EDGE_GAP), style);
+    let text_style = if is_chosen {
         TextStyle::new(13.0).bold().token(Token::Red)
     } else {
         TextStyle::new(13.0).muted()
@@ -167,7 +198,11 @@ fn step(scene: &mut Scene, (from, to, size): (Point, Point, f32), (name, red): (
     let at = from.lerp(to, 0.5);
     let left = to.x < from.x;
     let text_style = if left { text_style.end() } else { text_style };
-    scene.text_middle(at.offset(if left { -10.0 } else { 10.0 }, -3.0), name, text_style);
+    scene.text_middle(
+        at.offset(if left { -LABEL_DX } else { LABEL_DX }, -LABEL_RISE),
+        name,
+        text_style,
+    );
 }
 
 fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
@@ -179,13 +214,13 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         return draw_caption(scene, area, lines);
     };
     let Diamond { events, sides, end, same } = diamond;
-    let size = ((area.h - 90.0) * 0.1).clamp(14.0, 18.0);
-    let (top, bottom) = (area.y + 38.0 + size, area.bottom() - 40.0 - size);
+    let size = glyph_size(area);
+    let (top, bottom) = (area.y + 38.0 + size, area.bottom() - CAPTION_HEIGHT - size);
     let middle = (top + bottom) / 2.0;
     let x = area.center().x;
-    let reach = (area.w * 0.25).min(110.0);
+    let half_width = (area.w * 0.25).min(110.0);
     let (up, down) = (Point::new(x, top), Point::new(x, bottom));
-    let (left, right) = (Point::new(x - reach, middle), Point::new(x + reach, middle));
+    let (left, right) = (Point::new(x - half_width, middle), Point::new(x + half_width, middle));
     let names = events.map(|(to, from)| event(to, from));
     for (from, to, name) in [
         (up, left, &names[0]),
@@ -194,16 +229,13 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         (right, down, &names[0]),
     ] {
         let style = Style::stroke(Token::Gray, 1.75);
-        scene.line(from.toward(to, size + 3.0), to.toward(from, size + 3.0), style);
+        scene.line(from.toward(to, size + EDGE_GAP), to.toward(from, size + EDGE_GAP), style);
         let at = from.lerp(to, 0.5);
         let outside = if at.x < x { -9.0 } else { 9.0 };
         let text_style = TextStyle::new(13.0);
         let text_style = if at.x < x { text_style.end() } else { text_style };
-        scene.text_middle(
-            at.offset(outside, if at.y < middle { -4.0 } else { 4.0 }),
-            name.as_str(),
-            text_style,
-        );
+        let away_from_middle = if at.y < middle { -4.0 } else { 4.0 };
+        scene.text_middle(at.offset(outside, away_from_middle), name.as_str(), text_style);
     }
     for (at, status) in [(up, now), (left, sides[0]), (right, sides[1]), (down, *end)] {
         glyph::draw(scene, at, status, (size, glyph::OPAQUE));
@@ -222,37 +254,48 @@ const CHAIN: [u32; 8] = [0, 1, 3, 2, 6, 4, 5, 7];
 fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     heading(scene, area, "Some inputs are bivalent");
     let inputs = &picture.snapshot.inputs;
-    let step = (area.w - 40.0) / 8.0;
+    let margin = 20.0;
+    let step = (area.w - 2.0 * margin) / CHAIN.len() as f32;
     let size = (step * 0.36).min(17.0);
-    let y = area.y + 36.0 + (area.h - 90.0) * 0.42;
-    let x = |at: usize| area.x + 20.0 + step * (at as f32 + 0.5);
+    let body_top = area.y + 36.0;
+    let y = body_top + (area.h - RESERVED_HEIGHT) * 0.42;
+    let x = |at: usize| area.x + margin + step * (at as f32 + 0.5);
     let valency = |at: usize| inputs.get(CHAIN[at] as usize).copied().unwrap_or(Valency::Unknown);
-    let turning = (0..7).find(|at| valency(*at) != valency(at + 1));
-    for at in 0..7 {
+    let first_change = (0..CHAIN.len() - 1).find(|at| valency(*at) != valency(at + 1));
+    for at in 0..CHAIN.len() - 1 {
         let (from, to) = (Point::new(x(at) + size + 2.0, y), Point::new(x(at + 1) - size - 2.0, y));
-        let turns = turning == Some(at);
-        let style =
-            if turns { Style::stroke(Token::Ink, 2.25) } else { Style::stroke(Token::Line, 1.25) };
+        let changes_valency = first_change == Some(at);
+        let style = if changes_valency {
+            Style::stroke(Token::Ink, 2.25)
+        } else {
+            Style::stroke(Token::Line, 1.25)
+        };
         scene.line(from, to, style);
     }
+    let (ring_gap, digits_gap) = (5.0, 18.0);
     for (at, start) in CHAIN.into_iter().enumerate() {
-        let place = Point::new(x(at), y);
+        let position = Point::new(x(at), y);
         if start == picture.snapshot.start {
-            scene.circle(place, size * 1.2 + 5.0, Style::stroke(Token::Ink, 1.5));
+            scene.circle(
+                position,
+                size * glyph::DIAMOND_SCALE + ring_gap,
+                Style::stroke(Token::Ink, 1.5),
+            );
         }
         glyph::draw(
             scene,
-            place,
+            position,
             ConfigStatus { valency: valency(at), decided: 0 },
-            (size.max(9.0), glyph::OPAQUE),
+            (size.max(glyph::LABELLED_SIZE), glyph::OPAQUE),
         );
         let digits = text::inputs(start).replace(' ', "");
-        let below = place.offset(0.0, size * 1.2 + 18.0);
+        let below = position.offset(0.0, size * glyph::DIAMOND_SCALE + digits_gap);
         scene.text_middle(below, digits.clone(), TextStyle::new(13.0).middle());
         let label =
             format!("Inputs {}: {}", text::inputs(start), text::possible_decisions(valency(at)));
-        let rect = Rect::around(place.offset(0.0, 8.0), (step / 2.0 - 1.0).min(22.0), 26.0);
+        // The hit region covers the symbol and the digits below it.
+        let rect = Rect::around(position.offset(0.0, 8.0), (step / 2.0 - 1.0).min(22.0), 26.0);
         scene.add_hit(Hit::new(BivalenceTarget::Inputs(&digits), label, rect));
     }
-    draw_caption(scene, area, text::chain(&CHAIN, inputs, turning));
+    draw_caption(scene, area, text::chain(&CHAIN, inputs, first_change));
 }

@@ -13,7 +13,13 @@ pub const OPAQUE: u8 = 255;
 const RING_WIDTH: f32 = 4.5;
 
 /// The smallest symbol that has room for its label.
-const LABELLED_SIZE: f32 = 9.0;
+pub const LABELLED_SIZE: f32 = 9.0;
+
+/// The distance from the centre of a diamond to its tips, relative to its nominal size.
+pub const DIAMOND_SCALE: f32 = 1.2;
+
+/// The factor that shrinks circles and squares, so that they look as large as a diamond.
+pub const NON_DIAMOND_SCALE: f32 = 0.82;
 
 /// Returns the shape, colour and label of a valency.
 #[must_use]
@@ -29,13 +35,13 @@ pub fn of(valency: Valency) -> (Shape, Token, &'static str) {
 
 /// Draws a configuration. A ring marks a decision, and a cross marks two conflicting decisions.
 pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, (size, alpha): (f32, u8)) {
-    let (shape, token, sign) = of(status.valency);
-    let reach = if status.decided == 0 { size } else { size + RING_WIDTH };
+    let (shape, token, label) = of(status.valency);
+    let radius = if status.decided == 0 { size } else { size + RING_WIDTH };
     let symbol = symbol_id(status);
     let hit = Hit::pointer_only(
         BivalenceTarget::Valency(symbol),
         text::status(status),
-        Rect::around(at, reach, reach),
+        Rect::around(at, radius, radius),
     );
     scene.add_hit(hit.symbol(symbol));
     if status.decided != 0 {
@@ -46,22 +52,22 @@ pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, (size, alpha): (
         scene.mark(at, Shape::Cross, size, Style::stroke(Token::Red, 2.5));
         return;
     }
-    let reach = if shape == Shape::Diamond { size } else { size * 0.82 };
+    let radius = if shape == Shape::Diamond { size } else { size * NON_DIAMOND_SCALE };
     let style = match status.valency {
         Valency::Undecidable | Valency::Unknown => {
             Style::stroke(token, 1.5).filled(Token::Surface).alpha(alpha)
         }
         _ => Style::fill(token).alpha(alpha),
     };
-    scene.mark(at, shape, reach, style);
+    scene.mark(at, shape, radius, style);
     if size >= LABELLED_SIZE {
-        let on = match status.valency {
+        let ink = match status.valency {
             Valency::Undecidable | Valency::Unknown => Token::Ink,
             // A faded mark is nearly the background colour, so it needs ordinary ink.
             _ if alpha < OPAQUE && status.valency != Valency::Bivalent => Token::Ink,
             _ => tokens::text_on(token),
         };
-        scene.text_middle(at, sign, TextStyle::new(11.0).bold().middle().token(on));
+        scene.text_middle(at, label, TextStyle::new(11.0).bold().middle().token(ink));
     }
 }
 

@@ -1,7 +1,7 @@
 //! The graph view: all configurations reachable from the run's initial state, in layers.
 
 use super::viewport::Viewport;
-use super::{Picture, glyph, heading};
+use super::{MARGIN, Picture, glyph, heading};
 use crate::bivalence::snapshot::ConfigStatus;
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text;
@@ -12,37 +12,49 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 const EDGES_MAX: f32 = 900.0;
 
 /// The text style and line height of the caption below the graph.
-const LEGEND: TextStyle = TextStyle::new(13.0).muted();
-const LINE: f32 = 16.0;
+const CAPTION: TextStyle = TextStyle::new(13.0).muted();
+const LINE_HEIGHT: f32 = 16.0;
+
+/// The space beside and above the graph.
+const SIDE_MARGIN: f32 = 12.0;
+const HEADING_HEIGHT: f32 = 40.0;
+/// The largest distance between two states of a layer, at zoom 1.
+const STATE_PITCH_MAX: f32 = 12.0;
 
 /// Draws the visible part of the graph into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
     heading(scene, area, "Configurations");
     let layers = &picture.layers.layers;
-    let legend = legend(picture, area.w - 24.0);
-    let below = 14.0 + LINE * legend.len().max(3) as f32;
-    let body = Rect::new(area.x + 12.0, area.y + 40.0, area.w - 24.0, area.h - 40.0 - below);
+    let caption = caption(picture, area.w - 2.0 * SIDE_MARGIN);
+    let (caption_padding, caption_lines) = (14.0, caption.len().max(3));
+    let caption_height = caption_padding + LINE_HEIGHT * caption_lines as f32;
+    let body = Rect::new(
+        area.x + SIDE_MARGIN,
+        area.y + HEADING_HEIGHT,
+        area.w - 2.0 * SIDE_MARGIN,
+        area.h - HEADING_HEIGHT - caption_height,
+    );
     // The position of a state, in fractions of the graph's width and height.
-    let part = |state: u32| {
-        let (layer, at) = picture.layers.place(state)?;
+    let relative_position = |state: u32| {
+        let (layer, at) = picture.layers.position(state)?;
         let count = layers[layer as usize].len() as f32;
-        let step = (1.0 / count).min(12.0 / body.w);
+        let step = (1.0 / count).min(STATE_PITCH_MAX / body.w);
         let y = (layer as f32 + 0.5) / layers.len() as f32;
         Some(Point::new(0.5 + step * (at as f32 + 0.5 - count / 2.0), y))
     };
-    let present = picture.snapshot.levels.last().and_then(|level| part(level.state));
+    let present = picture.snapshot.levels.last().and_then(|level| relative_position(level.state));
     let view = picture.camera.view(body, present.unwrap_or(Point::new(0.5, 0.5)));
-    let place = |state| Some(view.at(part(state)?));
+    let position = |state| Some(view.at(relative_position(state)?));
     let label = "All reachable configurations, starting at the top. The red line is this run.";
     scene.add_hit(Hit::pointer_only(BivalenceTarget::Graph, label, view.visible()));
-    scene.clip(view.visible(), |scene| draw_graph(picture, scene, view, &place));
+    scene.clip(view.visible(), |scene| draw_graph(picture, scene, view, &position));
     if !scene.print {
         draw_zoom(picture, scene, area);
     }
-    let mut at = Point::new(area.x + 16.0, body.bottom() + LINE);
-    for text in legend {
-        scene.text_middle(at, text, LEGEND);
-        at = at.offset(0.0, LINE);
+    let mut at = Point::new(area.x + MARGIN, body.bottom() + LINE_HEIGHT);
+    for text in caption {
+        scene.text_middle(at, text, CAPTION);
+        at = at.offset(0.0, LINE_HEIGHT);
     }
     view
 }
@@ -51,25 +63,26 @@ fn draw_graph(
     picture: &Picture<'_>,
     scene: &mut Scene,
     view: Viewport,
-    place: &impl Fn(u32) -> Option<Point>,
+    position: &impl Fn(u32) -> Option<Point>,
 ) {
     let layers = &picture.layers.layers;
     let visible = view.visible();
-    draw_edges(picture, scene, view, place);
+    draw_edges(picture, scene, view, position);
     let widest = layers.iter().map(Vec::len).max().unwrap_or(1) as f32;
-    let size = (view.body.w * view.zoom / widest * 0.5).max(1.3).min((3.0 + view.zoom).min(6.0));
+    let (size_min, size_max) = (1.3, (3.0 + view.zoom).min(6.0));
+    let size = (view.body.w * view.zoom / widest * 0.5).max(size_min).min(size_max);
     // Draw one colour at a time, so that equal marks can be painted in one batch.
     let order =
         [Valency::Zero, Valency::One, Valency::Undecidable, Valency::Unknown, Valency::Bivalent];
     for valency in order {
         // At zoom 1, only one state of each valency has a hit region.
-        let mut named = false;
+        let mut has_hit = false;
         for state in
             layers.iter().flatten().filter(|state| picture.state_graph.valency(**state) == valency)
         {
-            if let Some(at) = place(*state).filter(|at| visible.contains(*at)) {
-                if view.zoom > 1.0 || !named {
-                    named = true;
+            if let Some(at) = position(*state).filter(|at| visible.contains(*at)) {
+                if view.zoom > 1.0 || !has_hit {
+                    has_hit = true;
                     let rect = Rect::around(at, size + 3.0, size + 3.0);
                     let hit = Hit::pointer_only(
                         BivalenceTarget::State(*state),
@@ -89,21 +102,22 @@ fn draw_graph(
             }
         }
     }
-    draw_path(picture, scene, place);
+    draw_path(picture, scene, position);
 }
 
 /// Draws the zoom buttons.
 fn draw_zoom(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
+    let (half_button, button_pitch) = (10.0, 26.0);
     let mut at = Point::new(area.right() - 20.0, area.y + 21.0);
-    for (way, sign, label) in
+    for (direction, symbol, label) in
         [("in", "+", "Zoom in on the graph"), ("out", "−", "Zoom out of the graph")]
     {
-        if way == "in" || picture.camera.zoom > 1 {
-            let ring = Rect::around(at, 10.0, 10.0);
-            scene.rect(ring, 5.0, Style::stroke(Token::Line, 1.0));
-            scene.text_middle(at, sign, TextStyle::new(13.0).middle());
-            scene.add_hit(Hit::new(BivalenceTarget::Zoom(way), label, ring));
-            at = at.offset(-26.0, 0.0);
+        if direction == "in" || picture.camera.zoom > 1 {
+            let button = Rect::around(at, half_button, half_button);
+            scene.rect(button, 5.0, Style::stroke(Token::Line, 1.0));
+            scene.text_middle(at, symbol, TextStyle::new(13.0).middle());
+            scene.add_hit(Hit::new(BivalenceTarget::Zoom(direction), label, button));
+            at = at.offset(-button_pitch, 0.0);
         }
     }
 }
@@ -112,25 +126,25 @@ fn draw_edges(
     picture: &Picture<'_>,
     scene: &mut Scene,
     view: Viewport,
-    place: &impl Fn(u32) -> Option<Point>,
+    position: &impl Fn(u32) -> Option<Point>,
 ) {
     let graph = picture.state_graph.search().graph();
-    let few = picture.layers.edges as f32 <= EDGES_MAX * view.zoom * view.zoom;
+    let draws_all = picture.layers.edges as f32 <= EDGES_MAX * view.zoom * view.zoom;
     let bivalent = |state: u32| picture.state_graph.valency(state) == Valency::Bivalent;
     for (layer, states) in picture.layers.layers.iter().enumerate() {
         for (state, edge) in
             states.iter().flat_map(|state| graph.actions(*state).map(move |edge| (*state, edge)))
         {
-            let both = bivalent(state) && bivalent(edge.to);
-            if !few && !both {
+            let both_bivalent = bivalent(state) && bivalent(edge.to);
+            if !draws_all && !both_bivalent {
                 continue;
             }
-            let (Some(from), Some(to)) = (place(state), place(edge.to)) else { continue };
+            let (Some(from), Some(to)) = (position(state), position(edge.to)) else { continue };
             if !view.visible().contains(from) && !view.visible().contains(to) {
                 continue;
             }
-            let back = picture.layers.place(edge.to).is_some_and(|(to, _)| to as usize <= layer);
-            let style = if both {
+            let back = picture.layers.position(edge.to).is_some_and(|(to, _)| to as usize <= layer);
+            let style = if both_bivalent {
                 Style::stroke(Token::Purple, 1.0).alpha(70)
             } else {
                 Style::stroke(Token::Line, 0.75).alpha(110)
@@ -148,21 +162,21 @@ fn draw_edges(
 }
 
 /// Draws the recent path of the run, and marks the current state.
-fn draw_path(picture: &Picture<'_>, scene: &mut Scene, place: &impl Fn(u32) -> Option<Point>) {
+fn draw_path(picture: &Picture<'_>, scene: &mut Scene, position: &impl Fn(u32) -> Option<Point>) {
     let states: Vec<u32> = picture.snapshot.levels.iter().map(|level| level.state).collect();
     for pair in states.windows(2) {
-        if let (Some(from), Some(to)) = (place(pair[0]), place(pair[1])) {
+        if let (Some(from), Some(to)) = (position(pair[0]), position(pair[1])) {
             scene.line(from, to, Style::stroke(Token::Red, 1.75));
         }
     }
-    if let Some(at) = states.last().and_then(|state| place(*state)) {
+    if let Some(at) = states.last().and_then(|state| position(*state)) {
         scene.circle(at, 6.5, Style::stroke(Token::Ink, 2.0).filled(Token::Surface));
         glyph::dot(scene, at, picture.state_graph.valency(states[states.len() - 1]), 3.6);
     }
 }
 
 /// Returns the lines of the caption, each at most `room` wide.
-fn legend(picture: &Picture<'_>, room: f32) -> Vec<String> {
+fn caption(picture: &Picture<'_>, room: f32) -> Vec<String> {
     let layers = picture.layers;
     let reached = layers.layers.iter().flatten();
     let bivalent =
@@ -170,12 +184,12 @@ fn legend(picture: &Picture<'_>, room: f32) -> Vec<String> {
     let counts = [layers.states() as i64, bivalent as i64, layers.back.into()];
     let [all, bivalent, back] = counts.map(number::integer);
     let mut lines = vec![format!("{all} configurations, {bivalent} bivalent")];
-    if metrics::text_width(&lines[0], LEGEND.font) > room {
+    if metrics::text_width(&lines[0], CAPTION.font) > room {
         lines = vec![format!("{all} configurations,"), format!("{bivalent} of them bivalent")];
     }
     lines.push(format!("{back} edges to earlier rows"));
-    if picture.snapshot.endless.is_some() && !picture.state_graph.has_clocks() {
+    if picture.snapshot.fair_cycle_length.is_some() && !picture.state_graph.has_clocks() {
         lines.push("a run can loop forever".to_owned());
     }
-    lines.iter().map(|line| metrics::ellipsize(line, LEGEND.font, room)).collect()
+    lines.iter().map(|line| metrics::ellipsize(line, CAPTION.font, room)).collect()
 }

@@ -29,8 +29,20 @@ const LARGE_HEIGHT: f32 = 400.0;
 /// The style of a branch that the run did not take.
 const BRANCH: Style = Style::stroke(Token::Gray, 1.5);
 
+/// The space around the bands. A note is above them, and the axis is below them.
+const SIDE_MARGIN: f32 = 6.0;
+const TOP_MARGIN: f32 = 32.0;
+const VERTICAL_MARGINS: f32 = 62.0;
+/// The largest distance between two configurations on the path.
+const PITCH_MAX: f32 = 280.0;
+/// The spacing below which a dotted line replaces the configurations along a branch.
+const DOT_SPACING_MIN: f32 = 7.0;
+/// The largest row height of a pending delivery, and the smallest that has room for a label.
+const PENDING_ROW_MAX: f32 = 38.0;
+const LABELLED_ROW_MIN: f32 = 14.0;
+
 fn band_of(valency: Valency) -> usize {
-    BANDS.iter().position(|band| band.0 == valency).unwrap_or(3)
+    BANDS.iter().position(|band| band.0 == valency).unwrap_or(BANDS.len() - 1)
 }
 
 /// Names a delivery without symbols: `p2 to p1`.
@@ -60,19 +72,25 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let all = &picture.snapshot.levels;
     let Some(now) = all.last() else { return };
     let (narrow, large) = (area.w < NARROW_WIDTH, area.w >= LARGE_WIDTH && area.h >= LARGE_HEIGHT);
-    let body = Rect::new(area.x + 6.0, area.y + 32.0, area.w - 12.0, (area.h - 62.0).max(8.0));
-    let left = body.x + if narrow { 122.0 } else { 196.0 };
-    let has_suspicions = now.branches.iter().any(|it| suspected(it.what.from).is_some());
-    let right = body.right() - if has_suspicions { 112.0 } else { 76.0 };
-    let fitting = ((right - left)
-        / if large {
-            120.0
-        } else if narrow {
-            78.0
-        } else {
-            100.0
-        })
-    .max(1.0) as usize;
+    let body = Rect::new(
+        area.x + SIDE_MARGIN,
+        area.y + TOP_MARGIN,
+        area.w - 2.0 * SIDE_MARGIN,
+        (area.h - VERTICAL_MARGINS).max(8.0),
+    );
+    let band_labels_width = if narrow { 122.0 } else { 196.0 };
+    let left = body.x + band_labels_width;
+    let has_suspicions = now.branches.iter().any(|it| suspected(it.delivery.from).is_some());
+    let pending_labels_width = if has_suspicions { 112.0 } else { 76.0 };
+    let right = body.right() - pending_labels_width;
+    let pitch_min = if large {
+        120.0
+    } else if narrow {
+        78.0
+    } else {
+        100.0
+    };
+    let fitting = ((right - left) / pitch_min).max(1.0) as usize;
     // The columns keep their places while the first deliveries fill them.
     let columns = fitting.min(all.len().max(LEVELS as usize));
     let levels = &all[all.len().saturating_sub(fitting)..];
@@ -81,7 +99,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         levels,
         bands: layout_bands(body, levels),
         left,
-        pitch: ((right - left) / columns as f32).clamp(1.0, 280.0),
+        pitch: ((right - left) / columns as f32).clamp(1.0, PITCH_MAX),
         radius: if large { 31.0 } else { 24.0 },
         size: if large { 15.0 } else { 13.0 },
         narrow,
@@ -105,15 +123,16 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
 /// blocked configurations appears only when it is needed.
 fn layout_bands(body: Rect, levels: &[Level]) -> [Rect; 4] {
     let mut counts = [0.0_f32; 4];
-    let mut weights = [3.0, 4.0, 3.0, 0.0];
+    let (min_weight, bivalent_weight, current_weight) = (3.0, 4.0, 7.0);
+    let mut weights = [min_weight, bivalent_weight, min_weight, 0.0];
     if let Some(now) = levels.last() {
-        weights[band_of(now.status.valency)] = 7.0;
+        weights[band_of(now.status.valency)] = current_weight;
         for branch in &now.branches {
             counts[band_of(branch.status.valency)] += 1.0;
         }
     }
     for (weight, count) in weights.iter_mut().zip(counts).filter(|(_, count)| *count > 0.0) {
-        *weight = count.max(*weight).max(3.0);
+        *weight = count.max(*weight).max(min_weight);
     }
     let (unit, mut y) = (body.h / weights.iter().sum::<f32>(), body.y);
     weights.map(|weight| {
@@ -133,14 +152,17 @@ impl PathView<'_> {
     }
 
     fn draw_bands(&self, scene: &mut Scene) {
+        let visible_height_min = 4.0;
         for (band, (valency, name, meaning)) in self.bands.iter().zip(BANDS) {
-            if band.h < 4.0 {
+            if band.h < visible_height_min {
                 continue;
             }
             scene.rect(band.inset(0.0, 1.5), 8.0, Style::fill(glyph::of(valency).1).alpha(28));
             let (style, line) = (TextStyle::new(self.size), self.size + 2.0);
-            let lines = metrics::wrap(meaning, style.font, if self.narrow { 80.0 } else { 118.0 });
-            let x = band.x + if self.narrow { 6.0 } else { 14.0 };
+            let label_width = if self.narrow { 80.0 } else { 118.0 };
+            let lines = metrics::wrap(meaning, style.font, label_width);
+            let padding = if self.narrow { 6.0 } else { 14.0 };
+            let x = band.x + padding;
             let mut at = Point::new(x, band.center().y - line * lines.len() as f32 / 2.0);
             scene.text_middle(at, name, TextStyle::new(self.size * 1.15).bold());
             for text in lines {
@@ -164,11 +186,14 @@ impl PathView<'_> {
         let token = style.stroke.unwrap_or(Token::Red);
         scene.line(from, tip.toward(from, 6.0), Style::stroke(token, 4.0));
         scene.arrow_head(from, tip, 7.0, Style::fill(token));
-        if let Some((index, _)) = level.taken.filter(|_| (from.y - to.y).abs() < 1.0) {
-            let (what, at) = (&level.branches[index].what, from.lerp(to, 0.5).offset(0.0, -19.0));
-            let room = Rect::around(at, self.pitch / 2.0 - self.radius * 0.6, 10.0);
+        let (is_horizontal, label_rise) = ((from.y - to.y).abs() < 1.0, 19.0);
+        if let Some((index, _)) = level.taken.filter(|_| is_horizontal) {
+            let (delivery, at) =
+                (&level.branches[index].delivery, from.lerp(to, 0.5).offset(0.0, -label_rise));
+            let half_gap = self.pitch / 2.0 - self.radius * 0.6;
+            let room = Rect::around(at, half_gap, 10.0);
             let style = TextStyle::new(13.0).middle().token(token);
-            first_fit(scene, room, at, &[&message_name(what)], style);
+            first_fit(scene, room, at, &[&message_name(delivery)], style);
         }
         let label = format!("Delivery {}", next.step);
         let hit =
@@ -195,9 +220,9 @@ impl PathView<'_> {
         let first = from.toward(to, self.radius);
         let last = from.lerp(to, (edge - from.y) / (to.y - from.y));
         let spacing = first.distance(last) / length as f32;
-        scene.line(from, tip, if spacing < 7.0 { BRANCH.dotted() } else { BRANCH });
+        scene.line(from, tip, if spacing < DOT_SPACING_MIN { BRANCH.dotted() } else { BRANCH });
         scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
-        for step in (1..length).filter(|_| spacing >= 7.0) {
+        for step in (1..length).filter(|_| spacing >= DOT_SPACING_MIN) {
             let at = first.lerp(last, step as f32 / length as f32);
             glyph::dot(scene, at, Valency::Bivalent, (spacing * 0.36).min(7.0));
         }
@@ -212,7 +237,12 @@ impl PathView<'_> {
         let (level, at) = (&self.levels[column], self.point(column));
         if column == 0 && level.step > 0 && !self.narrow {
             let end = at.offset(-self.radius, 0.0);
-            scene.line(end.offset(-24.0, 0.0), end, Style::stroke(Token::Gray, 3.0).dotted());
+            let stub_length = 24.0;
+            scene.line(
+                end.offset(-stub_length, 0.0),
+                end,
+                Style::stroke(Token::Gray, 3.0).dotted(),
+            );
         }
         draw_node(scene, at, level.status, self.radius);
         let label =
@@ -225,7 +255,8 @@ impl PathView<'_> {
                 decided => format!("decided {}", decided >> 1),
             };
             let style = TextStyle::new(self.size).bold().middle();
-            scene.text_middle(at.offset(0.0, self.radius + 18.0), label, style);
+            let below = at.offset(0.0, self.radius + 18.0);
+            scene.text_middle(below, label, style);
         }
     }
 
@@ -238,22 +269,24 @@ impl PathView<'_> {
                 now.branches[..end].iter().filter(|it| band_of(it.status.valency) == band).count()
             };
             let (rect, total) = (self.bands[band], count(now.branches.len()) as f32);
-            let row = ((rect.h - 6.0) / total).clamp(1.0, 38.0);
+            let row = ((rect.h - 6.0) / total).clamp(1.0, PENDING_ROW_MAX);
             let y = rect.center().y + row * (count(index) as f32 - (total - 1.0) / 2.0);
             let (to, radius) = (Point::new(x, y), (row * 0.36).min(11.0));
             scene.line(from, to, PENDING);
             draw_node(scene, to, branch.status, radius);
-            let name = event(branch.what.to, branch.what.from);
-            let (short, style) = (message_name(&branch.what), TextStyle::new(13.0));
-            let width = radius + 26.0 + metrics::text_width(&short, style.font);
-            if row >= 14.0 {
-                scene.text_middle(to.offset(radius + 8.0, 0.0), short, style);
+            let name = event(branch.delivery.to, branch.delivery.from);
+            let (short, style) = (message_name(&branch.delivery), TextStyle::new(13.0));
+            let (label_gap, hit_padding, hit_left) = (8.0, 26.0, x - 16.0);
+            let width = radius + hit_padding + metrics::text_width(&short, style.font);
+            if row >= LABELLED_ROW_MIN {
+                scene.text_middle(to.offset(radius + label_gap, 0.0), short, style);
             }
-            let target = BivalenceTarget::Pending(Deliverable(branch.what.to, branch.what.from));
+            let target =
+                BivalenceTarget::Pending(Deliverable(branch.delivery.to, branch.delivery.from));
             let label = format!("{name}: {}", text::effect(branch));
             let line = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
             scene.add_hit(line.along(from, to).symbol("pending"));
-            scene.add_hit(Hit::new(target, label, Rect::new(x - 16.0, y - row / 2.0, width, row)));
+            scene.add_hit(Hit::new(target, label, Rect::new(hit_left, y - row / 2.0, width, row)));
         }
     }
 
@@ -266,11 +299,12 @@ impl PathView<'_> {
             (0, ["\u{201c}p2 to p1\u{201d} is a message", "from process p2 to p1"]),
             (2, ["Thin branches are message", "orders that were not taken"]),
         ];
+        let (line_offsets, padding) = ([-9.0, 9.0], 14.0);
         for (band, lines) in notes {
             if now.branches.iter().all(|branch| band_of(branch.status.valency) != band) {
                 let rect = self.bands[band];
-                for (line, dy) in lines.into_iter().zip([-9.0, 9.0]) {
-                    let at = Point::new(rect.right() - 14.0, rect.center().y + dy);
+                for (line, dy) in lines.into_iter().zip(line_offsets) {
+                    let at = Point::new(rect.right() - padding, rect.center().y + dy);
                     scene.text_middle(at, line, TextStyle::new(14.0).end());
                 }
             }
@@ -318,7 +352,8 @@ impl PathView<'_> {
         }
         if !now.branches.is_empty() {
             let label = if self.picture.is_users_turn { "your choice" } else { "next message" };
-            let at = Point::new(self.x(self.levels.len()) + 26.0, y);
+            let below_labels_x = self.x(self.levels.len()) + 26.0;
+            let at = Point::new(below_labels_x, y);
             scene.text_middle(at, label, style.muted().middle());
         }
     }
@@ -326,17 +361,23 @@ impl PathView<'_> {
 
 /// Draws a configuration, with the values that can still be decided if it is large enough.
 fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
-    let (shape, token, sign) = glyph::of(status.valency);
+    let (shape, token, label) = glyph::of(status.valency);
     if status.decided != 0 {
         scene.circle(at, radius * 1.2, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
     }
     let diamond = shape == Shape::Diamond;
-    scene.mark(at, shape, if diamond { radius } else { radius * 0.82 }, Style::fill(token));
-    if !diamond && radius >= 10.0 || radius >= 20.0 {
-        let style =
-            TextStyle::new(if radius >= 18.0 && !diamond || radius > 30.0 { 15.0 } else { 13.0 });
-        let sign = if diamond { "0 or 1" } else { sign };
-        scene.text_middle(at, sign, style.bold().middle().token(tokens::text_on(token)));
+    scene.mark(
+        at,
+        shape,
+        if diamond { radius } else { radius * glyph::NON_DIAMOND_SCALE },
+        Style::fill(token),
+    );
+    let fits_label = !diamond && radius >= 10.0 || radius >= 20.0;
+    if fits_label {
+        let fits_large_text = radius >= 18.0 && !diamond || radius > 30.0;
+        let style = TextStyle::new(if fits_large_text { 15.0 } else { 13.0 });
+        let label = if diamond { "0 or 1" } else { label };
+        scene.text_middle(at, label, style.bold().middle().token(tokens::text_on(token)));
     }
     let symbol = glyph::symbol_id(status);
     let rect = Rect::around(at, radius, radius);

@@ -18,17 +18,24 @@ const CELL_WIDTH_MIN: f32 = 270.0;
 const CELL_HEIGHT_MIN: f32 = 19.0;
 const CELL_HEIGHT_MAX: f32 = 66.0;
 
+/// The height of the column headings.
+const HEADER_HEIGHT: f32 = 26.0;
+/// The space for a message's mark, at the left of its cell.
+const MARK_WIDTH: f32 = 16.0;
+
 /// Draws one row for each process into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let snapshot = picture.snapshot;
-    let (heads, body) = area.inset(12.0, 6.0).split_top(26.0);
-    let (cards, inboxes) = body.split_left((body.w * 0.36).min(230.0));
-    let inboxes = inboxes.split_left(if area.w >= WIDE { 44.0 } else { 16.0 }).1;
+    let (header, body) = area.inset(12.0, 6.0).split_top(HEADER_HEIGHT);
+    let card_width = (body.w * 0.36).min(230.0);
+    let (cards, inboxes) = body.split_left(card_width);
+    let arrow_width = if area.w >= WIDE { 44.0 } else { 16.0 };
+    let inboxes = inboxes.split_left(arrow_width).1;
     let style = TextStyle::new(if area.w >= WIDE { 15.0 } else { 13.0 });
     for (x, titles) in
         [(cards.x, ["Process", ""]), (inboxes.x, ["Messages on their way to it", "Messages"])]
     {
-        first_fit(scene, heads, Point::new(x, heads.center().y), &titles, style.bold());
+        first_fit(scene, header, Point::new(x, header.center().y), &titles, style.bold());
     }
     let height = body.h / snapshot.summaries.len().max(1) as f32;
     for (index, summary) in snapshot.summaries.iter().enumerate() {
@@ -56,20 +63,21 @@ fn draw_card(
     (node, summary): (NodeId, &ProcessSummary),
     wait: Option<u32>,
 ) {
-    let (own, activity) = (name(node), activity(wait));
+    let (process, activity) = (name(node), activity(wait));
     let value = summary.value.replace("x = ", "prefers ");
     let (state, fill, style) = match summary.decided {
         _ if summary.dead => ("has crashed".to_owned(), Token::Surface, style.muted()),
         Some(value) => (format!("decided {value}"), Token::Yellow, style.token(Token::Night)),
         None => (value, Token::Surface, style),
     };
-    let (title, small) = (format!("{own} {state}"), TextStyle::new(13.0).token(style.token));
+    let (title, small) = (format!("{process} {state}"), TextStyle::new(13.0).token(style.token));
     let round = summary.phase.split(',').next().unwrap_or_default();
     let lines: [(&[&str], _); 3] =
-        [(&[&title, &own], style.bold()), (&[round], style), (&[&activity], small)];
+        [(&[&title, &process], style.bold()), (&[round], style), (&[&activity], small)];
     let shown = if summary.dead { 1 } else { 3 };
     labelled_box(scene, card, Style::stroke(Token::Ink, 1.5).filled(fill), &lines[..shown]);
-    let label = if summary.dead { title } else { format!("{own}: {}, {activity}", summary.phase) };
+    let label =
+        if summary.dead { title } else { format!("{process}: {}, {activity}", summary.phase) };
     scene.add_hit(Hit::pointer_only(BivalenceTarget::Process(node.0), label, card));
 }
 
@@ -92,40 +100,44 @@ fn draw_inbox(
     let rows = messages.len().div_ceil(columns).min((area.h / CELL_HEIGHT_MIN) as usize).max(1);
     let (width, height) = (area.w / columns as f32, (area.h / rows as f32).min(CELL_HEIGHT_MAX));
     let top = area.center().y - height * rows as f32 / 2.0;
-    let place = |index: usize| {
+    let cell = |index: usize| {
         let (column, row) = ((index % columns) as f32, (index / columns) as f32);
         Rect::new(area.x + column * width, top + row * height, width, height).inset(2.0, 1.5)
     };
-    let room = rows * columns;
-    let listed = if messages.len() > room { room - 1 } else { messages.len() };
+    let capacity = rows * columns;
+    let listed = if messages.len() > capacity { capacity - 1 } else { messages.len() };
     if listed < messages.len() {
-        let (more, rect) = (format!("and {} more", messages.len() - listed), place(listed));
+        let (more, rect) = (format!("and {} more", messages.len() - listed), cell(listed));
         first_fit(scene, area, rect.center(), &[&more], style.middle().muted());
     }
     for (index, message) in messages.iter().take(listed).enumerate() {
-        let (rect, sender) = (place(index), format!("From {}", name(message.from)));
+        let (rect, sender) = (cell(index), format!("From {}", name(message.from)));
         let content = format!("{sender}: {}", text::paraphrase(&message.payload));
         let age = match step - message.since {
             0 => "just sent".to_owned(),
             age => format!("delayed for {}", text::deliveries(age)),
         };
-        let style = if message.now { style } else { style.muted() };
+        let style = if message.is_ready { style } else { style.muted() };
         let lines: [(&[&str], _); 2] =
             [(&[&content, &sender], style), (&[&age], TextStyle::new(13.0).muted())];
-        let (mark, words) = rect.split_left(16.0);
-        scene.rect(rect, 6.0, Style::fill(Token::Blue).alpha(if message.now { 28 } else { 10 }));
-        labelled_box(scene, words, Style::fill(Token::Surface).alpha(0), &lines);
-        draw_message_mark(scene, mark.center().offset(2.0, 0.0), message.now);
+        let (mark, text_area) = rect.split_left(MARK_WIDTH);
+        scene.rect(
+            rect,
+            6.0,
+            Style::fill(Token::Blue).alpha(if message.is_ready { 28 } else { 10 }),
+        );
+        labelled_box(scene, text_area, Style::fill(Token::Surface).alpha(0), &lines);
+        draw_message_mark(scene, mark.center().offset(2.0, 0.0), message.is_ready);
         let label = format!("Message from {} to {}", name(message.from), name(message.to));
-        let symbol = if message.now { "ready" } else { "later" };
+        let symbol = if message.is_ready { "ready" } else { "later" };
         scene
             .add_hit(Hit::pointer_only(RunTarget::Message(message.id), label, rect).symbol(symbol));
     }
 }
 
 /// Draws the mark of a message, filled if the message can be processed now.
-pub fn draw_message_mark(scene: &mut Scene, at: Point, now: bool) {
+pub fn draw_message_mark(scene: &mut Scene, at: Point, is_ready: bool) {
     let style = Style::stroke(Token::Ink, 1.25);
-    let style = if now { style.filled(Token::Ink) } else { style };
+    let style = if is_ready { style.filled(Token::Ink) } else { style };
     scene.mark(at, Shape::Circle, 3.0, style);
 }

@@ -1,7 +1,7 @@
 //! The schedule view: the run's path through the tree of schedules, with the alternatives at each
 //! step.
 
-use super::{Picture, glyph, heading};
+use super::{MARGIN, Picture, glyph, heading};
 use crate::bivalence::game::event;
 use crate::bivalence::play::{Chooser, ScheduleInput, UserChoice};
 use crate::bivalence::snapshot::{Branch, Level};
@@ -28,6 +28,20 @@ const FADED: u8 = 130;
 /// The line style of a delivery that can happen next.
 pub const PENDING: Style = Style::stroke(Token::Gray, 1.25).dashed();
 
+/// The smallest width that is reserved at each side for the labels of deliveries.
+const LABEL_WIDTH_MIN: f32 = 50.0;
+/// The smallest row height at which a chosen delivery has a label.
+const LABELLED_ROW_MIN: f32 = 34.0;
+/// The total side margins of the row of pending deliveries.
+const PENDING_MARGINS: f32 = 24.0;
+/// The gap between the current configuration and the ring around it.
+const RING_GAP: f32 = 7.0;
+/// The view's width above which captions appear left of the tree, and the width of a caption.
+const CAPTIONED_WIDTH: f32 = 380.0;
+const CAPTION_WIDTH: f32 = 96.0;
+/// The distance between two marks of the valency meter.
+const METER_PITCH: f32 = 10.0;
+
 /// Returns the line style of a delivery that the given scheduler chose.
 pub fn taken(by: Chooser) -> Style {
     Style::stroke(if by == Chooser::Random { Token::Gray } else { Token::Red }, 2.25)
@@ -42,7 +56,7 @@ struct TreeLayout {
     large: f32,
     small: f32,
     /// The total width reserved at both sides for the labels of deliveries.
-    names: f32,
+    labels_width: f32,
 }
 
 impl TreeLayout {
@@ -52,9 +66,9 @@ impl TreeLayout {
             .min(ROW_HEIGHT_MAX);
         let large = (row * 0.24).min(17.0);
         let taken = levels.iter().filter_map(|level| Some(&level.branches[level.taken?.0]));
-        let wide = taken.map(|branch| metrics::text_width(&taken_name(branch), NAME.font));
-        let names = 2.0 * wide.fold(50.0, f32::max);
-        Self { area, top, row, large, small: (row * 0.17).min(11.0), names }
+        let widths = taken.map(|branch| metrics::text_width(&taken_name(branch), NAME.font));
+        let labels_width = 2.0 * widths.fold(LABEL_WIDTH_MIN, f32::max);
+        Self { area, top, row, large, small: (row * 0.17).min(11.0), labels_width }
     }
 
     fn y(&self, row: usize) -> f32 {
@@ -63,12 +77,12 @@ impl TreeLayout {
 
     /// Returns the x coordinate of branch `at` of `count`, leaving room for labels at both sides.
     fn x(&self, at: usize, count: usize) -> f32 {
-        self.spread(at, count, self.names)
+        self.spread(at, count, self.labels_width)
     }
 
-    /// Returns the x coordinate of item `at` of `count`, with total side margins of `free`.
-    fn spread(&self, at: usize, count: usize, free: f32) -> f32 {
-        let step = ((self.area.w - free) / count.max(1) as f32).min(COLUMN_WIDTH_MAX);
+    /// Returns the x coordinate of item `at` of `count`, with total side margins of `margins`.
+    fn spread(&self, at: usize, count: usize, margins: f32) -> f32 {
+        let step = ((self.area.w - margins) / count.max(1) as f32).min(COLUMN_WIDTH_MAX);
         self.area.center().x + (at as f32 - (count as f32 - 1.0) / 2.0) * step
     }
 }
@@ -107,11 +121,13 @@ fn draw_before(picture: &Picture<'_>, scene: &mut Scene, first: Point, size: f32
     if hidden == 0 {
         return;
     }
-    let top = first.offset(0.0, -size - 14.0);
+    let stub_length = 14.0;
+    let top = first.offset(0.0, -size - stub_length);
     scene.line(top, first.offset(0.0, -size), Style::stroke(Token::Red, 2.25).dashed());
     let text =
         if hidden == 1 { "1 earlier delivery".to_owned() } else { format!("{hidden} earlier") };
     scene.text_middle(top.offset(10.0, 2.0), text, TextStyle::new(11.0).muted());
+    // The hit region covers the stub and its label.
     let rect = Rect::around(top.offset(30.0, 0.0), 44.0, 11.0);
     let target = BivalenceTarget::Configuration(hidden - 1);
     scene.add_hit(Hit::new(target, format!("Back to delivery {}", hidden - 1), rect));
@@ -138,17 +154,17 @@ fn draw_level(
         curve(scene, position.offset(0.0, layout.large), tip, style);
         scene.arrow_head(tip.offset(0.0, -8.0), tip, 5.0, style);
         label_taken(scene, layout, (position, to), (&level.branches[chosen], by));
-        let sign = if by == Chooser::Random { "drawn" } else { "taken" };
+        let symbol = if by == Chooser::Random { "drawn" } else { "taken" };
         let hit = Hit::pointer_only(
             BivalenceTarget::Turn(level.step + 1),
             taken_name(&level.branches[chosen]),
             Rect::around(tip, 4.0, 4.0),
         );
-        scene.add_hit(hit.symbol(sign).along(position, tip));
+        scene.add_hit(hit.symbol(symbol).along(position, tip));
     }
     let current = row + 1 == picture.snapshot.levels.len();
     if current {
-        let reach = layout.large * 1.2 + 7.0;
+        let reach = layout.large * glyph::DIAMOND_SCALE + RING_GAP;
         scene.circle(position, reach, Style::stroke(Token::Ink, 1.75));
         let hit = Hit::pointer_only(
             RunTarget::Playhead,
@@ -180,13 +196,13 @@ fn label_taken(
     let left = to.x < from.x;
     let text_style = if left { text_style.end() } else { text_style };
     let dx = if left { -layout.large - 6.0 } else { layout.large + 6.0 };
-    if layout.row >= 34.0 {
+    if layout.row >= LABELLED_ROW_MIN {
         scene.text_middle(to.offset(dx, -layout.large - 4.0), taken_name(branch), text_style);
     }
 }
 
 fn taken_name(branch: &Branch) -> String {
-    let name = event(branch.what.to, branch.what.from);
+    let name = event(branch.delivery.to, branch.delivery.from);
     if branch.tossed { name + ", coin" } else { name }
 }
 
@@ -202,7 +218,7 @@ fn draw_sibling(
     let alpha = if branch.status.valency == Valency::Bivalent { glyph::OPAQUE } else { FADED };
     glyph::draw(scene, to, branch.status, (layout.small, alpha));
     let (receiver, sender) = branch.pair();
-    let input = ScheduleInput { at: level.step, what: UserChoice::Deliver(receiver, sender) };
+    let input = ScheduleInput { at: level.step, choice: UserChoice::Deliver(receiver, sender) };
     let label = format!(
         "{} instead of delivery {}: {}",
         event(receiver, sender),
@@ -221,14 +237,15 @@ fn draw_pending(
 ) {
     let count = now.branches.len();
     for (index, branch) in now.branches.iter().enumerate() {
-        let to = Point::new(layout.spread(index, count, 24.0), layout.y(row));
+        let to = Point::new(layout.spread(index, count, PENDING_MARGINS), layout.y(row));
         let end = to.offset(0.0, -layout.small - 5.0);
-        let start = from.offset(0.0, layout.large * 1.2 + 7.0);
+        let start = from.offset(0.0, layout.large * glyph::DIAMOND_SCALE + RING_GAP);
         curve(scene, start, end, PENDING);
-        let picked = picture.snapshot.why.as_ref().is_some_and(|why| why.pair == branch.pair());
+        let picked =
+            picture.snapshot.delay.as_ref().is_some_and(|delay| delay.pair == branch.pair());
         if picked {
             let ring = Style::stroke(Token::Ink, 1.0).dotted();
-            let reach = layout.small * 1.2 + 5.0;
+            let reach = layout.small * glyph::DIAMOND_SCALE + 5.0;
             scene.circle(to, reach, ring);
             let position = Rect::around(to, reach, reach);
             let label = "The delivery that Proof steps explains.";
@@ -236,51 +253,60 @@ fn draw_pending(
                 Hit::pointer_only(BivalenceTarget::Explained, label, position).symbol("picked"),
             );
         }
-        glyph::draw(scene, to, branch.status, (layout.small.max(9.0), glyph::OPAQUE));
+        glyph::draw(
+            scene,
+            to,
+            branch.status,
+            (layout.small.max(glyph::LABELLED_SIZE), glyph::OPAQUE),
+        );
         let (receiver, sender) = branch.pair();
         let name = event(receiver, sender);
-        let below = to.offset(0.0, layout.small.max(9.0) * 1.2 + 12.0);
-        let wide = ((layout.area.w - 24.0) / count as f32).min(COLUMN_WIDTH_MAX);
-        draw_name(scene, below, (&name, wide));
+        let below =
+            to.offset(0.0, layout.small.max(glyph::LABELLED_SIZE) * glyph::DIAMOND_SCALE + 12.0);
+        let width = ((layout.area.w - PENDING_MARGINS) / count as f32).min(COLUMN_WIDTH_MAX);
+        draw_name(scene, below, (&name, width));
         let target = BivalenceTarget::Pending(Deliverable(receiver, sender));
         let label = format!("{name}: {}", text::effect(branch));
         for (from, to) in along(start, end) {
             let hit = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
             scene.add_hit(hit.symbol("pending").along(from, to));
         }
-        let rect = Rect::around(to.offset(0.0, 9.0), (wide / 2.0 - 1.0).min(30.0), 26.0);
+        // The hit region covers the symbol and the name below it.
+        let rect = Rect::around(to.offset(0.0, 9.0), (width / 2.0 - 1.0).min(30.0), 26.0);
         scene.add_hit(Hit::new(target, label, rect));
     }
 }
 
 /// Draws an event's name, on two lines if it does not fit the given width.
-fn draw_name(scene: &mut Scene, at: Point, (name, wide): (&str, f32)) {
+fn draw_name(scene: &mut Scene, at: Point, (name, width): (&str, f32)) {
     let text_style = TextStyle::new(11.0).middle();
     let lines = match name.split_once(' ') {
-        Some((first, rest)) if metrics::text_width(name, text_style.font) > wide - 4.0 => {
+        Some((first, rest)) if metrics::text_width(name, text_style.font) > width - 4.0 => {
             vec![first, rest]
         }
         _ => vec![name],
     };
+    let line_height = 12.0;
     for (line, text) in lines.into_iter().enumerate() {
-        scene.text_middle(at.offset(0.0, 12.0 * line as f32), text, text_style);
+        scene.text_middle(at.offset(0.0, line_height * line as f32), text, text_style);
     }
 }
 
 /// Draws a branch of the tree.
 fn curve(scene: &mut Scene, from: Point, to: Point, style: Style) {
-    let (first, second) = bends(from, to);
+    let (first, second) = control_points(from, to);
     scene.path().move_to(from).cubic_to(first, second, to).draw(style);
 }
 
-fn bends(from: Point, to: Point) -> (Point, Point) {
+/// Returns the Bézier control points of a branch, which leaves and arrives vertically.
+fn control_points(from: Point, to: Point) -> (Point, Point) {
     let reach = (to.y - from.y) * 0.62;
     (from.offset(0.0, reach), to.offset(0.0, -reach * 0.7))
 }
 
 /// Approximates a branch by three straight segments, for hit testing.
 fn along(from: Point, to: Point) -> [(Point, Point); 3] {
-    let (first, second) = bends(from, to);
+    let (first, second) = control_points(from, to);
     let at = |share: f32| {
         let (a, b, c) =
             (from.lerp(first, share), first.lerp(second, share), second.lerp(to, share));
@@ -298,20 +324,29 @@ fn draw_captions(
     positions: &[Point],
 ) {
     let snapshot = picture.snapshot;
-    let (area, wide) = (layout.area, layout.area.w > 380.0);
+    let (area, wide) = (layout.area, layout.area.w > CAPTIONED_WIDTH);
     draw_meter(picture, scene, area);
     let Some(now) = snapshot.levels.last() else { return };
-    let x = area.x + 16.0;
-    let room = |row: usize| {
+    let x = area.x + MARGIN;
+    let (clearance, title_rise, detail_drop) = (20.0, 8.0, 9.0);
+    let has_room = |row: usize| {
         let count = row.checked_sub(1).map_or(1, |before| snapshot.levels[before].branches.len());
         let shown = if picture.siblings { count } else { 1 };
-        wide && layout.x(0, shown) - 20.0 > x + 96.0
+        wide && layout.x(0, shown) - clearance > x + CAPTION_WIDTH
     };
-    if snapshot.levels[0].step == 0 && room(0) {
+    if snapshot.levels[0].step == 0 && has_room(0) {
         let inputs = format!("inputs {}", text::inputs(snapshot.start));
-        scene.text_middle(Point::new(x, positions[0].y - 8.0), inputs, TextStyle::new(13.0).bold());
+        scene.text_middle(
+            Point::new(x, positions[0].y - title_rise),
+            inputs,
+            TextStyle::new(13.0).bold(),
+        );
         let text = text::possible_decisions(snapshot.levels[0].status.valency);
-        scene.text_middle(Point::new(x, positions[0].y + 9.0), text, TextStyle::new(13.0).muted());
+        scene.text_middle(
+            Point::new(x, positions[0].y + detail_drop),
+            text,
+            TextStyle::new(13.0).muted(),
+        );
     }
     let row = snapshot.levels.len() - 1;
     let pending = match now.branches.len() {
@@ -319,11 +354,11 @@ fn draw_captions(
         1 => "1 delivery possible".to_owned(),
         many => format!("{many} possible"),
     };
-    if row > 0 && room(row) {
+    if row > 0 && has_room(row) {
         let y = positions[row].y;
         let text = if picture.is_users_turn { "your turn" } else { "now" };
-        scene.text_middle(Point::new(x, y - 8.0), text, TextStyle::new(13.0).bold());
-        scene.text_middle(Point::new(x, y + 9.0), pending, TextStyle::new(13.0).muted());
+        scene.text_middle(Point::new(x, y - title_rise), text, TextStyle::new(13.0).bold());
+        scene.text_middle(Point::new(x, y + detail_drop), pending, TextStyle::new(13.0).muted());
     } else if now.branches.is_empty() {
         let below = positions[row].offset(0.0, layout.large + 26.0);
         scene.text_middle(below, pending, TextStyle::new(13.0).muted().middle());
@@ -333,20 +368,22 @@ fn draw_captions(
 /// Draws a small mark for every configuration so far, with the latest on the right.
 fn draw_meter(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let trail = &picture.snapshot.trail;
-    let room = ((area.w - 190.0) / 10.0).max(4.0) as usize;
+    let (reserved_for_text, y) = (190.0, area.y + 21.0);
+    let capacity = ((area.w - reserved_for_text) / METER_PITCH).max(4.0) as usize;
     let right = area.right() - 18.0;
-    let shown = trail.len().min(room);
+    let shown = trail.len().min(capacity);
     for (back, valency) in trail.iter().rev().take(shown).enumerate() {
-        let at = Point::new(right - back as f32 * 10.0, area.y + 21.0);
+        let at = Point::new(right - back as f32 * METER_PITCH, y);
         glyph::dot(scene, at, *valency, 3.6);
     }
     let bivalent = trail.iter().filter(|valency| **valency == Valency::Bivalent).count();
     let text = format!("{bivalent} bivalent");
-    let at = Point::new(right - shown as f32 * 10.0 + 2.0, area.y + 21.0);
+    let at = Point::new(right - shown as f32 * METER_PITCH + 2.0, y);
     let label = format!(
         "Of {} configurations from the start until now, {bivalent} left 0 and 1 possible",
         trail.len()
     );
+    // The hit region covers the count and the marks to its right.
     let rect = Rect::new(at.x - 60.0, at.y - 9.0, right - at.x + 68.0, 18.0);
     scene.add_hit(Hit::pointer_only(BivalenceTarget::Trail, label, rect));
     scene.text_middle(at, text, TextStyle::new(11.0).muted().end());

@@ -64,9 +64,9 @@ impl Viewport {
 
     /// Converts graph coordinates to canvas coordinates.
     #[must_use]
-    pub fn at(&self, place: Point) -> Point {
+    pub fn at(&self, position: Point) -> Point {
         let (body, zoom) = (self.body, self.zoom);
-        let by = Point::new(place.x - self.middle.x, place.y - self.middle.y);
+        let by = Point::new(position.x - self.middle.x, position.y - self.middle.y);
         body.center().offset(by.x * zoom * body.w, by.y * zoom * body.h)
     }
 }
@@ -94,8 +94,8 @@ impl DragRegions {
         };
         if let Some((_, row)) = self.tree.filter(|(area, _)| area.contains(from)) {
             let rows = moved(to.y, before.y, from.y, row);
-            let there = (i64::from(step) - i64::from(rows)).max(0);
-            return (rows != 0).then(|| format!("at:{there}"));
+            let target_step = (i64::from(step) - i64::from(rows)).max(0);
+            return (rows != 0).then(|| format!("at:{target_step}"));
         }
         self.graph.filter(|view| view.zoom > 1.0 && view.body.contains(from))?;
         let x = moved(to.x, before.x, from.x, 1.0);
@@ -105,11 +105,11 @@ impl DragRegions {
     /// Pans the camera by a pixel offset such as `12,-3`.
     #[must_use]
     pub fn panned(&self, camera: Camera, by: &str) -> Camera {
-        let way = by.split_once(',').and_then(|(x, y)| Some((x.parse().ok()?, y.parse().ok()?)));
-        let (Some(view), Some((x, y))) = (self.graph, way) else { return camera };
+        let offset = by.split_once(',').and_then(|(x, y)| Some((x.parse().ok()?, y.parse().ok()?)));
+        let (Some(view), Some((x, y))) = (self.graph, offset) else { return camera };
         let (x, y): (i32, i32) = (x, y);
-        let wide = Point::new(view.body.w * view.zoom, view.body.h * view.zoom);
-        let middle = view.middle.offset(-x as f32 / wide.x, -y as f32 / wide.y);
+        let graph_size = Point::new(view.body.w * view.zoom, view.body.h * view.zoom);
+        let middle = view.middle.offset(-x as f32 / graph_size.x, -y as f32 / graph_size.y);
         Camera { middle: Some(middle), ..camera }
     }
 }
@@ -132,26 +132,26 @@ mod tests {
         let view = whole.view(BODY, PRESENT);
         assert_eq!(view.at(Point::new(0.0, 0.0)), Point::new(100.0, 50.0));
         assert_eq!(view.at(Point::new(1.0, 1.0)), Point::new(300.0, 450.0));
-        let way = [BODY.center(), BODY.center().offset(30.0, 0.0)];
-        assert_eq!(drag_regions(whole).dragged(5, &way), None);
+        let trail = [BODY.center(), BODY.center().offset(30.0, 0.0)];
+        assert_eq!(drag_regions(whole).dragged(5, &trail), None);
     }
 
     #[test]
     fn zoom_centres_on_the_current_state_within_the_graph() {
-        let near = Camera::default().zoomed(true);
-        assert_eq!(near.view(BODY, PRESENT).at(PRESENT), BODY.center());
-        let first = near.view(BODY, Point::new(0.5, 0.0));
+        let zoomed = Camera::default().zoomed(true);
+        assert_eq!(zoomed.view(BODY, PRESENT).at(PRESENT), BODY.center());
+        let first = zoomed.view(BODY, Point::new(0.5, 0.0));
         assert_eq!(first.at(Point::new(0.5, 0.0)), Point::new(200.0, 50.0));
     }
 
     #[test]
     fn dragging_pans_a_zoomed_graph() {
-        let near = Camera::default().zoomed(true).zoomed(true);
-        let way = [BODY.center(), BODY.center().offset(12.0, 24.0)];
-        assert_eq!(drag_regions(near).dragged(5, &way).as_deref(), Some("pan:12,24"));
+        let zoomed = Camera::default().zoomed(true).zoomed(true);
+        let trail = [BODY.center(), BODY.center().offset(12.0, 24.0)];
+        assert_eq!(drag_regions(zoomed).dragged(5, &trail).as_deref(), Some("pan:12,24"));
         // A touch captures the graph before it moves.
-        assert_eq!(drag_regions(near).dragged(5, &[way[0]; 2]).as_deref(), Some("pan:0,0"));
-        let moved = drag_regions(near).panned(near, "12,24");
+        assert_eq!(drag_regions(zoomed).dragged(5, &[trail[0]; 2]).as_deref(), Some("pan:0,0"));
+        let moved = drag_regions(zoomed).panned(zoomed, "12,24");
         let shown = moved.view(BODY, PRESENT).at(PRESENT);
         assert!(shown.distance(BODY.center().offset(12.0, 24.0)) < 0.01, "{shown:?}");
         // Zooming out fully resets the centre.
@@ -178,7 +178,7 @@ mod tests {
             let at = |part: u8| from.offset(0.0, f32::from(part) * 0.7);
             let moves = (1..=200)
                 .filter_map(|part| drag_regions.dragged(99, &[from, at(part - 1), at(part)]));
-            let way: i32 = moves
+            let distance: i32 = moves
                 .map(|code| match code.strip_prefix("pan:0,") {
                     Some(by) => by.parse().expect("pixels"),
                     None => {
@@ -187,15 +187,15 @@ mod tests {
                     }
                 })
                 .sum();
-            assert!((120..=140).contains(&way), "{way} of 140 pixels");
+            assert!((120..=140).contains(&distance), "{distance} of 140 pixels");
         }
     }
 
     #[test]
     fn invalid_offsets_do_not_pan() {
-        let near = Camera::default().zoomed(true);
+        let zoomed = Camera::default().zoomed(true);
         for by in ["", "1", "a,b", "1,99999999999"] {
-            assert_eq!(drag_regions(near).panned(near, by), near);
+            assert_eq!(drag_regions(zoomed).panned(zoomed, by), zoomed);
         }
     }
 }

@@ -31,28 +31,28 @@ fn the_round_bound_preserves_valencies() {
         let system = ben_or::system(3, 1, coin).until_decided();
         let view = system.view().clone();
         let mut all = Search::new(system, Limits::keeping_states(STATES_MAX)).run_to_end();
-        let known = Valencies::of(all.graph());
+        let valencies = Valencies::of(all.graph());
         let starts = state_graph.search.starts().iter().copied().zip(all.starts().iter().copied());
         let mut pairs: Vec<(u32, u32)> = starts.collect();
         let mut seen: BTreeSet<(u32, u32)> = pairs.iter().copied().collect();
         let mut differ = 0;
         while let Some((near, far)) = pairs.pop() {
-            differ += u32::from(state_graph.valency(near) != known.of_state(far));
-            let words = all.state(far);
+            differ += u32::from(state_graph.valency(near) != valencies.of_state(far));
+            let encoded = all.state(far);
             let edges: Vec<Edge> = all.graph().actions(far).collect();
             for candidate in state_graph.moves(near) {
                 for (outcome, edge) in candidate.edges.iter().enumerate() {
                     // The model checker reorders the senders for a lagging process, so match by
                     // content.
                     let same = edges.iter().filter(|edge| {
-                        matches!(all.model_mut().action(&words, edge.action),
+                        matches!(all.model_mut().action(&encoded, edge.action),
                             Action::Deliver { to, msg, outcome: other, .. }
-                                if to == candidate.what.to
+                                if to == candidate.delivery.to
                                     && other as usize == outcome
-                                    && view.describe_message(&msg) == candidate.what.payload)
+                                    && view.describe_message(&msg) == candidate.delivery.payload)
                     });
                     let same: Vec<u32> = same.map(|edge| edge.to).collect();
-                    assert!(!same.is_empty(), "{coin:?}: {:?} cannot happen", candidate.what);
+                    assert!(!same.is_empty(), "{coin:?}: {:?} cannot happen", candidate.delivery);
                     if seen.insert((edge.to, same[0])) {
                         pairs.push((edge.to, same[0]));
                     }
@@ -99,7 +99,7 @@ impl NaiveNode {
     fn after(&self, candidate: &Move, edge: Edge) -> Self {
         let outcome = candidate.edges.iter().position(|own| *own == edge).unwrap_or(0) as u32;
         let mut execution = self.execution.clone();
-        execution.deliver(&Delivery { outcome, ..candidate.what.clone() }, self.shift, 0);
+        execution.deliver(&Delivery { outcome, ..candidate.delivery.clone() }, self.shift, 0);
         let (shift, bits) = (self.shift + edge.by.rounds(), decided(&execution.summaries()));
         let (state, depth, next) = (edge.to, self.depth + 1, Vec::new());
         Self { execution, shift, state, depth, next, bits, ..*self }
@@ -120,16 +120,16 @@ impl NaiveNode {
         if stops && decided(&summaries) != 0 {
             return BTreeSet::new();
         }
-        let messages = self.execution.messages().into_iter().filter(|message| message.now);
+        let messages = self.execution.messages().into_iter().filter(|message| message.is_ready);
         let mut pairs: BTreeSet<Endpoints> =
             messages.map(|message| (message.to, message.from)).collect();
         for (node, summary) in (0..).map(NodeId).zip(&summaries) {
             // The coordinator rotates, and a process that waits for it may suspect it.
             let round = rounds(std::slice::from_ref(summary)).next();
             let round = round.filter(|_| summary.phase.ends_with("wants a proposal"));
-            let whom = round.map(|round| NodeId(((round - 1) % u32::from(PROCESSES)) as u8));
-            let whom = whom.filter(|whom| self.trusted != Some(*whom));
-            pairs.extend(whom.map(|whom| (node, detector(whom))));
+            let suspect = round.map(|round| NodeId(((round - 1) % u32::from(PROCESSES)) as u8));
+            let suspect = suspect.filter(|suspect| self.trusted != Some(*suspect));
+            pairs.extend(suspect.map(|suspect| (node, detector(suspect))));
         }
         pairs
     }
@@ -138,7 +138,7 @@ impl NaiveNode {
     fn is_too_far(&self, (to, from): Endpoints, ahead: u32) -> bool {
         let mut messages = self.execution.messages().into_iter();
         let message =
-            messages.find(|message| (message.to, message.from) == (to, from) && message.now);
+            messages.find(|message| (message.to, message.from) == (to, from) && message.is_ready);
         let payload = message.map_or_else(String::new, |message| message.payload);
         (0..2).any(|outcome| {
             let mut execution = self.execution.clone();
@@ -156,7 +156,7 @@ impl NaiveNode {
 #[derive(Default)]
 struct NaiveSearch {
     all: Vec<NaiveNode>,
-    known: BTreeMap<(u64, u32), usize>,
+    index_of: BTreeMap<(u64, u32), usize>,
 }
 
 impl NaiveSearch {
@@ -199,7 +199,7 @@ impl NaiveSearch {
     fn number(&mut self, naive_node: NaiveNode) -> usize {
         let at = self.all.len();
         let number =
-            *self.known.entry((naive_node.execution.hash(), naive_node.state)).or_insert(at);
+            *self.index_of.entry((naive_node.execution.hash(), naive_node.state)).or_insert(at);
         if number == at {
             self.all.push(naive_node);
         }
@@ -216,7 +216,7 @@ impl NaiveSearch {
         let offered = state_graph
             .moves(naive_node.state)
             .into_iter()
-            .map(|candidate| (candidate.what.to, candidate.what.from));
+            .map(|candidate| (candidate.delivery.to, candidate.delivery.from));
         let (offered, events) =
             (offered.collect::<BTreeSet<Endpoints>>(), naive_node.events(protocol));
         assert!(offered.is_subset(&events), "{offered:?}, {events:?}");
@@ -287,7 +287,7 @@ fn a_naive_search_of_the_machines_finds_the_same_valencies() {
     let rules = rules.map(|protocol| Params { protocol, ..Params::default() });
     let coins = coins.map(|toss| Params { toss, ..Params::default() });
     for game in rules.into_iter().chain(coins) {
-        for crashed in [CrashedProcess::Nobody, CrashedProcess::P1, CrashedProcess::P3] {
+        for crashed in [CrashedProcess::None, CrashedProcess::P1, CrashedProcess::P3] {
             let params = Params { crashed, ..game.clone() };
             let name = format!("{:?} {:?} {crashed:?}", params.protocol, params.toss);
             let mut state_graph = searched(&params);
@@ -295,8 +295,9 @@ fn a_naive_search_of_the_machines_finds_the_same_valencies() {
             let naive = NaiveSearch::new(&mut state_graph, params.protocol, far + deep);
             let mut confirmed = BTreeSet::new();
             for naive_node in &naive.all {
-                let bits =
-                    state_graph.valencies().map_or(0, |known| known.reachable(naive_node.state));
+                let bits = state_graph
+                    .valencies()
+                    .map_or(0, |valencies| valencies.reachable(naive_node.state));
                 assert_eq!(
                     naive_node.bits & !bits,
                     0,
