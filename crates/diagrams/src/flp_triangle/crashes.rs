@@ -14,7 +14,7 @@ pub fn has_own_crash(params: &Params) -> bool {
 
 /// Returns the number of scheduled crashes. One process always stays up.
 fn count(params: &Params) -> u64 {
-    let own = has_own_crash(params) && params.victim != Victim::Nobody;
+    let own = has_own_crash(params) && params.victim != Victim::None;
     (u64::from(own) + params.extra_crashes).min(params.processes - 1)
 }
 
@@ -22,9 +22,9 @@ fn count(params: &Params) -> u64 {
 fn schedule(params: &mut Params, total: u64) {
     let has_own = has_own_crash(params);
     if has_own && total == 0 {
-        params.victim = Victim::Nobody;
-    } else if has_own && params.victim == Victim::Nobody {
-        params.victim = Victim::Telling;
+        params.victim = Victim::None;
+    } else if has_own && params.victim == Victim::None {
+        params.victim = Victim::WorstCase;
     }
     params.extra_crashes = total.saturating_sub(has_own.into()).min(EXTRA_MAX);
     // "Wait for all" blocks only if the crash comes before the process has sent its input.

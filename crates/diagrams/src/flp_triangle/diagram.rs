@@ -39,7 +39,7 @@ fn report_input(at: RunAt<'_, Triangle>) -> ReportInput<'_> {
 }
 
 fn narrator(at: RunAt<'_, Triangle>) -> Narrator<'_, Protocol> {
-    text::story(at.params, at.run)
+    text::narrator(at.params, at.run)
 }
 
 impl Diagram for Triangle {
@@ -109,13 +109,13 @@ impl Diagram for Triangle {
 
     /// `hold:120,85` draws the knob where it is dragged, `hold` where it is.
     fn change_view(&mut self, _run: &mut Run, code: &str) -> Result<(), String> {
-        let (what, place) = code.split_once(':').unwrap_or((code, ""));
-        if what != "hold" {
+        let (command, position) = code.split_once(':').unwrap_or((code, ""));
+        if command != "hold" {
             return Err(format!("There is no {code}."));
         }
-        let place =
-            place.split_once(',').and_then(|(x, y)| Some((x.parse().ok()?, y.parse().ok()?)));
-        self.held = place.map(|(x, y)| Point::new(x, y));
+        let position =
+            position.split_once(',').and_then(|(x, y)| Some((x.parse().ok()?, y.parse().ok()?)));
+        self.held = position.map(|(x, y)| Point::new(x, y));
         Ok(())
     }
 
@@ -131,16 +131,16 @@ impl Diagram for Triangle {
         narrator(at).detail_log_lines(between)
     }
 
-    fn describe(&self, at: RunAt<'_, Self>, what: &Target) -> Option<String> {
-        target::describe(at.params, at.run, what)
+    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
+        target::describe(at.params, at.run, target)
     }
 
-    fn related_targets(&self, at: RunAt<'_, Self>, what: &Target) -> Vec<Target> {
-        narrator(at).related_targets(what)
+    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
+        narrator(at).related_targets(target)
     }
 
-    fn time_jumps(&self, at: RunAt<'_, Self>, what: &Target) -> Vec<TimeJump> {
-        narrator(at).time_jumps(what)
+    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
+        narrator(at).time_jumps(target)
     }
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
@@ -148,9 +148,10 @@ impl Diagram for Triangle {
             (Some(TriangleTarget::Assumption(assumption)), _) => {
                 Some(toggle_item(at.params, assumption))
             }
-            (Some(TriangleTarget::Spot(spot)), _) => {
-                Some(MenuItem::direct(move_knob(at.params, spot), KnobPosition(spot).label()))
-            }
+            (Some(TriangleTarget::Position(position)), _) => Some(MenuItem::direct(
+                move_knob(at.params, position),
+                KnobPosition(position).label(),
+            )),
             (_, Some(RunTarget::Process(name))) => {
                 let node = menu::process_named(Self::notation(at.params), name);
                 node.and_then(|node| process_item(at, node))
@@ -164,13 +165,13 @@ impl Diagram for Triangle {
     /// Moves the knob to the end of a drag that started on it.
     fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
         let (from, last) = (trail.first()?, trail.last()?);
-        let held = from.distance(self.layout.handle) < GRAB_RADIUS;
-        let spot = self.layout.nearest(*last).filter(|_| held)?;
-        Some(move_knob(at.params, spot.0))
+        let held = from.distance(self.layout.knob) < GRAB_RADIUS;
+        let position = self.layout.nearest(*last).filter(|_| held)?;
+        Some(move_knob(at.params, position.0))
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        let window = run::shown(at.params, (at.run, frame.zoom));
+        let window = run::window(at.params, (at.run, frame.zoom));
         let picture = Picture { params: at.params, run: at.run, window, held: self.held };
         if let Some(layout) = picture.draw(frame, into) {
             self.layout = layout;
@@ -224,8 +225,8 @@ fn set(params: &Params, change: impl FnOnce(&mut Params)) -> Action {
 }
 
 /// Returns the action that moves the knob to a position.
-fn move_knob(params: &Params, spot: u8) -> Action {
-    set(params, |params| *params = KnobPosition(spot).of(params))
+fn move_knob(params: &Params, position: u8) -> Action {
+    set(params, |params| *params = KnobPosition(position).of(params))
 }
 
 fn toggle_item(params: &Params, assumption: Assumption) -> MenuItem {
@@ -246,12 +247,12 @@ fn restore_all_item(params: &Params) -> Option<MenuItem> {
 /// Offers to restart a crashed process, or to crash a process if none has crashed yet.
 fn process_item(at: RunAt<'_, Triangle>, node: NodeId) -> Option<MenuItem> {
     let (record, now) = (&at.run.record().record, at.now);
-    let what = if record.down_at(now).contains(node) {
+    let intervention = if record.down_at(now).contains(node) {
         Intervention::Restart { node, wiped: false }
     } else if at.params.crash && record.crashes(now) == 0 {
         Intervention::Crash(node)
     } else {
         return None;
     };
-    Some(menu::offer(Triangle::notation(at.params), &what))
+    Some(menu::offer(Triangle::notation(at.params), &intervention))
 }

@@ -41,6 +41,14 @@ pub const LATE: MessageStyle =
 /// The style of a triangle edge that is not chosen.
 pub const EDGE: Style = Style::stroke(Token::Ink, 1.5);
 
+/// The gap between lines of wrapped text, and the smallest width to which text is wrapped.
+const LINE_GAP: f32 = 4.0;
+const WRAP_WIDTH_MIN: f32 = 40.0;
+/// The width from which the triangle takes a slightly smaller share of the canvas.
+const WIDE_WIDTH: f32 = 800.0;
+/// The width below which the space-time diagram shows a shorter period.
+const FULL_WINDOW_WIDTH: f32 = 500.0;
+
 /// Returns the fill of the triangle.
 pub fn inside() -> Style {
     Style::fill(Token::Gray).alpha(22)
@@ -48,9 +56,9 @@ pub fn inside() -> Style {
 
 /// Writes text wrapped to `width`, starting at `at`. Returns the middle of the next line.
 fn write_lines(scene: &mut Scene, mut at: Point, text: &str, style: TextStyle, width: f32) -> f32 {
-    for line in metrics::wrap(text, style.font, width.max(40.0)) {
+    for line in metrics::wrap(text, style.font, width.max(WRAP_WIDTH_MIN)) {
         scene.text_middle(at, line, style);
-        at.y += style.font.size + 4.0;
+        at.y += style.font.size + LINE_GAP;
     }
     at.y
 }
@@ -79,7 +87,8 @@ impl Picture<'_> {
             }
             Some(_) => Some(self.draw_main(all, scene)),
             None => {
-                let (left, right) = all.split_left((all.w * 0.46).round());
+                let triangle_share = 0.46;
+                let (left, right) = all.split_left((all.w * triangle_share).round());
                 let layout = triangle::draw(self, left.inset(8.0, 12.0), scene);
                 self.draw_run(right, scene);
                 let (top, bottom) = (Point::new(right.x, 0.0), Point::new(right.x, all.h));
@@ -93,19 +102,21 @@ impl Picture<'_> {
     fn draw_main(&self, all: Rect, scene: &mut Scene) -> TriangleLayout {
         let rule = Style::stroke(Token::Line, 1.0);
         if all.w >= SIDE_BY_SIDE_WIDTH && all.h >= SIDE_BY_SIDE_HEIGHT {
-            let (left, right) = all
-                .inset(14.0, 12.0)
-                .split_left((all.w * if all.w < 800.0 { 0.55 } else { 0.54 }).round());
-            let layout = triangle::draw(self, Rect { w: left.w - 12.0, ..left }, scene);
+            let triangle_share = if all.w < WIDE_WIDTH { 0.55 } else { 0.54 };
+            let (left, right) = all.inset(14.0, 12.0).split_left((all.w * triangle_share).round());
+            let (gap_before_rule, gap_after_rule) = (12.0, 14.0);
+            let layout = triangle::draw(self, Rect { w: left.w - gap_before_rule, ..left }, scene);
             scene.line(Point::new(right.x, right.y), Point::new(right.x, right.bottom()), rule);
-            example_run::draw(self, right.split_left(14.0).1, scene);
+            example_run::draw(self, right.split_left(gap_after_rule).1, scene);
             return layout;
         }
         let has_inboxes =
             self.params.processes as usize == inboxes::PROCESSES && all.h >= INBOXES_HEIGHT;
-        let below = if has_inboxes { 116.0 } else { 62.0 };
-        let (top, bottom) = all.inset(4.0, 2.0).split_top((all.h - below).max(60.0));
-        let layout = triangle::draw(self, Rect { h: top.h - 5.0, ..top }, scene);
+        let example_height = if has_inboxes { 116.0 } else { 62.0 };
+        let (triangle_height_min, gap_before_rule) = (60.0, 5.0);
+        let (top, bottom) =
+            all.inset(4.0, 2.0).split_top((all.h - example_height).max(triangle_height_min));
+        let layout = triangle::draw(self, Rect { h: top.h - gap_before_rule, ..top }, scene);
         scene.line(Point::new(bottom.x, bottom.y), Point::new(bottom.right(), bottom.y), rule);
         if has_inboxes {
             example_run::draw_compact(self, bottom, scene);
@@ -120,18 +131,18 @@ impl Picture<'_> {
         let (params, witness) = (self.params, Witness::of(self.params));
         let adversary = witness.has_adversary();
         let title = if adversary { "Red arrows: held back by the adversary" } else { "Messages" };
-        let look =
-            |_: &Msg, takes: Time| if adversary && takes > params.latency { LATE } else { MESSAGE };
+        let message_style =
+            |_: &Msg, delay: Time| if adversary && delay > params.latency { LATE } else { MESSAGE };
         let partial = witness == Witness::AfterGst && params.timing == Timing::Partial;
         let gst = partial.then_some(params.gst);
-        let story = text::story(params, self.run);
+        let narrator = text::narrator(params, self.run);
         Lanes {
-            story,
-            window: if area.w < 500.0 { self.window * 2 / 3 } else { self.window },
+            story: narrator,
+            window: if area.w < FULL_WINDOW_WIDTH { self.window * 2 / 3 } else { self.window },
             steps: false,
             bands: witness.is_ben_or().then_some(1),
             title,
-            look: &look,
+            look: &message_style,
             gst,
             holds: &|_| None,
         }

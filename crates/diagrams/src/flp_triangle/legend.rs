@@ -20,7 +20,7 @@ const OWN: &[LegendSymbol] = &[
     symbol("knob", "the chosen combination of properties", |scene| {
         glyph::knob(scene, MIDDLE, (7.0, true));
     }),
-    symbol("spot", "another choice", |scene| glyph::spot(scene, MIDDLE)),
+    symbol("spot", "another choice", |scene| glyph::position(scene, MIDDLE)),
     symbol("edge", "edge: keeps two corners and gives up the third", |scene| {
         agreement::across(scene, draw::EDGE);
     }),

@@ -14,7 +14,7 @@ impl ReportInput<'_> {
     /// Returns the cues of the run up to `self.now`.
     pub fn narrate(&self) -> Vec<Cue> {
         let (witness, latency) = (Witness::of(self.params), self.params.latency);
-        let story = text::story(self.params, self.run);
+        let narrator = text::narrator(self.params, self.run);
         let opening = format!("{} processes must agree on 0 or 1.", self.params.processes);
         let has_adversary = matches!(witness, Witness::Middle | Witness::Undecided);
         let rule = match has_adversary {
@@ -27,7 +27,9 @@ impl ReportInput<'_> {
         if has_adversary && undisturbed > latency {
             cues.extend(self.adversary_cues().into_iter().filter(|cue| cue.at < undisturbed));
         } else if !has_adversary {
-            cues.extend(story.message_cues(self.now).into_iter().filter(|it| it.at > Time::ZERO));
+            cues.extend(
+                narrator.message_cues(self.now).into_iter().filter(|it| it.at > Time::ZERO),
+            );
         }
         let partial = self.params.timing == super::params::Timing::Partial;
         if witness == Witness::AfterGst && partial && self.params.gst > Time::ZERO {
@@ -35,7 +37,7 @@ impl ReportInput<'_> {
             cues.push(Cue::new(self.params.gst, text).named("delays bounded"));
         }
         let from = if has_adversary { undisturbed } else { Time::ZERO };
-        cues.extend(story.event_cues(self.now).into_iter().filter(|cue| cue.at >= from));
+        cues.extend(narrator.event_cues(self.now).into_iter().filter(|cue| cue.at >= from));
         cues
     }
 

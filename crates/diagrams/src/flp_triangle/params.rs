@@ -45,9 +45,9 @@ choice! {
     /// The process that crashes.
     pub enum Victim {
         /// The process whose crash matters most to this protocol.
-        Telling "auto" => "worst case",
+        WorstCase "auto" => "worst case",
         /// No process crashes unless you crash one.
-        Nobody "none" => "none",
+        None "none" => "none",
         /// Process A crashes.
         A "a" => "A",
         /// Process B crashes.
@@ -79,7 +79,7 @@ params! {
         /// The one-way delay of a message: the mean if delays are unbounded, and otherwise the bound.
         "lat" latency: Duration = ms(20), in ms(2)..=ms(200), link secs(1), log, label "latency", group "Network";
         /// The process that crashes to show that the protocol tolerates a crash. The adversary's endless run has no such crash.
-        "who" victim: Choice(Victim) = Victim::Telling, label "crashing process", when ("crash", "on"), group "Faults";
+        "who" victim: Choice(Victim) = Victim::WorstCase, label "crashing process", when ("crash", "on"), group "Faults";
         /// The time of the crash.
         "at" crash_at: Duration = ms(10), in 0..=secs(1), link secs(60), label "crash time", when ("crash", "on"), group "Faults";
         /// The global stabilization time (GST), after which message delays are bounded. [Dwork, Lynch & Stockmeyer 1988]

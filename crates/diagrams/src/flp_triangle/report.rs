@@ -141,12 +141,12 @@ impl ReportInput<'_> {
     }
 
     fn termination(&self) -> Verdict {
-        let verdict = |label: String, standing, why, since| {
-            Verdict::new(DECIDED.0, label, standing, why).since(since)
+        let verdict = |label: String, status, reason, since| {
+            Verdict::new(DECIDED.0, label, status, reason).since(since)
         };
         if let Some(at) = self.record().last_decision_time(self.now) {
-            let why = "Every process that has not crashed has decided.".to_owned();
-            return verdict(DECIDED.1.to_owned(), VerdictStatus::Holds, why, Some(at));
+            let reason = "Every process that has not crashed has decided.".to_owned();
+            return verdict(DECIDED.1.to_owned(), VerdictStatus::Holds, reason, Some(at));
         }
         let delivered = self.record().arrivals_until(self.now).len();
         let messages = if delivered == 1 { "message" } else { "messages" };
@@ -154,7 +154,7 @@ impl ReportInput<'_> {
         let returned = self.record().returned.filter(|returned| returned.at <= self.now);
         if let Some(returned) = returned.filter(|_| self.is_undisturbed()) {
             let (a, b) = returned.rounds;
-            let why = format!(
+            let reason = format!(
                 "Round {b} begins as round {a} began: every process holds the same value and \
                  waits for the same messages. The protocol is deterministic and the adversary \
                  repeats its delays, so this run continues forever, although every message arrives."
@@ -162,17 +162,17 @@ impl ReportInput<'_> {
             return verdict(
                 "never decided".to_owned(),
                 VerdictStatus::Violated,
-                why,
+                reason,
                 Some(returned.at),
             );
         }
         let names: Vec<String> =
             self.record().undecided(self.now).iter().map(|node| node.to_string()).collect();
-        let why = format!(
+        let reason = format!(
             "{} did not decide so far. A finite run alone cannot disprove termination.",
             names.join(", ")
         );
-        verdict(label, VerdictStatus::Unknown, why, None)
+        verdict(label, VerdictStatus::Unknown, reason, None)
     }
 
     /// Returns true if only the adversary affects the run, now or later.
@@ -186,7 +186,7 @@ impl ReportInput<'_> {
         let (record, ended) = (self.record(), self.record().last_decision_time(self.now));
         let arrived = record.arrivals_until(self.now);
         let open = record.arrivals_until(ended.map_or(self.now, |ended| ended.min(self.now)));
-        let slowest = arrived.iter().map(|(_, took)| us(*took)).reduce(f64::max);
+        let slowest = arrived.iter().map(|(_, delay)| us(*delay)).reduce(f64::max);
         let rounds = record.rounds(ended.unwrap_or(self.now)).map(f64::from);
         let crashes = Metric::count("crashes", "crashes", record.crashes(self.now) as u64);
         vec![
@@ -249,7 +249,8 @@ impl ReportInput<'_> {
             marks.push(Mark {
                 at: moment.at,
                 kind,
-                label: text::story(self.params, self.run).describe_event(moment.node, &moment.what),
+                label: text::narrator(self.params, self.run)
+                    .describe_event(moment.node, &moment.what),
             });
         }
         marks

@@ -41,7 +41,7 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
 }
 
 /// Returns the time span of the space-time diagram: the default times `zoom`, up to the whole run.
-pub fn shown(params: &Params, (run, zoom): (&Run, f32)) -> Time {
+pub fn window(params: &Params, (run, zoom): (&Run, f32)) -> Time {
     let length = run.known_end().unwrap_or(params.length);
     let whole = longest_span(length, run.playhead().now()).as_us() as f32;
     let wanted = (params.latency * if Witness::of(params).has_adversary() { 4 } else { 7 }).as_us()
@@ -76,8 +76,8 @@ fn protocol(witness: Witness, params: &Params) -> Protocol {
             Protocol::FloodSet(Rounds { length: round_length(params), ..rounds })
         }
         Witness::AfterGst => {
-            let (beat, patience) = (params.latency, params.latency * 5 / 2);
-            let leader = Proposers::Leader(Detector::Heartbeats { beat, patience });
+            let (beat, timeout) = (params.latency, params.latency * 5 / 2);
+            let leader = Proposers::Leader(Detector::Heartbeats { beat, patience: timeout });
             let retry = params.latency * 5..=params.latency * 6;
             Protocol::Paxos(Paxos { proposers: leader, retry, ..Paxos::new(inputs) })
         }
@@ -118,15 +118,15 @@ fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>>
         let phases = (0..=times).map(|phase| params.latency * phase);
         plan.extend(phases.map(|at| PlannedIntervention { at, what: delay_messages }));
     }
-    if let Some(what) = crash(witness, params).filter(|_| has_own_crash(params)) {
-        plan.push(PlannedIntervention { at: params.crash_at, what });
+    if let Some(choose) = crash(witness, params).filter(|_| has_own_crash(params)) {
+        plan.push(PlannedIntervention { at: params.crash_at, what: choose });
     }
-    let (at, what): (Time, InterventionFn) = if params.silent_crashes {
+    let (at, choose): (Time, InterventionFn) = if params.silent_crashes {
         (Time::ZERO, crash_last_silently)
     } else {
         (params.crash_at, crash_last)
     };
-    let extra = |_| PlannedIntervention { at, what };
+    let extra = |_| PlannedIntervention { at, what: choose };
     plan.extend((0..params.extra_crashes).map(extra));
     machine::sort_by_key(&mut plan, |planned| planned.at);
     plan
@@ -151,7 +151,7 @@ fn crash_last_silently(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<
 /// 0.
 fn crash(witness: Witness, params: &Params) -> Option<InterventionFn> {
     Some(match params.victim {
-        Victim::Telling if witness == Witness::Rounds => |world, setup| {
+        Victim::WorstCase if witness == Witness::Rounds => |world, setup| {
             let last = NodeId(setup.nodes as u8 - 1);
             // The process crashes mid-broadcast, so only the first process receives its message.
             let unsent =
@@ -160,10 +160,10 @@ fn crash(witness: Witness, params: &Params) -> Option<InterventionFn> {
             unsent.push(Intervention::Crash(last));
             unsent
         },
-        Victim::Telling | Victim::A => |_, _| vec![Intervention::Crash(NodeId(0))],
+        Victim::WorstCase | Victim::A => |_, _| vec![Intervention::Crash(NodeId(0))],
         Victim::B => |_, _| vec![Intervention::Crash(NodeId(1))],
         Victim::C => |_, _| vec![Intervention::Crash(NodeId(2))],
-        Victim::Nobody => return None,
+        Victim::None => return None,
     })
 }
 

@@ -18,7 +18,7 @@ targets! {
         /// An assumption that can be switched on or off.
         Assumption(Assumption) = "a",
         /// A position of the knob, by the bits of the corners that it keeps.
-        Spot(u8) = "s",
+        Position(u8) = "s",
         /// The result that applies to the current assumptions.
         Claim = "claim",
         /// The knob that selects the corners.
@@ -38,19 +38,19 @@ impl Field<'_> for Assumption {
 
 /// Returns the full description of a target.
 pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
-    let story = text::story(params, run);
+    let narrator = text::narrator(params, run);
     if let Some(RunTarget::Message(id)) = target.decode() {
-        let found = story.message(id)?;
+        let found = narrator.message(id)?;
         let late = (found.until - found.sent).saturating_sub(params.latency);
         let held = Witness::of(params).has_adversary() && late > Time::ZERO;
-        let why = match held {
+        let reason = match held {
             true => format!(
                 " The adversary delayed it by {}, so its receiver continues without it.",
                 ms(late)
             ),
             false => String::new(),
         };
-        return Some(story.describe(target)? + &why);
+        return Some(narrator.describe(target)? + &reason);
     }
     if target.decode() == Some(AgreementTarget::BeforeGst) {
         return Some(format!(
@@ -69,15 +69,15 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
             };
             Some(format!("{state}: {}", assumption.meaning()))
         }
-        Some(TriangleTarget::Spot(spot)) => {
-            let spot = KnobPosition(spot);
-            let title = Witness::of(&spot.of(params)).claim().title;
-            Some(format!("{}. {title}", spot.label()))
+        Some(TriangleTarget::Position(position)) => {
+            let position = KnobPosition(position);
+            let title = Witness::of(&position.of(params)).claim().title;
+            Some(format!("{}. {title}", position.label()))
         }
         Some(TriangleTarget::Claim) => {
             let claim = Witness::of(params).claim();
             Some(format!("{}. {} ({})", claim.title, claim.sentence, claim.source))
         }
-        _ => story.describe(target),
+        _ => narrator.describe(target),
     }
 }

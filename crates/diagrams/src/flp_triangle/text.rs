@@ -9,7 +9,7 @@ use machine::Time;
 use scene::number;
 
 /// Returns the narrator of a run.
-pub fn story<'a>(params: &Params, run: &'a Run) -> Narrator<'a, Protocol> {
+pub fn narrator<'a>(params: &Params, run: &'a Run) -> Narrator<'a, Protocol> {
     Narrator { run, step: Witness::of(params).step(), decides: DECIDES, valued: true, says: ms }
 }
 

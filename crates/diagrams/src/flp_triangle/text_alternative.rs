@@ -11,12 +11,16 @@ pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
     let (world, record) = (run.playhead(), &run.record().record);
     let claim = Witness::of(params).claim();
     let assumption = |assumption: Assumption| {
-        let made = if assumption.holds(params) { "kept" } else { "given up" };
-        vec![assumption.label().to_owned(), assumption.short_meaning().to_owned(), made.to_owned()]
+        let status = if assumption.holds(params) { "kept" } else { "given up" };
+        vec![
+            assumption.label().to_owned(),
+            assumption.short_meaning().to_owned(),
+            status.to_owned(),
+        ]
     };
     let process = |node: NodeId| {
         let proposal = record.proposals[node.index()].unwrap_or_default();
-        let decided = record.decisions(world.now()).find(|(_, who, _)| *who == node);
+        let decided = record.decisions(world.now()).find(|(_, decider, _)| *decider == node);
         let state = world.state(node).map_or_else(|| "crashed".to_owned(), ToString::to_string);
         let decided =
             decided.map_or("undecided".to_owned(), |(_, _, value)| format!("decided {value}"));

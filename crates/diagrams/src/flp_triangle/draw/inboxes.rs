@@ -33,13 +33,13 @@ struct Link {
 
 impl Link {
     /// Returns the middle of a label of this half width that has covered `share` of the link.
-    fn point(&self, share: f32, half: f32) -> Point {
-        let half = half.min(self.from.distance(self.to) / 2.0);
-        self.from.toward(self.to, half).lerp(self.to.toward(self.from, half), share)
+    fn point(&self, share: f32, half_width: f32) -> Point {
+        let half_width = half_width.min(self.from.distance(self.to) / 2.0);
+        self.from.toward(self.to, half_width).lerp(self.to.toward(self.from, half_width), share)
     }
 }
 
-/// Returns the current round and its phase in words, or the protocol's method if it has no rounds.
+/// Returns the current round and its phase as text, or the protocol's method if it has no rounds.
 pub fn heading(picture: &Picture<'_>) -> String {
     let mut states = NodeSet::first(PROCESSES).iter().filter_map(|it| ben_or_state(picture, it));
     match states.find(|state| state.decided.is_none()) {
@@ -59,17 +59,21 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             scene.rect(row.inset(0.0, 2.0), 8.0, Style::fill(Token::Gray).alpha(16));
         }
         let middle = row.center().offset(0.0, if is_tall { -3.0 } else { 0.0 });
-        let half = if is_tall { 16.0 } else { 58.0_f32.min(row.w / 4.0) };
-        let place = Rect::around(middle, half, (pitch * 0.42).min(16.0).min(half));
-        draw_process(picture, receiver, (place, row), scene);
+        let half_width = if is_tall { 16.0 } else { 58.0_f32.min(row.w / 4.0) };
+        let half_height = (pitch * 0.42).min(16.0).min(half_width);
+        let rect = Rect::around(middle, half_width, half_height);
+        draw_process(picture, receiver, (rect, row), scene);
         let senders = NodeSet::first(PROCESSES).iter().filter(|sender| *sender != receiver);
+        let (name_inset, name_gap, arrow_head_length) = (11.0, 9.0, 7.0);
         for (sender, side) in senders.zip([-1.0, 1.0]) {
-            let name = middle.offset(side * (row.w / 2.0 - 11.0), 0.0);
+            let name = middle.offset(side * (row.w / 2.0 - name_inset), 0.0);
             scene.text_middle(name, sender.to_string(), TEXT.bold().muted());
-            let (from, to) = (name.offset(-side * 9.0, 0.0), middle.offset(side * half, 0.0));
+            let (from, to) =
+                (name.offset(-side * name_gap, 0.0), middle.offset(side * half_width, 0.0));
             scene.line(from, to, HAIR);
             scene.arrow_head(from, to, 3.5, Style::fill(Token::Muted));
-            let link = Link { from, to: to.offset(side * 7.0, 0.0), has_notes: is_tall };
+            let link =
+                Link { from, to: to.offset(side * arrow_head_length, 0.0), has_notes: is_tall };
             draw_messages(picture, (sender, receiver), &link, scene);
         }
     }
@@ -82,19 +86,14 @@ fn ben_or_state<'a>(picture: &Picture<'a>, node: NodeId) -> Option<&'a ben_or::S
     }
 }
 
-/// Draws a process in `place`, with its status inside it or, in a tall row, below it.
-fn draw_process(
-    picture: &Picture<'_>,
-    node: NodeId,
-    (place, row): (Rect, Rect),
-    scene: &mut Scene,
-) {
+/// Draws a process in `rect`, with its status inside it or, in a tall row, below it.
+fn draw_process(picture: &Picture<'_>, node: NodeId, (rect, row): (Rect, Rect), scene: &mut Scene) {
     let history = round::history(picture, node);
     let value = history.values.last().copied().unwrap_or_default();
     let (mut symbol, mut ink) = ("value", Token::Ink);
     let (long, short) = match (outcome(&history), ben_or_state(picture, node)) {
-        (Some((text, _, sign, token)), _) => {
-            (symbol, ink) = (sign, token);
+        (Some((text, _, outcome_symbol, token)), _) => {
+            (symbol, ink) = (outcome_symbol, token);
             (text.clone(), text)
         }
         (_, Some(state)) if state.phase == Phase::Report => {
@@ -106,18 +105,19 @@ fn draw_process(
         (_, Some(_)) => ("heard 1 and 0: no majority".to_owned(), "heard 1 and 0".to_owned()),
         _ => (format!("starts with {value}, and is undecided"), format!("has {value}")),
     };
-    draw_tag(scene, place, symbol);
+    draw_tag(scene, rect, symbol);
     let [long, short] = [long, short].map(|status| format!("{node} {status}"));
     if row.h >= TALL_ROW {
         let name = TextStyle::new(16.0).bold().middle().token(ink);
-        scene.text_middle(place.center(), node.to_string(), name);
-        let below = Point::new(place.center().x, place.bottom() + (row.h * 0.15).min(13.0));
+        scene.text_middle(rect.center(), node.to_string(), name);
+        let status_gap = (row.h * 0.15).min(13.0);
+        let below = Point::new(rect.center().x, rect.bottom() + status_gap);
         let style = if symbol == "value" { TEXT } else { TEXT.bold() };
         first_fit(scene, row, below, &[&long, &short], style);
     } else {
-        first_fit(scene, place, place.center(), &[&short, &node.to_string()], TEXT.token(ink));
+        first_fit(scene, rect, rect.center(), &[&short, &node.to_string()], TEXT.token(ink));
     }
-    scene.add_hit(process_hit(picture, node, place).symbol(symbol));
+    scene.add_hit(process_hit(picture, node, rect).symbol(symbol));
 }
 
 /// Draws the messages on one link, newest first, so that the newest has room for its label.
@@ -134,10 +134,11 @@ fn draw_messages(picture: &Picture<'_>, ends: (NodeId, NodeId), link: &Link, sce
     let mut ended = picture.run.trail().messages();
     let lost = ended.find(|it| it.ended > since && (it.from, it.to) == ends && it.lost.is_some());
     if let Some(lost) = lost {
-        let at = link.point(if lost.lost == Some(sim::LossReason::Down) { 1.0 } else { 0.5 }, 4.0);
+        let covered = if lost.lost == Some(sim::LossReason::Down) { 1.0 } else { 0.5 };
+        let at = link.point(covered, 4.0);
         symbols::lost_at(at, scene);
-        let place = Rect::around(at, 6.0, 6.0);
-        scene.add_hit(Hit::pointer_only(RunTarget::Message(lost.id.0), LOST, place).symbol(LOST));
+        let rect = Rect::around(at, 6.0, 6.0);
+        scene.add_hit(Hit::pointer_only(RunTarget::Message(lost.id.0), LOST, rect).symbol(LOST));
     }
 }
 
@@ -166,21 +167,23 @@ fn draw_message(
         },
         msg => Protocol::message_label(msg),
     };
-    let half = metrics::text_width(&label, TEXT.bold().font) / 2.0 + 8.0;
+    let padding = 8.0;
+    let half_width = metrics::text_width(&label, TEXT.bold().font) / 2.0 + padding;
     let is_waiting = is_held && !is_released;
     let is_deciding = is_waiting && is_deciding_vote(picture, flight);
     if is_waiting {
-        draw_barrier(link, half, is_deciding, scene);
+        draw_barrier(link, half_width, is_deciding, scene);
     }
     let token = if is_held { Token::Red } else { Token::Blue };
-    let labelled = (!is_released)
-        .then(|| pill(scene, link.point(covered, half), &label, token, is_deciding || !is_held));
-    let place = labelled.flatten().unwrap_or_else(|| {
+    let labelled = (!is_released).then(|| {
+        pill(scene, link.point(covered, half_width), &label, token, is_deciding || !is_held)
+    });
+    let rect = labelled.flatten().unwrap_or_else(|| {
         let at = link.point(covered, 0.0);
         scene.circle(at, 4.0, Style::fill(token).alpha(150));
         Rect::around(at, 6.0, 6.0)
     });
-    let hit = Hit::pointer_only(RunTarget::Message(flight.id.0), label, place);
+    let hit = Hit::pointer_only(RunTarget::Message(flight.id.0), label, rect);
     scene.add_hit(hit.symbol(if is_held { "late" } else { "message" }));
 }
 
@@ -193,10 +196,15 @@ fn is_deciding_vote(picture: &Picture<'_>, flight: &InFlightMessage<Msg>) -> boo
 }
 
 /// Draws the adversary's barrier just in front of a label of this half width that waits halfway.
-fn draw_barrier(link: &Link, half: f32, is_deciding: bool, scene: &mut Scene) {
-    let middle = link.point(0.5, half);
-    let at = middle.toward(link.to, half + 3.0);
-    scene.line(at.offset(0.0, -12.0), at.offset(0.0, 12.0), Style::stroke(Token::Red, 4.0));
+fn draw_barrier(link: &Link, half_width: f32, is_deciding: bool, scene: &mut Scene) {
+    let middle = link.point(0.5, half_width);
+    let (gap, half_height) = (3.0, 12.0);
+    let at = middle.toward(link.to, half_width + gap);
+    scene.line(
+        at.offset(0.0, -half_height),
+        at.offset(0.0, half_height),
+        Style::stroke(Token::Red, 4.0),
+    );
     if link.has_notes {
         let style = TEXT.token(Token::Red);
         let (texts, style): (&[&str], _) = if is_deciding {
@@ -204,7 +212,8 @@ fn draw_barrier(link: &Link, half: f32, is_deciding: bool, scene: &mut Scene) {
         } else {
             (&["held back"], style)
         };
-        let room = Rect::around(middle, link.from.distance(link.to) / 2.0 + 18.0, 40.0);
-        first_fit(scene, room, middle.offset(0.0, -20.0), texts, style);
+        let (overhang, note_rise) = (18.0, 20.0);
+        let room = Rect::around(middle, link.from.distance(link.to) / 2.0 + overhang, 40.0);
+        first_fit(scene, room, middle.offset(0.0, -note_rise), texts, style);
     }
 }

@@ -18,7 +18,7 @@ pub struct History {
 
 /// Returns the last round of Ben-Or's protocol to show: the latest that a process has completed,
 /// and none after the last decision. Returns `None` for the other protocols.
-pub fn shown(picture: &Picture<'_>) -> Option<u32> {
+pub fn last_shown(picture: &Picture<'_>) -> Option<u32> {
     let (record, now) = (&picture.run.record().record, picture.run.playhead().now());
     let until = record.last_decision_time(now).unwrap_or(now);
     Witness::of(picture.params).is_ben_or().then(|| record.rounds(until).unwrap_or(1).max(2) - 1)
@@ -28,7 +28,7 @@ pub fn shown(picture: &Picture<'_>) -> Option<u32> {
 pub fn history(picture: &Picture<'_>, node: NodeId) -> History {
     let (record, now) = (&picture.run.record().record, picture.run.playhead().now());
     let mut values: Vec<Bit> = record.proposals[node.index()].into_iter().collect();
-    let (mut decision, has_rounds) = (None, shown(picture).is_some());
+    let (mut decision, has_rounds) = (None, last_shown(picture).is_some());
     for event in record.events_until(now).iter().filter(|it| it.node == node) {
         match event.what {
             EventKind::Noted(Note::Decided(value)) => decision = Some(value),

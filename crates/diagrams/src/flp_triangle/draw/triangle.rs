@@ -1,28 +1,34 @@
 //! The triangle of safety, liveness and asynchrony. Each edge gives up the opposite corner. The
 //! theorem's two other assumptions, one crash and determinism, appear below the triangle.
 
-use super::{EDGE, Picture, glyph, inside, write_lines};
+use super::{EDGE, LINE_GAP, Picture, WRAP_WIDTH_MIN, glyph, inside, write_lines};
 use crate::flp_triangle::claim::{Assumption, Witness};
 use crate::flp_triangle::params::Params;
 use crate::flp_triangle::target::TriangleTarget;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 /// The greatest distance from which a dragged knob snaps to a position.
-const REACH: f32 = 56.0;
+const SNAP_DISTANCE: f32 = 56.0;
 
 /// The height below which the triangle leaves out its explanations.
-const FLAT: f32 = 240.0;
+const FLAT_HEIGHT: f32 = 240.0;
 
 /// The height from which the bottom edge has room for its explanation.
-const TALL: f32 = 290.0;
+const TALL_HEIGHT: f32 = 290.0;
+
+/// The size from which the triangle uses larger boxes and text.
+const LARGE_WIDTH: f32 = 460.0;
+const LARGE_HEIGHT: f32 = 380.0;
+/// The width from which the triangle uses its largest boxes and text.
+const LARGEST_WIDTH: f32 = 540.0;
 
 /// The positions of the knob and of its possible destinations, as last drawn.
 #[derive(Clone, Default)]
 pub struct TriangleLayout {
     /// Each position that the knob can take, with its coordinates.
-    pub spots: Vec<(KnobPosition, Point)>,
+    pub positions: Vec<(KnobPosition, Point)>,
     /// The coordinates of the knob.
-    pub handle: Point,
+    pub knob: Point,
 }
 
 /// A position of the knob: the set of corners that are kept, as bits in the order of [`CORNERS`].
@@ -64,51 +70,54 @@ impl KnobPosition {
 impl TriangleLayout {
     /// Returns the position nearest to a point, if one is within reach.
     pub fn nearest(&self, to: Point) -> Option<KnobPosition> {
-        let near = self.spots.iter().filter(|(_, at)| at.distance(to) < REACH);
+        let near = self.positions.iter().filter(|(_, at)| at.distance(to) < SNAP_DISTANCE);
         let nearest = near.min_by(|(_, a), (_, b)| a.distance(to).total_cmp(&b.distance(to)));
-        nearest.map(|(spot, _)| *spot)
+        nearest.map(|(position, _)| *position)
     }
 }
 
 /// Draws the triangle into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLayout {
-    let large = area.w >= 460.0 && area.h >= 380.0;
+    let large = area.w >= LARGE_WIDTH && area.h >= LARGE_HEIGHT;
     let (half_box, size) = match large {
-        true if area.w >= 540.0 => ((80.0, 27.0), 15.0),
+        true if area.w >= LARGEST_WIDTH => ((80.0, 27.0), 15.0),
         true => ((78.0, 26.0), 14.0),
         false => ((61.0, 20.0), 13.0),
     };
     let top = Point::new(area.center().x, area.y + half_box.1 + 2.0);
-    let below = if large { 82.0 } else { 62.0 } + if area.h >= TALL { 18.0 } else { 0.0 };
-    let height = (area.bottom() - below - top.y).max(40.0);
-    let half = (area.w / 2.0 - half_box.0 - 2.0)
-        .min(height * if area.h < FLAT { 1.1 } else { 0.9 })
-        .max(20.0);
-    let corners = [top, top.offset(-half, height), top.offset(half, height)];
+    let explanation_height = if area.h >= TALL_HEIGHT { 18.0 } else { 0.0 };
+    let footer_height = if large { 82.0 } else { 62.0 } + explanation_height;
+    let height = (area.bottom() - footer_height - top.y).max(40.0);
+    let half_base_max = height * if area.h < FLAT_HEIGHT { 1.1 } else { 0.9 };
+    let half_base = (area.w / 2.0 - half_box.0 - 2.0).min(half_base_max).max(20.0);
+    let corners = [top, top.offset(-half_base, height), top.offset(half_base, height)];
     let drawing = Drawing { params: picture.params, corners, area, half_box, size, large };
     let centre = top.offset(0.0, height * 2.0 / 3.0);
-    let mut spots = vec![(CENTRE, centre)];
+    let mut positions = vec![(CENTRE, centre)];
     scene.path().polyline(corners).close().draw(inside());
     for corner in 0..3 {
-        spots.push((KnobPosition::without(corner), drawing.draw_edge(scene, corner)));
+        positions.push((KnobPosition::without(corner), drawing.draw_edge(scene, corner)));
     }
     drawing.draw_centre(scene, centre);
     drawing.draw_corners(scene);
     drawing.draw_assumptions(scene);
     let dropped = CORNERS.iter().rposition(|corner| !corner.holds(picture.params));
-    let (here, handle) = spots[dropped.map_or(0, |corner| corner + 1)];
+    let (current, knob) = positions[dropped.map_or(0, |corner| corner + 1)];
     let is_live = !scene.print;
-    for (spot, at) in spots.iter().filter(|(spot, _)| is_live && *spot != here) {
-        let hit =
-            Hit::new(TriangleTarget::Spot(spot.0), spot.label(), Rect::around(*at, 14.0, 14.0));
+    for (position, at) in positions.iter().filter(|(position, _)| is_live && *position != current) {
+        let hit = Hit::new(
+            TriangleTarget::Position(position.0),
+            position.label(),
+            Rect::around(*at, 14.0, 14.0),
+        );
         scene.add_hit(hit.symbol("spot"));
     }
-    let (at, radius) = (picture.held.unwrap_or(handle), if large { 17.0 } else { 12.0 });
+    let (at, radius) = (picture.held.unwrap_or(knob), if large { 17.0 } else { 12.0 });
     glyph::knob(scene, at, (radius, Witness::of(picture.params) == Witness::Middle));
     let label = "Your choice: drag it to an edge or to the centre";
     let hit = Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, 16.0, 16.0));
     scene.add_hit(hit.symbol("knob"));
-    TriangleLayout { spots, handle }
+    TriangleLayout { positions, knob }
 }
 
 struct Drawing<'a> {
@@ -130,25 +139,26 @@ impl Drawing<'_> {
         let [a, b] = [1, 2].map(|next| self.corners[(corner + next) % 3]);
         let chosen = !CORNERS[corner].holds(self.params);
         scene.line(a, b, if chosen { Style::stroke(Token::Ink, 5.0) } else { EDGE });
-        let (spot, at) = (KnobPosition::without(corner), a.lerp(b, 0.5));
+        let (position, at) = (KnobPosition::without(corner), a.lerp(b, 0.5));
         if !scene.print {
-            glyph::spot(scene, at);
+            glyph::position(scene, at);
         }
         let rect = Rect::around(at, 3.0, 3.0);
-        let hit = Hit::pointer_only(TriangleTarget::Spot(spot.0), spot.label(), rect);
+        let hit = Hit::pointer_only(TriangleTarget::Position(position.0), position.label(), rect);
         scene.add_hit(hit.along(a, b).symbol("edge"));
         let outcome = [
             "all decide, but may disagree",
             "never wrong, but may never decide",
             "all agree, if delays have a limit",
         ][corner];
-        let outcome = if self.area.h >= FLAT { outcome } else { "" };
+        let outcome = if self.area.h >= FLAT_HEIGHT { outcome } else { "" };
         let (plain, gap) = (TextStyle::new(self.size), if self.large { 26.0 } else { 20.0 });
-        let side = self.area.right() - self.corners[0].lerp(self.corners[2], 0.5).x - gap + 4.0;
+        let text_width =
+            self.area.right() - self.corners[0].lerp(self.corners[2], 0.5).x - gap + 4.0;
         if corner == 0 {
             let start = at.offset(0.0, gap + 4.0);
-            let y = write_lines(scene, start, spot.label(), plain.bold().middle(), self.area.w);
-            if self.area.h >= TALL {
+            let y = write_lines(scene, start, position.label(), plain.bold().middle(), self.area.w);
+            if self.area.h >= TALL_HEIGHT {
                 scene.text_middle(Point::new(at.x, y), outcome, plain.muted().middle());
             }
             return at;
@@ -156,11 +166,13 @@ impl Drawing<'_> {
         // The text ends level with the middle of the edge, so that it stays clear of the slope.
         let (shift, style) =
             if corner == 1 { (gap - 4.0, plain) } else { (4.0 - gap, plain.end()) };
-        let count = |text, style: TextStyle| metrics::wrap(text, style.font, side.max(40.0)).len();
-        let lines = count(spot.label(), style.bold()) + count(outcome, style);
-        let start = at.offset(shift, 8.0 - lines as f32 * (self.size + 4.0));
-        let y = write_lines(scene, start, spot.label(), style.bold(), side);
-        write_lines(scene, Point::new(start.x, y), outcome, style.muted(), side);
+        let count = |text, style: TextStyle| {
+            metrics::wrap(text, style.font, text_width.max(WRAP_WIDTH_MIN)).len()
+        };
+        let lines = count(position.label(), style.bold()) + count(outcome, style);
+        let start = at.offset(shift, 8.0 - lines as f32 * (self.size + LINE_GAP));
+        let y = write_lines(scene, start, position.label(), style.bold(), text_width);
+        write_lines(scene, Point::new(start.x, y), outcome, style.muted(), text_width);
         at
     }
 
@@ -181,7 +193,7 @@ impl Drawing<'_> {
         let (size, gap) = if self.large { (20.0, 34.0) } else { (14.0, 23.0) };
         let style = TextStyle::new(size).bold().middle().token(token);
         scene.text_middle(at.offset(0.0, -gap), title, style);
-        if self.area.h >= FLAT {
+        if self.area.h >= FLAT_HEIGHT {
             scene.text_middle(at.offset(0.0, gap), detail, TextStyle::new(self.size).middle());
         }
         let rect = Rect::around(at, 56.0, gap + 10.0);
@@ -207,32 +219,34 @@ impl Drawing<'_> {
     /// Draws the row of the two assumptions that are not corners.
     fn draw_assumptions(&self, scene: &mut Scene) {
         let style = TextStyle::new(self.size);
+        let (padding, box_gap, box_height) = (7.0, 6.0, 22.0);
         let items = [Assumption::Crash, Assumption::Determinism].map(|assumption| {
             let text = match (assumption, assumption.holds(self.params)) {
                 (_, true) => assumption.short_meaning(),
                 (Assumption::Crash, false) => "no crashes",
                 (_, false) => "coin tosses allowed",
             };
-            (assumption, text, metrics::text_width(text, style.font) + 14.0)
+            (assumption, text, metrics::text_width(text, style.font) + 2.0 * padding)
         });
-        let lead = metrics::text_width("Assuming", style.font) + 8.0;
-        let boxes = items[0].2 + items[1].2 + 6.0;
-        let lead = if lead + boxes <= self.area.w { lead } else { 0.0 };
-        let x = self.area.center().x - (lead + boxes) / 2.0;
-        let mut at = Point::new(x, self.area.bottom() - if self.large { 16.0 } else { 12.0 });
-        if lead > 0.0 {
+        let prefix_width = metrics::text_width("Assuming", style.font) + 8.0;
+        let boxes = items[0].2 + items[1].2 + box_gap;
+        let prefix_width = if prefix_width + boxes <= self.area.w { prefix_width } else { 0.0 };
+        let x = self.area.center().x - (prefix_width + boxes) / 2.0;
+        let bottom_offset = if self.large { 16.0 } else { 12.0 };
+        let mut at = Point::new(x, self.area.bottom() - bottom_offset);
+        if prefix_width > 0.0 {
             scene.text_middle(at, "Assuming", style.muted());
         }
-        at.x += lead;
+        at.x += prefix_width;
         for (assumption, text, width) in items {
             self.draw_box(
                 scene,
                 assumption,
-                Rect::new(at.x, at.y - 11.0, width, 22.0),
+                Rect::new(at.x, at.y - box_height / 2.0, width, box_height),
                 Token::Gray,
             );
-            scene.text_middle(at.offset(7.0, 0.0), text, style);
-            at.x += width + 6.0;
+            scene.text_middle(at.offset(padding, 0.0), text, style);
+            at.x += width + box_gap;
         }
     }
 

@@ -13,8 +13,8 @@ const FAULTS_MAX: usize = 6;
 impl<P: ObservableConsensus> Narrator<'_, P> {
     /// Returns a cue for the first message of each kind up to `now`, with the message's purpose.
     pub fn message_cues(self, now: Time) -> Vec<Cue> {
-        let firsts = self.record().first_messages.iter().filter(|first| first.sent <= now);
-        let cues = firsts.map(|first| {
+        let first_messages = self.record().first_messages.iter().filter(|first| first.sent <= now);
+        let cues = first_messages.map(|first| {
             let text = format!("{} sends “{}” {}.", first.sender, first.label, first.purpose);
             Cue::new(first.sent, text).until(first.due)
         });

@@ -9,6 +9,9 @@ pub const CRASHED: Style = Style::stroke(Token::Gray, 2.0);
 /// The background of every second round or view.
 pub const BAND: Style = Style::fill(Token::Gray).alpha(26);
 
+/// The smallest symbol that has room for its digit.
+const LABELLED_SIZE: f32 = 7.0;
+
 /// Returns the mark of a value: a green circle for 0, an orange square for 1, or else a cyan
 /// diamond.
 fn shape_and_colour(value: Bit) -> (Shape, Token) {
@@ -38,7 +41,7 @@ pub fn held_value(scene: &mut Scene, at: Point, value: Bit) {
 pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
     let (shape, token) = shape_and_colour(value);
     scene.mark(at, shape, size, Style::fill(token).outlined(Token::Ink, 1.25));
-    if size >= 7.0 {
+    if size >= LABELLED_SIZE {
         scene.text_middle(
             at,
             value.to_string(),
@@ -49,7 +52,8 @@ pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
 
 /// Draws a decision as a yellow ring, with the decided value inside if `bit` is given.
 pub fn decision(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
-    scene.circle(at, size * 1.4, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
+    let ring_radius = size * 1.4;
+    scene.circle(at, ring_radius, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
     if let Some(bit) = bit {
         value(scene, at, (bit, size));
     }

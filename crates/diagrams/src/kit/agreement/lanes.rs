@@ -24,23 +24,33 @@ const SIDE_MARGINS: f32 = NAMES_WIDTH + 14.0;
 /// The space above the lanes, for the heading and the names of the rounds.
 const HEADER_HEIGHT: f32 = 40.0;
 
+/// The lane height above which a caption appears below a process's name, and the caption's width.
+const CAPTIONED_HEIGHT: f32 = 34.0;
+const CAPTION_WIDTH: f32 = 63.0;
+/// The radius that a decision occupies on its lane.
+const DECISION_RADIUS: f32 = 12.0;
+
 /// The input for drawing the sequence diagram of a consensus run.
 pub struct Lanes<'a, P: ObservableConsensus> {
     /// The run and the descriptions of its objects.
+    // RENAME story narrator
     pub story: Narrator<'a, P>,
     /// The length of the visible time window.
     pub window: Time,
     /// True if the time axis counts steps. A step lasts one second of virtual time.
     pub steps: bool,
     /// The number of the first round, if rounds are drawn as bands.
+    // RENAME bands first_round
     pub bands: Option<u32>,
     /// The heading.
     pub title: &'a str,
     /// The style of a message, given its content and its delay.
+    // RENAME look message_style
     pub look: &'a dyn Fn(&P::Msg, Time) -> MessageStyle,
     /// The global stabilization time, if message delays were unbounded at first.
     pub gst: Option<Time>,
     /// The text for a value that a process holds, if that value is not a bit.
+    // RENAME holds value_caption
     pub holds: &'a dyn Fn(NodeId) -> Option<String>,
 }
 
@@ -52,7 +62,8 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
 
     /// Draws the lanes into `area`, with bands that show the phases of the processes.
     pub fn draw_with_phases(&self, area: Rect, scene: &mut Scene, phases: Vec<Band>) {
-        let margins = if self.steps { 82.0 } else { 66.0 };
+        let axis_height = if self.steps { 42.0 } else { 26.0 };
+        let margins = HEADER_HEIGHT + axis_height;
         let rect = Rect::new(
             area.x + NAMES_WIDTH,
             area.y + HEADER_HEIGHT,
@@ -62,12 +73,13 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
         let mut view = View::new(self, rect);
         view.sequence.bands.extend(phases);
         let (sequence, plot) = (&view.sequence, &view.sequence.plot);
-        let title = metrics::ellipsize(self.title, TEXT.bold().font, area.w - 16.0);
-        scene.text(Point::new(area.x + 8.0, area.y + 16.0), title, TEXT.bold());
+        let (margin, baseline) = (8.0, area.y + 16.0);
+        let title = metrics::ellipsize(self.title, TEXT.bold().font, area.w - 2.0 * margin);
+        scene.text(Point::new(area.x + margin, baseline), title, TEXT.bold());
         plot.draw_axis(scene, area);
         if self.steps {
-            let at = Point::new(rect.center().x, rect.bottom() + 35.0);
-            scene.text(at, "Time in steps (message delays)", TEXT.middle().muted());
+            let axis_title_at = Point::new(rect.center().x, rect.bottom() + 35.0);
+            scene.text(axis_title_at, "Time in steps (message delays)", TEXT.middle().muted());
         }
         lanes::limit_axis(scene, plot.now.saturating_sub(self.story.run.trail().span()));
         view.draw_gst(scene);
@@ -129,12 +141,14 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     fn draw_names(&self, scene: &mut Scene) {
         let (lanes, record) = (&self.sequence.plot.lanes, self.input.story.record());
         let (rect, height) = (lanes.rect, lanes.height());
+        let (name_x, name_width, proposal_x) = (rect.x - 62.0, 26.0, rect.x - 22.0);
+        let (hit_width, hit_height) = (54.0, height.min(44.0));
         for (lane, &proposal) in record.proposals.iter().enumerate() {
             let (y, node) = (lanes.y(lane), NodeId(lane as u8));
             let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
             let name = node.to_string();
             let name_area =
-                self.sequence.draw_lane(scene, (lane, rect.x - 62.0, 26.0), &name, false);
+                self.sequence.draw_lane(scene, (lane, name_x, name_width), &name, false);
             let target = Target::from(RunTarget::Process(&name));
             let description = self.input.story.describe_process(node);
             let along = Hit::pointer_only(
@@ -143,20 +157,20 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
                 Rect::around(from, 3.0, 3.0),
             );
             scene.add_hit(along.along(from, to).symbol("process"));
-            let name_area =
-                Rect::new(name_area.x, y - height.min(44.0) / 2.0, 54.0, height.min(44.0));
+            let name_area = Rect::new(name_area.x, y - hit_height / 2.0, hit_width, hit_height);
             scene.add_hit(
                 Hit::new(target.clone(), description.clone(), name_area).symbol("process"),
             );
-            if let Some(caption) = (self.input.holds)(node).filter(|_| height > 34.0) {
-                let under = Point::new(rect.x - 34.0, y + (height / 2.0 - 1.0).min(22.0));
+            if let Some(caption) = (self.input.holds)(node).filter(|_| height > CAPTIONED_HEIGHT) {
+                let under =
+                    Point::new(rect.x - NAMES_WIDTH / 2.0, y + (height / 2.0 - 1.0).min(22.0));
                 scene.text_middle(
                     under,
-                    metrics::ellipsize(&caption, TEXT.font, 63.0),
+                    metrics::ellipsize(&caption, TEXT.font, CAPTION_WIDTH),
                     TEXT.middle(),
                 );
             }
-            let at = Point::new(rect.x - 22.0, y);
+            let at = Point::new(proposal_x, y);
             let symbol = if record.byzantine.contains(node) {
                 glyph::byzantine(scene, at, (height / 2.0).min(5.0));
                 "liar"
@@ -200,11 +214,12 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             scene.rect(band, 0.0, glyph::BAND);
         }
         let name = format!("{} {round}", self.input.story.step);
-        let above = Rect { y: band.y - 20.0, h: 20.0, ..band };
+        let (label_height, hit_height) = (20.0, 14.0);
+        let above = Rect { y: band.y - label_height, h: label_height, ..band };
         let at = Point::new(left + 4.0, band.y - 9.0);
         first_fit(scene, above, at, &[&name, &round.to_string()], TEXT.muted());
         scene.add_hit(
-            Hit::pointer_only(AgreementTarget::Round(round), name, Rect { h: 14.0, ..band })
+            Hit::pointer_only(AgreementTarget::Round(round), name, Rect { h: hit_height, ..band })
                 .symbol("band"),
         );
     }
@@ -291,12 +306,15 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         // A later decision of a process hides an earlier one at the same position.
         for (index, event) in events.iter().enumerate().rev() {
             let EventKind::Noted(Note::Decided(value)) = event.what else { continue };
-            let offset = if event.at < self.from { 13.0 } else { 0.0 };
+            let offset = if event.at < self.from { DECISION_RADIUS + 1.0 } else { 0.0 };
             let Some(at) = self.sequence.plot.position(event.node, event.at.max(self.from)) else {
                 continue;
             };
             let at = at.offset(offset, 0.0);
-            if drawn.iter().any(|(node, x)| *node == event.node && (x - at.x).abs() < 12.0) {
+            if drawn
+                .iter()
+                .any(|(node, x)| *node == event.node && (x - at.x).abs() < DECISION_RADIUS)
+            {
                 continue;
             }
             drawn.push((event.node, at.x));
@@ -307,7 +325,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             let hit = Hit::pointer_only(
                 AgreementTarget::Event(index),
                 label,
-                Rect::around(at, 12.0, 12.0),
+                Rect::around(at, DECISION_RADIUS, DECISION_RADIUS),
             );
             scene.add_hit(hit.symbol("decided"));
         }
@@ -317,14 +335,14 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 /// Returns a band for each period in which a process is down.
 fn crash_bands(events: &[RecordedEvent], now: Time) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
-    for &RecordedEvent { at, node, ref what } in events {
-        if *what == EventKind::Crashed {
+    for &RecordedEvent { at, node, what: ref kind } in events {
+        if *kind == EventKind::Crashed {
             let name = node.to_string();
             let hit = Hit::pointer_only(RunTarget::Process(&name), "has crashed", Rect::default());
             let (texts, hit) = (vec!["crashed".to_owned()], hit.symbol("crashed"));
             let outline = Style::stroke(Token::Gray, 1.25).dashed();
             bands.push(Band { node, period: (at, now), texts, outline, hit });
-        } else if *what == EventKind::Restarted
+        } else if *kind == EventKind::Restarted
             && let Some(band) = bands.iter_mut().rfind(|band| band.node == node)
         {
             band.period.1 = at;

@@ -18,12 +18,16 @@ pub struct Narrator<'a, P: ObservableConsensus> {
     /// The run, at its playhead.
     pub run: &'a ConsensusRun<P>,
     /// The protocol's word for a round, such as "view" or "ballot".
+    // RENAME step round_noun
     pub step: &'static str,
     /// The verb for deciding, in the present and the past tense.
+    // RENAME decides decision_verb
     pub decides: [&'static str; 2],
     /// True if descriptions of a decision include the decided value.
+    // RENAME valued shows_values
     pub valued: bool,
     /// The function that formats a time or a duration, for example as `20 ms`.
+    // RENAME says format_time
     pub says: fn(Time) -> String,
 }
 
@@ -57,13 +61,13 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     }
 
     /// Describes an event at `node`.
-    pub fn describe_event(self, node: NodeId, what: &EventKind) -> String {
-        if let EventKind::Noted(note) = what
+    pub fn describe_event(self, node: NodeId, kind: &EventKind) -> String {
+        if let EventKind::Noted(note) = kind
             && let Some(text) = self.run.setup().machine.describe_note(node, *note)
         {
             return text;
         }
-        match what {
+        match kind {
             EventKind::Noted(Note::Began(number)) => {
                 format!("{node} begins {} {number}", self.step)
             }
@@ -170,13 +174,18 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             .messages()
             .filter(|message| message.ended > from && message.ended <= to);
         let line = |message: &sim::MessageRecord<P::Msg>| {
-            let (what, delay) =
+            let (content, delay) =
                 (P::describe_message(&message.msg), (self.says)(message.ended - message.sent));
             let text = match message.lost {
                 None => {
-                    format!("{} receives from {}, after {delay}: {what}", message.to, message.from)
+                    format!(
+                        "{} receives from {}, after {delay}: {content}",
+                        message.to, message.from
+                    )
                 }
-                Some(_) => format!("{} does not receive from {}: {what}", message.to, message.from),
+                Some(_) => {
+                    format!("{} does not receive from {}: {content}", message.to, message.from)
+                }
             };
             LogLine::minor(message.ended, text)
         };
@@ -188,10 +197,12 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         match (target.decode(), target.decode()) {
             (Some(RunTarget::Message(id)), _) => self.message(id).map(
                 |MessageView { id, ends, sent, until, outcome, msg, .. }| {
-                    let (what, [sent, until]) =
+                    let (content, [sent, until]) =
                         (P::describe_message(msg), [sent, until].map(self.says));
                     let (from, to) = ends;
-                    format!("{from} to {to}, #{id}: {what}. Sent at {sent}, {outcome} at {until}.")
+                    format!(
+                        "{from} to {to}, #{id}: {content}. Sent at {sent}, {outcome} at {until}."
+                    )
                 },
             ),
             (_, Some(AgreementTarget::Event(id))) => self.event(id).map(|event| {

@@ -25,6 +25,7 @@ pub struct Record {
     /// counted.
     pub byzantine: NodeSet,
     /// The events at all processes.
+    // RENAME moments events
     pub moments: Vec<RecordedEvent>,
     /// The first message with each purpose.
     pub first_messages: Vec<FirstMessage>,
@@ -35,6 +36,7 @@ pub struct Record {
     sent: Vec<(Time, u64)>,
     /// The first time that all processes began a round in the same states as the previous round,
     /// apart from the round number.
+    // RENAME returned recurrence
     pub returned: Option<Recurrence>,
 }
 
@@ -70,6 +72,7 @@ pub struct RecordedEvent {
     /// The process at which the event happened.
     pub node: NodeId,
     /// The kind of event.
+    // RENAME what kind
     pub what: EventKind,
 }
 
@@ -175,34 +178,34 @@ impl Record {
 
     /// Checks agreement: no two decisions up to `now` differ.
     pub fn agreement(&self, now: Time) -> Verdict {
-        let verdict = |label, status, why| Verdict::new("agreement", label, status, why);
+        let verdict = |label, status, reason| Verdict::new("agreement", label, status, reason);
         let mut decisions = self.decisions(now);
         let Some((_, first, before)) = decisions.next() else {
             return verdict("agreement", VerdictStatus::Holds, String::new())
                 .waiting_unless(false, NO_DECISION);
         };
         if let Some((at, node, value)) = decisions.find(|(.., value)| *value != before) {
-            let why = format!("{first} has decided {before}, and {node} decides {value}.");
+            let reason = format!("{first} has decided {before}, and {node} decides {value}.");
             let undone =
                 self.decisions(at).any(|(_, decider, other)| decider == node && other != value);
             let label = if undone { "a decision is undone" } else { "no agreement" };
-            return verdict(label, VerdictStatus::Violated, why).since(Some(at));
+            return verdict(label, VerdictStatus::Violated, reason).since(Some(at));
         }
         let count = self.decisions(now).count();
-        let why = format!("Every decision so far is {before} ({count} in total).");
-        verdict("agreement", VerdictStatus::Holds, why)
+        let reason = format!("Every decision so far is {before} ({count} in total).");
+        verdict("agreement", VerdictStatus::Holds, reason)
     }
 
     /// Checks validity: every value decided up to `now` is in `proposed`.
     pub fn validity(&self, now: Time, proposed: &[Option<Bit>]) -> Verdict {
         let mut decisions = self.decisions(now);
         if let Some((at, node, value)) = decisions.find(|(.., it)| !proposed.contains(&Some(*it))) {
-            let why = format!("{node} decides {value}, which no process proposed.");
-            return Verdict::new(VALID.0, "not valid", VerdictStatus::Violated, why)
+            let reason = format!("{node} decides {value}, which no process proposed.");
+            return Verdict::new(VALID.0, "not valid", VerdictStatus::Violated, reason)
                 .since(Some(at));
         }
-        let why = "Every value decided so far was proposed by some process.";
-        Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why)
+        let reason = "Every value decided so far was proposed by some process.";
+        Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, reason)
             .waiting_unless(self.decisions(now).next().is_some(), NO_DECISION)
     }
 }
@@ -237,10 +240,13 @@ impl<P: ObservableConsensus> RecordWriter<P> {
     }
 
     fn record_sent(&mut self, sent: Time, flight: &InFlightMessage<P::Msg>) {
-        let (firsts, purpose) = (&mut self.record.first_messages, P::message_purpose(&flight.msg));
-        if !P::is_heartbeat(&flight.msg) && firsts.iter().all(|first| first.purpose != purpose) {
+        let (first_messages, purpose) =
+            (&mut self.record.first_messages, P::message_purpose(&flight.msg));
+        if !P::is_heartbeat(&flight.msg)
+            && first_messages.iter().all(|first| first.purpose != purpose)
+        {
             let (due, sender, label) = (flight.due, flight.from, P::message_label(&flight.msg));
-            firsts.push(FirstMessage { sent, due, sender, label, purpose });
+            first_messages.push(FirstMessage { sent, due, sender, label, purpose });
         }
         if let Some(protocol) = &self.counted
             && !self.record.byzantine.contains(flight.from)
@@ -250,14 +256,14 @@ impl<P: ObservableConsensus> RecordWriter<P> {
         }
     }
 
-    fn record_event(&mut self, at: Time, node: NodeId, what: EventKind) {
-        self.record.moments.push(RecordedEvent { at, node, what });
+    fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
+        self.record.moments.push(RecordedEvent { at, node, what: kind });
     }
 }
 
 impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, P>) {
-        match what {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, P>) {
+        match event {
             SimEvent::Noted(node, note) => self.record_event(at, *node, EventKind::Noted(**note)),
             SimEvent::Crashed(node) => self.record_event(at, *node, EventKind::Crashed),
             SimEvent::Restarted(node, _) => self.record_event(at, *node, EventKind::Restarted),
