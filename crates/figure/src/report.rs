@@ -14,6 +14,7 @@ pub struct LogLine {
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,
     /// The description of the event: a sentence without its full stop.
+    // RENAME words text
     pub words: String,
     /// True for a routine event, such as a message arrival, which the log may omit.
     pub minor: bool,
@@ -83,6 +84,7 @@ pub struct Report {
     pub verdicts: Vec<Verdict>,
     /// The metrics.
     #[cfg_attr(feature = "types", ts(as = "Vec<crate::metric::MetricJson<'static>>"))]
+    // RENAME readout metrics
     pub readout: Vec<Metric>,
     /// The ids of the lesson's tasks, each with true if the task is completed.
     pub tasks: Vec<(&'static str, bool)>,
@@ -97,6 +99,7 @@ pub struct TextAlternative {
     /// The caption.
     pub caption: String,
     /// The column headers.
+    // RENAME head header
     pub head: Vec<String>,
     /// The rows, each with one cell per column.
     pub rows: Vec<Vec<String>>,

@@ -37,14 +37,17 @@ pub struct Verdict {
     /// A short label, such as "not linearizable".
     pub label: String,
     /// The status of the property.
+    // RENAME standing status
     pub standing: VerdictStatus,
     /// A sentence that explains the check and its result, including the witness.
+    // RENAME why explanation
     pub why: String,
     /// The time at which the status changed, if it did.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "number"))]
     pub since: Option<Time>,
     /// True if the configuration promises the property. Otherwise a violation is expected.
+    // RENAME asked is_promised
     pub asked: bool,
     /// True if the run has not tested the property yet, so that it holds only vacuously. The page
     /// then shows a waiting symbol instead of a tick. The status is unaffected.

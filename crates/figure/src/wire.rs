@@ -44,6 +44,7 @@ pub struct Catalogue {
     pub weights: BTreeMap<String, usize>,
     /// The static images of the examples, by link.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
+    // RENAME stills static_images
     pub stills: BTreeMap<String, String>,
     /// The version of the release.
     pub version: &'static str,

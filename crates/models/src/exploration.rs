@@ -33,6 +33,7 @@ pub struct ExplorationStats {
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Worked"))]
 pub struct WorkStatus {
     /// The progress counters.
+    // RENAME far stats
     pub far: ExplorationStats,
     /// True if the exploration is complete or has reached its budget.
     pub done: bool,

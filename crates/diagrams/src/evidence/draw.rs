@@ -10,83 +10,53 @@ use super::text;
 use crate::kit::cluster::{DrawContext, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
 use crate::kit::parts::label::first_fit;
-use crate::kit::parts::symbols::{self, MIDDLE};
+use crate::kit::parts::symbols::{self, MIDDLE, symbol};
 use check::analysis::evidence::{
     ActionKind, ActionRecord, EvidenceKind, Ledger, State, StateInterval,
 };
-use figure::{Frame, LegendSymbol, RunTarget, SAMPLE, words};
+use figure::{Frame, LegendSymbol, RunTarget, SAMPLE};
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of a cluster.
-// RENAME SIGNS SYMBOLS
+// RENAME SIGNS LEGEND
 pub const SIGNS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "made",
-        name: words("granted: the grant has not reached the holder"),
-        draw: |scene| draw_bar(scene, LEGEND_BAR, State::Made),
-    },
-    LegendSymbol {
-        id: "checked",
-        name: words("received by the holder, but not used yet"),
-        draw: |scene| draw_bar(scene, LEGEND_BAR, State::Checked),
-    },
-    LegendSymbol {
-        id: "active",
-        name: words("active evidence: a lease, votes or heartbeats"),
-        draw: |scene| draw_bar(scene, LEGEND_BAR, State::Active),
-    },
-    LegendSymbol {
-        id: "expiring",
-        name: words("expiring: ends soon unless it is renewed"),
-        draw: |scene| draw_bar(scene, LEGEND_BAR, State::Expiring),
-    },
-    LegendSymbol {
-        id: "expired",
-        name: words("expired, and still relied on"),
-        draw: |scene| draw_bar(scene, LEGEND_BAR, State::Expired),
-    },
-    LegendSymbol {
-        id: "renewed",
-        name: words("renewed"),
-        draw: |scene| draw_renewal(scene, MIDDLE.offset(0.0, -3.0)),
-    },
-    LegendSymbol {
-        id: "revoked",
-        name: words("revoked: returned before its expiry"),
-        draw: |scene| draw_bar(scene, LEGEND_BAR, State::Revoked),
-    },
-    LegendSymbol {
-        id: "superseded",
-        name: words("superseded by a later term, and still relied on"),
-        draw: |scene| draw_bar(scene, LEGEND_BAR, State::Superseded),
-    },
-    LegendSymbol {
-        id: "promise",
-        name: words("lease as the lock service sees it"),
-        draw: |scene| scene.rect(LEGEND_BAR, BAR_RADIUS, GRANT),
-    },
-    LegendSymbol {
-        id: "acted",
-        name: words("action under a lease: a read, a write or a load"),
-        draw: |scene| draw_action_mark(scene, MIDDLE, ActionKind::Write, false),
-    },
-    LegendSymbol {
-        id: "late",
-        name: words("action on an expired lease"),
-        draw: |scene| draw_action_mark(scene, MIDDLE, ActionKind::Write, true),
-    },
-    LegendSymbol {
-        id: "fenced",
-        name: words("request rejected because of its fencing token"),
-        draw: symbols::lost,
-    },
-    LegendSymbol {
-        id: "lasting",
-        name: words("evidence that never expires: stored writes and votes"),
-        draw: |scene| draw_permanent_evidence(scene, LEGEND_BAR, "stored writes"),
-    },
+    symbol("made", "granted: the grant has not reached the holder", |scene| {
+        draw_bar(scene, LEGEND_BAR, State::Made);
+    }),
+    symbol("checked", "received by the holder, but not used yet", |scene| {
+        draw_bar(scene, LEGEND_BAR, State::Checked);
+    }),
+    symbol("active", "active evidence: a lease, votes or heartbeats", |scene| {
+        draw_bar(scene, LEGEND_BAR, State::Active);
+    }),
+    symbol("expiring", "expiring: ends soon unless it is renewed", |scene| {
+        draw_bar(scene, LEGEND_BAR, State::Expiring);
+    }),
+    symbol("expired", "expired, and still relied on", |scene| {
+        draw_bar(scene, LEGEND_BAR, State::Expired);
+    }),
+    symbol("renewed", "renewed", |scene| draw_renewal(scene, MIDDLE.offset(0.0, -3.0))),
+    symbol("revoked", "revoked: returned before its expiry", |scene| {
+        draw_bar(scene, LEGEND_BAR, State::Revoked);
+    }),
+    symbol("superseded", "superseded by a later term, and still relied on", |scene| {
+        draw_bar(scene, LEGEND_BAR, State::Superseded);
+    }),
+    symbol("promise", "lease as the lock service sees it", |scene| {
+        scene.rect(LEGEND_BAR, BAR_RADIUS, GRANT);
+    }),
+    symbol("acted", "action under a lease: a read, a write or a load", |scene| {
+        draw_action_mark(scene, MIDDLE, ActionKind::Write, false);
+    }),
+    symbol("late", "action on an expired lease", |scene| {
+        draw_action_mark(scene, MIDDLE, ActionKind::Write, true);
+    }),
+    symbol("fenced", "request rejected because of its fencing token", symbols::lost),
+    symbol("lasting", "evidence that never expires: stored writes and votes", |scene| {
+        draw_permanent_evidence(scene, LEGEND_BAR, "stored writes");
+    }),
 ];
 
 const LEGEND_BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };

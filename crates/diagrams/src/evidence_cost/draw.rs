@@ -6,29 +6,19 @@ use super::params::EvidenceKind;
 use super::target::CostTarget;
 use super::trade_off::{self, DragHandle, draw_cheapest, draw_selected};
 use crate::kit::cluster::DrawContext;
-use crate::kit::parts::symbols::MIDDLE;
-use figure::{Frame, LegendSymbol, words};
+use crate::kit::parts::symbols::{MIDDLE, symbol};
+use figure::{Frame, LegendSymbol};
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
 use scene::layout::{LabelRequest, place_labels};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of the cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "yours",
-        name: words("selected lifetime"),
-        draw: |scene| draw_selected(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "cheapest",
-        name: words("cheapest lifetime"),
-        draw: |scene| draw_cheapest(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "elsewhere",
-        name: words("documented setting of a real system"),
-        draw: |scene| draw_real_system_mark(scene, MIDDLE),
-    },
+    symbol("yours", "selected lifetime", |scene| draw_selected(scene, MIDDLE)),
+    symbol("cheapest", "cheapest lifetime", |scene| draw_cheapest(scene, MIDDLE)),
+    symbol("elsewhere", "documented setting of a real system", |scene| {
+        draw_real_system_mark(scene, MIDDLE);
+    }),
 ];
 
 const MARK_RADIUS: f32 = 4.5;

@@ -10,47 +10,27 @@ use super::params::{Axis, Params};
 use super::plans;
 use super::target::FrontierTarget;
 use crate::kit::parts::label::first_fit;
-use crate::kit::parts::symbols::MIDDLE;
+use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::plot::Plot;
-use figure::{LegendSymbol, words};
+use figure::LegendSymbol;
 use scene::chart::format_short;
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of the cluster and the map.
 pub const SYMBOLS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "yours",
-        name: words("your design"),
-        draw: |scene| draw_user_mark(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "named",
-        name: words("design modelled on a product"),
-        draw: |scene| scene.mark(MIDDLE, Shape::Triangle, 7.0, PRODUCT),
-    },
-    LegendSymbol {
-        id: "design",
-        name: words("dominated design"),
-        draw: |scene| scene.circle(MIDDLE, 3.0, DOMINATED),
-    },
-    LegendSymbol {
-        id: "better",
-        name: words("design that beats yours"),
-        draw: |scene| {
-            scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Token::Blue));
-        },
-    },
-    LegendSymbol {
-        id: "unbeaten",
-        name: words("design on the frontier"),
-        draw: |scene| scene.circle(MIDDLE, 6.5, UNBEATEN),
-    },
-    LegendSymbol {
-        id: "proved",
-        name: words("ruled out under a theorem's assumptions; darker: by several"),
-        draw: |scene| scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 0.0, IMPOSSIBLE),
-    },
+    symbol("yours", "your design", |scene| draw_user_mark(scene, MIDDLE)),
+    symbol("named", "design modelled on a product", |scene| {
+        scene.mark(MIDDLE, Shape::Triangle, 7.0, PRODUCT);
+    }),
+    symbol("design", "dominated design", |scene| scene.circle(MIDDLE, 3.0, DOMINATED)),
+    symbol("better", "design that beats yours", |scene| {
+        scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Token::Blue));
+    }),
+    symbol("unbeaten", "design on the frontier", |scene| scene.circle(MIDDLE, 6.5, UNBEATEN)),
+    symbol("proved", "ruled out under a theorem's assumptions; darker: by several", |scene| {
+        scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 0.0, IMPOSSIBLE);
+    }),
 ];
 
 const DOMINATED: Style = Style::fill(Token::Gray).alpha(150);

@@ -9,59 +9,35 @@ use super::lattice::{Axis, within};
 use super::target::ChainTarget;
 use super::trips;
 use crate::kit::cluster::{ClusterDiagram, ClusterReport, DrawContext, Narrator};
-use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
+use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use crate::kit::parts::text::capitalize;
-use figure::{Frame, LegendSymbol, SAMPLE, words};
+use figure::{Frame, LegendSymbol, SAMPLE};
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "part",
-        name: words("service"),
-        draw: |scene| scene.rect(BOX, 4.0, canvas::CARD),
-    },
-    LegendSymbol {
-        id: "tool",
-        name: words("tool: drag it onto a service"),
-        draw: |scene| scene.rect(BOX, 7.0, canvas::TOOL),
-    },
-    LegendSymbol {
-        id: "capsule",
-        name: words("context of a call (token, key, identity); filled during the call"),
-        draw: |scene| canvas::draw_capsule(scene, MIDDLE, Token::Cyan, false),
-    },
-    LegendSymbol {
-        id: "stripped",
-        name: words("context without the client's key or identity"),
-        draw: |scene| canvas::draw_capsule(scene, MIDDLE, Token::Red, false),
-    },
-    LegendSymbol {
-        id: "preserved",
-        name: words("guarantee preserved"),
-        draw: |scene| Preservation::Preserved.draw(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "degraded",
-        name: words("guarantee weakened"),
-        draw: |scene| Preservation::Degraded.draw(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "forfeited",
-        name: words("guarantee lost"),
-        draw: |scene| Preservation::Lost.draw(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "free",
-        name: words("guarantee that no store offers"),
-        draw: |scene| Preservation::NotOffered.draw(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "below",
-        name: words("weaker than any one service, as a counterexample shows"),
-        draw: |scene| draw_badge(scene, MIDDLE),
-    },
+    symbol("part", "service", |scene| scene.rect(BOX, 4.0, canvas::CARD)),
+    symbol("tool", "tool: drag it onto a service", |scene| scene.rect(BOX, 7.0, canvas::TOOL)),
+    symbol(
+        "capsule",
+        "context of a call (token, key, identity); filled during the call",
+        |scene| {
+            canvas::draw_capsule(scene, MIDDLE, Token::Cyan, false);
+        },
+    ),
+    symbol("stripped", "context without the client's key or identity", |scene| {
+        canvas::draw_capsule(scene, MIDDLE, Token::Red, false);
+    }),
+    symbol("preserved", "guarantee preserved", |scene| Preservation::Preserved.draw(scene, MIDDLE)),
+    symbol("degraded", "guarantee weakened", |scene| Preservation::Degraded.draw(scene, MIDDLE)),
+    symbol("forfeited", "guarantee lost", |scene| Preservation::Lost.draw(scene, MIDDLE)),
+    symbol("free", "guarantee that no store offers", |scene| {
+        Preservation::NotOffered.draw(scene, MIDDLE);
+    }),
+    symbol("below", "weaker than any one service, as a counterexample shows", |scene| {
+        draw_badge(scene, MIDDLE);
+    }),
 ];
 
 const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };

@@ -7,18 +7,17 @@ use super::params::Guard;
 use super::target::GuardianTarget;
 use crate::kit::cluster::DrawContext;
 use crate::kit::parts::label::first_fit;
-use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
-use figure::{Frame, LegendSymbol, Verdict, VerdictStatus, words};
+use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
+use figure::{Frame, LegendSymbol, Verdict, VerdictStatus};
 use machine::Time;
 use scene::metrics::wrap;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The legend symbols that only this diagram uses.
-pub const SYMBOLS: &[LegendSymbol] = &[LegendSymbol {
-    id: "stopped",
-    name: words("step that the mechanism would have prevented"),
-    draw: |scene| draw_prevented_mark(scene, MIDDLE),
-}];
+pub const SYMBOLS: &[LegendSymbol] =
+    &[symbol("stopped", "step that the mechanism would have prevented", |scene| {
+        draw_prevented_mark(scene, MIDDLE);
+    })];
 
 /// The indices of the shared views.
 const CLUSTER: usize = 0;

@@ -4,74 +4,42 @@ use super::costs::{Cost, Costs, Strategy};
 use super::curve::{LIGHT, MEASURED, PREDICTED};
 use super::params::{LOCAL_WRITES, Params};
 use super::target::LatencyTarget;
-use crate::kit::parts::symbols::MIDDLE;
+use crate::kit::parts::symbols::{MIDDLE, symbol};
 use figure::metric::us;
-use figure::{LegendSymbol, SAMPLE, VerdictStatus, words};
+use figure::{LegendSymbol, SAMPLE, VerdictStatus};
 use machine::Time;
 use scene::chart::{Axis, Row, RowChart, RowMarker, Span};
 use scene::{Point, Rect, Scene, Shape, Style, Token, number};
 
 /// The legend symbols that the diagram adds to those of the cluster and the map.
 pub const SYMBOLS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "measured",
-        name: words("measured median read latency"),
-        draw: |scene| scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, MEASURED),
-    },
-    LegendSymbol {
-        id: "predicted",
-        name: words("prediction, shown until a measurement exists"),
-        draw: |scene| scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, PREDICTED),
-    },
-    LegendSymbol {
-        id: "impossible",
-        name: words("round trip of light in fibre to the leader"),
-        draw: |scene| scene.line(MIDDLE.offset(0.0, -6.0), MIDDLE.offset(0.0, 6.0), LIGHT),
-    },
-    LegendSymbol {
-        id: "own",
-        name: words("your median latency"),
-        draw: |scene| draw_symbol(scene, MEDIAN),
-    },
-    LegendSymbol {
-        id: "slow",
-        name: words("your 99th percentile"),
-        draw: |scene| draw_symbol(scene, P99),
-    },
-    LegendSymbol {
-        id: "form",
-        name: words("predicted from the round-trip times"),
-        draw: |scene| draw_symbol(scene, PREDICTION),
-    },
-    LegendSymbol {
-        id: "floor",
-        name: words("latency at the speed of light in fibre"),
-        draw: |scene| draw_symbol(scene, LIGHT_SPEED),
-    },
-    LegendSymbol {
-        id: "span",
-        name: words("range of medians over all clients"),
-        draw: |scene| {
-            let y = MIDDLE.y;
-            let style = Style::stroke(Token::Muted, 1.25);
-            scene.line(Point::new(2.0, y), Point::new(SAMPLE.0 - 2.0, y), style);
-        },
-    },
-    LegendSymbol {
-        id: "kept",
-        name: words("guarantee holds"),
-        draw: |scene| draw_symbol(scene, badge(VerdictStatus::Holds)),
-    },
-    LegendSymbol {
-        id: "broken",
-        name: words("guarantee violated"),
-        draw: |scene| draw_symbol(scene, badge(VerdictStatus::Violated)),
-    },
-    LegendSymbol {
-        id: "unpromised",
-        name: words("no guarantee to check"),
-        draw: |scene| draw_symbol(scene, badge(VerdictStatus::Unknown)),
-    },
+    symbol("measured", "measured median read latency", |scene| {
+        scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, MEASURED);
+    }),
+    symbol("predicted", "prediction, shown until a measurement exists", |scene| {
+        scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, PREDICTED);
+    }),
+    symbol("impossible", "round trip of light in fibre to the leader", |scene| {
+        scene.line(MIDDLE.offset(0.0, -6.0), MIDDLE.offset(0.0, 6.0), LIGHT);
+    }),
+    symbol("own", "your median latency", |scene| draw_symbol(scene, MEDIAN)),
+    symbol("slow", "your 99th percentile", |scene| draw_symbol(scene, P99)),
+    symbol("form", "predicted from the round-trip times", |scene| draw_symbol(scene, PREDICTION)),
+    symbol("floor", "latency at the speed of light in fibre", |scene| {
+        draw_symbol(scene, LIGHT_SPEED);
+    }),
+    symbol("span", "range of medians over all clients", |scene| {
+        let y = MIDDLE.y;
+        let style = Style::stroke(Token::Muted, 1.25);
+        scene.line(Point::new(2.0, y), Point::new(SAMPLE.0 - 2.0, y), style);
+    }),
+    symbol("kept", "guarantee holds", |scene| draw_symbol(scene, badge(VerdictStatus::Holds))),
+    symbol("broken", "guarantee violated", |scene| {
+        draw_symbol(scene, badge(VerdictStatus::Violated));
+    }),
+    symbol("unpromised", "no guarantee to check", |scene| {
+        draw_symbol(scene, badge(VerdictStatus::Unknown));
+    }),
 ];
 
 /// The shape, the size and the style of a marker.

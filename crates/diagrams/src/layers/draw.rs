@@ -10,120 +10,54 @@ use super::route::{Route, applies, assumptions};
 use super::target::LayersTarget;
 use super::workbench::{self, Phase};
 use crate::kit::agreement::{across, glyph};
-use crate::kit::parts::symbols::MIDDLE;
-use figure::{LegendSymbol, SAMPLE, words};
+use crate::kit::parts::symbols::{MIDDLE, symbol};
+use figure::{LegendSymbol, SAMPLE};
 use machine::Time;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The legend symbols of the map, and of the workbench's messages and Byzantine processes.
 pub const SIGNS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "truth",
-        name: words("limit: a theorem, physics or a definition"),
-        draw: |s| node_box(s, BOX, Layer::Limit, true),
-    },
-    LegendSymbol {
-        id: "design",
-        name: words("design pattern"),
-        draw: |s| node_box(s, BOX, Layer::Pattern, true),
-    },
-    LegendSymbol {
-        id: "running",
-        name: words("implementation"),
-        draw: |s| node_box(s, BOX, Layer::Implementation, true),
-    },
-    LegendSymbol {
-        id: "gone",
-        name: words("ruled out by the assumptions"),
-        draw: |s| node_box(s, BOX, Layer::Limit, false),
-    },
-    LegendSymbol {
-        id: "forces",
-        name: words("forces this pattern or an alternative"),
-        draw: |s| across(s, edge(Relation::Forces)),
-    },
-    LegendSymbol {
-        id: "enables",
-        name: words("enables"),
-        draw: |s| across(s, edge(Relation::Enables)),
-    },
-    LegendSymbol {
-        id: "escapes",
-        name: words("is escaped by changing an assumption or a requirement"),
-        draw: |s| across(s, edge(Relation::Escapes)),
-    },
-    LegendSymbol {
-        id: "classifies",
-        name: words("classifies"),
-        draw: |s| across(s, edge(Relation::Classifies)),
-    },
-    LegendSymbol {
-        id: "assumed",
-        name: words("assumption (struck out if it is not made)"),
-        draw: |s| s.rect(BOX, 7.0, CHIP),
-    },
-    LegendSymbol {
-        id: "band",
-        name: words("round or view"),
-        draw: |s| s.rect(BOX, 0.0, glyph::BAND),
-    },
-    LegendSymbol {
-        id: "liar",
-        name: words("Byzantine node, which may send false messages"),
-        draw: |s| glyph::byzantine(s, MIDDLE, 5.0),
-    },
-    LegendSymbol {
-        id: "more",
-        name: words("value 2 or 3"),
-        draw: |s| glyph::held_value(s, MIDDLE, 2),
-    },
-    LegendSymbol {
-        id: "proposal",
-        name: words("proposal, update or decision"),
-        draw: |s| workbench::PROPOSAL.sample(s),
-    },
-    LegendSymbol {
-        id: "checkpoint",
-        name: words("stable checkpoint: the log up to this request is discarded"),
-        draw: |s| glyph::checkpoint(s, MIDDLE, 2),
-    },
-    LegendSymbol { id: "vote", name: words("vote"), draw: |s| workbench::VOTE.sample(s) },
-    LegendSymbol {
-        id: "proof",
-        name: words("certificate (collected votes)"),
-        draw: |s| workbench::PROOF.sample(s),
-    },
-    LegendSymbol {
-        id: "ask",
-        name: words("request for a vote, a view change, a coin, updates or a share"),
-        draw: |s| workbench::OTHER.sample(s),
-    },
-    LegendSymbol {
-        id: Phase::Collecting.symbol_id(),
-        name: words("coordinator, waiting for votes"),
-        draw: |s| phase_box(s, Phase::Collecting),
-    },
-    LegendSymbol {
-        id: Phase::Prepared.symbol_id(),
-        name: words("prepared: voted yes, and waits for the decision"),
-        draw: |s| phase_box(s, Phase::Prepared),
-    },
-    LegendSymbol {
-        id: Phase::Blocked.symbol_id(),
-        name: words("blocked: prepared, and the coordinator is down"),
-        draw: |s| phase_box(s, Phase::Blocked),
-    },
-    LegendSymbol {
-        id: Phase::Committed.symbol_id(),
-        name: words("committed"),
-        draw: |s| phase_box(s, Phase::Committed),
-    },
-    LegendSymbol {
-        id: Phase::Aborted.symbol_id(),
-        name: words("aborted"),
-        draw: |s| phase_box(s, Phase::Aborted),
-    },
+    symbol("truth", "limit: a theorem, physics or a definition", |s| {
+        node_box(s, BOX, Layer::Limit, true);
+    }),
+    symbol("design", "design pattern", |s| node_box(s, BOX, Layer::Pattern, true)),
+    symbol("running", "implementation", |s| node_box(s, BOX, Layer::Implementation, true)),
+    symbol("gone", "ruled out by the assumptions", |s| node_box(s, BOX, Layer::Limit, false)),
+    symbol("forces", "forces this pattern or an alternative", |s| {
+        across(s, edge(Relation::Forces));
+    }),
+    symbol("enables", "enables", |s| across(s, edge(Relation::Enables))),
+    symbol("escapes", "is escaped by changing an assumption or a requirement", |s| {
+        across(s, edge(Relation::Escapes));
+    }),
+    symbol("classifies", "classifies", |s| across(s, edge(Relation::Classifies))),
+    symbol("assumed", "assumption (struck out if it is not made)", |s| s.rect(BOX, 7.0, CHIP)),
+    symbol("band", "round or view", |s| s.rect(BOX, 0.0, glyph::BAND)),
+    symbol("liar", "Byzantine node, which may send false messages", |s| {
+        glyph::byzantine(s, MIDDLE, 5.0);
+    }),
+    symbol("more", "value 2 or 3", |s| glyph::held_value(s, MIDDLE, 2)),
+    symbol("proposal", "proposal, update or decision", |s| workbench::PROPOSAL.sample(s)),
+    symbol("checkpoint", "stable checkpoint: the log up to this request is discarded", |s| {
+        glyph::checkpoint(s, MIDDLE, 2);
+    }),
+    symbol("vote", "vote", |s| workbench::VOTE.sample(s)),
+    symbol("proof", "certificate (collected votes)", |s| workbench::PROOF.sample(s)),
+    symbol("ask", "request for a vote, a view change, a coin, updates or a share", |s| {
+        workbench::OTHER.sample(s);
+    }),
+    symbol(Phase::Collecting.symbol_id(), "coordinator, waiting for votes", |s| {
+        phase_box(s, Phase::Collecting);
+    }),
+    symbol(Phase::Prepared.symbol_id(), "prepared: voted yes, and waits for the decision", |s| {
+        phase_box(s, Phase::Prepared);
+    }),
+    symbol(Phase::Blocked.symbol_id(), "blocked: prepared, and the coordinator is down", |s| {
+        phase_box(s, Phase::Blocked);
+    }),
+    symbol(Phase::Committed.symbol_id(), "committed", |s| phase_box(s, Phase::Committed)),
+    symbol(Phase::Aborted.symbol_id(), "aborted", |s| phase_box(s, Phase::Aborted)),
 ];
 
 const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };

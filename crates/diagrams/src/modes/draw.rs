@@ -16,8 +16,8 @@ use super::target::ModesTarget;
 use crate::kit::cluster::{DrawContext, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
 use crate::kit::parts::label::first_fit;
-use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
-use figure::{Frame, LegendSymbol, SAMPLE, Server, words};
+use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
+use figure::{Frame, LegendSymbol, SAMPLE, Server};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Lanes;
@@ -25,69 +25,32 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "target",
-        name: words("normal (target) mode: hears from a majority"),
-        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, Mode::Target as usize, false),
-    },
-    LegendSymbol {
-        id: "minority",
-        name: words("degraded mode: assumes that it is in a minority"),
-        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, Mode::Minority as usize, false),
-    },
-    LegendSymbol {
-        id: "recovery",
-        name: words("recovery mode: waits to see whether the majority is stable"),
-        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, Mode::Recovery as usize, false),
-    },
-    LegendSymbol {
-        id: "floor",
-        name: words("floor: degraded on all sides, because none has a majority"),
-        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, FLOOR, false),
-    },
-    LegendSymbol {
-        id: "wrong",
-        name: words("hatched bar or dashed circle: in the wrong mode"),
-        draw: |scene| draw_mode_bar(scene, LEGEND_BAR, Mode::Target as usize, true),
-    },
-    LegendSymbol {
-        id: "truth",
-        name: words("could in fact reach a majority"),
-        draw: |scene| {
-            scene.line(
-                Point::new(2.0, MIDDLE.y),
-                Point::new(SAMPLE.0 - 2.0, MIDDLE.y),
-                MAJORITY_LINE,
-            );
-        },
-    },
-    LegendSymbol {
-        id: "call",
-        name: words("circuit breaker of a calling service: closed, open or half-open"),
-        draw: |scene| {
-            draw_mode_bar(
-                scene,
-                Rect { y: 7.0, h: 5.0, ..LEGEND_BAR },
-                Mode::Target as usize,
-                false,
-            );
-        },
-    },
-    LegendSymbol {
-        id: "news",
-        name: words("time left until a peer's last heartbeat times out"),
-        draw: |scene| board::draw_gauge(scene, LEGEND_BAR, 0.6),
-    },
-    LegendSymbol {
-        id: "changed",
-        name: words("change of mode"),
-        draw: |scene| draw_change_mark(scene, MIDDLE),
-    },
-    LegendSymbol {
-        id: "promise",
-        name: words("a mode's promise was kept"),
-        draw: |scene| check_or_cross(scene, MIDDLE, true),
-    },
+    symbol("target", "normal (target) mode: hears from a majority", |scene| {
+        draw_mode_bar(scene, LEGEND_BAR, Mode::Target as usize, false);
+    }),
+    symbol("minority", "degraded mode: assumes that it is in a minority", |scene| {
+        draw_mode_bar(scene, LEGEND_BAR, Mode::Minority as usize, false);
+    }),
+    symbol("recovery", "recovery mode: waits to see whether the majority is stable", |scene| {
+        draw_mode_bar(scene, LEGEND_BAR, Mode::Recovery as usize, false);
+    }),
+    symbol("floor", "floor: degraded on all sides, because none has a majority", |scene| {
+        draw_mode_bar(scene, LEGEND_BAR, FLOOR, false);
+    }),
+    symbol("wrong", "hatched bar or dashed circle: in the wrong mode", |scene| {
+        draw_mode_bar(scene, LEGEND_BAR, Mode::Target as usize, true);
+    }),
+    symbol("truth", "could in fact reach a majority", |scene| {
+        scene.line(Point::new(2.0, MIDDLE.y), Point::new(SAMPLE.0 - 2.0, MIDDLE.y), MAJORITY_LINE);
+    }),
+    symbol("call", "circuit breaker of a calling service: closed, open or half-open", |scene| {
+        draw_mode_bar(scene, Rect { y: 7.0, h: 5.0, ..LEGEND_BAR }, Mode::Target as usize, false);
+    }),
+    symbol("news", "time left until a peer's last heartbeat times out", |scene| {
+        board::draw_gauge(scene, LEGEND_BAR, 0.6);
+    }),
+    symbol("changed", "change of mode", |scene| draw_change_mark(scene, MIDDLE)),
+    symbol("promise", "a mode's promise was kept", |scene| check_or_cross(scene, MIDDLE, true)),
 ];
 
 const LEGEND_BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };

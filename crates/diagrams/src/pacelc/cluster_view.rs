@@ -4,9 +4,9 @@ use super::diagram::Pacelc;
 use super::target::PacelcTarget;
 use crate::kit::cluster::{DrawContext, Run};
 use crate::kit::parts::label::first_fit;
-use crate::kit::parts::symbols::MIDDLE;
+use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::setups::AnyStore;
-use figure::{LegendSymbol, words};
+use figure::LegendSymbol;
 use machine::NodeSet;
 use protocols::store::any::OneOfFour::Fourth;
 use protocols::store::client::{Process, ProcessDisk};
@@ -14,11 +14,10 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use sim::ProcessState;
 
 /// The legend symbols that this view adds to those of the cluster.
-pub const SYMBOLS: &[LegendSymbol] = &[LegendSymbol {
-    id: "in-sync",
-    name: words("member of the in-sync replica set"),
-    draw: |scene| scene.circle(MIDDLE, SWATCH_RADIUS, MEMBER),
-}];
+pub const SYMBOLS: &[LegendSymbol] =
+    &[symbol("in-sync", "member of the in-sync replica set", |scene| {
+        scene.circle(MIDDLE, SWATCH_RADIUS, MEMBER);
+    })];
 
 const MEMBER: Style = Style::fill(Token::Blue).alpha(56);
 const SWATCH_RADIUS: f32 = 7.0;

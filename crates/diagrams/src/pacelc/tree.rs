@@ -9,32 +9,22 @@ use super::requests::{Phase, Phases, Tally};
 use super::target::PacelcTarget;
 use crate::kit::cluster::ClientOperation;
 use crate::kit::parts::label::first_fit;
-use crate::kit::parts::symbols::MIDDLE;
+use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::parts::traveller::{progress, traveller};
-use figure::{LegendSymbol, SAMPLE, words};
+use figure::{LegendSymbol, SAMPLE};
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols of the tree.
 pub const SYMBOLS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "question",
-        name: words("decision"),
-        draw: |scene| scene.mark(MIDDLE, Shape::Diamond, 7.0, OUTLINE.filled(Token::Yellow)),
-    },
-    LegendSymbol {
-        id: "leaf",
-        name: words("choice and its measured cost"),
-        draw: |scene| {
-            let rect = Rect::new(2.0, 3.0, SAMPLE.0 - 4.0, SAMPLE.1 - 6.0);
-            scene.rect(rect, 3.0, Style::stroke(Token::Blue, 1.5));
-        },
-    },
-    LegendSymbol {
-        id: "tree-request",
-        name: words("recent request"),
-        draw: |scene| scene.circle(MIDDLE, 6.0, REQUEST),
-    },
+    symbol("question", "decision", |scene| {
+        scene.mark(MIDDLE, Shape::Diamond, 7.0, OUTLINE.filled(Token::Yellow));
+    }),
+    symbol("leaf", "choice and its measured cost", |scene| {
+        let rect = Rect::new(2.0, 3.0, SAMPLE.0 - 4.0, SAMPLE.1 - 6.0);
+        scene.rect(rect, 3.0, Style::stroke(Token::Blue, 1.5));
+    }),
+    symbol("tree-request", "recent request", |scene| scene.circle(MIDDLE, 6.0, REQUEST)),
 ];
 
 const OUTLINE: Style = Style::stroke(Token::Ink, 1.5);

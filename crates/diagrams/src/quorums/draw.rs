@@ -4,8 +4,8 @@ use super::diagram::Register;
 use super::params::QuorumKind;
 use super::staleness::Staleness;
 use crate::kit::cluster::DrawContext;
-use crate::kit::parts::symbols::{MIDDLE, check_or_cross};
-use figure::{Frame, LegendSymbol, words};
+use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
+use figure::{Frame, LegendSymbol};
 use scene::{Point, Rect, Scene, Style, Token};
 
 /// The outline of a read quorum.
@@ -20,26 +20,10 @@ const STALENESS_PANEL: usize = 3;
 
 /// The legend symbols that only this diagram uses.
 pub const SYMBOLS: &[LegendSymbol] = &[
-    LegendSymbol {
-        id: "read-quorum",
-        name: words("read quorum"),
-        draw: |scene| draw_legend_outline(scene, READ),
-    },
-    LegendSymbol {
-        id: "write-quorum",
-        name: words("write quorum"),
-        draw: |scene| draw_legend_outline(scene, WRITE),
-    },
-    LegendSymbol {
-        id: "shared",
-        name: words("replicas in both quorums"),
-        draw: |scene| check_or_cross(scene, MIDDLE, true),
-    },
-    LegendSymbol {
-        id: "missed",
-        name: words("no replica in common"),
-        draw: |scene| check_or_cross(scene, MIDDLE, false),
-    },
+    symbol("read-quorum", "read quorum", |scene| draw_legend_outline(scene, READ)),
+    symbol("write-quorum", "write quorum", |scene| draw_legend_outline(scene, WRITE)),
+    symbol("shared", "replicas in both quorums", |scene| check_or_cross(scene, MIDDLE, true)),
+    symbol("missed", "no replica in common", |scene| check_or_cross(scene, MIDDLE, false)),
 ];
 
 fn draw_legend_outline(scene: &mut Scene, style: Style) {

@@ -1,6 +1,6 @@
 //! Two-phase commit in the diagram `layers`.
 
-use crate::reader::{amount, labels, run, violated};
+use crate::helpers::{amount, labels, run, violated};
 use figure::{Figure, VerdictStatus};
 use machine::Time;
 

@@ -36,6 +36,3 @@ mod slider_helpers;
 mod targets;
 mod tasks;
 mod untested_verdicts;
-
-// The `layers` tests import the helpers under this name.
-use helpers as reader;
