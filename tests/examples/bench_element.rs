@@ -5,7 +5,7 @@ use flate2::{Compression, read::GzEncoder};
 use serde_json::{Value, json};
 use std::fs;
 use std::io;
-use suite::book::{BuiltBook, VISIT, folder};
+use suite::book::{BuiltBook, LOAD_ALL_FIGURES, folder};
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 use xtask::server::Server;
@@ -68,8 +68,8 @@ fn main() {
 /// turn.
 fn book(browser: &Browser) {
     let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
-    browser.open(&BuiltBook::chapter(folder("bench"), &server.url()).whole());
-    browser.run_async(VISIT, &[]);
+    browser.open(&BuiltBook::chapter(folder("bench"), &server.url()).single_page_url());
+    browser.run_async(LOAD_ALL_FIGURES, &[]);
     let gzipped_size = |file| {
         io::copy(&mut GzEncoder::new(fs::File::open(file)?, Compression::best()), &mut io::sink())
     };
@@ -171,7 +171,7 @@ fn frames(browser: &Browser, page: &str) {
     let scroll_to_top = "scrollTo(0, 0);";
     let mut computing = costs(scroll_to_top);
     print("element: script in a frame p95, computing", quantile(&mut computing, 0.95), "ms");
-    browser.run_async(VISIT, &[]);
+    browser.run_async(LOAD_ALL_FIGURES, &[]);
     let mut playing = costs(scroll_to_top);
     print("element: script in a frame, playing", quantile(&mut playing, 0.5), "ms");
     print("element: script in a frame p95, playing", quantile(&mut playing, 0.95), "ms");
@@ -189,7 +189,7 @@ fn frames(browser: &Browser, page: &str) {
 fn memory(browser: &Browser, single: &str, many: &str) {
     let usage = |page: &str| {
         browser.open(page);
-        browser.run_async(VISIT, &[]);
+        browser.run_async(LOAD_ALL_FIGURES, &[]);
         browser.devtools("HeapProfiler.collectGarbage", &json!({}));
         browser.devtools("Performance.enable", &json!({}));
         let metrics = browser.devtools("Performance.getMetrics", &json!({}));

@@ -217,7 +217,7 @@ fn sessions() {
     for seed in 0..2 {
         for op in self::history(seed).ops() {
             let (at, process) = (op.invoked, history.ops().len() as u32 % 10);
-            let action = match op.what {
+            let action = match op.data {
                 RegisterOp::Read(value) => RegisterOp::Read(value),
                 _ => RegisterOp::Write(history.ops().len() as u32 + 1),
             };

@@ -26,8 +26,8 @@ fn main() -> io::Result<()> {
                 // Long enough for a run to show something.
                 sleep(Duration::from_secs(4));
                 let stem = format!("{name}-{size}-{}", theme.name());
-                fs::write(dir.join(format!("{stem}.png")), browser.picture(false))?;
-                fs::write(dir.join(format!("{stem}-whole.png")), browser.picture(true))?;
+                fs::write(dir.join(format!("{stem}.png")), browser.screenshot(false))?;
+                fs::write(dir.join(format!("{stem}-whole.png")), browser.screenshot(true))?;
                 println!("{}", dir.join(format!("{stem}.png")).display());
             }
         }

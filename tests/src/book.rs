@@ -11,8 +11,7 @@ use xtask::tools;
 
 /// A script that scrolls to each figure that starts automatically, and waits until the figure is
 /// interactive and fully computed.
-// RENAME VISIT LOAD_ALL_FIGURES
-pub const VISIT: &str = "
+pub const LOAD_ALL_FIGURES: &str = "
     const frame = () => new Promise(requestAnimationFrame);
     for (const figure of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
         if (!figure.checkVisibility()) continue;
@@ -132,8 +131,7 @@ impl BuiltBook {
     }
 
     /// Returns the URL of a page with all chapters that does not open the print dialog.
-    // RENAME whole single_page_url
-    pub fn whole(&self) -> String {
+    pub fn single_page_url(&self) -> String {
         let page = self.read("html/print.html").replace("window.print", "Object");
         fs::write(self.dir.join("html/whole.html"), page).expect("a page");
         self.page("whole.html")

@@ -9,7 +9,7 @@ use sim::{Delay, Rng, Setup, World};
 /// deny.
 pub const STRATEGIES: [ByzantineStrategy; 5] = [
     ByzantineStrategy::Silence,
-    ByzantineStrategy::TwoFaces,
+    ByzantineStrategy::Equivocation,
     ByzantineStrategy::DoubleVotes,
     ByzantineStrategy::Lateness,
     ByzantineStrategy::Denial,
@@ -35,7 +35,7 @@ pub fn delay_late_senders<M: ByzantineProtocol>(
     setup: &mut Setup<ByzantineSystem<M>>,
     max_delay: Time,
 ) {
-    let ByzantineSystem { machine, liars: byzantine, lie: ByzantineStrategy::Lateness } =
+    let ByzantineSystem { machine, byzantine, strategy: ByzantineStrategy::Lateness } =
         &setup.machine
     else {
         return;
@@ -52,7 +52,7 @@ pub fn first_violation<M: ByzantineProtocol + Invariants>(
     system: &ByzantineSystem<M>,
     world: &World<ByzantineSystem<M>>,
 ) -> Option<String> {
-    let honest = NodeSet::first(world.size()).minus(system.liars).iter();
+    let honest = NodeSet::first(world.size()).minus(system.byzantine).iter();
     system.machine.first_violation(
         &honest.filter_map(|node| Some((node, world.state(node)?))).collect::<Vec<_>>(),
     )

@@ -108,12 +108,12 @@ impl ClientHistory {
         for (process, ops) in (0..).zip(transactions.values()) {
             let ops = ops.iter().map(|&number| self.history.op(number as u32));
             // A read counts only if it returned. A write counts unless it definitely failed.
-            let is_relevant = |op: &&check::Op<RegisterOp>| match op.what {
+            let is_relevant = |op: &&check::Op<RegisterOp>| match op.data {
                 RegisterOp::Read(_) => op.end == OpStatus::Ok,
                 _ => op.end != OpStatus::Failed,
             };
             let ops_kept = ops.filter(is_relevant).collect::<Vec<_>>();
-            let steps = ops_kept.iter().map(|op| match op.what {
+            let steps = ops_kept.iter().map(|op| match op.data {
                 RegisterOp::Write(value) => Step::Write(op.key, value),
                 RegisterOp::Read(value) => Step::Read(op.key, value),
                 _ => panic!("clients only read and write"),
@@ -147,7 +147,7 @@ impl ClientHistory {
     pub fn acknowledged(&self) -> impl Iterator<Item = (OpId, Op)> {
         let ops = self.history.ops().iter().zip(&self.ids);
         let written =
-            ops.filter(|(op, _)| op.end == OpStatus::Ok && matches!(op.what, RegisterOp::Write(_)));
+            ops.filter(|(op, _)| op.end == OpStatus::Ok && matches!(op.data, RegisterOp::Write(_)));
         written.map(|(_, &id)| id)
     }
 }

@@ -13,11 +13,11 @@ pub fn link_faults(rng: &mut Rng, servers: u8, end: Time) -> Vec<Input> {
         let what = match rng.below(4) {
             0 => Intervention::CutOneWay(a, b),
             1 => Intervention::CutLink(a, b),
-            _ => Intervention::Part(vec![[a, b].into_iter().collect()]),
+            _ => Intervention::Partition(vec![[a, b].into_iter().collect()]),
         };
-        inputs.push(Input { at, what });
+        inputs.push(Input { at, intervention: what });
         at += Time::ms(u64::from(300 + rng.below(1_500)));
-        inputs.push(Input { at: at.min(end), what: Intervention::Heal });
+        inputs.push(Input { at: at.min(end), intervention: Intervention::Heal });
         at += Time::ms(u64::from(rng.below(500)));
     }
     inputs

@@ -73,7 +73,7 @@ pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<CompletedOp>
     let mut setup = Setup::new(System { server: store, workload }, 10, 0, network);
     let input = |&(home, code, at): &(u8, u32, u64)| Input {
         at: Time::ms(at),
-        what: Intervention::Command { node: NodeId(5 + home), code },
+        intervention: Intervention::Command { node: NodeId(5 + home), code },
     };
     setup.inputs = commands.iter().map(input).collect();
     let mut recorder = OpRecorder::default();

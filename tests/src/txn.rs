@@ -205,7 +205,7 @@ impl Observer<Transactions> for TxnRecorder {
         *applied = server.raft().commit_index();
         let others = servers(world);
         let check = |invariant: &&invariants::Invariant| {
-            Some(format!("{} is violated: {}", invariant.name, (invariant.falls)(server, &others)?))
+            Some(format!("{} is violated: {}", invariant.name, (invariant.check)(server, &others)?))
         };
         self.violation = invariants::ALL.iter().find_map(check);
     }

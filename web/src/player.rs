@@ -4,7 +4,7 @@
 use crate::js::{to_js, to_js_or_undefined};
 use figure::curves::SampledRun;
 use figure::wire;
-use figure::{Action, Entry, Figure, Frame, Narration, Report, SAMPLE};
+use figure::{Action, Entry, Figure, Frame, LEGEND_SAMPLE_SIZE, Narration, Report};
 use machine::Time;
 use params::{Link, Warning};
 use scene::tokens::Theme;
@@ -352,8 +352,8 @@ impl Player {
         let mut targets = Vec::new();
         for hit in &self.scene.hits {
             targets.push(hit.target.as_str().to_owned());
-            if !hit.sign.is_empty() {
-                targets.push(format!("sign:{}", hit.sign));
+            if !hit.symbol.is_empty() {
+                targets.push(format!("sign:{}", hit.symbol));
             }
         }
         targets
@@ -377,14 +377,14 @@ impl Player {
     #[must_use]
     pub fn signs(&self) -> Vec<usize> {
         let symbols = self.figure.entry().legend.iter().enumerate();
-        let is_drawn = |id: &str| self.scene.hits.iter().any(|hit| hit.sign == id);
+        let is_drawn = |id: &str| self.scene.hits.iter().any(|hit| hit.symbol == id);
         symbols.filter(|(_, symbol)| is_drawn(symbol.id)).map(|(index, _)| index).collect()
     }
 
     /// Draws a sample of the legend symbol at `index`.
     pub fn sample(&self, context: &CanvasRenderingContext2d, index: usize, ratio: f64, dark: bool) {
         let mut scene = Scene::default();
-        scene.clear(SAMPLE.0, SAMPLE.1);
+        scene.clear(LEGEND_SAMPLE_SIZE.0, LEGEND_SAMPLE_SIZE.1);
         if let Some(symbol) = self.figure.entry().legend.get(index) {
             (symbol.draw)(&mut scene);
         }

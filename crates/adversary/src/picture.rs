@@ -39,7 +39,7 @@ const PARTITION_HALF_SHARE: f32 = 0.42;
 const VISIBLE_STEPS_MIN: usize = 3;
 
 const MESSAGE: MessageStyle = MessageStyle {
-    sign: "message",
+    symbol: "message",
     line: Style::stroke(Token::Blue, 1.5),
     head: (Shape::Circle, 3.0, Style::fill(Token::Blue)),
 };
@@ -110,7 +110,7 @@ impl Replay {
     fn message(&self, arrow: &Arrow, id: u32) -> Message {
         let (sent, ends) =
             (step_time(arrow.origin.step.into()), (NodeId(arrow.ends.0), NodeId(arrow.ends.1)));
-        let (until, lost, look) = match arrow.delivery {
+        let (until, lost, style) = match arrow.delivery {
             Delivery::Arrived { step } => (step_time(step.into()), false, MESSAGE),
             Delivery::Lost { step } => (step_time(step.into()) + BAND_OVERHANG, true, MESSAGE),
             Delivery::InFlight => {
@@ -120,7 +120,7 @@ impl Replay {
                 (end + (end - sent), false, MessageStyle { line, head, ..MESSAGE })
             }
         };
-        Message { id, ends, sent, until, lost, look }
+        Message { id, ends, sent, until, lost, style }
     }
 
     /// Returns the first moment up to `step` at which the system has a property.

@@ -301,7 +301,7 @@ fn imported(name: &str) {
             import::load(&text, Format::Auto, &options, &mut |_| ControlFlow::Continue(()));
         let mut check = loaded.expect("a history").checker;
         while check.advance(10_000) == Progress::Working {}
-        assert_eq!(check.report().standing, Status::Holds);
+        assert_eq!(check.report().status, Status::Holds);
         start.elapsed().as_secs_f64()
     };
     let best = (0..3).map(once).fold(f64::INFINITY, f64::min);

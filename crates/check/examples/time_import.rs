@@ -25,7 +25,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         let mut history = load(&text, Format::Auto, &options, &mut |_| ControlFlow::Continue(()))?;
         let loaded = start.elapsed();
         while history.checker.advance(400_000) == Progress::Working {}
-        let (status, checked) = (history.checker.report().standing, start.elapsed());
+        let (status, checked) = (history.checker.report().status, start.elapsed());
         println!(
             "{file}: {status:?}, read by {read:.2?}, loaded by {loaded:.2?}, checked by {checked:.2?}"
         );

@@ -47,8 +47,7 @@ pub struct Op<I> {
     /// linearizability is local (Herlihy and Wing 1990, Theorem 1).
     pub key: u32,
     /// The request and, once the status is [`OpStatus::Ok`], its result.
-    // RENAME what data
-    pub what: I,
+    pub data: I,
     /// The status of the operation.
     pub end: OpStatus,
     /// The time of the invocation.
@@ -111,11 +110,11 @@ impl<I> History<I> {
     ///
     /// Events must arrive in chronological order. A time earlier than that of the previous event is
     /// raised to that time.
-    pub fn invoke(&mut self, at: Time, process: u32, key: u32, what: I) -> u32 {
+    pub fn invoke(&mut self, at: Time, process: u32, key: u32, data: I) -> u32 {
         let op = self.ops.len() as u32;
         let (invoked, call) = (at.max(self.last()), self.log.len() as u32);
         let (end, ended, ret) = (OpStatus::Pending, None, NEVER);
-        self.ops.push(Op { process, key, what, end, invoked, ended, call, ret });
+        self.ops.push(Op { process, key, data, end, invoked, ended, call, ret });
         self.log.push(Event { op, end: false });
         debug_assert_eq!(self.last(), invoked, "a log is in the order of time");
         op
@@ -125,7 +124,7 @@ impl<I> History<I> {
     pub fn ok(&mut self, op: u32, at: Time, what: I) {
         debug_assert!((op as usize) < self.ops.len(), "no operation {op}");
         self.ops[op as usize].ret = self.log.len() as u32;
-        self.ops[op as usize].what = what;
+        self.ops[op as usize].data = what;
         self.end(op, at, OpStatus::Ok);
     }
 

@@ -110,7 +110,7 @@ mod tests {
         figure.seek(figure.end());
         let mut scene = Scene::default();
         figure.draw(Frame { width: 900.0, height: 480.0, view: None, zoom: 4.0 }, &mut scene);
-        let capsules = scene.hits.iter().filter(|hit| hit.sign == "call");
+        let capsules = scene.hits.iter().filter(|hit| hit.symbol == "call");
         let capsules: Vec<&str> = capsules.map(|hit| hit.label.as_ref()).collect();
         assert!(
             capsules.iter().any(|capsule| capsule.contains(r#""mode":"half-open""#)),

@@ -52,7 +52,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         writeln!(out, "Both runs have the same events.")?;
     }
     if !differences.rows.is_empty() {
-        differences.rows.insert(0, differences.head);
+        differences.rows.insert(0, differences.header);
         write!(out, "\n{}", table(&[Align::Left; 3], &differences.rows))?;
     }
     Ok(ExitStatus::Violated)

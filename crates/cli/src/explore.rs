@@ -81,7 +81,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
     Ok(if !report.violations.is_empty() {
         ExitStatus::Violated
-    } else if report.is_cut {
+    } else if report.is_incomplete {
         ExitStatus::Unknown
     } else {
         ExitStatus::Holds
@@ -157,8 +157,8 @@ fn format_report(report: &Report, seconds: &str) -> String {
         .violations
         .iter()
         .for_each(|violation| out.push_str(&format_violation(violation, report)));
-    let glyph = if report.is_cut { '?' } else { '✓' };
-    report.others.iter().for_each(|name| out.push_str(&format!("{glyph} {name}\n")));
+    let glyph = if report.is_incomplete { '?' } else { '✓' };
+    report.unviolated.iter().for_each(|name| out.push_str(&format!("{glyph} {name}\n")));
     report.conclusions.iter().for_each(|line| out.push_str(&wrapped(line, 0)));
     out
 }

@@ -33,12 +33,12 @@ pub struct Args {
     /// for the ShiViz visualizer
     #[arg(long, group = "form", value_name = "FORM", verbatim_doc_comment, hide_possible_values = true, num_args = 0..=1,
           require_equals = true, default_missing_value = "text",
-          value_parser = parsers::one_of(&trace::FORMS))]
+          value_parser = parsers::one_of(&trace::FORMATS))]
     trace: Option<trace::TraceFormat>,
     /// Print the history of client operations as edn (Jepsen), json or csv.
     /// `bivalent judge` reads all three formats
     #[arg(long, group = "form", value_name = "FORM", verbatim_doc_comment,
-          hide_possible_values = true, value_parser = parsers::one_of(&history::FORMS))]
+          hide_possible_values = true, value_parser = parsers::one_of(&history::FORMATS))]
     history: Option<history::HistoryFormat>,
 }
 
@@ -121,14 +121,15 @@ fn status(report: &Report, verdict_id: Option<&str>) -> Result<ExitStatus> {
         let selected = selected.ok_or_else(|| {
             anyhow!("this run has no verdict {id:?}{}", text::suggestion(id, ids()))
         })?;
-        return Ok(match selected.standing {
+        return Ok(match selected.status {
             VerdictStatus::Holds => ExitStatus::Holds,
             VerdictStatus::Violated => ExitStatus::Violated,
             VerdictStatus::Unknown => ExitStatus::Unknown,
         });
     }
     // A property that the configuration does not promise has no effect on the exit status.
-    let has_status = |status| move |verdict: &Verdict| verdict.asked && verdict.standing == status;
+    let has_status =
+        |status| move |verdict: &Verdict| verdict.is_promised && verdict.status == status;
     Ok(if verdicts.iter().any(has_status(VerdictStatus::Violated)) {
         ExitStatus::Violated
     } else if verdicts.first().is_some_and(has_status(VerdictStatus::Unknown)) {
@@ -188,7 +189,7 @@ impl<'a> RunJson<'a> {
             until: figure.now(),
             result: &report.headline,
             verdicts: report.verdicts.iter().map(VerdictJson::of).collect(),
-            readout: &report.readout,
+            readout: &report.metrics,
             table: figure.text_alternative(),
             issues,
         }
@@ -197,9 +198,17 @@ impl<'a> RunJson<'a> {
 
 impl<'a> VerdictJson<'a> {
     fn of(verdict: &'a Verdict) -> Self {
-        let Verdict { id, label, standing, why, since, asked, .. } = verdict;
-        let witness = if *standing == VerdictStatus::Violated { why } else { "" };
-        Self { id, verdict: *standing, label, why, witness, since: *since, asked: *asked }
+        let Verdict { id, label, status, explanation, since, is_promised, .. } = verdict;
+        let witness = if *status == VerdictStatus::Violated { explanation } else { "" };
+        Self {
+            id,
+            verdict: *status,
+            label,
+            why: explanation,
+            witness,
+            since: *since,
+            asked: *is_promised,
+        }
     }
 }
 
@@ -214,7 +223,7 @@ fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
     for verdict in &report.verdicts {
         let since = verdict.since.map(|at| format!(", since {at} s")).unwrap_or_default();
         out.push_str(&format!("{} {}{since}\n", lab::verdict_glyph(verdict), verdict.label));
-        out.push_str(&wrapped(&verdict.why, 4));
+        out.push_str(&wrapped(&verdict.explanation, 4));
     }
     out.push('\n');
     let row = |metric: &Metric| {
@@ -222,6 +231,6 @@ fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
         let unit = metric.amount.map(|_| metric.unit_text()).unwrap_or_default();
         vec![metric.label.to_owned(), metric.text(), unit]
     };
-    let rows: Vec<_> = report.readout.iter().map(row).collect();
+    let rows: Vec<_> = report.metrics.iter().map(row).collect();
     out + table(&[Align::Left, Align::Right, Align::Left], &rows).as_str()
 }

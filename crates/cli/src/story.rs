@@ -135,16 +135,16 @@ fn summary(
         text += &format!("     ({})\n", text::pluralize(skipped as u64, "earlier event"));
     }
     for line in &notable[skipped..] {
-        text += &format!("     {} s: {}\n", line.at, line.words);
+        text += &format!("     {} s: {}\n", line.at, line.text);
     }
     let Report { headline, verdicts, .. } = figure.report();
     let Some(ids) = story.verdict_ids() else {
         return format!("{text}     Result: {}. {}\n", headline.title, headline.sentence);
     };
-    for Verdict { id, label, why, .. } in
+    for Verdict { id, label, explanation, .. } in
         verdicts.iter().filter(|verdict| ids.contains(&verdict.id))
     {
-        text += &format!("     Verdict {id}: {label}. {why}\n");
+        text += &format!("     Verdict {id}: {label}. {explanation}\n");
     }
     text
 }

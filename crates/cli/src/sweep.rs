@@ -81,7 +81,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (seeds, vary) = (args.seeds.clone().unwrap_or_default(), args.vary.clone());
     let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
     let plan = Plan::new(figure.as_ref(), request).map_err(option_error)?;
-    plan.issues.iter().for_each(open::print_warning);
+    plan.warnings.iter().for_each(open::print_warning);
     args.output.check(&plan)?;
     let interrupt = Interrupt::watch()?;
     let outcomes = runner::run_shard(&plan, args.shard.unwrap_or(Shard::WHOLE), &interrupt)?;
@@ -103,10 +103,14 @@ fn option_error(error: Error) -> anyhow::Error {
             anyhow!("--vary: {error}{}", text::suggestion(key, specs.iter().map(|spec| spec.id)))
         }
         Error::VariesSeed => anyhow!("--vary: the seed cannot be varied here; use --seeds"),
-        Error::Value { .. } | Error::Twice(_) => anyhow!("--vary {error}"),
-        Error::NoReadout { id, there } => anyhow!("--readout: {error}{}", suggestion(id, there)),
-        Error::NoWorst { id, there } => anyhow!("--worst: {error}{}", suggestion(id, there)),
-        Error::LeastVerdict { id, .. } => anyhow!("--worst {id}:min: {error}"),
+        Error::Value { .. } | Error::DuplicateParameter(_) => anyhow!("--vary {error}"),
+        Error::UnknownMetric { id, available } => {
+            anyhow!("--readout: {error}{}", suggestion(id, available))
+        }
+        Error::UnknownQuantity { id, available } => {
+            anyhow!("--worst: {error}{}", suggestion(id, available))
+        }
+        Error::MinimumOfVerdict { id, .. } => anyhow!("--worst {id}:min: {error}"),
         _ => error.into(),
     }
 }
@@ -134,10 +138,10 @@ fn parse_vary(text: &str) -> Result<(String, Vec<String>)> {
 
 /// Parses a shard such as `3/8`.
 fn parse_shard(text: &str) -> Result<Shard> {
-    let parsed = text
-        .split_once('/')
-        .and_then(|(index, of)| Some(Shard { index: index.parse().ok()?, of: of.parse().ok()? }));
+    let parsed = text.split_once('/').and_then(|(index, of)| {
+        Some(Shard { index: index.parse().ok()?, count: of.parse().ok()? })
+    });
     parsed
-        .filter(|shard| shard.index < shard.of)
+        .filter(|shard| shard.index < shard.count)
         .ok_or_else(|| anyhow!("expected I/N with I less than N, such as 0/8 or 7/8"))
 }

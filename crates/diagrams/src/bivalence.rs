@@ -54,12 +54,12 @@ mod text_alternative;
 pub use play::TURNS_MAX;
 pub use replay::replay;
 
-use figure::{Clock, Entry, Gesture, View, words};
+use figure::{Clock, Entry, Gesture, View, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
     title: "Bivalence: the run that never decides",
-    purpose: words(
+    purpose: page_text(
         "Just by ordering messages, an adversary can keep a deterministic, crash-tolerant consensus protocol undecided forever.",
     ),
     hint: "Click a message at the end of a dashed line to deliver it next.",

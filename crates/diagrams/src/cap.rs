@@ -8,12 +8,12 @@ mod diagram;
 mod params;
 
 use crate::kit::cluster;
-use figure::{Entry, View, words};
+use figure::{Entry, View, page_text};
 
 /// The diagram's entry in the catalogue.
 pub static ENTRY: Entry = Entry {
     title: "CAP: what a partition forces",
-    purpose: words(
+    purpose: page_text(
         "During a partition, a store can answer every request or stay linearizable. It cannot guarantee both.",
     ),
     hint: "Click a client to read or write, a replica to crash it, or a link to cut it.",

@@ -28,12 +28,12 @@ mod target;
 mod text;
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, words};
+use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "Leases and fencing tokens",
-    purpose: words(
+    purpose: page_text(
         "A lease can expire while its holder is paused. The storage needs a fencing token to \
          reject the holder's late write.",
     ),
@@ -52,7 +52,11 @@ const CHARTS: &[Chart] = &[Chart {
     label: "Time without a lock holder, by lease duration",
     over: ("lease", "500ms, 1s, 2s, 4s"),
     log: true,
-    curves: &[Curve { of: "nobody", name: "longest time without a holder", closed: false }],
+    curves: &[Curve {
+        metric: "nobody",
+        name: "longest time without a holder",
+        is_closed_form: false,
+    }],
 }];
 
 const VIEWS: &[View] = &[
@@ -64,5 +68,5 @@ const VIEWS: &[View] = &[
     cluster::VIEWS[1],
 ];
 
-static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SIGNS.len()] =
-    concat_legends(LEGEND, draw::SIGNS);
+static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::LEGEND.len()] =
+    concat_legends(LEGEND, draw::LEGEND);

@@ -28,12 +28,12 @@ mod target;
 mod trade_off;
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Entry, LegendSymbol, View, concat_legends, words};
+use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "The cost of leases and heartbeats",
-    purpose: words(
+    purpose: page_text(
         "A short lease or timeout needs many renewals, and a long one prolongs each outage. The cheapest lies in between.",
     ),
     hint: "Drag the yellow diamond to change the lifetime.",

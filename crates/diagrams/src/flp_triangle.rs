@@ -35,12 +35,12 @@ mod text;
 mod text_alternative;
 
 use crate::kit::agreement::{DECIDED, VALID};
-use figure::{Entry, Gesture, View, words};
+use figure::{Entry, Gesture, View, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
     title: "FLP: the limit of consensus",
-    purpose: words(
+    purpose: page_text(
         "Fischer, Lynch and Paterson (FLP) proved that if one process may crash and delays have no limit, no deterministic protocol always reaches agreement.",
     ),
     controls: &["give", "lat", "loss", "crashes"],

@@ -40,12 +40,12 @@ mod text_alternative;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
-use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, words};
+use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "The design frontier of a store",
-    purpose: words(
+    purpose: page_text(
         "Theorems rule out some designs, and most others are beaten by a better one. The real choices lie on the frontier.",
     ),
     hint: "Click a design on the frontier to make it yours, or open the map to move a replica.",
@@ -69,7 +69,7 @@ const VIEWS: &[View] = &[
     ),
 ];
 
-const ADDED_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::SIGNS.len()] =
-    concat_legends(draw::SYMBOLS, geography::SIGNS);
+const ADDED_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::LEGEND.len()] =
+    concat_legends(draw::SYMBOLS, geography::LEGEND);
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + ADDED_SYMBOLS.len()] =
     concat_legends(LEGEND, &ADDED_SYMBOLS);

@@ -40,12 +40,12 @@ pub use chain::PATHS_MAX;
 pub use compose::{Composition, Graph};
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Entry, LegendSymbol, View, concat_legends, words};
+use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "Guarantees in a chain of services",
-    purpose: words(
+    purpose: page_text(
         "A chain of services guarantees no more than its weakest service, and often less.",
     ),
     hint: "Click a service to change or remove it. Click the clients to send a request.",

@@ -36,12 +36,12 @@ mod target;
 pub use probe::EVENTS_MAX;
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Entry, LegendSymbol, View, concat_legends, words};
+use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "Invariants and what guards them",
-    purpose: words(
+    purpose: page_text(
         "An invariant is a rule that must always hold. Switch off the mechanism that guards it, and a fault can break the rule.",
     ),
     hint: "Choose a mechanism, then click a replica in the outlined cluster to crash or pause it. Faults apply to both runs.",

@@ -37,12 +37,12 @@ mod tests;
 
 pub use run::END;
 
-use figure::{Chart, Curve, Entry, View, words};
+use figure::{Chart, Curve, Entry, View, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend, views and charts.
 pub static ENTRY: Entry = Entry {
     title: "Head-of-line blocking: TCP and QUIC",
-    purpose: words(
+    purpose: page_text(
         "Over TCP, one lost packet stalls every stream. Over QUIC, it stalls only the streams \
          whose data it carried.",
     ),
@@ -60,12 +60,12 @@ pub static ENTRY: Entry = Entry {
     ..Entry::of::<diagram::Hol>("hol", 11)
 };
 
-const fn curve(of: &'static str, name: &'static str) -> Curve {
-    Curve { of, name, closed: false }
+const fn curve(metric: &'static str, name: &'static str) -> Curve {
+    Curve { metric, name, is_closed_form: false }
 }
 
-const fn closed(of: &'static str, name: &'static str) -> Curve {
-    Curve { of, name, closed: true }
+const fn closed(metric: &'static str, name: &'static str) -> Curve {
+    Curve { metric, name, is_closed_form: true }
 }
 
 const LOSSES: (&str, &str) = ("loss", "0.5%, 1%, 2%, 4%, 8%");

@@ -37,12 +37,12 @@ mod transactions;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
-use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, words};
+use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "Latency: the price of consistency",
-    purpose: words(
+    purpose: page_text(
         "A weak read is answered nearby. A strong read usually waits for distant replicas, and cannot outrun light.",
     ),
     hint: "Click a level to run it. To move a replica, open the map and click a region.",
@@ -64,7 +64,7 @@ const VIEWS: &[View] = &[
     geography::MESSAGES_VIEW,
 ];
 
-const EXTRA_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::SIGNS.len()] =
-    concat_legends(draw::SYMBOLS, geography::SIGNS);
+const EXTRA_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::LEGEND.len()] =
+    concat_legends(draw::SYMBOLS, geography::LEGEND);
 static SYMBOLS: [LegendSymbol; LEGEND.len() + EXTRA_SYMBOLS.len()] =
     concat_legends(LEGEND, &EXTRA_SYMBOLS);

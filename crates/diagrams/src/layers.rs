@@ -49,12 +49,12 @@ mod target;
 mod workbench;
 
 use crate::kit::agreement;
-use figure::{Clock, Entry, LegendSymbol, View, concat_legends, words};
+use figure::{Clock, Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
     title: "Limits, patterns and implementations",
-    purpose: words(
+    purpose: page_text(
         "Your assumptions decide which limits apply. Each limit leaves a few design patterns, \
          which real protocols implement.",
     ),
@@ -73,13 +73,13 @@ pub static ENTRY: Entry = Entry {
     ..Entry::of::<diagram::Layers>("layers", 14)
 };
 
-static SIGNS: [LegendSymbol; draw::SIGNS.len() + agreement::SIGNS.len()] = {
-    let mut all: [LegendSymbol; _] = concat_legends(draw::SIGNS, agreement::SIGNS);
+static SIGNS: [LegendSymbol; draw::SIGNS.len() + agreement::LEGEND.len()] = {
+    let mut all: [LegendSymbol; _] = concat_legends(draw::SIGNS, agreement::LEGEND);
     // A crash is not the only cause of message loss in this diagram.
     let mut index = 0;
     while !all[index].id.eq_ignore_ascii_case(crate::kit::lanes::LOST) {
         index += 1;
     }
-    all[index].name = words("message lost, or not sent because its sender crashed");
+    all[index].name = page_text("message lost, or not sent because its sender crashed");
     all
 };

@@ -31,12 +31,12 @@ mod target;
 use crate::kit::cluster::{self, LEGEND};
 use figure::curves::sampling;
 use figure::live::LiveFigure;
-use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, words};
+use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "Operating modes during a partition",
-    purpose: words(
+    purpose: page_text(
         "Each mode makes its own promise. A replica picks its mode from heartbeats, so it reacts \
          late or to a false alarm.",
     ),
@@ -74,8 +74,8 @@ const CHARTS: &[Chart] = &[Chart {
     over: ("wait", "100ms, 200ms, 400ms, 800ms"),
     log: true,
     curves: &[
-        Curve { of: "longest", name: "longest time in the wrong mode", closed: false },
-        Curve { of: "bound", name: "timeout + message delay", closed: true },
+        Curve { metric: "longest", name: "longest time in the wrong mode", is_closed_form: false },
+        Curve { metric: "bound", name: "timeout + message delay", is_closed_form: true },
     ],
 }];
 

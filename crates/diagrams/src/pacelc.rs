@@ -40,12 +40,12 @@ mod tree;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
-use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, words};
+use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "PACELC: two choices, not one",
-    purpose: words(
+    purpose: page_text(
         "The name is the rule: in a Partition, choose Availability or Consistency; Else, choose Latency or Consistency.",
     ),
     hint: "Click a leaf to make that choice, or a product name to run a store like it.",
@@ -73,8 +73,8 @@ const VIEWS: &[View] = &[
 /// The index of the cluster view in [`VIEWS`].
 const CLUSTER_VIEW: usize = 4;
 
-const REPLICA_SYMBOLS: [LegendSymbol; geography::SIGNS.len() + cluster_view::SYMBOLS.len()] =
-    concat_legends(geography::SIGNS, cluster_view::SYMBOLS);
+const REPLICA_SYMBOLS: [LegendSymbol; geography::LEGEND.len() + cluster_view::SYMBOLS.len()] =
+    concat_legends(geography::LEGEND, cluster_view::SYMBOLS);
 const EXTRA_SYMBOLS: [LegendSymbol; tree::SYMBOLS.len() + REPLICA_SYMBOLS.len()] =
     concat_legends(tree::SYMBOLS, &REPLICA_SYMBOLS);
 static SYMBOLS: [LegendSymbol; LEGEND.len() + EXTRA_SYMBOLS.len()] =

@@ -43,12 +43,12 @@ mod text_alternative;
 #[cfg(test)]
 mod tests;
 
-use figure::{Chart, Curve, Entry, PasteBox, View, words};
+use figure::{Chart, Curve, Entry, PasteBox, View, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "Partitions and failure detectors",
-    purpose: words(
+    purpose: page_text(
         "A network can fail in several ways, and each of them can make a live node look as if it \
          had crashed.",
     ),
@@ -63,7 +63,7 @@ pub static ENTRY: Entry = Entry {
     ],
     claims: &[report::COMPLETE, report::STABLE_LEADER],
     charts: CHARTS,
-    says: Some(summary::summarize),
+    summarize_sweep: Some(summary::summarize),
     samples: Some(PasteBox::Latencies),
     ..Entry::of::<diagram::Partitions>("partitions", 12)
 };
@@ -76,8 +76,12 @@ static CHARTS: &[Chart] = &[Chart {
     over: ("to", "150ms, 250ms, 350ms, 500ms, 800ms"),
     log: true,
     curves: &[
-        Curve { of: "detect", name: "time to detect a crash", closed: false },
-        Curve { of: "recurrence", name: "time between false suspicions", closed: false },
-        Curve { of: "duration", name: "duration of a false suspicion", closed: false },
+        Curve { metric: "detect", name: "time to detect a crash", is_closed_form: false },
+        Curve {
+            metric: "recurrence",
+            name: "time between false suspicions",
+            is_closed_form: false,
+        },
+        Curve { metric: "duration", name: "duration of a false suspicion", is_closed_form: false },
     ],
 }];

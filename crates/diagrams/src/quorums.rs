@@ -28,12 +28,12 @@ mod target;
 pub use system::{REPLICAS_MAX, TypedQuorums};
 
 use crate::kit::cluster::{self, LEGEND};
-use figure::{Chart, Curve, Entry, LegendSymbol, PasteBox, View, concat_legends, words};
+use figure::{Chart, Curve, Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "Quorums: why reads see writes",
-    purpose: words(
+    purpose: page_text(
         "A read is sure to see the last completed write only if every read quorum overlaps every write quorum.",
     ),
     hint: "Lower R or W until the two quorums separate. Click a replica to crash it, or a client to send a request.",
@@ -55,10 +55,10 @@ const CHARTS: &[Chart] = &[Chart {
     over: ("r", "1, 2, 3, 4, 5"),
     log: false,
     curves: &[
-        Curve { of: "read", name: "median read", closed: false },
-        Curve { of: "write", name: "median write", closed: false },
-        Curve { of: "read-form", name: "read, by formula", closed: true },
-        Curve { of: "write-form", name: "write, by formula", closed: true },
+        Curve { metric: "read", name: "median read", is_closed_form: false },
+        Curve { metric: "write", name: "median write", is_closed_form: false },
+        Curve { metric: "read-form", name: "read, by formula", is_closed_form: true },
+        Curve { metric: "write-form", name: "write, by formula", is_closed_form: true },
     ],
 }];
 

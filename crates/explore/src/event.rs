@@ -8,8 +8,7 @@ pub struct Event {
     /// The process at which the event happens.
     pub node: NodeId,
     /// The kind of event.
-    // RENAME what kind
-    pub what: EventKind,
+    pub kind: EventKind,
     /// The result that the process reaches through this event, as a verb phrase: `decides 0`.
     pub result: Option<String>,
 }
@@ -45,8 +44,7 @@ pub struct MessageInfo {
     /// The number of events that had happened when the message was sent. 0 is the start.
     pub sent: usize,
     /// A description of the payload.
-    // RENAME says payload
-    pub says: String,
+    pub payload: String,
 }
 
 impl Event {
@@ -54,16 +52,16 @@ impl Event {
     #[must_use]
     pub fn describe(&self, name: fn(NodeId) -> String) -> String {
         let node = name(self.node);
-        let what = match &self.what {
+        let what = match &self.kind {
             EventKind::Result => {
                 return format!("{node} {}", self.result.as_deref().unwrap_or_default());
             }
-            EventKind::Arrival(MessageInfo { from, says, .. }, drawn) => {
+            EventKind::Arrival(MessageInfo { from, payload, .. }, drawn) => {
                 let draws = drawn.map(|drawn| format!(" and draws {drawn}")).unwrap_or_default();
-                format!("{node} receives {says} from {}{draws}", name(*from))
+                format!("{node} receives {payload} from {}{draws}", name(*from))
             }
-            EventKind::Loss(MessageInfo { from, says, .. }) => {
-                format!("{says} from {} to {node} is lost", name(*from))
+            EventKind::Loss(MessageInfo { from, payload, .. }) => {
+                format!("{payload} from {} to {node} is lost", name(*from))
             }
             EventKind::Timeout(prefix, suffix) => format!("{prefix} {node} {suffix}"),
             EventKind::Crash => format!("{node} crashes"),

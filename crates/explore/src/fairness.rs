@@ -28,7 +28,7 @@ impl<'a> FairCycles<'a> {
             let current = component[state as usize];
             let mut enabled = 0;
             for edge in graph.actions(state) {
-                let mover = edge.by.mover().map_or(0, |process| 1 << process);
+                let mover = edge.by.acting_process().map_or(0, |process| 1 << process);
                 enabled |= mover;
                 if component[edge.to as usize] == current {
                     moves[current as usize] |= mover;
@@ -68,12 +68,13 @@ impl<'a> FairCycles<'a> {
         let mut at = entry;
         while yet_to_move != 0 {
             let wanted = |from: u32, edge: Edge| {
-                let mover = edge.by.mover().is_some_and(|process| yet_to_move >> process & 1 == 1);
+                let mover =
+                    edge.by.acting_process().is_some_and(|process| yet_to_move >> process & 1 == 1);
                 inside(from) && inside(edge.to) && mover
             };
             let Some(segment) = self.graph.shortest_path_to_edge(at, inside, wanted) else { break };
             for step in &segment.steps {
-                yet_to_move &= !step.by.mover().map_or(0, |process| 1 << process);
+                yet_to_move &= !step.by.acting_process().map_or(0, |process| 1 << process);
             }
             at = segment.end();
             path.steps.extend(segment.steps);

@@ -39,12 +39,12 @@ pub trait Model {
     fn trace(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
         let (mut state, mut out) = (state.to_vec(), Successors::default());
         let event = |&action: &u32| {
-            let what = EventKind::Other(self.describe(&state, action));
+            let kind = EventKind::Other(self.describe(&state, action));
             out.clear();
             self.expand(&state, &mut out);
-            let node = NodeId(out.actor(action as usize).mover().unwrap_or_default());
+            let node = NodeId(out.actor(action as usize).acting_process().unwrap_or_default());
             state = out.state(action as usize).to_vec();
-            Event { node, what, result: None }
+            Event { node, kind, result: None }
         };
         actions.iter().map(event).collect()
     }
@@ -192,8 +192,7 @@ impl Actor {
 
     /// Returns the acting process, or `None` for the environment.
     #[must_use]
-    // RENAME mover acting_process
-    pub fn mover(self) -> Option<u8> {
+    pub fn acting_process(self) -> Option<u8> {
         Some(self.0 & 31).filter(|process| *process < Self::PROCESSES_MAX)
     }
 

@@ -260,7 +260,7 @@ impl<R: PoolRules> ByzantinePool<R> {
         let mut words = history[history.len() - 1].clone();
         let (at, message_id, to) = self.actions(&words)[action as usize];
         let node = NodeId(at as u8);
-        let what = if let Some(message_id) = message_id {
+        let kind = if let Some(message_id) = message_id {
             let (from, msg) = self.messages.value(message_id);
             let sent = |words: &Vec<u32>| &self.locals.value(words[from.index()]).sent;
             let sent = history.iter().position(|words| sent(words).contains(&(node, msg.clone())));
@@ -271,7 +271,7 @@ impl<R: PoolRules> ByzantinePool<R> {
             );
             let sent = sent.unwrap_or(history.len() - 1);
             EventKind::Arrival(
-                MessageInfo { from: *from, sent, says: R::describe_message(msg) },
+                MessageInfo { from: *from, sent, payload: R::describe_message(msg) },
                 None,
             )
         } else {
@@ -281,7 +281,7 @@ impl<R: PoolRules> ByzantinePool<R> {
         let result =
             new_decision.filter(|_| old_decision.is_none()).map(|value| format!("decides {value}"));
         words[at] = to;
-        (Event { node, what, result }, words)
+        (Event { node, kind, result }, words)
     }
 }
 

@@ -18,13 +18,12 @@ pub struct Limits {
     /// [`Search::state`] is a lookup. Otherwise it compares 64-bit fingerprints, and
     /// [`Search::state`] replays the path. Among a million states, two fingerprints collide with a
     /// probability of 3 in 10^8.
-    // RENAME keep keep_states
-    pub keep: bool,
+    pub keep_states: bool,
 }
 
 impl Default for Limits {
     fn default() -> Self {
-        Self { states: 2_000_000, keep: false }
+        Self { states: 2_000_000, keep_states: false }
     }
 }
 
@@ -32,7 +31,7 @@ impl Limits {
     /// Returns limits that store every configuration, for a small graph that a reader navigates.
     #[must_use]
     pub fn keeping_states(states: u32) -> Self {
-        Self { states, keep: true }
+        Self { states, keep_states: true }
     }
 }
 
@@ -172,7 +171,7 @@ impl<M: Model> Search<M> {
 
     /// Returns the encoded configuration of a state.
     pub fn state(&mut self, state: u32) -> Vec<u32> {
-        if self.found.limits.keep {
+        if self.found.limits.keep_states {
             return self.found.kept.state(state as usize).to_vec();
         }
         let mut path = vec![state];
@@ -216,7 +215,7 @@ impl<M: Model> Search<M> {
     fn expand(&mut self, state: u32) {
         let mut next = std::mem::take(&mut self.next);
         next.clear();
-        if self.found.limits.keep {
+        if self.found.limits.keep_states {
             self.model.expand(self.found.kept.state(state as usize), &mut next.out);
         } else {
             let was_queued = self.found.unexpanded.pop(&mut self.words);

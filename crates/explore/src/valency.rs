@@ -161,8 +161,9 @@ impl Valencies {
     /// stays bivalent throughout.
     #[must_use]
     pub fn bivalent_move(&self, graph: &Graph, state: u32, process: u8) -> Option<Schedule> {
-        let moves =
-            |_: u32, edge: Edge| edge.by.mover() == Some(process) && self.is_bivalent(edge.to);
+        let moves = |_: u32, edge: Edge| {
+            edge.by.acting_process() == Some(process) && self.is_bivalent(edge.to)
+        };
         graph.shortest_path_to_edge(state, |state| self.is_bivalent(state), moves)
     }
 

@@ -15,8 +15,8 @@ pub enum Action {
     /// all interventions, so an empty `ev` removes them.
     Set(String),
     /// A change of the view that leaves the run unchanged. Each diagram defines its own codes.
-    // RENAME Look ChangeView
-    Look(String),
+    #[serde(rename = "look")]
+    ChangeView(String),
     /// A move of the playhead to a time in microseconds.
     Seek(String),
     /// A link to another run, possibly of another diagram. The page opens it.
@@ -37,7 +37,7 @@ impl Action {
         match kind {
             "intervene" => Some(Self::Intervene(code)),
             "set" => Some(Self::Set(code)),
-            "look" => Some(Self::Look(code)),
+            "look" => Some(Self::ChangeView(code)),
             "seek" => Some(Self::Seek(code)),
             "open" => Some(Self::Open(code)),
             "example" => Some(Self::Example(code)),

@@ -219,7 +219,8 @@ impl Curves {
         let mut distances = [0.0; RUNS];
         for series in 0..self.plan.measure.series.len() {
             let values = self.values(link, series);
-            let Some(statistics) = check::analysis::statistics::Summary::of(&values).of else {
+            let Some(statistics) = check::analysis::statistics::Summary::of(&values).statistics
+            else {
                 continue;
             };
             let scale = statistics.p99.max(f64::MIN_POSITIVE);

@@ -73,8 +73,7 @@ pub struct Entry {
     /// The charts that a sweep offers first.
     pub charts: &'static [Chart],
     /// The function that summarizes a sweep in a sentence, if the diagram has one.
-    // RENAME says summarize_sweep
-    pub says: Option<SweepSummarizer>,
+    pub summarize_sweep: Option<SweepSummarizer>,
     /// The kind of data that a user can paste, if the diagram has a paste box.
     pub samples: Option<PasteBox>,
     /// The function that computes a sampled run from its link and its seed, if the diagram's sliders
@@ -111,7 +110,7 @@ impl Entry {
             models: &[],
             claims: &[],
             charts: &[],
-            says: None,
+            summarize_sweep: None,
             samples: None,
             sampler: if D::MEASURE.is_some() { Some(sampling::sample::<D>) } else { None },
             start: LiveFigure::<D>::start,
@@ -215,8 +214,7 @@ pub enum Clock {
     /// Virtual time.
     Time,
     /// No unit: the diagram is static and has no playhead.
-    // RENAME Still Static
-    Still,
+    Static,
     /// Discrete steps with this name, such as "delivery". Step n takes effect at second n.
     Steps(&'static str),
 }
@@ -224,8 +222,7 @@ pub enum Clock {
 /// Returns a text that pages read from `texts.json`. A diagram's own WebAssembly module gets an
 /// empty string instead, which keeps the download small.
 #[must_use]
-// RENAME words page_text
-pub const fn words(text: &'static str) -> &'static str {
+pub const fn page_text(text: &'static str) -> &'static str {
     if cfg!(feature = "files") { text } else { "" }
 }
 
@@ -247,11 +244,9 @@ pub struct Chart {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Curve {
     /// The metric's id. A run may lack this metric.
-    // RENAME of metric
-    pub of: &'static str,
+    pub metric: &'static str,
     /// The name in the legend.
     pub name: &'static str,
     /// True if the value comes from a closed-form formula, so that it is the same in every run.
-    // RENAME closed is_closed_form
-    pub closed: bool,
+    pub is_closed_form: bool,
 }

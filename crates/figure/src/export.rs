@@ -191,8 +191,7 @@ pub struct HistoryEvent {
     /// The index of the client, from 0.
     pub process: u32,
     /// The kind of event: an invocation or one of three completions.
-    // RENAME told kind
-    pub told: HistoryEventKind,
+    pub kind: HistoryEventKind,
     /// The kind of operation.
     pub f: Access,
     /// The name of the register.

@@ -43,7 +43,7 @@ impl Headline {
 
     /// Creates a result that takes its tone from a verdict, and refers to that verdict.
     pub fn of(verdict: &Verdict, title: impl Into<String>, sentence: impl Into<String>) -> Self {
-        let tone = match verdict.standing {
+        let tone = match verdict.status {
             VerdictStatus::Holds if !verdict.waiting => Tone::Holds,
             VerdictStatus::Violated => Tone::Violated,
             VerdictStatus::Holds | VerdictStatus::Unknown => Tone::Waiting,

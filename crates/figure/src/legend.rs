@@ -9,7 +9,7 @@ pub struct LegendSymbol {
     pub id: &'static str,
     /// The meaning, in a few words.
     pub name: &'static str,
-    /// The function that draws a sample of the symbol into a scene of size [`SAMPLE`].
+    /// The function that draws a sample of the symbol into a scene of size [`LEGEND_SAMPLE_SIZE`].
     pub draw: fn(&mut Scene),
 }
 
@@ -30,5 +30,4 @@ pub const fn concat_legends<const N: usize>(
 }
 
 /// The size of a sample in a legend, in CSS pixels.
-// RENAME SAMPLE LEGEND_SAMPLE_SIZE
-pub const SAMPLE: (f32, f32) = (30.0, 18.0);
+pub const LEGEND_SAMPLE_SIZE: (f32, f32) = (30.0, 18.0);

@@ -39,7 +39,7 @@ use params::{Link, ShortHash, Warning};
 use scene::{Point, Scene, Target};
 
 pub use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
-pub use crate::entry::{Chart, Claim, Clock, Curve, Entry, Gesture, PasteBox, words};
+pub use crate::entry::{Chart, Claim, Clock, Curve, Entry, Gesture, PasteBox, page_text};
 #[cfg(feature = "files")]
 pub use crate::export::{
     Access, HistoryEvent, HistoryEventKind, TraceEvent, TraceKind, TraceMessage,
@@ -48,7 +48,7 @@ pub use crate::export::{
 pub use crate::fact::Fact;
 pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
-pub use crate::legend::{LegendSymbol, SAMPLE, concat_legends};
+pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
 pub use crate::narration::{Cue, Narration, Reason};
 pub use crate::report::{
     LogLine, Mark, MarkKind, Metric, Report, TextAlternative, Verdict, VerdictStatus,

@@ -40,7 +40,7 @@ pub fn removal_warning(count: usize) -> Option<Warning> {
 pub fn describe_time<D: Diagram>(at: Time) -> String {
     match D::ENTRY.clock {
         Clock::Steps(name) => format!("{name} {}", at.as_us() / Time::s(1).as_us()),
-        Clock::Time | Clock::Still => format!("{at} s"),
+        Clock::Time | Clock::Static => format!("{at} s"),
     }
 }
 

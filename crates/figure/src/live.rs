@@ -133,8 +133,7 @@ impl<D: Diagram> LiveFigure<D> {
         let whole = RunAt { now: self.run.computed_until(), ..self.at() };
         let mut marks = self.diagram.marks(whole);
         for verdict in self.diagram.verdicts(whole) {
-            if let Some(at) = verdict.since.filter(|_| verdict.standing == VerdictStatus::Violated)
-            {
+            if let Some(at) = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated) {
                 marks.push(Mark { at, kind: MarkKind::Verdict, label: verdict.label });
             }
         }
@@ -373,7 +372,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
                 self.seek(to.parse().map_or(self.now(), Time::us));
                 Ok(())
             }
-            Action::Look(code) => {
+            Action::ChangeView(code) => {
                 let result = self.diagram.change_view(&mut self.run, code);
                 self.logged_until = self.logged_until.min(self.now());
                 self.sync_diagram();
@@ -454,7 +453,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             explanation: self.is_adjusted.then(|| self.diagram.explanation(whole)).flatten(),
             note: self.sampled.map(Sampled::note),
             verdicts,
-            readout: metrics,
+            metrics,
             tasks: self.diagram.tasks(self.at()),
             marks: self.marks(),
         })
@@ -497,13 +496,16 @@ impl<D: Diagram> Figure for LiveFigure<D> {
         if between.0 < between.1 {
             for verdict in self.diagram.verdicts(self.at()) {
                 if let Some(at) = verdict.since.filter(|at| is_new(*at)) {
-                    lines.push(LogLine::new(at, format!("{}: {}", verdict.label, verdict.why)));
+                    lines.push(LogLine::new(
+                        at,
+                        format!("{}: {}", verdict.label, verdict.explanation),
+                    ));
                 }
             }
         }
         machine::sort_by_key(&mut lines, |line| line.at);
         lines.dedup();
-        lines.iter_mut().for_each(|line| self.names.apply(&mut line.words));
+        lines.iter_mut().for_each(|line| self.names.apply(&mut line.text));
         lines
     }
 

@@ -77,8 +77,7 @@ pub struct Metric {
     /// The number of decimal places to display, at most 6.
     pub decimals: u32,
     /// True if the value was measured in auxiliary runs instead of the displayed run.
-    // RENAME beside is_auxiliary
-    pub beside: bool,
+    pub is_auxiliary: bool,
 }
 
 impl Metric {
@@ -86,7 +85,7 @@ impl Metric {
     #[must_use]
     pub fn new(id: &'static str, label: &'static str, value: Option<f64>) -> Self {
         let (amount, note) = (value.and_then(Amount::new), String::new());
-        Self { id, label, amount, rounded: None, unit: "", note, decimals: 0, beside: false }
+        Self { id, label, amount, rounded: None, unit: "", note, decimals: 0, is_auxiliary: false }
     }
 
     /// Creates a metric for a count.
@@ -124,7 +123,7 @@ impl Metric {
     /// Marks the metric as measured in auxiliary runs. Sweeps omit such metrics.
     #[must_use]
     pub fn auxiliary(self) -> Self {
-        Self { beside: true, ..self }
+        Self { is_auxiliary: true, ..self }
     }
 
     /// Sets the number of decimal places to display, at most 6.

@@ -96,7 +96,7 @@ impl Names {
         report.explanation.iter_mut().for_each(|it| self.apply(&mut it.cause));
         for verdict in &mut report.verdicts {
             self.apply(&mut verdict.label);
-            self.apply(&mut verdict.why);
+            self.apply(&mut verdict.explanation);
         }
         report.marks.iter_mut().for_each(|mark| self.apply(&mut mark.label));
         report
@@ -106,7 +106,7 @@ impl Names {
     #[must_use]
     pub fn in_table(&self, mut table: TextAlternative) -> TextAlternative {
         self.apply(&mut table.caption);
-        for row in table.rows.iter_mut().chain([&mut table.head]) {
+        for row in table.rows.iter_mut().chain([&mut table.header]) {
             row.iter_mut().for_each(|cell| self.apply(cell));
         }
         table

@@ -14,8 +14,8 @@ pub struct LogLine {
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,
     /// The description of the event: a sentence without its full stop.
-    // RENAME words text
-    pub words: String,
+    #[serde(rename = "words")]
+    pub text: String,
     /// True for a routine event, such as a message arrival, which the log may omit.
     pub minor: bool,
 }
@@ -23,12 +23,12 @@ pub struct LogLine {
 impl LogLine {
     /// Creates a line for a notable event.
     pub fn new(at: Time, words: impl Into<String>) -> Self {
-        Self { at, words: words.into(), minor: false }
+        Self { at, text: words.into(), minor: false }
     }
 
     /// Creates a line for a routine event.
     pub fn minor(at: Time, words: impl Into<String>) -> Self {
-        Self { at, words: words.into(), minor: true }
+        Self { at, text: words.into(), minor: true }
     }
 }
 
@@ -84,8 +84,8 @@ pub struct Report {
     pub verdicts: Vec<Verdict>,
     /// The metrics.
     #[cfg_attr(feature = "types", ts(as = "Vec<crate::metric::MetricJson<'static>>"))]
-    // RENAME readout metrics
-    pub readout: Vec<Metric>,
+    #[serde(rename = "readout")]
+    pub metrics: Vec<Metric>,
     /// The ids of the lesson's tasks, each with true if the task is completed.
     pub tasks: Vec<(&'static str, bool)>,
     /// The timeline marks for the whole computed part of the run.
@@ -99,8 +99,8 @@ pub struct TextAlternative {
     /// The caption.
     pub caption: String,
     /// The column headers.
-    // RENAME head header
-    pub head: Vec<String>,
+    #[serde(rename = "head")]
+    pub header: Vec<String>,
     /// The rows, each with one cell per column.
     pub rows: Vec<Vec<String>>,
 }

@@ -93,12 +93,12 @@ impl Notation for NodeNames {
     }
 
     fn read(&self, code: &str, now: Time) -> Result<Input, String> {
-        let what = NodeNames::read(*self, code).map_err(|error| error.to_string())?;
-        Ok(Input { at: now, what })
+        let intervention = NodeNames::read(*self, code).map_err(|error| error.to_string())?;
+        Ok(Input { at: now, intervention })
     }
 
     fn write(&self, input: &Input) -> String {
-        NodeNames::write(*self, &input.what)
+        NodeNames::write(*self, &input.intervention)
     }
 
     fn time_of(&self, input: &Input) -> Time {
@@ -224,9 +224,11 @@ impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
     }
 
     fn intervene(&mut self, input: Input) -> Result<(), String> {
-        let before =
-            input.what.changes_connectivity().then(|| self.playhead().blocked_links().clone());
-        self.timeline.intervene(input.what);
+        let before = input
+            .intervention
+            .changes_connectivity()
+            .then(|| self.playhead().blocked_links().clone());
+        self.timeline.intervene(input.intervention);
         if before.is_some_and(|blocked| blocked == *self.playhead().blocked_links()) {
             self.undo_intervention();
             return Err("That is so already: nothing is changed.".to_owned());
@@ -268,8 +270,8 @@ pub struct RunLog<R> {
 
 impl<M: Machine, R: Recorder<M>> Observer<M> for RunLog<R> {
     fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
-        if let SimEvent::Missed(what) = what {
-            self.ineffective.push(Input { at, what: Intervention::clone(what) });
+        if let SimEvent::Ineffective(what) = what {
+            self.ineffective.push(Input { at, intervention: Intervention::clone(what) });
         }
         self.messages.add_message(at, what);
         self.record.on_event(at, what);

@@ -37,18 +37,18 @@ pub struct Verdict {
     /// A short label, such as "not linearizable".
     pub label: String,
     /// The status of the property.
-    // RENAME standing status
-    pub standing: VerdictStatus,
+    #[serde(rename = "standing")]
+    pub status: VerdictStatus,
     /// A sentence that explains the check and its result, including the witness.
-    // RENAME why explanation
-    pub why: String,
+    #[serde(rename = "why")]
+    pub explanation: String,
     /// The time at which the status changed, if it did.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "number"))]
     pub since: Option<Time>,
     /// True if the configuration promises the property. Otherwise a violation is expected.
-    // RENAME asked is_promised
-    pub asked: bool,
+    #[serde(rename = "asked")]
+    pub is_promised: bool,
     /// True if the run has not tested the property yet, so that it holds only vacuously. The page
     /// then shows a waiting symbol instead of a tick. The status is unaffected.
     pub waiting: bool,
@@ -59,20 +59,20 @@ impl Verdict {
     pub fn new(
         id: &'static str,
         label: impl Into<String>,
-        standing: VerdictStatus,
-        why: impl Into<String>,
+        status: VerdictStatus,
+        explanation: impl Into<String>,
     ) -> Self {
-        let (label, why) = (label.into(), why.into());
-        Self { id, label, standing, why, since: None, asked: true, waiting: false }
+        let (label, explanation) = (label.into(), explanation.into());
+        Self { id, label, status, explanation, since: None, is_promised: true, waiting: false }
     }
 
     /// Marks a verdict that holds as [waiting](Self::waiting) unless the run has `tested` the
     /// property. `why` then replaces the explanation, and names the event that is still missing.
     #[must_use]
     pub fn waiting_unless(mut self, tested: bool, why: &str) -> Self {
-        if !tested && self.standing == VerdictStatus::Holds {
+        if !tested && self.status == VerdictStatus::Holds {
             self.waiting = true;
-            why.clone_into(&mut self.why);
+            why.clone_into(&mut self.explanation);
         }
         self
     }

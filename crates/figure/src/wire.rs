@@ -44,8 +44,8 @@ pub struct Catalogue {
     pub weights: BTreeMap<String, usize>,
     /// The static images of the examples, by link.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
-    // RENAME stills static_images
-    pub stills: BTreeMap<String, String>,
+    #[serde(rename = "stills")]
+    pub static_images: BTreeMap<String, String>,
     /// The version of the release.
     pub version: &'static str,
     /// The folder of this release's immutable copy, such as `v/0.2.0/`, if the site has one.
@@ -100,7 +100,7 @@ impl Schema {
     #[must_use]
     pub fn of(entry: &Entry) -> Self {
         let clock = match entry.clock {
-            Clock::Time | Clock::Still => None,
+            Clock::Time | Clock::Static => None,
             Clock::Steps(name) => Some(name),
         };
         Self {
@@ -112,7 +112,7 @@ impl Schema {
             subject: entry.subject,
             specs: entry.specs.iter().map(Parameter::of).collect(),
             clock,
-            still: entry.clock == Clock::Still,
+            still: entry.clock == Clock::Static,
             hint: entry.hint,
             gesture: Some(entry.gesture).filter(|gesture| *gesture != Gesture::Idle),
             views: entry.tabs().collect(),

@@ -10,8 +10,7 @@ pub struct City {
     /// The display name.
     pub name: &'static str,
     /// The coordinates of the city, not of a data centre.
-    // RENAME place coordinates
-    pub place: Coordinates,
+    pub coordinates: Coordinates,
     /// The providers' names for their regions in this city, in lower case and separated by `|`.
     regions: &'static str,
 }
@@ -22,7 +21,7 @@ const fn city(
     (latitude, longitude): (f64, f64),
     regions: &'static str,
 ) -> City {
-    City { id, name, place: Coordinates::new(latitude, longitude), regions }
+    City { id, name, coordinates: Coordinates::new(latitude, longitude), regions }
 }
 
 /// All known cities, grouped by continent and ordered roughly from west to east.

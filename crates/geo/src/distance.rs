@@ -168,7 +168,7 @@ mod tests {
     use crate::City;
 
     fn coordinates(id: &str) -> Coordinates {
-        City::find(id).unwrap_or_else(|| panic!("no city {id}")).place
+        City::find(id).unwrap_or_else(|| panic!("no city {id}")).coordinates
     }
 
     #[test]

@@ -128,7 +128,9 @@ mod tests {
         assert_eq!(matrix.rtt(1, 2), Rtt::us(178_000));
         assert_eq!(matrix.rtt(2, 1), Rtt::us(179_500));
         assert_eq!(matrix.rtt(2, 2), Rtt::us(400));
-        assert!(matrix.regions()[1].place.is_some() && matrix.regions()[2].place.is_none());
+        assert!(
+            matrix.regions()[1].coordinates.is_some() && matrix.regions()[2].coordinates.is_none()
+        );
     }
 
     #[test]

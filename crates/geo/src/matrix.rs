@@ -19,8 +19,7 @@ pub struct Region {
     /// The display name.
     pub name: String,
     /// The coordinates of the region's city, if known.
-    // RENAME place coordinates
-    pub place: Option<Coordinates>,
+    pub coordinates: Option<Coordinates>,
 }
 
 /// The origin of a matrix's round-trip times.
@@ -58,7 +57,7 @@ impl Region {
     /// Creates a region that is named after a city.
     pub(crate) fn of(city: &City) -> Self {
         let (id, name) = (city.id.to_owned(), city.name.to_owned());
-        Self { id, name, place: Some(city.place) }
+        Self { id, name, coordinates: Some(city.coordinates) }
     }
 
     /// Creates a region with any name. It has coordinates if the name is a known city or region.
@@ -74,7 +73,7 @@ impl Region {
         Self {
             id: id.trim_end_matches('-').to_owned(),
             name: name.to_owned(),
-            place: City::find(name).map(|city| city.place),
+            coordinates: City::find(name).map(|city| city.coordinates),
         }
     }
 }
@@ -111,8 +110,8 @@ impl Matrix {
             region.id.eq_ignore_ascii_case(name) || region.name.eq_ignore_ascii_case(name)
         };
         self.regions.iter().position(matches_name).or_else(|| {
-            let coordinates = City::find(name)?.place;
-            self.regions.iter().position(|region| region.place == Some(coordinates))
+            let coordinates = City::find(name)?.coordinates;
+            self.regions.iter().position(|region| region.coordinates == Some(coordinates))
         })
     }
 
@@ -155,7 +154,7 @@ impl Matrix {
     /// region has no coordinates.
     #[must_use]
     pub fn min_delay(&self, from: usize, to: usize, medium: Medium) -> Option<OneWayDelay> {
-        Some(medium.min_delay(self.regions[from].place?, self.regions[to].place?))
+        Some(medium.min_delay(self.regions[from].coordinates?, self.regions[to].coordinates?))
     }
 
     /// Returns a matrix of the same regions with the round-trip times of light in `medium`, or
@@ -170,13 +169,12 @@ impl Matrix {
     /// Returns true if every region has coordinates and can therefore be drawn on a map.
     #[must_use]
     pub fn has_coordinates(&self) -> bool {
-        self.regions.iter().all(|region| region.place.is_some())
+        self.regions.iter().all(|region| region.coordinates.is_some())
     }
 
     /// Returns the submatrix of the regions in `indices`, in that order.
     #[must_use]
-    // RENAME only submatrix
-    pub fn only(&self, indices: &[usize]) -> Self {
+    pub fn submatrix(&self, indices: &[usize]) -> Self {
         let regions = indices.iter().map(|&index| self.regions[index].clone()).collect();
         Self::new(regions, self.source, |from, to| self.rtt(indices[from], indices[to]))
     }

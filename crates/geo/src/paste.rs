@@ -191,7 +191,7 @@ fn strip_accent(letter: char) -> Option<char> {
 }
 
 fn faster_than_light([from, to]: [&Region; 2], rtt: Rtt) -> Option<String> {
-    let lower_bound = Medium::Vacuum.min_delay(from.place?, to.place?).rtt();
+    let lower_bound = Medium::Vacuum.min_delay(from.coordinates?, to.coordinates?).rtt();
     (rtt < lower_bound).then(|| {
         format!(
             "{} to {}: {rtt} ms is less than the {} ms that light needs for the round trip. Are \

@@ -52,7 +52,7 @@ fn uniform(names: &[&str], between: Rtt, within: Rtt) -> Matrix {
 fn measured_subset(ids: &[&str]) -> Matrix {
     let planet = measured();
     let indices: Vec<_> = ids.iter().filter_map(|id| planet.find(id)).collect();
-    planet.only(&indices)
+    planet.submatrix(&indices)
 }
 
 /// Returns the measured matrix, whose regions are named after their cities.

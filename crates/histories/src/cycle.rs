@@ -30,11 +30,11 @@ const FONT: Font = Font { size: 12.5, bold: false };
 impl CheckedHistory<'_> {
     /// Returns an SVG picture of the anomaly that decides the verdict, if it is a dependency cycle.
     pub(super) fn cycle_svg(&self) -> Option<String> {
-        let anomaly = self.judged.anomalies.first()?;
-        if self.status() != VerdictStatus::Violated || anomaly.whys.len() != anomaly.ops.len() {
+        let anomaly = self.report.anomalies.first()?;
+        if self.status() != VerdictStatus::Violated || anomaly.reasons.len() != anomaly.ops.len() {
             return None;
         }
-        let description = format!("{}: {}.", anomaly.name, anomaly.whys.join("; "));
+        let description = format!("{}: {}.", anomaly.name, anomaly.reasons.join("; "));
         let options = svg::Options {
             theme: Coloring::Auto,
             title: "Cycle of transactions",
@@ -58,7 +58,7 @@ fn draw(anomaly: &AnomalyDescription) -> Scene {
     scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
     let style = Style::stroke(Token::Red, 1.75);
     let (mut top, count) = (MARGIN, texts.len());
-    for (index, (lines, reason)) in texts.iter().zip(&anomaly.whys).enumerate() {
+    for (index, (lines, reason)) in texts.iter().zip(&anomaly.reasons).enumerate() {
         let rect = Rect::new(MARGIN, top, BOX_WIDTH, box_height(lines));
         scene.rect(rect, CORNER_RADIUS, style.filled(Token::Surface));
         for (row, line) in lines.iter().enumerate() {

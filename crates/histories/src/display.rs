@@ -82,7 +82,7 @@ impl HistoryDisplay {
             "Resulting state",
         ];
         let rows = spans.iter().take(ROWS_MAX).map(|span| self.row(span)).collect();
-        TextAlternative { caption, head: columns.map(str::to_owned).to_vec(), rows }
+        TextAlternative { caption, header: columns.map(str::to_owned).to_vec(), rows }
     }
 
     fn row(&self, span: &Span) -> Vec<String> {
@@ -165,7 +165,7 @@ fn timeline(checked: &CheckedHistory<'_>) -> Timeline {
             linearization_point: None,
         });
     }
-    for member in &checked.judged.witness {
+    for member in &checked.report.witness {
         spans[operations.of_event(member.event).index].is_in_witness = true;
     }
     if checked.status() == VerdictStatus::Holds {

@@ -61,8 +61,10 @@ pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> 
         for write in accesses(op).iter().filter(|access| access.is_write) {
             // An append can be a part of any value.
             reads.retain(|read| {
-                read.key.map(Value::spell) != write.key.map(Value::spell)
-                    || !(overwrote || model == Kv || read.value.meaning() == write.value.meaning())
+                read.key.map(Value::key_name) != write.key.map(Value::key_name)
+                    || !(overwrote
+                        || model == Kv
+                        || read.value.canonical() == write.value.canonical())
             });
         }
     }

@@ -139,8 +139,8 @@ impl CheckedHistory<'_> {
     /// Returns the result in the documented JSON format.
     #[must_use]
     pub fn json_report(&self) -> JsonReport<'_> {
-        let CheckResult { operations, steps, witness, minimal, turned_line, .. } = &self.judged;
-        let CheckResult { why, notes, keys, models, anomalies, .. } = &self.judged;
+        let CheckResult { operations, steps, witness, minimal, violation_line, .. } = &self.report;
+        let CheckResult { explanation, notes, keys, models, anomalies, .. } = &self.report;
         let (model, coverage) = (self.history.model(), &self.history.coverage);
         let key = |(key, status): &(String, _)| JsonKey {
             key: key.clone(),
@@ -163,9 +163,9 @@ impl CheckedHistory<'_> {
             keys: keys.iter().map(key).collect(),
             witness: witness.iter().map(|op| self.operation(op.clone())).collect(),
             minimal: *minimal,
-            why,
+            why: explanation,
             notes,
-            turned_line: *turned_line,
+            turned_line: *violation_line,
             order: Order(Some(self)),
             models: models
                 .iter()
@@ -187,7 +187,7 @@ impl CheckedHistory<'_> {
 
     fn anomaly<'a>(&'a self, anomaly: &'a AnomalyDescription) -> JsonAnomaly<'a> {
         let cycle = anomaly.ops.iter().map(|op| self.operation(op.clone())).collect();
-        JsonAnomaly { name: anomaly.name, cycle, why: &anomaly.whys }
+        JsonAnomaly { name: anomaly.name, cycle, why: &anomaly.reasons }
     }
 
     fn operation(&self, description: OpDescription) -> Operation<'_> {

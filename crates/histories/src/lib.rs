@@ -155,12 +155,12 @@ impl ImportedHistory {
         }
         if !self.coverage.has_results() {
             // A test that never reached its database must not pass.
-            result.standing = Status::Unknown(Limit::Slice);
-            result.models.iter_mut().for_each(|(_, status)| *status = result.standing);
+            result.status = Status::Unknown(Limit::Slice);
+            result.models.iter_mut().for_each(|(_, status)| *status = result.status);
         }
         CheckedHistory {
             history: self,
-            judged: result,
+            report: result,
             order: OnceCell::new(),
             states: OnceCell::new(),
         }
@@ -171,8 +171,7 @@ impl ImportedHistory {
 pub struct CheckedHistory<'a> {
     history: &'a ImportedHistory,
     /// The checker's report.
-    // RENAME judged report
-    pub judged: CheckResult,
+    pub report: CheckResult,
     order: OnceCell<Vec<u32>>,
     states: OnceCell<Vec<String>>,
 }
@@ -181,7 +180,7 @@ impl CheckedHistory<'_> {
     /// Returns the verdict's name in JSON output.
     #[must_use]
     pub fn verdict(&self) -> &'static str {
-        verdict(self.history.model(), self.judged.standing)
+        verdict(self.history.model(), self.report.status)
     }
 
     /// Returns the name of the checked property, such as `linearizable`.
@@ -194,11 +193,11 @@ impl CheckedHistory<'_> {
     /// nothing to check, or `inconclusive` for a workload that lacks the reads to decide it.
     #[must_use]
     pub fn limit(&self) -> Option<&'static str> {
-        match self.judged.standing {
+        match self.report.status {
             Status::Unknown(_) if !self.history.coverage.has_results() => Some("empty"),
             Status::Unknown(Limit::Memory) => Some("memory"),
             Status::Unknown(_)
-                if self.history.model().is_workload() && !self.judged.why.is_empty() =>
+                if self.history.model().is_workload() && !self.report.explanation.is_empty() =>
             {
                 Some("inconclusive")
             }
@@ -220,7 +219,7 @@ impl CheckedHistory<'_> {
     }
 
     fn each_state(&self) -> impl Iterator<Item = String> {
-        let unplaced = usize::from(self.judged.standing == Status::Violated);
+        let unplaced = usize::from(self.report.status == Status::Violated);
         let placed = &self.order()[..self.order().len().saturating_sub(unplaced)];
         import::describe_states(self.history.operations(), self.history.init.as_deref(), placed)
     }

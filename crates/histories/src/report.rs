@@ -13,31 +13,31 @@ impl CheckedHistory<'_> {
     /// Returns the status of the history as a verdict status.
     #[must_use]
     pub fn status(&self) -> VerdictStatus {
-        verdict_status(self.judged.standing)
+        verdict_status(self.report.status)
     }
 
     /// Returns the verdict as text, such as "not linearizable".
     #[must_use]
     pub fn label(&self) -> String {
-        label(self.criterion(), self.judged.standing)
+        label(self.criterion(), self.report.status)
     }
 
     /// Returns further notes as sentences: the attempted order, the extent of the valid prefix, and
     /// any irregularities in the history.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
-        let CheckResult { turned_line, keys, notes, .. } = &self.judged;
+        let CheckResult { violation_line, keys, notes, .. } = &self.report;
         let attempted_order = self.attempted_order();
         let violator =
             self.violating_operation().map(|op| self.history.operations().of_event(op.event));
         let name =
-            violator.and_then(|op| op.invoke().keyed().0).map(Value::spell).unwrap_or_default();
+            violator.and_then(|op| op.invoke().keyed().0).map(Value::key_name).unwrap_or_default();
         // Several keys may be violated, and the witness belongs to one of them.
         let violated = keys.iter().filter(|(_, status)| *status == check::Status::Violated);
         let violated = violated.min_by_key(|(key, _)| *key != name);
         let key_suffix =
             violated.filter(|_| keys.len() > 1).map(|(key, _)| format!(" of key {key}"));
-        let valid_prefix = turned_line.map(|line| {
+        let valid_prefix = violation_line.map(|line| {
             let key_suffix = key_suffix.unwrap_or_default();
             format!("Before line {line}, the history{key_suffix} has a valid order.")
         });
@@ -55,7 +55,7 @@ impl CheckedHistory<'_> {
 
     /// Describes the longest valid order of a short witness, with the state after each operation.
     fn attempted_order(&self) -> Option<String> {
-        if self.status() != VerdictStatus::Violated || self.judged.witness.len() > EXPLAINED_MAX + 1
+        if self.status() != VerdictStatus::Violated || self.report.witness.len() > EXPLAINED_MAX + 1
         {
             return None;
         }
@@ -77,7 +77,7 @@ impl CheckedHistory<'_> {
     /// Returns the operation of the witness whose completion made the history contradictory.
     #[must_use]
     pub fn violating_operation(&self) -> Option<&OpDescription> {
-        violating_operation(self.history, &self.judged)
+        violating_operation(self.history, &self.report)
     }
 
     /// Returns true if the fault was active at the violation: during the operation at which the
@@ -93,8 +93,8 @@ impl CheckedHistory<'_> {
             let op = self.history.operations().of_event(op.event);
             (op.start(), op.end().unwrap_or(op.start()))
         };
-        match &self.judged.witness {
-            short if self.judged.turned_line.is_none() && short.len() <= EXPLAINED_MAX => {
+        match &self.report.witness {
+            short if self.report.violation_line.is_none() && short.len() <= EXPLAINED_MAX => {
                 short.iter().map(span).collect()
             }
             _ => self.violating_operation().map(span).into_iter().collect(),
@@ -128,7 +128,7 @@ impl CheckedHistory<'_> {
     /// long witness, its first sentence names the operation at which the contradiction arose.
     #[must_use]
     pub fn heading(&self) -> Option<String> {
-        let CheckResult { witness, minimal, .. } = &self.judged;
+        let CheckResult { witness, minimal, .. } = &self.report;
         let heading = match (witness.len(), minimal) {
             (0, _) => return None,
             (1, _) if self.history.model().is_workload() => "This read is wrong".to_owned(),
@@ -149,9 +149,9 @@ impl CheckedHistory<'_> {
     /// returned. Returns `None` if there is no explanation, or if the witness is too long for one.
     #[must_use]
     pub fn explanation(&self) -> Option<&str> {
-        let CheckResult { witness, why, .. } = &self.judged;
+        let CheckResult { witness, explanation, .. } = &self.report;
         let short = witness.len() <= EXPLAINED_MAX;
-        Some(why.as_str()).filter(|why| short && !why.is_empty())
+        Some(explanation.as_str()).filter(|explanation| short && !explanation.is_empty())
     }
 
     /// Returns an operation's process, text, line numbers and times, for display.
@@ -220,7 +220,7 @@ pub(super) fn violating_operation<'a>(
     result: &'a CheckResult,
 ) -> Option<&'a OpDescription> {
     let is_in_time = |op: &&OpDescription| {
-        result.turned_line.is_none_or(|line| op.end_line.is_some_and(|end| end <= line))
+        result.violation_line.is_none_or(|line| op.end_line.is_some_and(|end| end <= line))
     };
     let end = |op: &&OpDescription| history.operations().of_event(op.event).end();
     result.witness.iter().filter(is_in_time).max_by_key(end)

@@ -64,7 +64,7 @@ impl CheckSummary {
         full_timeline: &Timeline,
         counterexample: Option<&Timeline>,
     ) -> Self {
-        let CheckResult { keys, models, .. } = &checked.judged;
+        let CheckResult { keys, models, .. } = &checked.report;
         let part =
             |name: &str, status| CheckedPart { name: name.into(), status: verdict_status(status) };
         let mut keys: Vec<_> = keys.iter().filter(|_| keys.len() > 1).collect();
@@ -137,13 +137,13 @@ fn explanation(checked: &CheckedHistory<'_>) -> String {
 }
 
 fn witness_table(checked: &CheckedHistory<'_>) -> TextAlternative {
-    let witness = &checked.judged.witness;
+    let witness = &checked.report.witness;
     let unlisted = witness.len().saturating_sub(ROWS_MAX);
     let caption = match unlisted {
         0 => String::new(),
         _ => format!("The last {ROWS_MAX} of {} operations", witness.len()),
     };
-    let head = ["Process", "Operation", "Lines", "Time"].map(str::to_owned).to_vec();
+    let header = ["Process", "Operation", "Lines", "Time"].map(str::to_owned).to_vec();
     let rows = witness[unlisted..].iter().map(|op| checked.row(op).to_vec()).collect();
-    TextAlternative { caption, head, rows }
+    TextAlternative { caption, header, rows }
 }

@@ -124,7 +124,7 @@ impl Comparison {
     fn format_time(&self, at: Time) -> String {
         match self.runs[0].entry().clock {
             Clock::Steps(name) => format!("{name} {}", at.as_us() / 1_000_000),
-            Clock::Time | Clock::Still => format!("{at} s"),
+            Clock::Time | Clock::Static => format!("{at} s"),
         }
     }
 
@@ -172,11 +172,11 @@ impl Comparison {
             reports.each_ref().map(|report| {
                 report.verdicts.iter().map(|verdict| self.verdict(verdict)).collect()
             }),
-            reports.each_ref().map(|report| report.readout.iter().map(rows::metric).collect()),
+            reports.each_ref().map(|report| report.metrics.iter().map(rows::metric).collect()),
         ];
         let rows = groups.iter().flat_map(rows::differing).collect();
-        let head = ["difference", "first run", "second run"].map(str::to_owned).into();
-        TextAlternative { caption: "Differences".to_owned(), head, rows }
+        let header = ["difference", "first run", "second run"].map(str::to_owned).into();
+        TextAlternative { caption: "Differences".to_owned(), header, rows }
     }
 }
 

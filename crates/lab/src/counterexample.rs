@@ -45,8 +45,8 @@ pub fn render_svg(run: &Witness) -> String {
 pub fn scene(run: &Witness) -> Scene {
     let columns = run.lines.len();
     let in_rounds = run.events.windows(2).any(|pair| pair[0].0 == pair[1].0);
-    let messages = run.events.iter().filter_map(|(_, event)| message(&event.what));
-    let widest = messages.map(|message| metrics::text_width(&message.says, LABEL.font));
+    let messages = run.events.iter().filter_map(|(_, event)| message(&event.kind));
+    let widest = messages.map(|message| metrics::text_width(&message.payload, LABEL.font));
     let column_width =
         (widest.fold(0.0, f32::max) + LABEL_GAP).clamp(COLUMN_WIDTH_MIN, COLUMN_WIDTH_MAX);
     let column_width = if in_rounds { ROUND_WIDTH } else { column_width };
@@ -140,12 +140,12 @@ impl Drawing<'_> {
         };
         for (column, event) in self.run.events.iter().filter(|(_, event)| event.node == node) {
             let x = self.position(node, *column).x;
-            match event.what {
+            match event.kind {
                 EventKind::Absence => draw(rect.x, up),
                 EventKind::Crash | EventKind::Recovery => draw(x, up),
                 _ => continue,
             }
-            up = matches!(event.what, EventKind::Recovery);
+            up = matches!(event.kind, EventKind::Recovery);
         }
         draw(rect.right(), up);
     }
@@ -168,8 +168,8 @@ impl Drawing<'_> {
     /// Draws the arrows of the messages, with the prominent ones on top.
     fn draw_messages(&self, scene: &mut Scene) {
         let messages = self.run.events.iter().filter_map(|(column, event)| {
-            let lost = matches!(event.what, EventKind::Loss(_));
-            Some((message(&event.what)?, self.position(event.node, *column), lost))
+            let lost = matches!(event.kind, EventKind::Loss(_));
+            Some((message(&event.kind)?, self.position(event.node, *column), lost))
         });
         let (prominent, others): (Vec<_>, Vec<_>) =
             messages.partition(|(message, ..)| self.is_prominent(message));
@@ -191,13 +191,13 @@ impl Drawing<'_> {
         let run = self.run;
         for (column, event) in &run.events {
             let (node, at) = (event.node, self.position(event.node, *column));
-            match &event.what {
+            match &event.kind {
                 EventKind::Arrival(message, _) | EventKind::Loss(message)
                     if self.is_prominent(message) =>
                 {
                     let below = message.from < node;
                     let style = LABEL.token(self.token(message));
-                    self.draw_label(scene, (*column, node, below), &message.says, style);
+                    self.draw_label(scene, (*column, node, below), &message.payload, style);
                 }
                 EventKind::Timeout(_, action) => {
                     scene.mark(at, Shape::Diamond, 5.0, Style::fill(Token::Ink));

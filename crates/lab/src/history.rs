@@ -17,8 +17,7 @@ pub enum HistoryFormat {
 }
 
 /// The formats, by the names that users type.
-// RENAME FORMS FORMATS
-pub const FORMS: [(&str, HistoryFormat); 3] =
+pub const FORMATS: [(&str, HistoryFormat); 3] =
     [("edn", HistoryFormat::Edn), ("json", HistoryFormat::Json), ("csv", HistoryFormat::Csv)];
 
 const CSV_COLUMNS: [&str; 6] = ["time_us", "process", "type", "f", "key", "value"];
@@ -45,7 +44,7 @@ pub fn write(events: &[HistoryEvent], file_format: HistoryFormat, line: &mut dyn
 fn format_event(event: &HistoryEvent, file_format: HistoryFormat) -> String {
     let HistoryEvent { at: time, process, f, key, value, .. } = event;
     let value_or = |absent: &str| value.map_or(absent.to_owned(), |value| value.to_string());
-    let (kind, us) = (event.told.as_str(), time.as_us());
+    let (kind, us) = (event.kind.as_str(), time.as_us());
     match file_format {
         HistoryFormat::Edn => format!(
             "{{:process {process}, :type :{kind}, :f :{}, :key {key:?}, :value {}, :time {}}}",
@@ -55,7 +54,7 @@ fn format_event(event: &HistoryEvent, file_format: HistoryFormat) -> String {
         ),
         HistoryFormat::Json => {
             let (process, f, value) = (*process, *f, *value);
-            json(&Line { process, r#type: event.told, f, key, value, time: *time })
+            json(&Line { process, r#type: event.kind, f, key, value, time: *time })
         }
         HistoryFormat::Csv => {
             let (us, process) = (us.to_string(), process.to_string());

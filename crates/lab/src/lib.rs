@@ -35,7 +35,7 @@ pub fn glyph(status: VerdictStatus) -> char {
 /// Returns the symbol for a verdict. A property that the run has not tested gets no tick.
 #[must_use]
 pub fn verdict_glyph(verdict: &Verdict) -> char {
-    if verdict.waiting { '…' } else { glyph(verdict.standing) }
+    if verdict.waiting { '…' } else { glyph(verdict.status) }
 }
 
 /// Collects the lines that `write` emits into one string, each followed by a newline.

@@ -207,7 +207,7 @@ impl Shrinker {
         let (mut sent, mut codes) = (BTreeMap::new(), Vec::new());
         self.best.figure.trace(&mut |event| match (event.kind, &event.message) {
             (TraceKind::Sent, Some(message)) => _ = sent.insert(message.id, event.at),
-            (TraceKind::Lost, Some(message)) if event.loss_reason == Some(LossReason::Chance) => {
+            (TraceKind::Lost, Some(message)) if event.loss_reason == Some(LossReason::Random) => {
                 codes.extend(sent.get(&message.id).map(|at| format!("d{}@{at}", message.id)));
             }
             _ => {}
@@ -314,6 +314,6 @@ fn violated_verdicts(figure: &mut dyn Figure) -> Vec<Verdict> {
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let mut verdicts = figure.report().verdicts;
-    verdicts.retain(|verdict| verdict.standing == VerdictStatus::Violated);
+    verdicts.retain(|verdict| verdict.status == VerdictStatus::Violated);
     verdicts
 }

@@ -54,8 +54,7 @@ pub enum Error {
     },
     /// A parameter is varied twice.
     #[error("{0} is given twice")]
-    // RENAME Twice DuplicateParameter
-    Twice(&'static str),
+    DuplicateParameter(&'static str),
     /// The sweep has no runs, or more runs than fit in memory.
     #[error("this sweep has {runs} runs; the allowed range is 1 to {max}")]
     RunCount {
@@ -69,28 +68,23 @@ pub enum Error {
     NoMetrics(String),
     /// The runs have no metric with this id.
     #[error("these runs have no metric {id:?}")]
-    // RENAME NoReadout UnknownMetric
-    NoReadout {
+    UnknownMetric {
         /// The requested id.
         id: String,
         /// The available ids.
-        // RENAME there available
-        there: Vec<String>,
+        available: Vec<String>,
     },
     /// The runs have no verdict or metric with this id.
     #[error("these runs have no verdict or metric {id:?}")]
-    // RENAME NoWorst UnknownQuantity
-    NoWorst {
+    UnknownQuantity {
         /// The requested id.
         id: String,
         /// The available ids.
-        // RENAME there available
-        there: Vec<String>,
+        available: Vec<String>,
     },
     /// The minimum of a verdict was requested, but a verdict is not a number.
     #[error("a verdict has no minimum; expected a metric such as {example}")]
-    // RENAME LeastVerdict MinimumOfVerdict
-    LeastVerdict {
+    MinimumOfVerdict {
         /// The verdict's id.
         id: String,
         /// The id of a metric to suggest instead.

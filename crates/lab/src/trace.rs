@@ -28,8 +28,7 @@ pub enum TraceFormat {
 }
 
 /// The formats, by the names that users type.
-// RENAME FORMS FORMATS
-pub const FORMS: [(&str, TraceFormat); 3] =
+pub const FORMATS: [(&str, TraceFormat); 3] =
     [("text", TraceFormat::Text), ("json", TraceFormat::Json), ("shiviz", TraceFormat::Shiviz)];
 
 /// The regular expression that parses the log. ShiViz reads it from the first line of the file.

@@ -254,11 +254,11 @@ impl CausalGraph {
 fn operations(figure: &dyn Figure) -> impl Iterator<Item = (usize, HistoryEventKind)> {
     let (mut count, mut open) = (0, BTreeMap::new());
     figure.history().into_iter().map(move |event| {
-        if event.told == HistoryEventKind::Invoke {
+        if event.kind == HistoryEventKind::Invoke {
             open.insert(event.process, count);
             count += 1;
         }
-        (open.get(&event.process).copied().unwrap_or_default(), event.told)
+        (open.get(&event.process).copied().unwrap_or_default(), event.kind)
     })
 }
 

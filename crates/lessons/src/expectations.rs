@@ -62,13 +62,13 @@ impl Observed<'_> {
     /// Returns the lines of TOML that expect the facts of this moment.
     #[must_use]
     pub fn facts(self) -> Vec<String> {
-        let Report { headline, verdicts, readout, .. } = self.figure.report();
+        let Report { headline, verdicts, metrics, .. } = self.figure.report();
         let mut lines = vec![format!("expect.tone = {:?}", tone_name(headline.tone))];
         lines.extend(
             verdicts.iter().map(|it| format!("expect.verdict.{} = {:?}", it.id, status(it))),
         );
         lines.extend(
-            readout.iter().map(|it| format!("expect.metric.{} = {:?}", it.id, metric::as_fact(it))),
+            metrics.iter().map(|it| format!("expect.metric.{} = {:?}", it.id, metric::as_fact(it))),
         );
         let events = event::between(self.figure, self.since);
         let events = event::latest_patterns(&events, EVENTS_MAX, event::is_notable);
@@ -162,7 +162,7 @@ impl Expectations {
             });
         }
         for (id, expected) in &self.metric {
-            unmet.extend(match report.readout.iter().find(|metric| metric.id == id) {
+            unmet.extend(match report.metrics.iter().find(|metric| metric.id == id) {
                 Some(metric) => metric::unmet(metric, expected),
                 None => Some(Unmet::from(format!("the run has no metric {id}"))),
             });
@@ -176,9 +176,9 @@ impl Expectations {
             let message = format!("result: expected {text:?}, found {result:?}");
             unmet.push(Unmet::wording(&message, "a tone, a verdict or a metric"));
         }
-        let is_logged = |text: &str| log.iter().any(|line| line.words.contains(text));
+        let is_logged = |text: &str| log.iter().any(|line| line.text.contains(text));
         if let Some(text) = self.log.as_ref().filter(|text| !is_logged(text)) {
-            let latest: Vec<_> = log.iter().rev().take(8).map(|line| &line.words).collect();
+            let latest: Vec<_> = log.iter().rev().take(8).map(|line| &line.text).collect();
             let message = format!("log: expected {text:?}; the latest lines are {latest:?}");
             unmet.push(Unmet::wording(&message, "an event"));
         }
@@ -199,7 +199,7 @@ fn unmet_verdict(verdict: &Verdict, expected: &str) -> Option<Unmet> {
 }
 
 fn status(verdict: &Verdict) -> &'static str {
-    if verdict.waiting { "waiting" } else { verdict.standing.as_str() }
+    if verdict.waiting { "waiting" } else { verdict.status.as_str() }
 }
 
 fn tone_name(tone: Tone) -> &'static str {
@@ -223,7 +223,7 @@ mod tests {
         let untested = Verdict::new("safe", "no conflict", Holds, "").waiting_unless(false, "");
         let report = Report {
             verdicts: vec![Verdict::new("live", "all decided", Holds, ""), untested],
-            readout: vec![Metric::count("stale", "stale reads", 3)],
+            metrics: vec![Metric::count("stale", "stale reads", 3)],
             ..Report::default()
         };
         let expectations: Expectations = toml::from_str(expectations).expect("valid TOML");

@@ -100,7 +100,7 @@ impl<'a> Claim<'a> {
             |status| Expectations::of_status(id, status).map(|it| it.unmet(observed).pop());
         let Some(mut unmet) = compare(self.expected)? else { return Ok(()) };
         if let Some(verdict) = figure.report().verdicts.iter().find(|verdict| verdict.id == id) {
-            unmet.message = format!("{}: {}", unmet.message, verdict.why);
+            unmet.message = format!("{}: {}", unmet.message, verdict.explanation);
         }
         // Books for earlier releases could claim `holds` for a property that the run never tested.
         if self.expected == "holds" && compare("waiting")?.is_none() {

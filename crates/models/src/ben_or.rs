@@ -57,7 +57,7 @@ impl View<BenOr> for BenOrView {
 
     fn canonical(&self, state: &mut State, rounds: u32) {
         state.round -= rounds.min(state.round - 1);
-        for (round, _) in &mut state.asked {
+        for (round, _) in &mut state.coin_requests {
             *round -= rounds;
         }
         // Once a value has been reported, only `Coin::Own` reads it again.

@@ -77,12 +77,12 @@ pub fn model(params: &BroadcastParams) -> Model {
     let last = NodeId(nodes as u8 - 1);
     let byzantine = [NodeId(0), last].into_iter().take(params.byzantine as usize).collect();
     let machine = ReliableBroadcast { quorum, ..honest };
-    let system = ByzantineSystem { machine, liars: byzantine, lie: ByzantineStrategy::TwoFaces };
+    let system = ByzantineSystem { machine, byzantine, strategy: ByzantineStrategy::Equivocation };
     Model {
         search: Box::new(System::new(vec![system], nodes, BroadcastView { byzantine })),
         inputs: Inputs::of(&[inputs]),
         valency: true,
-        leaves_out: "Byzantine processes send 1 to the first half of the processes and 0 to the \
+        omissions: "Byzantine processes send 1 to the first half of the processes and 0 to the \
                      others, and vote for both values. The search covers no other Byzantine \
                      behaviour."
             .to_owned(),

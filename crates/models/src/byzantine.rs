@@ -65,5 +65,5 @@ fn model(
     leaves_out: &str,
 ) -> Model {
     let search = reduced(ByzantinePool::new(rules, n as usize, f as usize), symmetry);
-    Model { search, inputs: Inputs::default(), valency: false, leaves_out: leaves_out.to_owned() }
+    Model { search, inputs: Inputs::default(), valency: false, omissions: leaves_out.to_owned() }
 }

@@ -51,11 +51,9 @@ pub enum SpecError {
     /// The value is not valid for the key.
     Value(&'static str, &'static Spec, String),
     /// The key is given twice.
-    // RENAME Twice Duplicate
-    Twice(&'static str, &'static str),
+    Duplicate(&'static str, &'static str),
     /// The values are not valid in combination, for the given reason.
-    // RENAME Together Conflict
-    Together(&'static str, &'static str),
+    Conflict(&'static str, &'static str),
 }
 
 /// Returns the allowed values of a key as text, such as `3..7` or `no|yes`.
@@ -90,8 +88,8 @@ impl fmt::Display for SpecError {
                 let (name, values) = (spec.id, allowed_values(spec));
                 write!(f, "{model}: invalid value {value:?} for {name}; expected {values}")
             }
-            Self::Twice(model, name) => write!(f, "{model}: {name} is given twice"),
-            Self::Together(model, reason) => write!(f, "{model}: {reason}"),
+            Self::Duplicate(model, name) => write!(f, "{model}: {name} is given twice"),
+            Self::Conflict(model, reason) => write!(f, "{model}: {reason}"),
         }
     }
 }
@@ -115,12 +113,12 @@ pub fn start(spec: &str, budget: u32) -> Result<Exploration, SpecError> {
         let at = entry.specs.iter().position(|spec| spec.id == name);
         let at = at.ok_or_else(|| SpecError::Key(entry.name, name.to_owned()))?;
         if seen_keys.contains(&at) {
-            return Err(SpecError::Twice(entry.name, entry.specs[at].id));
+            return Err(SpecError::Duplicate(entry.name, entry.specs[at].id));
         }
         seen_keys.push(at);
         values[at] = parse_value(entry.name, &entry.specs[at], value)?;
     }
-    let kind = (entry.make)(&values).map_err(|reason| SpecError::Together(entry.name, reason))?;
+    let kind = (entry.make)(&values).map_err(|reason| SpecError::Conflict(entry.name, reason))?;
     let pairs = entry.specs.iter().zip(&values);
     let full_spec = pairs.map(|(spec, &value)| format!(" {}={}", spec.id, spec.text(value)));
     let full_spec = entry.name.to_owned() + &full_spec.collect::<String>();
@@ -420,7 +418,7 @@ fn ben_or_model(params: &BenOrParams) -> Result<ModelKind, &'static str> {
     }
     let inputs = Inputs::of(&input_vectors(n as u8));
     let search = Box::new(system);
-    Ok(ModelKind::Search(Model { search, inputs, valency: true, leaves_out: String::new() }))
+    Ok(ModelKind::Search(Model { search, inputs, valency: true, omissions: String::new() }))
 }
 
 fn naive(rule: Rule, params: &NaiveParams) -> Result<ModelKind, &'static str> {
@@ -456,11 +454,11 @@ fn paxos(params: &PaxosParams) -> Result<ModelKind, &'static str> {
     // With a bounded number of ballots a run may end undecided, so only agreement is checked.
     let view = ConsensusView { ignores_messages: |_| false, reads_input: true, property_count: 1 };
     let faults = faults(params.processes, (params.processes - 1) / 2, params.crash);
-    let leaves_out = format!(
+    let omissions = format!(
         "The search does not cover runs in which a proposer exceeds ballots={}.",
         params.ballots
     );
-    Ok(ModelKind::Search(Model { leaves_out, ..model(starts.collect(), view, faults, false) }))
+    Ok(ModelKind::Search(Model { omissions, ..model(starts.collect(), view, faults, false) }))
 }
 
 fn chandra_toueg_model(params: &ChandraTouegParams) -> Result<ModelKind, &'static str> {
@@ -469,11 +467,11 @@ fn chandra_toueg_model(params: &ChandraTouegParams) -> Result<ModelKind, &'stati
     let starts = vectors.iter().cloned().map(chandra_toueg::AdversarialChandraToueg::new);
     let system = chandra_toueg::system(starts.collect(), unrest);
     let search = Box::new(system.with_faults(faults(n, (n - 1) / 2, params.crash)));
-    let leaves_out = format!(
+    let omissions = format!(
         "From round {} on, only crashed processes are suspected. A detector of this class may \
          make mistakes for any finite time, but the search does not cover later mistakes.",
         unrest + 1
     );
     let inputs = Inputs::of(&vectors);
-    Ok(ModelKind::Search(Model { search, inputs, valency: true, leaves_out }))
+    Ok(ModelKind::Search(Model { search, inputs, valency: true, omissions }))
 }

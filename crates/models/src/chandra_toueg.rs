@@ -113,19 +113,18 @@ pub struct ChandraTouegView {
     /// The protocol, which determines the coordinator of each round.
     pub machine: AdversarialChandraToueg,
     /// The last round with false suspicions. Later, only a crashed coordinator is suspected.
-    // RENAME unrest last_unstable_round
-    pub unrest: Round,
+    pub last_unstable_round: Round,
 }
 
 /// Returns the system with one initial state for each machine in `starts`. False suspicions are
-/// possible up to round `unrest`.
+/// possible up to round `last_unstable_round`.
 #[must_use]
 pub fn system(
     starts: Vec<AdversarialChandraToueg>,
-    unrest: Round,
+    last_unstable_round: Round,
 ) -> System<AdversarialChandraToueg, ChandraTouegView> {
     let (machine, nodes) = (starts[0].clone(), starts[0].inputs().len());
-    System::new(starts, nodes, ChandraTouegView { machine, unrest })
+    System::new(starts, nodes, ChandraTouegView { machine, last_unstable_round })
 }
 
 impl View<AdversarialChandraToueg> for ChandraTouegView {
@@ -141,7 +140,7 @@ impl View<AdversarialChandraToueg> for ChandraTouegView {
         all: &[&Process<AdversarialChandraToueg>],
     ) -> bool {
         let coordinator = self.machine.0.coordinator(state.round());
-        state.round() <= self.unrest || all[coordinator.index()].state().is_none()
+        state.round() <= self.last_unstable_round || all[coordinator.index()].state().is_none()
     }
 
     /// Postpones a message that arrives early. Handling buffered messages as a batch reaches no

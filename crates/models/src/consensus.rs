@@ -94,6 +94,6 @@ where
         search: Box::new(system),
         inputs: Inputs::of(&inputs),
         valency: true,
-        leaves_out: String::new(),
+        omissions: String::new(),
     }
 }

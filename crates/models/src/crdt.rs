@@ -29,7 +29,8 @@ impl View<StateBasedCrdt> for ConvergenceView {
 
     fn holds(&self, _: u8, _: bool, all: &[&Process<StateBasedCrdt>]) -> u8 {
         let states = all.iter().filter_map(|process| process.state());
-        let replicas: Vec<_> = states.map(|state| (&state.has.seen, &state.has.data)).collect();
+        let replicas: Vec<_> =
+            states.map(|state| (&state.replica.seen, &state.replica.data)).collect();
         if find_divergence(&replicas).is_none() {
             return 0b11;
         }
@@ -46,7 +47,7 @@ impl View<StateBasedCrdt> for ConvergenceView {
     }
 
     fn result(&self, _: NodeId, state: &State) -> Option<String> {
-        (state.has.seen.sum() > 0).then(|| format!("has “{}”", state.has))
+        (state.replica.seen.sum() > 0).then(|| format!("has “{}”", state.replica))
     }
 }
 
@@ -66,5 +67,5 @@ pub fn model(params: &CrdtParams) -> Model {
                       message that has not arrived yet. Rounds after the last update resend the \
                       same updates.";
     let search = Box::new(System::new(vec![machine], nodes, ConvergenceView));
-    Model { search, inputs: Inputs::default(), valency: false, leaves_out: leaves_out.to_owned() }
+    Model { search, inputs: Inputs::default(), valency: false, omissions: leaves_out.to_owned() }
 }

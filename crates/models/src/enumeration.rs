@@ -23,6 +23,5 @@ pub struct ExecutionCounts {
     /// Executions that violate validity: a value was decided that was not proposed.
     pub invalid: u64,
     /// Executions that violate agreement, validity or both.
-    // RENAME wrong violating
-    pub wrong: u64,
+    pub violating: u64,
 }

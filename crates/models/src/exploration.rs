@@ -33,8 +33,8 @@ pub struct ExplorationStats {
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Worked"))]
 pub struct WorkStatus {
     /// The progress counters.
-    // RENAME far stats
-    pub far: ExplorationStats,
+    #[serde(rename = "far")]
+    pub stats: ExplorationStats,
     /// True if the exploration is complete or has reached its budget.
     pub done: bool,
 }
@@ -62,8 +62,8 @@ enum ExplorationKind {
 
 impl Exploration {
     pub(super) fn search(spec: String, budget: u32, model: Model) -> Self {
-        let limits = Limits { states: budget, keep: false };
-        let Model { search, inputs, valency, leaves_out: omissions } = model;
+        let limits = Limits { states: budget, keep_states: false };
+        let Model { search, inputs, valency, omissions } = model;
         let search = Search::new(search, limits);
         let search = Box::new(if valency { search } else { search.tree_only() });
         let kind = ExplorationKind::Search { search, inputs, valency, omissions };

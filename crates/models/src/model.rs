@@ -14,8 +14,7 @@ pub struct Model {
     /// True if the protocol decides between 0 and 1, so that its states have a valency.
     pub valency: bool,
     /// A note for the report on behaviour that the model does not cover. Empty if there is none.
-    // RENAME leaves_out omissions
-    pub leaves_out: String,
+    pub omissions: String,
 }
 
 /// Boxes the model, with symmetry reduction if `symmetry` is on.

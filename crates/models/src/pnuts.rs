@@ -95,7 +95,7 @@ pub fn model(params: &PnutsParams) -> Model {
     };
     let system =
         TransitionSystem::new(vec![System { server, workload }], nodes, view).with_faults(faults);
-    let leaves_out =
+    let omissions =
         "The search does not cover background synchronization between servers.".to_owned();
-    Model { search: Box::new(system), inputs: Inputs::default(), valency: false, leaves_out }
+    Model { search: Box::new(system), inputs: Inputs::default(), valency: false, omissions }
 }

@@ -29,15 +29,13 @@ pub struct Report {
     pub violations: Vec<Violation>,
     /// The properties for which no violation was found. They hold if the search is complete, and
     /// are unknown otherwise.
-    // RENAME others unviolated
-    pub others: Vec<String>,
+    pub unviolated: Vec<String>,
     /// The number of deadlocks: states that enable no action and are not valid final states.
     pub deadlocks: u32,
     /// The numbers of all executions checked and of violating executions, for an enumeration.
     pub executions: Option<(u64, u64)>,
     /// True if the exploration is incomplete, because it reached its budget or was interrupted.
-    // RENAME is_cut is_incomplete
-    pub is_cut: bool,
+    pub is_incomplete: bool,
     /// Notes for the user on the scope and limits of the results.
     pub conclusions: Vec<String>,
 }
@@ -92,8 +90,8 @@ impl Report {
     ) -> Self {
         let counts = count.counts();
         let mut report = Self {
-            executions: Some((counts.executions, counts.wrong)),
-            is_cut: !is_done,
+            executions: Some((counts.executions, counts.violating)),
+            is_incomplete: !is_done,
             ..Self::default()
         };
         for (property, violation, times) in [
@@ -102,7 +100,7 @@ impl Report {
         ] {
             match count.first_violation(violation, name) {
                 Some(run) => report.violations.push(Violation::new(property, times, run)),
-                None => report.others.push(property.to_owned()),
+                None => report.unviolated.push(property.to_owned()),
             }
         }
         report
@@ -110,14 +108,14 @@ impl Report {
 
     /// Adds the notes on coin flips and on an incomplete search.
     pub(super) fn conclude(&mut self, budget: u32) {
-        let others = self.others.join(", ");
+        let others = self.unviolated.join(", ");
         if self.violations.iter().any(|violation| violation.run.cycle_has_random_choice()) {
             let line = "The infinite run needs exactly these coin flips forever, so by itself it \
                         has probability 0. A scheduler that sees a coin early may still force \
                         such a run for half of all coin flips: see the odds.";
             self.conclusions.push(line.to_owned());
         }
-        if !self.is_cut {
+        if !self.is_incomplete {
             return;
         }
         let (unit, reached) = match self.executions {
@@ -160,7 +158,7 @@ pub(super) fn search_report(
         edges: search.graph().edges(),
         depth: search.graph().depth(),
         deadlocks: search.deadlocks(),
-        is_cut: search.limit().is_some(),
+        is_incomplete: search.limit().is_some(),
         ..Report::default()
     };
     for finding in search.findings() {
@@ -170,7 +168,7 @@ pub(super) fn search_report(
                 let run = Witness::of_schedule(search, &witness, naming);
                 report.violations.push(Violation::new(name, finding.states.into(), run));
             }
-            Outcome::Holds | Outcome::Unknown { .. } => report.others.push(name.to_owned()),
+            Outcome::Holds | Outcome::Unknown { .. } => report.unviolated.push(name.to_owned()),
         }
     }
     if valency {
@@ -207,7 +205,7 @@ fn check_validity(
     let name = "validity";
     let paths = found.iter().filter_map(|(at, value)| valencies.to_decision(graph, *at, *value));
     let Some(path) = paths.min_by_key(|path| path.steps.len()) else {
-        return report.others.push(name.to_owned());
+        return report.unviolated.push(name.to_owned());
     };
     let run = Witness::of_schedule(search, &path, naming);
     report.violations.push(Violation::new(name, found.len() as u64, run));
@@ -263,12 +261,12 @@ impl Report {
             valency: self.valency,
             initial: &self.initial,
             violations: &self.violations,
-            holds: (!self.is_cut).then_some(&self.others),
-            unknown: self.is_cut.then_some(&self.others),
+            holds: (!self.is_incomplete).then_some(&self.unviolated),
+            unknown: self.is_incomplete.then_some(&self.unviolated),
             deadlocks: self.deadlocks,
             executions: self.executions.map(|(all, _)| all),
             violating: self.executions.map(|(_, violating)| violating),
-            complete: !self.is_cut,
+            complete: !self.is_incomplete,
             conclusions: &self.conclusions,
             seconds: (seconds * 1e3).round() / 1e3,
         }

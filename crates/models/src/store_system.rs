@@ -76,14 +76,13 @@ where
     System<Self, StoreView<S>>: Send + Sync,
     S::Peer: Display,
 {
-    /// Builds the model. `leaves_out` is appended to the note on the limits of the search.
+    /// Builds the model. `omissions` is appended to the note on the limits of the search.
     #[must_use]
-    pub fn model(self, view: StoreView<S>, faults: Faults, leaves_out: &str) -> Model {
+    pub fn model(self, view: StoreView<S>, faults: Faults, omissions: &str) -> Model {
         let nodes = usize::from(self.servers);
         let system = System::new(vec![self], nodes, view).with_faults(faults);
-        let leaves_out =
-            format!("The search covers one write and one read per reader.{leaves_out}");
-        Model { search: Box::new(system), inputs: Inputs::default(), valency: false, leaves_out }
+        let omissions = format!("The search covers one write and one read per reader.{omissions}");
+        Model { search: Box::new(system), inputs: Inputs::default(), valency: false, omissions }
     }
 }
 

@@ -31,7 +31,7 @@ pub fn register(params: &RegisterParams) -> Result<Model, &'static str> {
         reads: QuorumSystem::at_least(params.reads as u8, n as u8),
         writes: QuorumSystem::at_least(params.writes as u8, n as u8),
         write_back: match params.write_back {
-            WriteBackMode::Unstored => WriteBack::Unstored,
+            WriteBackMode::Unstored => WriteBack::UnlessStored,
             WriteBackMode::Always => WriteBack::Always,
             WriteBackMode::Never => WriteBack::Never,
         },
@@ -67,7 +67,7 @@ pub fn epaxos(params: &EPaxosParams) -> Result<Model, &'static str> {
     // The names are in the order of `epaxos::invariants::ALL`.
     let invariants = ["agreement", "visibility"];
     let view = StoreView::new(guarantee, epaxos::State::ignores).with(&invariants, |servers| {
-        let holds = epaxos::invariants::ALL.map(|rule| (rule.falls)(servers).is_none());
+        let holds = epaxos::invariants::ALL.map(|rule| (rule.check)(servers).is_none());
         u8::from(holds[0]) | u8::from(holds[1]) << 1
     });
     let recoveries_max = params.recoveries as u32;
@@ -103,7 +103,7 @@ pub fn levels(params: &LevelsParams) -> Result<Model, &'static str> {
     };
     let mut store = Levels::new(3, Time::ms(100), level);
     store.raft.pre_vote = false;
-    store.acknowledged = match params.acknowledges {
+    store.write_concern = match params.acknowledges {
         AckMode::Majority => WriteConcern::ByMajority,
         AckMode::Leader => WriteConcern::ByLeader,
     };

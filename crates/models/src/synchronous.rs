@@ -21,8 +21,12 @@ pub fn flood_set(n: u32, f: u32, rounds: u32) -> Box<dyn ExecutionCounter> {
 
 /// Enumerates the executions of FloodMin for all inputs over k + 1 values and every pattern of at
 /// most `f` crashes.
-pub fn flood_min(n: u32, f: u32, (k, rounds, early): (u8, u32, bool)) -> Box<dyn ExecutionCounter> {
-    let make_protocol = move |inputs| FloodMin { inputs, k, rounds, early };
+pub fn flood_min(
+    n: u32,
+    f: u32,
+    (k, rounds, decides_early): (u8, u32, bool),
+) -> Box<dyn ExecutionCounter> {
+    let make_protocol = move |inputs| FloodMin { inputs, k, rounds, decides_early };
     Box::new(Census::new(n as usize, Fault::Crash, f, make_protocol))
 }
 
@@ -65,7 +69,7 @@ where
             executions: tally.executions,
             disagreements: tally.disagreements,
             invalid: tally.invalid,
-            wrong: tally.wrong,
+            violating: tally.violating,
         }
     }
 

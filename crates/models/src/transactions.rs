@@ -146,10 +146,10 @@ impl View<OneShotTransactions> for TransactionsView {
     ) -> bool {
         match timer {
             Timer::Next => true,
-            Timer::Patience | Timer::Retry => {
+            Timer::ClientTimeout | Timer::Retry => {
                 state.resends < RESENDS_MAX && all.iter().any(Self::has_restarted)
             }
-            Timer::Raft(_) | Timer::Close | Timer::Past => false,
+            Timer::Raft(_) | Timer::Close | Timer::CommitWait => false,
         }
     }
 
@@ -175,7 +175,7 @@ impl View<OneShotTransactions> for TransactionsView {
         });
         let servers: Vec<&Server> = servers.collect();
         let is_satisfied = |rule: &invariants::Invariant| {
-            servers.iter().all(|server| (rule.falls)(server, &servers).is_none())
+            servers.iter().all(|server| (rule.check)(server, &servers).is_none())
         };
         u8::from(is_serializable(clients))
             | u8::from(is_satisfied(&invariants::ATOMIC_COMMIT)) << 1
@@ -190,7 +190,7 @@ impl View<OneShotTransactions> for TransactionsView {
     fn describe_timeout(&self, _: NodeId, timer: &Timer) -> (&'static str, String) {
         match timer {
             Timer::Next => ("client", "begins".to_owned()),
-            Timer::Patience => ("client", "retries".to_owned()),
+            Timer::ClientTimeout => ("client", "retries".to_owned()),
             _ => ("server", "resends its unanswered messages".to_owned()),
         }
     }
@@ -252,10 +252,10 @@ pub fn model(params: &TxnParams) -> Model {
     let system =
         System::new(vec![OneShotTransactions { protocol, codes }], nodes, TransactionsView)
             .with_faults(faults);
-    let leaves_out = "Clocks do not advance, and each shard has one server. The search therefore \
+    let omissions = "Clocks do not advance, and each shard has one server. The search therefore \
                       covers neither clock error nor the replication of a shard.";
-    let (inputs, leaves_out) = (Inputs::default(), leaves_out.to_owned());
-    Model { search: Box::new(system), inputs, valency: false, leaves_out }
+    let (inputs, omissions) = (Inputs::default(), omissions.to_owned());
+    Model { search: Box::new(system), inputs, valency: false, omissions }
 }
 
 #[cfg(test)]

@@ -30,7 +30,7 @@ pub(super) fn model(managers: u32, symmetry: Symmetry) -> Model {
         _ => reduced(Spec::<9>, symmetry),
     };
     let inputs = Inputs { labels: vec!["working".to_owned()], allowed: vec![3] };
-    Model { search, inputs, valency: true, leaves_out: String::new() }
+    Model { search, inputs, valency: true, omissions: String::new() }
 }
 
 /// Encodes a state in two words. The first has two bits for the phase of each resource manager,

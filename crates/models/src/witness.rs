@@ -72,20 +72,20 @@ impl Witness {
         let (mut events, faulty) = (Vec::new(), execution.faults.faulty_nodes());
         let states = census.replay(execution, &mut |(from, to, msg)| {
             let round = msg.round() as usize;
-            let message = MessageInfo { from: *from, sent: round - 1, says: msg.to_string() };
+            let message = MessageInfo { from: *from, sent: round - 1, payload: msg.to_string() };
             let what = EventKind::Arrival(message, None);
-            events.push((round, Event { node: *to, what, result: None }));
+            events.push((round, Event { node: *to, kind: what, result: None }));
         });
         // A process that has not crashed ends one round beyond the last.
         let last = states.iter().map(|state| state.round() as usize - 1).max().unwrap_or_default();
         for (node, state) in (0..).map(NodeId).zip(&states) {
             if state.crashed() {
                 let what = EventKind::Crash;
-                events.push((state.round() as usize - 1, Event { node, what, result: None }));
+                events.push((state.round() as usize - 1, Event { node, kind: what, result: None }));
             } else if let Some(value) = Rounds::<P>::decision(state) {
                 let result = Some(format!("decides {value}"));
                 let round = state.round() as usize - 1;
-                events.push((round, Event { node, what: EventKind::Result, result }));
+                events.push((round, Event { node, kind: EventKind::Result, result }));
             }
         }
         let inputs: String = execution.inputs.iter().map(|bit| char::from(b'0' + bit)).collect();
@@ -104,7 +104,7 @@ impl Witness {
     pub(super) fn cycle_has_random_choice(&self) -> bool {
         let Some(cycle_start) = self.cycle else { return false };
         self.events.iter().any(|(step, event)| {
-            *step >= cycle_start && matches!(event.what, EventKind::Arrival(_, Some(_)))
+            *step >= cycle_start && matches!(event.kind, EventKind::Arrival(_, Some(_)))
         })
     }
 
@@ -144,11 +144,11 @@ impl Witness {
     /// Describes the messages of one sender in a round: `D sends 0 to A, 1 to B, nothing to C`.
     fn describe_sends(&self, round: usize, from: NodeId) -> String {
         let to = |to: NodeId| {
-            let payload = self.events.iter().find_map(|(at, event)| match &event.what {
+            let payload = self.events.iter().find_map(|(at, event)| match &event.kind {
                 EventKind::Arrival(message, _)
                     if (*at, event.node, message.from) == (round, to, from) =>
                 {
-                    Some(&*message.says)
+                    Some(&*message.payload)
                 }
                 _ => None,
             });
@@ -167,8 +167,8 @@ mod tests {
     #[test]
     fn only_a_random_choice_inside_the_cycle_counts() {
         let arrival = |choice| {
-            let message = MessageInfo { from: NodeId(1), sent: 0, says: "report".to_owned() };
-            Event { node: NodeId(0), what: EventKind::Arrival(message, choice), result: None }
+            let message = MessageInfo { from: NodeId(1), sent: 0, payload: "report".to_owned() };
+            Event { node: NodeId(0), kind: EventKind::Arrival(message, choice), result: None }
         };
         let events = vec![(1, arrival(Some(0))), (2, arrival(None))];
         let witness = |cycle| Witness { events: events.clone(), cycle, ..Witness::default() };

@@ -30,11 +30,9 @@ pub trait TextParams: Clone + Default + PartialEq {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct WithTexts<P, T> {
     /// The numeric parameters.
-    // RENAME set values
-    pub set: P,
+    pub values: P,
     /// The text parameters.
-    // RENAME told texts
-    pub told: T,
+    pub texts: T,
 }
 
 fn text_index<T: TextParams>(key: &str) -> Option<usize> {
@@ -44,7 +42,7 @@ fn text_index<T: TextParams>(key: &str) -> Option<usize> {
 impl<P: Parameters, T: TextParams> WithTexts<P, T> {
     fn set_text_at(&mut self, index: usize, text: &str) -> Result<(), Warning> {
         let warning = |message| Warning { key: T::ALL[index].id.to_owned(), message };
-        self.told.parse_text(index, text).map_err(warning)
+        self.texts.parse_text(index, text).map_err(warning)
     }
 }
 
@@ -54,18 +52,18 @@ impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
     const TEXTS: &'static [TextSpec] = T::ALL;
 
     fn read(&self, place: usize) -> u64 {
-        self.set.read(place)
+        self.values.read(place)
     }
 
     fn write(&mut self, place: usize, value: u64) {
-        self.set.write(place, value);
+        self.values.write(place, value);
     }
 
     fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<Warning>) {
         let (texts, pairs): (Vec<_>, Vec<_>) =
             pairs.iter().cloned().partition(|(key, _)| text_index::<T>(key).is_some());
-        let (set, mut warnings) = P::from_pairs(&pairs);
-        let mut this = Self { set, told: T::default() };
+        let (values, mut warnings) = P::from_pairs(&pairs);
+        let mut this = Self { values, texts: T::default() };
         for (key, text) in &texts {
             let result = text_index::<T>(key).map_or(Ok(()), |index| this.set_text_at(index, text));
             warnings.extend(result.err());
@@ -74,18 +72,18 @@ impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
     }
 
     fn to_pairs(&self) -> Vec<(String, String)> {
-        let mut pairs = self.set.to_pairs();
+        let mut pairs = self.values.to_pairs();
         for (index, text) in T::ALL.iter().enumerate() {
-            pairs.extend(self.told.text(index).map(|value| (text.id.to_owned(), value)));
+            pairs.extend(self.texts.text(index).map(|value| (text.id.to_owned(), value)));
         }
         pairs
     }
 
     fn diff_query(&self, before: &Self) -> String {
-        let mut pairs = Link::parse(&self.set.diff_query(&before.set)).0.pairs;
+        let mut pairs = Link::parse(&self.values.diff_query(&before.values)).0.pairs;
         for (index, text) in T::ALL.iter().enumerate() {
-            let value = self.told.text(index);
-            if value != before.told.text(index) {
+            let value = self.texts.text(index);
+            if value != before.texts.text(index) {
                 pairs.push((text.id.to_owned(), value.unwrap_or_default()));
             }
         }
@@ -95,14 +93,14 @@ impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
     fn set_text(&mut self, id: &str, text: &str) -> Result<(), Warning> {
         match text_index::<T>(id) {
             Some(index) => self.set_text_at(index, text),
-            None => self.set.set_text(id, text),
+            None => self.values.set_text(id, text),
         }
     }
 
     fn text(&self, id: &str) -> Option<String> {
         match text_index::<T>(id) {
-            Some(index) => self.told.text(index),
-            None => self.set.text(id),
+            Some(index) => self.texts.text(index),
+            None => self.values.text(id),
         }
     }
 }
@@ -141,7 +139,7 @@ mod tests {
         let pair = |key: &str, value: &str| (key.to_owned(), value.to_owned());
         let pairs = [pair("n", "7"), pair("lead", "iad")];
         let (mut both, warnings) = WithTexts::<Cluster, Names>::from_pairs(&pairs);
-        assert_eq!((both.set.servers, both.told.0.as_str(), warnings.len()), (7, "iad", 0));
+        assert_eq!((both.values.servers, both.texts.0.as_str(), warnings.len()), (7, "iad", 0));
         assert_eq!(both.to_pairs(), pairs);
         let before = both.clone();
         let warning = both.set_text("lead", "dublin").expect_err("it is too long");

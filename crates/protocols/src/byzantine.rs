@@ -88,8 +88,7 @@ pub enum ByzantineStrategy {
     Silence,
     /// They equivocate: they propose 1 to the first half of the processes and 0 to the rest, and
     /// they vote for both values.
-    // RENAME TwoFaces Equivocation
-    TwoFaces,
+    Equivocation,
     /// They deny having seen any votes.
     Denial,
     /// They propose correctly, but cast each vote twice and add a vote for the other value.
@@ -105,17 +104,15 @@ pub struct ByzantineSystem<M> {
     /// The protocol that honest processes follow.
     pub machine: M,
     /// The Byzantine nodes.
-    // RENAME liars byzantine
-    pub liars: NodeSet,
+    pub byzantine: NodeSet,
     /// The behaviour of the Byzantine nodes.
-    // RENAME lie strategy
-    pub lie: ByzantineStrategy,
+    pub strategy: ByzantineStrategy,
 }
 
 impl<M: ByzantineProtocol> ByzantineSystem<M> {
     /// Forwards the wrapped protocol's effects. A Byzantine node's messages are altered first.
     fn forward_effects(&self, me: NodeId, inner: &mut Effects<M>, out: &mut Effects<Self>) {
-        let is_byzantine = self.liars.contains(me);
+        let is_byzantine = self.byzantine.contains(me);
         for effect in inner.drain() {
             match effect {
                 Effect::Send { to, msg } if is_byzantine => self.send_byzantine(to, &msg, out),
@@ -134,25 +131,25 @@ impl<M: ByzantineProtocol> ByzantineSystem<M> {
     fn send_byzantine(&self, to: NodeId, msg: &M::Msg, out: &mut Effects<Self>) {
         // The value that an equivocating node presents to this receiver.
         let shown = Bit::from(2 * to.index() < self.machine.inputs().len());
-        match (self.lie, M::claim(msg)) {
+        match (self.strategy, M::claim(msg)) {
             (ByzantineStrategy::Silence, _) => {}
             (ByzantineStrategy::Denial, _) => out.send(to, M::without_evidence(msg)),
-            (ByzantineStrategy::TwoFaces, MessageClaim::Proposal(_)) => {
+            (ByzantineStrategy::Equivocation, MessageClaim::Proposal(_)) => {
                 out.send(to, M::with_value(msg, shown));
             }
-            (ByzantineStrategy::TwoFaces, MessageClaim::Vote(_)) => {
+            (ByzantineStrategy::Equivocation, MessageClaim::Vote(_)) => {
                 for value in [shown, 1 - shown] {
                     out.send(to, M::with_value(msg, value));
                 }
             }
-            (ByzantineStrategy::TwoFaces, MessageClaim::Proof(value)) if value != shown => {}
+            (ByzantineStrategy::Equivocation, MessageClaim::Proof(value)) if value != shown => {}
             (ByzantineStrategy::DoubleVotes, MessageClaim::Vote(value)) => {
                 for value in [value, value, Bit::from(value == 0)] {
                     out.send(to, M::with_value(msg, value));
                 }
             }
             (
-                ByzantineStrategy::TwoFaces
+                ByzantineStrategy::Equivocation
                 | ByzantineStrategy::DoubleVotes
                 | ByzantineStrategy::Lateness,
                 _,
@@ -171,7 +168,7 @@ impl<M: ByzantineProtocol> Machine for ByzantineSystem<M> {
     fn boot(&self, me: NodeId, disk: M::Disk, out: &mut Effects<Self>) -> M::State {
         let mut inner = Effects::default();
         let mut state = self.machine.boot(me, disk, &mut inner);
-        if self.lie == ByzantineStrategy::TwoFaces && self.liars.contains(me) {
+        if self.strategy == ByzantineStrategy::Equivocation && self.byzantine.contains(me) {
             M::corrupt(&mut state);
         }
         self.forward_effects(me, &mut inner, out);
@@ -230,8 +227,7 @@ impl<K: Copy + Ord> Votes<K> {
     }
 
     /// Keeps only the votes whose key satisfies the predicate.
-    // RENAME keep retain
-    pub fn keep(&mut self, predicate: impl Fn(K) -> bool) {
+    pub fn retain(&mut self, predicate: impl Fn(K) -> bool) {
         self.0.retain(|(key, _)| predicate(*key));
     }
 

@@ -45,8 +45,7 @@ pub trait Consensus: Machine<Note = Note> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Note {
     /// The process enters the round, ballot or phase with this number.
-    // RENAME Began EnteredRound
-    Began(u32),
+    EnteredRound(u32),
     /// The process adopts this value. The reason depends on the protocol.
     Adopted(Bit),
     /// The process's coin shows this value.
@@ -73,7 +72,7 @@ impl From<SuspicionChange> for Note {
 impl Display for Note {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
-            Self::Began(round) => write!(f, "begins {round}"),
+            Self::EnteredRound(round) => write!(f, "begins {round}"),
             Self::Adopted(value) => write!(f, "adopts {value}"),
             Self::Flipped(value) => write!(f, "flips {value}"),
             Self::Suspects(node) => write!(f, "suspects {node}"),

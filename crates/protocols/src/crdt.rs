@@ -184,8 +184,7 @@ pub struct Message {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     /// The replica's data and version vector, in the form in which it sends them.
-    // RENAME has replica
-    pub has: Message,
+    pub replica: Message,
     round: u32,
     /// True once the replica includes all updates.
     converged: bool,
@@ -199,11 +198,11 @@ impl StateBasedCrdt {
             return;
         }
         state.round += 1;
-        let number = state.has.seen.of(me) + 1;
+        let number = state.replica.seen.of(me) + 1;
         if number <= self.updates {
-            state.has.data.update(me, number);
-            state.has.seen.add(me, 1);
-            out.note(Note::Began(number));
+            state.replica.data.update(me, number);
+            state.replica.seen.add(me, 1);
+            out.note(Note::EnteredRound(number));
         }
         self.check_converged(state, out);
         out.set_timer((), self.round..=self.round);
@@ -213,7 +212,7 @@ impl StateBasedCrdt {
     /// Emits a note when the replica first includes all updates of all processes.
     fn check_converged(&self, state: &mut State, out: &mut Effects<Self>) {
         let total_updates = self.updates * self.inputs.len() as u32;
-        if !state.converged && state.has.seen.sum() == total_updates {
+        if !state.converged && state.replica.seen.sum() == total_updates {
             state.converged = true;
             out.note(Note::Decided(1));
         }
@@ -230,25 +229,25 @@ impl Machine for StateBasedCrdt {
     fn boot(&self, _: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
         // Stagger the first round across processes.
         out.set_timer((), self.round / 4..=self.round);
-        let has = Message { seen: Counts::default(), data: self.data.clone() };
-        disk.unwrap_or(State { has, round: 0, converged: false })
+        let replica = Message { seen: Counts::default(), data: self.data.clone() };
+        disk.unwrap_or(State { replica, round: 0, converged: false })
     }
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
             Event::Message { msg, .. } => {
                 if self.joins {
-                    state.has.data.join(&msg.data);
+                    state.replica.data.join(&msg.data);
                 } else {
-                    state.has.data.faulty_merge(&msg.data);
+                    state.replica.data.faulty_merge(&msg.data);
                 }
-                state.has.seen.join(&msg.seen);
+                state.replica.seen.join(&msg.seen);
                 self.check_converged(state, out);
             }
             Event::Timeout(()) => self.start_round(me, state, out),
             Event::Chosen(pick) => {
                 let other = NodeId(pick as u8 + u8::from(pick >= u32::from(me.0)));
-                out.send(other, state.has.clone());
+                out.send(other, state.replica.clone());
             }
             Event::Command(_) => {}
         }
@@ -303,6 +302,6 @@ impl Display for Message {
 /// Formats the state as `has 12, by 5 updates`.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        write!(f, "has {}, by {} updates", self.has.data, self.has.seen.sum())
+        write!(f, "has {}, by {} updates", self.replica.data, self.replica.seen.sum())
     }
 }

@@ -35,11 +35,9 @@ pub enum Detector {
     /// perfect (CT96, figure 10).
     Heartbeats {
         /// The heartbeat interval.
-        // RENAME beat interval
-        beat: Time,
+        interval: Time,
         /// The initial timeout, longer than the heartbeat interval plus the message delay.
-        // RENAME patience timeout
-        patience: Time,
+        timeout: Time,
     },
 }
 
@@ -47,11 +45,9 @@ pub enum Detector {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The timer for sending the next heartbeat.
-    // RENAME Beat Heartbeat
-    Beat,
+    Heartbeat,
     /// The timeout for this process's heartbeat.
-    // RENAME Patience Timeout
-    Patience(NodeId),
+    Timeout(NodeId),
 }
 
 /// A heartbeat message.
@@ -155,8 +151,8 @@ impl Detector {
         out: &mut Effects<M>,
     ) {
         match timer {
-            Timer::Beat => self.send_heartbeats(host, me, out),
-            Timer::Patience(node) => {
+            Timer::Heartbeat => self.send_heartbeats(host, me, out),
+            Timer::Timeout(node) => {
                 debug_assert!(node != me, "a process suspects itself");
                 suspicions.suspected.insert(node);
                 out.note(SuspicionChange::Suspects(node).into());
@@ -205,9 +201,9 @@ impl Detector {
     }
 
     fn send_heartbeats<M: DetectorHost>(self, host: &M, me: NodeId, out: &mut Effects<M>) {
-        if let Self::Heartbeats { beat, .. } = self {
+        if let Self::Heartbeats { interval, .. } = self {
             others(host, me).for_each(|to| out.send(to, Heartbeat.into()));
-            out.set_timer(Timer::Beat.into(), beat..=beat);
+            out.set_timer(Timer::Heartbeat.into(), interval..=interval);
         }
     }
 
@@ -218,10 +214,10 @@ impl Detector {
         node: NodeId,
         out: &mut Effects<M>,
     ) {
-        if let Self::Heartbeats { beat, patience } = self {
-            let extension = beat.as_us() * u64::from(suspicions.false_suspicions[node.index()]);
-            let timeout = patience + Time::us(extension);
-            out.set_timer(Timer::Patience(node).into(), timeout..=timeout);
+        if let Self::Heartbeats { interval, timeout: initial_timeout } = self {
+            let extension = interval.as_us() * u64::from(suspicions.false_suspicions[node.index()]);
+            let timeout = initial_timeout + Time::us(extension);
+            out.set_timer(Timer::Timeout(node).into(), timeout..=timeout);
         }
     }
 }

@@ -11,11 +11,9 @@ pub struct Invariant<F> {
     /// The invariant's name in the protocol's paper or in the literature.
     pub name: &'static str,
     /// The invariant, stated as a sentence.
-    // RENAME sentence statement
-    pub sentence: &'static str,
+    pub statement: &'static str,
     /// The check, which describes the violation if there is one.
-    // RENAME falls check
-    pub falls: F,
+    pub check: F,
 }
 
 /// The honest processes of a run, with their states.
@@ -34,7 +32,7 @@ pub trait Invariants: Machine + Sized + 'static {
     /// Returns the name of the first violated invariant, with a description of the violation.
     fn first_violation(&self, honest: HonestStates<'_, Self::State>) -> Option<String> {
         Self::INVARIANTS.iter().find_map(|invariant| {
-            Some(format!("{}: {}", invariant.name, (invariant.falls)(self, honest)?))
+            Some(format!("{}: {}", invariant.name, (invariant.check)(self, honest)?))
         })
     }
 }

@@ -63,15 +63,13 @@ pub struct TransportConfig {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pacing {
     /// The idealized model behind the closed-form results: one packet per time slot, without
-    /// congestion control. A packet that is still unacknowledged after `later` slots is
+    /// congestion control. A packet that is still unacknowledged after `retransmit_slots` slots is
     /// retransmitted once, and the retransmission always arrives.
     Ideal {
         /// The duration of a time slot.
-        // RENAME every slot_duration
-        every: Time,
+        slot_duration: Time,
         /// The retransmission delay in slots, longer than a round trip.
-        // RENAME later retransmit_slots
-        later: u32,
+        retransmit_slots: u32,
     },
     /// Sending is limited by the congestion window and the receive window, and the transport
     /// detects losses itself.

@@ -320,21 +320,21 @@ impl Hit {
             rect,
             line: None,
             focusable: true,
-            sign: "",
+            symbol: "",
         }
     }
 
     /// Sets the id of the legend symbol that the object is drawn with.
     #[must_use]
     pub fn symbol(mut self, id: &'static str) -> Self {
-        self.sign = id;
+        self.symbol = id;
         self
     }
 
     /// Returns true if `target` is this region's target, or names its legend symbol (`sign:ID`).
     #[must_use]
     pub fn matches(&self, target: &Target) -> bool {
-        self.target == *target || target.decode() == Some(LegendTarget::Symbol(self.sign))
+        self.target == *target || target.decode() == Some(LegendTarget::Symbol(self.symbol))
     }
 
     /// Makes the region a line from `from` to `to`.

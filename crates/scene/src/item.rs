@@ -250,8 +250,7 @@ pub struct Hit {
     /// True if the region can receive keyboard focus. A message in flight cannot.
     pub focusable: bool,
     /// The id of the object's legend symbol. It is empty for a button.
-    // RENAME sign symbol
-    pub sign: &'static str,
+    pub symbol: &'static str,
 }
 
 /// A display list.

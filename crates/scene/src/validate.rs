@@ -177,7 +177,7 @@ mod tests {
             validation_errors(|s| s.text(at, " ", TextStyle::new(11.0))).contains("says nothing")
         );
         assert!(
-            validation_errors(|s| s.text(at, "leader for ever", TextStyle::new(11.0)))
+            validation_errors(|s| s.text(at, "leader of term 9", TextStyle::new(11.0)))
                 .contains("cut off")
         );
         assert!(validation_errors(|s| s.items.push(Item::EndClip)).contains("never started"));

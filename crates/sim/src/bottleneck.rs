@@ -13,8 +13,7 @@ pub struct PacketInfo {
     pub bytes: u32,
     /// True if the packet gets no number and is exempt from random loss. This models the ideal
     /// retransmission, where every packet is lost at most once.
-    // RENAME sure is_lossless
-    pub sure: bool,
+    pub is_lossless: bool,
 }
 
 /// The loss model of Gilbert (1960) and Elliott (1963). The channel has a good and a bad state,
@@ -22,11 +21,9 @@ pub struct PacketInfo {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LossModel {
     /// The probability of changing from the good state to the bad state.
-    // RENAME worsens good_to_bad
-    pub worsens: Ratio,
+    pub good_to_bad: Ratio,
     /// The probability of changing from the bad state to the good state.
-    // RENAME recovers bad_to_good
-    pub recovers: Ratio,
+    pub bad_to_good: Ratio,
     /// The loss probability in the good state.
     pub good: Ratio,
     /// The loss probability in the bad state.
@@ -37,7 +34,7 @@ impl LossModel {
     /// Returns a model that loses each packet independently with probability `loss`.
     #[must_use]
     pub const fn independent(loss: Ratio) -> Self {
-        Self { worsens: Ratio::ZERO, recovers: Ratio::ONE, good: loss, bad: loss }
+        Self { good_to_bad: Ratio::ZERO, bad_to_good: Ratio::ONE, good: loss, bad: loss }
     }
 
     /// Returns a model that loses `share` of all packets in bursts of mean length `length`. This is
@@ -52,8 +49,8 @@ impl LossModel {
         // In the long run: share = worsens / (worsens + recovers), with recovers = 1 / length.
         let worsens = lost * all / ((all - lost) * u64::from(length));
         Self {
-            worsens: Ratio::ppm(worsens.min(all) as u32),
-            recovers: Ratio::ppm((all / u64::from(length)) as u32),
+            good_to_bad: Ratio::ppm(worsens.min(all) as u32),
+            bad_to_good: Ratio::ppm((all / u64::from(length)) as u32),
             good: Ratio::ZERO,
             bad: Ratio::ONE,
         }
@@ -69,8 +66,7 @@ pub struct Bottleneck<Msg> {
     /// The receiver.
     pub to: NodeId,
     /// The function that extracts the packet properties from a message.
-    // RENAME parcel packet_info
-    pub parcel: fn(&Msg) -> PacketInfo,
+    pub packet_info: fn(&Msg) -> PacketInfo,
     /// The bandwidth in bytes per second, or 0 for no limit.
     pub rate: u64,
     /// The queue capacity in bytes. A packet that does not fit is dropped (drop-tail).
@@ -78,8 +74,7 @@ pub struct Bottleneck<Msg> {
     /// The model of random loss.
     pub losses: LossModel,
     /// The probability that a packet is reordered, and the extra delay of such a packet.
-    // RENAME behind reordering
-    pub behind: (Ratio, Time),
+    pub reordering: (Ratio, Time),
     /// The numbers of the packets to drop deliberately, counted from 0.
     pub drops: Vec<u32>,
 }
@@ -115,8 +110,8 @@ impl LinkState {
         now: Time,
         msg: &Msg,
     ) -> (Time, Option<LossReason>) {
-        let packet = (bottleneck.parcel)(msg);
-        let lost = if packet.sure { None } else { self.draw_loss(bottleneck) };
+        let packet = (bottleneck.packet_info)(msg);
+        let lost = if packet.is_lossless { None } else { self.draw_loss(bottleneck) };
         let transmit_time =
             |bytes: u64| Time::us((bytes * 1_000_000).checked_div(bottleneck.rate).unwrap_or(0));
         let queue_delay = self.busy_until.saturating_sub(now);
@@ -133,9 +128,10 @@ impl LinkState {
         let delay = queue_delay + transmit_time(bytes);
         self.busy_until = now + delay;
         debug_assert!(self.busy_until >= now, "a link is never free in the past");
-        let reordered =
-            !packet.sure && self.reorder_rng.bernoulli(bottleneck.behind.0) && lost.is_none();
-        (if reordered { delay + bottleneck.behind.1 } else { delay }, lost)
+        let reordered = !packet.is_lossless
+            && self.reorder_rng.bernoulli(bottleneck.reordering.0)
+            && lost.is_none();
+        (if reordered { delay + bottleneck.reordering.1 } else { delay }, lost)
     }
 
     /// Numbers the next packet and advances the loss model. Returns the reason if the packet is
@@ -143,12 +139,15 @@ impl LinkState {
     fn draw_loss<Msg>(&mut self, bottleneck: &Bottleneck<Msg>) -> Option<LossReason> {
         let number = self.next_packet;
         self.next_packet += 1;
-        let transition =
-            if self.in_bad_state { bottleneck.losses.recovers } else { bottleneck.losses.worsens };
+        let transition = if self.in_bad_state {
+            bottleneck.losses.bad_to_good
+        } else {
+            bottleneck.losses.good_to_bad
+        };
         self.in_bad_state ^= self.rng.bernoulli(transition);
         let probability =
             if self.in_bad_state { bottleneck.losses.bad } else { bottleneck.losses.good };
-        let lost = self.rng.bernoulli(probability).then_some(LossReason::Chance);
+        let lost = self.rng.bernoulli(probability).then_some(LossReason::Random);
         if bottleneck.drops.contains(&number) { Some(LossReason::Dropped) } else { lost }
     }
 }
@@ -158,16 +157,16 @@ mod tests {
     use super::*;
 
     fn bottleneck(losses: LossModel) -> Bottleneck<u32> {
-        let parcel = |msg: &u32| PacketInfo { bytes: 1_000, sure: *msg == 1 };
+        let packet_info = |msg: &u32| PacketInfo { bytes: 1_000, is_lossless: *msg == 1 };
         let drops = Vec::new();
         Bottleneck {
             from: NodeId(0),
             to: NodeId(1),
-            parcel,
+            packet_info,
             rate: 1_000_000,
             queue: 3_000,
             losses,
-            behind: (Ratio::ZERO, Time::ZERO),
+            reordering: (Ratio::ZERO, Time::ZERO),
             drops,
         }
     }
@@ -239,7 +238,8 @@ mod tests {
     fn reordering_delays_some_packets_and_changes_no_loss() {
         let losses = LossModel::independent(Ratio::percent(10));
         let in_order = Bottleneck { rate: 0, ..bottleneck(losses) };
-        let mixed = Bottleneck { behind: (Ratio::percent(20), Time::ms(7)), ..in_order.clone() };
+        let mixed =
+            Bottleneck { reordering: (Ratio::percent(20), Time::ms(7)), ..in_order.clone() };
         let enqueue = |bottleneck: &Bottleneck<u32>| -> Vec<_> {
             let mut link = LinkState::new(9);
             (0..10_000).map(|_| link.enqueue(bottleneck, Time::ZERO, &0)).collect()

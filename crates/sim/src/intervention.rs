@@ -21,23 +21,20 @@ pub enum Intervention {
     /// `aA`: resumes a paused process.
     Resume(NodeId),
     /// `gA-80`: sets the speed of a process's clock.
-    // RENAME Pace ClockRate
-    Pace {
+    ClockRate {
         /// The process that owns the clock.
         node: NodeId,
         /// The speed as a percentage of the clock's original speed.
         percent: u16,
     },
     /// `pAB.C`: partitions the network into these groups, plus one group of all other processes.
-    // RENAME Part Partition
-    Part(Vec<NodeSet>),
+    Partition(Vec<NodeSet>),
     /// `oAB`: blocks messages from the first process to the second.
     CutOneWay(NodeId, NodeId),
     /// `kAB`: blocks messages between two processes in both directions.
     CutLink(NodeId, NodeId),
     /// `mAB`: heals the link between two processes in both directions.
-    // RENAME Mend HealLink
-    Mend(NodeId, NodeId),
+    HealLink(NodeId, NodeId),
     /// `h`: heals all links.
     Heal,
     /// `d4711`: drops a message.
@@ -64,8 +61,8 @@ impl Intervention {
     /// Returns true if this intervention blocks or heals links.
     #[must_use]
     pub fn changes_connectivity(&self) -> bool {
-        use Intervention::{CutLink, CutOneWay, Heal, Mend, Part};
-        matches!(self, Part(_) | CutOneWay(..) | CutLink(..) | Mend(..) | Heal)
+        use Intervention::{CutLink, CutOneWay, Heal, HealLink, Partition};
+        matches!(self, Partition(_) | CutOneWay(..) | CutLink(..) | HealLink(..) | Heal)
     }
 
     /// Applies this intervention to the blocked links. Each side of a partition includes the
@@ -76,7 +73,7 @@ impl Intervention {
         with_colocated: impl Fn(NodeSet) -> NodeSet,
     ) {
         match self {
-            Self::Part(groups) => {
+            Self::Partition(groups) => {
                 groups.iter().for_each(|&group| blocked.partition(with_colocated(group)));
             }
             Self::CutOneWay(from, to) => blocked.block(*from, *to),
@@ -84,7 +81,7 @@ impl Intervention {
                 blocked.block(*a, *b);
                 blocked.block(*b, *a);
             }
-            Self::Mend(a, b) => {
+            Self::HealLink(a, b) => {
                 blocked.unblock(*a, *b);
                 blocked.unblock(*b, *a);
             }
@@ -100,8 +97,7 @@ pub struct Input {
     /// The time of the intervention.
     pub at: Time,
     /// The intervention.
-    // RENAME what intervention
-    pub what: Intervention,
+    pub intervention: Intervention,
 }
 
 /// The naming scheme of a system's processes: servers `A`, `B`, ..., then clients `c1`, `c2`, ...
@@ -164,15 +160,15 @@ impl NodeNames {
             Intervention::Restart { node, wiped: true } => format!("w{}", name(node)),
             Intervention::Pause(node) => format!("z{}", name(node)),
             Intervention::Resume(node) => format!("a{}", name(node)),
-            Intervention::Pace { node, percent } => format!("g{}-{percent}", name(node)),
-            Intervention::Part(groups) => {
+            Intervention::ClockRate { node, percent } => format!("g{}-{percent}", name(node)),
+            Intervention::Partition(groups) => {
                 let group =
                     |set: &NodeSet| set.iter().map(|node| self.name(node)).collect::<String>();
                 format!("p{}", groups.iter().map(group).collect::<Vec<_>>().join("."))
             }
             Intervention::CutOneWay(a, b) => format!("o{}{}", name(a), name(b)),
             Intervention::CutLink(a, b) => format!("k{}{}", name(a), name(b)),
-            Intervention::Mend(a, b) => format!("m{}{}", name(a), name(b)),
+            Intervention::HealLink(a, b) => format!("m{}{}", name(a), name(b)),
             Intervention::Heal => "h".to_owned(),
             Intervention::Drop(id) => format!("d{}", id.0),
             Intervention::Delay { id, by } => format!("l{}-{}", id.0, by.as_us().div_ceil(1_000)),
@@ -203,13 +199,13 @@ impl NodeNames {
             }
             'z' => Intervention::Pause(self.read_node(code, rest)?),
             'a' => Intervention::Resume(self.read_node(code, rest)?),
-            'p' => Intervention::Part(self.read_groups(code, rest)?),
+            'p' => Intervention::Partition(self.read_groups(code, rest)?),
             'o' | 'k' | 'm' => {
                 let (a, b) = self.read_pair(code, rest)?;
                 match kind {
                     'o' => Intervention::CutOneWay(a, b),
                     'k' => Intervention::CutLink(a, b),
-                    _ => Intervention::Mend(a, b),
+                    _ => Intervention::HealLink(a, b),
                 }
             }
             'h' if rest.is_empty() => Intervention::Heal,
@@ -227,7 +223,7 @@ impl NodeNames {
                     (self.read_node(code, node)?, number.parse().map_err(|_| invalid())?);
                 match (kind, u16::try_from(number)) {
                     ('i', _) => Intervention::Command { node, code: number },
-                    (_, Ok(percent @ 10..=1_000)) => Intervention::Pace { node, percent },
+                    (_, Ok(percent @ 10..=1_000)) => Intervention::ClockRate { node, percent },
                     _ => return Err(invalid()),
                 }
             }
@@ -238,7 +234,8 @@ impl NodeNames {
     /// Formats `inputs` as the value of a link's `ev` key.
     #[must_use]
     pub fn write_inputs(self, inputs: &[Input]) -> String {
-        let write_input = |input: &Input| format!("{}@{}", self.write(&input.what), input.at);
+        let write_input =
+            |input: &Input| format!("{}@{}", self.write(&input.intervention), input.at);
         inputs.iter().map(write_input).collect::<Vec<_>>().join(",")
     }
 
@@ -266,7 +263,7 @@ impl NodeNames {
         let no_time = || CodeError::NoTime(item.to_owned());
         let (code, time) = item.rsplit_once('@').ok_or_else(no_time)?;
         let at = read_seconds(time).ok_or_else(no_time)?;
-        Ok(Input { at, what: self.read(code)? })
+        Ok(Input { at, intervention: self.read(code)? })
     }
 
     fn read_node(self, code: &str, text: &str) -> Result<NodeId, CodeError> {

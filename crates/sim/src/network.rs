@@ -178,8 +178,7 @@ impl Network {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LossReason {
     /// The network lost it at random.
-    // RENAME Chance Random
-    Chance,
+    Random,
     /// The link was blocked.
     Cut,
     /// The receiver was down.

@@ -25,8 +25,7 @@ pub struct InFlightMessage<Msg> {
     /// The time of arrival or loss.
     pub due: Time,
     /// The reason why the message will be lost, if that was decided when it was sent.
-    // RENAME doomed loss
-    pub doomed: Option<crate::LossReason>,
+    pub loss: Option<crate::LossReason>,
     /// The payload.
     pub msg: Msg,
 }

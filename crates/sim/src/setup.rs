@@ -14,8 +14,7 @@ pub struct Setup<M: Machine> {
     /// For each process, the process that it is colocated with. A partition never separates the
     /// two, so a client stays with its home replica. The list is empty if no processes are
     /// colocated.
-    // RENAME places colocated_with
-    pub places: Vec<NodeId>,
+    pub colocated_with: Vec<NodeId>,
     /// The seed of all random draws.
     pub seed: u64,
     /// The network.
@@ -42,7 +41,7 @@ impl<M: Machine> Setup<M> {
         Self {
             machine,
             nodes,
-            places: Vec::new(),
+            colocated_with: Vec::new(),
             seed,
             network,
             bottlenecks: Vec::new(),
@@ -69,7 +68,8 @@ impl<M: Machine> Setup<M> {
 
     /// Returns `servers` together with all processes that are colocated with them.
     pub fn with_colocated(&self, servers: NodeSet) -> NodeSet {
-        let colocated = self.places.iter().enumerate().filter(|(_, host)| servers.contains(**host));
+        let colocated =
+            self.colocated_with.iter().enumerate().filter(|(_, host)| servers.contains(**host));
         servers.union(colocated.map(|(node, _)| NodeId(node as u8)).collect())
     }
 }
@@ -80,11 +80,9 @@ pub struct RandomCrashes {
     /// The processes that may crash.
     pub among: NodeSet,
     /// The mean time between two crashes anywhere in the system.
-    // RENAME every mean_interval
-    pub every: Time,
+    pub mean_interval: Time,
     /// The range from which the downtime of a crashed process is drawn.
-    // RENAME down downtime
-    pub down: RangeInclusive<Time>,
+    pub downtime: RangeInclusive<Time>,
 }
 
 /// An intervention that is part of the configuration.
@@ -94,8 +92,7 @@ pub struct PlannedIntervention<M: Machine> {
     pub at: Time,
     /// The function that picks the interventions from the state at that time, for example to crash
     /// the current leader.
-    // RENAME what choose
-    pub what: fn(&World<M>, &Setup<M>) -> Vec<Intervention>,
+    pub choose: fn(&World<M>, &Setup<M>) -> Vec<Intervention>,
 }
 
 /// The resource limits of a run.

@@ -238,10 +238,10 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
 
     /// Adds an intervention at the playhead, after all other events at that time. The rest of the
     /// run must then be recomputed.
-    pub fn intervene(&mut self, what: Intervention) {
+    pub fn intervene(&mut self, intervention: Intervention) {
         let at = self.playhead.now();
         let index = self.setup.inputs.partition_point(|input| input.at <= at);
-        self.setup.inputs.insert(index, Input { at, what });
+        self.setup.inputs.insert(index, Input { at, intervention });
         debug_assert!(self.setup.inputs.is_sorted_by_key(|input| input.at), "inputs are in order");
         self.rerun_from(at);
     }

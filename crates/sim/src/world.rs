@@ -70,12 +70,10 @@ pub enum SimEvent<'a, M: Machine> {
     /// A process was resumed.
     Resumed(NodeId),
     /// The connectivity changed. The field holds the links that are now blocked.
-    // RENAME Rewired ConnectivityChanged
-    Rewired(&'a BlockedLinks),
+    ConnectivityChanged(&'a BlockedLinks),
     /// An intervention had no effect, because its message was not in flight or its process was in
     /// the wrong state.
-    // RENAME Missed Ineffective
-    Missed(&'a Intervention),
+    Ineffective(&'a Intervention),
 }
 
 /// A read-only observer of a run.
@@ -313,7 +311,7 @@ impl<M: Machine> World<M> {
         let node = &mut self.nodes[flight.to.index()];
         let down = matches!(node.state, ProcessState::Down(_)).then_some(LossReason::Down);
         let full = (node.deferred.len() >= setup.limits.backlog).then_some(LossReason::Full);
-        if let Some(loss) = flight.doomed.or(cut).or(down).or(full) {
+        if let Some(loss) = flight.loss.or(cut).or(down).or(full) {
             observer.on_event(self.now, &SimEvent::Lost(&flight, loss));
             return;
         }
@@ -434,7 +432,7 @@ impl<M: Machine> World<M> {
         let nodes = self.nodes.len();
         let delay = setup.network.draw((from, to), nodes, self.now, &mut self.rng);
         let loss_probability = setup.network.loss((from, to), self.now);
-        let lost = self.rng.bernoulli(loss_probability).then_some(LossReason::Chance);
+        let lost = self.rng.bernoulli(loss_probability).then_some(LossReason::Random);
         let bottleneck = setup
             .bottlenecks
             .iter()
@@ -442,11 +440,11 @@ impl<M: Machine> World<M> {
         let (link_delay, dropped) = bottleneck.map_or((Time::ZERO, None), |index| {
             self.bottlenecks[index].enqueue(&setup.bottlenecks[index], self.now, &msg)
         });
-        let doomed =
+        let loss =
             self.blocked.is_blocked(from, to).then_some(LossReason::Cut).or(dropped).or(lost);
-        let propagation = if doomed.is_some() { Time::us(delay.as_us() / 2) } else { delay };
+        let propagation = if loss.is_some() { Time::us(delay.as_us() / 2) } else { delay };
         let total_delay =
-            if doomed == Some(LossReason::Queue) { Time::ZERO } else { link_delay + propagation };
+            if loss == Some(LossReason::Queue) { Time::ZERO } else { link_delay + propagation };
         let id = MsgId(self.next_sequence());
         let flight = InFlightMessage {
             id,
@@ -454,7 +452,7 @@ impl<M: Machine> World<M> {
             to,
             sent: self.now,
             due: self.now + total_delay,
-            doomed,
+            loss,
             msg,
         };
         observer.on_event(self.now, &SimEvent::Sent(&flight));
@@ -548,18 +546,18 @@ impl<M: Machine> World<M> {
         let links_changed = if let Some(planned) = planned {
             self.next_planned += 1;
             let mut links_changed = false;
-            for intervention in (planned.what)(self, setup) {
+            for intervention in (planned.choose)(self, setup) {
                 links_changed |= self.intervene(setup, &intervention, observer);
             }
             links_changed
         } else if let Some(input) = setup.inputs.get(self.next_input) {
             self.next_input += 1;
-            self.intervene(setup, &input.what, observer)
+            self.intervene(setup, &input.intervention, observer)
         } else {
             false
         };
         if links_changed {
-            observer.on_event(self.now, &SimEvent::Rewired(&self.blocked));
+            observer.on_event(self.now, &SimEvent::ConnectivityChanged(&self.blocked));
         }
     }
 }

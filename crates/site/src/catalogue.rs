@@ -37,7 +37,7 @@ pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
     let catalogue = Catalogue {
         figures: ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect(),
         weights: sizes.collect::<Result<_>>()?,
-        stills: defaults.chain(examples).collect(),
+        static_images: defaults.chain(examples).collect(),
         version,
         pinned: dir.join(&release).is_dir().then_some(release),
     };

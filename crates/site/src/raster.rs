@@ -55,8 +55,7 @@ impl Default for Rasterizer {
 
 impl Rasterizer {
     /// Returns the characters that have been drawn as boxes so far, sorted by code point.
-    // RENAME missing_letters missing_characters
-    pub fn missing_letters(&self) -> impl Iterator<Item = char> {
+    pub fn missing_characters(&self) -> impl Iterator<Item = char> {
         self.fonts.missing_characters()
     }
 

@@ -343,8 +343,7 @@ impl Browser {
     /// # Panics
     /// Panics if the browser returns no screenshot.
     #[must_use]
-    // RENAME picture screenshot
-    pub fn picture(&self, whole_page: bool) -> Vec<u8> {
+    pub fn screenshot(&self, whole_page: bool) -> Vec<u8> {
         let mut params = json!({ "format": "png", "captureBeyondViewport": whole_page });
         if whole_page {
             let size = self.devtools("Page.getLayoutMetrics", &json!({}))["cssContentSize"].clone();

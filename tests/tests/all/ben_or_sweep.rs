@@ -28,7 +28,7 @@ impl Observer<BenOr> for Recorder {
                 self.violation =
                     self.violation.or(safety_violations(&self.inputs, decided).first().copied());
             }
-            SimEvent::Noted(_, Note::Began(round)) => self.rounds = self.rounds.max(*round),
+            SimEvent::Noted(_, Note::EnteredRound(round)) => self.rounds = self.rounds.max(*round),
             _ => {}
         }
     }
@@ -46,7 +46,7 @@ fn run(seed: u64, coin: Coin) -> (Recorder, NodeSet) {
     let mut setup = Setup::new(machine, nodes, seed, network);
     for _ in 0..rng.below(u32::from(f) + 1) {
         let (at, node) = (Time::us(u64::from(rng.below(60_000))), NodeId(rng.below(n) as u8));
-        setup.inputs.push(Input { at, what: Intervention::Crash(node) });
+        setup.inputs.push(Input { at, intervention: Intervention::Crash(node) });
     }
     setup.inputs.sort_by_key(|input| input.at);
     setup.limits.events = 3_000;

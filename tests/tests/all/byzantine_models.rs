@@ -27,7 +27,7 @@ fn explore_on(spec: &str, budget: u32, threads: usize) -> Report {
 /// Asserts that a search is complete and finds no violation. Returns the number of states.
 fn count_safe_states(spec: &str) -> u32 {
     let report = explore_on(spec, 5_000_000, 2);
-    assert!(!report.is_cut, "{spec}");
+    assert!(!report.is_incomplete, "{spec}");
     assert_eq!(report.violations.first().map(|violation| &violation.witness), None, "{spec}");
     report.states
 }

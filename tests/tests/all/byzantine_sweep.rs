@@ -93,11 +93,7 @@ fn run<M: CheckedProtocol>(
     let mut rng = Rng::new(seed);
     let inputs: Vec<Bit> = (0..n).map(|_| rng.below(2) as Bit).collect();
     let byzantine = byzantine_support::pick_nodes(faulty, n, &mut rng);
-    let machine = ByzantineSystem {
-        machine: make(inputs.clone(), &mut rng),
-        liars: byzantine,
-        lie: strategy,
-    };
+    let machine = ByzantineSystem { machine: make(inputs.clone(), &mut rng), byzantine, strategy };
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(3) };
     network.unstable = (rng.below(2) == 0).then_some(UnstablePeriod { until: GST, delay });
@@ -161,7 +157,7 @@ fn can_disagree<M: CheckedProtocol>(
     make: impl Fn(Vec<Bit>, &mut Rng) -> M,
 ) -> bool {
     let mut outcomes =
-        (0..1_000).map(|seed| run(n, faulty, (ByzantineStrategy::TwoFaces, seed), &make));
+        (0..1_000).map(|seed| run(n, faulty, (ByzantineStrategy::Equivocation, seed), &make));
     outcomes.any(|outcome| !outcome.agrees() && outcome.violation.is_some())
 }
 
@@ -221,7 +217,7 @@ fn hotstuff_disagrees_with_more_faults_or_smaller_quorums() {
 
 /// Each leader serves four views in a row: three to decide, and one to count the last votes.
 fn chained(inputs: Vec<Bit>, rng: &mut Rng) -> HotStuff {
-    HotStuff { chained: true, tenure: 4, ..hotstuff(inputs, rng) }
+    HotStuff { chained: true, views_per_leader: 4, ..hotstuff(inputs, rng) }
 }
 
 #[test]
@@ -240,7 +236,7 @@ fn chained_hotstuff_disagrees_with_more_faults_or_smaller_quorums() {
 /// four processes is Byzantine, so that never happens.
 #[test]
 fn chained_hotstuff_can_stall_if_the_leader_changes_in_every_view() {
-    let rotating = |inputs, rng: &mut Rng| HotStuff { tenure: 1, ..chained(inputs, rng) };
+    let rotating = |inputs, rng: &mut Rng| HotStuff { views_per_leader: 1, ..chained(inputs, rng) };
     for seed in 0..500 {
         assert!(
             run(4, 0, (STRATEGIES[seed as usize % 5], seed), rotating).terminates(),

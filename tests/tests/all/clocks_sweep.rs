@@ -35,7 +35,7 @@ fn run(seed: u64, max_skew: Time) -> ClockComparison {
 
 /// Returns (all pairs are ordered correctly, some pair is ordered incorrectly).
 fn all_right_and_any_wrong(counts: PairCounts, pairs: u64) -> (bool, bool) {
-    (counts.rightly == pairs, counts.wrongly > 0)
+    (counts.correct == pairs, counts.inverted > 0)
 }
 
 #[test]
@@ -53,8 +53,8 @@ fn only_hybrid_clocks_follow_time_and_only_vector_clocks_never_err() {
         let skewed = run(seed, EVENT_GAP * 20);
         assert_eq!((skewed.vector, skewed.lamport), (vector, lamport), "seed {seed}");
         for (count, counts) in totals.iter_mut().zip([vector, lamport, skewed.hybrid]) {
-            count[0] += counts.rightly;
-            count[1] += counts.wrongly;
+            count[0] += counts.correct;
+            count[1] += counts.inverted;
         }
     }
     let [vector, lamport, hybrid] = totals;
@@ -89,7 +89,7 @@ fn the_converse_of_the_clock_condition_holds_of_vector_clocks_alone() {
     for seed in seeds(500) {
         let (caused, ordered) =
             (causal_pairs(&messages(&mut Rng::new(seed))), run(seed, EVENT_GAP * 20));
-        assert_eq!(ordered.vector, PairCounts { rightly: caused, wrongly: 0 }, "seed {seed}");
-        assert!(ordered.lamport.rightly > caused && ordered.hybrid.rightly > caused, "seed {seed}");
+        assert_eq!(ordered.vector, PairCounts { correct: caused, inverted: 0 }, "seed {seed}");
+        assert!(ordered.lamport.correct > caused && ordered.hybrid.correct > caused, "seed {seed}");
     }
 }

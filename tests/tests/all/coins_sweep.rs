@@ -22,7 +22,7 @@ struct Rounds {
 impl<M: Consensus> Observer<M> for Rounds {
     fn on_event(&mut self, _: Time, event: &SimEvent<'_, M>) {
         match event {
-            SimEvent::Noted(node, Note::Began(round)) => self.current[node.index()] = *round,
+            SimEvent::Noted(node, Note::EnteredRound(round)) => self.current[node.index()] = *round,
             SimEvent::Noted(node, Note::Decided(_)) => {
                 self.decided = self.decided.max(self.current[node.index()]);
             }
@@ -64,7 +64,8 @@ fn local_coins_need_more_rounds_with_more_processes() {
             let network = Network::uniform(Delay::Fixed(STEP));
             let mut setup = Setup::new(LocalCoin::new(inputs(n)), n, seed, network);
             let times = (0..2_000).map(|step| STEP * step);
-            setup.plan = times.map(|at| PlannedIntervention { at, what: delay_messages }).collect();
+            setup.plan =
+                times.map(|at| PlannedIntervention { at, choose: delay_messages }).collect();
             setup
         });
         let expected = LocalCoin::expected_rounds(n);
@@ -119,11 +120,14 @@ fn attacked(bound: bool, coins: u64) -> Setup<ByzantineSystem<CommonCoin>> {
         withheld.map(|index| Intervention::Delay { id: ids[index], by: STEP }).collect()
     }
     let machine = CommonCoin { bound, ..CommonCoin::new(vec![1, 1, 1, 0], coins) };
-    let system =
-        ByzantineSystem { machine, liars: NodeSet::first(1), lie: ByzantineStrategy::TwoFaces };
+    let system = ByzantineSystem {
+        machine,
+        byzantine: NodeSet::first(1),
+        strategy: ByzantineStrategy::Equivocation,
+    };
     let mut setup = Setup::new(system, 4, 0, Network::uniform(Delay::Fixed(STEP)));
     setup.plan =
-        (0..100).map(|step| PlannedIntervention { at: STEP * step, what: adversary }).collect();
+        (0..100).map(|step| PlannedIntervention { at: STEP * step, choose: adversary }).collect();
     setup
 }
 
@@ -145,8 +149,11 @@ fn an_adversary_stalls_a_common_coin_only_without_binding() {
 fn rabin_takes_three_rounds_on_average() {
     assert_geometric_rounds(|coins| {
         let machine = Rabin { inputs: (0..11).map(|node| Bit::from(node < 8)).collect(), coins };
-        let system =
-            ByzantineSystem { machine, liars: NodeSet::first(1), lie: ByzantineStrategy::TwoFaces };
+        let system = ByzantineSystem {
+            machine,
+            byzantine: NodeSet::first(1),
+            strategy: ByzantineStrategy::Equivocation,
+        };
         Setup::new(system, 11, coins, Network::uniform(Delay::Uniform(STEP / 10, STEP)))
     });
 }

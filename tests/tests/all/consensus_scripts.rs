@@ -189,7 +189,7 @@ impl Scriptable for TwoPhaseCommit {
 
     fn timer(name: &str) -> Option<two_phase_commit::Timer> {
         match name {
-            "deadline" => Some(two_phase_commit::Timer::Patience),
+            "deadline" => Some(two_phase_commit::Timer::VoteTimeout),
             "retry" => Some(two_phase_commit::Timer::Retry),
             _ => None,
         }

@@ -79,16 +79,16 @@ fn with_random_faults<M: Consensus>(machine: M, rng: &mut Rng, seed: u64) -> Set
     let mut setup = Setup::new(machine, nodes, seed, network);
     setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
-        every: Time::ms(u64::from(100 + rng.below(1_000))),
-        down: Time::ms(10)..=Time::ms(900),
+        mean_interval: Time::ms(u64::from(100 + rng.below(1_000))),
+        downtime: Time::ms(10)..=Time::ms(900),
     });
-    setup.plan = vec![PlannedIntervention { at: GST, what: |_, _| vec![Intervention::Heal] }];
+    setup.plan = vec![PlannedIntervention { at: GST, choose: |_, _| vec![Intervention::Heal] }];
     for turn in 1..6 {
         let node = NodeId(rng.below(nodes as u32) as u8);
-        let what = Intervention::Part(vec![[node].into_iter().collect()]);
-        setup.inputs.push(Input { at: Time::ms(500 * turn), what });
+        let what = Intervention::Partition(vec![[node].into_iter().collect()]);
+        setup.inputs.push(Input { at: Time::ms(500 * turn), intervention: what });
         let at = Time::ms(500 * turn + u64::from(rng.below(400)));
-        setup.inputs.push(Input { at, what: Intervention::Heal });
+        setup.inputs.push(Input { at, intervention: Intervention::Heal });
     }
     setup
 }
@@ -151,7 +151,7 @@ fn paxos_with_a_leader_decides_after_gst() {
         setup.machine.nacks = true;
         let (beat, timeout) = (Time::ms(50), Time::ms(u64::from(80 + rng.below(100))));
         setup.machine.proposers =
-            Proposers::Leader(Detector::Heartbeats { beat, patience: timeout });
+            Proposers::Leader(Detector::Heartbeats { interval: beat, timeout: timeout });
         let (recorder, up) = Recorder::run(&setup);
         assert_eq!(recorder.violation, None, "seed {seed}: {:?}", recorder.decided);
         if 2 * up.len() > setup.nodes {
@@ -211,9 +211,9 @@ fn lost_disks_make_paxos_disagree() {
         for turn in 1..20 {
             let node = NodeId(rng.below(setup.nodes as u32) as u8);
             let at = Time::ms(turn * 100 + u64::from(rng.below(100)));
-            setup.inputs.push(Input { at, what: Intervention::Crash(node) });
+            setup.inputs.push(Input { at, intervention: Intervention::Crash(node) });
             let what = Intervention::Restart { node, wiped: true };
-            setup.inputs.push(Input { at: at + Time::ms(1), what });
+            setup.inputs.push(Input { at: at + Time::ms(1), intervention: what });
         }
         setup.inputs.sort_by_key(|input| input.at);
         violations +=
@@ -232,10 +232,10 @@ fn naive(rule: Rule, seed: u64) -> (Recorder, NodeSet) {
         // The process crashes before it receives anything. Its own messages still arrive, unless
         // the partition below drops them, as if it had crashed before sending.
         let node = NodeId(rng.below(4) as u8);
-        setup.inputs = vec![Input { at: Time::us(1), what: Intervention::Crash(node) }];
+        setup.inputs = vec![Input { at: Time::us(1), intervention: Intervention::Crash(node) }];
         if seed.is_multiple_of(4) {
-            let partition = Intervention::Part(vec![[node].into_iter().collect()]);
-            setup.inputs.push(Input { at: Time::us(2), what: partition });
+            let partition = Intervention::Partition(vec![[node].into_iter().collect()]);
+            setup.inputs.push(Input { at: Time::us(2), intervention: partition });
         }
     }
     Recorder::run(&setup)
@@ -278,7 +278,7 @@ fn chandra_toueg(seed: u64, crash_at_most: usize) -> Setup<ChandraToueg> {
     let mut rng = Rng::new(seed);
     let nodes = [3, 4, 5, 7][rng.below(4) as usize];
     let (beat, timeout) = (Time::ms(50), Time::ms(u64::from(60 + rng.below(200))));
-    let detector = Detector::Heartbeats { beat, patience: timeout };
+    let detector = Detector::Heartbeats { interval: beat, timeout: timeout };
     let machine = ChandraToueg { inputs: inputs(&mut rng, nodes), detector };
     let slowest = Time::ms(u64::from(5 + rng.below(400)));
     let network = Network::uniform(Delay::Uniform(Time::ms(1), slowest));
@@ -288,11 +288,11 @@ fn chandra_toueg(seed: u64, crash_at_most: usize) -> Setup<ChandraToueg> {
         let (node, target) = (random_node(&mut rng), random_node(&mut rng));
         let code = [detector::suspect(target), detector::trust(target)][rng.below(2) as usize];
         let at = Time::ms(u64::from(rng.below(3_000)));
-        setup.inputs.push(Input { at, what: Intervention::Command { node, code } });
+        setup.inputs.push(Input { at, intervention: Intervention::Command { node, code } });
     }
     for _ in 0..rng.below(crash_at_most as u32 + 1) {
         let at = Time::ms(u64::from(rng.below(600)));
-        setup.inputs.push(Input { at, what: Intervention::Crash(random_node(&mut rng)) });
+        setup.inputs.push(Input { at, intervention: Intervention::Crash(random_node(&mut rng)) });
     }
     setup.inputs.sort_by_key(|input| input.at);
     setup
@@ -331,11 +331,11 @@ fn heartbeats_are_eventually_perfect() {
     }
     for seed in 0..40 {
         let (beat, timeout) = (Time::ms(50), Time::ms(60));
-        let detector = Detector::Heartbeats { beat, patience: timeout };
+        let detector = Detector::Heartbeats { interval: beat, timeout: timeout };
         let machine = ChandraToueg { inputs: vec![1, 0, 0, 1], detector };
         let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(400)));
         let mut setup = Setup::new(machine, 4, seed, network);
-        setup.inputs = vec![Input { at: Time::s(2), what: Intervention::Crash(NodeId(0)) }];
+        setup.inputs = vec![Input { at: Time::s(2), intervention: Intervention::Crash(NodeId(0)) }];
         let mut suspicions = FalseSuspicions::default();
         let mut world = World::new(&setup, &mut suspicions);
         world.run(&setup, Time::s(60), &mut suspicions);
@@ -361,12 +361,12 @@ fn chandra_toueg_blocks_without_a_majority() {
     for seed in seeds(300) {
         let mut setup = chandra_toueg(seed, 0);
         let crashed = NodeSet::first(setup.nodes.div_ceil(2));
-        let crash = |node| Input { at: Time::us(1), what: Intervention::Crash(node) };
+        let crash = |node| Input { at: Time::us(1), intervention: Intervention::Crash(node) };
         setup.inputs.splice(0..0, crashed.iter().map(crash));
         // The partition drops the messages that the crashed processes had already sent.
         setup.inputs.insert(
             crashed.len(),
-            Input { at: Time::us(2), what: Intervention::Part(vec![crashed]) },
+            Input { at: Time::us(2), intervention: Intervention::Partition(vec![crashed]) },
         );
         let (recorder, _) = Recorder::run(&setup);
         assert_eq!(recorder.decided, vec![None; setup.nodes], "seed {seed}");
@@ -486,7 +486,7 @@ fn two_phase_commit_is_atomic() {
         let votes = (0..2 + rng.below(4)).map(|_| Bit::from(rng.below(8) > 0)).collect::<Vec<_>>();
         let all_vote_yes = !votes.contains(&0);
         let mut machine = TwoPhaseCommit::new(votes);
-        machine.patience = Time::ms(u64::from(100 + rng.below(900)));
+        machine.vote_timeout = Time::ms(u64::from(100 + rng.below(900)));
         let nodes = machine.processes();
         let mut setup = with_random_faults(machine, &mut rng, seed);
         setup.nodes = nodes;

@@ -36,7 +36,7 @@ fn replayed(link: &str) -> String {
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let verdicts = figure.report().verdicts.into_iter().map(|verdict| {
-        let status = match verdict.standing {
+        let status = match verdict.status {
             VerdictStatus::Holds => "holds",
             VerdictStatus::Violated => "violated",
             VerdictStatus::Unknown => "unknown",

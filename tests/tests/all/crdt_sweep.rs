@@ -72,8 +72,9 @@ fn with_faults<M: Machine>(machine: M, seed: u64) -> Setup<M> {
     let mut network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(40)));
     (network.loss, network.duplication) = (Ratio::percent(20), Ratio::percent(20));
     let mut setup = Setup::new(machine, 5, seed, network);
-    let down = Time::ms(5)..=Time::ms(30);
-    setup.crashes = Some(RandomCrashes { among: NodeSet::first(5), every: Time::ms(150), down });
+    let downtime = Time::ms(5)..=Time::ms(30);
+    setup.crashes =
+        Some(RandomCrashes { among: NodeSet::first(5), mean_interval: Time::ms(150), downtime });
     setup
 }
 
@@ -81,7 +82,7 @@ fn with_faults<M: Machine>(machine: M, seed: u64) -> Setup<M> {
 type PayloadOf<M> = fn(&<M as Machine>::State) -> &Message;
 
 fn run(data: &CrdtValue, joins: bool, seed: u64) -> (bool, bool) {
-    run_machine(replicated(5, data, joins), |state| &state.has, seed)
+    run_machine(replicated(5, data, joins), |state| &state.replica, seed)
 }
 
 /// Returns (every live replica ended with all 15 updates, two replicas with the same updates ever
@@ -118,7 +119,11 @@ fn replicas_diverge_without_a_join() {
 #[test]
 fn operations_converge_if_each_is_applied_once() {
     let run = |data, once, seed| {
-        run_machine(OperationBasedCrdt(replicated(5, data, once)), |state| &state.replica.has, seed)
+        run_machine(
+            OperationBasedCrdt(replicated(5, data, once)),
+            |state| &state.replica.replica,
+            seed,
+        )
     };
     let types = types();
     for (data, seed) in types.iter().flat_map(|data| (0..100).map(move |seed| (data, seed))) {
@@ -173,13 +178,13 @@ fn converges_in_every_order<M: Machine<Timer = ()>>(machine: &M, payload: Payloa
 fn every_order_of_delivery_duplication_and_loss_converges() {
     for data in &types() {
         let machine = replicated(3, data, true);
-        assert!(converges_in_every_order(&machine, |state| &state.has), "{data:?}");
+        assert!(converges_in_every_order(&machine, |state| &state.replica), "{data:?}");
         assert!(
-            converges_in_every_order(&OperationBasedCrdt(machine), |state| &state.replica.has),
+            converges_in_every_order(&OperationBasedCrdt(machine), |state| &state.replica.replica),
             "{data:?}"
         );
     }
-    assert!(!converges_in_every_order(&replicated(3, &types()[0], false), |state| &state.has));
+    assert!(!converges_in_every_order(&replicated(3, &types()[0], false), |state| &state.replica));
 }
 
 #[test]

@@ -126,12 +126,12 @@ fn setup(store: &Dynamo, seed: u64) -> Setup<System<Dynamo>> {
     network.duplication = Ratio::percent(rng.below(8));
     let mut setup = Setup::new(machine, workload.processes(), seed, network);
     let home = |node| if node < servers { NodeId(node) } else { workload.home(NodeId(node)) };
-    setup.places = (0..servers + CLIENTS).map(home).collect();
+    setup.colocated_with = (0..servers + CLIENTS).map(home).collect();
     setup.inputs = faults(servers, &mut rng);
     for number in 0..60 {
         let node = NodeId(servers + (number % CLIENTS));
-        let what = Intervention::Command { node, code: rng.below(2 * u32::from(KEYS)) };
-        setup.inputs.push(Input { at: rng.time(&(Time::ZERO..=FAULTS_END)), what });
+        let intervention = Intervention::Command { node, code: rng.below(2 * u32::from(KEYS)) };
+        setup.inputs.push(Input { at: rng.time(&(Time::ZERO..=FAULTS_END)), intervention });
     }
     setup.inputs.sort_by_key(|input| input.at);
     setup
@@ -140,11 +140,11 @@ fn setup(store: &Dynamo, seed: u64) -> Setup<System<Dynamo>> {
 /// Returns random partitions and crashes that are all over by [`FAULTS_END`].
 fn faults(servers: u8, rng: &mut Rng) -> Vec<Input> {
     let mut inputs = Vec::new();
-    let mut add = |at, what| inputs.push(Input { at, what });
+    let mut add = |at, intervention| inputs.push(Input { at, intervention });
     let random_server = |rng: &mut Rng| NodeId(rng.below(servers.into()) as u8);
     for _ in 0..rng.below(3) {
         let group: NodeSet = (0..1 + rng.below(2)).map(|_| random_server(rng)).collect();
-        add(rng.time(&(Time::ZERO..=FAULTS_END)), Intervention::Part(vec![group]));
+        add(rng.time(&(Time::ZERO..=FAULTS_END)), Intervention::Partition(vec![group]));
         add(rng.time(&(Time::ZERO..=FAULTS_END)), Intervention::Heal);
     }
     for _ in 0..rng.below(4) {
@@ -270,7 +270,7 @@ fn is_linearizable(store: &Dynamo, seed: u64, fault_free: bool) -> bool {
     let mut setup = setup(store, seed);
     if fault_free {
         setup.network.loss = Ratio::ZERO;
-        setup.inputs.retain(|input| matches!(input.what, Intervention::Command { .. }));
+        setup.inputs.retain(|input| matches!(input.intervention, Intervention::Command { .. }));
     }
     match check::check_linearizability(
         Register::default(),
@@ -316,7 +316,7 @@ fn overlapping_quorums_are_not_linearizable() {
 /// Makes the selected servers lose their disks whenever they restart before [`FAULTS_END`].
 fn wipe(setup: &mut Setup<System<Dynamo>>, is_wiped: impl Fn(NodeId) -> bool) {
     for input in &mut setup.inputs {
-        if let Intervention::Restart { node, wiped } = &mut input.what {
+        if let Intervention::Restart { node, wiped } = &mut input.intervention {
             *wiped = input.at < FAULTS_END && is_wiped(*node);
         }
     }

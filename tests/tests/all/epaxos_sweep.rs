@@ -40,8 +40,8 @@ impl Observer<System<EPaxos>> for Recorder {
             SimEvent::Noted(_, Note::Server(note)) => match note {
                 epaxos::Note::Committed { fast: true, .. } => self.fast += 1,
                 epaxos::Note::Committed { fast: false, .. } => self.slow += 1,
-                epaxos::Note::ProposesAnew(_) => self.reproposed += 1,
-                epaxos::Note::Recovers(_) => {}
+                epaxos::Note::Reproposed(_) => self.reproposed += 1,
+                epaxos::Note::StartedRecovery(_) => {}
             },
             _ => {}
         }
@@ -65,13 +65,13 @@ fn setup(servers: u8, seed: u64) -> Setup<System<EPaxos>> {
     let home = |node| if node < servers { NodeId(node) } else { workload.home(NodeId(node)) };
     let homes = (0..nodes as u8).map(home).collect();
     let timeout = Time::ms(150)..=Time::ms(400);
-    let server = EPaxos { patience: timeout, ..EPaxos::new(servers) };
+    let server = EPaxos { recovery_timeout: timeout, ..EPaxos::new(servers) };
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
-    setup.places = homes;
+    setup.colocated_with = homes;
     setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
-        every: Time::ms(u64::from(300 + rng.below(2_000))),
-        down: Time::ms(20)..=Time::ms(900),
+        mean_interval: Time::ms(u64::from(300 + rng.below(2_000))),
+        downtime: Time::ms(20)..=Time::ms(900),
     });
     setup.inputs = faults::link_faults(&mut rng, servers, FAULTS_END);
     setup
@@ -89,7 +89,7 @@ fn run(setup: &Setup<System<EPaxos>>) -> (Recorder, Option<String>) {
         Process::Client(_) => None,
     };
     let states: Vec<Option<&State>> = (0..setup.machine.server.servers).map(server).collect();
-    (recorder, invariants::ALL.into_iter().find_map(|invariant| (invariant.falls)(&states)))
+    (recorder, invariants::ALL.into_iter().find_map(|invariant| (invariant.check)(&states)))
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn lost_disks_make_servers_disagree() {
             let (node, at) = (NodeId(turn % 3), Time::ms(200 * u64::from(turn)));
             let restart = Intervention::Restart { node, wiped: true };
             let events = [(at, Intervention::Crash(node)), (at + Time::ms(5), restart)];
-            setup.inputs.extend(events.map(|(at, what)| Input { at, what }));
+            setup.inputs.extend(events.map(|(at, intervention)| Input { at, intervention }));
         }
         run(&setup).1.is_some()
     };

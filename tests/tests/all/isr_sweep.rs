@@ -71,20 +71,21 @@ fn run(server: IsrLog, seed: u64, wiped: Option<NodeId>) -> Finished {
     };
     let nodes = workload.processes();
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
-    setup.places = (0..nodes as u8).map(|node| NodeId(node % servers)).collect();
+    setup.colocated_with = (0..nodes as u8).map(|node| NodeId(node % servers)).collect();
     setup.crashes = (rng.below(3) > 0).then(|| RandomCrashes {
         among: NodeSet::first(servers.into()),
-        every: Time::ms(u64::from(600 + rng.below(3_000))),
-        down: Time::ms(10)..=Time::ms(800),
+        mean_interval: Time::ms(u64::from(600 + rng.below(3_000))),
+        downtime: Time::ms(10)..=Time::ms(800),
     });
     setup.inputs = faults::link_faults(&mut rng, servers, FAULTS_END);
     if let Some(node) = wiped {
         let at = Time::ms(u64::from(1_000 + rng.below(6_000)));
         let restart_at = at + Time::ms(u64::from(1 + rng.below(600)));
-        setup.inputs.push(Input { at, what: Intervention::Crash(node) });
-        setup
-            .inputs
-            .push(Input { at: restart_at, what: Intervention::Restart { node, wiped: true } });
+        setup.inputs.push(Input { at, intervention: Intervention::Crash(node) });
+        setup.inputs.push(Input {
+            at: restart_at,
+            intervention: Intervention::Restart { node, wiped: true },
+        });
         setup.inputs.sort_by_key(|input| input.at);
     }
     let mut recorder = Recorder::default();

@@ -31,11 +31,11 @@ impl Observer<System<LazyReplication>> for Recorder {
 
 /// Runs with message loss, partitions, crashes and clock offsets within the declared uncertainty.
 /// Returns the id and the explanation of each violation.
-fn violations(without: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> {
+fn violations(disabled: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> {
     let mut rng = Rng::new(seed);
-    let life = Some(Time::ms(u64::from(100 + rng.below(400)))).filter(|_| rng.below(2) == 0);
+    let ttl = Some(Time::ms(u64::from(100 + rng.below(400)))).filter(|_| rng.below(2) == 0);
     let server =
-        LazyReplication { without, life, exchange: Time::ms(100), ..LazyReplication::new(4) };
+        LazyReplication { disabled, ttl, exchange: Time::ms(100), ..LazyReplication::new(4) };
     let workload = Workload {
         keys: 3,
         read_share: Ratio::percent(30),
@@ -54,16 +54,17 @@ fn violations(without: Option<Mechanism>, seed: u64) -> Vec<(&'static str, Strin
         ..Clock::default()
     };
     setup.clocks = (0..4).map(|_| clock()).collect();
-    let down = Time::ms(50)..=Time::ms(200);
-    setup.crashes = Some(RandomCrashes { among: NodeSet::first(4), every: Time::ms(700), down });
-    let partition = Intervention::Part(vec![[NodeId(3)].into_iter().collect()]);
+    let downtime = Time::ms(50)..=Time::ms(200);
+    setup.crashes =
+        Some(RandomCrashes { among: NodeSet::first(4), mean_interval: Time::ms(700), downtime });
+    let partition = Intervention::Partition(vec![[NodeId(3)].into_iter().collect()]);
     let faults = [
         (500, partition.clone()),
         (900, Intervention::Heal),
         (1_400, partition),
         (1_800, Intervention::Heal),
     ];
-    setup.inputs = faults.map(|(ms, what)| Input { at: Time::ms(ms), what }).into();
+    setup.inputs = faults.map(|(ms, intervention)| Input { at: Time::ms(ms), intervention }).into();
     let mut recorder = Recorder { lazy: server, ghost: Ghost::default(), violations: Vec::new() };
     let mut world = World::new(&setup, &mut recorder);
     world.run(&setup, Time::ms(2_500), &mut recorder);

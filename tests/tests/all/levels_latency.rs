@@ -82,17 +82,17 @@ fn every_levels_latency_matches_its_closed_form() {
         Level::Log,
     ];
     for leader in (0..SERVERS).map(NodeId) {
-        for (level, acknowledged) in all
+        for (level, write_concern) in all
             .into_iter()
             .flat_map(|level| [(level, WriteConcern::ByMajority), (level, WriteConcern::ByLeader)])
         {
             let levels =
-                Levels { leader, acknowledged, ..Levels::new(SERVERS, Time::ms(236), level) };
+                Levels { leader, write_concern, ..Levels::new(SERVERS, Time::ms(236), level) };
             let recorder = run(&levels);
             for home in (0..SERVERS).map(NodeId) {
                 let expected = levels.latency(home, &round_trip);
                 let [reads, writes] = &recorder.latencies[home.index()];
-                let context = format!("{level:?}, {acknowledged:?}, led by {leader}, at {home}");
+                let context = format!("{level:?}, {write_concern:?}, led by {leader}, at {home}");
                 assert!(reads.len() > 5 && writes.len() > 5, "{context}: too few operations");
                 assert!(
                     reads.iter().all(|&latency| latency == expected.read),

@@ -108,15 +108,15 @@ fn setup(server: &Levels, seed: u64) -> Setup<System<Levels>> {
     let home = |node| if node < SERVERS { NodeId(node) } else { workload.home(NodeId(node)) };
     let homes = (0..SERVERS + CLIENTS).map(home).collect::<Vec<_>>();
     let mut setup = Setup::new(System { server, workload }, homes.len(), seed, network);
-    setup.places = homes;
+    setup.colocated_with = homes;
     setup.crashes = (rng.below(3) > 0).then(|| RandomCrashes {
         among: NodeSet::first(SERVERS.into()),
-        every: Time::ms(u64::from(600 + rng.below(3_000))),
-        down: Time::ms(50)..=Time::ms(800),
+        mean_interval: Time::ms(u64::from(600 + rng.below(3_000))),
+        downtime: Time::ms(50)..=Time::ms(800),
     });
     setup.inputs = faults::link_faults(&mut rng, SERVERS, FAULTS_END);
     setup.plan = (1..4)
-        .map(|n| PlannedIntervention { at: Time::s(2 * n), what: isolate_the_leader })
+        .map(|n| PlannedIntervention { at: Time::s(2 * n), choose: isolate_the_leader })
         .collect();
     setup
 }
@@ -134,7 +134,7 @@ fn isolate_the_leader(
     world: &World<System<Levels>>,
     _: &Setup<System<Levels>>,
 ) -> Vec<Intervention> {
-    let isolate = |leader| Intervention::Part(vec![[leader].into_iter().collect()]);
+    let isolate = |leader| Intervention::Partition(vec![[leader].into_iter().collect()]);
     [Intervention::Heal].into_iter().chain(leader(world).map(isolate)).collect()
 }
 
@@ -207,7 +207,7 @@ guarantee_tests! {
 #[test]
 fn small_write_quorums_lose_nothing_and_hold_leases() {
     let mut levels = store(Level::Lease);
-    levels.raft.fewer = 1;
+    levels.raft.quorum_reduction = 1;
     for seed in seeds(500) {
         let (_, recorder) = run(&setup(&levels, seed));
         assert!(
@@ -264,7 +264,7 @@ fn each_level_violates_guarantees_that_it_does_not_offer() {
 #[test]
 fn writes_acknowledged_by_the_leader_alone_can_be_lost() {
     for level in [Level::Primary, Level::Log] {
-        let early = Levels { acknowledged: WriteConcern::ByLeader, ..store(level) };
+        let early = Levels { write_concern: WriteConcern::ByLeader, ..store(level) };
         assert!(can_violate(&early, |recorder| recorder.lost() == 0), "{level:?} loses nothing");
     }
 }
@@ -305,8 +305,8 @@ fn pausing(levels: &Levels, seed: u64) -> Setup<System<Levels>> {
     };
     let turns = (1..4).flat_map(|n| {
         [
-            PlannedIntervention { at: Time::s(2 * n), what: pause },
-            PlannedIntervention { at: Time::ms(2_000 * n + 1_500), what: resume },
+            PlannedIntervention { at: Time::s(2 * n), choose: pause },
+            PlannedIntervention { at: Time::ms(2_000 * n + 1_500), choose: resume },
         ]
     });
     setup.plan = turns.collect();

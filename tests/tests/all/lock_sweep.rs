@@ -27,11 +27,11 @@ struct Recorder {
 impl Observer<System<Lock>> for Recorder {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<Lock>>) {
         match event {
-            SimEvent::Noted(_, Note::Server(lock::Note::Relies(token))) => {
+            SimEvent::Noted(_, Note::Server(lock::Note::StartedRelying(token))) => {
                 (self.holders, self.grants) = (self.holders + 1, *token);
                 self.max_holders = self.max_holders.max(self.holders);
             }
-            SimEvent::Noted(_, Note::Server(lock::Note::Stops(_))) => self.holders -= 1,
+            SimEvent::Noted(_, Note::Server(lock::Note::StoppedRelying(_))) => self.holders -= 1,
             SimEvent::Noted(_, Note::Client(note)) => self.clients.note(at, note),
             _ => {}
         }
@@ -67,7 +67,7 @@ fn near_drift_limit(seed: u64, scale_ppm: u64) -> Setup<System<Lock>> {
     let nodes = workload.processes();
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
     setup.clocks = [slow, slow, slow, fast].map(clock).into();
-    setup.inputs = vec![Input { at, what: link_failure }];
+    setup.inputs = vec![Input { at, intervention: link_failure }];
     setup
 }
 
@@ -115,16 +115,16 @@ fn with_faults(fencing: bool, seed: u64) -> Setup<System<Lock>> {
         .collect();
     setup.crashes = (rng.below(2) == 0).then(|| RandomCrashes {
         among: NodeSet::first(usize::from(REPLICAS) + 2),
-        every: Time::s(2),
-        down: Time::ms(50)..=Time::ms(800),
+        mean_interval: Time::s(2),
+        downtime: Time::ms(50)..=Time::ms(800),
     });
     setup.inputs = faults::link_faults(&mut rng, REPLICAS + 2, Time::s(8));
     for turn in 0..6 {
         let node = NodeId(rng.below(REPLICAS.into()) as u8);
         let at = Time::ms(1_000 * turn + u64::from(rng.below(900)));
         let resumed = at + Time::ms(u64::from(500 + rng.below(1_500)));
-        setup.inputs.push(Input { at, what: Intervention::Pause(node) });
-        setup.inputs.push(Input { at: resumed, what: Intervention::Resume(node) });
+        setup.inputs.push(Input { at, intervention: Intervention::Pause(node) });
+        setup.inputs.push(Input { at: resumed, intervention: Intervention::Resume(node) });
     }
     if fencing {
         setup.inputs.extend(recalls(&mut rng, &setup.machine.server));
@@ -137,7 +137,7 @@ fn with_faults(fencing: bool, seed: u64) -> Setup<System<Lock>> {
 fn recalls(rng: &mut Rng, server: &Lock) -> Vec<Input> {
     let what = Intervention::Command { node: server.service(), code: 0 };
     let at = |turn: u64| Time::ms(1_000 * turn + u64::from(rng.below(900)));
-    (0..8).map(at).map(|at| Input { at, what: what.clone() }).collect()
+    (0..8).map(at).map(|at| Input { at, intervention: what.clone() }).collect()
 }
 
 /// Returns (the history is linearizable, the number of successful operations).

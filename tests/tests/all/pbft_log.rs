@@ -72,8 +72,7 @@ fn run_with(
     let mut network = Network::uniform(Delay::Uniform(Time::ms(100), Time::s(1)));
     let delay = Delay::Exponential { floor: Time::ms(100), mean: Time::s(2) };
     network.unstable = Some(UnstablePeriod { until: Time::s(60), delay });
-    let mut setup =
-        Setup::new(ByzantineSystem { machine, liars: byzantine, lie: strategy }, n, seed, network);
+    let mut setup = Setup::new(ByzantineSystem { machine, byzantine, strategy }, n, seed, network);
     byzantine_support::delay_late_senders(&mut setup, Time::s(10));
     let mut recorder = Recorder { byzantine, ..Recorder::default() };
     let mut world = World::new(&setup, &mut recorder);
@@ -129,7 +128,7 @@ fn logs_agree_and_complete_with_the_view_timer_of_the_paper() {
 #[test]
 fn logs_diverge_with_one_more_byzantine_node_or_one_replica_fewer() {
     for (n, faulty) in [(4, 2), (3, 1)] {
-        let mut runs = (0..500).map(|seed| run(n, faulty, (ByzantineStrategy::TwoFaces, seed)));
+        let mut runs = (0..500).map(|seed| run(n, faulty, (ByzantineStrategy::Equivocation, seed)));
         assert!(
             runs.any(|recorder| recorder.diverged && recorder.violation.is_some()),
             "{faulty} of {n}"
@@ -233,18 +232,15 @@ fn the_layers_diagram_reports_the_logs_metrics_and_verdicts() {
         figure.report()
     };
     let report = at_end("f=0&n=7&requests=5");
-    let amount = |id: &str| report.readout.iter().find(|metric| metric.id == id).expect(id).amount;
+    let amount = |id: &str| report.metrics.iter().find(|metric| metric.id == id).expect(id).amount;
     let expected = [546.0, 546.0, 5.0, 0.0].map(figure::metric::Amount::new);
     assert_eq!(["messages", "usual", "checkpoint", "logged"].map(amount), expected);
     assert!(
-        at_end("requests=6")
-            .verdicts
-            .iter()
-            .all(|verdict| verdict.standing == VerdictStatus::Holds)
+        at_end("requests=6").verdicts.iter().all(|verdict| verdict.status == VerdictStatus::Holds)
     );
     let split = &at_end("requests=6&quorum=small").verdicts[0];
     assert!(
-        split.standing == VerdictStatus::Violated && split.why.contains("request #1"),
+        split.status == VerdictStatus::Violated && split.explanation.contains("request #1"),
         "{split:?}"
     );
 }

@@ -106,11 +106,11 @@ fn with_faults(read: ReadMode, seed: u64) -> Setup<System<Pnuts>> {
     let workload = workload(Pace::Closed { think: Time::ms(1)..=Time::ms(40) });
     let nodes = workload.processes();
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
-    setup.places = (0..nodes as u8).map(|node| NodeId(node % SERVERS)).collect();
+    setup.colocated_with = (0..nodes as u8).map(|node| NodeId(node % SERVERS)).collect();
     setup.crashes = (rng.below(3) > 0).then(|| RandomCrashes {
         among: NodeSet::first(SERVERS.into()),
-        every: Time::ms(u64::from(600 + rng.below(3_000))),
-        down: Time::ms(50)..=Time::ms(800),
+        mean_interval: Time::ms(u64::from(600 + rng.below(3_000))),
+        downtime: Time::ms(50)..=Time::ms(800),
     });
     setup.inputs = faults::link_faults(&mut rng, SERVERS, FAULTS_END);
     setup
@@ -190,7 +190,7 @@ fn fault_free(server: Pnuts, inputs: Vec<Input>) -> Setup<System<Pnuts>> {
     network.delays = links.map(|(a, b)| Delay::Fixed(round_trip(a, b) / 2)).collect();
     network.kinds = (0..(nodes * nodes) as u8).collect();
     let mut setup = Setup::new(System { server, workload }, nodes, 1, network);
-    setup.places = (0..nodes as u8).map(|node| NodeId(node % SERVERS)).collect();
+    setup.colocated_with = (0..nodes as u8).map(|node| NodeId(node % SERVERS)).collect();
     setup.inputs = inputs;
     setup
 }
@@ -201,7 +201,7 @@ fn round_trip(a: NodeId, b: NodeId) -> Time {
 
 /// Makes a client invoke an operation. The code is `2 * key` to read and `2 * key + 1` to write.
 fn request(at: Time, home: u8, code: u32) -> Input {
-    Input { at, what: Intervention::Command { node: NodeId(SERVERS + home), code } }
+    Input { at, intervention: Intervention::Command { node: NodeId(SERVERS + home), code } }
 }
 
 #[test]
@@ -223,7 +223,10 @@ fn a_record_moves_to_where_it_is_written() {
 fn a_client_partitioned_from_the_master_can_read_but_not_write() {
     let inputs = vec![
         request(Time::s(1), 0, 1),
-        Input { at: Time::s(2), what: Intervention::Part(vec![[NodeId(3)].into_iter().collect()]) },
+        Input {
+            at: Time::s(2),
+            intervention: Intervention::Partition(vec![[NodeId(3)].into_iter().collect()]),
+        },
         request(Time::s(4), 3, 1),
         request(Time::s(5), 3, 0),
         request(Time::s(6), 0, 1),

@@ -25,7 +25,10 @@ fn invariants_hold_and_every_history_is_linearizable() {
     for seed in seeds(2_000) {
         let run = simulate(&setup(seed));
         if let Some(violation) = run.violations.first() {
-            panic!("seed {seed}: {} is violated: {}", violation.invariant.name, violation.why);
+            panic!(
+                "seed {seed}: {} is violated: {}",
+                violation.invariant.name, violation.explanation
+            );
         }
         assert_eq!(run.status(), Status::Holds, "seed {seed}: {:?}", run.checker.violations());
         let last = run.last_success;
@@ -41,7 +44,10 @@ fn membership_changes_and_transfers_keep_every_invariant() {
         administer_at_random(&mut setup, seed);
         let run = simulate(&setup);
         if let Some(violation) = run.violations.first() {
-            panic!("seed {seed}: {} is violated: {}", violation.invariant.name, violation.why);
+            panic!(
+                "seed {seed}: {} is violated: {}",
+                violation.invariant.name, violation.explanation
+            );
         }
         assert_eq!(run.status(), Status::Holds, "seed {seed}: {:?}", run.checker.violations());
         let last = run.last_success;
@@ -57,7 +63,7 @@ fn administer_at_random(setup: &mut Setup<System<Raft>>, seed: u64) {
     use AdminAction::{AddLearner, Promote, Remove, TransferLeadership};
     let mut rng = Rng::new(!seed);
     let (servers, raft) = (setup.machine.workload.servers, setup.machine.server.clone());
-    let raft = Raft { fewer: 0, check_quorum: rng.below(4) > 0, ..raft };
+    let raft = Raft { quorum_reduction: 0, check_quorum: rng.below(4) > 0, ..raft };
     setup.machine.server = raft.with_administration(rng.below(3) as u8);
     let mut at = Time::ZERO;
     while at < END {
@@ -65,7 +71,8 @@ fn administer_at_random(setup: &mut Setup<System<Raft>>, seed: u64) {
         let actions = [AddLearner, AddLearner, Promote, Promote, Remove, TransferLeadership];
         let action = if at < FAULTS_END { actions[rng.below(6) as usize] } else { AddLearner };
         let code = AdminRequest { action, server: NodeId(rng.below(servers.into()) as u8) }.code();
-        let send = |node| Input { at, what: Intervention::Command { node: NodeId(node), code } };
+        let send =
+            |node| Input { at, intervention: Intervention::Command { node: NodeId(node), code } };
         setup.inputs.extend((0..servers).map(send));
     }
     setup.inputs.sort_by_key(|input| input.at);
@@ -81,9 +88,10 @@ fn lost_disks_violate_invariants() {
         setup.crashes = None;
         wipe_disks(&mut setup, seed);
         for violation in simulate(&setup).violations {
-            let blames_disk =
-                ["lost its disk", "forgot it"].iter().any(|why| violation.why.contains(why));
-            assert!(blames_disk, "seed {seed}: {}", violation.why);
+            let blames_disk = ["lost its disk", "forgot it"]
+                .iter()
+                .any(|why| violation.explanation.contains(why));
+            assert!(blames_disk, "seed {seed}: {}", violation.explanation);
             *violations.entry(violation.invariant.id).or_default() += 1;
         }
     }
@@ -97,7 +105,7 @@ fn setup(seed: u64) -> Setup<System<Raft>> {
     let servers = [3, 5, 5, 7][rng.below(4) as usize];
     let mut raft = Raft::new(servers);
     // Commit quorums may be smaller than a majority. Election quorums are then larger.
-    raft.fewer = rng.below(u32::from(servers) / 2) as u8;
+    raft.quorum_reduction = rng.below(u32::from(servers) / 2) as u8;
     raft.pre_vote = rng.below(2) == 0;
     raft.log_kept = [4, 16, 64][rng.below(3) as usize];
     raft.batch = [1, 3, 64][rng.below(3) as usize];
@@ -124,15 +132,15 @@ fn setup(seed: u64) -> Setup<System<Raft>> {
     };
     let homes = (0..nodes).map(home).collect();
     let mut setup = Setup::new(System { server: raft, workload }, nodes, seed, network);
-    setup.places = homes;
+    setup.colocated_with = homes;
     setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
-        every: Time::ms(u64::from(400 + rng.below(3_000))),
-        down: Time::ms(50)..=Time::ms(800),
+        mean_interval: Time::ms(u64::from(400 + rng.below(3_000))),
+        downtime: Time::ms(50)..=Time::ms(800),
     });
     setup.inputs = random_faults(&mut rng, servers);
     let isolations =
-        (1..4).map(|n| PlannedIntervention { at: Time::s(2 * n), what: isolate_the_leader });
+        (1..4).map(|n| PlannedIntervention { at: Time::s(2 * n), choose: isolate_the_leader });
     setup.plan = isolations.collect();
     setup
 }
@@ -144,26 +152,27 @@ fn random_faults(rng: &mut Rng, servers: u8) -> Vec<Input> {
     loop {
         at += Time::ms(u64::from(200 + rng.below(1_500)));
         if at >= FAULTS_END {
-            inputs.push(Input { at: FAULTS_END, what: Intervention::Heal });
+            inputs.push(Input { at: FAULTS_END, intervention: Intervention::Heal });
             inputs.sort_by_key(|input| input.at);
             return inputs;
         }
         if rng.below(3) > 0 {
-            inputs.push(Input { at, what: Intervention::Heal });
+            inputs.push(Input { at, intervention: Intervention::Heal });
         }
         let mut random_server = || NodeId(rng.below(u32::from(servers)) as u8);
         let (a, b, c) = (random_server(), random_server(), random_server());
         let what = match rng.below(5) {
-            0 => Intervention::Part(vec![[a].into_iter().collect()]),
-            1 => Intervention::Part(vec![[a, b, c].into_iter().collect()]),
+            0 => Intervention::Partition(vec![[a].into_iter().collect()]),
+            1 => Intervention::Partition(vec![[a, b, c].into_iter().collect()]),
             2 => Intervention::CutOneWay(a, b),
             3 => {
-                inputs.push(Input { at: at + Time::ms(600), what: Intervention::Resume(a) });
+                inputs
+                    .push(Input { at: at + Time::ms(600), intervention: Intervention::Resume(a) });
                 Intervention::Pause(a)
             }
             _ => Intervention::CutLink(a, c),
         };
-        inputs.push(Input { at, what });
+        inputs.push(Input { at, intervention: what });
     }
 }
 
@@ -177,7 +186,7 @@ fn isolate_the_leader(
         _ => false,
     };
     let leader = (0..setup.machine.workload.servers).map(NodeId).find(is_leader);
-    let isolate = |leader| Intervention::Part(vec![[leader].into_iter().collect()]);
+    let isolate = |leader| Intervention::Partition(vec![[leader].into_iter().collect()]);
     [Intervention::Heal].into_iter().chain(leader.map(isolate)).collect()
 }
 
@@ -187,9 +196,9 @@ fn wipe_disks(setup: &mut Setup<System<Raft>>, seed: u64) {
     for turn in 1..40 {
         let node = NodeId(rng.below(u32::from(setup.machine.workload.servers)) as u8);
         let at = Time::ms(turn * 200 + u64::from(rng.below(200)));
-        setup.inputs.push(Input { at, what: Intervention::Crash(node) });
+        setup.inputs.push(Input { at, intervention: Intervention::Crash(node) });
         let what = Intervention::Restart { node, wiped: true };
-        setup.inputs.push(Input { at: at + Time::ms(5), what });
+        setup.inputs.push(Input { at: at + Time::ms(5), intervention: what });
     }
     setup.inputs.sort_by_key(|input| input.at);
 }

@@ -41,7 +41,7 @@ impl Observer<System<Abd>> for Recorder {
             |invariant: &&Invariant| !self.violations.iter().any(|(id, _)| *id == invariant.id);
         let remaining = invariants::ALL.into_iter().filter(still_holds);
         let violations = remaining
-            .filter_map(|invariant| Some((invariant.id, (invariant.falls)(abd, &states)?)));
+            .filter_map(|invariant| Some((invariant.id, (invariant.check)(abd, &states)?)));
         let violations: Vec<_> = violations.collect();
         self.violations.extend(violations);
     }
@@ -71,11 +71,11 @@ fn setup(abd: &Abd, seed: u64) -> Setup<System<Abd>> {
     let home = |node| if node < abd.servers { NodeId(node) } else { workload.home(NodeId(node)) };
     let homes = (0..nodes as u8).map(home).collect();
     let mut setup = Setup::new(System { server: abd.clone(), workload }, nodes, seed, network);
-    setup.places = homes;
+    setup.colocated_with = homes;
     setup.crashes = (rng.below(3) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
-        every: Time::ms(u64::from(200 + rng.below(2_000))),
-        down: Time::ms(20)..=Time::ms(600),
+        mean_interval: Time::ms(u64::from(200 + rng.below(2_000))),
+        downtime: Time::ms(20)..=Time::ms(600),
     });
     setup.inputs = faults::link_faults(&mut rng, abd.servers, FAULTS_END);
     setup
@@ -119,7 +119,7 @@ fn the_register_is_atomic_whatever_the_faults() {
             abd = Abd::new(servers);
         }
         abd.writer = (rng.below(2) == 0).then_some(NodeId(0));
-        abd.write_back = [WriteBack::Unstored, WriteBack::Always][rng.below(2) as usize];
+        abd.write_back = [WriteBack::UnlessStored, WriteBack::Always][rng.below(2) as usize];
         let recorder = run(&setup(&abd, seed));
         assert_eq!(recorder.violations, [], "seed {seed}: {abd:?}");
         assert!(recorder.clients.is_linearizable(), "seed {seed}: {abd:?}");
@@ -176,7 +176,7 @@ fn disjoint_quorums_violate_linearizability() {
 #[ignore = "slow: cargo xtask test"]
 fn masking_quorums_tolerate_exactly_f_byzantine_servers() {
     let last_nodes = |count: usize| NodeSet::first(5).minus(NodeSet::first(5 - count));
-    let masking = |count| Abd { liars: last_nodes(count), tolerates: 1, ..quorums(5, 4, 4) };
+    let masking = |count| Abd { byzantine: last_nodes(count), tolerates: 1, ..quorums(5, 4, 4) };
     assert_eq!(count_violations(&masking(1), 400), (0, vec![]));
     let (nonlinearizable, violations) = count_violations(&masking(2), 100);
     assert!(
@@ -184,7 +184,7 @@ fn masking_quorums_tolerate_exactly_f_byzantine_servers() {
         "{nonlinearizable} {violations:?}"
     );
     let (nonlinearizable, violations) =
-        count_violations(&Abd { liars: last_nodes(1), ..Abd::new(5) }, 100);
+        count_violations(&Abd { byzantine: last_nodes(1), ..Abd::new(5) }, 100);
     assert!(
         nonlinearizable > 50 && violations.contains(&"nothing-forged"),
         "{nonlinearizable} {violations:?}"

@@ -8,7 +8,7 @@ fn explore(spec: &str) -> (u32, String) {
     let mut exploration = models::start(spec, 5_000_000).expect("a model");
     while exploration.work(1 << 16) == Progress::Working {}
     let report = exploration.report();
-    assert!(!report.is_cut, "{spec}: stopped after {} states", report.states);
+    assert!(!report.is_incomplete, "{spec}: stopped after {} states", report.states);
     let violated = report.violations.iter().map(|violation| violation.property.as_str());
     (report.states, violated.collect::<Vec<_>>().join(", "))
 }

@@ -71,7 +71,7 @@ where
 
     fn timer(&self, _: NodeId, name: &str) -> Option<Timer<S::Timer>> {
         match name {
-            "deadline" => Some(Timer::Client(ClientTimer::Patience)),
+            "deadline" => Some(Timer::Client(ClientTimer::Timeout)),
             name => S::timer(name).map(Timer::Server),
         }
     }
@@ -140,7 +140,7 @@ impl Scriptable for Raft {
                 None if *arg == "pre-vote" => raft.pre_vote = true,
                 None if *arg == "no-check-quorum" => raft.check_quorum = false,
                 None if *arg == "no-membership-rule" => {
-                    raft.without = Some(raft::Mechanism::CommitBeforeChange);
+                    raft.disabled = Some(raft::Mechanism::CommitBeforeChange);
                 }
                 _ => return Err(format!("unknown argument: {arg}")),
             }
@@ -196,7 +196,7 @@ impl Scriptable for Raft {
         let violations = ghost.observe_at(at, &servers);
         let lines = violations
             .iter()
-            .map(|found| format!("{} is violated: {}", found.invariant.name, found.why));
+            .map(|found| format!("{} is violated: {}", found.invariant.name, found.explanation));
         lines.reduce(|all, line| format!("{all}\n  ! {line}"))
     }
 }
@@ -261,7 +261,7 @@ impl Scriptable for Abd {
                 Some(("r", n)) => abd.reads = QuorumSystem::at_least(number(n)?, abd.servers),
                 Some(("w", n)) => abd.writes = QuorumSystem::at_least(number(n)?, abd.servers),
                 Some(("tolerates", f)) => abd.tolerates = number(f)?,
-                Some(("byzantine", n)) => abd.liars = NodeSet::from_iter([NodeId(number(n)?)]),
+                Some(("byzantine", n)) => abd.byzantine = NodeSet::from_iter([NodeId(number(n)?)]),
                 None if *arg == "no-write-back" => abd.write_back = WriteBack::Never,
                 None if *arg == "single-writer" => abd.writer = Some(NodeId(0)),
                 _ => return Err(format!("unknown argument: {arg}")),
@@ -288,7 +288,7 @@ impl Scriptable for Abd {
         let invariants = register::invariants::ALL.into_iter();
         let mut unreported = invariants.filter(|invariant| !reported.contains(&invariant.id));
         let (invariant, why) = unreported
-            .find_map(|invariant| Some((invariant, (invariant.falls)(self, servers)?)))?;
+            .find_map(|invariant| Some((invariant, (invariant.check)(self, servers)?)))?;
         reported.push(invariant.id);
         Some(format!("{} is violated: {why}", invariant.name))
     }
@@ -305,7 +305,7 @@ impl Scriptable for EPaxos {
     }
 
     fn timer(name: &str) -> Option<epaxos::Timer> {
-        (name == "stuck").then_some(epaxos::Timer::Stuck(0))
+        (name == "stuck").then_some(epaxos::Timer::Recovery(0))
     }
 
     fn format_server(state: &epaxos::State) -> String {
@@ -318,7 +318,7 @@ impl Scriptable for EPaxos {
         _: NodeId,
         servers: &[Option<&epaxos::State>],
     ) -> Option<String> {
-        epaxos::invariants::ALL.into_iter().find_map(|invariant| (invariant.falls)(servers))
+        epaxos::invariants::ALL.into_iter().find_map(|invariant| (invariant.check)(servers))
     }
 }
 
@@ -339,7 +339,7 @@ impl Scriptable for Levels {
         for arg in args {
             match *arg {
                 "clients-move" => server.clients_move = true,
-                "by-leader" => server.acknowledged = WriteConcern::ByLeader,
+                "by-leader" => server.write_concern = WriteConcern::ByLeader,
                 _ => return Err(format!("unknown argument: {arg}")),
             }
         }
@@ -348,7 +348,7 @@ impl Scriptable for Levels {
 
     fn timer(name: &str) -> Option<levels::Timer> {
         match name {
-            "how-far" => Some(levels::Timer::HowFar),
+            "how-far" => Some(levels::Timer::CommitPoll),
             name => <Raft as Scriptable>::timer(name).map(levels::Timer::Raft),
         }
     }
@@ -419,7 +419,7 @@ impl Scriptable for Lock {
 
     fn timer(name: &str) -> Option<lock::Timer> {
         match name {
-            "beat" => Some(lock::Timer::Beat),
+            "beat" => Some(lock::Timer::Tick),
             "end" => Some(lock::Timer::End),
             _ => None,
         }

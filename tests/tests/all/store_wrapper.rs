@@ -20,9 +20,12 @@ fn hash<S: Server>(server: S, seed: u64) -> u64 {
     (network.loss, network.duplication) = (Ratio::percent(3), Ratio::percent(3));
     let nodes = workload.processes();
     let mut setup = Setup::new(System { server, workload }, nodes, seed, network);
-    let down = Time::ms(50)..=Time::ms(200);
-    setup.crashes =
-        Some(RandomCrashes { among: NodeSet::first(nodes), every: Time::ms(500), down });
+    let downtime = Time::ms(50)..=Time::ms(200);
+    setup.crashes = Some(RandomCrashes {
+        among: NodeSet::first(nodes),
+        mean_interval: Time::ms(500),
+        downtime,
+    });
     let link_failure = Intervention::CutLink(NodeId(0), NodeId(1));
     let wipe = Intervention::Restart { node: NodeId(2), wiped: true };
     let faults = [
@@ -31,7 +34,7 @@ fn hash<S: Server>(server: S, seed: u64) -> u64 {
         (3, link_failure),
         (4, Intervention::Heal),
     ];
-    setup.inputs = faults.map(|(s, what)| Input { at: Time::s(s), what }).into();
+    setup.inputs = faults.map(|(s, intervention)| Input { at: Time::s(s), intervention }).into();
     let mut world = World::new(&setup, &mut ());
     world.run(&setup, Time::s(6), &mut ());
     assert!(world.events() > 1_000, "{} events", world.events());

@@ -38,9 +38,9 @@ impl ScriptAdapter for TxnAdapter {
         Some(match name {
             "election" => Timer::Raft(protocols::store::raft::Timer::Election),
             "retry" => Timer::Retry,
-            "past" => Timer::Past,
+            "past" => Timer::CommitWait,
             "close" => Timer::Close,
-            "deadline" => Timer::Patience,
+            "deadline" => Timer::ClientTimeout,
             _ => return None,
         })
     }
@@ -87,7 +87,7 @@ impl ScriptAdapter for TxnAdapter {
             Some(format!(
                 "{} is violated: {}",
                 invariant.name,
-                (invariant.falls)(stepped, &servers)?
+                (invariant.check)(stepped, &servers)?
             ))
         };
         invariants::ALL.iter().find_map(check)

@@ -86,11 +86,11 @@ fn with_faults(seed: u64, clocks: Clocks) -> Setup<Transactions> {
     network.duplication = Ratio::percent(rng.below(4));
     let mut setup = Setup::new(machine.clone(), nodes, seed, network);
     setup.clocks = (0..nodes).map(|_| skewed_clock(&mut rng, 10)).collect();
-    setup.places = machine.region_representatives();
+    setup.colocated_with = machine.region_representatives();
     setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
-        every: Time::ms(u64::from(400 + rng.below(3_000))),
-        down: Time::ms(50)..=Time::ms(800),
+        mean_interval: Time::ms(u64::from(400 + rng.below(3_000))),
+        downtime: Time::ms(50)..=Time::ms(800),
     });
     setup.inputs = random_faults(&mut rng, machine.servers());
     setup
@@ -110,7 +110,7 @@ fn skewed_clock(rng: &mut Rng, ms: i64) -> Clock {
 
 /// Returns random partitions, link failures and pauses, all of which heal.
 fn random_faults(rng: &mut Rng, servers: u8) -> Vec<Input> {
-    let mut inputs = vec![Input { at: FAULTS_END, what: Intervention::Heal }];
+    let mut inputs = vec![Input { at: FAULTS_END, intervention: Intervention::Heal }];
     let mut at = Time::ZERO;
     loop {
         at += Time::ms(u64::from(300 + rng.below(2_000)));
@@ -121,16 +121,17 @@ fn random_faults(rng: &mut Rng, servers: u8) -> Vec<Input> {
         let mut random_server = || NodeId(rng.below(u32::from(servers)) as u8);
         let (a, b) = (random_server(), random_server());
         let what = match rng.below(4) {
-            0 => Intervention::Part(vec![[a].into_iter().collect()]),
+            0 => Intervention::Partition(vec![[a].into_iter().collect()]),
             1 => Intervention::CutOneWay(a, b),
             2 => {
-                inputs.push(Input { at: at + Time::ms(600), what: Intervention::Resume(a) });
+                inputs
+                    .push(Input { at: at + Time::ms(600), intervention: Intervention::Resume(a) });
                 Intervention::Pause(a)
             }
             _ => Intervention::CutLink(a, b),
         };
-        inputs.push(Input { at, what });
-        inputs.push(Input { at: at + Time::ms(900), what: Intervention::Heal });
+        inputs.push(Input { at, intervention: what });
+        inputs.push(Input { at: at + Time::ms(900), intervention: Intervention::Heal });
     }
 }
 
@@ -178,8 +179,8 @@ fn latencies_match_the_closed_forms() {
         let codes = [0x8180, 0xc1c0];
         let commands = codes.map(|code| Intervention::Command { node: NodeId(8), code });
         setup.inputs = vec![
-            Input { at: Time::s(2), what: commands[0].clone() },
-            Input { at: Time::s(3), what: commands[1].clone() },
+            Input { at: Time::s(2), intervention: commands[0].clone() },
+            Input { at: Time::s(3), intervention: commands[1].clone() },
         ];
         let (_, recorder) = run(&setup, Time::s(4));
         let elapsed =
@@ -273,8 +274,8 @@ fn hybrid_clocks_preserve_causal_order_but_not_real_time_order() {
     setup.network.kinds[6 * 10 + 4] = setup.network.delays.len() as u8;
     setup.network.delays.push(Delay::Fixed(Time::ms(150)));
     let request = |ms: u64, node, code| {
-        let what = Intervention::Command { node: NodeId(node), code };
-        Input { at: Time::ms(2_000 + ms), what }
+        let intervention = Intervention::Command { node: NodeId(node), code };
+        Input { at: Time::ms(2_000 + ms), intervention }
     };
     // A snapshot of k0 and k1, a write of k0, then one of k1, and a snapshot of k0.
     setup.inputs = vec![
@@ -313,7 +314,7 @@ fn two_phase_commit_waits_for_a_lost_coordinator() {
     }
     let crash_time = world.now();
     let coordinator = [0, 1, 2].map(NodeId);
-    let input = |at, what| Input { at, what };
+    let input = |at, intervention| Input { at, intervention };
     let crashes = coordinator.map(|node| input(crash_time, Intervention::Crash(node)));
     let restart = |node| input(Time::s(8), Intervention::Restart { node, wiped: false });
     setup.inputs = crashes.into_iter().chain(coordinator.map(restart)).collect();

@@ -6,7 +6,7 @@ use crate::host_page::open_in_column;
 use serde_json::json;
 use std::fs;
 use std::sync::OnceLock;
-use suite::book::{BuiltBook, VISIT, folder};
+use suite::book::{BuiltBook, LOAD_ALL_FIGURES, folder};
 use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme};
 use xtask::server::Server;
 
@@ -182,8 +182,8 @@ fn a_book_has_live_figures_with_scripts_and_static_images_without_them() {
 fn a_whole_chapter_runs_from_one_module_within_its_budget() {
     let (book, server) = chapter();
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    browser.open(&book.whole());
-    browser.run_async(VISIT, &[]);
+    browser.open(&book.single_page_url());
+    browser.run_async(LOAD_ALL_FIGURES, &[]);
     let overflowing = "return [...document.querySelectorAll('[slot=poster]')].filter(still => still.checkVisibility() \
                        && still.getBoundingClientRect().bottom > still.parentNode.getBoundingClientRect().bottom).length";
     assert_eq!(browser.run(overflowing, &[]), 0, "static images cover the text after them");

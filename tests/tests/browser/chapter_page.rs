@@ -4,7 +4,7 @@ use crate::reader::strings;
 use flate2::{Compression, read::GzEncoder};
 use std::path::Path;
 use std::{fs, io};
-use suite::book::VISIT;
+use suite::book::LOAD_ALL_FIGURES;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 
@@ -35,7 +35,7 @@ fn the_first_screen_loads_no_module_and_the_whole_page_is_within_its_budget() {
     let fetched = |name: &str| server.served().iter().any(|file| file.ends_with(name));
     assert_eq!(["bivalent.js", "catalogue.json", "all_bg.wasm"].map(fetched), [true, false, false]);
 
-    browser.run_async(VISIT, &[]);
+    browser.run_async(LOAD_ALL_FIGURES, &[]);
     let idle = "return [...document.querySelectorAll('bivalent-figure')]
         .filter((it) => !it.figure?.player || it.matches('.static')).map((it) => it.src)";
     assert_eq!(strings(&browser.run(idle, &[])), [""; 0], "these figures are not live");
@@ -55,7 +55,7 @@ fn the_text_stays_in_place_when_the_figures_load() {
             "await customElements.whenDefined('bivalent-figure');
              const figures = [...document.querySelectorAll('bivalent-figure')];
              const before = figures.map((it) => it.offsetHeight);
-             {VISIT}
+             {LOAD_ALL_FIGURES}
              return figures.filter((it, at) => Math.abs(it.offsetHeight - before[at]) > 2)
                  .map((it) => it.src)"
         );
@@ -70,7 +70,7 @@ fn the_text_stays_in_place_when_the_figures_load() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn no_picture_is_stretched_after_it_was_resized_out_of_view() {
     let browser = open(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
-    browser.run_async(VISIT, &[]);
+    browser.run_async(LOAD_ALL_FIGURES, &[]);
     browser.run("document.querySelector('main').style.maxWidth = '400px'", &[]);
     let stretched = "const frame = () => new Promise(requestAnimationFrame), stretched = [];
         await frame(), await frame();

@@ -4,7 +4,7 @@ use crate::reader::Reader;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-use suite::book::VISIT;
+use suite::book::LOAD_ALL_FIGURES;
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 use xtask::site::tested_draft;
@@ -56,7 +56,7 @@ impl Visit {
         for page in ["incidents/", "tours/", "chapter/", "docs/", "docs/links/", "read/"] {
             self.open(page, "h1");
         }
-        self.reader.run_async(VISIT, &[]);
+        self.reader.run_async(LOAD_ALL_FIGURES, &[]);
         self.wait_for_element("canvas", "reading the chapter");
     }
 

@@ -3,7 +3,7 @@
 use crate::static_host::{LIVE, StaticHost, wait_until_stored};
 use serde_json::json;
 use std::fs;
-use suite::book::VISIT;
+use suite::book::LOAD_ALL_FIGURES;
 use suite::browser::{Browser, Capability, Screen, Theme};
 
 #[test]
@@ -21,7 +21,7 @@ fn after_one_visit_to_the_chapter_every_page_opens_without_a_network() {
     }
     for page in ["read/", "incidents/kafka-2013/"] {
         browser.open(&format!("{}{page}", host.url));
-        browser.run_async(VISIT, &[]);
+        browser.run_async(LOAD_ALL_FIGURES, &[]);
         let failures = "const figures = [...document.querySelectorAll('bivalent-figure')];
             const images = [...document.querySelectorAll('bivalent-figure img')];
             const stored = await Promise.all(images.map(async (it) => (await fetch(it.src)).ok));

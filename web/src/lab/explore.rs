@@ -61,7 +61,7 @@ impl Exploring {
     pub fn work(&mut self, steps: u32) -> Result<JsValue, JsError> {
         let exploration = self.current_exploration()?;
         let done = exploration.work(steps) == Progress::Done;
-        Ok(to_js(&WorkStatus { far: exploration.stats(), done }))
+        Ok(to_js(&WorkStatus { stats: exploration.stats(), done }))
     }
 
     /// Returns the results so far, as `bivalent explore --json` prints them. `seconds` is the
@@ -97,7 +97,7 @@ fn field_message(error: &SpecError) -> String {
         SpecError::Value(_, spec, value) => {
             format!("{}: {value:?} is not one of {}", spec.id, models::allowed_values(spec))
         }
-        SpecError::Together(_, reason) => (*reason).to_owned(),
-        SpecError::Model(_) | SpecError::Key(..) | SpecError::Twice(..) => error.to_string(),
+        SpecError::Conflict(_, reason) => (*reason).to_owned(),
+        SpecError::Model(_) | SpecError::Key(..) | SpecError::Duplicate(..) => error.to_string(),
     }
 }

@@ -130,7 +130,7 @@ impl Whole {
     /// # Errors
     /// Fails if the format is unknown, or if the browser cannot allocate the file.
     pub fn history(&self, form: &str) -> Result<Blob, JsError> {
-        let format = find_format(&history::FORMS, form)?;
+        let format = find_format(&history::FORMATS, form)?;
         lines_to_blob(|line| history::write(&self.figure.history(), format, line))
     }
 
@@ -139,7 +139,7 @@ impl Whole {
     /// # Errors
     /// Fails if the format is unknown, or if the browser cannot allocate the file.
     pub fn trace(&self, form: &str) -> Result<Blob, JsError> {
-        let format = find_format(&trace::FORMS, form)?;
+        let format = find_format(&trace::FORMATS, form)?;
         lines_to_blob(|line| trace::write(self.figure.as_ref(), format, line))
     }
 }

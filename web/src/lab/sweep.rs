@@ -126,7 +126,7 @@ impl Sweep {
                 return Err(plan_mismatch());
             }
             let (setting, _) = plan.setting_and_seed(index);
-            let (values, verdicts) = (setting.readout.len(), setting.verdicts.len());
+            let (values, verdicts) = (setting.metrics.len(), setting.verdicts.len());
             let (values, rest) = rest.split_at_checked(values).ok_or_else(plan_mismatch)?;
             let (verdicts, rest) = rest.split_at_checked(verdicts).ok_or_else(plan_mismatch)?;
             self.incomplete += u32::from(*complete == 0.0);
@@ -178,10 +178,10 @@ impl Sweep {
     /// Plots a metric's mean, or the share of runs in which a verdict holds, as inline SVG.
     ///
     /// # Errors
-    /// Fails in the same cases as [`Sweep::rows`], or if `of` cannot be plotted.
-    pub fn plot(&self, of: &str, worst: &str, width: f32) -> Result<String, JsError> {
+    /// Fails in the same cases as [`Sweep::rows`], or if `quantity` cannot be plotted.
+    pub fn plot(&self, quantity: &str, worst: &str, width: f32) -> Result<String, JsError> {
         self.with_rows(worst, |_, plan, rows| {
-            let scene = sweep::plot(plan, rows, PlotOptions { of, width })?;
+            let scene = sweep::plot(plan, rows, PlotOptions { quantity, width })?;
             let options = svg::Options { theme: Coloring::Auto, ..svg::Options::default() };
             Ok(svg::to_svg(&scene, &options))
         })
@@ -193,13 +193,13 @@ impl Sweep {
     /// Fails in the same cases as [`Sweep::plot`].
     pub fn picture(
         &self,
-        of: &str,
+        quantity: &str,
         worst: &str,
         width: f32,
         dark: bool,
     ) -> Result<String, JsError> {
         self.with_rows(worst, |_, plan, rows| {
-            let scene = sweep::plot(plan, rows, PlotOptions { of, width })?;
+            let scene = sweep::plot(plan, rows, PlotOptions { quantity, width })?;
             let theme = if dark { Coloring::Dark } else { Coloring::Light };
             let (title, description) = ("Sweep", &*plan.command());
             Ok(svg::to_svg(&scene, &svg::Options { theme, title, description, standalone: true }))
@@ -213,7 +213,7 @@ impl Sweep {
         format: impl FnOnce(&ResultOptions, &Plan, &[Row<'_>]) -> Result<T, sweep::Error>,
     ) -> Result<T, JsError> {
         let plan = self.current_plan()?;
-        let options = ResultOptions { readout: None, worst: Some(WorstCriterion::parse(worst)) };
+        let options = ResultOptions { metrics: None, worst: Some(WorstCriterion::parse(worst)) };
         options.check(plan)?;
         let rows = options.rows(plan, &self.outcomes)?;
         Ok(format(&options, plan, &rows)?)

@@ -21,17 +21,15 @@ pub type MessageTimes = (NodeId, NodeId, Time, Option<Time>);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PairCounts {
     /// Pairs ordered as in real time.
-    // RENAME rightly correct
-    pub rightly: u64,
+    pub correct: u64,
     /// Pairs ordered contrary to real time.
-    // RENAME wrongly inverted
-    pub wrongly: u64,
+    pub inverted: u64,
 }
 
 impl PairCounts {
     fn count(&mut self, order: Ordering) {
-        self.rightly += u64::from(order.is_lt());
-        self.wrongly += u64::from(order.is_gt());
+        self.correct += u64::from(order.is_lt());
+        self.inverted += u64::from(order.is_gt());
     }
 }
 
@@ -138,8 +136,8 @@ mod tests {
     const B: NodeId = NodeId(1);
     const C: NodeId = NodeId(2);
 
-    fn counts(rightly: u64, wrongly: u64) -> PairCounts {
-        PairCounts { rightly, wrongly }
+    fn counts(correct: u64, inverted: u64) -> PairCounts {
+        PairCounts { correct, inverted }
     }
 
     #[test]

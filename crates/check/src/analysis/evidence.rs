@@ -25,8 +25,7 @@ pub enum Event {
     Granted(Epoch, NodeId, NodeId),
     /// A newly elected leader requests a lease. The lease is valid while the given number of
     /// followers promise not to vote.
-    // RENAME Asked Requested
-    Asked(Epoch, u8),
+    Requested(Epoch, u8),
     /// A follower promises not to vote.
     Promised(Epoch, NodeId),
     /// A follower's promise expires.
@@ -38,11 +37,9 @@ pub enum Event {
     /// The lease ends early, because its holder returned it on request.
     Returned(Epoch),
     /// The holder starts to rely on the lease.
-    // RENAME Relies StartedRelying
-    Relies(Epoch),
+    StartedRelying(Epoch),
     /// The holder stops relying on the lease.
-    // RENAME Stops StoppedRelying
-    Stops(Epoch),
+    StoppedRelying(Epoch),
     /// An action that requires the lease takes effect.
     Acted(Epoch, Action),
     /// A resource rejects an action, because it has seen a later epoch.
@@ -55,8 +52,7 @@ pub enum Event {
     /// A majority has acknowledged that it stored a write of the given leader.
     Stored(NodeId),
     /// A process has not heard from the leader within its timeout, and stops trusting it.
-    // RENAME Doubted Suspected
-    Doubted(NodeId),
+    Suspected(NodeId),
 }
 
 /// An action that a process took on the basis of evidence.
@@ -65,8 +61,7 @@ pub struct Action {
     /// The kind of action.
     pub kind: ActionKind,
     /// The client and the number of the operation that the action served, if any.
-    // RENAME of operation
-    pub of: Option<(NodeId, u32)>,
+    pub operation: Option<(NodeId, u32)>,
     /// True if the action took place at the resource that all holders share, and false if it was
     /// local to the holder.
     pub shared: bool,
@@ -101,15 +96,13 @@ pub struct Evidence {
     /// The kind of evidence.
     pub kind: EvidenceKind,
     /// The holder.
-    // RENAME about holder
-    pub about: NodeId,
+    pub holder: NodeId,
     /// The issuer, or `None` if the issuer is a majority.
     pub by: Option<NodeId>,
     /// The fencing token or term.
     pub epoch: Epoch,
     /// The time of the grant.
-    // RENAME made granted_at
-    pub made: Time,
+    pub granted_at: Time,
     /// The time of the last renewal, or of the grant if there was no renewal.
     pub renewed: Time,
     /// The end time and the final state, if the evidence has ended.
@@ -134,8 +127,7 @@ impl Evidence {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reliance {
     /// The index of the evidence in [`Ledger::evidence`].
-    // RENAME on evidence
-    pub on: usize,
+    pub evidence: usize,
     /// The start of the interval.
     pub from: Time,
     /// The time of the holder's first action, or [`Time::MAX`] if it has not acted.
@@ -150,8 +142,7 @@ pub struct ActionRecord {
     /// The time at which the action took effect.
     pub at: Time,
     /// The index of the evidence in [`Ledger::evidence`].
-    // RENAME on evidence
-    pub on: usize,
+    pub evidence: usize,
     /// The action.
     pub act: Action,
     /// The time since the evidence ended. It is `None` if the evidence was still valid, or if a
@@ -165,28 +156,22 @@ pub struct Ledger {
     /// Leases and votes, in the order in which they were granted.
     pub evidence: Vec<Evidence>,
     /// The intervals in which holders relied on evidence.
-    // RENAME relied reliances
-    pub relied: Vec<Reliance>,
+    pub reliances: Vec<Reliance>,
     /// The time of each renewal, and the index of the renewed lease.
     pub renewals: Vec<(Time, usize)>,
     /// The actions, in chronological order.
-    // RENAME acts actions
-    pub acts: Vec<ActionRecord>,
+    pub actions: Vec<ActionRecord>,
     /// The time and epoch of each action that a resource rejected.
     pub refused: Vec<(Time, Epoch)>,
     /// The first time at which two processes relied on leases at once, and the two leases.
-    // RENAME both first_overlap
-    pub both: Option<(Time, [Evidence; 2])>,
+    pub first_overlap: Option<(Time, [Evidence; 2])>,
     /// The first time at which the shared resource accepted an action under an older lease after
     /// one under a newer lease. The epochs are the newer one, then the older one.
-    // RENAME backwards first_epoch_inversion
-    pub backwards: Option<(Time, [Epoch; 2])>,
+    pub first_epoch_inversion: Option<(Time, [Epoch; 2])>,
     /// The longest gap between two intervals in which some process relied on a lease.
-    // RENAME nobody longest_gap
-    pub nobody: Time,
+    pub longest_gap: Time,
     /// The times at which processes stopped trusting the leader, with those processes.
-    // RENAME doubts suspicions
-    pub doubts: Vec<(Time, NodeId)>,
+    pub suspicions: Vec<(Time, NodeId)>,
     free_since: Option<Time>,
     highest_epoch: Epoch,
     /// The followers' promises that are in force. A leader lease requires `promises_needed` of them.
@@ -204,21 +189,23 @@ impl Ledger {
 
     /// Returns the actions that took effect after their lease had ended.
     pub fn late_actions(&self) -> impl Iterator<Item = &ActionRecord> {
-        self.acts.iter().filter(|record| record.late.is_some())
+        self.actions.iter().filter(|record| record.late.is_some())
     }
 
     /// Returns the number of actions of this kind that took effect.
     #[must_use]
     pub fn count(&self, kind: ActionKind) -> usize {
-        self.acts.iter().filter(|record| record.act.kind == kind).count()
+        self.actions.iter().filter(|record| record.act.kind == kind).count()
     }
 
     /// Returns the number of writes that later holders had stored by the time of an action. An
     /// action under valid evidence would have taken these writes into account.
     #[must_use]
     pub fn missed_writes(&self, record: &ActionRecord) -> usize {
-        let before = self.acts.iter().take_while(|other| other.at <= record.at);
-        before.filter(|other| other.act.kind == ActionKind::Write && other.on > record.on).count()
+        let before = self.actions.iter().take_while(|other| other.at <= record.at);
+        before
+            .filter(|other| other.act.kind == ActionKind::Write && other.evidence > record.evidence)
+            .count()
     }
 
     /// Returns how long holders had relied on evidence up to `now`: first while it was valid, then
@@ -226,9 +213,9 @@ impl Ledger {
     #[must_use]
     pub fn reliance_time(&self, on: Option<usize>, now: Time) -> (Time, Time) {
         let mut sum = (Time::ZERO, Time::ZERO);
-        for span in self.relied.iter().filter(|span| on.is_none_or(|on| on == span.on)) {
+        for span in self.reliances.iter().filter(|span| on.is_none_or(|on| on == span.evidence)) {
             let (until, ended) =
-                (span.until.min(now), self.evidence[span.on].end_time().unwrap_or(now));
+                (span.until.min(now), self.evidence[span.evidence].end_time().unwrap_or(now));
             sum.0 += until.min(ended).saturating_sub(span.from);
             sum.1 += until.saturating_sub(ended.max(span.from));
         }
@@ -237,27 +224,27 @@ impl Ledger {
 
     /// Records the next event.
     pub fn record(&mut self, at: Time, event: Event) {
-        debug_assert!(self.acts.last().is_none_or(|last| last.at <= at), "events are in order");
+        debug_assert!(self.actions.last().is_none_or(|last| last.at <= at), "events are in order");
         match event {
             Event::Granted(epoch, holder, by) => self.on_granted(at, (epoch, holder), by),
             Event::Elected(epoch, node) => self.on_elected(at, epoch, node),
             Event::Resigned(node) => self.end_reliance(at, node),
             Event::Released(node) => self.on_released(at, node),
             Event::Stored(node) => {
-                if let Some(on) = self.evidence.iter().rposition(|item| item.about == node) {
-                    let act = Action { kind: ActionKind::Write, of: None, shared: false };
-                    self.record_action(ActionRecord { at, on, act, late: None });
+                if let Some(evidence) = self.evidence.iter().rposition(|item| item.holder == node) {
+                    let act = Action { kind: ActionKind::Write, operation: None, shared: false };
+                    self.record_action(ActionRecord { at, evidence, act, late: None });
                 }
             }
-            Event::Doubted(node) => self.doubts.push((at, node)),
+            Event::Suspected(node) => self.suspicions.push((at, node)),
             Event::Refused(epoch) => self.refused.push((at, epoch)),
-            Event::Asked(epoch, _)
+            Event::Requested(epoch, _)
             | Event::Promised(epoch, _)
             | Event::Renewed(epoch)
             | Event::Ended(epoch)
             | Event::Returned(epoch)
-            | Event::Relies(epoch)
-            | Event::Stops(epoch)
+            | Event::StartedRelying(epoch)
+            | Event::StoppedRelying(epoch)
             | Event::Acted(epoch, _) => self.apply(at, epoch, event),
         }
     }
@@ -271,34 +258,34 @@ impl Ledger {
 
     /// Applies an event to the existing evidence of `epoch`.
     fn apply(&mut self, at: Time, epoch: Epoch, event: Event) {
-        let Some(on) = self.find(epoch) else { return };
-        let item = &mut self.evidence[on];
-        let (holder, ended) = (item.about, item.end_time());
+        let Some(evidence) = self.find(epoch) else { return };
+        let item = &mut self.evidence[evidence];
+        let (holder, ended) = (item.holder, item.end_time());
         match event {
-            Event::Asked(_, promises_needed) => {
+            Event::Requested(_, promises_needed) => {
                 // A leader that uses a lease may not serve reads on the strength of its votes
                 // alone.
-                let by_votes = self.relied.pop();
+                let by_votes = self.reliances.pop();
                 debug_assert!(
-                    by_votes.is_some_and(|span| span.on == on),
+                    by_votes.is_some_and(|span| span.evidence == evidence),
                     "the leader was just elected"
                 );
                 (item.kind, self.promises_needed) =
                     (EvidenceKind::LeaderLease, promises_needed.into());
             }
-            Event::Promised(_, by) => self.on_promised(at, on, by),
+            Event::Promised(_, by) => self.on_promised(at, evidence, by),
             Event::Renewed(_) => {
                 item.renewed = at;
-                self.renewals.push((at, on));
+                self.renewals.push((at, evidence));
             }
             Event::Ended(_) => item.ends = Some((at, State::Expired)),
             Event::Returned(_) => item.ends = Some((at, State::Revoked)),
-            Event::Relies(_) => self.start_reliance(at, on),
-            Event::Stops(_) => self.end_reliance(at, holder),
+            Event::StartedRelying(_) => self.start_reliance(at, evidence),
+            Event::StoppedRelying(_) => self.end_reliance(at, holder),
             Event::Acted(_, act) => {
                 self.record_action(ActionRecord {
                     at,
-                    on,
+                    evidence,
                     act,
                     late: ended.map(|ended| at - ended),
                 });
@@ -308,7 +295,7 @@ impl Ledger {
     }
 
     fn on_granted(&mut self, at: Time, (epoch, holder): (Epoch, NodeId), by: NodeId) {
-        if self.evidence.last().is_some_and(|item| (item.epoch, item.about) == (epoch, holder)) {
+        if self.evidence.last().is_some_and(|item| (item.epoch, item.holder) == (epoch, holder)) {
             return self.apply(at, epoch, Event::Renewed(epoch));
         }
         self.add_evidence(at, (epoch, holder), EvidenceKind::Lock, Some(by));
@@ -316,20 +303,20 @@ impl Ledger {
 
     fn add_evidence(
         &mut self,
-        made: Time,
-        (epoch, about): (Epoch, NodeId),
+        granted_at: Time,
+        (epoch, holder): (Epoch, NodeId),
         kind: EvidenceKind,
         by: Option<NodeId>,
     ) {
-        debug_assert!(by != Some(about), "the issuer is not the holder");
+        debug_assert!(by != Some(holder), "the issuer is not the holder");
         let transferable = kind == EvidenceKind::Lock;
         self.evidence.push(Evidence {
             kind,
-            about,
+            holder,
             by,
             epoch,
-            made,
-            renewed: made,
+            granted_at,
+            renewed: granted_at,
             ends: None,
             transferable,
         });
@@ -350,16 +337,16 @@ impl Ledger {
     /// Records a follower's promise. A leader whose lease expired gets a new lease in the same
     /// term, unless another leader was elected.
     fn on_promised(&mut self, at: Time, on: usize, by: NodeId) {
-        let Evidence { epoch, about, ends, kind, .. } = self.evidence[on];
-        debug_assert!(by != about, "followers promise");
+        let Evidence { epoch, holder, ends, kind, .. } = self.evidence[on];
+        debug_assert!(by != holder, "followers promise");
         self.promises.retain(|promise| promise.1 != by);
         self.promises.push((epoch, by));
         if ends.is_some()
             && self.has_enough_promises(epoch)
             && self.evidence.iter().all(|item| item.epoch <= epoch)
         {
-            self.add_evidence(at, (epoch, about), kind, None);
-            if self.relied.iter().any(|span| span.on == on && span.until == Time::MAX) {
+            self.add_evidence(at, (epoch, holder), kind, None);
+            if self.reliances.iter().any(|span| span.evidence == on && span.until == Time::MAX) {
                 self.start_reliance(at, self.evidence.len() - 1);
             }
         }
@@ -375,39 +362,42 @@ impl Ledger {
         }
     }
 
-    fn start_reliance(&mut self, at: Time, on: usize) {
-        let new = self.evidence[on];
-        self.end_reliance(at, new.about);
-        let other = self.relied.iter().find(|span| span.until == Time::MAX);
+    fn start_reliance(&mut self, at: Time, evidence: usize) {
+        let new = self.evidence[evidence];
+        self.end_reliance(at, new.holder);
+        let other = self.reliances.iter().find(|span| span.until == Time::MAX);
         if let Some(other) = other.filter(|_| new.kind != EvidenceKind::Votes) {
-            self.both.get_or_insert((at, [self.evidence[other.on], new]));
+            self.first_overlap.get_or_insert((at, [self.evidence[other.evidence], new]));
         }
         if let Some(since) = self.free_since.take() {
-            self.nobody = self.nobody.max(at - since);
+            self.longest_gap = self.longest_gap.max(at - since);
         }
-        self.relied.push(Reliance { on, from: at, used: Time::MAX, until: Time::MAX });
+        self.reliances.push(Reliance { evidence, from: at, used: Time::MAX, until: Time::MAX });
     }
 
     fn end_reliance(&mut self, at: Time, holder: NodeId) {
-        let mut open = self.relied.iter_mut().filter(|span| span.until == Time::MAX);
-        let Some(span) = open.rfind(|span| self.evidence[span.on].about == holder) else { return };
+        let mut open = self.reliances.iter_mut().filter(|span| span.until == Time::MAX);
+        let Some(span) = open.rfind(|span| self.evidence[span.evidence].holder == holder) else {
+            return;
+        };
         debug_assert!(span.from <= at);
         span.until = at;
-        if self.relied.iter().all(|span| span.until <= at) {
+        if self.reliances.iter().all(|span| span.until <= at) {
             self.free_since = Some(at);
         }
     }
 
     fn record_action(&mut self, record: ActionRecord) {
-        let ActionRecord { at, on, act, .. } = record;
-        self.acts.push(record);
-        if let Some(span) = self.relied.iter_mut().rfind(|span| span.on == on) {
+        let ActionRecord { at, evidence, act, .. } = record;
+        self.actions.push(record);
+        if let Some(span) = self.reliances.iter_mut().rfind(|span| span.evidence == evidence) {
             span.used = span.used.min(at);
         }
         if act.shared {
-            let epoch = self.evidence[on].epoch;
+            let epoch = self.evidence[evidence].epoch;
             if epoch < self.highest_epoch {
-                self.backwards = self.backwards.or(Some((at, [self.highest_epoch, epoch])));
+                self.first_epoch_inversion =
+                    self.first_epoch_inversion.or(Some((at, [self.highest_epoch, epoch])));
             }
             self.highest_epoch = self.highest_epoch.max(epoch);
         }
@@ -428,24 +418,27 @@ mod tests {
     }
 
     fn act(kind: ActionKind, shared: bool) -> Action {
-        Action { kind, of: None, shared }
+        Action { kind, operation: None, shared }
     }
 
     #[test]
     fn a_holder_that_stops_in_time_does_nothing_late() {
         let ledger = ledger(&[
             (0, Event::Granted(1, A, C)),
-            (1, Event::Relies(1)),
+            (1, Event::StartedRelying(1)),
             (5, Event::Granted(1, A, C)),
             (9, Event::Acted(1, act(ActionKind::Write, true))),
-            (10, Event::Stops(1)),
+            (10, Event::StoppedRelying(1)),
             (12, Event::Ended(1)),
             (12, Event::Granted(2, B, C)),
-            (13, Event::Relies(2)),
+            (13, Event::StartedRelying(2)),
             (14, Event::Acted(2, act(ActionKind::Read, false))),
         ]);
-        assert_eq!((ledger.late_actions().count(), ledger.both, ledger.backwards), (0, None, None));
-        assert_eq!((ledger.nobody, ledger.renewals.len()), (Time::ms(3), 1));
+        assert_eq!(
+            (ledger.late_actions().count(), ledger.first_overlap, ledger.first_epoch_inversion),
+            (0, None, None)
+        );
+        assert_eq!((ledger.longest_gap, ledger.renewals.len()), (Time::ms(3), 1));
         assert_eq!(ledger.reliance_time(Some(0), Time::ms(20)), (Time::ms(9), Time::ZERO));
     }
 
@@ -453,23 +446,24 @@ mod tests {
     fn a_holder_that_outlasts_its_lease_overlaps_the_next_holder() {
         let ledger = ledger(&[
             (0, Event::Granted(1, A, C)),
-            (1, Event::Relies(1)),
+            (1, Event::StartedRelying(1)),
             (12, Event::Ended(1)),
             (12, Event::Granted(2, B, C)),
-            (13, Event::Relies(2)),
+            (13, Event::StartedRelying(2)),
             (14, Event::Acted(2, act(ActionKind::Load, true))),
             (15, Event::Acted(1, act(ActionKind::Write, true))),
             (16, Event::Resigned(A)),
         ]);
-        let late: Vec<_> = ledger.late_actions().map(|record| (record.on, record.late)).collect();
+        let late: Vec<_> =
+            ledger.late_actions().map(|record| (record.evidence, record.late)).collect();
         assert_eq!(late, [(0, Some(Time::ms(3)))]);
         assert_eq!(
-            ledger.both.map(|(at, two)| (at, two.map(|item| item.epoch))),
+            ledger.first_overlap.map(|(at, two)| (at, two.map(|item| item.epoch))),
             Some((Time::ms(13), [1, 2]))
         );
-        assert_eq!(ledger.backwards, Some((Time::ms(15), [2, 1])));
+        assert_eq!(ledger.first_epoch_inversion, Some((Time::ms(15), [2, 1])));
         assert_eq!(ledger.reliance_time(Some(0), Time::ms(20)), (Time::ms(11), Time::ms(4)));
-        assert_eq!(ledger.nobody, Time::ZERO, "B relies on its lease");
+        assert_eq!(ledger.longest_gap, Time::ZERO, "B relies on its lease");
     }
 
     #[test]
@@ -477,17 +471,23 @@ mod tests {
         let ledger = ledger(&[
             (0, Event::Elected(1, A)),
             (4, Event::Stored(A)),
-            (9, Event::Doubted(B)),
+            (9, Event::Suspected(B)),
             (10, Event::Elected(2, B)),
             // A majority acknowledged this write before it voted for B.
             (11, Event::Stored(A)),
             (12, Event::Resigned(A)),
             (13, Event::Stored(B)),
         ]);
-        assert_eq!((ledger.late_actions().count(), ledger.both, ledger.backwards), (0, None, None));
-        assert_eq!(ledger.acts.iter().map(|record| record.on).collect::<Vec<_>>(), [0, 0, 1]);
+        assert_eq!(
+            (ledger.late_actions().count(), ledger.first_overlap, ledger.first_epoch_inversion),
+            (0, None, None)
+        );
+        assert_eq!(
+            ledger.actions.iter().map(|record| record.evidence).collect::<Vec<_>>(),
+            [0, 0, 1]
+        );
         assert_eq!(ledger.reliance_time(Some(0), Time::ms(20)), (Time::ms(10), Time::ms(2)));
-        assert_eq!(ledger.doubts, [(Time::ms(9), B)]);
+        assert_eq!(ledger.suspicions, [(Time::ms(9), B)]);
     }
 
     #[test]
@@ -495,10 +495,10 @@ mod tests {
         let read = Event::Acted(1, act(ActionKind::Read, false));
         let ledger = ledger(&[
             (0, Event::Elected(1, A)),
-            (0, Event::Asked(1, 1)),
+            (0, Event::Requested(1, 1)),
             (1, Event::Promised(1, B)),
             (1, Event::Promised(1, C)),
-            (2, Event::Relies(1)),
+            (2, Event::StartedRelying(1)),
             (5, Event::Released(B)),
             (6, read),
             (8, Event::Released(C)),
@@ -506,11 +506,12 @@ mod tests {
             (10, Event::Promised(1, B)),
             (11, read),
         ]);
-        let late: Vec<_> = ledger.acts.iter().map(|record| (record.on, record.late)).collect();
+        let late: Vec<_> =
+            ledger.actions.iter().map(|record| (record.evidence, record.late)).collect();
         assert_eq!(late, [(0, None), (0, Some(Time::ms(1))), (1, None)]);
         let life = ledger.lifecycle(0, Time::ms(7), Time::ms(20)).into_iter();
         let life: Vec<_> = life.map(|(state, _, to)| (state, to.as_us() / 1_000)).collect();
-        use State::{Active, Checked, Expired, Expiring, Made};
-        assert_eq!(life, [(Made, 2), (Checked, 6), (Active, 7), (Expiring, 8), (Expired, 10)]);
+        use State::{Active, Checked, Expired, Expiring, Issued};
+        assert_eq!(life, [(Issued, 2), (Checked, 6), (Active, 7), (Expiring, 8), (Expired, 10)]);
     }
 }

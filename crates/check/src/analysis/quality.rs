@@ -12,12 +12,10 @@ use machine::Time;
 pub struct DetectorTrace<'a> {
     /// The time of each change of output, and true if the new output is suspicion. The initial
     /// output is trust.
-    // RENAME flips transitions
-    pub flips: &'a [(Time, bool)],
+    pub transitions: &'a [(Time, bool)],
     /// The intervals in which the monitored process was up: a start time and, if it crashed, a
     /// crash time.
-    // RENAME lives up_intervals
-    pub lives: &'a [(Time, Option<Time>)],
+    pub up_intervals: &'a [(Time, Option<Time>)],
     /// The end of the observation.
     pub until: Time,
 }
@@ -35,17 +33,15 @@ pub struct QualityOfService {
     /// The number of crashes that were not suspected in the end.
     pub missed: u32,
     /// The total time for which monitored processes were up, summed over all pairs.
-    // RENAME watched uptime
-    pub watched: Time,
-    /// The part of `watched` for which the processes were suspected.
-    // RENAME wrong falsely_suspected
-    pub wrong: Time,
+    pub uptime: Time,
+    /// The part of `uptime` for which the processes were suspected.
+    pub falsely_suspected: Time,
 }
 
 impl QualityOfService {
     /// Adds the trace of one pair of processes.
     pub fn add(&mut self, pair: &DetectorTrace<'_>) {
-        for (index, &(from, crash)) in pair.lives.iter().enumerate() {
+        for (index, &(from, crash)) in pair.up_intervals.iter().enumerate() {
             if from >= pair.until {
                 break;
             }
@@ -54,17 +50,17 @@ impl QualityOfService {
                 crash.is_none_or(|crash| crash >= from),
                 "a process crashes only after it starts"
             );
-            self.add_uptime(pair.flips, from, crash.unwrap_or(pair.until));
+            self.add_uptime(pair.transitions, from, crash.unwrap_or(pair.until));
             if let Some(crash) = crash {
-                let next = pair.lives.get(index + 1).map_or(pair.until, |(from, _)| *from);
-                self.add_crash(pair.flips, crash, next.min(pair.until));
+                let next = pair.up_intervals.get(index + 1).map_or(pair.until, |(from, _)| *from);
+                self.add_crash(pair.transitions, crash, next.min(pair.until));
             }
         }
     }
 
     /// Accounts for an interval in which the monitored process was up.
     fn add_uptime(&mut self, flips: &[(Time, bool)], from: Time, to: Time) {
-        self.watched += to.saturating_sub(from);
+        self.uptime += to.saturating_sub(from);
         let (mut since, mut last) = (is_suspected_at(flips, from).then_some(from), None);
         for &(at, suspects) in flips.iter().filter(|(at, _)| *at > from && *at < to) {
             match (suspects, since) {
@@ -73,7 +69,7 @@ impl QualityOfService {
                     (since, last) = (Some(at), Some(at));
                 }
                 (false, Some(begun)) => {
-                    self.wrong += at - begun;
+                    self.falsely_suspected += at - begun;
                     // A suspicion that was correct before a restart has no mistake duration.
                     self.durations.extend(last.map(|_| at - begun));
                     since = None;
@@ -81,8 +77,8 @@ impl QualityOfService {
                 _ => {}
             }
         }
-        self.wrong += since.map_or(Time::ZERO, |begun| to.saturating_sub(begun));
-        debug_assert!(self.wrong <= self.watched, "mistakes lie within the uptime");
+        self.falsely_suspected += since.map_or(Time::ZERO, |begun| to.saturating_sub(begun));
+        debug_assert!(self.falsely_suspected <= self.uptime, "mistakes lie within the uptime");
     }
 
     /// Accounts for a crash, given the detector's last output before `to`.
@@ -98,7 +94,7 @@ impl QualityOfService {
     /// was observed.
     #[must_use]
     pub fn mistake_rate(&self) -> Option<f64> {
-        let watched = self.watched.as_s_f64() / 60.0;
+        let watched = self.uptime.as_s_f64() / 60.0;
         (watched > 0.0).then(|| f64::from(self.mistakes) / watched)
     }
 
@@ -110,7 +106,7 @@ impl QualityOfService {
     #[must_use]
     pub fn mistake_recurrence_time(&self) -> Option<f64> {
         let mistakes = f64::from(self.mistakes);
-        (self.mistakes > 0).then(|| self.watched.as_us() as f64 / mistakes)
+        (self.mistakes > 0).then(|| self.uptime.as_us() as f64 / mistakes)
     }
 
     /// Returns the query accuracy P_A, the probability that a process that is up is trusted at a
@@ -120,7 +116,7 @@ impl QualityOfService {
     /// time for which they were up and monitored. Both are in microseconds.
     #[must_use]
     pub fn query_accuracy(&self) -> (u64, u64) {
-        (self.watched.saturating_sub(self.wrong).as_us(), self.watched.as_us())
+        (self.uptime.saturating_sub(self.falsely_suspected).as_us(), self.uptime.as_us())
     }
 }
 
@@ -148,7 +144,11 @@ mod tests {
         let lives: Vec<_> =
             lives.iter().map(|(at, end)| (Time::s(*at), end.map(Time::s))).collect();
         let mut quality = QualityOfService::default();
-        quality.add(&DetectorTrace { flips: &flips, lives: &lives, until: Time::s(until) });
+        quality.add(&DetectorTrace {
+            transitions: &flips,
+            up_intervals: &lives,
+            until: Time::s(until),
+        });
         quality
     }
 
@@ -172,14 +172,14 @@ mod tests {
         let flips = [(21, true), (23, false), (25, true)];
         let quality = measured(&flips, &[(0, Some(20))], 60);
         assert_eq!((quality.detections, quality.mistakes, quality.missed), (s(&[5]), 0, 0));
-        assert_eq!((quality.watched, quality.wrong), (Time::s(20), Time::ZERO));
+        assert_eq!((quality.uptime, quality.falsely_suspected), (Time::s(20), Time::ZERO));
     }
 
     #[test]
     fn a_crash_during_a_mistake_has_zero_detection_time() {
         let quality = measured(&[(18, true)], &[(0, Some(20))], 60);
         assert_eq!((quality.detections, quality.mistakes), (s(&[0]), 1));
-        assert_eq!((quality.wrong, quality.durations), (Time::s(2), vec![]));
+        assert_eq!((quality.falsely_suspected, quality.durations), (Time::s(2), vec![]));
     }
 
     #[test]
@@ -194,6 +194,6 @@ mod tests {
         // Down from 20 to 30, suspected from 22 to 31.
         let quality = measured(&[(22, true), (31, false)], &[(0, Some(20)), (30, None)], 60);
         assert_eq!((quality.detections, quality.mistakes), (s(&[2]), 0));
-        assert_eq!((quality.wrong, quality.watched), (Time::s(1), Time::s(50)));
+        assert_eq!((quality.falsely_suspected, quality.uptime), (Time::s(1), Time::s(50)));
     }
 }

@@ -10,8 +10,7 @@ pub struct Summary {
     /// The number of runs that produced no value.
     pub skipped: usize,
     /// The mean and percentiles, or `None` if `n` is 0.
-    // RENAME of statistics
-    pub of: Option<SampleStatistics>,
+    pub statistics: Option<SampleStatistics>,
 }
 
 /// Statistics of a non-empty sample, in the unit of its values.
@@ -35,13 +34,13 @@ impl Summary {
         let mut known: Vec<f64> = values.iter().copied().flatten().collect();
         debug_assert!(known.iter().all(|value| value.is_finite()), "values are finite");
         machine::sort_by_key(&mut known, |value| sort_key(*value));
-        let of = mean(&known).map(|mean| SampleStatistics {
+        let statistics = mean(&known).map(|mean| SampleStatistics {
             mean,
             ci95: half_interval(&known, mean),
             p50: percentile(&known, Ratio::percent(50)).unwrap_or(mean),
             p99: percentile(&known, Ratio::percent(99)).unwrap_or(mean),
         });
-        Self { n: known.len(), skipped: values.len() - known.len(), of }
+        Self { n: known.len(), skipped: values.len() - known.len(), statistics }
     }
 }
 
@@ -125,9 +124,9 @@ mod tests {
     #[test]
     fn percentiles_are_of_the_nearest_rank() {
         let values: Vec<_> = (1..=200).rev().map(|value| Some(f64::from(value))).collect();
-        let summary = Summary::of(&values).of.expect("values");
+        let summary = Summary::of(&values).statistics.expect("values");
         assert_eq!((summary.p50, summary.p99, summary.mean), (100.0, 198.0, 100.5));
-        let one = Summary::of(&[Some(-0.25)]).of.expect("a value");
+        let one = Summary::of(&[Some(-0.25)]).statistics.expect("a value");
         assert_eq!((one.p50, one.p99, one.mean, one.ci95), (-0.25, -0.25, -0.25, None));
     }
 
@@ -135,12 +134,12 @@ mod tests {
     fn missing_values_are_skipped() {
         let summary = Summary::of(&[None, Some(8.0), None, Some(4.0)]);
         assert_eq!((summary.n, summary.skipped), (2, 2));
-        let values = summary.of.expect("values");
+        let values = summary.statistics.expect("values");
         assert_eq!((values.mean, values.p50, values.p99), (6.0, 4.0, 8.0));
         // The standard deviation is sqrt(8), the standard error is 2, and t for one degree of
         // freedom is 12.706.
         assert_eq!(values.ci95.map(|half| (half * 1e3).round()), Some(25_412.0));
-        assert_eq!(Summary::of(&[None]), Summary { n: 0, skipped: 1, of: None });
+        assert_eq!(Summary::of(&[None]), Summary { n: 0, skipped: 1, statistics: None });
         assert_eq!(mean(&[]), None);
     }
 
@@ -152,7 +151,7 @@ mod tests {
         assert_eq!(forward, Summary::of(&values));
         values.rotate_left(317);
         assert_eq!(forward, Summary::of(&values));
-        let p50 = forward.of.expect("values").p50;
+        let p50 = forward.statistics.expect("values").p50;
         assert!((p50 - (f64::from(499) * 0.1 - 50.0)).abs() < 1e-12, "negative numbers come first");
     }
 

@@ -122,8 +122,8 @@ impl<M: Model> LinearizabilityChecker<M> {
         for (index, event) in history.log().iter().enumerate() {
             let (op, at) = (history.op(event.op), history.time(index));
             match op.end {
-                _ if !event.end => _ = checker.invoke(at, op.process, op.key, op.what.clone()),
-                OpStatus::Ok => checker.ok(event.op, at, op.what.clone()),
+                _ if !event.end => _ = checker.invoke(at, op.process, op.key, op.data.clone()),
+                OpStatus::Ok => checker.ok(event.op, at, op.data.clone()),
                 OpStatus::Failed => checker.fail(event.op, at),
                 OpStatus::Unknown | OpStatus::Pending => checker.info(event.op, at),
             }
@@ -293,7 +293,7 @@ impl<M: Model> LinearizabilityChecker<M> {
     pub fn violations(&self) -> Vec<Violation> {
         let mut found: Vec<Violation> =
             self.keys.iter().filter_map(KeyChecker::violation).collect();
-        machine::sort_by_key(&mut found, |violation| violation.witness.turned_at);
+        machine::sort_by_key(&mut found, |violation| violation.witness.violated_at);
         found
     }
 
@@ -455,7 +455,7 @@ impl<M: Model> KeyChecker<M> {
     }
 
     fn violation(&self) -> Option<Violation> {
-        let turned_at = self.search.violation_time()?;
+        let violated_at = self.search.violation_time()?;
         let (ops, minimal) = match &self.shrinker {
             Some(shrinker) => {
                 let ops = shrinker.kept().into_iter().map(|op| self.ids[op as usize]).collect();
@@ -463,7 +463,7 @@ impl<M: Model> KeyChecker<M> {
             }
             None => (self.ids[..self.search.invocations_consumed()].to_vec(), false),
         };
-        Some(Violation { key: self.key, witness: Witness { ops, turned_at, minimal } })
+        Some(Violation { key: self.key, witness: Witness { ops, violated_at, minimal } })
     }
 }
 

@@ -201,7 +201,7 @@ impl<M: Model> Search<M> {
             Some(StopReason::Violated) => Verdict::NotLinearizable {
                 witness: Witness {
                     ops: (0..self.slots.len() as u32).collect(),
-                    turned_at: self.checked_until(),
+                    violated_at: self.checked_until(),
                     minimal: false,
                 },
             },
@@ -287,7 +287,7 @@ impl<M: Model> Search<M> {
         if !event.end {
             // A read guides the search as soon as its result is known. A later failure is ignored
             // here, because the verdict on a prefix must not depend on when it is checked.
-            let unanswered = op.end != OpStatus::Ok && self.model.is_read(&op.what);
+            let unanswered = op.end != OpStatus::Ok && self.model.is_read(&op.data);
             let list = if unanswered { WaitList::Nowhere } else { WaitList::Open };
             debug_assert_eq!(
                 self.slots.len(),
@@ -313,7 +313,7 @@ impl<M: Model> Search<M> {
     /// Returns the latest operation before `op` that equals it, if both have an unknown outcome.
     fn duplicate(&self, op: u32) -> Option<u32> {
         let optional = |op: u32| self.history.op(op).end == OpStatus::Unknown;
-        let equal = |&other: &u32| self.history.op(other).what == self.history.op(op).what;
+        let equal = |&other: &u32| self.history.op(other).data == self.history.op(op).data;
         let before =
             self.open.iter().rev().copied().filter(|&other| optional(other)).take(DUPLICATE_WINDOW);
         before.filter(|_| optional(op)).find(equal)
@@ -397,7 +397,7 @@ impl<M: Model> Search<M> {
                 continue;
             }
             self.steps += 1;
-            if let Some(state) = self.model.step(&self.state, &self.history.op(op).what)
+            if let Some(state) = self.model.step(&self.state, &self.history.op(op).data)
                 && (M::PASSES == 1 || self.model.is_unobservable(&state) == is_last)
                 && !self.is_redundant(op, &state)
                 && self.enter(op, state, false)
@@ -430,7 +430,7 @@ impl<M: Model> Search<M> {
 
     fn matching_read(&self, todo: usize, open: usize) -> Option<u32> {
         (0..todo + open).map(|index| self.candidate(index, todo)).find(|&op| {
-            let what = &self.history.op(op).what;
+            let what = &self.history.op(op).data;
             self.model.is_read(what) && self.model.step(&self.state, what).is_some()
         })
     }
@@ -440,7 +440,7 @@ impl<M: Model> Search<M> {
         expected.clear();
         let candidates = (0..todo + open).map(|index| self.candidate(index, todo));
         expected.extend(
-            candidates.filter_map(|op| self.model.expected_value(&self.history.op(op).what)),
+            candidates.filter_map(|op| self.model.expected_value(&self.history.op(op).data)),
         );
         self.expected = expected;
     }
@@ -450,7 +450,7 @@ impl<M: Model> Search<M> {
         let op = self.history.op(op);
         let is_expected = |value| self.expected.contains(&value);
         op.end == OpStatus::Unknown
-            && self.model.resulting_value(&op.what).is_some_and(|value| !is_expected(value))
+            && self.model.resulting_value(&op.data).is_some_and(|value| !is_expected(value))
     }
 
     /// Returns true if linearizing `op`, which leads to `state`, is no better than omitting
@@ -462,7 +462,7 @@ impl<M: Model> Search<M> {
             return true;
         }
         self.stack.last().is_some_and(|last| {
-            let unseen = || self.model.step(&last.before, &self.history.op(op).what);
+            let unseen = || self.model.step(&last.before, &self.history.op(op).data);
             optional(last.op)
                 && (optional(op) && *state == last.before || unseen().as_ref() == Some(state))
         })

@@ -72,7 +72,7 @@ pub(crate) struct RecentWitness {
 impl RecentWitness {
     /// Prepares the search. The events of `history` must have distinct times.
     pub(crate) fn new(register: Register, history: &History<RegisterOp>, of: &Violation) -> Self {
-        let turned_at = of.witness.turned_at;
+        let turned_at = of.witness.violated_at;
         let (mut ops, mut ids) = (Vec::new(), Vec::new());
         let begun = (0..).zip(history.ops()).take_while(|(_, op)| op.invoked <= turned_at);
         for (id, op) in begun.filter(|(_, op)| op.key == of.key) {
@@ -110,7 +110,7 @@ impl RecentWitness {
         let live = self.ops.iter().filter(|op| op.ret >= *begin && op.end != OpStatus::Failed);
         // An order that is valid from any other value begins with a write, so it is also valid
         // from these values.
-        let expected = live.clone().filter_map(|op| self.register.expected_value(&op.what));
+        let expected = live.clone().filter_map(|op| self.register.expected_value(&op.data));
         let mut starts: Vec<u32> = expected.collect();
         machine::sort(&mut starts);
         starts.dedup();
@@ -130,7 +130,7 @@ impl RecentWitness {
     pub(crate) fn witness(&self) -> Option<Witness> {
         let shrinker = self.shrinker.as_ref().filter(|shrinker| shrinker.is_proven())?;
         let ops = self.global(shrinker.kept());
-        Some(Witness { ops, turned_at: self.turned_at, minimal: shrinker.is_minimal() })
+        Some(Witness { ops, violated_at: self.turned_at, minimal: shrinker.is_minimal() })
     }
 
     /// Returns an order of the witness, like [`crate::LinearizabilityChecker::partial_linearization`].

@@ -201,14 +201,14 @@ impl<'a> SessionChecker<'a> {
     /// Builds the verdict for the witness `ops`, whose last element is the violating operation.
     fn violated(&self, mut ops: Vec<u32>) -> Verdict {
         let last = ops.last().map(|&op| self.ops[op as usize]);
-        let turned_at = last.map_or(Time::ZERO, |op| match op.ended {
+        let violated_at = last.map_or(Time::ZERO, |op| match op.ended {
             Some(ended) if is_read(op) => ended,
             _ => op.invoked,
         });
         machine::sort(&mut ops);
         ops.dedup();
         debug_assert!(!ops.is_empty(), "a witness is not empty");
-        Verdict::Violated(Witness { ops, turned_at, minimal: true })
+        Verdict::Violated(Witness { ops, violated_at, minimal: true })
     }
 
     /// Returns true if the value of `op` is older than the value that `than` wrote or read.
@@ -424,7 +424,7 @@ impl<'a> SessionChecker<'a> {
     /// writes that it missed.
     fn find_stale_read(&self, guarantee: Guarantee) -> Option<Vec<u32>> {
         let is_broken = |stale: &ReadStaleness| match guarantee {
-            Guarantee::StaleFor(bound) => stale.behind > bound,
+            Guarantee::StaleFor(bound) => stale.lag > bound,
             Guarantee::StaleBy(bound) => stale.versions > bound,
             _ => false,
         };
@@ -474,5 +474,5 @@ impl Guarantee {
 }
 
 fn is_read(op: &Op<RegisterOp>) -> bool {
-    matches!(op.what, RegisterOp::Read(_))
+    matches!(op.data, RegisterOp::Read(_))
 }

@@ -14,8 +14,7 @@ pub struct ReadStaleness {
     /// the read began.
     pub versions: u32,
     /// The time from the acknowledgement of the first newer write to the start of the read.
-    // RENAME behind lag
-    pub behind: Time,
+    pub lag: Time,
 }
 
 /// Returns the staleness of each successful read, in order of invocation.
@@ -46,10 +45,10 @@ pub fn staleness<'a>(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Vec<R
     let succeeded = |op: &Op<RegisterOp>| op.end == OpStatus::Ok;
     let reads = ops.iter().enumerate().filter(|(_, op)| succeeded(op));
     reads
-        .filter_map(|(read, op)| match op.what {
+        .filter_map(|(read, op)| match op.data {
             RegisterOp::Read(value) => {
-                let (versions, behind) = writes.newer(op, value);
-                Some(ReadStaleness { read, versions, behind })
+                let (versions, lag) = writes.newer(op, value);
+                Some(ReadStaleness { read, versions, lag })
             }
             RegisterOp::Write(_) | RegisterOp::Cas(..) => None,
         })
@@ -69,7 +68,7 @@ impl<'a> WriteIndex<'a> {
         let mut by_value: Vec<(u32, u32, &Op<RegisterOp>)> = ops
             .iter()
             .filter(|op| op.end != OpStatus::Failed)
-            .filter_map(|&op| match op.what {
+            .filter_map(|&op| match op.data {
                 RegisterOp::Read(_) => None,
                 RegisterOp::Write(value) | RegisterOp::Cas(_, value) => Some((op.key, value, op)),
             })
@@ -123,8 +122,8 @@ mod tests {
         record(&mut history, 35, 40, Read(0));
         record(&mut history, 45, 50, Read(2));
         let stale = staleness(history.ops());
-        assert_eq!(stale[0], ReadStaleness { read: 2, versions: 2, behind: Time(25) });
-        assert_eq!(stale[1], ReadStaleness { read: 3, versions: 0, behind: Time::ZERO });
+        assert_eq!(stale[0], ReadStaleness { read: 2, versions: 2, lag: Time(25) });
+        assert_eq!(stale[1], ReadStaleness { read: 3, versions: 0, lag: Time::ZERO });
     }
 
     #[test]

@@ -37,8 +37,7 @@ pub struct Witness {
     /// The ids of the operations, in order of invocation.
     pub ops: Vec<u32>,
     /// The time of the return at which the history stopped being linearizable.
-    // RENAME turned_at violated_at
-    pub turned_at: Time,
+    pub violated_at: Time,
     /// True if every operation is known to be necessary for the contradiction. It is false if
     /// shrinking has not finished or ran out of budget.
     pub minimal: bool,

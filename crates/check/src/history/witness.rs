@@ -102,7 +102,7 @@ impl<M: Model> Shrinker<M> {
     fn of(model: M, ops: Vec<Op<M::Op>>, proven: bool) -> Self {
         let constrains = |op: &Op<M::Op>| match op.end {
             OpStatus::Ok => true,
-            OpStatus::Pending | OpStatus::Unknown => !model.is_read(&op.what),
+            OpStatus::Pending | OpStatus::Unknown => !model.is_read(&op.data),
             OpStatus::Failed => false,
         };
         let ids: Vec<u32> = (0..ops.len() as u32).collect();
@@ -266,7 +266,7 @@ impl<M: Model> Shrinker<M> {
             if is_truncated { self.model.possible_starts() } else { vec![self.model.clone()] };
         let relaxed = relax(&self.model, &self.ops, &kept);
         let search = |model: M| {
-            let model = model.restricted_to(kept.iter().map(|&op| &self.ops[op as usize].what));
+            let model = model.restricted_to(kept.iter().map(|&op| &self.ops[op as usize].data));
             Search::new(model, relaxed.clone()).with_budget(budget)
         };
         let searches = starts.into_iter().map(search).collect();
@@ -275,7 +275,7 @@ impl<M: Model> Shrinker<M> {
 
     /// Returns the distinct elements that these operations concern, in ascending order.
     fn elements(&self, ops: &[u32]) -> Vec<u32> {
-        let about = ops.iter().filter_map(|&op| self.model.element(&self.ops[op as usize].what));
+        let about = ops.iter().filter_map(|&op| self.model.element(&self.ops[op as usize].data));
         let mut elements: Vec<u32> = about.collect();
         machine::sort(&mut elements);
         elements.dedup();
@@ -289,7 +289,7 @@ impl<M: Model> Shrinker<M> {
     }
 
     fn concerns(&self, op: u32, elements: &[u32]) -> bool {
-        let about = self.model.element(&self.ops[op as usize].what);
+        let about = self.model.element(&self.ops[op as usize].data);
         about.is_some_and(|element| elements.binary_search(&element).is_ok())
     }
 
@@ -298,7 +298,7 @@ impl<M: Model> Shrinker<M> {
     /// the operations shortly before each access to its element. All operations on the same
     /// elements as any of these are included too.
     fn tail(&self, len: usize) -> Vec<u32> {
-        let what = |index: u32| &self.ops[index as usize].what;
+        let what = |index: u32| &self.ops[index as usize].data;
         let ret = |index: u32| self.ops[index as usize].ret;
         let returned = self.kept.iter().copied().filter(|&index| ret(index) != NEVER);
         let last = returned.max_by_key(|&index| ret(index)).map(what);
@@ -374,7 +374,7 @@ fn relevant<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> Vec<u32> {
         let op = &ops[index as usize];
         !is_kept(index)
             && op.end != OpStatus::Failed
-            && !model.is_read(&op.what)
+            && !model.is_read(&op.data)
             && op.ret >= cutoff
     };
     let all = || 0..ops.len() as u32;
@@ -384,11 +384,11 @@ fn relevant<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> Vec<u32> {
     };
     let bound = all().filter(|&index| is_kept(index) || is_free(index));
     let wanted =
-        sorted(bound.filter_map(|index| model.expected_value(&ops[index as usize].what)).collect());
-    let about = kept.iter().filter_map(|&index| model.element(&ops[index as usize].what));
+        sorted(bound.filter_map(|index| model.expected_value(&ops[index as usize].data)).collect());
+    let about = kept.iter().filter_map(|&index| model.element(&ops[index as usize].data));
     let elements = sorted(about.collect());
     let is_wanted = |index: u32| {
-        let what = &ops[index as usize].what;
+        let what = &ops[index as usize].data;
         let is_in = |value: Option<u32>, of: &[u32]| {
             value.is_none_or(|value| of.binary_search(&value).is_ok())
         };
@@ -403,7 +403,7 @@ fn relax<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> History<M::Op>
     for index in relevant(model, ops, kept) {
         if kept.binary_search(&index).is_err() {
             let op = &ops[index as usize];
-            let new = history.invoke(Time::ZERO, op.process, op.key, op.what.clone());
+            let new = history.invoke(Time::ZERO, op.process, op.key, op.data.clone());
             history.info(new, Time::ZERO);
         }
     }
@@ -424,9 +424,9 @@ fn replay<'a, I: Clone + 'a>(ops: impl Iterator<Item = &'a Op<I>>, into: &mut Hi
     let mut begun: Vec<(u32, u32)> = Vec::new();
     for (rank, op) in events {
         if rank == op.call {
-            begun.push((rank, into.invoke(op.invoked, op.process, op.key, op.what.clone())));
+            begun.push((rank, into.invoke(op.invoked, op.process, op.key, op.data.clone())));
         } else if let Ok(at) = begun.binary_search_by_key(&op.call, |&(call, _)| call) {
-            into.ok(begun[at].1, op.ended.unwrap_or(op.invoked), op.what.clone());
+            into.ok(begun[at].1, op.ended.unwrap_or(op.invoked), op.data.clone());
         }
     }
     into.close();

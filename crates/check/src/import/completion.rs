@@ -73,7 +73,7 @@ fn difference(op: Operation<'_>, done: RawOp<'_>, model: ModelName) -> Option<(S
 }
 
 fn is_same_key(key: Value<'_>, other: Value<'_>) -> bool {
-    key == other || key.spell() == other.spell()
+    key == other || key.key_name() == other.key_name()
 }
 
 /// Returns true if `result` is another value of the same kind as `argument`. Anything else only
@@ -87,7 +87,7 @@ fn contradicts(argument: Value<'_>, result: Value<'_>) -> bool {
         (Value::Seq(old), Value::Seq(new)) => old.zip(new).any(|(old, new)| contradicts(old, new)),
         (Value::Integer(_) | Value::Symbol(_), Value::Integer(_) | Value::Symbol(_))
         | (Value::Text(_), Value::Text(_))
-        | (Value::Keyword(_), Value::Keyword(_)) => argument.meaning() != result.meaning(),
+        | (Value::Keyword(_), Value::Keyword(_)) => argument.canonical() != result.canonical(),
         _ => false,
     }
 }
@@ -109,7 +109,7 @@ fn missing_write<'a>(mut invoked: Items<'a>, steps: Items<'_>) -> Option<Value<'
             other == step
                 || written(other).is_some_and(|(other_key, other)| {
                     is_same_key(key, other_key)
-                        && (value == Value::Nil || value.meaning() == other.meaning())
+                        && (value == Value::Nil || value.canonical() == other.canonical())
                 })
         };
         if rest.any(is_match) {

@@ -37,19 +37,19 @@ impl NameTable {
         (0..self.len() as u32).map(|id| self.name(id))
     }
 
-    /// Returns the id of a key. Keys are compared by [`Value::spell`].
+    /// Returns the id of a key. Keys are compared by [`Value::key_name`].
     pub(super) fn key(&mut self, key: Value<'_>) -> u32 {
         match key {
             Value::Integer(number @ 0..DIRECT_MAX) => self.small(number as usize),
-            other => self.id(&other.spell()),
+            other => self.id(&other.key_name()),
         }
     }
 
-    /// Returns the id of a value. Values are compared by [`Value::meaning`].
+    /// Returns the id of a value. Values are compared by [`Value::canonical`].
     pub(super) fn value(&mut self, value: Value<'_>) -> u32 {
         match value {
             Value::Integer(number @ 0..DIRECT_MAX) => self.small(number as usize),
-            other => self.id(&other.meaning()),
+            other => self.id(&other.canonical()),
         }
     }
 

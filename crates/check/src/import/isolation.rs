@@ -133,7 +133,7 @@ fn describe_step(step: Value<'_>, has_returned: bool) -> String {
             let last = items.skip(items.len() - ELEMENTS_SHOWN_MAX).map(|item| item.to_string());
             format!("[\u{2026} {}]", last.collect::<Vec<_>>().join(" ")).into()
         }
-        part => part.spell(),
+        part => part.key_name(),
     });
     words.collect::<Vec<_>>().join(" ")
 }
@@ -215,24 +215,24 @@ impl HistoryChecker for IsolationCheck {
     }
 
     fn report(&self) -> CheckResult {
-        let standing = self.status();
+        let status = self.status();
         let anomalies: Vec<_> = self.anomalies().into_iter().map(|it| self.describe(it)).collect();
-        let shown = anomalies.first().filter(|_| standing == Status::Violated);
-        let (witness, why) = shown.map_or_else(Default::default, |shown| {
+        let shown = anomalies.first().filter(|_| status == Status::Violated);
+        let (witness, explanation) = shown.map_or_else(Default::default, |shown| {
             let mut ops = shown.ops.clone();
             machine::sort_by_key(&mut ops, |op| op.event);
             ops.dedup_by_key(|op| op.event);
-            (ops, format!("{}: {}", shown.name, shown.whys.join("; ")))
+            (ops, format!("{}: {}", shown.name, shown.reasons.join("; ")))
         });
         let levels = IsolationLevel::ALL.into_iter().filter(|&level| self.is_meaningful(level));
         CheckResult {
-            standing,
+            status,
             operations: self.operations.len(),
             steps: self.checker.steps(),
             minimal: !witness.is_empty(),
             witness,
-            turned_line: None,
-            why,
+            violation_line: None,
+            explanation,
             notes: Vec::new(),
             keys: Vec::new(),
             models: levels.map(|level| (level, self.checker.status(level))).collect(),
@@ -277,13 +277,14 @@ impl IsolationCheck {
         let ops: Vec<_> =
             anomaly.cycle.iter().map(|link| self.operation(link.op as usize)).collect();
         let pairs = anomaly.cycle.iter().zip(ops.iter().zip(ops.iter().cycle().skip(1)));
-        let whys = pairs.filter_map(|(link, (from, to))| Some(self.why(link.why?, from, to)));
-        let mut whys: Vec<String> = whys.collect();
-        if whys.is_empty() {
+        let reasons =
+            pairs.filter_map(|(link, (from, to))| Some(self.why(link.dependency?, from, to)));
+        let mut reasons: Vec<String> = reasons.collect();
+        if reasons.is_empty() {
             let lines: Vec<_> = ops.iter().map(|op| format!("line {}", op.line)).collect();
-            whys.push(describe_flaw(anomaly.name, &lines));
+            reasons.push(describe_flaw(anomaly.name, &lines));
         }
-        AnomalyDescription { name: anomaly.name, ops, whys }
+        AnomalyDescription { name: anomaly.name, ops, reasons }
     }
 
     fn why(&self, why: Dependency, from: &OpDescription, to: &OpDescription) -> String {

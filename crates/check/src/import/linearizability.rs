@@ -113,7 +113,7 @@ fn start<M: Model + 'static>(
                 let (key, what) = convert(op, &mut names)?;
                 checker.invoke(time, op.invoke_event().process, key, what);
             }
-            OpStatus::Ok => checker.ok(id, time, checker.op(id).what.clone()),
+            OpStatus::Ok => checker.ok(id, time, checker.op(id).data.clone()),
             OpStatus::Failed => checker.fail(id, time),
             OpStatus::Unknown | OpStatus::Pending => checker.info(id, time),
         }
@@ -175,8 +175,8 @@ impl<M: Model> LinearizabilityCheck<M> {
         let reads_written_value = |id: &u32| {
             let read = self.checker.op(*id);
             read.ret != NEVER
-                && self.model.is_read(&read.what)
-                && self.model.step(&start, &read.what).is_none()
+                && self.model.is_read(&read.data)
+                && self.model.step(&start, &read.data).is_none()
         };
         // A long witness has its contradiction at the end.
         let latest = &witness[witness.len().saturating_sub(EXPLAINED_MAX)..];
@@ -185,8 +185,8 @@ impl<M: Model> LinearizabilityCheck<M> {
             let explains = |write: &u32| {
                 let write = self.checker.op(*write);
                 let could_be_seen = write.key == read.key && write.call < read.ret;
-                let state = could_be_seen.then(|| self.model.step(&start, &write.what)).flatten();
-                state.is_some_and(|state| self.model.step(&state, &read.what).is_some())
+                let state = could_be_seen.then(|| self.model.step(&start, &write.data)).flatten();
+                state.is_some_and(|state| self.model.step(&state, &read.data).is_some())
             };
             let failed = self.operations.iter().filter(|op| op.status() == OpStatus::Failed);
             Some((id, failed.map(|op| op.index as u32).find(explains)?))
@@ -227,7 +227,7 @@ impl<M: Model> HistoryChecker for LinearizabilityCheck<M> {
             index.map_or_else(|_| String::new(), |index| witness[index].to_string())
         };
         // An operation of the witness may still be running when the history becomes contradictory.
-        let turned_at = found.as_ref().map(|witness| witness.turned_at);
+        let turned_at = found.as_ref().map(|witness| witness.violated_at);
         let returned =
             ops.iter().zip(&witness).filter(|(op, _)| op.ret != NEVER && op.ended <= turned_at);
         let keys = self.checker.key_statuses();
@@ -239,8 +239,8 @@ impl<M: Model> HistoryChecker for LinearizabilityCheck<M> {
         let keys = keys.into_iter().chain(unreached);
         CheckResult {
             minimal: found.as_ref().is_some_and(|witness| witness.minimal),
-            turned_line: returned.max_by_key(|(op, _)| op.ret).and_then(|(_, op)| op.end_line),
-            why: explain(&ops, &describe),
+            violation_line: returned.max_by_key(|(op, _)| op.ret).and_then(|(_, op)| op.end_line),
+            explanation: explain(&ops, &describe),
             notes: self.failed_write_note(ids).into_iter().collect(),
             keys: keys.map(|(key, status)| (self.keys.name(key).to_owned(), status)).collect(),
             witness,

@@ -17,9 +17,8 @@ pub(super) fn unknown(op: Operation<'_>, known: &str) -> String {
 }
 
 /// Joins an operation's name, key and value, and leaves out those that are empty.
-// RENAME words describe_parts
-pub(super) fn words(f: &str, key: Option<Value<'_>>, value: &str) -> String {
-    let key = key.map(Value::spell).unwrap_or_default();
+pub(super) fn describe_parts(f: &str, key: Option<Value<'_>>, value: &str) -> String {
+    let key = key.map(Value::key_name).unwrap_or_default();
     [f, &key, value].into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
@@ -46,7 +45,7 @@ fn key_and_value(op: Operation<'_>) -> (Option<Value<'_>>, Value<'_>) {
 pub(super) fn keyed_text(op: Operation<'_>) -> String {
     let (key, value) = key_and_value(op);
     let is_unknown = is_query(op.f()) && op.ok().is_none();
-    words(op.f(), key, &if is_unknown { "?".into() } else { value.to_string() })
+    describe_parts(op.f(), key, &if is_unknown { "?".into() } else { value.to_string() })
 }
 
 pub(super) fn register_op(
@@ -105,7 +104,7 @@ pub(super) fn txn(
 }
 
 pub(super) fn txn_text(op: Operation<'_>) -> String {
-    words(op.f(), None, &op.ok().unwrap_or_else(|| op.invoke()).value.to_string())
+    describe_parts(op.f(), None, &op.ok().unwrap_or_else(|| op.invoke()).value.to_string())
 }
 
 pub(super) fn text(value: Value<'_>) -> Result<TextFingerprint, String> {
@@ -145,7 +144,7 @@ pub(super) fn mutex_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<M
 }
 
 pub(super) fn mutex_text(op: Operation<'_>) -> String {
-    words(op.f(), mutex_key(op.invoke()), "")
+    describe_parts(op.f(), mutex_key(op.invoke()), "")
 }
 
 pub(super) fn held(init: Value<'_>) -> Result<bool, String> {
@@ -190,5 +189,5 @@ pub(super) fn set_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<Set
 
 pub(super) fn set_text(op: Operation<'_>) -> String {
     let (key, value) = workload::key_and_value(op);
-    words(op.f(), key, &value.map_or_else(|| "?".to_owned(), |value| value.to_string()))
+    describe_parts(op.f(), key, &value.map_or_else(|| "?".to_owned(), |value| value.to_string()))
 }

@@ -213,7 +213,7 @@ fn check_order(
     pending: Option<&RawEvent>,
     event: &RawEvent,
 ) -> Result<(), String> {
-    let f = |event: &RawEvent| Value::Text(events.f(event)).spell().into_owned();
+    let f = |event: &RawEvent| Value::Text(events.f(event)).key_name().into_owned();
     match (pending, event.kind) {
         (None, EventType::Invoke) => Ok(()),
         (None, _) if !event.is_named => {

@@ -38,8 +38,7 @@ pub trait HistoryChecker {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CheckResult {
     /// The verdict.
-    // RENAME standing status
-    pub standing: Status,
+    pub status: Status,
     /// The number of operations in the history.
     pub operations: usize,
     /// The number of steps that the check took.
@@ -49,12 +48,10 @@ pub struct CheckResult {
     /// True if every operation of the witness is necessary.
     pub minimal: bool,
     /// The line of the return at which the history stopped being linearizable.
-    // RENAME turned_line violation_line
-    pub turned_line: Option<usize>,
+    pub violation_line: Option<usize>,
     /// The explanation of the violation, or the reason why a finished check has no verdict. It is
     /// empty otherwise.
-    // RENAME why explanation
-    pub why: String,
+    pub explanation: String,
     /// Further remarks about the history, as sentences for the user.
     pub notes: Vec<String>,
     /// The name and status of each key, in order of appearance. All operations without a key share
@@ -70,15 +67,15 @@ pub struct CheckResult {
 impl CheckResult {
     /// Returns a result without a witness, notes, keys or isolation levels.
     #[must_use]
-    pub fn new(standing: Status, operations: usize, steps: u64) -> Self {
+    pub fn new(status: Status, operations: usize, steps: u64) -> Self {
         Self {
-            standing,
+            status,
             operations,
             steps,
             witness: Vec::new(),
             minimal: false,
-            turned_line: None,
-            why: String::new(),
+            violation_line: None,
+            explanation: String::new(),
             notes: Vec::new(),
             keys: Vec::new(),
             models: Vec::new(),
@@ -96,8 +93,7 @@ pub struct AnomalyDescription {
     pub ops: Vec<OpDescription>,
     /// For each transaction, the reason that it precedes the next. An anomaly that is not a cycle
     /// has a single entry that describes it.
-    // RENAME whys reasons
-    pub whys: Vec<String>,
+    pub reasons: Vec<String>,
 }
 
 /// An operation described as text, with its position in the file.

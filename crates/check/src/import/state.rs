@@ -50,7 +50,7 @@ impl Objects {
         let invoke = op.invoke();
         let mut touched = BTreeMap::new();
         for (f, key, value) in steps(invoke.value) {
-            touched.insert(key.spell(), self.step(Some(key), f, value));
+            touched.insert(key.key_name(), self.step(Some(key), f, value));
         }
         if touched.is_empty() {
             let (key, value) = invoke.keyed();

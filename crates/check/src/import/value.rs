@@ -68,8 +68,7 @@ impl<'a> Value<'a> {
     /// so do all notations of one number. A string differs from the number or boolean that it
     /// spells.
     #[must_use]
-    // RENAME meaning canonical
-    pub fn meaning(self) -> Cow<'a, str> {
+    pub fn canonical(self) -> Cow<'a, str> {
         match self {
             Self::Symbol(word) => shortest_number(word).map_or(word.into(), Cow::Owned),
             Self::Text(word) | Self::Keyword(word) if needs_quotes(word) => {
@@ -83,8 +82,7 @@ impl<'a> Value<'a> {
     /// Returns the value as the name of a key, which is the same for a keyword, a symbol and a
     /// string. A name with a line break or another control character is quoted and escaped.
     #[must_use]
-    // RENAME spell key_name
-    pub fn spell(self) -> Cow<'a, str> {
+    pub fn key_name(self) -> Cow<'a, str> {
         let name = self.as_str().filter(|name| !name.contains(char::is_control));
         name.map_or_else(|| self.to_string().into(), Cow::Borrowed)
     }
@@ -165,10 +163,10 @@ mod tests {
     #[test]
     fn numbers_are_compared_by_value() {
         for word in ["+3", "3N", "3.0", "3M", "3e0"] {
-            assert_eq!(Value::Symbol(word).meaning(), Value::Integer(3).meaning());
+            assert_eq!(Value::Symbol(word).canonical(), Value::Integer(3).canonical());
             assert_eq!(Value::Symbol(word).integer(), Some(3));
         }
-        assert_eq!(Value::Symbol("3.5").meaning(), "3.5");
-        assert_eq!(Value::Symbol("1/2").meaning(), "1/2");
+        assert_eq!(Value::Symbol("3.5").canonical(), "3.5");
+        assert_eq!(Value::Symbol("1/2").canonical(), "1/2");
     }
 }

@@ -13,7 +13,7 @@ pub(super) use unique_ids::load as unique_ids;
 
 use super::interner::Interner;
 use super::loader::Loader;
-use super::ops::{is_add, words};
+use super::ops::{describe_parts, is_add};
 use super::{CheckResult, HistoryChecker, LoadError, ModelName, OpDescription};
 use super::{Operation, Operations, Value};
 use crate::history::workload::{Workload, WorkloadChecker};
@@ -34,7 +34,7 @@ struct Findings {
     /// The operations that prove a violation.
     witness: Vec<u32>,
     /// The reason for a violation or for an unknown verdict.
-    why: String,
+    explanation: String,
     notes: Vec<String>,
 }
 
@@ -94,12 +94,12 @@ impl<W: Workload> HistoryChecker for WorkloadCheck<W> {
         let Some(workload) = self.checker.finished() else {
             return result(Status::Unknown(Limit::Slice));
         };
-        let Findings { mut witness, why, notes } = (self.explain)(workload, &self.context);
+        let Findings { mut witness, explanation, notes } = (self.explain)(workload, &self.context);
         machine::sort(&mut witness);
         CheckResult {
             minimal: !witness.is_empty(),
             witness: witness.into_iter().map(|id| self.operation(id as usize)).collect(),
-            why,
+            explanation,
             notes,
             ..result(workload.status())
         }
@@ -109,7 +109,7 @@ impl<W: Workload> HistoryChecker for WorkloadCheck<W> {
         let op = self.context.operations.get(index);
         let (key, value) = key_and_value(op);
         let f = if is_final(op) { "final read" } else { op.f() };
-        op.describe(words(f, key, &value.map_or_else(|| "?".to_owned(), shown)))
+        op.describe(describe_parts(f, key, &value.map_or_else(|| "?".to_owned(), shown)))
     }
 }
 
@@ -168,7 +168,9 @@ pub(super) fn key_and_value(op: Operation<'_>) -> (Option<Value<'_>>, Option<Val
 pub(super) fn require_same_key(op: Operation<'_>) -> Result<(), String> {
     let is_paired = op.f() == "read" && op.invoke().key.is_none();
     match (key_and_value(op).0, op.ok().filter(|_| is_paired)) {
-        (Some(key), Some(ok)) if ok.keyed().0.is_some_and(|other| other.spell() != key.spell()) => {
+        (Some(key), Some(ok))
+            if ok.keyed().0.is_some_and(|other| other.key_name() != key.key_name()) =>
+        {
             let (key, found) = (shown(key), shown(ok.value));
             Err(format!("a read of [{key} nil] must return [{key} result], found {found}"))
         }
@@ -211,7 +213,7 @@ fn is_plainly_linearizable(loader: &mut Loader<'_, '_>) -> Result<bool, LoadErro
         // A step copies the set, so its cost grows with the history.
         loader.watch.tick(1_000 + loader.operations.len())?;
     }
-    Ok(trial.report().standing == Status::Holds)
+    Ok(trial.report().status == Status::Holds)
 }
 
 /// Chooses the model of a history of adds and reads, and returns it with the reason.

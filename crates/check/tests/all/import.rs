@@ -12,7 +12,7 @@ fn check_text(text: &str, model: &str, init: Option<&str>) -> Result<CheckResult
     let mut checker = checker.map_err(|error| error.to_string())?;
     while checker.advance(50) == Progress::Working {}
     let found = checker.report();
-    if found.standing == Status::Holds {
+    if found.status == Status::Holds {
         assert!(checker.linearization().len() <= found.operations);
     }
     Ok(found)
@@ -27,10 +27,10 @@ fn file(name: &str, model: &str) -> CheckResult {
 #[test]
 fn a_stale_read() {
     let found = file("register-stale.edn", "register");
-    assert_eq!((found.standing, found.operations), (Status::Violated, 5));
-    assert_eq!(found.turned_line, Some(11));
+    assert_eq!((found.status, found.operations), (Status::Violated, 5));
+    assert_eq!(found.violation_line, Some(11));
     assert_eq!(
-        found.why,
+        found.explanation,
         "process 2: read 4 (line 10) began after process 0: write 7 (line 5) had returned; \
          process 0: write 7 (line 5) began after process 0: write 4 (line 2) had returned"
     );
@@ -41,18 +41,21 @@ fn a_new_old_inversion_on_one_of_two_keys() {
     let found = file("register-inversion.edn", "register");
     let texts: Vec<&str> = found.witness.iter().map(|op| op.text.as_str()).collect();
     assert_eq!(texts, ["write x 1", "read x 2", "read x 1"]);
-    assert_eq!((found.minimal, found.turned_line), (true, Some(9)));
+    assert_eq!((found.minimal, found.violation_line), (true, Some(9)));
 }
 
 #[test]
 fn a_write_that_timed_out_may_have_happened() {
-    assert_eq!(file("cas-timeout.log", "cas-register").standing, Status::Holds);
+    assert_eq!(file("cas-timeout.log", "cas-register").status, Status::Holds);
 }
 
 #[test]
 fn a_refused_write_was_read() {
     let found = file("register-refused-then-read.log", "register");
-    assert_eq!(found.why, "no earlier or concurrent operation explains process 1: read 1 (line 2)");
+    assert_eq!(
+        found.explanation,
+        "no earlier or concurrent operation explains process 1: read 1 (line 2)"
+    );
 }
 
 #[test]
@@ -60,26 +63,26 @@ fn two_cas_from_one_value() {
     let found = file("cas-twice.log", "cas-register");
     let why =
         "no valid order exists for process 1: cas [1 2] (line 3), process 2: cas [1 3] (line 4)";
-    assert_eq!((found.why.as_str(), found.turned_line), (why, Some(7)));
+    assert_eq!((found.explanation.as_str(), found.violation_line), (why, Some(7)));
 }
 
 #[test]
 fn appends_are_found_in_the_order_that_explains_the_reads() {
-    assert_eq!(file("kv-appends.edn", "kv").standing, Status::Holds);
+    assert_eq!(file("kv-appends.edn", "kv").status, Status::Holds);
     let lost = file("kv-lost-append.json", "kv");
-    assert_eq!((lost.standing, lost.witness.len()), (Status::Violated, 2));
+    assert_eq!((lost.status, lost.witness.len()), (Status::Violated, 2));
 }
 
 #[test]
 fn two_holders_of_a_lock() {
     let found = file("mutex-two-holders.json", "mutex");
-    assert_eq!((found.standing, found.turned_line), (Status::Violated, Some(8)));
+    assert_eq!((found.status, found.violation_line), (Status::Violated, Some(8)));
 }
 
 #[test]
 fn a_transaction_misses_the_earlier_of_two_writes() {
     let found = file("transactions-causal-reverse.edn", "multi-register");
-    assert_eq!((found.standing, found.witness.len()), (Status::Violated, 3));
+    assert_eq!((found.status, found.witness.len()), (Status::Violated, 3));
 }
 
 #[test]
@@ -98,7 +101,7 @@ fn a_violation_occurs_at_a_return_and_not_at_a_timeout() {
     );
     let found = found.unwrap();
     assert_eq!(found.witness.len(), 4, "{:?}", found.witness);
-    assert_eq!(found.turned_line, Some(7));
+    assert_eq!(found.violation_line, Some(7));
 }
 
 #[test]
@@ -109,7 +112,7 @@ fn a_large_witness_is_summarized() {
     let get = format!("0 :invoke :get nil\n0 :ok :get \"{}\"", "a".repeat(12));
     let found = check_text(&(append.repeat(13) + &get), "kv", None).unwrap();
     assert_eq!((found.witness.len(), found.minimal), (14, true));
-    assert_eq!(found.why, "the contradiction is among these 14 operations");
+    assert_eq!(found.explanation, "the contradiction is among these 14 operations");
 }
 
 #[test]
@@ -135,11 +138,11 @@ fn a_queue_keeps_the_order_and_a_set_what_was_added() {
     let queue = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n\
                  1 :invoke :dequeue nil\n1 :ok :dequeue 2";
     let found = check_text(queue, "fifo-queue", None).unwrap();
-    assert_eq!((found.standing, found.witness.len()), (Status::Violated, 3));
+    assert_eq!((found.status, found.witness.len()), (Status::Violated, 3));
     let set = |read: &str| {
         let text =
             format!("0 :invoke :add 1\n0 :ok :add 1\n1 :invoke :read nil\n1 :ok :read {read}");
-        check_text(&text, "set", None).map(|found| found.standing)
+        check_text(&text, "set", None).map(|found| found.status)
     };
     assert_eq!([set("#{1}"), set("#{}")], [Ok(Status::Holds), Ok(Status::Violated)]);
     assert!(
@@ -163,14 +166,14 @@ fn transactions_are_checked_at_every_level() {
     assert!(fresh.models.iter().all(|(_, standing)| *standing == Status::Holds));
     let stale = check_text(&lists("[1]", 1), "list-append", None).unwrap();
     assert_eq!(
-        stale.why,
+        stale.explanation,
         "G-single-realtime: line 5 read x before line 3 wrote 2 to it; line 3 had returned before line 5 began"
     );
     let standing = |model| {
         stale.models.iter().find(|(other, _)| *other == model).map(|(_, standing)| *standing)
     };
     assert_eq!(standing(Isolation::Serializable), Some(Status::Holds));
-    assert_eq!((stale.standing, stale.witness.len()), (Status::Violated, 2));
+    assert_eq!((stale.status, stale.witness.len()), (Status::Violated, 2));
     let errors = [
         (
             lists("3", 1),
@@ -212,19 +215,19 @@ fn register_versions_determine_the_write_order() {
 #[test]
 fn the_initial_value_can_be_set() {
     let read = "0 :invoke :read nil\n0 :ok :read 5";
-    let status_of = |model, init| check_text(read, model, init).map(|found| found.standing);
+    let status_of = |model, init| check_text(read, model, init).map(|found| found.status);
     assert_eq!(status_of("register", None), Ok(Status::Violated));
     assert_eq!(status_of("register", Some("5")), Ok(Status::Holds));
     let release = "0 :invoke :release\n0 :ok :release";
-    let status_of = |init| check_text(release, "mutex", init).map(|found| found.standing);
+    let status_of = |init| check_text(release, "mutex", init).map(|found| found.status);
     assert_eq!(status_of(None), Ok(Status::Violated));
     assert_eq!(status_of(Some("held")), Ok(Status::Holds));
     let get = r#"{"process":0,"type":"invoke","f":"get"} {"process":0,"type":"ok","f":"get","value":"a\u00e9"}"#;
-    let status_of = |init| check_text(get, "kv", init).map(|found| found.standing);
+    let status_of = |init| check_text(get, "kv", init).map(|found| found.status);
     assert_eq!(status_of(Some("\"aé\"")), Ok(Status::Holds));
     let txn = "{:process 0 :type :invoke :f :txn :value [[:r :y nil]]}
                {:process 0 :type :ok :f :txn :value [[:r :y 2]]}";
-    let status_of = |init| check_text(txn, "multi-register", init).map(|found| found.standing);
+    let status_of = |init| check_text(txn, "multi-register", init).map(|found| found.status);
     assert_eq!(status_of(Some("{x 1, y 2}")), Ok(Status::Holds));
     assert_eq!(status_of(Some("{\"y\": 3}")), Ok(Status::Violated));
 }
@@ -232,11 +235,11 @@ fn the_initial_value_can_be_set() {
 #[test]
 fn a_nil_read_is_unknown_if_there_is_an_initial_value() {
     let nothing = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil";
-    let status_of = |init| check_text(nothing, "register", init).map(|found| found.standing);
+    let status_of = |init| check_text(nothing, "register", init).map(|found| found.status);
     assert_eq!([status_of(None), status_of(Some("0"))], [Ok(Status::Violated), Ok(Status::Holds)]);
     let txn = "0 :invoke :txn [[:w x 1]]\n0 :ok :txn [[:w x 1]]
                1 :invoke :txn [[:r x nil]]\n1 :ok :txn [[:r x nil]]";
-    let status_of = |init| check_text(txn, "multi-register", init).map(|found| found.standing);
+    let status_of = |init| check_text(txn, "multi-register", init).map(|found| found.status);
     assert_eq!(
         [status_of(None), status_of(Some("{x 5}"))],
         [Ok(Status::Violated), Ok(Status::Holds)]

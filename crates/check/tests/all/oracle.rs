@@ -53,8 +53,8 @@ fn is_linearizable<M: Model>(model: &M, state: &M::State, left: &[Interval<M::Op
 /// Returns the operations of the first `events` events, for the brute-force search.
 fn prefix<M: Model>(model: &M, history: &History<M::Op>, events: u32) -> Vec<Interval<M::Op>> {
     let ops = prefix_ops(history, events).into_iter().filter(|op| op.end != OpStatus::Failed);
-    ops.filter(|op| op.ret != NEVER || !model.is_read(&op.what))
-        .map(|op| Interval { what: op.what, call: op.call, ret: op.ret })
+    ops.filter(|op| op.ret != NEVER || !model.is_read(&op.data))
+        .map(|op| Interval { what: op.data, call: op.call, ret: op.ret })
         .collect()
 }
 
@@ -108,7 +108,7 @@ fn compare<M: Model<Op: std::fmt::Debug + PartialEq>>(
                 assert_explains(model, &history, &points);
             }
             Verdict::NotLinearizable { witness } => {
-                let at = witness.turned_at.0 as u32;
+                let at = witness.violated_at.0 as u32;
                 assert_eq!(Some(at), violation_at, "seed {seed}: {history:?}");
                 assert!(witness.minimal);
                 assert_minimal(model, &prefix_ops(&history, at + 1), &witness.ops);
@@ -127,7 +127,7 @@ fn assert_explains<M: Model>(
     let mut state = model.init();
     for (index, point) in points.iter().enumerate() {
         let op = history.op(point.op);
-        state = model.step(&state, &op.what).expect("each result is explained");
+        state = model.step(&state, &op.data).expect("each result is explained");
         assert!(op.invoked <= point.at);
         assert!(op.ret == NEVER || Some(point.at) <= op.ended);
         assert!(points[..index].iter().all(|earlier| earlier.at <= point.at));
@@ -162,7 +162,7 @@ fn assert_minimal<M: Model>(model: &M, ops: &[Op<M::Op>], witness: &[u32]) {
         let all =
             ops.iter().enumerate().filter(|(_, op)| op.end != OpStatus::Failed && !is_gone(op));
         for (index, op) in all {
-            let what = op.what.clone();
+            let what = op.data.clone();
             let read = model.is_read(&what);
             if kept(index as u32) && !(read && op.ret == NEVER) {
                 left.push(Interval { what, call: op.call, ret: op.ret });
@@ -252,10 +252,10 @@ fn a_queue_and_a_set_agree_with_brute_force() {
 fn push(check: &mut LinearizabilityChecker<Register>, history: &History<RegisterOp>, index: usize) {
     let event = history.log()[index];
     let (op, at) = (history.op(event.op), history.time(index));
-    let request = if let RegisterOp::Read(_) = op.what { RegisterOp::Read(0) } else { op.what };
+    let request = if let RegisterOp::Read(_) = op.data { RegisterOp::Read(0) } else { op.data };
     match op.end {
         _ if !event.end => assert_eq!(check.invoke(at, op.process, op.key, request), event.op),
-        OpStatus::Ok => check.ok(event.op, at, op.what),
+        OpStatus::Ok => check.ok(event.op, at, op.data),
         OpStatus::Failed => check.fail(event.op, at),
         OpStatus::Unknown | OpStatus::Pending => check.info(event.op, at),
     }
@@ -281,7 +281,7 @@ fn two_keys(rng: &mut Rng) -> History<RegisterOp> {
     let mut two = History::default();
     for (index, event) in one.log().iter().enumerate() {
         let (op, at) = (one.op(event.op), one.time(index));
-        let (key, what) = op.what;
+        let (key, what) = op.data;
         match op.end {
             _ if !event.end => _ = two.invoke(at, op.process, key, what),
             OpStatus::Ok => two.ok(event.op, at, what),
@@ -378,7 +378,7 @@ fn early_shrinking_agrees_with_the_exhaustive_search() {
         while search.advance(u64::MAX) == Progress::Working {}
         while checker.advance(300) == Progress::Working {}
         let violation_at =
-            checker.violations().first().map(|violation| violation.witness.turned_at);
+            checker.violations().first().map(|violation| violation.witness.violated_at);
         assert_eq!(violation_at, search.violation_time(), "seed {seed}");
         violated += u32::from(violation_at.is_some());
         sooner += u32::from(checker.steps() < search.steps());

@@ -65,7 +65,7 @@ struct Naive<'a> {
 type Entry<'a> = (usize, &'a Op<RegisterOp>);
 
 fn is_read(op: Entry<'_>) -> bool {
-    matches!(op.1.what, Read(_))
+    matches!(op.1.data, Read(_))
 }
 
 fn follows(a: Entry<'_>, b: Entry<'_>) -> bool {
@@ -106,9 +106,9 @@ impl<'a> Naive<'a> {
     /// Returns the write that produced the value of `op`: `Some(None)` for the initial value, and
     /// `None` if no such write exists.
     fn source(&self, op: Entry<'a>) -> Option<Option<Entry<'a>>> {
-        let Read(value) = op.1.what else { return Some(Some(op)) };
+        let Read(value) = op.1.data else { return Some(Some(op)) };
         let wrote = |write: &&Entry<'a>| {
-            write.1.what == Write(value) && write.1.key == op.1.key && write.1.call < op.1.ret
+            write.1.data == Write(value) && write.1.key == op.1.key && write.1.call < op.1.ret
         };
         let write = self.ops.iter().find(wrote).copied();
         if value == 0 { Some(None) } else { write.map(Some) }
@@ -241,8 +241,8 @@ const ALL: [Guarantee; 9] = [
 
 fn describe(history: &History<RegisterOp>) -> String {
     let line = |(index, op): (usize, &Op<RegisterOp>)| {
-        let Op { process, key, what, call, ret, end, .. } = op;
-        format!("\n{index}: process {process}, key {key}, {what:?}, {call} to {ret}, {end:?}")
+        let Op { process, key, data, call, ret, end, .. } = op;
+        format!("\n{index}: process {process}, key {key}, {data:?}, {call} to {ret}, {end:?}")
     };
     history.ops().iter().enumerate().map(line).collect()
 }
@@ -271,14 +271,14 @@ fn compare(rounds: u64, versioned: bool) -> [u32; 9] {
             };
             *broken += 1;
             let violation_at = violation_at.unwrap_or_else(|| panic!("{}", context()));
-            assert_eq!(witness.turned_at, Time(violation_at.into()), "{}", context());
+            assert_eq!(witness.violated_at, Time(violation_at.into()), "{}", context());
             let within = |omitted: Option<u32>| {
                 let kept =
                     |op: usize| witness.ops.contains(&(op as u32)) && omitted != Some(op as u32);
                 Naive::new(&history, &kept, versions).first_violation(guarantee).is_some()
             };
             assert!(within(None), "{:?} of {}", witness.ops, context());
-            let reads = witness.ops.iter().filter(|&&op| matches!(history.op(op).what, Read(_)));
+            let reads = witness.ops.iter().filter(|&&op| matches!(history.op(op).data, Read(_)));
             for &read in reads {
                 assert!(
                     !within(Some(read)),
@@ -319,7 +319,7 @@ fn single_replica(rng: &mut Rng, ops: u32) -> History<RegisterOp> {
             continue;
         };
         let held = &mut held[history.op(op).key as usize];
-        match history.op(op).what {
+        match history.op(op).data {
             Write(value) => {
                 *held = value;
                 history.ok(op, at, Write(value));

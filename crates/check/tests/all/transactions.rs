@@ -172,7 +172,7 @@ fn long(txns: u32, clients: u32, old: u32) -> History<Vec<Step>> {
             open[process as usize] = Some(history.invoke(at, process, 0, steps));
             continue;
         };
-        let mut steps = history.op(op).what.clone();
+        let mut steps = history.op(op).data.clone();
         let is_old = rng.below(1_000) < old && steps.iter().all(|step| matches!(step, List(..)));
         for step in &mut steps {
             held.resize(held.len().max(step.key() as usize + 1), Vec::new());
@@ -202,7 +202,7 @@ fn as_registers(history: &History<Vec<Step>>) -> History<Vec<Step>> {
     let mut registers = History::default();
     for (index, event) in history.log().iter().enumerate() {
         let (op, at) = (history.op(event.op), history.time(index));
-        let steps = op.what.iter().map(step).collect();
+        let steps = op.data.iter().map(step).collect();
         if event.end {
             registers.ok(event.op, at, steps);
         } else {

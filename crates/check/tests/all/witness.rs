@@ -23,7 +23,7 @@ impl<I: Clone> HistoryBuilder<I> {
 
     fn end(&mut self, op: u32) {
         self.now += 1;
-        self.history.ok(op, Time(self.now), self.history.op(op).what.clone());
+        self.history.ok(op, Time(self.now), self.history.op(op).data.clone());
     }
 
     fn complete(&mut self, process: u32, what: I) -> u32 {
@@ -66,7 +66,7 @@ fn ten_thousand_lock_operations_shrink_to_two_holders() {
     let at = Time(builder.now);
     builder.complete(9, MutexOp::Release);
     let found = witness(Mutex::default(), builder.history);
-    assert_eq!(found, Witness { ops: vec![first, second], turned_at: at, minimal: true });
+    assert_eq!(found, Witness { ops: vec![first, second], violated_at: at, minimal: true });
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_value_dequeued_twice_has_both_dequeues_as_witness() {
     let mut builder = queued(3_000);
     let again = builder.complete(4, QueueOp::Dequeue(2_000));
     let found = witness(Queue, builder.history.clone());
-    let is_first = |op: &check::Op<QueueOp>| op.what == QueueOp::Dequeue(2_000);
+    let is_first = |op: &check::Op<QueueOp>| op.data == QueueOp::Dequeue(2_000);
     let first = builder.history.ops().iter().position(is_first).unwrap() as u32;
     assert_eq!((found.ops, found.minimal), (vec![first, again], true));
 }
@@ -115,7 +115,7 @@ fn a_value_that_overtakes_another_names_both() {
     assert!(found.minimal);
     let [early, late, last] = found.ops[..] else { panic!("{:?}", found.ops) };
     let op = |op| builder.history.op(op);
-    assert_eq!((last, op(late).what), (overtakes, QueueOp::Enqueue(2_905)));
+    assert_eq!((last, op(late).data), (overtakes, QueueOp::Enqueue(2_905)));
     assert!(op(early).precedes(op(late)) && op(early).end == OpStatus::Ok);
-    assert!(matches!(op(early).what, QueueOp::Enqueue(2_901..=2_904)));
+    assert!(matches!(op(early).data, QueueOp::Enqueue(2_901..=2_904)));
 }

@@ -38,28 +38,28 @@ fn check(ops: &str) -> CheckResult {
 
 #[track_caller]
 fn holds(result: &CheckResult, note: &str) {
-    assert_eq!(result.standing, Status::Holds, "{}", result.why);
+    assert_eq!(result.status, Status::Holds, "{}", result.explanation);
     assert!(result.notes.join("; ").contains(note), "{:?}", result.notes);
 }
 
 #[track_caller]
 fn violated(result: &CheckResult, lines: &[usize], why: &str) {
-    assert_eq!(result.standing, Status::Violated, "{}", result.why);
+    assert_eq!(result.status, Status::Violated, "{}", result.explanation);
     assert_eq!(result.witness.iter().map(|op| op.line).collect::<Vec<_>>(), lines);
-    assert!(result.minimal && result.why.contains(why), "{}", result.why);
+    assert!(result.minimal && result.explanation.contains(why), "{}", result.explanation);
 }
 
 #[track_caller]
 fn unknown(result: &CheckResult, why: &str) {
-    assert!(matches!(result.standing, Status::Unknown(_)), "{:?}", result.standing);
-    assert!(result.why.contains(why), "{}", result.why);
+    assert!(matches!(result.status, Status::Unknown(_)), "{:?}", result.status);
+    assert!(result.explanation.contains(why), "{}", result.explanation);
 }
 
 #[test]
 fn a_set_may_be_stale_until_its_final_read() {
     let stale = "0 ok add 1; 1 ok read []; 0 ok add 2; 1 ok read #{2 1}";
     holds(&check(stale), "missed 1 element ");
-    assert_eq!(check_text(&history(stale), "set", None).standing, Status::Violated);
+    assert_eq!(check_text(&history(stale), "set", None).status, Status::Violated);
     holds(&check("0 ok add 1; 1 ok read []; 0 ok read [1]"), "did not read again");
     holds(&check("0 info add 1; 1 info add 2; 2 ok final [2]"), "");
     let unread = history("0 ok add 1; 0 ok read [1]; 0 ok add 2");
@@ -120,7 +120,7 @@ fn possible_counts_agree_with_trying_every_subset() {
         for value in -12..12 {
             let result = check(&format!("{adds} 9 ok final {value}"));
             let is_possible = (0..64).any(|subset| sum(subset) == value);
-            assert_eq!(result.standing == Status::Holds, is_possible, "{adds} {value}");
+            assert_eq!(result.status == Status::Holds, is_possible, "{adds} {value}");
         }
     }
 }
@@ -137,7 +137,7 @@ fn a_counter_without_a_final_read_is_not_refuted() {
 fn too_many_possible_counts_give_unknown() {
     let adds: String = (0..36).map(|add| format!("{add} info add {};", 3_i64.pow(add))).collect();
     let result = check(&format!("{adds} 99 ok final {}", 3_i64.pow(34) + 2));
-    assert_eq!(result.standing, Status::Unknown(Limit::Memory));
+    assert_eq!(result.status, Status::Unknown(Limit::Memory));
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn a_broadcast_must_reach_every_final_read() {
     for model in ["auto", "g-set"] {
         holds(&check_text(&converged, model, None), "stale reads missed 1 element");
     }
-    assert_eq!(check_text(&converged, "set", None).standing, Status::Violated);
+    assert_eq!(check_text(&converged, "set", None).status, Status::Violated);
     violated(&check(&format!("{sent}; 0 ok final [0]")), &[5, 9], "element 1 is lost");
     violated(&check(&format!("{sent}; 0 ok read [7]")), &[9], "element 7 is unexpected");
 }
@@ -240,7 +240,7 @@ fn the_example_histories_show_what_they_are_meant_to() {
     violated(&example("unique-ids-duplicate.edn"), &[3, 12], "n1-1");
     violated(&example("bank-read-skew.edn"), &[2, 6], "sum to 110");
     let stale = example("register-partition.edn");
-    assert!(stale.minimal && stale.turned_line == Some(108), "{}", stale.why);
+    assert!(stale.minimal && stale.violation_line == Some(108), "{}", stale.explanation);
 }
 
 #[test]
@@ -261,6 +261,8 @@ fn an_imported_register_with_distinct_values_needs_no_search() {
     assert_eq!(check_text(&text, "auto", None).steps, 402);
     text.push_str("0 :invoke :read nil\n0 :ok :read 8\n");
     let result = check_text(&text, "auto", None);
-    assert!(result.minimal && result.witness.len() <= 4 && result.why.contains("began after"));
-    assert_eq!((result.standing, result.turned_line), (Status::Violated, Some(404)));
+    assert!(
+        result.minimal && result.witness.len() <= 4 && result.explanation.contains("began after")
+    );
+    assert_eq!((result.status, result.violation_line), (Status::Violated, Some(404)));
 }

@@ -82,7 +82,7 @@ fn validate_order(model: Register, history: &History<RegisterOp>, points: &[Line
     for point in points {
         let op = history.op(point.op);
         let state = states.entry(op.key).or_insert(model.init);
-        *state = model.step(state, &op.what).expect("the order explains each result");
+        *state = model.step(state, &op.data).expect("the order explains each result");
         assert!(!std::mem::replace(&mut is_placed[point.op as usize], true));
         assert!(op.end != OpStatus::Failed && op.ret > last_call, "real-time order");
         assert!(op.invoked <= point.at && (op.end != OpStatus::Ok || Some(point.at) <= op.ended));
@@ -98,17 +98,17 @@ fn holds_relaxed(model: Register, history: &History<RegisterOp>, kept: &[u32], e
     let mut relaxed = History::default();
     let is_kept = |id: &u32| kept.contains(id);
     for (_, op) in (0..).zip(history.ops()).filter(|(id, _)| !is_kept(id)) {
-        if op.end != OpStatus::Failed && op.invoked <= end && !model.is_read(&op.what) {
-            relaxed.invoke(Time::ZERO, op.process, op.key, op.what);
+        if op.end != OpStatus::Failed && op.invoked <= end && !model.is_read(&op.data) {
+            relaxed.invoke(Time::ZERO, op.process, op.key, op.data);
         }
     }
     let mut ids = std::collections::BTreeMap::new();
     for event in history.log().iter().filter(|event| is_kept(&event.op)) {
         let op = history.op(event.op);
         if !event.end {
-            ids.insert(event.op, relaxed.invoke(Time::ZERO, op.process, op.key, op.what));
+            ids.insert(event.op, relaxed.invoke(Time::ZERO, op.process, op.key, op.data));
         } else if op.end == OpStatus::Ok && op.ended <= Some(end) {
-            relaxed.ok(ids[&event.op], Time::ZERO, op.what);
+            relaxed.ok(ids[&event.op], Time::ZERO, op.data);
         }
     }
     matches!(check_linearizability(model, relaxed, Budget::default()), Verdict::Linearizable { .. })
@@ -134,10 +134,10 @@ fn compare(seed: u64, shape: Shape) -> bool {
         Verdict::NotLinearizable { witness } => witness,
         Verdict::Unknown { .. } => panic!("seed {seed} is undecided"),
     };
-    let holds = |kept: &[u32]| holds_relaxed(model, &history, kept, witness.turned_at);
+    let holds = |kept: &[u32]| holds_relaxed(model, &history, kept, witness.violated_at);
     assert!(witness.minimal && !holds(&witness.ops), "seed {seed}");
     if shape.repeats == 0 {
-        assert_eq!(witness.turned_at, search.violations()[0].witness.turned_at, "seed {seed}");
+        assert_eq!(witness.violated_at, search.violations()[0].witness.violated_at, "seed {seed}");
         assert!(!zones.partial_linearization().is_empty(), "seed {seed}");
         // A write that fails later is still possible at the time of the violation.
         let has_failure = history.ops().iter().any(|op| op.end == OpStatus::Failed);
@@ -181,8 +181,8 @@ fn many_clients_need_one_step_for_each_event() {
 fn a_late_violation_among_many_clients_has_a_small_witness() {
     let shape = Shape { ops: 50_000, clients: 200, keys: 1, faults: 0, repeats: 0 };
     let mut history = simulate(2, shape, 0);
-    let old = history.ops().iter().find(|op| op.end == OpStatus::Ok && op.what != Read(0));
-    let Some(Read(old) | Write(old)) = old.map(|op| op.what) else { panic!("no value") };
+    let old = history.ops().iter().find(|op| op.end == OpStatus::Ok && op.data != Read(0));
+    let Some(Read(old) | Write(old)) = old.map(|op| op.data) else { panic!("no value") };
     let read = history.invoke(Time::MAX, 999, 0, Read(old));
     history.ok(read, Time::MAX, Read(old));
     let witness = checked(Register::default(), &history, 1_000).violation().expect("stale").witness;

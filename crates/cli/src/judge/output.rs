@@ -13,7 +13,7 @@ const KEYS_MAX: usize = 20;
 
 /// Formats the lines that follow the verdict. `stop_message` explains a search that ended early.
 pub fn format_details(result: &CheckedHistory<'_>, stop_message: &str) -> String {
-    let CheckResult { operations, steps, witness, turned_line, keys, .. } = &result.judged;
+    let CheckResult { operations, steps, witness, violation_line, keys, .. } = &result.report;
     let count = pluralize(*operations as u64, "operation");
     let mut out = format!("  {count}, {}\n", pluralize(*steps, "step"));
     match result.limit() {
@@ -39,7 +39,7 @@ pub fn format_details(result: &CheckedHistory<'_>, stop_message: &str) -> String
     out.push_str(&format_isolation(result));
     if let Some(heading) = result.heading() {
         out.push_str(&format!("\n{heading}:\n"));
-        let nearest = nearest(witness, *turned_line);
+        let nearest = nearest(witness, *violation_line);
         let rows = nearest.iter().map(|op| result.row(op).to_vec()).collect::<Vec<_>>();
         let rows = table(&[Align::Left; 4], &rows);
         rows.lines().for_each(|line| out.push_str(&format!("  {line}\n")));
@@ -47,7 +47,7 @@ pub fn format_details(result: &CheckedHistory<'_>, stop_message: &str) -> String
             let more = witness.len() - nearest.len();
             out.push_str(&format!(
                 "  and {more} more, farther from line {}\n",
-                turned_line.unwrap_or(0)
+                violation_line.unwrap_or(0)
             ));
         }
     }
@@ -77,7 +77,7 @@ fn nearest(witness: &[OpDescription], violation_line: Option<usize>) -> Vec<&OpD
 
 /// Formats the result for each isolation level, and the anomalies found.
 fn format_isolation(result: &CheckedHistory<'_>) -> String {
-    let CheckResult { models, anomalies, .. } = &result.judged;
+    let CheckResult { models, anomalies, .. } = &result.report;
     if models.is_empty() {
         return String::new();
     }

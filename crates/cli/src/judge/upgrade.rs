@@ -23,7 +23,7 @@ pub fn warning(args: &Args, model: ModelName, result: &CheckedHistory<'_>) -> Op
     {
         return Some(SET);
     }
-    let levels = &result.judged.models;
+    let levels = &result.report.models;
     let status =
         |wanted| levels.iter().find(|(level, _)| *level == wanted).map(|(_, status)| *status);
     let is_reported = args.json || args.isolation == Some(Causal);

@@ -106,7 +106,7 @@ pub fn check_frame_pixels(size: (f32, f32), scale: f32) -> Result<()> {
 
 /// Warns on standard error if some characters were drawn as boxes, because no font has them.
 pub fn warn_of_missing_characters(rasterizer: &Rasterizer) {
-    let mut characters: Vec<String> = rasterizer.missing_letters().map(String::from).collect();
+    let mut characters: Vec<String> = rasterizer.missing_characters().map(String::from).collect();
     if characters.len() > LISTED_CHARACTERS_MAX {
         let more = characters.split_off(LISTED_CHARACTERS_MAX).len();
         characters.push(format!("and {more} more"));

@@ -129,7 +129,7 @@ fn format_csv(curves: &Curves, curve: &SliderCurve) -> String {
 
 fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
     let alternative = curves.table(curve);
-    let rows: Vec<_> = [alternative.head].into_iter().chain(alternative.rows).collect();
+    let rows: Vec<_> = [alternative.header].into_iter().chain(alternative.rows).collect();
     let parts = [
         format!("{}, seeds 1 to {RUNS}\n", curves.plan().present),
         wrapped(&curves.sentence(), 0) + "\n",

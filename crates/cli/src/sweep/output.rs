@@ -29,7 +29,7 @@ impl OutputArgs {
     fn result_options(&self) -> ResultOptions {
         let ids = |ids: &Vec<String>| ids.iter().map(|id| id.trim().to_owned()).collect();
         ResultOptions {
-            readout: self.readout.as_ref().map(ids),
+            metrics: self.readout.as_ref().map(ids),
             worst: self.worst.as_deref().map(WorstCriterion::parse),
         }
     }
@@ -84,7 +84,10 @@ fn format_text(plan: &Plan, worst: &WorstCriterion, rows: &[Row<'_>]) -> String 
         out.push_str(&metric_table(row));
         out.push_str(&verdict_table(row));
         if let Some(run) = &row.worst {
-            out.push_str(&format!("  worst run ({} {}):\n    {}\n", worst.id, run.what, run.link));
+            out.push_str(&format!(
+                "  worst run ({} {}):\n    {}\n",
+                worst.id, run.description, run.link
+            ));
         }
     }
     out
@@ -93,12 +96,12 @@ fn format_text(plan: &Plan, worst: &WorstCriterion, rows: &[Row<'_>]) -> String 
 fn metric_table(row: &Row<'_>) -> String {
     let header = ["  metric", "mean", "\u{b1} 95 %", "p50", "p99", "", "runs"];
     let mut rows = vec![header.map(str::to_owned).to_vec()];
-    for (column, summary) in &row.readout {
+    for (column, summary) in &row.metrics {
         let mut cells = vec![format!("  {}", column.label)];
         let dash = |cell: String| if cell.is_empty() { "\u{2013}".to_owned() } else { cell };
-        cells.extend(format_rounded(summary.of).map(dash));
+        cells.extend(format_rounded(summary.statistics).map(dash));
         // A metric without a value has no unit.
-        cells.push(summary.of.map(|_| column.unit.clone()).unwrap_or_default());
+        cells.push(summary.statistics.map(|_| column.unit.clone()).unwrap_or_default());
         cells.push(summary.n.to_string());
         rows.push(cells);
     }

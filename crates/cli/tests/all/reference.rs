@@ -16,7 +16,7 @@ fn complete_run(link: &str) -> Box<dyn Figure> {
 
 /// Returns a metric's text with its unit.
 fn metric(report: &Report, id: &str) -> Option<String> {
-    let metric = report.readout.iter().find(|metric| metric.id == id)?;
+    let metric = report.metrics.iter().find(|metric| metric.id == id)?;
     Some(format!("{} {}", metric.text(), metric.unit).trim_end().to_owned())
 }
 
@@ -37,8 +37,9 @@ fn false_claims(run: &Run, figure: &dyn Figure) -> Vec<String> {
     }
     if let Some(id) = run.shows.verdict_id() {
         let verdicts = figure.report().verdicts.into_iter();
-        let wrong = verdicts.filter(|it| it.id == id && !it.why.contains(&run.reason));
-        messages.extend(wrong.map(|it| format!("expected {:?} in {:?}", run.reason, it.why)));
+        let wrong = verdicts.filter(|it| it.id == id && !it.explanation.contains(&run.reason));
+        messages
+            .extend(wrong.map(|it| format!("expected {:?} in {:?}", run.reason, it.explanation)));
     }
     messages
 }

@@ -221,7 +221,7 @@ fn no_label_of_a_message_lies_across_a_partition() {
     for ms in (900..1800).step_by(10) {
         figure.seek(machine::Time::ms(ms));
         let scene = image::print_scene(figure.as_mut(), &PrintOptions::default());
-        let marks = scene.hits.iter().filter(|hit| hit.sign == "cut");
+        let marks = scene.hits.iter().filter(|hit| hit.symbol == "cut");
         let boundary = marks.max_by(|a, b| a.rect.h.total_cmp(&b.rect.h)).expect("a partition");
         let x = boundary.rect.center().x;
         for item in &scene.items {

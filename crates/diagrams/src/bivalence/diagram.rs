@@ -198,7 +198,7 @@ impl Diagram for Bivalence {
     }
 
     fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
-        self.drag_regions.dragged(step_of(at.now), trail).map(Action::Look)
+        self.drag_regions.dragged(step_of(at.now), trail).map(Action::ChangeView)
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {

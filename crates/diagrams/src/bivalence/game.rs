@@ -107,8 +107,8 @@ pub fn open(params: &Params) -> Box<dyn Game> {
             let coin = coin(params.toss);
             let starts: Vec<BenOr> = inputs.map(|inputs| BenOr::new(inputs, 1, coin)).collect();
             // Reliable clocks reveal a crash, so a process can wait for all correct processes.
-            let wait = PROCESSES - u8::from(dead.is_some());
-            let synchronous = |start: &BenOr| Protocol::BenOr(BenOr { wait, ..start.clone() });
+            let quorum = PROCESSES - u8::from(dead.is_some());
+            let synchronous = |start: &BenOr| Protocol::BenOr(BenOr { quorum, ..start.clone() });
             let synchronous = params.clocks.then(|| starts.iter().map(synchronous).collect());
             let (nodes, view) =
                 (starts[0].nodes(), ben_or::system(PROCESSES, 1, coin).view().clone());

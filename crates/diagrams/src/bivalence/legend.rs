@@ -3,7 +3,7 @@
 use super::draw::{self, glyph};
 use super::play::Chooser;
 use super::snapshot::ConfigStatus;
-use crate::kit::parts::symbols::{MIDDLE, across, symbol};
+use crate::kit::parts::symbols::{MIDDLE, horizontal_line, symbol};
 use explore::valency::Valency;
 use figure::LegendSymbol;
 use scene::{Scene, Style, Token};
@@ -26,7 +26,9 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("split", "two processes decided differently", |scene| {
         draw_configuration(scene, Valency::Bivalent, 3);
     }),
-    symbol("pending", "message that can be delivered next", |scene| across(scene, draw::PENDING)),
+    symbol("pending", "message that can be delivered next", |scene| {
+        horizontal_line(scene, draw::PENDING)
+    }),
     symbol("now", "current configuration", |scene| {
         scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.75));
     }),
@@ -34,13 +36,13 @@ pub const LEGEND: &[LegendSymbol] = &[
         scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.0).dotted());
     }),
     symbol("taken", "delivery chosen by the adversary or by you", |scene| {
-        across(scene, draw::taken(Chooser::Adversary));
+        horizontal_line(scene, draw::taken(Chooser::Adversary));
     }),
     symbol("drawn", "delivery chosen at random", |scene| {
-        across(scene, draw::taken(Chooser::Random));
+        horizontal_line(scene, draw::taken(Chooser::Random));
     }),
     symbol("avoided", "shortest branch that would have settled the outcome", |scene| {
-        across(scene, Style::stroke(Token::Gray, 1.5));
+        horizontal_line(scene, Style::stroke(Token::Gray, 1.5));
     }),
     symbol("ready", "message that can arrive now", |scene| {
         draw::draw_message_mark(scene, MIDDLE, true);

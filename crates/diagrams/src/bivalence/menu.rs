@@ -109,9 +109,9 @@ fn intervention_item(code: &str, label: String) -> MenuItem {
 }
 
 fn view_item(code: &str, label: &str) -> MenuItem {
-    MenuItem::in_menu(Action::Look(code.to_owned()), label)
+    MenuItem::in_menu(Action::ChangeView(code.to_owned()), label)
 }
 
 fn direct_view_item(code: &str, label: String) -> Vec<MenuItem> {
-    vec![MenuItem::direct(Action::Look(code.to_owned()), label)]
+    vec![MenuItem::direct(Action::ChangeView(code.to_owned()), label)]
 }

@@ -123,8 +123,9 @@ impl ReportInput<'_> {
             return None;
         }
         let edges = self.state_graph.search().graph().actions(self.run.state(step));
-        let mut results = edges
-            .filter_map(|edge| Some((NodeId(edge.by.mover()?), self.state_graph.valency(edge.to))));
+        let mut results = edges.filter_map(|edge| {
+            Some((NodeId(edge.by.acting_process()?), self.state_graph.valency(edge.to)))
+        });
         results.find(|(_, valency)| matches!(valency, Valency::Zero | Valency::One))
     }
 

@@ -210,8 +210,9 @@ impl RunBuilder<'_> {
                 let valencies = self.state_graph.valencies();
                 let path =
                     valencies.and_then(|valencies| valencies.to_decision(graph, state, value));
-                let by_messages =
-                    |path: &Schedule| path.steps.iter().all(|step| step.by.mover().is_some());
+                let by_messages = |path: &Schedule| {
+                    path.steps.iter().all(|step| step.by.acting_process().is_some())
+                };
                 let Some(path) = path.filter(by_messages) else {
                     return Err(format!("{value} cannot be decided any more"));
                 };

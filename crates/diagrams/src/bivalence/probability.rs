@@ -173,7 +173,8 @@ impl<'a> StateDistribution<'a> {
         let graph = self.state_graph.search().graph();
         let mut next = vec![0.0; self.shares.len()];
         for (state, share) in self.shares.iter().enumerate().filter(|(_, share)| **share > 0.0) {
-            let edges = graph.actions(state as u32).filter(|edge| edge.by.mover().is_some());
+            let edges =
+                graph.actions(state as u32).filter(|edge| edge.by.acting_process().is_some());
             let edges: Vec<_> = edges.collect();
             let moves = edges.iter().filter(|edge| !edge.by.is_outcome()).count();
             if self.state_graph.decided(state as u32) != 0 || moves == 0 {

@@ -18,7 +18,7 @@ pub fn replay(model: &str, run: &Witness) -> Option<String> {
     let coin = if coin == "common-early" { "early" } else { coin };
     let (mut choices, mut crashed) = (Vec::new(), "none".to_owned());
     for (_, event) in &run.events {
-        match &event.what {
+        match &event.kind {
             EventKind::Arrival(message, None) => {
                 let choice = UserChoice::Deliver(event.node, message.from);
                 choices.push(ScheduleInput { at: choices.len() as u32, choice });

@@ -47,20 +47,20 @@ impl ReportInput<'_> {
     pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
         let [decided, agreement, validity, _] = verdicts else { return Headline::default() };
         let count = text::deliveries(self.now);
-        if agreement.standing == VerdictStatus::Violated {
+        if agreement.status == VerdictStatus::Violated {
             let sentence = "One process has decided 0, and another has decided 1.";
             return Headline::of(agreement, "Processes disagree", sentence);
         }
-        if validity.standing == VerdictStatus::Violated {
-            return Headline::of(validity, "Invalid decision", &validity.why);
+        if validity.status == VerdictStatus::Violated {
+            return Headline::of(validity, "Invalid decision", &validity.explanation);
         }
         if let Some((_, value)) = self.first_decision() {
             let inputs = text::inputs(self.run.inputs);
             let fixed = format!("The inputs {inputs} allowed no other value.");
             let sentence = if self.began_bivalent() || self.params.protocol != Protocol::BenOr {
-                decided.why.clone()
+                decided.explanation.clone()
             } else {
-                format!("{} {fixed}", decided.why)
+                format!("{} {fixed}", decided.explanation)
             };
             return Headline::of(decided, format!("Decided {value}"), sentence);
         }
@@ -124,7 +124,7 @@ impl ReportInput<'_> {
         let mut notes = self.run.executions.get(at as usize)?.notes().iter();
         let (process, _) = notes.find(|(_, note)| matches!(note, Note::Decided(_)))?;
         let began = notes.filter(|(node, _)| node == process).find_map(|(_, note)| match note {
-            Note::Began(round) => Some(*round),
+            Note::EnteredRound(round) => Some(*round),
             _ => None,
         });
         began.map(|next| next - 1)

@@ -130,7 +130,7 @@ impl StateGraph {
         let edges: Vec<Edge> = self.search.graph().actions(state).collect();
         let mut moves: Vec<Move> = Vec::new();
         for edge in edges {
-            if edge.by.mover().is_none() {
+            if edge.by.acting_process().is_none() {
                 continue; // A clock event is not a delivery.
             }
             if edge.by.is_outcome() {
@@ -161,7 +161,7 @@ impl StateGraph {
         let own = self.clocks(state);
         let open = |to: u32| self.reach[to as usize] == 3 && self.clocks(to) == own;
         graph.shortest_path_to_edge(state, open, |_, edge| {
-            edge.by.mover() == Some(process) && open(edge.to)
+            edge.by.acting_process() == Some(process) && open(edge.to)
         })
     }
 
@@ -172,7 +172,9 @@ impl StateGraph {
         let mut queue = vec![(0, state)];
         for index in 0..NEARBY_MAX {
             let (length, from) = *queue.get(index)?;
-            for edge in self.search.graph().actions(from).filter(|it| it.by.mover().is_some()) {
+            for edge in
+                self.search.graph().actions(from).filter(|it| it.by.acting_process().is_some())
+            {
                 let found = self.valency(edge.to);
                 if found == valency {
                     return Some((length + 1, edge.to));
@@ -195,14 +197,15 @@ impl StateGraph {
     #[must_use]
     pub fn clocks(&self, state: u32) -> usize {
         let actions = self.search.graph().actions(state);
-        actions.filter(|edge| edge.by.mover().is_none()).count()
+        actions.filter(|edge| edge.by.acting_process().is_none()).count()
     }
 
     /// Returns the state that results when all clocks become reliable.
     #[must_use]
     pub fn stabilized(&self, mut state: u32) -> u32 {
         let graph = self.search.graph();
-        while let Some(edge) = graph.actions(state).find(|edge| edge.by.mover().is_none()) {
+        while let Some(edge) = graph.actions(state).find(|edge| edge.by.acting_process().is_none())
+        {
             state = edge.to;
         }
         state
@@ -248,7 +251,7 @@ fn longest_undecided(graph: &Graph) -> Vec<f64> {
     let mut longest = vec![0.0; graph.states() as usize];
     for _ in 0..LOOKAHEAD {
         let after = |state: u32| {
-            let edges = graph.actions(state).filter(|edge| edge.by.mover().is_some());
+            let edges = graph.actions(state).filter(|edge| edge.by.acting_process().is_some());
             let most = edges.map(|edge| longest[edge.to as usize]).reduce(f64::max);
             // A blocked state stays undecided forever.
             if graph.decided(state) != 0 {
@@ -270,7 +273,7 @@ fn reach_by_messages(graph: &Graph) -> Vec<u8> {
         changed = false;
         for state in (0..graph.expanded()).rev() {
             let before = reach[state as usize];
-            let edges = graph.actions(state).filter(|edge| edge.by.mover().is_some());
+            let edges = graph.actions(state).filter(|edge| edge.by.acting_process().is_some());
             let after = edges.fold(before, |all, edge| all | reach[edge.to as usize]);
             changed |= after != before;
             reach[state as usize] = after;

@@ -102,7 +102,7 @@ impl TaskChecker<'_> {
                     .valencies()
                     .is_some_and(|valencies| valencies.is_bivalent(edge.to))
             }) {
-                let Some(receiver) = edge.by.mover() else { continue };
+                let Some(receiver) = edge.by.acting_process() else { continue };
                 // Once the receiver takes a step, the message has been processed or is obsolete.
                 for later in at..self.now {
                     if !self.bivalent(later + 1) {

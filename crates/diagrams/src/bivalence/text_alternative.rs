@@ -46,7 +46,7 @@ pub fn text_alternative(snapshot: &Snapshot, curves: Option<&UndecidedCurves>) -
             text::deliveries(snapshot.step),
             text::inputs(snapshot.start)
         ),
-        head: ["item", "content or state", "effect or decision", "waiting time"]
+        header: ["item", "content or state", "effect or decision", "waiting time"]
             .map(str::to_owned)
             .into(),
         rows,

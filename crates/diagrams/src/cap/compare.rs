@@ -33,7 +33,7 @@ impl OtherRun {
         // A message id means a different message in the other store.
         let applies = |input: &&Input| {
             use Intervention::{Delay, Deliver, Drop};
-            !matches!(input.what, Drop(_) | Delay { .. } | Deliver(_))
+            !matches!(input.intervention, Drop(_) | Delay { .. } | Deliver(_))
         };
         let shared = inputs.iter().filter(applies).cloned().collect();
         let mut run = config_for(params, mode).run(shared, EVENTS_MAX);
@@ -66,7 +66,7 @@ pub fn draw(
     };
     for (mode, half) in [Mode::Cp, Mode::Ap].into_iter().zip(halves) {
         if mode == context.params.mode {
-            draw_store(context.watch, context.run, mode, (half, zoom), scene);
+            draw_store(context.monitor, context.run, mode, (half, zoom), scene);
         } else if other.run.now() < now {
             let text = ["This run is too long to compare."];
             first_fit(scene, half, half.center(), &text, TextStyle::new(14.0).muted().middle());

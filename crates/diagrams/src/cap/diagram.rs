@@ -39,7 +39,7 @@ impl ClusterDiagram for Cap {
         let view = frame.view.and_then(|view| ENTRY.views.get(view)).map(|view| view.id);
         let bounds = scene.bounds();
         match view {
-            Some("logs") => context.watch.draw(
+            Some("logs") => context.monitor.draw(
                 context.run,
                 Frame { view: Some(SHARED_LOGS_VIEW), ..frame },
                 scene,
@@ -50,7 +50,7 @@ impl ClusterDiagram for Cap {
                 let area = bounds.inset(side_margin, 8.0);
                 compare::draw(&mut self.other, &mut context, (area, frame.zoom), scene);
             }
-            _ => context.watch.draw(context.run, frame, scene),
+            _ => context.monitor.draw(context.run, frame, scene),
         }
     }
 

@@ -6,7 +6,7 @@ use super::target::EvidenceTarget;
 use super::{ENTRY, measure, narration, pause, text};
 use crate::kit::cluster::sample::add_steady_traffic;
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
-use crate::kit::parts::menu::{offer, process_named};
+use crate::kit::parts::menu::{intervention_item, process_named};
 use crate::kit::target::FigureTarget;
 use check::analysis::evidence::{ActionKind, Ledger};
 use check::analysis::statistics::percentile;
@@ -115,7 +115,7 @@ impl ClusterDiagram for Evidence {
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         add_steady_traffic(params, inputs);
         let servers = params.servers();
-        inputs.retain(|input| match input.what {
+        inputs.retain(|input| match input.intervention {
             Intervention::Command { node, .. } => u64::from(node.0) >= servers,
             _ => true,
         });
@@ -126,7 +126,7 @@ impl ClusterDiagram for Evidence {
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        params.settle()
+        params.normalize()
     }
 
     fn explanation(
@@ -144,7 +144,7 @@ impl ClusterDiagram for Evidence {
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        Picture { stage: context, ledger: &self.ledger, now: self.now }.draw(frame, scene);
+        Picture { context, ledger: &self.ledger, now: self.now }.draw(frame, scene);
     }
 
     fn describe(
@@ -155,10 +155,12 @@ impl ClusterDiagram for Evidence {
     ) -> Option<String> {
         match target.decode()? {
             EvidenceTarget::Lease(id) => (id < self.ledger.evidence.len())
-                .then(|| text::evidence(&self.ledger, id, self.now)),
-            EvidenceTarget::Act(id) => {
-                self.ledger.acts.get(id).map(|action| text::judged(&self.ledger, action))
-            }
+                .then(|| text::describe_evidence(&self.ledger, id, self.now)),
+            EvidenceTarget::Act(id) => self
+                .ledger
+                .actions
+                .get(id)
+                .map(|action| text::describe_action_in_detail(&self.ledger, action)),
             _ => None,
         }
     }
@@ -166,13 +168,13 @@ impl ClusterDiagram for Evidence {
     fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
         match target.decode() {
             Some(EvidenceTarget::Act(id)) => {
-                let act = self.ledger.acts.get(id);
+                let act = self.ledger.actions.get(id);
                 act.map(|action| (action.at, "Go to this action")).into_iter().collect()
             }
             Some(EvidenceTarget::Lease(id)) => {
                 self.ledger.evidence.get(id).map_or_else(Vec::new, |lease| {
                     let ended = lease.end_time().map(|ended| (ended, "Go to its end"));
-                    [(lease.made, "Go to its grant")].into_iter().chain(ended).collect()
+                    [(lease.granted_at, "Go to its grant")].into_iter().chain(ended).collect()
                 })
             }
             _ => Vec::new(),
@@ -183,12 +185,12 @@ impl ClusterDiagram for Evidence {
         let (names, service) = (cluster_config(params).names(), NodeId(params.replicas as u8));
         let Some(RunTarget::Process(name)) = target.decode() else { return Vec::new() };
         let Some(node) = process_named(names, name) else { return Vec::new() };
-        let pace = |percent| Intervention::Pace { node, percent };
+        let pace = |percent| Intervention::ClockRate { node, percent };
         let clock_changes = [50, 200, 100].into_iter().filter(|_| node <= service).map(pace);
         let revoke = Intervention::Command { node, code: 0 };
         let can_revoke = node == service && !params.is_raft();
         let all = clock_changes.chain(can_revoke.then_some(revoke));
-        all.map(|intervention| offer(names, &intervention)).collect()
+        all.map(|intervention| intervention_item(names, &intervention)).collect()
     }
 
     /// Shows no button for a partition, because the main picture shows only some servers.
@@ -206,23 +208,23 @@ impl ClusterDiagram for Evidence {
         let operation_index = |request| {
             report.operations().iter().position(|op| (op.id.client, op.id.number) == request)
         };
-        let acts = self.ledger.acts.iter().enumerate();
+        let acts = self.ledger.actions.iter().enumerate();
         match (target.decode(), target.decode()) {
             (Some(EvidenceTarget::Act(id)), _) => {
-                let Some(action) = self.ledger.acts.get(id) else { return Vec::new() };
+                let Some(action) = self.ledger.actions.get(id) else { return Vec::new() };
                 let request = action
                     .act
-                    .of
+                    .operation
                     .and_then(operation_index)
                     .map(|index| RunTarget::Operation(index).into());
-                request.into_iter().chain([EvidenceTarget::Lease(action.on).into()]).collect()
+                request.into_iter().chain([EvidenceTarget::Lease(action.evidence).into()]).collect()
             }
             (Some(EvidenceTarget::Lease(id)), _) => acts
-                .filter(|(_, action)| action.on == id)
+                .filter(|(_, action)| action.evidence == id)
                 .map(|(index, _)| EvidenceTarget::Act(index).into())
                 .collect(),
             (_, Some(RunTarget::Operation(id))) => acts
-                .filter(|(_, action)| action.act.of.and_then(operation_index) == Some(id))
+                .filter(|(_, action)| action.act.operation.and_then(operation_index) == Some(id))
                 .map(|(index, _)| EvidenceTarget::Act(index).into())
                 .collect(),
             _ => Vec::new(),
@@ -279,19 +281,25 @@ impl ClusterDiagram for Evidence {
         let ledger = report.evidence();
         let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());
         let is_small_excess = (1..=DRIFT_EXCESS_MAX_PPM).contains(&excess);
-        let first_write = ledger.acts.iter().find(|action| action.act.kind == ActionKind::Write);
+        let first_write = ledger.actions.iter().find(|action| action.act.kind == ActionKind::Write);
         // A deposed leader kept leading until it learned of the later term.
         let late = ledger.reliance_time(None, report.now).1 > Time::ZERO;
         let deposed = report.has_crash_or_pause() && late && params.checks == Validator::Majority;
-        let mut reads = ledger.acts.iter().filter(|action| action.act.kind == ActionKind::Read);
+        let mut reads = ledger.actions.iter().filter(|action| action.act.kind == ActionKind::Read);
         vec![
-            ("two", ledger.both.is_some()),
+            ("two", ledger.first_overlap.is_some()),
             (
                 "harmless",
                 (!ledger.refused.is_empty() || deposed) && !report.violates_linearizability(),
             ),
-            ("drift", is_small_excess && ledger.both.is_some() && !report.has_crash_or_pause()),
-            ("lasting", first_write.is_some_and(|first| reads.any(|read| read.on > first.on))),
+            (
+                "drift",
+                is_small_excess && ledger.first_overlap.is_some() && !report.has_crash_or_pause(),
+            ),
+            (
+                "lasting",
+                first_write.is_some_and(|first| reads.any(|read| read.evidence > first.evidence)),
+            ),
         ]
     }
 
@@ -313,11 +321,11 @@ fn median_latencies(report: &ClusterReport<'_>) -> [Metric; 2] {
 /// Returns the metrics of a run with a majority check.
 fn majority_metrics(ledger: &Ledger, report: &ClusterReport<'_>) -> Vec<Metric> {
     let count = |id, label, count: usize| Metric::count(id, label, count as u64);
-    let detection_time = report.longest_detection_time(&ledger.doubts);
+    let detection_time = report.longest_detection_time(&ledger.suspicions);
     let (_, late) = ledger.reliance_time(None, report.now);
     let first = [
         Metric::ms("trusted", "longest detection time", detection_time.map(us)),
-        Metric::ms("nobody", "longest time without a leader", Some(us(ledger.nobody))),
+        Metric::ms("nobody", "longest time without a leader", Some(us(ledger.longest_gap))),
         Metric::ms("deposed", "time as a deposed leader", Some(us(late))),
         count("terms", "leaders elected", ledger.evidence.len()),
         count("certified", "entries stored by a majority", ledger.count(ActionKind::Write)),
@@ -332,10 +340,10 @@ fn lease_metrics(ledger: &Ledger, report: &ClusterReport<'_>) -> Vec<Metric> {
     let rate = ledger.renewals.len() as f64 / report.now.as_s_f64();
     vec![
         count("late", "actions on an expired lease", ledger.late_actions().count())
-            .note(format!("of {}", ledger.acts.len())),
+            .note(format!("of {}", ledger.actions.len())),
         Metric::ms("dead", "time on expired leases", Some(us(expired))),
         Metric::s("good", "time on valid leases", Some(valid)).decimals(2),
-        Metric::ms("nobody", "longest time without a holder", Some(us(ledger.nobody))),
+        Metric::ms("nobody", "longest time without a holder", Some(us(ledger.longest_gap))),
         count("leases", "leases granted", ledger.evidence.len()),
         Metric::new("renewals", "renewals", Some(rate)).decimals(1).unit("/s"),
         count("fenced", "requests rejected by fencing", ledger.refused.len()),
@@ -358,24 +366,29 @@ fn safety_verdict(
 }
 
 fn expiry_verdict(ledger: &Ledger) -> Verdict {
-    let violation =
-        ledger.late_actions().next().map(|action| (action.at, text::judged(ledger, action)));
+    let violation = ledger
+        .late_actions()
+        .next()
+        .map(|action| (action.at, text::describe_action_in_detail(ledger, action)));
     let why_holds = "Every action took effect while its evidence was valid in real time, which no \
                 process can observe. Leases expire, but the votes and acknowledgements of a \
                 majority do not.";
     safety_verdict((IN_TIME.0, IN_TIME.1, "action on an expired lease"), why_holds, violation)
-        .waiting_unless(!ledger.acts.is_empty(), "No replica has acted on a lease or a vote yet.")
+        .waiting_unless(
+            !ledger.actions.is_empty(),
+            "No replica has acted on a lease or a vote yet.",
+        )
 }
 
 fn single_holder_verdict(ledger: &Ledger) -> Verdict {
-    let violation = ledger.both.map(|(at, [old, new])| {
+    let violation = ledger.first_overlap.map(|(at, [old, new])| {
         (
             at,
             format!(
                 "{} and {} both relied on a lease, with {} and {}. A paused replica counts as \
                  relying on its lease until it resumes and notices the expiry.",
-                old.about,
-                new.about,
+                old.holder,
+                new.holder,
                 text::epoch(&old),
                 text::epoch(&new)
             ),
@@ -387,15 +400,16 @@ fn single_holder_verdict(ledger: &Ledger) -> Verdict {
         why_holds,
         violation,
     )
-    .waiting_unless(!ledger.relied.is_empty(), "No replica has relied on a lease yet.")
+    .waiting_unless(!ledger.reliances.is_empty(), "No replica has relied on a lease yet.")
 }
 
 fn token_order_verdict(ledger: &Ledger) -> Verdict {
-    let violation = ledger.backwards.map(|(at, [high, low])| {
+    let violation = ledger.first_epoch_inversion.map(|(at, [high, low])| {
         (at, format!("The storage accepted token {low} after it had accepted token {high}."))
     });
     let why_holds = "The storage never accepted a lower token after a higher one.";
-    let mut served = ledger.acts.iter().filter(|action| action.act.shared).map(|action| action.on);
+    let mut served =
+        ledger.actions.iter().filter(|action| action.act.shared).map(|action| action.evidence);
     let tested = served.next().is_some_and(|first| served.any(|lease| lease != first));
     safety_verdict(
         ("ascending", "tokens never decrease", "an old token was accepted"),

@@ -14,16 +14,15 @@ use crate::kit::parts::symbols::{self, MIDDLE, symbol};
 use check::analysis::evidence::{
     ActionKind, ActionRecord, EvidenceKind, Ledger, State, StateInterval,
 };
-use figure::{Frame, LegendSymbol, RunTarget, SAMPLE};
+use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol, RunTarget};
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of a cluster.
-// RENAME SIGNS LEGEND
-pub const SIGNS: &[LegendSymbol] = &[
+pub const LEGEND: &[LegendSymbol] = &[
     symbol("made", "granted: the grant has not reached the holder", |scene| {
-        draw_bar(scene, LEGEND_BAR, State::Made);
+        draw_bar(scene, LEGEND_BAR, State::Issued);
     }),
     symbol("checked", "received by the holder, but not used yet", |scene| {
         draw_bar(scene, LEGEND_BAR, State::Checked);
@@ -59,7 +58,8 @@ pub const SIGNS: &[LegendSymbol] = &[
     }),
 ];
 
-const LEGEND_BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
+const LEGEND_BAR: Rect =
+    Rect { x: 2.0, y: 3.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 6.0 };
 const GRANT: Style = Style::stroke(Token::Ink, 1.25).filled(Token::Surface);
 /// The corner radius of a bar.
 const BAR_RADIUS: f32 = 3.0;
@@ -86,7 +86,7 @@ fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
 /// Draws a phase of a lease. The bar is hatched if the lease has ended.
 fn draw_bar(scene: &mut Scene, rect: Rect, state: State) {
     let token = match state {
-        State::Made => Token::Line,
+        State::Issued => Token::Line,
         State::Checked | State::Active | State::Renewed => Token::Green,
         State::Expiring => Token::Yellow,
         State::Expired => Token::Red,
@@ -143,8 +143,7 @@ fn draw_permanent_evidence(scene: &mut Scene, rect: Rect, label: &str) {
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The run and the views that all cluster diagrams share.
-    // RENAME stage context
-    pub stage: DrawContext<'a, Evidence>,
+    pub context: DrawContext<'a, Evidence>,
     /// The recorded evidence and actions.
     pub ledger: &'a Ledger,
     /// The time at the playhead.
@@ -192,8 +191,12 @@ impl Picture<'_> {
             self.draw_view(LEASES_VIEW, top, frame.zoom, scene);
             self.draw_view(CLUSTER_VIEW, left, frame.zoom, scene);
             // The history shares the time axis of the leases.
-            let zoom = zoom_for_window(self.stage.run, self.window(frame.zoom));
-            self.stage.watch.draw_view(self.stage.run, (SHARED_HISTORY_VIEW, bottom, zoom), scene);
+            let zoom = zoom_for_window(self.context.run, self.window(frame.zoom));
+            self.context.monitor.draw_view(
+                self.context.run,
+                (SHARED_HISTORY_VIEW, bottom, zoom),
+                scene,
+            );
             let hairline = Style::stroke(Token::Line, 1.25);
             scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), bounds.h), hairline);
             return scene.line(
@@ -207,13 +210,13 @@ impl Picture<'_> {
 
     /// Returns the length of the period in the lanes.
     fn window(&self, zoom: f32) -> Time {
-        let window = (self.stage.params.lease * WINDOW_LEASES).as_us() as f32 * zoom;
-        let longest = lanes::longest_span(self.stage.params.length, self.now);
+        let window = (self.context.params.lease * WINDOW_LEASES).as_us() as f32 * zoom;
+        let longest = lanes::longest_span(self.context.params.length, self.now);
         Time::us(window as u64).min(longest).max(Time::ms(1))
     }
 
     fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
-        let run = self.stage.run;
+        let run = self.context.run;
         match view {
             TIMELINE_VIEW => {
                 let (top, bottom) = area.split_top(DEFINITION_HEIGHT);
@@ -222,11 +225,11 @@ impl Picture<'_> {
             }
             LEASES_VIEW => self.draw_lanes(area, self.window(zoom), scene),
             CLUSTER_VIEW => {
-                self.stage.watch.draw_view(run, (SHARED_CLUSTER_VIEW, area, zoom), scene);
+                self.context.monitor.draw_view(run, (SHARED_CLUSTER_VIEW, area, zoom), scene);
             }
             _ => {
                 let zoom = zoom * MESSAGE_ZOOM;
-                self.stage.watch.draw_view(run, (SHARED_MESSAGES_VIEW, area, zoom), scene);
+                self.context.monitor.draw_view(run, (SHARED_MESSAGES_VIEW, area, zoom), scene);
             }
         }
     }
@@ -250,7 +253,7 @@ impl Picture<'_> {
 
     fn draw_lanes(&self, area: Rect, window: Time, scene: &mut Scene) {
         let is_raft = self.is_raft();
-        let heading = if self.stage.params.checks == Validator::Majority {
+        let heading = if self.context.params.checks == Validator::Majority {
             "Votes and heartbeats"
         } else {
             "Leases as granted and as used"
@@ -263,7 +266,7 @@ impl Picture<'_> {
             (area.h - (HEADING_HEIGHT + AXIS_HEIGHT)).max(1.0),
         );
         let (from, to) = lanes::span(self.now, window);
-        let count = self.stage.params.servers() as usize;
+        let count = self.context.params.servers() as usize;
         let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
         SpaceTime::new(lanes, Vec::new(), self.now, 0).draw_axis(scene, area);
         let bar_height = (lanes.height() * 0.45).min(32.0);
@@ -286,12 +289,12 @@ impl Picture<'_> {
 
     /// Returns true if the replicas elect a leader instead of using a lock.
     fn is_raft(&self) -> bool {
-        self.stage.params.is_raft()
+        self.context.params.is_raft()
     }
 
     /// Returns a lease's duration in real time. Drift shortens it: the grantor's clock runs fast.
     fn real_lease_duration(&self) -> Time {
-        let (params, million) = (self.stage.params, 1_000_000);
+        let (params, million) = (self.context.params, 1_000_000);
         params.lease * million / (million + u64::from(params.drift.as_ppm()))
     }
 
@@ -367,7 +370,7 @@ impl LeaseLanes<'_> {
     fn draw_evidence(&self, scene: &mut Scene, index: usize) {
         let (evidence, now) = (&self.picture.ledger.evidence[index], self.picture.now);
         if evidence.kind != EvidenceKind::Lock {
-            if let Some(rect) = self.bar_rect(evidence.about.index(), (evidence.made, now)) {
+            if let Some(rect) = self.bar_rect(evidence.holder.index(), (evidence.granted_at, now)) {
                 let above = Rect { y: rect.y - 7.0, h: 6.0, ..rect };
                 draw_permanent_evidence(
                     scene,
@@ -375,19 +378,20 @@ impl LeaseLanes<'_> {
                     "Votes do not expire. No other replica can ever lead this term.",
                 );
             }
-        } else if let Some(rect) = self
-            .bar_rect(self.lock_service_lane(), (evidence.made, evidence.end_time().unwrap_or(now)))
-        {
+        } else if let Some(rect) = self.bar_rect(
+            self.lock_service_lane(),
+            (evidence.granted_at, evidence.end_time().unwrap_or(now)),
+        ) {
             scene.rect(rect, BAR_RADIUS, GRANT);
             self.label_bar(
                 scene,
                 rect,
-                &format!("granted to {}, token {}", evidence.about, evidence.epoch),
+                &format!("granted to {}, token {}", evidence.holder, evidence.epoch),
             );
             self.add_hit(scene, index, rect, "promise");
         }
         for (state, from, to) in self.picture.lifecycle(index) {
-            let Some(rect) = self.bar_rect(evidence.about.index(), (from, to)) else { continue };
+            let Some(rect) = self.bar_rect(evidence.holder.index(), (from, to)) else { continue };
             draw_bar(scene, rect, state);
             match state {
                 State::Active | State::Checked => {
@@ -404,7 +408,7 @@ impl LeaseLanes<'_> {
         let ledger = self.picture.ledger;
         let latest = ledger.renewals.iter().rev().take(ACTIONS_MAX);
         for &(at, index) in latest.take_while(|(at, _)| at.as_us() >= self.lanes.from_us) {
-            let y = self.lanes.y(ledger.evidence[index].about.index()) - self.bar_height / 2.0;
+            let y = self.lanes.y(ledger.evidence[index].holder.index()) - self.bar_height / 2.0;
             let at = Point::new(self.x(at), y);
             draw_renewal(scene, at);
             self.add_hit(scene, index, Rect::around(at, 2.0, 3.0), "renewed");
@@ -426,7 +430,7 @@ impl LeaseLanes<'_> {
     /// Marks the periods in which a process is paused or crashed.
     fn draw_absences(&self, scene: &mut Scene) {
         for (node, span, is_crashed) in
-            self.picture.stage.run.record().record.absences(self.picture.now)
+            self.picture.context.run.record().record.outages(self.picture.now)
         {
             if node.index() >= self.lanes.count {
                 continue;
@@ -452,7 +456,8 @@ impl LeaseLanes<'_> {
     /// Draws the stored writes as lasting evidence, and a cross for each rejected request.
     fn draw_storage(&self, scene: &mut Scene) {
         let (lane, now, ledger) = (self.storage_lane(), self.picture.now, self.picture.ledger);
-        let mut writes = ledger.acts.iter().filter(|action| action.act.kind == ActionKind::Write);
+        let mut writes =
+            ledger.actions.iter().filter(|action| action.act.kind == ActionKind::Write);
         if let Some(rect) = writes.next().and_then(|first| self.bar_rect(lane, (first.at, now))) {
             draw_permanent_evidence(scene, rect, "A stored write is evidence that never expires.");
         }
@@ -469,7 +474,7 @@ impl LeaseLanes<'_> {
     }
 
     fn draw_actions(&self, scene: &mut Scene) {
-        let (actions, from) = (&self.picture.ledger.acts, self.lanes.from_us);
+        let (actions, from) = (&self.picture.ledger.actions, self.lanes.from_us);
         let first = actions.partition_point(|action| action.at.as_us() < from);
         let first = first.max(actions.len().saturating_sub(ACTIONS_MAX));
         for (index, action) in actions.iter().enumerate().skip(first) {
@@ -488,7 +493,7 @@ impl LeaseLanes<'_> {
 
     /// Returns the position of an action's mark, on the lower edge of its lease's bar.
     fn action_position(&self, action: &ActionRecord) -> Option<Point> {
-        let lane = self.picture.ledger.evidence.get(action.on)?.about.index();
+        let lane = self.picture.ledger.evidence.get(action.evidence)?.holder.index();
         Some(Point::new(self.x(action.at), self.lanes.y(lane) + self.bar_height / 2.0))
     }
 

@@ -3,7 +3,7 @@
 use super::diagram::Store;
 use super::measure::vacant_time;
 use super::params::Params;
-use crate::kit::cluster::explanation::{cure, of_failures, raised};
+use crate::kit::cluster::explanation::{cure, explain_failures, raise_duration};
 use crate::kit::cluster::{ClusterReport, Run};
 use figure::Explanation;
 use machine::Ratio;
@@ -22,7 +22,7 @@ pub fn explanation(
     let round_trip = params.network.latency * 2;
     let vacant = vacant_time(&report.evidence(), report.now);
     if params.is_raft() || vacant * 4 < report.now {
-        return of_failures(params, run, report);
+        return explain_failures(params, run, report);
     }
     let effect = format!(
         "For {} of these {}, no replica knows that it holds a valid lease.",
@@ -38,11 +38,11 @@ pub fn explanation(
         let lease = round_trip * USEFUL_ROUND_TRIPS;
         let settings = [("lease", lease), ("len", lease * 3)];
         let settings =
-            settings.into_iter().filter_map(|(key, minimum)| raised(params, key, minimum));
+            settings.into_iter().filter_map(|(key, minimum)| raise_duration(params, key, minimum));
         return Some(Explanation { cause, cure: cure("Lengthen the lease", settings) });
     }
     if params.network.loss == Ratio::ZERO {
-        return of_failures(params, run, report);
+        return explain_failures(params, run, report);
     }
     let cause = format!("Requests for the lease, grants and renewals get lost. {effect}");
     Some(Explanation { cause, cure: None })

@@ -14,7 +14,7 @@ pub fn headline(report: &ClusterReport<'_>) -> Headline {
         Headline::new(tone, title, sentence).explained_by(verdict)
     };
     if let Some(action) = ledger.late_actions().last() {
-        let holder = ledger.evidence[action.on].about;
+        let holder = ledger.evidence[action.evidence].holder;
         let (title, event) = match action.act.kind {
             ActionKind::Write => {
                 ("Late write accepted", format!("The storage accepted {holder}'s write"))
@@ -32,30 +32,31 @@ pub fn headline(report: &ClusterReport<'_>) -> Headline {
         );
         return result(Tone::Holds, "Late request rejected", sentence, "ascending");
     }
-    if let Some((at, [old, new])) = ledger.both.filter(|_| !report.has_crash_or_pause()) {
+    if let Some((at, [old, new])) = ledger.first_overlap.filter(|_| !report.has_crash_or_pause()) {
         let at = duration(at.as_us());
-        let sentence = format!("At {at}, {} and {} both relied on a lease.", old.about, new.about);
+        let sentence =
+            format!("At {at}, {} and {} both relied on a lease.", old.holder, new.holder);
         return result(Tone::Violated, "Two lease holders", sentence, "one-holder");
     }
-    let mut ongoing = ledger.relied.iter().filter(|span| span.until == Time::MAX);
+    let mut ongoing = ledger.reliances.iter().filter(|span| span.until == Time::MAX);
     let unnoticed = ongoing.find_map(|span| {
-        let evidence = ledger.evidence[span.on];
+        let evidence = ledger.evidence[span.evidence];
         Some((evidence, evidence.end_time()?))
     });
     if let Some((evidence, ended)) = unnoticed {
         let noun = if evidence.kind == EvidenceKind::Votes { "term" } else { "lease" };
-        let (holder, ago) = (evidence.about, duration(report.now.saturating_sub(ended).as_us()));
+        let (holder, ago) = (evidence.holder, duration(report.now.saturating_sub(ended).as_us()));
         let sentence =
             format!("{holder}'s {noun} ended {ago} ago, and {holder} has not noticed yet.");
         return result(Tone::Waiting, &format!("The {noun} has ended"), sentence, IN_TIME.0);
     }
-    if ledger.acts.is_empty() {
+    if ledger.actions.is_empty() {
         let sentence = "No replica has acted on a lease or a vote yet.".to_owned();
         return result(Tone::Waiting, "Waiting for an action", sentence, IN_TIME.0);
     }
     let sentence = format!(
         "Every action so far ({}) took effect while its evidence was valid.",
-        ledger.acts.len()
+        ledger.actions.len()
     );
     result(Tone::Holds, "No late action so far", sentence, IN_TIME.0)
 }

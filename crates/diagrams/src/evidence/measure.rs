@@ -41,8 +41,8 @@ pub fn sample(mut run: Run<Store>, length: Time) -> Sample {
 /// Returns the time up to `end` in which no replica relied on evidence that was still valid.
 pub fn vacant_time(ledger: &Ledger, end: Time) -> Time {
     let (mut held, mut covered_until) = (Time::ZERO, Time::ZERO);
-    for reliance in &ledger.relied {
-        let valid_until = ledger.evidence[reliance.on].end_time().unwrap_or(end);
+    for reliance in &ledger.reliances {
+        let valid_until = ledger.evidence[reliance.evidence].end_time().unwrap_or(end);
         let until = reliance.until.min(valid_until).min(end);
         held += until.saturating_sub(reliance.from.max(covered_until));
         covered_until = covered_until.max(until);

@@ -21,7 +21,7 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
     };
     let mut cues = vec![Cue::new(Time::ZERO, introduction)];
     let mut faults = narrator.faults();
-    for (node, (from, _), is_crashed) in report.record.absences(report.now) {
+    for (node, (from, _), is_crashed) in report.record.outages(report.now) {
         let pause =
             faults.iter_mut().find(|cue| cue.at == from && cue.name == format!("{node} pauses"));
         if let Some(cue) = pause.filter(|_| !is_crashed && holds_lease(&ledger, node, from)) {
@@ -45,11 +45,11 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
     for operation in request_cues::requested(&narrator, report) {
         let home = report.home(operation.id.client);
         let is_first_write = ledger
-            .acts
+            .actions
             .iter()
             .all(|action| action.act.kind != ActionKind::Write || action.at > operation.invoked);
         let is_running =
-            report.record.absences(report.now).iter().all(|&(node, (from, to), _)| {
+            report.record.outages(report.now).iter().all(|&(node, (from, to), _)| {
                 node != home || !(from..to).contains(&operation.invoked)
             });
         if let Op::Write(key, value) = operation.op
@@ -82,13 +82,14 @@ fn holds_lease(ledger: &Ledger, replica: NodeId, at: Time) -> bool {
     let mut leases = ledger
         .evidence
         .iter()
-        .filter(|evidence| evidence.about == replica && evidence.kind != EvidenceKind::Votes);
-    leases.any(|evidence| evidence.made <= at && evidence.end_time().is_none_or(|end| at < end))
+        .filter(|evidence| evidence.holder == replica && evidence.kind != EvidenceKind::Votes);
+    leases
+        .any(|evidence| evidence.granted_at <= at && evidence.end_time().is_none_or(|end| at < end))
 }
 
 /// Returns the cues for the start and the end of a lease or a term.
 fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
-    let (holder, epoch, lease) = (evidence.about, evidence.epoch, duration(params.lease.as_us()));
+    let (holder, epoch, lease) = (evidence.holder, evidence.epoch, duration(params.lease.as_us()));
     let (text, name) = match evidence.kind {
         EvidenceKind::Lock => {
             (format!("{holder} gets a lease of {lease}, with token {epoch}."), "gets lease")
@@ -98,7 +99,7 @@ fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
         }
         EvidenceKind::Votes => (format!("A majority elects {holder} for term {epoch}."), "elected"),
     };
-    let grant = Cue::new(evidence.made, text);
+    let grant = Cue::new(evidence.granted_at, text);
     let grant = if epoch > 1 { grant.named(format!("{holder} {name}")).outcome() } else { grant };
     let end = match evidence.ends {
         Some((at, State::Expired)) => Some(Cue::new(at, format!("{holder}'s lease expires."))),
@@ -114,7 +115,7 @@ fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
 fn written_value(report: &ClusterReport<'_>, action: &ActionRecord) -> String {
     let mut operations = report.operations().iter();
     match operations
-        .find(|operation| Some((operation.id.client, operation.id.number)) == action.act.of)
+        .find(|operation| Some((operation.id.client, operation.id.number)) == action.act.operation)
         .map(|operation| operation.op)
     {
         Some(Op::Write(key, value)) => assignment(key, value),
@@ -125,14 +126,14 @@ fn written_value(report: &ClusterReport<'_>, action: &ActionRecord) -> String {
 /// Returns the cues for each lease's first stored write, first late action and first rejection.
 fn action_cues(report: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
     let (mut cues, mut seen) = (Vec::new(), Vec::new());
-    for action in &ledger.acts {
+    for action in &ledger.actions {
         let (is_late, kind) = (action.late.is_some(), action.act.kind);
         let is_stored = kind == ActionKind::Write && action.act.shared;
-        if !(is_late || is_stored) || seen.contains(&(action.on, is_late)) {
+        if !(is_late || is_stored) || seen.contains(&(action.evidence, is_late)) {
             continue;
         }
-        seen.push((action.on, is_late));
-        let holder = ledger.evidence[action.on].about;
+        seen.push((action.evidence, is_late));
+        let holder = ledger.evidence[action.evidence].holder;
         let (text, name) = match kind {
             _ if !is_late => (
                 format!("The storage accepts {} from {holder}.", written_value(report, action)),
@@ -177,9 +178,10 @@ fn action_cues(report: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
 /// Returns the plain answer to "Why?". Its cases are those of the result, in the same order.
 pub fn reason(report: &ClusterReport<'_>) -> Option<Reason> {
     let ledger = report.evidence();
-    if let Some(index) = ledger.acts.iter().rposition(|action| action.late.is_some()) {
-        let action = &ledger.acts[index];
-        let (holder, late) = (ledger.evidence[action.on].about, duration(action.late?.as_us()));
+    if let Some(index) = ledger.actions.iter().rposition(|action| action.late.is_some()) {
+        let action = &ledger.actions[index];
+        let (holder, late) =
+            (ledger.evidence[action.evidence].holder, duration(action.late?.as_us()));
         let text = if action.act.shared {
             format!(
                 "{holder} believed that its lease was valid, but its request reached the storage {late} after the lease had ended. The storage had no reason to reject it, because it knows nothing about leases."
@@ -189,7 +191,7 @@ pub fn reason(report: &ClusterReport<'_>) -> Option<Reason> {
                 "{holder} answered from its memory {late} after its lease had ended. By its own clock, the lease was still valid."
             )
         };
-        let targets = [EvidenceTarget::Act(index), EvidenceTarget::Lease(action.on)];
+        let targets = [EvidenceTarget::Act(index), EvidenceTarget::Lease(action.evidence)];
         return Some(Reason::new(text, targets.map(Into::into).into()));
     }
     if let Some((_, token)) = ledger.refused.last() {
@@ -199,14 +201,13 @@ pub fn reason(report: &ClusterReport<'_>) -> Option<Reason> {
         return Some(Reason::new(text, vec![EvidenceTarget::Refused.into()]));
     }
     let latest = vec![EvidenceTarget::Lease(ledger.evidence.len().checked_sub(1)?).into()];
-    let has_two_holders = ledger.both.is_some() && !report.has_crash_or_pause();
-    let is_unnoticed = ledger
-        .relied
-        .iter()
-        .any(|reliance| reliance.until == Time::MAX && ledger.evidence[reliance.on].ends.is_some());
+    let has_two_holders = ledger.first_overlap.is_some() && !report.has_crash_or_pause();
+    let is_unnoticed = ledger.reliances.iter().any(|reliance| {
+        reliance.until == Time::MAX && ledger.evidence[reliance.evidence].ends.is_some()
+    });
     let text = if has_two_holders || is_unnoticed {
         "Each replica decides by its own clock and messages whether it may still act. The old holder had not noticed that its turn had ended."
-    } else if ledger.acts.is_empty() {
+    } else if ledger.actions.is_empty() {
         return None;
     } else {
         "Each read and write took effect while its replica had the right to act. No pause or delay has carried an action past the end of a lease."

@@ -103,8 +103,7 @@ impl Params {
     }
 
     /// Limits the renewal interval to half the lease, so that one delay does not lose the lease.
-    // RENAME settle normalize
-    pub fn settle(&mut self) -> Vec<Warning> {
+    pub fn normalize(&mut self) -> Vec<Warning> {
         let longest = self.lease / 2;
         if self.renewal <= longest {
             return Vec::new();

@@ -22,8 +22,11 @@ pub fn build_run(
         return config.run(inputs, events);
     }
     let plan = vec![
-        PlannedIntervention { at: START, what: |_, _| vec![Intervention::Pause(REPLICA)] },
-        PlannedIntervention { at: START + pause, what: |_, _| vec![Intervention::Resume(REPLICA)] },
+        PlannedIntervention { at: START, choose: |_, _| vec![Intervention::Pause(REPLICA)] },
+        PlannedIntervention {
+            at: START + pause,
+            choose: |_, _| vec![Intervention::Resume(REPLICA)],
+        },
     ];
     // The timeline finds the lease check among the messages from before the pause.
     let trail_min = pause + Time::s(2);

@@ -18,7 +18,7 @@ pub fn state_symbol(state: State) -> &'static str {
 /// Returns the name of a state as the reader sees it.
 pub fn state_name(state: State) -> &'static str {
     match state {
-        State::Made => "granted",
+        State::Issued => "granted",
         State::Checked => "received",
         _ => state_symbol(state),
     }
@@ -45,7 +45,7 @@ pub fn epoch(evidence: &Evidence) -> String {
 /// Returns a name such as `Lease of A, token 2`.
 pub fn name(evidence: &Evidence) -> String {
     let prefix = if evidence.kind == EvidenceKind::Votes { "Votes for" } else { "Lease of" };
-    format!("{prefix} {}, {}", evidence.about, epoch(evidence))
+    format!("{prefix} {}, {}", evidence.holder, epoch(evidence))
 }
 
 fn describe_end(evidence: &Evidence) -> String {
@@ -56,8 +56,7 @@ fn describe_end(evidence: &Evidence) -> String {
 }
 
 /// Describes the evidence at `index` in the ledger, and how long its holder relied on it.
-// RENAME evidence describe_evidence
-pub fn evidence(ledger: &Ledger, index: usize, now: Time) -> String {
+pub fn describe_evidence(ledger: &Ledger, index: usize, now: Time) -> String {
     let evidence = &ledger.evidence[index];
     let (while_valid, after_end) = ledger.reliance_time(Some(index), now);
     format!(
@@ -65,7 +64,7 @@ pub fn evidence(ledger: &Ledger, index: usize, now: Time) -> String {
          {} afterwards. {}.",
         name(evidence),
         evidence.by.map_or_else(|| "a majority".to_owned(), |by| by.to_string()),
-        format_time(evidence.made),
+        format_time(evidence.granted_at),
         describe_end(evidence),
         number::duration(while_valid.as_us()),
         number::duration(after_end.as_us()),
@@ -79,7 +78,7 @@ pub fn evidence(ledger: &Ledger, index: usize, now: Time) -> String {
 
 /// Describes an action and its evidence.
 pub fn describe_action(ledger: &Ledger, action: &ActionRecord) -> String {
-    let evidence = &ledger.evidence[action.on];
+    let evidence = &ledger.evidence[action.evidence];
     let event = match action.act.kind {
         ActionKind::Load => "The stored data was loaded",
         ActionKind::Read => "A read was answered",
@@ -91,8 +90,7 @@ pub fn describe_action(ledger: &Ledger, action: &ActionRecord) -> String {
 }
 
 /// Describes an action, and the writes that it missed if it was late.
-// RENAME judged describe_action_in_detail
-pub fn judged(ledger: &Ledger, action: &ActionRecord) -> String {
+pub fn describe_action_in_detail(ledger: &Ledger, action: &ActionRecord) -> String {
     let Some(late) = action.late else { return describe_action(ledger, action) };
     format!(
         "{} The lease had ended {} earlier. Writes by later holders that this action ignored: {}.",
@@ -106,11 +104,11 @@ pub fn judged(ledger: &Ledger, action: &ActionRecord) -> String {
 pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
     let row = |(index, evidence): (usize, &Evidence)| {
         let (while_valid, after_end) = ledger.reliance_time(Some(index), now);
-        let actions = || ledger.acts.iter().filter(|action| action.on == index);
+        let actions = || ledger.actions.iter().filter(|action| action.evidence == index);
         vec![
             evidence.epoch.to_string(),
-            evidence.about.to_string(),
-            format_time(evidence.made),
+            evidence.holder.to_string(),
+            format_time(evidence.granted_at),
             describe_end(evidence),
             number::duration(while_valid.as_us()),
             number::duration(after_end.as_us()),
@@ -130,7 +128,7 @@ pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
     ];
     TextAlternative {
         caption: format!("Leases granted and leaders elected by {now} s"),
-        head: header.map(str::to_owned).into(),
+        header: header.map(str::to_owned).into(),
         rows: ledger.evidence.iter().enumerate().map(row).collect(),
     }
 }

@@ -253,7 +253,7 @@ impl ClusterDiagram for EvidenceCost {
             EvidenceKind::ALL.iter().flat_map(|kind| self.costs.cached_for_kind(params, *kind));
         Some(TextAlternative {
             caption: format!("The cost of evidence among {} replicas", params.replicas),
-            head: [
+            header: [
                 "evidence",
                 "lifetime",
                 "messages per second",

@@ -175,8 +175,8 @@ impl Charts<'_> {
             }
             SYSTEMS_VIEW => self.draw_systems(area, scene),
             view => {
-                let DrawContext { run, watch, .. } = &mut self.context;
-                watch.draw_view(run, (view - CLUSTER_VIEW, area, zoom), scene);
+                let DrawContext { run, monitor, .. } = &mut self.context;
+                monitor.draw_view(run, (view - CLUSTER_VIEW, area, zoom), scene);
             }
         }
         None

@@ -64,7 +64,7 @@ impl Schedule {
     }
 
     fn run<M: Machine>(self, key: (EvidenceKind, Time), mut setup: Setup<M>) -> Run<M> {
-        setup.inputs = vec![Input { at: self.crash, what: Intervention::Crash(SUBJECT) }];
+        setup.inputs = vec![Input { at: self.crash, intervention: Intervention::Crash(SUBJECT) }];
         AuxiliaryRun {
             key,
             setup,
@@ -142,7 +142,7 @@ impl Observer<Cluster<Lock>> for Meter {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Lock>>) {
         match event {
             SimEvent::Sent(_) => self.count(MAIN_SLOT, at),
-            SimEvent::Noted(_, Note::Server(lock::Note::Relies(_)))
+            SimEvent::Noted(_, Note::Server(lock::Note::StartedRelying(_)))
                 if self.detected[MAIN_SLOT].is_none() =>
             {
                 self.detect(MAIN_SLOT, at);
@@ -159,7 +159,7 @@ fn interval(params: &Params) -> Time {
 
 fn swim(params: &Params) -> Swim {
     let period = interval(params);
-    Swim { period, wait: period / 3, proxies: PROXIES, objection: period }
+    Swim { period, probe_timeout: period / 3, proxies: PROXIES, suspicion_timeout: period }
 }
 
 /// Returns false if a reply cannot be expected before the timeout for it. SWIM then falls back to
@@ -171,7 +171,7 @@ pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
         EvidenceKind::Swim => {
             let is_fixed = network.shape == Shape::Fixed;
             let jitter = if is_fixed { Time::ZERO } else { network.jitter.of(network.latency) };
-            swim(params).wait >= (network.latency + jitter) * 2
+            swim(params).probe_timeout >= (network.latency + jitter) * 2
         }
         EvidenceKind::Lease => {
             cluster_config(params).server.tick_interval() * (params.renewals - 1)
@@ -217,9 +217,9 @@ fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
     let is_ring = kind == EvidenceKind::Ring;
     let monitor = HeartbeatMonitor {
         nodes: params.replicas as u8,
-        tuning: Tuning { beat: period, timeout: params.lifetime, phi_milli: 8_000 },
-        hold: Time::ZERO,
-        spread: if is_ring { HeartbeatTopology::Ring } else { HeartbeatTopology::All },
+        tuning: Tuning { interval: period, timeout: params.lifetime, phi_milli: 8_000 },
+        hold_down: Time::ZERO,
+        topology: if is_ring { HeartbeatTopology::Ring } else { HeartbeatTopology::All },
         swim: swim(params),
     };
     // Each process starts at a random time in the first interval. A short run with the same seed
@@ -234,8 +234,7 @@ fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
 fn quorum_run(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
     let (period, lifetime) = (interval(params), params.lifetime);
     let signed = kind == EvidenceKind::Certificate;
-    let machine =
-        Attestation { nodes: params.replicas as u8, beat: period, life: lifetime, signed };
+    let machine = Attestation { nodes: params.replicas as u8, interval: period, lifetime, signed };
     Schedule::new(params, Time::ZERO, period).run((kind, lifetime), setup(params, machine))
 }
 

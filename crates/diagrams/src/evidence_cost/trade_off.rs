@@ -222,7 +222,7 @@ impl<'a> Chart<'a> {
         let (params, selected) = (self.params, self.costs.selected(self.params));
         let total = selected.total(params);
         let at = self.point(selected.lifetime.as_s_f64(), total.unwrap_or(self.cost_max / 2.0));
-        self.plot.taken.push(Rect::around(at, 11.0, 11.0));
+        self.plot.occupied.push(Rect::around(at, 11.0, 11.0));
         if let Some((_, best)) = self.costs.cheapest(params, params.kind) {
             self.draw_minimum(scene, best);
         }

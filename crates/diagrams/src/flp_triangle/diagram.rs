@@ -98,7 +98,7 @@ impl Diagram for Triangle {
 
     /// The reader can only crash and restart processes.
     fn check_intervention(params: &Params, input: &Input) -> Result<(), String> {
-        match input.what {
+        match input.intervention {
             Intervention::Crash(_) if !params.crash => {
                 Err("This protocol assumes that no process crashes.".to_owned())
             }
@@ -120,7 +120,7 @@ impl Diagram for Triangle {
     }
 
     fn intervention_label(params: &Params, input: &Input) -> String {
-        common::intervention(Self::notation(params), &input.what)
+        common::intervention(Self::notation(params), &input.intervention)
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
@@ -213,7 +213,7 @@ impl Diagram for Triangle {
     #[cfg(feature = "files")]
     fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
         let names = Self::notation(at.params);
-        at.run.replay(&mut crate::kit::agreement::Tracer { story: narrator(at), names, each });
+        at.run.replay(&mut crate::kit::agreement::Tracer { narrator: narrator(at), names, each });
     }
 }
 
@@ -254,5 +254,5 @@ fn process_item(at: RunAt<'_, Triangle>, node: NodeId) -> Option<MenuItem> {
     } else {
         return None;
     };
-    Some(menu::offer(Triangle::notation(at.params), &intervention))
+    Some(menu::intervention_item(Triangle::notation(at.params), &intervention))
 }

@@ -29,14 +29,14 @@ const INBOXES_HEIGHT: f32 = 310.0;
 
 /// The style of an ordinary message.
 pub const MESSAGE: MessageStyle = MessageStyle {
-    sign: "message",
+    symbol: "message",
     line: Style { alpha: 150, ..Style::stroke(Token::Ink, 1.0) },
     head: (Shape::Circle, 1.8, Style::fill(Token::Ink)),
 };
 
 /// The style of a message that the adversary delays.
 pub const LATE: MessageStyle =
-    MessageStyle { sign: "late", line: Style::stroke(Token::Red, 2.0), ..MESSAGE };
+    MessageStyle { symbol: "late", line: Style::stroke(Token::Red, 2.0), ..MESSAGE };
 
 /// The style of a triangle edge that is not chosen.
 pub const EDGE: Style = Style::stroke(Token::Ink, 1.5);
@@ -137,14 +137,14 @@ impl Picture<'_> {
         let gst = partial.then_some(params.gst);
         let narrator = text::narrator(params, self.run);
         Lanes {
-            story: narrator,
+            narrator,
             window: if area.w < FULL_WINDOW_WIDTH { self.window * 2 / 3 } else { self.window },
             steps: false,
-            bands: witness.is_ben_or().then_some(1),
+            first_round: witness.is_ben_or().then_some(1),
             title,
-            look: &message_style,
+            message_style: &message_style,
             gst,
-            holds: &|_| None,
+            value_caption: &|_| None,
         }
         .draw(area, scene);
     }

@@ -7,8 +7,8 @@ use figure::{LegendSymbol, concat_legends};
 use scene::{Rect, Scene, Token};
 
 /// The symbols, in legend order.
-pub static LEGEND: [LegendSymbol; OWN.len() + agreement::SIGNS.len()] =
-    concat_legends(OWN, agreement::SIGNS);
+pub static LEGEND: [LegendSymbol; OWN.len() + agreement::LEGEND.len()] =
+    concat_legends(OWN, agreement::LEGEND);
 
 const OWN: &[LegendSymbol] = &[
     symbol("assumed", "property that is kept", |scene| {
@@ -22,7 +22,7 @@ const OWN: &[LegendSymbol] = &[
     }),
     symbol("spot", "another choice", |scene| glyph::position(scene, MIDDLE)),
     symbol("edge", "edge: keeps two corners and gives up the third", |scene| {
-        agreement::across(scene, draw::EDGE);
+        agreement::horizontal_line(scene, draw::EDGE);
     }),
     symbol("impossible", "no protocol guarantees all three corners", |scene| inside(scene, true)),
     symbol("possible", "a protocol guarantees all three corners", |scene| inside(scene, false)),

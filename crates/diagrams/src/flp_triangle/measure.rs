@@ -45,8 +45,8 @@ pub fn sample(plan: RunPlan<'_, Triangle>) -> Sample {
     let Some(completed) = CompletedRun::of(plan) else { return Sample::new() };
     let at = completed.at_end();
     let verdicts = ReportInput { params: at.params, run: at.run, now: at.now }.verdicts();
-    let is_unsafe = verdicts[..2].iter().any(|it| it.standing == VerdictStatus::Violated);
-    let is_decided = verdicts[2].standing == VerdictStatus::Holds;
+    let is_unsafe = verdicts[..2].iter().any(|it| it.status == VerdictStatus::Violated);
+    let is_decided = verdicts[2].status == VerdictStatus::Holds;
     vec![occurred(!is_unsafe && !is_decided), occurred(is_unsafe)]
 }
 
@@ -54,8 +54,8 @@ pub fn sample(plan: RunPlan<'_, Triangle>) -> Sample {
 pub fn explanation(report: &ReportInput<'_>) -> Option<Explanation> {
     let (params, witness) = (report.params, Witness::of(report.params));
     let verdicts = report.verdicts();
-    let holds = |index: usize| verdicts[index].standing == VerdictStatus::Holds;
-    let is_proven = holds(2) || verdicts[2].standing == VerdictStatus::Violated;
+    let holds = |index: usize| verdicts[index].status == VerdictStatus::Holds;
+    let is_proven = holds(2) || verdicts[2].status == VerdictStatus::Violated;
     if is_proven && (0..3).all(|index| holds(index) == witness.claim().run[index]) {
         return None;
     }

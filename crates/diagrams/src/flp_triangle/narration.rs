@@ -46,8 +46,8 @@ impl ReportInput<'_> {
         if self.params.loss != Ratio::ZERO {
             return Time::ZERO;
         }
-        let events = self.run.record().record.moments.iter();
-        let crashes = events.filter(|it| it.what == EventKind::Crashed).map(|it| it.at);
+        let events = self.run.record().record.events.iter();
+        let crashes = events.filter(|it| it.kind == EventKind::Crashed).map(|it| it.at);
         crashes.chain(self.run.inputs().iter().map(|it| it.at)).min().unwrap_or(Time::MAX)
     }
 
@@ -62,7 +62,7 @@ impl ReportInput<'_> {
             Cue::new(latency / 2, held).until(latency).named("vote held back"),
             Cue::new(latency, alone).until(latency * 2),
         ];
-        if let Some(returned) = self.run.record().record.returned {
+        if let Some(returned) = self.run.record().record.recurrence {
             let again = format!(
                 "C hears of no majority in time, and falls back to 0. Round {} starts with the same votes.",
                 returned.rounds.1

@@ -25,7 +25,7 @@ impl ObservableConsensus for Protocol {
         match msg {
             Msg::Naive(Input(value)) => format!("its input {value}"),
             Msg::FloodSet(_) => format!("the values it knows, {msg}"),
-            Msg::BenOr(msg) => match msg.says {
+            Msg::BenOr(msg) => match msg.payload {
                 Payload::Report(value) => {
                     format!("report of round {}: it holds {value}", msg.round)
                 }
@@ -33,7 +33,7 @@ impl ObservableConsensus for Protocol {
                     format!("proposal of round {}: {value}, which a majority reported", msg.round)
                 }
                 Payload::Proposal(None) => format!("proposal of round {}: none", msg.round),
-                Payload::Ask | Payload::Coin(_) => msg.to_string(),
+                Payload::CoinRequest | Payload::Coin(_) => msg.to_string(),
             },
             Msg::Paxos(msg) => paxos(msg),
         }
@@ -46,11 +46,11 @@ impl ObservableConsensus for Protocol {
                 let values = msg.to_string().replace(['{', '}'], "").replace(',', " and ");
                 format!("I know {values}")
             }
-            Msg::BenOr(msg) => match msg.says {
+            Msg::BenOr(msg) => match msg.payload {
                 Payload::Report(value) => format!("vote {value}"),
                 Payload::Proposal(Some(value)) => format!("majority: {value}"),
                 Payload::Proposal(None) => "no majority".to_owned(),
-                Payload::Ask => "coin?".to_owned(),
+                Payload::CoinRequest => "coin?".to_owned(),
                 Payload::Coin(value) => format!("coin {value}"),
             },
             Msg::Paxos(msg) => match msg {
@@ -60,7 +60,7 @@ impl ObservableConsensus for Protocol {
                 Message::Accepted(_, value) => format!("accepted {value}"),
                 Message::Nack(_) => "refused".to_owned(),
                 Message::Chosen(value) => format!("{value} is chosen"),
-                Message::Ask => "any decision?".to_owned(),
+                Message::Query => "any decision?".to_owned(),
                 Message::Alive => "heartbeat".to_owned(),
             },
         }
@@ -69,7 +69,7 @@ impl ObservableConsensus for Protocol {
     fn message_purpose(msg: &Msg) -> &'static str {
         match msg {
             Msg::Naive(_) | Msg::FloodSet(_) => "to all the others",
-            Msg::BenOr(msg) => match msg.says {
+            Msg::BenOr(msg) => match msg.payload {
                 Payload::Proposal(Some(_)) => "because more than half of the votes were equal",
                 Payload::Proposal(None) => "because the votes that it heard were split",
                 _ => "to all the others",
@@ -81,14 +81,14 @@ impl ObservableConsensus for Protocol {
                 Message::Accepted(..) => "because it has promised no later leader",
                 Message::Nack(_) => "because it has promised a later leader",
                 Message::Chosen(_) => "because a majority has accepted that value",
-                Message::Ask | Message::Alive => "to stay up to date",
+                Message::Query | Message::Alive => "to stay up to date",
             },
         }
     }
 
     fn describe_state(state: &State) -> String {
         let State::BenOr(own) = state else { return state.to_string() };
-        let [zeros, ones, none] = own.heard;
+        let [zeros, ones, none] = own.counts;
         match own.phase {
             Phase::Report => format!(
                 "round {}, it reported {} and has {zeros} reports of 0 and {ones} of 1",
@@ -107,12 +107,12 @@ impl ObservableConsensus for Protocol {
         let mut common = None;
         for node in NodeSet::first(world.size()).iter() {
             let Some(State::BenOr(state)) = world.state(node) else { return None };
-            let begun = state.phase == Phase::Report && state.early.is_empty();
+            let begun = state.phase == Phase::Report && state.buffered.is_empty();
             let round = *common.get_or_insert(state.round);
             if !begun || state.decided.is_some() || round != state.round {
                 return None;
             }
-            (state.value, state.heard).hash(&mut hasher);
+            (state.value, state.counts).hash(&mut hasher);
         }
         Some((common?, hasher.finish()))
     }
@@ -132,7 +132,7 @@ fn paxos(msg: &Message) -> String {
         Message::Accepted(ballot, value) => format!("votes for {value} in ballot {ballot}"),
         Message::Nack(ballot) => format!("refuses: it has promised ballot {ballot}"),
         Message::Chosen(value) => format!("{value} is chosen"),
-        Message::Ask => "asks for the chosen value".to_owned(),
+        Message::Query => "asks for the chosen value".to_owned(),
         Message::Alive => "heartbeat".to_owned(),
     }
 }

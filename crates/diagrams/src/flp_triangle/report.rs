@@ -38,17 +38,17 @@ impl ReportInput<'_> {
         ];
         let (safe, live) = (self.params.safety, self.params.termination);
         for (verdict, required) in verdicts.iter_mut().zip([safe, safe, live]) {
-            verdict.asked = required;
+            verdict.is_promised = required;
             if !required {
-                verdict.why.push_str(" The chosen settings do not require this property.");
-                if verdict.standing == VerdictStatus::Violated {
+                verdict.explanation.push_str(" The chosen settings do not require this property.");
+                if verdict.status == VerdictStatus::Violated {
                     verdict.label.insert_str(0, "given up: ");
                 }
             }
         }
         if let Some(note) = self.outside_model() {
-            for verdict in verdicts.iter_mut().filter(|it| it.standing != VerdictStatus::Holds) {
-                verdict.why = format!("{} {note}.", verdict.why);
+            for verdict in verdicts.iter_mut().filter(|it| it.status != VerdictStatus::Holds) {
+                verdict.explanation = format!("{} {note}.", verdict.explanation);
             }
         }
         verdicts
@@ -75,13 +75,13 @@ impl ReportInput<'_> {
 
     /// Returns true if every round ends in the state in which it began.
     pub fn repeats(&self) -> bool {
-        self.termination().standing == VerdictStatus::Violated
+        self.termination().status == VerdictStatus::Violated
     }
 
     /// Returns the outcome of the run so far, in a few words for the picture.
     pub fn annotation(&self) -> String {
         let record = self.record();
-        let violated = |index: usize| self.verdicts()[index].standing == VerdictStatus::Violated;
+        let violated = |index: usize| self.verdicts()[index].status == VerdictStatus::Violated;
         let value = record.decisions(self.now).next().map(|(.., value)| value);
         match (value, record.last_decision_time(self.now)) {
             _ if violated(0) => "Two processes decide differently".to_owned(),
@@ -106,12 +106,12 @@ impl ReportInput<'_> {
         let note = self.outside_model().map_or_else(String::new, |note| format!(" {note}."));
         for (verdict, title) in [(agreement, "Processes disagree"), (validity, "Invalid decision")]
         {
-            if verdict.standing == VerdictStatus::Violated {
-                let first = verdict.why.split_inclusive('.').next().unwrap_or_default();
+            if verdict.status == VerdictStatus::Violated {
+                let first = verdict.explanation.split_inclusive('.').next().unwrap_or_default();
                 return Headline::of(verdict, title, format!("{first}{note}"));
             }
         }
-        if termination.standing == VerdictStatus::Violated {
+        if termination.status == VerdictStatus::Violated {
             let sentence =
                 format!("After {arrived} and no crash, each round still repeats the one before.");
             return Headline::of(termination, "No process ever decides", sentence);
@@ -151,7 +151,7 @@ impl ReportInput<'_> {
         let delivered = self.record().arrivals_until(self.now).len();
         let messages = if delivered == 1 { "message" } else { "messages" };
         let label = format!("undecided after {delivered} {messages}");
-        let returned = self.record().returned.filter(|returned| returned.at <= self.now);
+        let returned = self.record().recurrence.filter(|returned| returned.at <= self.now);
         if let Some(returned) = returned.filter(|_| self.is_undisturbed()) {
             let (a, b) = returned.rounds;
             let reason = format!(
@@ -232,7 +232,7 @@ impl ReportInput<'_> {
     fn matches_claim(&self) -> bool {
         let verdicts = self.verdicts();
         verdicts.iter().zip(self.witness().claim().run).all(|(verdict, holds)| {
-            verdict.standing == if holds { VerdictStatus::Holds } else { VerdictStatus::Violated }
+            verdict.status == if holds { VerdictStatus::Holds } else { VerdictStatus::Violated }
         })
     }
 
@@ -240,8 +240,8 @@ impl ReportInput<'_> {
     pub fn marks(&self) -> Vec<Mark> {
         let record = self.record();
         let mut marks = Vec::new();
-        for moment in &record.moments {
-            let kind = match moment.what {
+        for moment in &record.events {
+            let kind = match moment.kind {
                 EventKind::Crashed => MarkKind::Crash,
                 EventKind::Restarted => MarkKind::Restart,
                 _ => continue,
@@ -250,7 +250,7 @@ impl ReportInput<'_> {
                 at: moment.at,
                 kind,
                 label: text::narrator(self.params, self.run)
-                    .describe_event(moment.node, &moment.what),
+                    .describe_event(moment.node, &moment.kind),
             });
         }
         marks

@@ -76,8 +76,8 @@ fn protocol(witness: Witness, params: &Params) -> Protocol {
             Protocol::FloodSet(Rounds { length: round_length(params), ..rounds })
         }
         Witness::AfterGst => {
-            let (beat, timeout) = (params.latency, params.latency * 5 / 2);
-            let leader = Proposers::Leader(Detector::Heartbeats { beat, patience: timeout });
+            let (interval, timeout) = (params.latency, params.latency * 5 / 2);
+            let leader = Proposers::Leader(Detector::Heartbeats { interval, timeout });
             let retry = params.latency * 5..=params.latency * 6;
             Protocol::Paxos(Paxos { proposers: leader, retry, ..Paxos::new(inputs) })
         }
@@ -116,17 +116,17 @@ fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>>
     if witness.has_adversary() {
         let times = params.length.as_us() / params.latency.as_us().max(1);
         let phases = (0..=times).map(|phase| params.latency * phase);
-        plan.extend(phases.map(|at| PlannedIntervention { at, what: delay_messages }));
+        plan.extend(phases.map(|at| PlannedIntervention { at, choose: delay_messages }));
     }
     if let Some(choose) = crash(witness, params).filter(|_| has_own_crash(params)) {
-        plan.push(PlannedIntervention { at: params.crash_at, what: choose });
+        plan.push(PlannedIntervention { at: params.crash_at, choose });
     }
     let (at, choose): (Time, InterventionFn) = if params.silent_crashes {
         (Time::ZERO, crash_last_silently)
     } else {
         (params.crash_at, crash_last)
     };
-    let extra = |_| PlannedIntervention { at, what: choose };
+    let extra = |_| PlannedIntervention { at, choose };
     plan.extend((0..params.extra_crashes).map(extra));
     machine::sort_by_key(&mut plan, |planned| planned.at);
     plan
@@ -208,12 +208,12 @@ fn is_held(
 ) -> bool {
     let sent = |node: NodeId| just_sent.iter().find(|flight| flight.from == node).map(|f| &f.msg);
     let reports = |node: NodeId, bit: Bit| match sent(node) {
-        Some(Msg::BenOr(msg)) => msg.says == Payload::Report(bit),
+        Some(Msg::BenOr(msg)) => msg.payload == Payload::Report(bit),
         Some(Msg::Naive(Proposal(value))) => *value == bit,
         _ => false,
     };
     let proposes = |node: NodeId| match sent(node) {
-        Some(Msg::BenOr(msg)) => matches!(msg.says, Payload::Proposal(Some(_))),
+        Some(Msg::BenOr(msg)) => matches!(msg.payload, Payload::Proposal(Some(_))),
         _ => false,
     };
     let first = |of: &dyn Fn(NodeId) -> bool, except: NodeId| {
@@ -221,7 +221,7 @@ fn is_held(
     };
     match &flight.msg {
         Msg::Naive(_) => reports(flight.to, 1) && reports(flight.from, 0),
-        Msg::BenOr(msg) => match msg.says {
+        Msg::BenOr(msg) => match msg.payload {
             Payload::Report(_) => delayed_vote(nodes, flight.to, &reports) == Some(flight.from),
             Payload::Proposal(_) => {
                 let blind = flight.to.index() > nodes / 2;
@@ -232,7 +232,7 @@ fn is_held(
                 };
                 hidden == Some(flight.from)
             }
-            Payload::Ask | Payload::Coin(_) => false,
+            Payload::CoinRequest | Payload::Coin(_) => false,
         },
         _ => false,
     }

@@ -10,7 +10,13 @@ use scene::number;
 
 /// Returns the narrator of a run.
 pub fn narrator<'a>(params: &Params, run: &'a Run) -> Narrator<'a, Protocol> {
-    Narrator { run, step: Witness::of(params).step(), decides: DECIDES, valued: true, says: ms }
+    Narrator {
+        run,
+        round_noun: Witness::of(params).step(),
+        decision_verb: DECIDES,
+        shows_values: true,
+        format_time: ms,
+    }
 }
 
 /// Formats a time in milliseconds.

@@ -36,7 +36,7 @@ pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
             Witness::rule(params),
             world.now()
         ),
-        head: ["property or process", "description", "state"].map(str::to_owned).into(),
+        header: ["property or process", "description", "state"].map(str::to_owned).into(),
         rows,
     }
 }

@@ -26,7 +26,7 @@ const BYZANTINE: &str = "No linearizable store if messages can be arbitrarily la
 
 /// Returns the impossible regions of a chart whose axes end at `ends`. The main region is first.
 pub fn impossible_regions(params: &Params, ends: [f64; 2]) -> Vec<Bound> {
-    let (sites, settings) = (params.told.sites(), &params.set);
+    let (sites, settings) = (params.texts.sites(), &params.values);
     let axes = [settings.x, settings.y];
     let sum_below = |sum| vec![[0.0, 0.0], [sum, 0.0], [0.0, sum]];
     let either_below = |[x, y]: [f64; 2]| {

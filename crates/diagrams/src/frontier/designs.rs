@@ -125,7 +125,7 @@ impl Designs {
                 self.plans.len() - 1
             })
         };
-        let products = plans::products(params.told.sites());
+        let products = plans::products(params.texts.sites());
         self.priority = [plans::user_design(params)]
             .into_iter()
             .chain(products)
@@ -169,7 +169,7 @@ impl Designs {
         axes: [Axis; 2],
         linearizable: bool,
     ) -> impl Iterator<Item = &Measurement> {
-        let is_ranked = self.params.as_ref().is_none_or(|params| !params.set.is_too_noisy());
+        let is_ranked = self.params.as_ref().is_none_or(|params| !params.values.is_too_noisy());
         self.measured().filter(move |design| {
             is_ranked
                 && (design.linearizable || !linearizable)
@@ -254,8 +254,8 @@ impl WorkItems for Designs {
 /// regions of the clients. The axes and the user's own design and run length have no effect.
 fn conditions(params: &Params) -> (Settings, &Matrix, &[usize]) {
     let (store, x, y) = (StoreKind::Lease, Axis::Read, Axis::Write);
-    let settings = Settings { store, x, y, length: Time::ZERO, ..params.set.clone() };
-    let sites = params.told.sites();
+    let settings = Settings { store, x, y, length: Time::ZERO, ..params.values.clone() };
+    let sites = params.texts.sites();
     (settings, &sites.matrix, &sites.clients)
 }
 

@@ -53,7 +53,7 @@ impl ClusterDiagram for Frontier {
     const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
-        let (settings, sites) = (&params.set, params.told.sites());
+        let (settings, sites) = (&params.values, params.texts.sites());
         ClusterConfig {
             server: settings.store.build(sites, settings.clients.timeout),
             servers: sites.servers.len() as u64,
@@ -68,28 +68,31 @@ impl ClusterDiagram for Frontier {
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        let mut warnings =
-            params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Usual);
-        params.told.set_conditions(&params.set.network);
-        params.set.clients.count = params.told.sites().clients.len() as u64;
-        if params.set.x == params.set.y {
-            let other = if params.set.x == Axis::Read { Axis::Write } else { Axis::Read };
+        let mut warnings = params.texts.normalize(
+            params.values.spread,
+            params.values.jitter,
+            ClientPlacement::DefaultRegions,
+        );
+        params.texts.set_conditions(&params.values.network);
+        params.values.clients.count = params.texts.sites().clients.len() as u64;
+        if params.values.x == params.values.y {
+            let other = if params.values.x == Axis::Read { Axis::Write } else { Axis::Read };
             let message = format!(
                 "The two axes must differ, so the vertical axis shows the {}.",
                 other.label()
             );
             warnings.push(Warning { key: "y".to_owned(), message });
-            params.set.y = other;
+            params.values.y = other;
         }
         warnings
     }
 
     fn measure(params: &Params) -> Measure {
-        measure::measure(&params.set)
+        measure::measure(&params.values)
     }
 
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-        measure::make_steady(&mut params.set);
+        measure::make_steady(&mut params.values);
         inputs.clear();
     }
 
@@ -98,7 +101,7 @@ impl ClusterDiagram for Frontier {
     }
 
     fn prepare_sampled_run(shown: &Params, params: &mut Params, _: &mut Vec<Input>) {
-        params.set.length = shown.set.length;
+        params.values.length = shown.values.length;
     }
 
     fn explanation(
@@ -117,7 +120,7 @@ impl ClusterDiagram for Frontier {
         run: &Run<AnyStore>,
         report: &ClusterReport<'_>,
     ) -> Vec<Cue> {
-        narration::narrate(params.told.sites(), &Narrator::new(run, report), report)
+        narration::narrate(params.texts.sites(), &Narrator::new(run, report), report)
     }
 
     fn reason(&self, params: &Params, _: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
@@ -126,9 +129,9 @@ impl ClusterDiagram for Frontier {
     }
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        let (x, y) = (before.set.x, before.set.y);
+        let (x, y) = (before.values.x, before.values.y);
         let mut same = after.clone();
-        (same.set.x, same.set.y) = (x, y);
+        (same.values.x, same.values.y) = (x, y);
         if same == *before { Preserved::Run } else { Preserved::Inputs }
     }
 
@@ -146,7 +149,7 @@ impl ClusterDiagram for Frontier {
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let designs = self.designs.get(context.params);
         let user_values =
-            self.user_values(context.params, &context.watch.report(context.run, Time::MAX));
+            self.user_values(context.params, &context.monitor.report(context.run, Time::MAX));
         let is_detailed = frame.view != Some(0);
         let chart = Chart { params: context.params, designs: &designs, user_values, is_detailed };
         let view = frame.view.map(|view| if view == DETAILED_VIEW { 0 } else { view });
@@ -203,7 +206,7 @@ impl ClusterDiagram for Frontier {
         }
         let is_exact =
             |axis| designs.user_design().is_none_or(|design| !design.is_lower_bound(axis));
-        let values = params.set.axes().into_iter().zip(self.user_values(params, report));
+        let values = params.values.axes().into_iter().zip(self.user_values(params, report));
         let mut values =
             values.filter_map(|(axis, value)| Some((axis, value.filter(|_| is_exact(axis))?)));
         let sentence = match values.next_back() {
@@ -218,8 +221,8 @@ impl ClusterDiagram for Frontier {
     }
 
     fn tasks(&self, params: &Params, _report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let unbeaten = self.frontier_verdict(params).standing == VerdictStatus::Holds;
-        let sites = params.told.sites();
+        let unbeaten = self.frontier_verdict(params).status == VerdictStatus::Holds;
+        let sites = params.texts.sites();
         let is_widespread = sites.diameter() > Time::ms(50);
         let value =
             |axis| self.designs.get(params).user_design().and_then(|design| design.exact(axis));
@@ -227,7 +230,7 @@ impl ClusterDiagram for Frontier {
         let sum = value(Axis::Read).zip(value(Axis::Write)).map(|(read, write)| read + write);
         let beats_bound = sum.is_some_and(|sum| sum < latency_bound_ms(params));
         let mut default = Params::default();
-        default.set.spread = params.set.spread;
+        default.values.spread = params.values.spread;
         Self::normalize(&mut default);
         let (user_design, default) = (plans::user_design(params), plans::user_design(&default));
         let changed_only_store =
@@ -245,11 +248,11 @@ impl ClusterDiagram for Frontier {
         _run: &Run<Self::Store>,
         target: &Target,
     ) -> Option<String> {
-        params.told.sites().describe(target)
+        params.texts.sites().describe(target)
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        let sites = params.told.sites();
+        let sites = params.texts.sites();
         let Some(FrontierTarget::Design(number)) = target.decode() else {
             return sites.menu(target);
         };
@@ -267,22 +270,22 @@ impl ClusterDiagram for Frontier {
 /// Returns the least time that a read and a write of a linearizable store take together, in
 /// milliseconds. It is the delay between the two most distant users. [Lipton & Sandberg 1988]
 pub fn latency_bound_ms(params: &Params) -> f64 {
-    let delay = params.told.sites().max_client_delay();
-    (delay - params.set.jitter.of(delay)).as_us() as f64 / 1_000.0
+    let delay = params.texts.sites().max_client_delay();
+    (delay - params.values.jitter.of(delay)).as_us() as f64 / 1_000.0
 }
 
 impl Frontier {
     /// Returns the values of the user's design on the two axes. Until that design is measured, its
     /// latencies come from the main run.
     fn user_values(&self, params: &Params, report: &ClusterReport<'_>) -> [Option<f64>; 2] {
-        let (designs, settings) = (self.designs.get(params), &params.set);
+        let (designs, settings) = (self.designs.get(params), &params.values);
         if let Some(user_design) = designs.user_design() {
             return settings.axes().map(|axis| user_design.value_or_bound(axis));
         }
         if !settings.axes().into_iter().all(Axis::is_latency) {
             return [None; 2];
         }
-        let (history, users) = (report.history(), params.told.sites().clients.len());
+        let (history, users) = (report.history(), params.texts.sites().clients.len());
         // The main run may not be computed to its end yet.
         let until = history.ops().last().map_or(Time::ZERO, |last| last.invoked);
         let period = Period { ops: history.ops(), until, users, timeout: settings.clients.timeout };

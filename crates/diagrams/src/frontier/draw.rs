@@ -78,8 +78,8 @@ pub struct Chart<'a> {
 impl Chart<'_> {
     /// Draws the chart.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        let axes = [self.params.set.x, self.params.set.y];
-        let promised = self.params.set.store.is_linearizable();
+        let axes = [self.params.values.x, self.params.values.y];
+        let promised = self.params.values.store.is_linearizable();
         let shows_all = self.is_detailed
             || !self.designs.user_design().map_or(promised, |design| design.linearizable);
         let frontier = self.designs.frontier(axes, true);
@@ -111,7 +111,7 @@ impl Chart<'_> {
         if let Some((text, edge)) = impossible {
             canvas.label_impossible(text, edge);
         }
-        canvas.plot.has_plates = true;
+        canvas.plot.has_backdrops = true;
         if has_key {
             canvas.draw_key();
         } else {
@@ -120,7 +120,7 @@ impl Chart<'_> {
         if self.is_detailed && !has_key {
             canvas.draw_products();
         }
-        canvas.plot.has_plates = self.is_detailed;
+        canvas.plot.has_backdrops = self.is_detailed;
         let name = match shows_all {
             true => "Linearizable frontier",
             false if canvas.plot.rect.w > WIDE_PLOT => {
@@ -194,14 +194,14 @@ impl Canvas<'_> {
         let [x, y] =
             self.axes.map(|axis| format!("{} {} {}", axis.label(), design.text(axis), axis.unit()));
         let label =
-            format!("{name}: {}: {x}, {y}", design.plan.description(&params.told.sites().matrix));
+            format!("{name}: {}: {x}, {y}", design.plan.description(&params.texts.sites().matrix));
         let target = match symbol {
             "yours" => FrontierTarget::UserDesign,
             _ => FrontierTarget::Design(designs.number(design)),
         };
         let rect = Rect::around(at, 8.0, 8.0);
         self.scene.add_hit(Hit::new(target, label, rect).symbol(symbol));
-        self.plot.taken.push(rect);
+        self.plot.occupied.push(rect);
         at
     }
 
@@ -310,11 +310,11 @@ impl Canvas<'_> {
             "Impossible",
             title,
         );
-        self.plot.taken.push(Rect::new(at.x, at.y - 14.0, 90.0, 24.0));
+        self.plot.occupied.push(Rect::new(at.x, at.y - 14.0, 90.0, 24.0));
         self.scene.text_middle(end.offset(0.0, -35.0), rule, title);
         let reason = "the time for a message between the farthest users";
         self.scene.text_middle(end.offset(0.0, -16.0), reason, style);
-        self.plot.taken.push(Rect::new(origin.x, end.y - 46.0, end.x - origin.x + width, 46.0));
+        self.plot.occupied.push(Rect::new(origin.x, end.y - 46.0, end.x - origin.x + width, 46.0));
         true
     }
 
@@ -370,7 +370,7 @@ impl Canvas<'_> {
     fn describe_user_design(&mut self, area: Rect) {
         let (params, style) = (self.chart.params, TextStyle::new(13.0).token(Token::Blue).end());
         let plan = plans::user_design(params);
-        let (placement, count) = (plan.placement(&params.told.sites().matrix), plan.regions.len());
+        let (placement, count) = (plan.placement(&params.texts.sites().matrix), plan.regions.len());
         let texts = [
             format!("Your design: replicas in {placement}; {}", plan.store.label()),
             format!("Your design: replicas in {placement}"),
@@ -420,7 +420,7 @@ impl Canvas<'_> {
         };
         let at = self.point([x, y]);
         let rect = Rect::around(at, 10.0, 10.0);
-        self.plot.taken.push(rect);
+        self.plot.occupied.push(rect);
         if let Some((user_design, better)) = designs.user_design().zip(self.better) {
             let to = self.add_design(better, "Better than yours", "better");
             if at.distance(to) > ARROW_LENGTH_MIN {
@@ -433,7 +433,7 @@ impl Canvas<'_> {
                 );
                 self.scene.arrow_head(at, tip, 8.0, Style::fill(Token::Blue));
             }
-            let mut advice = better.plan.advice(&user_design.plan, &params.told.sites().matrix);
+            let mut advice = better.plan.advice(&user_design.plan, &params.texts.sites().matrix);
             if self.plot.rect.w < FULL_ADVICE_WIDTH {
                 advice = advice.replace("'s replica", "");
             }
@@ -466,10 +466,10 @@ impl Canvas<'_> {
             let (text, at) = (format!("Measuring: {percent} %"), self.plot.point(0.0, 1.0));
             self.plot.draw_label(self.scene, (&text, Token::Ink), &[at], Point::new(6.0, 6.0));
         }
-        if self.chart.params.set.is_too_noisy() {
+        if self.chart.params.values.is_too_noisy() {
             let text = "No frontier\nluck decides the order";
             let anchors = [0.9, 0.6, 0.4].map(|y| self.plot.point(0.25, y));
-            self.plot.has_plates = true;
+            self.plot.has_backdrops = true;
             self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(0.0, 1.0));
         }
         let (bounds, style) = (self.scene.bounds(), self.plot.text);
@@ -479,7 +479,7 @@ impl Canvas<'_> {
             } else {
                 "Worse"
             };
-            self.plot.has_plates = true;
+            self.plot.has_backdrops = true;
             self.plot.draw_label(self.scene, (text, Token::Ink), &[*top], Point::new(9.0, 9.0));
             if !shows_all && progress.is_none() {
                 self.label_gap(top.x);

@@ -54,6 +54,6 @@ pub fn sample(params: &Params, events: u64) -> Sample {
     let Some(readings) = trials::first_run(params, &plans::user_design(params), events) else {
         return Sample::new();
     };
-    let readings = ordered_axes(&params.set).map(|axis| readings[axis as usize]);
+    let readings = ordered_axes(&params.values).map(|axis| readings[axis as usize]);
     readings.map(|(value, coverage)| (coverage != Coverage::Missing).then_some(value)).to_vec()
 }

@@ -42,11 +42,11 @@ pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, report: &ClusterReport<'_
 
 /// Returns the reason for the rank of the user's design, once it has one.
 pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reason> {
-    let (sites, user_target) = (params.told.sites(), FrontierTarget::UserDesign.into());
+    let (sites, user_target) = (params.texts.sites(), FrontierTarget::UserDesign.into());
     let (user_design, better) = match rank {
         Rank::Behind(user_design, better) => (user_design, better),
         Rank::OnFrontier(_) => {
-            let [x, y] = params.set.axes().map(super::params::Axis::label);
+            let [x, y] = params.values.axes().map(super::params::Axis::label);
             let text = format!(
                 "No comparable design that was tried is clearly better on one axis without being worse on the other. To improve your {x} or your {y}, you must give something up."
             );
@@ -62,7 +62,7 @@ pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reas
         (worst_round_trip(user_design.plan.regions[0]), worst_round_trip(better.plan.regions[0]));
     let is_about_leaders = user_design.plan.store == better.plan.store
         && user_design.plan.store.has_leader()
-        && params.set.axes().iter().any(|axis| axis.is_latency());
+        && params.values.axes().iter().any(|axis| axis.is_latency());
     let text = if is_about_leaders && new_round_trip < old_round_trip {
         format!(
             "Your leader is in {old_region}, a round trip of {} from the farthest user. The better design's leader is in {new_region}, at most {} from every user.",

@@ -125,10 +125,10 @@ impl Plan {
 
 /// Returns the user's design.
 pub fn user_design(params: &Params) -> Plan {
-    let sites = params.told.sites();
+    let sites = params.texts.sites();
     let mut regions = sites.servers.clone();
     regions[..=sites.leader].rotate_right(1);
-    Plan::new(params.set.store, regions)
+    Plan::new(params.values.store, regions)
 }
 
 /// Returns the designs modelled on real products. They use the regions of the user's design, and
@@ -231,8 +231,8 @@ mod tests {
     #[test]
     fn product_designs_include_the_users_regions() {
         let params = Params::default();
-        let plans = products(params.told.sites());
-        let user_regions = &params.told.sites().servers;
+        let plans = products(params.texts.sites());
+        let user_regions = &params.texts.sites().servers;
         for ((name, _, replicas), plan) in PRODUCTS.iter().zip(&plans) {
             assert_eq!(plan.regions.len(), *replicas, "{name}");
             assert!(user_regions.iter().all(|region| plan.regions.contains(region)), "{name}");

@@ -36,10 +36,10 @@ pub enum Rank<'a> {
 impl<'a> Rank<'a> {
     /// Ranks the user's design.
     pub fn of(params: &Params, designs: &'a Designs) -> Self {
-        let axes = params.set.axes();
+        let axes = params.values.axes();
         let Some(user_design) = designs.user_design() else { return Self::Unmeasured };
         let rivals = || designs.rivals(axes, user_design.linearizable);
-        if params.set.is_too_noisy() {
+        if params.values.is_too_noisy() {
             Self::TooNoisy
         } else if let Some(axis) =
             axes.into_iter().find(|axis| user_design.value_or_bound(*axis).is_none())
@@ -60,7 +60,7 @@ impl<'a> Rank<'a> {
 
     /// Returns the title and the sentence for a design that the runs cannot rank.
     fn unranked_reason(self, params: &Params) -> Option<(&'static str, String)> {
-        let runs = match params.set.runs {
+        let runs = match params.values.runs {
             1 => "1 run".to_owned(),
             count => format!("{count} runs"),
         };
@@ -84,7 +84,7 @@ impl<'a> Rank<'a> {
                 format!(
                     "Your {} is unknown, because a request got no answer within {}.",
                     axis.label(),
-                    duration(params.set.clients.timeout.as_us())
+                    duration(params.values.clients.timeout.as_us())
                 ),
             ),
             Self::Unmeasured | Self::Behind(..) | Self::Unbeaten | Self::OnFrontier(_) => {
@@ -111,7 +111,7 @@ impl<'a> Rank<'a> {
         };
         match self {
             Self::Behind(_, better) => {
-                let description = better.plan.description(&params.told.sites().matrix);
+                let description = better.plan.description(&params.texts.sites().matrix);
                 let why = format!(
                     "Another design is better on one axis and at least tied on the other: {description}."
                 );
@@ -133,7 +133,7 @@ impl<'a> Rank<'a> {
         let (tone, (title, sentence)) = match self {
             Self::Behind(user_design, better) => (
                 Tone::Violated,
-                ("Behind the frontier", describe_gain(user_design, better, params.set.axes())),
+                ("Behind the frontier", describe_gain(user_design, better, params.values.axes())),
             ),
             Self::OnFrontier(count) => {
                 let sentence = match designs.user_design()?.linearizable {
@@ -153,7 +153,7 @@ impl<'a> Rank<'a> {
 
     /// Returns the reason why the design has no rank, or only a lower bound for its latency.
     pub fn explanation(self, params: &Params, designs: &Designs) -> Option<Explanation> {
-        let (settings, user_design) = (&params.set, designs.user_design()?);
+        let (settings, user_design) = (&params.values, designs.user_design()?);
         let with_cure = |cause, label, changes| {
             Some(Explanation { cause, cure: Some(Cure { label, settings: changes }) })
         };
@@ -169,7 +169,7 @@ impl<'a> Rank<'a> {
                 with_cure(cause, "Remove the random faults", changes)
             }
             _ if settings.axes().into_iter().any(|axis| user_design.is_lower_bound(axis)) => {
-                let sites = params.told.sites();
+                let sites = params.texts.sites();
                 let round_trip = sites.diameter().max(sites.max_client_delay() * 2);
                 let cause = format!(
                     "The longest round trip takes {}, and a request can need several. Clients wait only {}.",

@@ -84,7 +84,7 @@ impl StoreKind {
             Self::Log => First(levels(Level::ReadIndex, WriteConcern::ByMajority)),
             Self::Flexible => {
                 let mut store = levels(Level::Lease, WriteConcern::ByMajority);
-                store.raft.fewer = (store.raft.servers / 2).saturating_sub(1);
+                store.raft.quorum_reduction = (store.raft.servers / 2).saturating_sub(1);
                 First(store)
             }
             Self::Follower => First(levels(Level::Eventual, WriteConcern::ByMajority)),
@@ -101,7 +101,7 @@ impl StoreKind {
                     reads: quorums.clone(),
                     writes: quorums,
                     // The last replicas are Byzantine.
-                    liars: (servers - byzantine..servers).map(NodeId).collect(),
+                    byzantine: (servers - byzantine..servers).map(NodeId).collect(),
                     signed: true,
                     ..Abd::new(servers)
                 })
@@ -115,8 +115,8 @@ impl StoreKind {
 pub fn replica_requirements(store: &AnyStore) -> ReplicaRequirements {
     let share = |count: usize, total: u8| count as f64 / f64::from(total);
     match store {
-        First(Levels { raft, level, acknowledged, .. }) => {
-            let leader_only = *acknowledged == WriteConcern::ByLeader;
+        First(Levels { raft, level, write_concern, .. }) => {
+            let leader_only = *write_concern == WriteConcern::ByLeader;
             let writes = if leader_only { 1 } else { raft.quorum() };
             let reads = if *level == Level::Eventual { 1 } else { raft.election_quorum() };
             let [writes, reads] = [writes, reads].map(|count| share(count, raft.servers));
@@ -131,7 +131,7 @@ pub fn replica_requirements(store: &AnyStore) -> ReplicaRequirements {
                 let size = |size: &usize| quorums.is_quorum(NodeSet::first(*size));
                 share((1..).find(size).unwrap_or_default(), abd.servers)
             };
-            let honest = share(usize::from(abd.servers) - abd.liars.len(), abd.servers);
+            let honest = share(usize::from(abd.servers) - abd.byzantine.len(), abd.servers);
             ReplicaRequirements {
                 writes: smallest_share(&abd.writes),
                 reads: smallest_share(&abd.reads),

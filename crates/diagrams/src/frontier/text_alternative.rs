@@ -8,7 +8,7 @@ use figure::TextAlternative;
 
 /// Returns a table of the user's design, the products and the designs on the frontier.
 pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
-    let matrix = &params.told.sites().matrix;
+    let matrix = &params.texts.sites().matrix;
     let row = |design: &Measurement, label: &str| {
         let mut row = vec![label.to_owned(), design.plan.description(matrix)];
         row.extend(Axis::ALL.iter().map(|axis| design.text(*axis)));
@@ -16,7 +16,7 @@ pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
     };
     let user_design = designs.user_design().map(|user_design| row(user_design, "yours"));
     let products = designs.products().map(|(name, design)| row(design, name));
-    let frontier = designs.frontier([params.set.x, params.set.y], false);
+    let frontier = designs.frontier([params.values.x, params.values.y], false);
     let kind = |design: &Measurement| {
         if design.linearizable { "on the frontier, linearizable" } else { "on the frontier" }
     };
@@ -25,7 +25,7 @@ pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
     header.extend(Axis::ALL.iter().map(|axis| axis.title()));
     TextAlternative {
         caption: format!("{} of {} designs measured", designs.measured().count(), designs.count()),
-        head: header,
+        header,
         rows: user_design.into_iter().chain(products).chain(others).collect(),
     }
 }

@@ -34,13 +34,13 @@ pub struct Trials {
 impl Trials {
     /// Prepares the runs of a design, without starting them.
     pub fn new(params: &Params, plan: &Plan) -> Self {
-        let trials = (0..params.set.runs).map(|run| trial(params, plan, run));
+        let trials = (0..params.values.runs).map(|run| trial(params, plan, run));
         let trials: Vec<_> = trials.collect();
         Self {
             plan: plan.clone(),
             runs: Batch::new(trials),
             results: Vec::new(),
-            jitter: params.set.jitter,
+            jitter: params.values.jitter,
             linearizable: plan.store.is_linearizable(),
         }
     }
@@ -110,9 +110,9 @@ fn trial(
     plan: &Plan,
     run: u64,
 ) -> AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver> {
-    let mut sites = params.told.sites().clone();
+    let mut sites = params.texts.sites().clone();
     sites.move_replicas(&plan.regions);
-    let settings = &params.set;
+    let settings = &params.values;
     let begin = setups::client_start_time(&sites);
     // A slower network needs a longer period for the same number of requests.
     let crash_at = begin + PERIOD * settings.network.scale.max(UNSCALED) / UNSCALED;
@@ -132,7 +132,7 @@ fn trial(
         seed: settings.seed + run,
     };
     let Trial { key, mut setup, end, record: recorder } = config.trial(run, end);
-    setup.inputs.push(Input { at: crash_at, what: Intervention::Crash(NodeId(0)) });
+    setup.inputs.push(Input { at: crash_at, intervention: Intervention::Crash(NodeId(0)) });
     AuxiliaryRun {
         key,
         setup,
@@ -149,7 +149,7 @@ fn readings(run: &AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver>) -> [Readi
     let period = Period { ops, until: crash_at, users, timeout };
     // A read may return the value of a write that ends later, so only the reads are filtered.
     let stale = staleness(ops).into_iter().filter(|read| period.has_ended(&ops[read.read]));
-    let oldest = stale.filter(|read| read.versions > 0).map(|read| read.behind).max();
+    let oldest = stale.filter(|read| read.versions > 0).map(|read| read.lag).max();
     let oldest = period.has_answered_all_clients(false).then(|| oldest.map_or(0.0, ms));
     let after = ops.iter().filter(|op| op.invoked > crash_at && op.end != OpStatus::Pending);
     let failed = after.clone().filter(|op| op.end != OpStatus::Ok).count();
@@ -217,7 +217,7 @@ fn ms(time: Time) -> f64 {
 }
 
 fn is_write(op: &Op<RegisterOp>) -> bool {
-    matches!(op.what, RegisterOp::Write(_))
+    matches!(op.data, RegisterOp::Write(_))
 }
 
 fn is_linearizable(recorder: &HistoryRecorder) -> bool {

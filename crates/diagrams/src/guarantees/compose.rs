@@ -37,8 +37,7 @@ pub struct Composition {
     pub offered: Vector,
     /// The upper bound: the meet of the services' vectors. For availability, parallel services
     /// count as one.
-    // RENAME ceiling upper_bound
-    pub ceiling: Vector,
+    pub upper_bound: Vector,
     /// The guarantees that remain after the composition rules are applied.
     pub vector: Vector,
     /// For each axis below the upper bound, the id of the example that demonstrates the loss.
@@ -50,9 +49,10 @@ impl Composition {
     /// tokens.
     fn span_stores(&mut self, forwards_tokens: bool) {
         // Linearizability alone is local (Herlihy & Wing 1990, theorem 1 and sec. 3.3).
-        if self.ceiling[Order] < LINEARIZABLE {
-            let example = ["serializable", "causal", "sequential"][self.ceiling[Order] as usize];
-            let stays_causal = forwards_tokens && self.ceiling[Order] >= CAUSAL;
+        if self.upper_bound[Order] < LINEARIZABLE {
+            let example =
+                ["serializable", "causal", "sequential"][self.upper_bound[Order] as usize];
+            let stays_causal = forwards_tokens && self.upper_bound[Order] >= CAUSAL;
             self.lower(&[Order], if stays_causal { CAUSAL } else { 0 }, example);
             self.lower(if stays_causal { &[] } else { &[Scope, Visibility] }, 0, example);
         }
@@ -112,7 +112,7 @@ impl Graph {
     /// Fills the parameters into the chain. The stores' first leaders rotate over the replicas.
     #[must_use]
     pub fn of(params: &Params) -> Self {
-        let (settings, chain) = (&params.set, super::params::chain(params));
+        let (settings, chain) = (&params.values, super::params::chain(params));
         let (mut graph, mut stores, mut standalone) = (Vec::new(), Vec::new(), Vec::new());
         for spec in &chain.0 {
             let (kind, age) = match (spec.kind, settings.consistency) {
@@ -184,7 +184,7 @@ impl Graph {
         upper_bound[Availability] =
             upper_bound[Availability].min(self.availability(root, fallible & redundant));
         let mut composition =
-            Composition { offered, ceiling: upper_bound, vector: upper_bound, examples: [None; 7] };
+            Composition { offered, upper_bound, vector: upper_bound, examples: [None; 7] };
         composition.lower(&[Recency], self.recency(root), "ages");
         composition.lower(&[Availability], self.availability(root, fallible), "series");
         if (0..self.keys).any(|key| self.reachable_stores(root, key, 0).count_ones() > 1) {

@@ -48,7 +48,7 @@ pub struct Guarantees {
 
 /// Returns the violation if it had occurred by `now`.
 pub fn violated_by(violation: &Option<PropertyViolation>, now: Time) -> Option<&PropertyViolation> {
-    violation.as_ref().filter(|violation| violation.turned_at <= now)
+    violation.as_ref().filter(|violation| violation.violated_at <= now)
 }
 
 /// Returns the number of requests that were answered, and the number that have ended.
@@ -79,7 +79,7 @@ fn has_read_back(report: &ClusterReport<'_>) -> bool {
 /// Returns the earliest violation up to `now`. Scope is skipped, because it repeats another axis.
 pub fn first_violation(violations: &Violations, now: Time) -> Option<(Axis, &PropertyViolation)> {
     let violation = |axis: &Axis| Some((*axis, violated_by(&violations[*axis as usize], now)?));
-    Axis::ALL[1..].iter().filter_map(violation).min_by_key(|(_, violation)| violation.turned_at)
+    Axis::ALL[1..].iter().filter_map(violation).min_by_key(|(_, violation)| violation.violated_at)
 }
 
 impl Guarantees {
@@ -119,7 +119,7 @@ impl Guarantees {
             }
             None => (claim.1, VerdictStatus::Holds, "The checkers found no violation.".to_owned()),
         };
-        let since = violation.map(|(_, violation)| violation.turned_at);
+        let since = violation.map(|(_, violation)| violation.violated_at);
         Verdict::new(claim.0, label, status, why).since(since)
     }
 
@@ -137,9 +137,9 @@ impl ClusterDiagram for Guarantees {
     const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Services> {
-        let (server, settings) = (Graph::of(params).services, &params.set);
+        let (server, settings) = (Graph::of(params).services, &params.values);
         ClusterConfig {
-            begin: server.stores[0].raft.heartbeat * crate::kit::setups::BEGIN_BEATS,
+            begin: server.stores[0].raft.heartbeat * crate::kit::setups::WARM_UP_HEARTBEATS,
             server,
             servers: settings.replicas,
             network: &settings.network,
@@ -155,19 +155,20 @@ impl ClusterDiagram for Guarantees {
     fn normalize(params: &mut Params) -> Vec<Warning> {
         for service in chain(params).0.iter().filter(|service| service.kind == ServiceKind::Router)
         {
-            params.set.clients.keys = params.set.clients.keys.max(service.calls.len() as u64);
+            params.values.clients.keys = params.values.clients.keys.max(service.calls.len() as u64);
         }
         Vec::new()
     }
 
     /// On a slow network, the first election takes so long that the run must be longer too.
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-        sample::make_steady(params.set.replicas, params, inputs);
-        params.set.length = params.set.length.max(Self::config(params).begin + SAMPLED_TRAFFIC);
+        sample::make_steady(params.values.replicas, params, inputs);
+        params.values.length =
+            params.values.length.max(Self::config(params).begin + SAMPLED_TRAFFIC);
     }
 
     fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
-        let (composition, network) = (&self.computed(params).1[0], &params.set.network);
+        let (composition, network) = (&self.computed(params).1[0], &params.values.network);
         self.findings = report.map(|report| {
             // The services' availability does not cover faults of the network or of the servers.
             let faults = report.has_crash_or_pause()
@@ -254,7 +255,7 @@ impl ClusterDiagram for Guarantees {
             (from, to) => chain.connect(from?, to?),
         });
         // A drag that ends elsewhere leaves the chain unchanged.
-        edit.or_else(|| Some(Action::Look("clear".to_owned())))
+        edit.or_else(|| Some(Action::ChangeView("clear".to_owned())))
     }
 
     fn verdicts(&self, _params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
@@ -291,7 +292,7 @@ impl ClusterDiagram for Guarantees {
         _metrics: &[Metric],
     ) -> Headline {
         let composition = &self.computed(params).1[0];
-        result::headline(self, composition, report, report.now >= params.set.length)
+        result::headline(self, composition, report, report.now >= params.values.length)
     }
 
     fn metrics(&self, _params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
@@ -339,7 +340,7 @@ impl ClusterDiagram for Guarantees {
             rows.push(vec![
                 graph.name(index),
                 calls.join(", "),
-                composition.ceiling.text(),
+                composition.upper_bound.text(),
                 composition.vector.text(),
             ]);
         }
@@ -348,7 +349,7 @@ impl ClusterDiagram for Guarantees {
         Some(TextAlternative {
             caption: "The services and their guarantees. Clients call the first service."
                 .to_owned(),
-            head: header,
+            header,
             rows,
         })
     }

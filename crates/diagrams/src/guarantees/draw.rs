@@ -11,7 +11,7 @@ use super::trips;
 use crate::kit::cluster::{ClusterDiagram, ClusterReport, DrawContext, Narrator};
 use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use crate::kit::parts::text::capitalize;
-use figure::{Frame, LegendSymbol, SAMPLE};
+use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
@@ -40,7 +40,8 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     }),
 ];
 
-const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
+const BOX: Rect =
+    Rect { x: 2.0, y: 2.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 4.0 };
 
 // The indices of the views. The shared views start at `CLUSTER_VIEW`.
 const LANES_VIEW: usize = 0;
@@ -124,22 +125,22 @@ pub fn draw(
     frame: Frame,
     scene: &mut Scene,
 ) -> Vec<Rect> {
-    let DrawContext { params, run, watch } = context;
+    let DrawContext { params, run, monitor } = context;
     let ((graph, composed), mut rects) = (diagram.computed(params), Vec::new());
     let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(bounds, 0.0, Style::fill(Token::Surface));
     let now = run.playhead().now();
     let mut draw_view = |view: usize, area: Rect| match view {
         LANES_VIEW => {
-            let (report, names) = (&watch.report(run, now), Guarantees::config(params).names());
+            let (report, names) = (&monitor.report(run, now), Guarantees::config(params).names());
             let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
             let trip = trips::shown(params, &trips, now);
             Lanes { diagram, canvas: Canvas { graph, composed, run }, report, names, trip }
                 .draw(scene);
         }
         EDITOR_VIEW => rects = Canvas { graph, composed, run }.draw(area, scene),
-        TABLE_VIEW => draw_table(diagram, &composed[0], &watch.report(run, now), area, scene),
-        _ => watch.draw_view(run, (view - CLUSTER_VIEW, area, frame.zoom), scene),
+        TABLE_VIEW => draw_table(diagram, &composed[0], &monitor.report(run, now), area, scene),
+        _ => monitor.draw_view(run, (view - CLUSTER_VIEW, area, frame.zoom), scene),
     };
     if let Some(only) = frame.view {
         draw_view(only, bounds);
@@ -177,7 +178,7 @@ fn measured_cell(
         Axis::Recency => {
             let reads =
                 report.operations().iter().filter(|operation| operation.answered_by(report.now));
-            let ages = reads.filter_map(|operation| Some(operation.stale?.behind));
+            let ages = reads.filter_map(|operation| Some(operation.stale?.lag));
             return axis.text(within(ages.fold(Time::ZERO, Time::max)));
         }
         Axis::Availability => match request_counts(report) {
@@ -185,7 +186,7 @@ fn measured_cell(
             // Parts per million, rounded down to a hundredth of a percent.
             (answered, ended) => return axis.text((answered * 10_000 / ended * 100) as u32),
         },
-        _ if composition.ceiling[axis] == 0 || diagram.findings.is_none() => "–",
+        _ if composition.upper_bound[axis] == 0 || diagram.findings.is_none() => "–",
         _ if diagram.bound_violation(axis, report.now).is_some() => "violated",
         _ if !report.has_answered_read() => "–",
         _ => "kept",
@@ -228,7 +229,7 @@ fn draw_table(
         );
         scene.add_hit(Hit::pointer_only(ChainTarget::Row(index as u8), label, row).symbol(symbol));
         scene.text_middle(at(0), capitalize(axis.label()), plain.bold());
-        scene.text_middle(at(1), axis.text(composition.ceiling[axis]), plain);
+        scene.text_middle(at(1), axis.text(composition.upper_bound[axis]), plain);
         scene.text_middle(at(2), axis.text(composition.vector[axis]), plain);
         scene.text_middle(at(3), measured, if violation.is_some() { plain.bold() } else { plain });
         if composition.examples[index].is_some() {

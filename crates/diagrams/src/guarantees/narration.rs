@@ -130,7 +130,7 @@ pub fn reason(
     report: &ClusterReport<'_>,
 ) -> Option<Reason> {
     let reads = report.operations().iter().filter(|operation| operation.answered_by(report.now));
-    let stale_reads = reads.filter_map(|read| Some((read.stale?.behind, read)));
+    let stale_reads = reads.filter_map(|read| Some((read.stale?.lag, read)));
     let stalest = stale_reads.max_by_key(|(age, _)| *age);
     if let Some((age, read)) = stalest {
         let trip = Trip::of(read, graph, report, trips::client_delay(params))?;

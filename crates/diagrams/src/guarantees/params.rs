@@ -62,11 +62,11 @@ pub type Params = WithTexts<Settings, Chain>;
 
 /// Returns the link's chain. The default is a store behind each cache whose lifetime is not zero.
 pub fn chain(params: &Params) -> Chain {
-    let mut chain = params.told.clone();
+    let mut chain = params.texts.clone();
     if chain.0.is_empty() {
         for (kind, lifetime) in [
-            (ServiceKind::Cache, params.set.cache_lifetime),
-            (ServiceKind::Behind, params.set.second_cache_lifetime),
+            (ServiceKind::Cache, params.values.cache_lifetime),
+            (ServiceKind::Behind, params.values.second_cache_lifetime),
         ] {
             if lifetime > Time::ZERO {
                 chain.add(ServiceSpec::new(kind, &[chain.0.len() as u8 + 1]));

@@ -21,7 +21,7 @@ pub struct Measurement {
 /// Returns the greatest staleness of a read in microseconds, if any read was stale.
 fn staleness(report: &ClusterReport<'_>) -> Option<u64> {
     let reads = report.operations().iter().filter(|operation| operation.answered_by(report.now));
-    reads.filter_map(|operation| Some(operation.stale?.behind.as_us())).max()
+    reads.filter_map(|operation| Some(operation.stale?.lag.as_us())).max()
 }
 
 /// Returns true if the answered requests have used more than one key.
@@ -47,7 +47,7 @@ pub fn measure(
     let has_check = linearizable
         || matches!(axis, Axis::Recency | Axis::Availability)
         || (composition.offered[axis] > 0
-            && composition.ceiling[axis] == composition.offered[axis]);
+            && composition.upper_bound[axis] == composition.offered[axis]);
     let (text, violated) = match (axis, staleness(report)) {
         (Axis::Availability, _) if ended > 0 => {
             let text = match ended - served {
@@ -64,7 +64,7 @@ pub fn measure(
             };
         }
         _ if linearizable
-            && not_linearizable.is_some_and(|violation| violation.turned_at <= report.now) =>
+            && not_linearizable.is_some_and(|violation| violation.violated_at <= report.now) =>
         {
             ("not linearizable", true)
         }
@@ -102,10 +102,10 @@ pub fn headline(
         (UPPER_BOUND, &findings.upper_bound, "Weaker than any one service", "Every service offers"),
     ] {
         let Some((axis, violation)) = first_violation(violations, now) else { continue };
-        let bound = axis.text(composition.ceiling[axis]);
+        let bound = axis.text(composition.upper_bound[axis]);
         let sentence = match (axis, &stale) {
             (Axis::Recency, Some(age))
-                if claim == UPPER_BOUND && composition.ceiling[axis] < FRESH =>
+                if claim == UPPER_BOUND && composition.upper_bound[axis] < FRESH =>
             {
                 format!(
                     "A read was {age} stale, although no service alone allows more than {bound}."
@@ -120,7 +120,7 @@ pub fn headline(
             _ => format!(
                 "{subject} a guarantee of {}, but the chain violated it at {} s.",
                 axis.label(),
-                number::seconds(violation.turned_at.as_us(), 2)
+                number::seconds(violation.violated_at.as_us(), 2)
             ),
         };
         return Headline::new(Tone::Violated, title, sentence).explained_by(claim.0);

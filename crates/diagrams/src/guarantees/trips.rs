@@ -50,7 +50,7 @@ impl<'a> Trip<'a> {
         let (ended, outcome) = (request.ended?, request.outcome?);
         let answered =
             if outcome == Outcome::Unknown { ended } else { ended.saturating_sub(delay) };
-        let (home, moments) = (report.home(request.id.client), &report.record.moments);
+        let (home, moments) = (report.home(request.id.client), &report.record.events);
         let events = &moments[moments.partition_point(|event| event.at < answered)..];
         let events = &events[..events.partition_point(|event| event.at == answered)];
         // Finds the service that emitted a note at the client's replica when the reply left.
@@ -58,7 +58,7 @@ impl<'a> Trip<'a> {
             let mut services = 0..graph.standalone.len() as u8;
             let has_emitted = |service: &u8| {
                 let kind = Services::event_kind(&note(*service));
-                events.iter().any(|event| event.node == home && Some(&event.what) == kind.as_ref())
+                events.iter().any(|event| event.node == home && Some(&event.kind) == kind.as_ref())
             };
             (!events.is_empty())
                 .then(|| services.find(has_emitted))
@@ -106,7 +106,7 @@ pub fn client_delay(params: &Params) -> Time {
 
 /// Returns the time for which the reply to a request of the steady traffic stays in the picture.
 fn linger_time(params: &Params) -> Time {
-    params.set.length / 25
+    params.values.length / 25
 }
 
 /// Returns the trips that the picture follows, in time order: those that the reader requested, and
@@ -139,6 +139,6 @@ pub fn followed<'a>(
 /// Returns the trip that the picture shows at `now`.
 pub fn shown<'a>(params: &Params, trips: &'a [Trip<'a>], now: Time) -> Option<&'a Trip<'a>> {
     let latest = trips.iter().rfind(|trip| trip.request.invoked <= now)?;
-    (params.set.clients.pace == Pace::Manual || now < latest.ended + linger_time(params))
+    (params.values.clients.pace == Pace::Manual || now < latest.ended + linger_time(params))
         .then_some(latest)
 }

@@ -36,7 +36,7 @@ impl Findings {
             checks_availability,
         };
         Self {
-            upper_bound: checker.check(composition.ceiling),
+            upper_bound: checker.check(composition.upper_bound),
             composed: checker.check(composition.vector),
             own_writes: checker.session(Guarantee::ReadYourWrites),
         }
@@ -94,13 +94,13 @@ impl VectorChecker<'_> {
     fn too_stale(&self, bound: Time) -> Option<PropertyViolation> {
         let mut transit = Time::ZERO;
         for (index, operation) in (0..).zip(self.report.operations()) {
-            let Some(turned_at) = operation.ended else { continue };
+            let Some(violated_at) = operation.ended else { continue };
             if bound > Time::ZERO {
-                transit = transit.max(turned_at - operation.invoked);
+                transit = transit.max(violated_at - operation.invoked);
             }
-            if let Some(stale) = operation.stale.filter(|stale| stale.behind > bound + transit) {
-                let why = format!("a read was stale by {}", number::duration(stale.behind.as_us()));
-                return Some(PropertyViolation { turned_at, ops: vec![index], why });
+            if let Some(stale) = operation.stale.filter(|stale| stale.lag > bound + transit) {
+                let why = format!("a read was stale by {}", number::duration(stale.lag.as_us()));
+                return Some(PropertyViolation { violated_at, ops: vec![index], why });
             }
         }
         None
@@ -113,14 +113,14 @@ impl VectorChecker<'_> {
         for (index, operation) in
             (0..).zip(self.report.operations()).filter(|_| self.checks_availability)
         {
-            let Some(turned_at) = operation.ended else { continue };
+            let Some(violated_at) = operation.ended else { continue };
             likelihood_ratio /= ODDS_FACTOR - (ODDS_FACTOR - 1.0) * availability.as_f64();
-            if !operation.answered_by(turned_at) {
+            if !operation.answered_by(violated_at) {
                 (likelihood_ratio, failed) = (likelihood_ratio * ODDS_FACTOR, failed + 1);
             }
             if likelihood_ratio > LIKELIHOOD_RATIO_MAX {
                 let why = format!("{failed} of {} requests failed", index + 1);
-                return Some(PropertyViolation { turned_at, ops: vec![index], why });
+                return Some(PropertyViolation { violated_at, ops: vec![index], why });
             }
         }
         None

@@ -9,7 +9,7 @@ use super::target::GuardianTarget;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterMonitor, DrawContext, Run, process_name};
 use crate::kit::parts::label::{first_fit, labelled_box};
-use crate::kit::replica_row::{self, ReplicaRow, latest_of, result_labels};
+use crate::kit::replica_row::{self, ReplicaRow, latest_operation, result_labels};
 use crate::kit::row_traffic::RowTraffic;
 use figure::{RunTarget, VerdictStatus};
 use machine::{NodeId, NodeSet, Time};
@@ -45,14 +45,14 @@ pub fn draw(
         let half = Rect { w: below.w / 2.0 - half_gap, ..below };
         [half, Rect { x: below.right() - half.w, ..half }]
     };
-    let (now, mut row) = (context.watch.snapshot().at, None);
+    let (now, mut row) = (context.monitor.snapshot().at, None);
     for (on, area) in [false, true].into_iter().zip(panels) {
         let panel = Panel { params, on, area, narrow };
         let is_selected = on == params.on && !scene.print;
         let (token, width) = if is_selected { (Token::Ink, 2.5) } else { (Token::Gray, 1.0) };
         scene.rect(area, 10.0, Style::stroke(token, width));
         if on == params.on {
-            row = Some(panel.draw(context.watch, context.run, scene));
+            row = Some(panel.draw(context.monitor, context.run, scene));
         } else if let Some((monitor, run)) = control.computed_until(now) {
             let first_hit = scene.hits.len();
             panel.draw(monitor, run, scene);
@@ -100,7 +100,7 @@ impl Panel<'_> {
         }
         let lane_gap = if self.narrow { 13.0 } else { 24.0 };
         let lane = area.center().y + radius + lane_gap;
-        let traffic = RowTraffic { watch: monitor, row, clients: &clients, lane, listener: None };
+        let traffic = RowTraffic { monitor, row, clients: &clients, lane, listener: None };
         traffic.draw_client_links(scene);
         // Each partition adds one hit region, which gives its position.
         let first_hit = scene.hits.len();
@@ -144,7 +144,7 @@ impl Panel<'_> {
 
         let report = monitor.report(run, monitor.snapshot().at);
         let verdict = invariant_verdict(self.params.guard, &report);
-        let (result, mark, token) = match verdict.standing {
+        let (result, mark, token) = match verdict.status {
             VerdictStatus::Violated => ("Invariant violated", Some(Shape::Cross), Token::Red),
             VerdictStatus::Holds if !verdict.waiting => {
                 ("Invariant holds", Some(Shape::Check), Token::Blue)
@@ -156,7 +156,7 @@ impl Panel<'_> {
                 ": a client read a stale value".to_owned()
             }
             Some(Shape::Cross) => format!(": {}", verdict.label.trim_start_matches("violated: ")),
-            Some(_) if report.availability().standing == VerdictStatus::Violated => {
+            Some(_) if report.availability().status == VerdictStatus::Violated => {
                 ", but a request failed".to_owned()
             }
             _ => String::new(),
@@ -186,7 +186,11 @@ impl Panel<'_> {
             scene.mark(mark_center, shape, 5.0, Style::stroke(token, 2.25));
         }
         let rect = rect.union(Rect::around(mark_center, 7.0, 7.0));
-        scene.add_hit(Hit::pointer_only(GuardianTarget::verdict(self.on), verdict.why, rect));
+        scene.add_hit(Hit::pointer_only(
+            GuardianTarget::verdict(self.on),
+            verdict.explanation,
+            rect,
+        ));
     }
 }
 
@@ -257,7 +261,8 @@ fn latest_operations(monitor: &ClusterMonitor, run: &Run<Store>) -> Vec<ClientOp
     let snapshot = monitor.snapshot();
     let report = monitor.report(run, snapshot.at);
     let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
-    let latest = clients.iter().filter_map(|id| latest_of(report.operations(), id, snapshot.at));
+    let latest =
+        clients.iter().filter_map(|id| latest_operation(report.operations(), id, snapshot.at));
     let mut latest: Vec<ClientOperation> = latest.cloned().collect();
     machine::sort_by_key(&mut latest, |operation| operation.invoked.as_us());
     latest

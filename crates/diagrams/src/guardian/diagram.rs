@@ -125,7 +125,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
             // One entry per message lets an old entry reach a majority before the new leader's
             // first entry does.
             batch: 1,
-            without: (!on).then_some(mechanism),
+            disabled: (!on).then_some(mechanism),
             ..Raft::new(n)
         };
         if mechanism == Mechanism::StoredSession {
@@ -138,10 +138,10 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         (First(raft), election * 3, Vec::new())
     };
     let register = |abd| (Third(abd), Time::ZERO, Vec::new());
-    let lazy = |mechanism, life| {
+    let lazy = |mechanism, ttl| {
         let lazy = LazyReplication {
-            life,
-            without: (!on).then_some(mechanism),
+            ttl,
+            disabled: (!on).then_some(mechanism),
             ..LazyReplication::new(n)
         };
         let clock = |offset_us| Clock { offset_us, uncertainty: CLOCK_ERROR, ..Clock::default() };
@@ -174,7 +174,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         Guard::CommitWait => lazy(lazy::Mechanism::CommitWait, None),
         Guard::Tombstones => lazy(lazy::Mechanism::Tombstones, Some(VALUE_LIFETIME)),
         Guard::WriteBack => {
-            let write_back = if on { WriteBack::Unstored } else { WriteBack::Never };
+            let write_back = if on { WriteBack::UnlessStored } else { WriteBack::Never };
             register(Abd { write_back, ..Abd::new(n) })
         }
         Guard::Masking => {
@@ -182,7 +182,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
             register(Abd {
                 reads: quorums.clone(),
                 writes: quorums,
-                liars: byzantine(params),
+                byzantine: byzantine(params),
                 tolerates: on.into(),
                 ..Abd::new(n)
             })
@@ -196,7 +196,11 @@ fn pbft(params: &Params) -> ByzantineSystem<Pbft> {
     if !params.on {
         machine.quorum = params.quorum as usize;
     }
-    ByzantineSystem { machine, liars: byzantine(params), lie: ByzantineStrategy::TwoFaces }
+    ByzantineSystem {
+        machine,
+        byzantine: byzantine(params),
+        strategy: ByzantineStrategy::Equivocation,
+    }
 }
 
 /// Returns the Byzantine replicas. In PBFT, they are the first leader and then the last replicas,
@@ -216,7 +220,7 @@ pub fn byzantine(params: &Params) -> NodeSet {
 pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
     let relevant = report.invariants().find(|verdict| match guard.invariant_id() {
         Some(id) => verdict.id == id,
-        None => verdict.standing == VerdictStatus::Violated && !report.violates_linearizability(),
+        None => verdict.status == VerdictStatus::Violated && !report.violates_linearizability(),
     });
     let verdict = relevant.unwrap_or_else(|| report.linearizability());
     // Elections alone test three of the mechanisms, before any client reads.
@@ -356,7 +360,7 @@ impl ClusterDiagram for Guardian {
         let condition =
             format!("{} {}", if params.on { "With" } else { "Without" }, params.guard.label());
         let at = number::seconds(verdict.since.unwrap_or(report.now).as_us(), 2);
-        let (title, sentence) = match verdict.standing {
+        let (title, sentence) = match verdict.status {
             VerdictStatus::Violated if verdict.id == "linearizable" => {
                 ("Invariant violated", report.headline().sentence)
             }
@@ -379,7 +383,7 @@ impl ClusterDiagram for Guardian {
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let row = self.row?;
         let inside = row.inside(trail);
-        let code = || cluster_config(params).names().write(&Intervention::Part(vec![inside]));
+        let code = || cluster_config(params).names().write(&Intervention::Partition(vec![inside]));
         (1..row.count).contains(&inside.len()).then(|| Action::Intervene(code()))
     }
 
@@ -477,13 +481,13 @@ impl ClusterDiagram for Guardian {
         let is_violated = |id: &str| {
             report
                 .invariants()
-                .any(|verdict| verdict.id == id && verdict.standing == VerdictStatus::Violated)
+                .any(|verdict| verdict.id == id && verdict.status == VerdictStatus::Violated)
         };
         let not_linearizable = report.violates_linearizability();
         let since = invariant_verdict(params.guard, report).since;
         vec![
             ("leaders", is_violated("election-safety")),
-            ("lost", report.durability().standing == VerdictStatus::Violated),
+            ("lost", report.durability().status == VerdictStatus::Violated),
             ("stale", params.guard == Guard::ReadIndex && not_linearizable),
             ("forged", params.guard == Guard::Masking && not_linearizable),
             ("shorter", since.is_some() && !params.on && self.beats_search(params)),

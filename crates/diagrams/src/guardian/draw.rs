@@ -68,14 +68,14 @@ impl Picture<'_> {
                 (CLUSTER, left)
             }
         };
-        self.context.watch.draw_view(self.context.run, (view, area, frame.zoom), scene);
+        self.context.monitor.draw_view(self.context.run, (view, area, frame.zoom), scene);
     }
 
     /// Draws the run without the mechanism above the run with it.
     fn draw_both_runs(&mut self, area: Rect, zoom: f32, scene: &mut Scene) {
         let footer_height = if area.w < NARROW_WIDTH { 52.0 } else { 36.0 };
         let (runs, footer) = area.split_top(area.h - footer_height);
-        let DrawContext { run, watch: monitor, params } = &mut self.context;
+        let DrawContext { run, monitor, params } = &mut self.context;
         // Without clients there is no history, so the two runs show their messages.
         let view = if params.guard == Guard::Pbft { MESSAGES } else { HISTORY };
         let (top, bottom) = runs.split_top((runs.h / 2.0).round());
@@ -115,8 +115,8 @@ impl Picture<'_> {
 /// Names a run and its verdict, beside the heading of its view.
 fn draw_verdict(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
     let name = if on { "With the mechanism" } else { "Without the mechanism" };
-    let is_tested = verdict.standing != VerdictStatus::Unknown && !verdict.waiting;
-    let holds = verdict.standing == VerdictStatus::Holds;
+    let is_tested = verdict.status != VerdictStatus::Unknown && !verdict.waiting;
+    let holds = verdict.status == VerdictStatus::Holds;
     let result = match (is_tested, holds) {
         (false, _) => "not tested yet",
         (true, true) => "the invariant holds",
@@ -130,5 +130,9 @@ fn draw_verdict(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
         check_or_cross(scene, mark_center, holds);
     }
     let rect = rect.union(Rect::around(mark_center, 6.0, 6.0));
-    scene.add_hit(Hit::pointer_only(GuardianTarget::verdict(on), verdict.why.clone(), rect));
+    scene.add_hit(Hit::pointer_only(
+        GuardianTarget::verdict(on),
+        verdict.explanation.clone(),
+        rect,
+    ));
 }

@@ -101,7 +101,7 @@ pub fn narrate(
     }
     for run in [Some(main), control].into_iter().flatten() {
         let verdict = invariant_verdict(guard, run.report);
-        let since = verdict.since.filter(|_| verdict.standing == VerdictStatus::Violated);
+        let since = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated);
         // The cue of a stale read already describes its violation.
         let is_new = |at: &Time| !cues.iter().any(|cue| cue.at == *at && cue.name == "stale read");
         if let Some(at) = since.filter(is_new) {

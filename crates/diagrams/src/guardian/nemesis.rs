@@ -121,7 +121,7 @@ fn requests(params: &Params, rng: &mut Rng) -> Vec<Input> {
         let node = NodeId(config.servers as u8 + rng.below(clients.count as u32) as u8);
         // A command's code is twice the key, plus one for a write.
         let code = 2 * rng.below(clients.keys as u32) + u32::from(!rng.bernoulli(clients.reads));
-        inputs.push(Input { at, what: Intervention::Command { node, code } });
+        inputs.push(Input { at, intervention: Intervention::Command { node, code } });
     }
     inputs
 }
@@ -159,15 +159,15 @@ impl Fault {
         (from, to): (Time, Time),
         inputs: &mut Vec<Input>,
     ) {
-        let mut add = |at, what| {
+        let mut add = |at, intervention| {
             let index = inputs.iter().take_while(|input| input.at <= at).count();
-            inputs.insert(index, Input { at, what });
+            inputs.insert(index, Input { at, intervention });
         };
         let (alone, next) = ([node].into_iter().collect(), NodeId((node.0 + 1) % servers));
         match self {
             Self::Isolate | Self::Remove => {
                 add(from, Intervention::Heal);
-                add(from, Intervention::Part(vec![side]));
+                add(from, Intervention::Partition(vec![side]));
                 if matches!(self, Self::Remove) {
                     let code = AdminRequest { action: AdminAction::Remove, server: removed }.code();
                     add(from, Intervention::Command { node, code });
@@ -176,7 +176,7 @@ impl Fault {
             }
             Self::CutLink => {
                 add(from, Intervention::CutLink(node, next));
-                add(to, Intervention::Mend(node, next));
+                add(to, Intervention::HealLink(node, next));
             }
             Self::Crash | Self::Outage => {
                 let crashed = if matches!(self, Self::Crash) {

@@ -3,7 +3,7 @@
 use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::Time;
 use params::{choice, ms, params, secs};
-use protocols::store::lazy::invariants::{CAUSES_FIRST, LATER_WINS, NEVER_BACK};
+use protocols::store::lazy::invariants::{CAUSAL_ORDER, LASTING_DELETIONS, TIMESTAMP_ORDER};
 
 choice! {
     /// A mechanism that protects an invariant.
@@ -49,9 +49,9 @@ impl Guard {
     pub fn invariant_id(self) -> Option<&'static str> {
         match self {
             Self::Pbft => Some("agreement"),
-            Self::Dependencies => Some(CAUSES_FIRST.id),
-            Self::CommitWait => Some(LATER_WINS.id),
-            Self::Tombstones => Some(NEVER_BACK.id),
+            Self::Dependencies => Some(CAUSAL_ORDER.id),
+            Self::CommitWait => Some(TIMESTAMP_ORDER.id),
+            Self::Tombstones => Some(LASTING_DELETIONS.id),
             _ => None,
         }
     }

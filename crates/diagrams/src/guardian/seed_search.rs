@@ -19,10 +19,10 @@ pub type RunSize = (usize, usize);
 
 /// Returns the size of a run that has only these faults and requests. Repairs do not count.
 pub fn size(inputs: &[Input]) -> RunSize {
-    use Intervention::{Command, Heal, Mend, Restart, Resume};
-    inputs.iter().fold((0, 0), |(faults, requests), input| match input.what {
+    use Intervention::{Command, Heal, HealLink, Restart, Resume};
+    inputs.iter().fold((0, 0), |(faults, requests), input| match input.intervention {
         Command { .. } => (faults, requests + 1),
-        Heal | Mend(..) | Resume(_) | Restart { wiped: false, .. } => (faults, requests),
+        Heal | HealLink(..) | Resume(_) | Restart { wiped: false, .. } => (faults, requests),
         _ => (faults + 1, requests),
     })
 }

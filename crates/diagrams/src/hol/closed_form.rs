@@ -41,7 +41,7 @@ impl Prediction {
         let (load, resend_after, link) =
             (params.transport(), params.later as u32, params.link_config());
         match load.pace {
-            Pacing::Ideal { every: packet_time, .. } => {
+            Pacing::Ideal { slot_duration: packet_time, .. } => {
                 let frames = [1, load.streams]
                     .map(|sequences| expected(&load, sequences, resend_after, loss));
                 // The frame model does not cover headers that QPACK blocks.

@@ -112,7 +112,7 @@ impl Diagram for Hol {
     }
 
     fn intervention_label(_params: &Params, input: &Input) -> String {
-        text::intervention(&input.what)
+        text::intervention(&input.intervention)
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
@@ -154,7 +154,7 @@ impl Diagram for Hol {
         };
         let drop = |number: u32| {
             let intervention = Intervention::Drop(MsgId(number));
-            let new = at.run.inputs().iter().all(|input| input.what != intervention);
+            let new = at.run.inputs().iter().all(|input| input.intervention != intervention);
             let label = capitalize(&text::intervention(&intervention));
             let item = MenuItem::in_menu(Action::Intervene(NAMES.write(&intervention)), label);
             new.then(|| MenuItem { direct: selected.is_some(), ..item })

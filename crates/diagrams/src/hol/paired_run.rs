@@ -68,7 +68,7 @@ impl PairedRun {
 
 /// The number of the packet that an intervention drops.
 pub fn dropped(input: &Input) -> Option<u32> {
-    match input.what {
+    match input.intervention {
         Intervention::Drop(MsgId(number)) => Some(number),
         _ => None,
     }
@@ -122,7 +122,7 @@ impl Run for PairedRun {
 
     fn intervene(&mut self, input: Input) -> Result<(), String> {
         let number = dropped(&input).unwrap_or_default();
-        if self.drops.iter().any(|before| before.what == input.what) {
+        if self.drops.iter().any(|before| before.intervention == input.intervention) {
             return Err(format!("Packet {} has already been dropped.", number + 1));
         }
         if !self.sends(number) {
@@ -147,7 +147,7 @@ impl Run for PairedRun {
         let is_never_sent =
             |input: &&Input| dropped(input).is_some_and(|number| !self.sends(number));
         let missing = self.drops.iter().filter(is_never_sent).map(|input| {
-            let code = names.write(&input.what);
+            let code = names.write(&input.intervention);
             Warning { key: "ev".to_owned(), message: format!("{code}: no such packet was sent.") }
         });
         let mut warnings: Vec<Warning> = missing.collect();

@@ -103,7 +103,10 @@ impl Params {
             bytes: BYTES,
             qpack: self.qpack,
             pace: match self.mode {
-                Mode::Ideal => Pacing::Ideal { every: packet_time, later: self.later as u32 },
+                Mode::Ideal => Pacing::Ideal {
+                    slot_duration: packet_time,
+                    retransmit_slots: self.later as u32,
+                },
                 Mode::Window => Pacing::Window {
                     control: match self.congestion {
                         Congestion::NewReno => CongestionControl::NewReno,

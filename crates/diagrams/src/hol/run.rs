@@ -102,19 +102,22 @@ trait RecordedTransport: Machine<Note = Note> {
     fn ideal_packet_info(msg: &Self::Msg) -> PacketInfo {
         PacketInfo {
             bytes: BYTES,
-            sure: Self::data(msg).is_some_and(|(_, is_retransmission)| is_retransmission),
+            is_lossless: Self::data(msg).is_some_and(|(_, is_retransmission)| is_retransmission),
         }
     }
     /// Describes a message to the congestion-controlled link: it has its real size and can be lost.
     fn packet_info(msg: &Self::Msg) -> PacketInfo {
-        PacketInfo { bytes: Self::data(msg).map_or(0, |(data, _)| data.count()), sure: false }
+        PacketInfo {
+            bytes: Self::data(msg).map_or(0, |(data, _)| data.count()),
+            is_lossless: false,
+        }
     }
 }
 
 impl RecordedTransport for Tcp {
     fn data(msg: &tcp::Msg) -> Option<(RangeSet, bool)> {
         match msg {
-            tcp::Msg::Segment { number, again: is_retransmission } => {
+            tcp::Msg::Segment { number, is_retransmission } => {
                 Some((once(number * BYTES..(number + 1) * BYTES).collect(), *is_retransmission))
             }
             tcp::Msg::Ack { .. } => None,
@@ -125,7 +128,7 @@ impl RecordedTransport for Tcp {
 impl RecordedTransport for Quic {
     fn data(msg: &quic::Msg) -> Option<(RangeSet, bool)> {
         match msg {
-            quic::Msg::Packet { data, again: is_retransmission, .. } => {
+            quic::Msg::Packet { data, is_retransmission, .. } => {
                 Some((data.clone(), *is_retransmission))
             }
             quic::Msg::Ack { .. } => None,
@@ -186,7 +189,7 @@ impl Recorder {
         // Compute the delay that the packet would have had without loss. A packet is lost halfway
         // along the link, or immediately if the queue is full.
         let flight_time = flight.due.saturating_sub(sent);
-        let lossless_delay = match flight.doomed {
+        let lossless_delay = match flight.loss {
             None => flight_time,
             Some(LossReason::Queue) => self.one_way,
             Some(_) => flight_time + Time::us(self.one_way.as_us().div_ceil(2)),
@@ -198,7 +201,7 @@ impl Recorder {
             }
             self.sent.insert(bytes);
         }
-        let lost = flight.doomed;
+        let lost = flight.loss;
         let record =
             PacketRecord { id, number, data, is_retransmission, sent, ended: flight.due, lost };
         self.lane.transmissions.push(record);
@@ -268,11 +271,11 @@ fn setup<M: RecordedTransport>(
     setup.bottlenecks.push(Bottleneck {
         from: SENDER,
         to: RECEIVER,
-        parcel: if load.is_ideal() { M::ideal_packet_info } else { M::packet_info },
+        packet_info: if load.is_ideal() { M::ideal_packet_info } else { M::packet_info },
         rate,
         queue: u64::from(link_config.queue) * u64::from(BYTES),
         losses: link_config.losses,
-        behind: link_config.reordering,
+        reordering: link_config.reordering,
         drops: drops.iter().copied().collect(),
     });
     setup

@@ -18,8 +18,8 @@ const WINDOW: Pacing =
     Pacing::Window { control: CongestionControl::NewReno, buffer: 100_000, stream_buffer: 100_000 };
 
 /// Returns an ideal workload with `frames` whole frames per packet.
-fn ideal(streams: u32, frames: u32, later: u32) -> TransportConfig {
-    let pace = Pacing::Ideal { every: PACKET_TIME, later };
+fn ideal(streams: u32, frames: u32, retransmit_slots: u32) -> TransportConfig {
+    let pace = Pacing::Ideal { slot_duration: PACKET_TIME, retransmit_slots };
     TransportConfig {
         streams,
         frame: BYTES / frames,
@@ -32,8 +32,8 @@ fn ideal(streams: u32, frames: u32, later: u32) -> TransportConfig {
 
 fn link_config(load: &TransportConfig, losses: LossModel, seed: u64) -> LinkConfig {
     match load.pace {
-        Pacing::Ideal { every: packet_time, later } => {
-            let one_way = Time::us((2 * u64::from(later) - 1) * packet_time.as_us() / 4);
+        Pacing::Ideal { slot_duration: packet_time, retransmit_slots } => {
+            let one_way = Time::us((2 * u64::from(retransmit_slots) - 1) * packet_time.as_us() / 4);
             LinkConfig { one_way, packet_time: None, queue: 0, losses, reordering: NEVER, seed }
         }
         Pacing::Window { .. } => {
@@ -383,7 +383,7 @@ proptest! {
     fn every_byte_is_delivered_once_and_in_order_whatever_the_link_does(
         (streams, frame, window, qpack) in (1u32..=6, 300u32..4_000, any::<bool>(), any::<bool>()),
         (cubic, buffer, stream_buffer) in (any::<bool>(), 4u32..40, 1u32..20),
-        (later, loss, burst) in (1u32..30, 0u32..35, 1u32..8),
+        (retransmit_slots, loss, burst) in (1u32..30, 0u32..35, 1u32..8),
         (reordering, by) in (0u32..30, 0u64..60),
         (queue, seed) in (1u32..60, any::<u64>()),
         drops in prop::collection::btree_set(0u32..200, 0..12),
@@ -391,9 +391,9 @@ proptest! {
         let control = if cubic { CongestionControl::Cubic } else { CongestionControl::NewReno };
         let pace = match window {
             true => Pacing::Window { control, buffer, stream_buffer },
-            false => Pacing::Ideal { every: PACKET_TIME, later },
+            false => Pacing::Ideal { slot_duration: PACKET_TIME, retransmit_slots },
         };
-        let load = TransportConfig { packets: 80, frame, qpack, pace, ..ideal(streams, 1, later) };
+        let load = TransportConfig { packets: 80, frame, qpack, pace, ..ideal(streams, 1, retransmit_slots) };
         let losses = LossModel::bursts(Ratio::percent(loss), burst);
         let reordering = (Ratio::percent(reordering), Time::ms(by));
         let link = LinkConfig { queue, reordering, ..link_config(&load, losses, seed) };

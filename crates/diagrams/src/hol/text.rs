@@ -199,7 +199,7 @@ pub fn text_alternative(
     }
     TextAlternative {
         caption: format!("The receivers at {now} s"),
-        head: ["transport", "stream", "frames delivered", "blocked", "missing", "time stalled"]
+        header: ["transport", "stream", "frames delivered", "blocked", "missing", "time stalled"]
             .map(str::to_owned)
             .into(),
         rows,

@@ -18,9 +18,9 @@ use machine::NodeId;
 use protocols::consensus::{Consensus, Note};
 use std::fmt::Display;
 
-pub use super::parts::symbols::across;
+pub use super::parts::symbols::horizontal_line;
 pub use lanes::Lanes;
-pub use legend::SIGNS;
+pub use legend::LEGEND;
 pub use narrator::{DECIDES, Narrator};
 pub use record::{ConsensusRun, DECIDED, EventKind, Record, RecordWriter, VALID};
 #[cfg(feature = "files")]

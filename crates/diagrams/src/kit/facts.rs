@@ -53,7 +53,7 @@ pub fn client(note: ClientNote) -> Fact {
 pub fn consensus(note: consensus::Note) -> Option<Fact> {
     use consensus::Note;
     Some(match note {
-        Note::Began(number) => Fact::new("round").with("number", number),
+        Note::EnteredRound(number) => Fact::new("round").with("number", number),
         Note::Adopted(value) => Fact::new("adopt").with("value", value),
         Note::Flipped(value) => Fact::new("coin").with("value", value),
         Note::Decided(value) => Fact::new("decide").with("value", value),
@@ -106,8 +106,8 @@ pub fn isr(note: &isr::Note) -> Option<Fact> {
 /// Returns the fact of a note of the lock service or of a lock holder.
 pub fn lock(note: &lock::Note) -> Option<Fact> {
     let (kind, token) = match note {
-        lock::Note::Relies(token) => ("lock-acquire", token),
-        lock::Note::Stops(token) => ("lock-release", token),
+        lock::Note::StartedRelying(token) => ("lock-acquire", token),
+        lock::Note::StoppedRelying(token) => ("lock-release", token),
         lock::Note::Returned(token) => ("lock-return", token),
         lock::Note::Ended(token) => ("lock-expire", token),
         lock::Note::Fenced(token, _) => ("lock-fence", token),

@@ -10,7 +10,7 @@ mod sites;
 
 pub use conditions::{Conditions, UNSCALED};
 pub use map::{Map, Projection};
-pub use map_view::{MapView, SIGNS, move_apart};
+pub use map_view::{LEGEND, MapView, move_apart};
 pub use panes::{ChartPosition, MAP_VIEW, MESSAGES_VIEW, draw_views};
 pub use regions::{ClientPlacement, Regions, Spread};
 pub use sites::{SERVERS_MAX, Sites};

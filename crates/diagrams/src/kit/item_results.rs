@@ -55,8 +55,7 @@ fn integer(floats: &mut &[f32]) -> Option<u64> {
 
 /// Returns up to `count` of the `pending` items, starting at item `cursor` and wrapping around.
 /// Advances `cursor` past the returned items.
-// RENAME take_turns take_round_robin
-pub fn take_turns(mut pending: Vec<usize>, cursor: &mut usize, count: usize) -> Vec<usize> {
+pub fn take_round_robin(mut pending: Vec<usize>, cursor: &mut usize, count: usize) -> Vec<usize> {
     let first = pending.iter().position(|item| item >= cursor).unwrap_or(0);
     pending.rotate_left(first);
     pending.truncate(count);
@@ -81,7 +80,7 @@ mod tests {
     #[test]
     fn pending_items_are_taken_in_round_robin_order() {
         let mut cursor = 0;
-        let batches = [(); 2].map(|()| take_turns(vec![1, 4, 6], &mut cursor, 2));
+        let batches = [(); 2].map(|()| take_round_robin(vec![1, 4, 6], &mut cursor, 2));
         assert_eq!(batches, [[1, 4], [6, 1]]);
     }
 }

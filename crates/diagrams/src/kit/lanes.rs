@@ -8,9 +8,8 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 /// The style of one kind of message: its legend symbol, its line and its mark.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageStyle {
-    /// The id of the legend symbol, as in [`scene::Hit::sign`].
-    // RENAME sign symbol
-    pub sign: &'static str,
+    /// The id of the legend symbol, as in [`scene::Hit::symbol`].
+    pub symbol: &'static str,
     /// The style of the line.
     pub line: Style,
     /// The shape, size and style of the mark that stands for the message on a link.
@@ -40,8 +39,7 @@ pub const ABSENCE: Style = Style::stroke(Token::Gray, 1.5).dotted();
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
 
 /// The style of a lane or a link. It is fainter than the events on it, but visible in both themes.
-// RENAME HAIR HAIRLINE
-pub const HAIR: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) };
+pub const HAIRLINE: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) };
 
 /// The id of the legend symbol for a lost message.
 pub const LOST: &str = "lost";
@@ -65,8 +63,7 @@ pub struct SpaceTime {
     /// The time of the playhead.
     pub now: Time,
     /// The sampling interval: only messages whose id is a multiple of this number are drawn.
-    // RENAME every sample_interval
-    pub every: u32,
+    pub sample_interval: u32,
     /// True if each second represents one step, so that the axis has no unit.
     pub steps: bool,
 }
@@ -75,8 +72,8 @@ impl SpaceTime {
     /// Creates the layout. `messages` is the number of messages in the window, which determines the
     /// sampling interval.
     pub fn new(lanes: Lanes, lane_of: Vec<Option<usize>>, now: Time, messages: usize) -> Self {
-        let every = messages.div_ceil(LINES_MAX).max(1) as u32;
-        Self { lanes, lane_of, now, every, steps: false }
+        let sample_interval = messages.div_ceil(LINES_MAX).max(1) as u32;
+        Self { lanes, lane_of, now, sample_interval, steps: false }
     }
 
     /// Returns the point on a process's lane at time `at`, if the process has a lane.

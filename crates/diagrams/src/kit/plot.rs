@@ -18,11 +18,9 @@ pub struct Plot {
     /// The regular text style.
     pub text: TextStyle,
     /// True if each label has a backdrop that covers the marks behind it.
-    // RENAME has_plates has_backdrops
-    pub has_plates: bool,
+    pub has_backdrops: bool,
     /// The marks, lines and labels that have been drawn.
-    // RENAME taken occupied
-    pub taken: Vec<Rect>,
+    pub occupied: Vec<Rect>,
 }
 
 impl Plot {
@@ -33,7 +31,7 @@ impl Plot {
         let (right, bottom) = (20.0, 3.6 * font_size);
         let (width, height) = (area.w - left - right, area.h - top - bottom);
         let rect = Rect::new(area.x + left, area.y + top, width.max(1.0), height.max(1.0));
-        Self { rect, text: TextStyle::new(font_size), has_plates: false, taken: Vec::new() }
+        Self { rect, text: TextStyle::new(font_size), has_backdrops: false, occupied: Vec::new() }
     }
 
     /// Returns the point at these fractions of the x and y axes, which are limited to 0..=1.
@@ -75,7 +73,7 @@ impl Plot {
         for pair in points.windows(2) {
             let steps = (pair[0].distance(pair[1]) / OBSTACLE_SPACING) as u32 + 1;
             let along = (0..steps).map(|step| pair[0].lerp(pair[1], step as f32 / steps as f32));
-            self.taken.extend(along.map(|at| Rect::around(at, 3.0, 3.0)));
+            self.occupied.extend(along.map(|at| Rect::around(at, 3.0, 3.0)));
         }
     }
 
@@ -101,9 +99,9 @@ impl Plot {
         let toward = Point::new(toward.x / gap, toward.y / gap);
         let label_rect = anchors.iter().find_map(|at| {
             let request = LabelRequest { at: *at, gap, toward, width, height };
-            place_labels(self.rect.inset(3.0, 3.0), &[request], &self.taken)[0]
+            place_labels(self.rect.inset(3.0, 3.0), &[request], &self.occupied)[0]
         })?;
-        if self.has_plates {
+        if self.has_backdrops {
             scene.rect(label_rect, 4.0, Style::fill(Token::Surface).alpha(225));
         }
         let mut at = Point::new(label_rect.center().x, label_rect.y + line_height / 2.0);
@@ -111,7 +109,7 @@ impl Plot {
             scene.text_middle(at, line, style.middle());
             at.y += line_height;
         }
-        self.taken.push(label_rect);
+        self.occupied.push(label_rect);
         Some(label_rect)
     }
 

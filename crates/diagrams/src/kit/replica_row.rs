@@ -63,14 +63,17 @@ impl ReplicaRow {
         let (snapshot, radius) = (monitor.snapshot(), self.radius);
         let report = monitor.report(run, snapshot.at);
         for id in snapshot.all_servers().iter() {
-            let (server, column) = (&snapshot.nodes[id.index()].face, self.column(id.index()));
+            let (server, column) = (&snapshot.nodes[id.index()].server, self.column(id.index()));
             let crashed = run.playhead().state(id).is_none();
-            let stale = server.holds && is_stale(report.operations(), server.value, snapshot.at);
+            let stale =
+                server.has_value && is_stale(report.operations(), server.value, snapshot.at);
             let (tag, tag_token, symbol) = match server.role {
                 _ if crashed => ("crashed", Token::Ink, "crashed"),
                 _ if run.playhead().paused(id) => ("paused", Token::Ink, "paused"),
                 _ if byzantine.contains(id) => ("Byzantine", Token::Red, "replica"),
-                _ if !server.apart.is_empty() => (server.apart, Token::Ink, "replica"),
+                _ if !server.special_role.is_empty() => {
+                    (server.special_role, Token::Ink, "replica")
+                }
                 Role::Leader => ("leader", Token::Ink, "leader"),
                 _ if stale && self.tags_stale => ("stale", Token::Red, "replica"),
                 _ => ("", Token::Ink, "replica"),
@@ -86,14 +89,17 @@ impl ReplicaRow {
             let size = (radius * 0.42).clamp(13.0, 20.0);
             let style = TextStyle::new(size).middle();
             // A replica without a register shows its state instead, such as "decided 1".
-            let state =
-                if server.holds || !server.apart.is_empty() { "" } else { &*server.version };
-            let has_details = server.holds || !state.is_empty();
+            let state = if server.has_value || !server.special_role.is_empty() {
+                ""
+            } else {
+                &*server.version
+            };
+            let has_details = server.has_value || !state.is_empty();
             let has_second_line = has_details && radius >= TWO_LINE_RADIUS;
             let line_offset = if has_second_line { size * 0.55 } else { 0.0 };
             first_fit(scene, rect, at.offset(0.0, -line_offset), &[&name], style.bold());
             let value = assignment(0, server.value);
-            if has_second_line && !server.holds {
+            if has_second_line && !server.has_value {
                 let texts = [state, state.split_once(' ').map_or("", |(_, last)| last)];
                 let style = TextStyle::new(13.0).middle();
                 first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
@@ -105,7 +111,7 @@ impl ReplicaRow {
                 first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
             }
             self.draw_tag(scene, column, tag, tag_token);
-            let details = [tag, if server.holds { &value } else { state }];
+            let details = [tag, if server.has_value { &value } else { state }];
             let details = details.iter().filter(|text| !text.is_empty());
             let label = details.fold(format!("Replica {name}"), |all, text| all + ", " + text);
             scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
@@ -146,7 +152,7 @@ impl ReplicaRow {
     /// Draws a jagged line between neighbouring replicas wherever no link crosses from left to
     /// right. Returns the failed links that these lines do not show.
     pub fn draw_partitions(&self, monitor: &ClusterMonitor, scene: &mut Scene) -> Vec<[NodeId; 2]> {
-        let (blocked, all) = (&monitor.snapshot().cuts, NodeSet::first(self.count));
+        let (blocked, all) = (&monitor.snapshot().blocked_links, NodeSet::first(self.count));
         let links = || all.iter().flat_map(|a| all.iter().map(move |b| [a, b]));
         let has_failed =
             |[a, b]: &[NodeId; 2]| blocked.is_blocked(*a, *b) || blocked.is_blocked(*b, *a);
@@ -172,8 +178,11 @@ impl ReplicaRow {
 }
 
 /// Returns a client's latest operation as of `now`.
-// RENAME latest_of latest_operation
-pub fn latest_of(all: &[ClientOperation], client: NodeId, now: Time) -> Option<&ClientOperation> {
+pub fn latest_operation(
+    all: &[ClientOperation],
+    client: NodeId,
+    now: Time,
+) -> Option<&ClientOperation> {
     all[..all.partition_point(|operation| operation.invoked <= now)]
         .iter()
         .rfind(|operation| operation.id.client == client)
@@ -203,7 +212,7 @@ pub fn draw_client<S: ObservableStore>(
 ) {
     let snapshot = monitor.snapshot();
     let report = monitor.report(run, snapshot.at);
-    let (labels, token) = latest_of(report.operations(), id, snapshot.at).map_or_else(
+    let (labels, token) = latest_operation(report.operations(), id, snapshot.at).map_or_else(
         || (["idle", "", ""].map(str::to_owned), Token::Muted),
         |operation| result_labels(operation, snapshot.at),
     );

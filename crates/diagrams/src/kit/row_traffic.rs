@@ -19,8 +19,7 @@ const SEGMENTS: u8 = 20;
 /// The layout of the messages around a row of replicas.
 pub struct RowTraffic<'a> {
     /// The monitor, which has the messages at the playhead.
-    // RENAME watch monitor
-    pub watch: &'a ClusterMonitor,
+    pub monitor: &'a ClusterMonitor,
     /// The replicas.
     pub row: ReplicaRow,
     /// The clients with their boxes. The messages of other clients are not drawn.
@@ -66,10 +65,10 @@ pub struct Flight {
 fn appearance(kind: MessageKind) -> (Token, bool) {
     match kind {
         MessageKind::Read | MessageKind::Write => (Token::Cyan, true),
-        MessageKind::Answer => (Token::Cyan, false),
+        MessageKind::Response => (Token::Cyan, false),
         MessageKind::Append => (Token::Blue, true),
         MessageKind::Ack => (Token::Blue, false),
-        MessageKind::Ask => (Token::Ink, true),
+        MessageKind::Query => (Token::Ink, true),
         MessageKind::Vote => (Token::Ink, false),
         MessageKind::Heartbeat | MessageKind::Gossip => (Token::Muted, false),
     }
@@ -98,7 +97,7 @@ impl RowTraffic<'_> {
     /// Returns the share of its route after which a message is lost: at the first replica that the
     /// sender cannot reach, or else halfway.
     fn loss_share(&self, (from, to): (NodeId, NodeId)) -> f32 {
-        let (blocked, distance) = (&self.watch.snapshot().cuts, from.0.abs_diff(to.0));
+        let (blocked, distance) = (&self.monitor.snapshot().blocked_links, from.0.abs_diff(to.0));
         let passed = |step: u8| NodeId(if from < to { from.0 + step } else { from.0 - step });
         let is_blocked = from.max(to).index() < self.row.count && blocked.is_blocked(from, to);
         let first =
@@ -109,15 +108,15 @@ impl RowTraffic<'_> {
     fn is_shown(&self, kind: MessageKind, ends: (NodeId, NodeId), sent: Time) -> bool {
         match (kind, self.listener) {
             (MessageKind::Heartbeat, Some(listener)) => ends.1 == listener,
-            (MessageKind::Ask | MessageKind::Vote, Some(_)) => false,
-            _ => !self.watch.snapshot().is_routine(kind, ends, sent),
+            (MessageKind::Query | MessageKind::Vote, Some(_)) => false,
+            _ => !self.monitor.snapshot().is_routine(kind, ends, sent),
         }
     }
 
     /// Draws the line from each client to its replica, with a gap wherever it meets text.
     pub fn draw_client_links(&self, scene: &mut Scene) {
         for &(client, _) in self.clients {
-            let home = self.watch.snapshot().nodes[client.index()].home;
+            let home = self.monitor.snapshot().nodes[client.index()].home;
             let Some(route) = self.route((client, home)) else { continue };
             let point = |step: u8| route.point(f32::from(step) / f32::from(SEGMENTS));
             let is_clear = |step: &u8| is_free(scene, Rect::around(point(*step), 2.0, 4.0));
@@ -132,8 +131,8 @@ impl RowTraffic<'_> {
     /// Draws the paths of the messages in flight and of those that were just lost. Returns the
     /// messages in flight, for [`Self::draw_labels`].
     pub fn draw_paths(&self, scene: &mut Scene) -> Vec<Flight> {
-        let snapshot = self.watch.snapshot();
-        let latest = snapshot.crossings.iter().rev().take(MESSAGES_MAX);
+        let snapshot = self.monitor.snapshot();
+        let latest = snapshot.ended_messages.iter().rev().take(MESSAGES_MAX);
         // A loss stays visible for twice as long as the message travelled.
         let lost = latest.filter(|message| {
             message.lost && snapshot.at < message.ended + (message.ended - message.sent) * 2
@@ -152,13 +151,14 @@ impl RowTraffic<'_> {
         }
         let mut flights = Vec::new();
         let shown = snapshot
-            .flights
+            .in_flight
             .iter()
             .filter(|message| self.is_shown(message.kind, message.ends, message.sent));
         for message in shown.take(MESSAGES_MAX) {
             let Some(route) = self.route(message.ends) else { continue };
             // The progress of a message that will be lost ends at 0.5. Scale it to its cross.
-            let scale = if message.doomed { 2.0 * self.loss_share(message.ends) } else { 1.0 };
+            let scale =
+                if message.will_be_lost { 2.0 * self.loss_share(message.ends) } else { 1.0 };
             let share = (message.progress(snapshot.at) * scale).min(1.0);
             let token = appearance(message.kind).0;
             route.draw(scene, share, Style::stroke(token, 1.25));

@@ -1,7 +1,7 @@
 //! The sequence diagram of a run, shared by the stores and the consensus protocols. Each process
 //! has a named lane. Bands on a lane show its roles and requests, and messages are labelled arrows.
 
-use super::lanes::{self, HAIR, LOST, MessageStyle, SpaceTime};
+use super::lanes::{self, HAIRLINE, LOST, MessageStyle, SpaceTime};
 use super::parts::label::first_fit;
 use super::parts::pill::pill;
 use super::parts::symbols;
@@ -45,8 +45,7 @@ pub struct Message {
     /// True if the message was or will be lost. Its arrow then stops short of the receiver.
     pub lost: bool,
     /// The style of the arrow.
-    // RENAME look style
-    pub look: MessageStyle,
+    pub style: MessageStyle,
 }
 
 /// A period in which a process has a role or waits for a request.
@@ -94,7 +93,7 @@ impl Sequence {
     ) -> Rect {
         let lanes = &self.plot.lanes;
         let (y, half_height) = (lanes.y(lane), (lanes.height() / 2.0 - 1.0).clamp(0.5, 13.0));
-        let line = if is_client { HAIR.dotted() } else { HAIR };
+        let line = if is_client { HAIRLINE.dotted() } else { HAIRLINE };
         scene.line(Point::new(lanes.rect.x, y), Point::new(lanes.rect.right(), y), line);
         let name_box = Rect::new(left, y - half_height, width, 2.0 * half_height);
         if half_height >= OUTLINED_HALF_HEIGHT {
@@ -117,13 +116,13 @@ impl Sequence {
         let arrows = self.arrows();
         scene.clip(Rect { x: rect.x - 3.0, w: rect.w + 6.0, ..rect }, |scene| {
             for arrow in &arrows {
-                scene.line(arrow.from, arrow.tip, arrow.message.look.line);
+                scene.line(arrow.from, arrow.tip, arrow.message.style.line);
             }
             for arrow in &arrows {
                 if self.has_been_lost(arrow.message) {
                     symbols::lost_at(arrow.tip, scene);
                 } else if arrow.from.distance(arrow.tip) > ARROW_LENGTH_MIN {
-                    arrow.message.look.draw_tip(scene, arrow.from, arrow.tip);
+                    arrow.message.style.draw_tip(scene, arrow.from, arrow.tip);
                 }
             }
         });
@@ -160,7 +159,7 @@ impl Sequence {
                 continue;
             }
             let half_width = metrics::text_width(&text, TEXT.bold().font) / 2.0 + 9.0;
-            let token = arrow.message.look.line.stroke.unwrap_or(Token::Ink);
+            let token = arrow.message.style.line.stroke.unwrap_or(Token::Ink);
             let drawn = self.label_positions(arrow, arrows).into_iter().find_map(|at| {
                 let at =
                     Point::new(at.x.min(rect.right() - half_width).max(rect.x + half_width), at.y);
@@ -172,7 +171,7 @@ impl Sequence {
             if let Some(bounds) = drawn {
                 occupied.push(bounds.inset(-3.0, -1.0));
                 let hit = Hit::pointer_only(RunTarget::Message(arrow.message.id), &text, bounds);
-                scene.add_hit(hit.symbol(arrow.message.look.sign));
+                scene.add_hit(hit.symbol(arrow.message.style.symbol));
                 labelled.push((arrow, text));
             }
             if labelled.len() == labels_max {
@@ -184,7 +183,7 @@ impl Sequence {
     /// Notes above the lanes how many messages are not drawn. `routine` counts the heartbeats and
     /// similar messages in the window.
     pub fn draw_omissions(&self, scene: &mut Scene, routine: usize) {
-        let (long, short) = match (self.plot.every, routine) {
+        let (long, short) = match (self.plot.sample_interval, routine) {
             (1, 0) => return,
             (1, 1) => ("1 routine message is hidden".to_owned(), "1 hidden".to_owned()),
             (1, n) => (format!("{n} routine messages are hidden"), format!("{n} hidden")),
@@ -253,8 +252,10 @@ impl Sequence {
             let band = bands.iter().find(|band| band.inset(-1.0, 0.0).contains(at));
             at.offset(0.0, band.map_or(0.0, |band| direction * band.h / 2.0))
         };
-        let sampled =
-            self.messages.iter().filter(|message| message.id.is_multiple_of(self.plot.every));
+        let sampled = self
+            .messages
+            .iter()
+            .filter(|message| message.id.is_multiple_of(self.plot.sample_interval));
         let arrows = sampled.filter_map(|message| {
             let from = self.plot.position(message.ends.0, message.sent)?;
             let to = self.plot.position(message.ends.1, message.until)?;
@@ -297,7 +298,7 @@ impl Sequence {
         if tip.x < rect.x || from.x > rect.right() {
             return;
         }
-        let symbol = if self.has_been_lost(message) { LOST } else { message.look.sign };
+        let symbol = if self.has_been_lost(message) { LOST } else { message.style.symbol };
         let from = from.lerp(tip, (rect.x - from.x).max(0.0) / (tip.x - from.x).max(0.001));
         let bounds = Rect::around(from.lerp(tip, 0.5), 3.0, 3.0);
         let hit = Hit::pointer_only(RunTarget::Message(message.id), "message", bounds);

@@ -91,12 +91,11 @@ pub type AnyStore = OneOfFour<Levels, Dynamo, Pnuts, IsrLog>;
 
 /// The number of heartbeat intervals before clients start. By then a leader is elected and holds a
 /// lease.
-// RENAME BEGIN_BEATS WARM_UP_HEARTBEATS
-pub const BEGIN_BEATS: u64 = 8;
+pub const WARM_UP_HEARTBEATS: u64 = 8;
 
 /// Returns the time at which clients start, for replicas placed at `sites`.
 pub fn client_start_time(sites: &Sites) -> Time {
-    heartbeat(sites) * BEGIN_BEATS
+    heartbeat(sites) * WARM_UP_HEARTBEATS
 }
 
 /// Returns the heartbeat interval of a log-based store with replicas at `sites`.
@@ -105,9 +104,9 @@ pub fn heartbeat(sites: &Sites) -> Time {
 }
 
 /// Returns a log-based store with replicas at `sites`.
-pub fn levels(sites: &Sites, level: Level, acknowledged: WriteConcern) -> Levels {
+pub fn levels(sites: &Sites, level: Level, write_concern: WriteConcern) -> Levels {
     let (servers, leader) = (sites.servers.len() as u8, NodeId(sites.leader as u8));
-    Levels { leader, acknowledged, ..Levels::new(servers, sites.diameter(), level) }
+    Levels { leader, write_concern, ..Levels::new(servers, sites.diameter(), level) }
 }
 
 /// Returns a leaderless store with replicas at `sites`. Each key has `owners` replicas, and a read

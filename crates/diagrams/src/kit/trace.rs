@@ -34,7 +34,7 @@ pub fn convert<M: Machine>(
         SimEvent::Restarted(node, _) => of_process(TraceKind::Restart, node, text),
         SimEvent::Paused(node) => of_process(TraceKind::Pause, node, text),
         SimEvent::Resumed(node) => of_process(TraceKind::Resume, node, text),
-        SimEvent::Rewired(_) => TraceEvent::new(at, TraceKind::Network, None, text),
-        SimEvent::Missed(_) => TraceEvent::new(at, TraceKind::Impossible, None, text),
+        SimEvent::ConnectivityChanged(_) => TraceEvent::new(at, TraceKind::Network, None, text),
+        SimEvent::Ineffective(_) => TraceEvent::new(at, TraceKind::Impossible, None, text),
     }
 }

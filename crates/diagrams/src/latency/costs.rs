@@ -8,7 +8,7 @@ use crate::kit::batch::Batch;
 use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
 use crate::kit::cluster::{ClusterConfig, HistoryRecorder, Trial};
 use crate::kit::geography::Sites;
-use crate::kit::item_results::{ItemResult, take_turns};
+use crate::kit::item_results::{ItemResult, take_round_robin};
 use crate::kit::setups;
 use check::analysis::statistics::percentile;
 use check::history::session::{Guarantee, SessionChecker, Verdict};
@@ -221,9 +221,9 @@ impl Costs {
     pub fn update(&mut self, params: &Params) -> &mut Self {
         let (mut params, defaults) = (params.clone(), Settings::default());
         let Settings { level, faults, clients, length, .. } = defaults;
-        params.set = Settings { level, faults, clients, length, ..params.set };
-        params.set.network.loss = Ratio::ZERO;
-        params.told.set_conditions(&params.set.network);
+        params.values = Settings { level, faults, clients, length, ..params.values };
+        params.values.network.loss = Ratio::ZERO;
+        params.texts.set_conditions(&params.values.network);
         if self.stamp.is_none() || self.params != params {
             (self.stamp, self.job) = (Some(machine::stable_hash(&params.to_pairs())), None);
             self.params = params;
@@ -287,7 +287,7 @@ impl Costs {
 
 impl WorkItems for Costs {
     fn next_pending(&mut self, count: usize) -> Vec<usize> {
-        take_turns(self.pending(), &mut self.turn, count)
+        take_round_robin(self.pending(), &mut self.turn, count)
     }
 
     fn run(&mut self, items: &[usize]) -> Vec<f32> {
@@ -312,8 +312,8 @@ impl WorkItems for Costs {
 
 /// Returns a strategy's run, which has no faults and is long enough for [`OPERATIONS`].
 fn trial(strategy: Strategy, params: &Params) -> Trial<Strategy, Store> {
-    let settings = strategy.settings(&params.set);
-    let sites = params.told.sites();
+    let settings = strategy.settings(&params.values);
+    let sites = params.texts.sites();
     let count = sites.clients.len() as u64;
     // A cycle is one operation and the pause after it. Half of the operations are reads.
     let cycles = (0..sites.clients.len()).map(|client| {
@@ -350,7 +350,7 @@ fn trial(strategy: Strategy, params: &Params) -> Trial<Strategy, Store> {
 
 /// Returns the values that [`cost`] reads. A time is in microseconds plus one, or 0 if unknown.
 fn measure(params: &Params, strategy: Strategy, recorder: &HistoryRecorder) -> [u64; VALUES] {
-    let sites = params.told.sites();
+    let sites = params.texts.sites();
     let servers = sites.servers.len();
     let latencies = |client: usize| {
         let client = (servers + client) as u32;
@@ -358,20 +358,20 @@ fn measure(params: &Params, strategy: Strategy, recorder: &HistoryRecorder) -> [
     };
     let median = |times: &[Time]| percentile(times, Ratio::percent(50));
     let medians = || (0..sites.clients.len()).filter_map(|client| median(&latencies(client)));
-    let own = latencies(sites.from);
+    let own = latencies(sites.own_client_index);
     let times =
         [median(&own), percentile(&own, Ratio::percent(99)), medians().min(), medians().max()];
     let [p50, p99, lowest, highest] = times.map(|time| time.map_or(0, |time| time.as_us() + 1));
     let status =
-        check_guarantee(strategy, &strategy.measured_with().settings(&params.set), recorder);
+        check_guarantee(strategy, &strategy.measured_with().settings(&params.values), recorder);
     [p50, p99, lowest, highest, status as u64, recorder.history.ops().len() as u64]
 }
 
 /// Combines the values from [`measure`] with the closed forms.
 fn cost(params: &Params, strategy: Strategy, values: &[u64]) -> Cost {
-    let sites = params.told.sites();
+    let sites = params.texts.sites();
     let time = |index: usize| values[index].checked_sub(1).map(Time::us);
-    let claim = claim(strategy, &strategy.measured_with().settings(&params.set));
+    let claim = claim(strategy, &strategy.measured_with().settings(&params.values));
     let (status_code, operations) = (values[4], values[5]);
     let (status, outcome) = match status_code {
         0 => (VerdictStatus::Holds, format!("holds for all {operations} operations")),
@@ -383,16 +383,16 @@ fn cost(params: &Params, strategy: Strategy, values: &[u64]) -> Cost {
         strategy,
         own: time(0).zip(time(1)),
         median_range: time(2).zip(time(3)),
-        predicted: strategy.predicted_latency(&params.set, sites, sites.from),
-        at_light_speed: sites
-            .at_light_speed()
-            .map(|light| strategy.predicted_latency(&params.set, &light, sites.from)),
+        predicted: strategy.predicted_latency(&params.values, sites, sites.own_client_index),
+        at_light_speed: sites.at_light_speed().map(|light| {
+            strategy.predicted_latency(&params.values, &light, sites.own_client_index)
+        }),
         check: (status, claim.map_or_else(no_claim, |claim| format!("{claim}: {outcome}."))),
     }
 }
 
 fn is_write(op: &Op<RegisterOp>) -> bool {
-    matches!(op.what, RegisterOp::Write(_))
+    matches!(op.data, RegisterOp::Write(_))
 }
 
 /// Returns the level's session guarantee, if it has one that a history can violate.

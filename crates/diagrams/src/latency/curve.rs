@@ -177,17 +177,17 @@ impl Curve<'_> {
     /// Draws the chart into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let bars = self.bars();
-        let sites = self.params.told.sites();
+        let sites = self.params.texts.sites();
         let light = sites.light_round_trip().filter(|light| *light > Time::ZERO);
         let longest = bars.iter().fold(light.unwrap_or_default(), |max, bar| max.max(bar.latency));
         let table = Table::new(area, longest);
         let light_x = light.map(|light| table.scale.x(light.as_us()));
         let region = sites.own_region_name();
-        let title = match self.params.set.has_random_faults() {
+        let title = match self.params.values.has_random_faults() {
             true => format!("Median from {region} (faults in shaded row only)"),
             false => format!("Median read latency from {region}"),
         };
-        let brief = match self.params.set.has_random_faults() {
+        let brief = match self.params.values.has_random_faults() {
             true => "Median (faults in shaded row only)",
             false => "Median read latency",
         };
@@ -205,7 +205,7 @@ impl Curve<'_> {
     /// Returns the bars of five levels. The selected level replaces the one that is most like it.
     fn bars(&self) -> [Bar; ROWS] {
         use ConsistencyLevel::{Bounded, Causal, Eventual, Lease, ReadIndex};
-        let (settings, sites) = (&self.params.set, self.params.told.sites());
+        let (settings, sites) = (&self.params.values, self.params.texts.sites());
         let mut levels = [Eventual, Causal, Bounded, Lease, ReadIndex];
         levels[caption(settings.level).index] = settings.level;
         levels.map(|level| {
@@ -218,9 +218,10 @@ impl Curve<'_> {
                 (None, Some(median)) if !(chosen && settings.has_random_faults()) => {
                     (median, Source::Auxiliary)
                 }
-                (None, _) => {
-                    (strategy.predicted_latency(settings, sites, sites.from), Source::Formula)
-                }
+                (None, _) => (
+                    strategy.predicted_latency(settings, sites, sites.own_client_index),
+                    Source::Formula,
+                ),
             };
             Bar { level, latency, source }
         })
@@ -229,7 +230,7 @@ impl Curve<'_> {
     /// Draws a rule, and below it the name, the guarantee and the responder of a level.
     fn draw_name(&self, table: &Table, level: ConsistencyLevel, scene: &mut Scene) {
         let Caption { index, name, guarantee, responder } = caption(level);
-        let (row, settings) = (table.row(index), &self.params.set);
+        let (row, settings) = (table.row(index), &self.params.values);
         scene.line(Point::new(row.x, row.y), Point::new(row.right(), row.y), RULE);
         if level == settings.level {
             scene.rect(row.inset(-4.0, 0.0), 4.0, Style::fill(Token::Gray).alpha(32));
@@ -268,7 +269,8 @@ impl Curve<'_> {
         }
         let width = (table.scale.x(bar.latency.as_us()) - x).max(2.0);
         let rect = Rect::new(x, y - half_height, width, 2.0 * half_height);
-        let lane = race::levels(self.params.set.level).iter().position(|level| *level == bar.level);
+        let lane =
+            race::levels(self.params.values.level).iter().position(|level| *level == bar.level);
         let token = lane.map_or(Token::Gray, |lane| COLOURS[lane]);
         let read = self.race.zip(lane).map(|(race, lane)| &race.0[lane].read);
         let elapsed = read.filter(|read| self.now < read.ended).map(|read| self.now - read.invoked);
@@ -300,7 +302,7 @@ impl Curve<'_> {
 
     /// Names the line that marks the speed of light, below the last bar.
     fn label_light_line(&self, table: &Table, light: Time, scene: &mut Scene) {
-        let (sites, rows) = (self.params.told.sites(), table.rows);
+        let (sites, rows) = (self.params.texts.sites(), table.rows);
         let (x, style) = (table.scale.x(light.as_us()), table.text.token(Token::Red));
         let (light, leader) = (number::duration(light.as_us()), sites.region_name(sites.leader));
         let label =

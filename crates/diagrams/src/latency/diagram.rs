@@ -79,12 +79,12 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
             return Third(EPaxos { clients_move: settings.clients_move, ..store });
         }
     };
-    let acknowledged = match settings.acknowledge {
+    let write_concern = match settings.acknowledge {
         AckPolicy::Majority => WriteConcern::ByMajority,
         AckPolicy::Leader => WriteConcern::ByLeader,
     };
     First(Levels {
-        acknowledged,
+        write_concern,
         leader: NodeId(sites.leader as u8),
         clients_move: settings.clients_move,
         ..Levels::new(servers, sites.diameter(), level)
@@ -113,8 +113,8 @@ pub fn predicted_latency(settings: &Settings, sites: &Sites, client: usize) -> L
 
 /// Returns the closed-form latency of the reader's client.
 fn own_prediction(params: &Params) -> LatencyModel {
-    let sites = params.told.sites();
-    predicted_latency(&params.set, sites, sites.from)
+    let sites = params.texts.sites();
+    predicted_latency(&params.values, sites, sites.own_client_index)
 }
 
 impl ClusterDiagram for Latency {
@@ -123,7 +123,7 @@ impl ClusterDiagram for Latency {
     type Store = Store;
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
-        let (settings, sites) = (&params.set, params.told.sites());
+        let (settings, sites) = (&params.values, params.texts.sites());
         let server = store(settings, sites);
         ClusterConfig {
             server,
@@ -139,10 +139,13 @@ impl ClusterDiagram for Latency {
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        let warnings =
-            params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Beside);
-        params.told.set_conditions(&params.set.network);
-        params.set.clients.count = params.told.sites().clients.len() as u64;
+        let warnings = params.texts.normalize(
+            params.values.spread,
+            params.values.jitter,
+            ClientPlacement::WithReplicas,
+        );
+        params.texts.set_conditions(&params.values.network);
+        params.values.clients.count = params.texts.sites().clients.len() as u64;
         warnings
     }
 
@@ -152,9 +155,9 @@ impl ClusterDiagram for Latency {
 
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         sample::make_steady(Self::config(params).servers, params, inputs);
-        params.set.uncertainty = Settings::default().uncertainty;
+        params.values.uncertainty = Settings::default().uncertainty;
         // A script's few seconds have too few reads for a median.
-        params.set.length = params.set.length.max(Settings::default().length);
+        params.values.length = params.values.length.max(Settings::default().length);
     }
 
     fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
@@ -163,7 +166,7 @@ impl ClusterDiagram for Latency {
     }
 
     fn prepare_sampled_run(shown: &Params, params: &mut Params, _: &mut Vec<Input>) {
-        params.set.uncertainty = shown.set.uncertainty;
+        params.values.uncertainty = shown.values.uncertainty;
     }
 
     fn explanation(
@@ -178,7 +181,7 @@ impl ClusterDiagram for Latency {
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         // The clock uncertainty affects only the auxiliary run of transactions.
         let mut same = after.clone();
-        same.set.uncertainty = before.set.uncertainty;
+        same.values.uncertainty = before.values.uncertainty;
         if same == *before { Preserved::Run } else { Preserved::Inputs }
     }
 
@@ -192,7 +195,7 @@ impl ClusterDiagram for Latency {
     }
 
     fn reason(&self, params: &Params, report: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
-        median_read(params.told.sites(), report).map(|_| narration::reason(params, report))
+        median_read(params.texts.sites(), report).map(|_| narration::reason(params, report))
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -206,13 +209,13 @@ impl ClusterDiagram for Latency {
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (params, costs) = (context.params, &*self.costs.update(context.params));
         if frame.view == Some(0) {
-            let (area, run, monitor) = (scene.bounds(), context.run, &*context.watch);
+            let (area, run, monitor) = (scene.bounds(), context.run, &*context.monitor);
             let report = monitor.report(run, monitor.snapshot().at);
             let races = self.races.get(params, run);
             let race = races.iter().rfind(|race| race.start() <= report.now);
             let (map_area, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
             scene.rect(area, 0.0, Style::fill(Token::Surface));
-            let median = Median::of(params.told.sites(), &report);
+            let median = Median::of(params.texts.sites(), &report);
             Curve { params, costs, median, race, now: report.now }.draw(chart, scene);
             return Track { params, run, monitor, map: &self.map, race }.draw(map_area, scene);
         }
@@ -229,7 +232,7 @@ impl ClusterDiagram for Latency {
         verdicts: &[Verdict],
         _: &[Metric],
     ) -> Headline {
-        let sites = params.told.sites();
+        let sites = params.texts.sites();
         let (mut count, mut stale, mut failed) = (0, 0, 0);
         for read in own_reads(sites, report) {
             let answered = read.answered_by(report.now);
@@ -241,7 +244,7 @@ impl ClusterDiagram for Latency {
         let reads = if count == 1 { "read" } else { "reads" };
         let median = match Median::of(sites, report) {
             Some(Median::Answered(_))
-                if count < MEDIAN_READS_MIN && params.set.has_random_faults() =>
+                if count < MEDIAN_READS_MIN && params.values.has_random_faults() =>
             {
                 let sentence = format!(
                     "Only {count} {reads} from {region} finished, which is too few for a median under faults."
@@ -257,7 +260,7 @@ impl ClusterDiagram for Latency {
                 );
                 return Headline::new(Tone::Measured, title, sentence);
             }
-            None if report.now >= params.set.length => {
+            None if report.now >= params.values.length => {
                 let sentence = format!("The run ended before a read from {region} had finished.");
                 return Headline::new(Tone::Measured, "Too few data", sentence);
             }
@@ -268,7 +271,7 @@ impl ClusterDiagram for Latency {
         };
         let title = format!("Your reads take {}", number::duration(median.as_us()));
         let counts = format!("At this level: {count} {reads}, {stale} stale, {failed} failed.");
-        let sentence = match params.set.level {
+        let sentence = match params.values.level {
             ConsistencyLevel::Eventual => {
                 format!("This is the median. {counts} Reads can see uncommitted writes.")
             }
@@ -282,21 +285,23 @@ impl ClusterDiagram for Latency {
 
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
         let mut verdicts = Vec::new();
-        verdicts.extend(guarantee_verdict(&params.set, report));
+        verdicts.extend(guarantee_verdict(&params.values, report));
         let mut linearizable = report.linearizability();
-        if !params.set.level.is_linearizable() && linearizable.standing == VerdictStatus::Violated {
+        if !params.values.level.is_linearizable() && linearizable.status == VerdictStatus::Violated
+        {
             linearizable.label = "not linearizable, as this level allows".to_owned();
         }
         let mut available = report.availability();
-        if params.set.level.allows_local_writes() && available.standing == VerdictStatus::Violated {
-            available.why = format!("{} {LOCAL_WRITES}", available.why);
+        if params.values.level.allows_local_writes() && available.status == VerdictStatus::Violated
+        {
+            available.explanation = format!("{} {LOCAL_WRITES}", available.explanation);
         }
         verdicts.extend([linearizable, available, report.durability()]);
         verdicts
     }
 
     fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
-        let sites = params.told.sites();
+        let sites = params.texts.sites();
         let client = sites.own_client();
         let predicted = own_prediction(params);
         let mut metrics = Vec::new();
@@ -320,7 +325,7 @@ impl ClusterDiagram for Latency {
             });
             let percentile_us = |percent| percentile(&latencies, Ratio::percent(percent)).map(us);
             let prediction = if writes { predicted.write } else { predicted.read };
-            let caveat = writes && params.set.level.allows_local_writes();
+            let caveat = writes && params.values.level.allows_local_writes();
             let note = if caveat { "through Raft; this level allows local writes" } else { "" };
             let median =
                 if writes { percentile_us(50) } else { median_read(sites, report).map(us) };
@@ -340,7 +345,7 @@ impl ClusterDiagram for Latency {
     }
 
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let (settings, sites) = (&params.set, params.told.sites());
+        let (settings, sites) = (&params.values, params.texts.sites());
         let client = sites.own_client();
         let linearizable = settings.level.is_linearizable();
         let reads = report.latencies(|process, op| process == client && matches!(op, Op::Read(_)));
@@ -348,7 +353,7 @@ impl ClusterDiagram for Latency {
         let sees_own_writes =
             matches!(settings.level, ConsistencyLevel::ReadYourWrites | ConsistencyLevel::Causal);
         let guarantee_holds = guarantee_verdict(settings, report)
-            .is_some_and(|verdict| verdict.standing == VerdictStatus::Holds);
+            .is_some_and(|verdict| verdict.status == VerdictStatus::Holds);
         let has_fixed_delays = !settings.clients_move && settings.jitter == Ratio::ZERO;
         let asks_majority = linearizable
             && settings.level.has_leader()
@@ -375,7 +380,7 @@ impl ClusterDiagram for Latency {
         _run: &Run<Self::Store>,
         target: &Target,
     ) -> Option<String> {
-        params.told.sites().describe(target)
+        params.texts.sites().describe(target)
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
@@ -383,12 +388,12 @@ impl ClusterDiagram for Latency {
             let run = |query| MenuItem::direct(Action::Set(query), "Run the store this way");
             let strategy = Strategy::all().find(|strategy| strategy.id() == id);
             return strategy
-                .and_then(|strategy| strategy.query(&params.set))
+                .and_then(|strategy| strategy.query(&params.values))
                 .map(run)
                 .into_iter()
                 .collect();
         }
-        params.told.sites().menu(target)
+        params.texts.sites().menu(target)
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
@@ -406,7 +411,7 @@ impl Latency {
     /// Returns true if the replicas and the reader's client are in their default regions.
     fn has_default_sites(params: &Params) -> bool {
         let defaults = Self::default_params();
-        let [default_sites, sites] = [&defaults, params].map(|params| params.told.sites());
+        let [default_sites, sites] = [&defaults, params].map(|params| params.texts.sites());
         sites.servers == default_sites.servers
             && sites.own_region_name() == default_sites.own_region_name()
     }
@@ -414,15 +419,19 @@ impl Latency {
     /// Returns true if moving one replica has halved the latency of write transactions.
     fn has_halved(&self, params: &Params) -> bool {
         let defaults = Self::default_params();
-        let [default_sites, sites] = [&defaults, params].map(|params| params.told.sites());
+        let [default_sites, sites] = [&defaults, params].map(|params| params.texts.sites());
         let moved =
             sites.servers.iter().filter(|server| !default_sites.servers.contains(server)).count();
         let same = (sites.servers.len(), sites.own_region_name())
             == (default_sites.servers.len(), default_sites.own_region_name());
         let strategy = Strategy::Transaction { writes: true };
         let measured = self.costs.of(strategy).and_then(|cost| cost.own);
-        let baseline = strategy.predicted_latency(&defaults.set, default_sites, default_sites.from);
-        params.set.spread == Spread::Planet
+        let baseline = strategy.predicted_latency(
+            &defaults.values,
+            default_sites,
+            default_sites.own_client_index,
+        );
+        params.values.spread == Spread::Planet
             && (same && moved == 1)
             && measured.is_some_and(|(median, _)| median * 2 <= baseline)
     }
@@ -448,11 +457,11 @@ fn median_read(sites: &Sites, report: &ClusterReport<'_>) -> Option<Time> {
 
 /// Returns the lowest closed-form latency of the reader's reads over all choices of leader.
 fn best_read_latency(params: &Params) -> Time {
-    let mut sites = params.told.sites().clone();
+    let mut sites = params.texts.sites().clone();
     let leaders = 0..sites.servers.len();
     let latencies = leaders.map(|leader| {
         sites.leader = leader;
-        predicted_latency(&params.set, &sites, sites.from).read
+        predicted_latency(&params.values, &sites, sites.own_client_index).read
     });
     latencies.min().unwrap_or(Time::ZERO)
 }
@@ -474,7 +483,7 @@ fn guarantee_verdict(settings: &Settings, report: &ClusterReport<'_>) -> Option<
             VerdictStatus::Violated,
             format!("These operations violate the guarantee of this level: {}.", violation.why),
         )
-        .since(Some(violation.turned_at)),
+        .since(Some(violation.violated_at)),
     };
     let mut operations = report.operations().iter();
     let has_read = operations

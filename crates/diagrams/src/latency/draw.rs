@@ -6,7 +6,7 @@ use super::params::{LOCAL_WRITES, Params};
 use super::target::LatencyTarget;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use figure::metric::us;
-use figure::{LegendSymbol, SAMPLE, VerdictStatus};
+use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol, VerdictStatus};
 use machine::Time;
 use scene::chart::{Axis, Row, RowChart, RowMarker, Span};
 use scene::{Point, Rect, Scene, Shape, Style, Token, number};
@@ -31,7 +31,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("span", "range of medians over all clients", |scene| {
         let y = MIDDLE.y;
         let style = Style::stroke(Token::Muted, 1.25);
-        scene.line(Point::new(2.0, y), Point::new(SAMPLE.0 - 2.0, y), style);
+        scene.line(Point::new(2.0, y), Point::new(LEGEND_SAMPLE_SIZE.0 - 2.0, y), style);
     }),
     symbol("kept", "guarantee holds", |scene| draw_symbol(scene, badge(VerdictStatus::Holds))),
     symbol("broken", "guarantee violated", |scene| {
@@ -77,7 +77,7 @@ pub struct Chart<'a> {
 impl Chart<'_> {
     /// Draws the chart into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        let region = self.params.told.sites().own_region_name();
+        let region = self.params.texts.sites().own_region_name();
         scene.heading(area, &format!("Latency from {region}, without faults"));
         let rows = rows(self.params, self.costs);
         let values = rows.iter().flat_map(|row| {
@@ -122,7 +122,7 @@ fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
             name: strategy.label().to_owned(),
             target: LatencyTarget::Strategy(strategy.id()).into(),
             label,
-            chosen: strategy.is_used_by(&params.set),
+            chosen: strategy.is_used_by(&params.values),
             heading: if std::mem::replace(&mut last_heading, heading) == heading {
                 ""
             } else {
@@ -133,7 +133,7 @@ fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
             badge: cost.map(|cost| {
                 let (status, label) = cost.check.clone();
                 let symbol = ["kept", "broken", "unpromised"][status as usize];
-                RowMarker { at: 0.0, sign: symbol, label, look: badge(status) }
+                RowMarker { at: 0.0, symbol, label, appearance: badge(status) }
             }),
         }
     };
@@ -148,13 +148,13 @@ fn span(cost: &Cost) -> Option<Span> {
     let (lowest, highest) = cost.median_range?;
     let [from, to] = [lowest, highest].map(|time| number::duration(time.as_us()));
     let label = format!("The clients' median latencies range from {from} to {to}");
-    Some(Span { ends: (ms(lowest), ms(highest)), sign: "span", label })
+    Some(Span { ends: (ms(lowest), ms(highest)), symbol: "span", label })
 }
 
 fn marks(cost: &Cost) -> Vec<RowMarker> {
     let marker = |time: Time, symbol, style, label: &str| {
         let label = format!("{label} {}", number::duration(time.as_us()));
-        RowMarker { at: ms(time), sign: symbol, label, look: style }
+        RowMarker { at: ms(time), symbol, label, appearance: style }
     };
     let mut marks =
         vec![marker(cost.predicted, "form", PREDICTION, "Predicted from the round-trip times:")];

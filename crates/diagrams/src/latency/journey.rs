@@ -174,7 +174,7 @@ impl Observer<Cluster<Store>> for Tracer {
                     ends: (flight.from, flight.to),
                     sent: at,
                     ended: flight.due,
-                    is_lost: flight.doomed.is_some(),
+                    is_lost: flight.loss.is_some(),
                     label: text::message_label::<Store>(&flight.msg),
                 };
                 let is_cause = |index: &usize| self.messages[*index].hop.ended == at;
@@ -189,7 +189,7 @@ impl Observer<Cluster<Store>> for Tracer {
                 }
             }
             SimEvent::TimedOut(..) => self.arrival = None,
-            SimEvent::Crashed(_) | SimEvent::Rewired(_) => self.faults += 1,
+            SimEvent::Crashed(_) | SimEvent::ConnectivityChanged(_) => self.faults += 1,
             _ => {}
         }
     }

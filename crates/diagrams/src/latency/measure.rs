@@ -76,15 +76,15 @@ pub fn measure() -> Measure {
 
 /// Measures the history of a sampled run.
 pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
-    let client = u32::from(params.told.sites().own_client().0);
+    let client = u32::from(params.texts.sites().own_client().0);
     let own = history.ops().iter().filter(|op| op.process == client);
-    let reads = own.filter(|op| matches!(op.what, RegisterOp::Read(_)));
+    let reads = own.filter(|op| matches!(op.data, RegisterOp::Read(_)));
     let median = Median::among(
         reads
             .filter(|op| op.end != OpStatus::Pending)
             .map(|op| op.ended.filter(|_| op.end == OpStatus::Ok).map(|ended| ended - op.invoked)),
     );
-    let latency = median.map(|median| median.latency().unwrap_or(params.set.clients.timeout));
+    let latency = median.map(|median| median.latency().unwrap_or(params.values.clients.timeout));
     vec![latency.map(|latency| latency.as_us() as f64 / 1_000.0), failed_share(history)]
 }
 
@@ -94,9 +94,9 @@ pub fn explanation(
     run: &Run<Store>,
     report: &ClusterReport<'_>,
 ) -> Option<Explanation> {
-    let (settings, sites) = (&params.set, params.told.sites());
+    let (settings, sites) = (&params.values, params.texts.sites());
     let new_leader = leaders(run).iter().find(|leader| leader.index() != sites.leader);
-    let failures = explanation::of_failures(params, run, report);
+    let failures = explanation::explain_failures(params, run, report);
     let cause = match (new_leader.filter(|_| settings.faults.crashes > 0), failures) {
         (Some(leader), _) => format!(
             "After a crash, the leader is in {} instead of {}. A read that needs the leader now \

@@ -19,7 +19,7 @@ pub fn narrate(
     report: &ClusterReport<'_>,
     races: &[Race],
 ) -> Vec<Cue> {
-    let (sites, narrator) = (params.told.sites(), Narrator::new(run, report));
+    let (sites, narrator) = (params.texts.sites(), Narrator::new(run, report));
     let text = format!(
         "{} replicas store the data. You are in {}.",
         sites.servers.len(),
@@ -49,15 +49,15 @@ pub fn narrate(
 
 /// Returns the cue for a successful write. The first one is brief.
 fn write_cue(params: &Params, operation: &ClientOperation, value: &str, is_later: bool) -> Cue {
-    let (sites, client) = (params.told.sites(), operation.id.client);
+    let (sites, client) = (params.texts.sites(), operation.id.client);
     let ended = operation.ended.unwrap_or(operation.invoked);
     let subject = match client == sites.own_client() {
         true => "You write".to_owned(),
         false => format!("A client in {} writes", sites.region_name_of(client)),
     };
-    let detail = match params.set.acknowledge {
+    let detail = match params.values.acknowledge {
         _ if !is_later => String::new(),
-        _ if !params.set.level.has_leader() => {
+        _ if !params.values.level.has_leader() => {
             format!(", which takes {}", duration((ended - operation.invoked).as_us()))
         }
         AckPolicy::Majority => ", and waits for a majority".to_owned(),
@@ -79,7 +79,7 @@ fn narrate_race(race: &Race, sites: &Sites, report: &ClusterReport<'_>) -> Vec<C
         .iter()
         .filter(|hop| sites.region_of(hop.ends.0) != sites.region_of(hop.ends.1));
     let hops: Vec<_> = hops.filter(|hop| hop.ended > first.read.ended).collect();
-    let home = sites.region_of(sites.home(sites.from));
+    let home = sites.region_of(sites.home(sites.own_client_index));
     let mut opening = Cue::new(first.read.ended, describe_result(first)).until(last.read.ended);
     for (index, hop) in hops.iter().enumerate() {
         let (from, to) = (sites.region_name_of(hop.ends.0), sites.region_name_of(hop.ends.1));
@@ -125,10 +125,12 @@ fn describe_result(racer: &RacingRead) -> String {
 /// Returns the reason for the latency of the reader's reads at the selected level.
 pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Reason {
     use ConsistencyLevel as L;
-    let (sites, level) = (params.told.sites(), params.set.level);
+    let (sites, level) = (params.texts.sites(), params.values.level);
     let leader = report.leader_before(report.now).unwrap_or(NodeId(sites.leader as u8));
     let trip = duration(
-        sites.region_round_trip(sites.clients[sites.from], sites.region_of(leader)).as_us(),
+        sites
+            .region_round_trip(sites.clients[sites.own_client_index], sites.region_of(leader))
+            .as_us(),
     );
     let route = format!(
         "Your read goes to the leader in {}, a round trip of {trip}.",
@@ -142,7 +144,7 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Reason {
         L::Register | L::EPaxos => "Your replica cannot know by itself whether a newer write has finished elsewhere. It therefore waits for a quorum, at least one round trip away.".to_owned(),
         L::Bounded => format!(
             "The nearest replica answers only if it knows that its copy is at most {} old. Otherwise, the read needs news from the leader.",
-            duration(params.set.age.as_us())
+            duration(params.values.age.as_us())
         ),
         L::Eventual => "The nearest replica answers from its own copy, without asking any other. That is fast, but the copy can miss a finished write.".to_owned(),
         _ => "The nearest replica answers from its own copy. It waits only if that copy lacks a write that this level requires.".to_owned(),

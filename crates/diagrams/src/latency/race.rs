@@ -101,18 +101,18 @@ impl Races {
 /// Returns a race for each read that the reader requested. Steady traffic adds the first read
 /// after each fault, the first stale read and the first failed read. Races do not overlap.
 fn races(params: &Params, run: &Run<Store>) -> Vec<Race> {
-    let (client, settings) = (params.told.sites().own_client(), &params.set);
+    let (client, settings) = (params.texts.sites().own_client(), &params.values);
     let levels = levels(settings.level);
     let main_index = usize::from(levels[1] == settings.level);
     let mut control = params.clone();
-    control.set.level = levels[1 - main_index];
+    control.values.level = levels[1 - main_index];
     let control = Latency::config(&control).run(run.inputs().to_vec(), run.setup().limits.events);
     let control_reads = journey::trace(&control, client, settings.length);
     let (mut races, mut seen_kinds, mut next_start) = (Vec::new(), Vec::new(), Time::ZERO);
     for read in journey::trace(run, client, settings.length) {
         let starts_read = |input: &Input| {
             input.at == read.invoked
-                && matches!(input.what, Intervention::Command { node, .. } if node == client)
+                && matches!(input.intervention, Intervention::Command { node, .. } if node == client)
         };
         let is_requested =
             settings.clients.pace == Pace::Manual || run.inputs().iter().any(starts_read);

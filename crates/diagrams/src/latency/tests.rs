@@ -119,7 +119,7 @@ fn a_pair_is_a_linearizable_register_exactly_if_its_transactions_are_strictly_se
         setup.clocks.last_mut().expect("the last client has a clock").offset_us = -lag_us;
         let mut histories = BothHistories { pairs: trial.record, ..BothHistories::default() };
         World::new(&setup, &mut histories).run(&setup, trial.end, &mut histories);
-        let pairs = costs::check_guarantee(strategy, &params.set, &histories.pairs.recorder);
+        let pairs = costs::check_guarantee(strategy, &params.values, &histories.pairs.recorder);
         let mut checker =
             IsolationChecker::new(histories.history).expect("values are written once");
         while checker.advance(100_000) == Progress::Working {}

@@ -8,7 +8,7 @@ use scene::number;
 
 /// Returns a table with a row for each measured way of reading or writing.
 pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
-    let sites = params.told.sites();
+    let sites = params.texts.sites();
     let time = |time: Time| number::duration(time.as_us());
     let range = |times: Option<(Time, Time)>| {
         times.map_or_else(|| "\u{2013}".to_owned(), |(a, b)| format!("{} to {}", time(a), time(b)))
@@ -30,7 +30,7 @@ pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
             sites.own_region_name(),
             sites.region_name(sites.leader)
         ),
-        head: [
+        header: [
             "operation",
             "p50 to p99",
             "predicted",

@@ -70,7 +70,7 @@ impl Track<'_> {
             true => area.split_top(CLOCKS_HEIGHT),
             false => area.split_left((area.w * CLOCKS_SHARE).round()),
         };
-        let levels = race::levels(self.params.set.level);
+        let levels = race::levels(self.params.values.level);
         for (index, level) in levels.into_iter().enumerate() {
             let inner = if narrow { clocks.inset(6.0, 2.0) } else { clocks.inset(16.0, 6.0) };
             let height = inner.h / 2.0;
@@ -96,7 +96,7 @@ impl Track<'_> {
     }
 
     fn sites(&self) -> &Sites {
-        self.params.told.sites()
+        self.params.texts.sites()
     }
 
     fn now(&self) -> Time {
@@ -160,13 +160,15 @@ impl Track<'_> {
     /// lie in one city, are arranged on an ellipse instead.
     fn draw_map(&self, area: Rect, scene: &mut Scene) -> Positions {
         let sites = self.sites();
-        let own = sites.clients[sites.from];
+        let own = sites.clients[sites.own_client_index];
         let mut regions = sites.servers.clone();
         regions.extend(Some(own).filter(|own| !sites.servers.contains(own)));
         let right_margin = 36.0;
         let inner = Rect { w: (area.w - right_margin).max(1.0), ..area }.inset(10.0, 10.0);
-        let coordinates: Vec<_> =
-            regions.iter().filter_map(|region| sites.matrix.regions()[*region].place).collect();
+        let coordinates: Vec<_> = regions
+            .iter()
+            .filter_map(|region| sites.matrix.regions()[*region].coordinates)
+            .collect();
         let projection =
             (coordinates.len() == regions.len()).then(|| Projection::of(&coordinates, inner));
         let project = |projection: Projection| {
@@ -206,8 +208,13 @@ impl Track<'_> {
 
     /// Marks the blocked links between replicas, and joins the client to its replica.
     fn draw_links(&self, positions: &Positions, scene: &mut Scene) {
-        let (links, hairline) = (&self.monitor.snapshot().cuts, Style::stroke(Token::Muted, 1.0));
-        scene.line(positions.client, positions.of(self.sites().home(self.sites().from)), hairline);
+        let (links, hairline) =
+            (&self.monitor.snapshot().blocked_links, Style::stroke(Token::Muted, 1.0));
+        scene.line(
+            positions.client,
+            positions.of(self.sites().home(self.sites().own_client_index)),
+            hairline,
+        );
         for (b, to) in (0..).map(NodeId).zip(&positions.servers) {
             for (a, from) in (0..b.0).map(NodeId).zip(&positions.servers) {
                 scene.line(*from, *to, hairline.alpha(90).dashed());
@@ -266,12 +273,12 @@ impl Track<'_> {
 
     /// Writes each replica's region and role, and in a scripted run also its value.
     fn draw_names(&self, positions: &Positions, area: Rect, scene: &mut Scene) {
-        let clients = &self.params.set.clients;
+        let clients = &self.params.values.clients;
         let has_values = clients.pace == Pace::Manual && clients.keys == 1;
         let middle =
             positions.servers.iter().map(|at| at.y).sum::<f32>() / positions.servers.len() as f32;
         for (index, at) in positions.servers.iter().enumerate() {
-            let summary = &self.monitor.snapshot().nodes[index].face;
+            let summary = &self.monitor.snapshot().nodes[index].server;
             let region = self.sites().region_name(index);
             let name =
                 format!("{region}{}", if summary.role == Role::Leader { " (leader)" } else { "" });
@@ -341,10 +348,10 @@ impl Track<'_> {
     /// Draws the writes of a scripted run on their way between replicas.
     fn draw_writes(&self, positions: &Positions, scene: &mut Scene) {
         let snapshot = self.monitor.snapshot();
-        if self.params.set.clients.pace != Pace::Manual {
+        if self.params.values.clients.pace != Pace::Manual {
             return;
         }
-        for flight in &snapshot.flights {
+        for flight in &snapshot.in_flight {
             let is_internal = flight.ends.0.max(flight.ends.1).index() < snapshot.servers;
             if is_internal && matches!(flight.kind, MessageKind::Append | MessageKind::Write) {
                 let at = positions

@@ -40,7 +40,7 @@ pub fn trial<K>(
     count: usize,
     pause: Time,
 ) -> AuxiliaryRun<K, Transactions, PairHistory> {
-    let sites = params.told.sites();
+    let sites = params.texts.sites();
     let (servers, clients) = (sites.servers.len(), sites.clients.len());
     let mut machine = Transactions::new(2, servers as u8, sites.diameter());
     machine.leaders = vec![sites.leader as u8; 2];
@@ -55,16 +55,18 @@ pub fn trial<K>(
         ..Workload::new()
     };
     let (nodes, begin) = (machine.processes(), crate::kit::setups::client_start_time(sites));
-    let mut setup = Setup::new(machine, nodes, params.set.seed, network(params));
-    setup.clocks = vec![Clock { uncertainty: params.set.uncertainty, ..Clock::default() }; nodes];
+    let mut setup = Setup::new(machine, nodes, params.values.seed, network(params));
+    setup.clocks =
+        vec![Clock { uncertainty: params.values.uncertainty, ..Clock::default() }; nodes];
     for client in 0..clients {
-        let LatencyModel { read, write } = predicted_latency(sites, params.set.uncertainty, client);
+        let LatencyModel { read, write } =
+            predicted_latency(sites, params.values.uncertainty, client);
         let (node, mut at) = (NodeId((2 * servers + client) as u8), begin);
         for number in 0..(count / clients) as u32 {
             let writes = number % 2 == 0;
             let pair = machine::hash_words(&[client as u32, number]) % u64::from(PAIRS);
             let code = code(pair as u32, writes);
-            setup.inputs.push(Input { at, what: Intervention::Command { node, code } });
+            setup.inputs.push(Input { at, intervention: Intervention::Command { node, code } });
             at += pause + if writes { write } else { read };
         }
     }
@@ -89,7 +91,7 @@ fn code(pair: u32, writes: bool) -> u32 {
 
 /// Returns the network between the regions. Each replica's region has one server of each shard.
 fn network(params: &Params) -> Network {
-    let sites = params.told.sites();
+    let sites = params.texts.sites();
     let (servers, clients) = (sites.servers.len(), sites.clients.len());
     let unsharded = sites.network(servers, clients);
     // Each link copies the link between the corresponding nodes of the unsharded network.

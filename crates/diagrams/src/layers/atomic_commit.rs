@@ -119,13 +119,13 @@ impl AtomicCommit {
                 }
                 delegate(out, |out| self.0.boot(me, Phase::Working, out))
             }
-            Event::Message { msg: Message::Abort, .. } | Event::Timeout(Timer::Patience) => {
+            Event::Message { msg: Message::Abort, .. } | Event::Timeout(Timer::VoteTimeout) => {
                 let refusing = TwoPhaseCommit { votes: vec![0; self.0.votes.len()], ..self.0 };
                 delegate(out, |out| refusing.boot(me, Phase::Working, out))
             }
             _ => return State(None),
         };
-        out.cancel_timer(Timer::Patience);
+        out.cancel_timer(Timer::VoteTimeout);
         State(Some(state))
     }
 
@@ -150,7 +150,7 @@ impl Machine for AtomicCommit {
     fn boot(&self, me: NodeId, phase: Phase, out: &mut Effects<Self>) -> State {
         if phase == Phase::Working {
             if me != COORDINATOR {
-                out.set_timer(Timer::Patience, self.0.patience..=self.0.patience);
+                out.set_timer(Timer::VoteTimeout, self.0.vote_timeout..=self.0.vote_timeout);
                 return State(None);
             }
             let participants = NodeSet::first(self.0.processes()).without(COORDINATOR);
@@ -170,7 +170,7 @@ impl Machine for AtomicCommit {
                 (Message::Commit, _) => Event::Message { from, msg: inner::Message::Commit },
                 (Message::Abort, _) => Event::Message { from, msg: inner::Message::Abort },
                 // After a no vote, the coordinator aborts without waiting for its timeout.
-                (Message::VoteNo, Phase::Working) => Event::Timeout(Timer::Patience),
+                (Message::VoteNo, Phase::Working) => Event::Timeout(Timer::VoteTimeout),
                 // A restarted coordinator asks again, and gets the same vote.
                 (Message::Prepare, Phase::Prepared) => Event::Timeout(Timer::Retry),
                 (Message::Prepare, _) => {

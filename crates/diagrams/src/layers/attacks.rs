@@ -65,15 +65,16 @@ impl AttackTrials {
         let seed = machine::hash_words(&[params.seed as u32, item as u32]);
         let mut setup = Setup::new(protocol, 2, seed, Network::uniform(Delay::Fixed(Time::ZERO)));
         if params.mining == MiningAttack::Selfish {
-            let end = race(&setup, &|_| false).own;
+            let end = race(&setup, &|_| false).mining_chain;
             return end.by_attackers as f32 / end.length as f32;
         }
         let odds = libm::log(honest as f64 / params.byzantine as f64).max(0.01);
         let max_deficit = (libm::log(GIVE_UP_FACTOR) / odds) as u32 + 1;
         let successes = (0..ATTEMPTS).filter(|attempt| {
             setup.seed = seed.wrapping_add(*attempt);
-            let gave_up = |it: &longest_chain::State| it.chain.length > it.own.length + max_deficit;
-            !race(&setup, &|it| !it.hiding || gave_up(it)).hiding
+            let gave_up =
+                |it: &longest_chain::State| it.chain.length > it.mining_chain.length + max_deficit;
+            !race(&setup, &|it| !it.is_withholding || gave_up(it)).is_withholding
         });
         successes.count() as f32 / ATTEMPTS as f32
     }
@@ -89,7 +90,7 @@ fn race(
     loop {
         world.next(setup, Time::MAX, &mut ());
         if let Some(State::Chain(state)) = world.state(NodeId(0))
-            && (is_over(state) || state.own.length.max(state.chain.length) >= BLOCKS)
+            && (is_over(state) || state.mining_chain.length.max(state.chain.length) >= BLOCKS)
         {
             return state.clone();
         }

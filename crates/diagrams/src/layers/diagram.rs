@@ -60,7 +60,7 @@ enum CurrentView<'a> {
 fn current_view(RunAt { params, run, now }: RunAt<'_, Layers>) -> CurrentView<'_> {
     match run {
         Run::Route(route) => CurrentView::Map(MapView { params, route, now }),
-        Run::Live(run) => CurrentView::Bench(Workbench { params: &params.set, run, now }),
+        Run::Live(run) => CurrentView::Bench(Workbench { params: &params.values, run, now }),
     }
 }
 
@@ -70,7 +70,8 @@ impl Diagram for Layers {
     type Run = Run;
 
     fn notation(params: &Settings) -> NodeNames {
-        let nodes = if params.set.show == Subject::Map { 0 } else { params.set.processes as u8 };
+        let nodes =
+            if params.values.show == Subject::Map { 0 } else { params.values.processes as u8 };
         NodeNames { servers: nodes, nodes }
     }
 
@@ -94,16 +95,16 @@ impl Diagram for Layers {
 
     fn on_new_run(&mut self, params: &Settings) {
         self.navigation.observe(params);
-        self.attacks = AttackTrials::new(&params.set);
+        self.attacks = AttackTrials::new(&params.values);
     }
 
     fn normalize(params: &mut Settings) -> Vec<Warning> {
-        params.told.normalize(params.set.from);
-        normalize(&mut params.set)
+        params.texts.normalize(params.values.from);
+        normalize(&mut params.values)
     }
 
     fn check_intervention(_: &Settings, input: &Input) -> Result<(), String> {
-        match input.what {
+        match input.intervention {
             Intervention::Command { .. } | Intervention::Restart { wiped: true, .. } => {
                 Err("Processes in this diagram accept no commands and never lose their disks."
                     .to_owned())
@@ -113,10 +114,10 @@ impl Diagram for Layers {
     }
 
     fn preserved_on_change(before: &Settings, after: &Settings) -> Preserved {
-        let selected = |params: &Settings| params.told.node().map(|node| node.id);
-        if before.set.show != after.set.show || selected(before) != selected(after) {
+        let selected = |params: &Settings| params.texts.node().map(|node| node.id);
+        if before.values.show != after.values.show || selected(before) != selected(after) {
             Preserved::Nothing
-        } else if before.set == after.set {
+        } else if before.values == after.values {
             Preserved::Run
         } else {
             Preserved::Inputs
@@ -138,7 +139,7 @@ impl Diagram for Layers {
     }
 
     fn intervention_label(params: &Settings, input: &Input) -> String {
-        match &input.what {
+        match &input.intervention {
             Intervention::Delay { id, by } => {
                 format!("delay message {} by {} steps", id.0, by.as_us() / STEP.as_us())
             }
@@ -262,14 +263,14 @@ impl Diagram for Layers {
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         let verdicts = self.verdicts(at);
         let found = |id: &str, status| {
-            verdicts.iter().any(|verdict| verdict.id == id && verdict.standing == status)
+            verdicts.iter().any(|verdict| verdict.id == id && verdict.status == status)
         };
         let agree =
             found("agreement", VerdictStatus::Holds) && found(DECIDED.0, VerdictStatus::Holds);
         let mut all = self.navigation.tasks(at.params);
         all.push((
             "among",
-            agree && at.params.set.show.has_byzantine() && at.params.set.byzantine > 0,
+            agree && at.params.values.show.has_byzantine() && at.params.values.byzantine > 0,
         ));
         all.push(("split", found("agreement", VerdictStatus::Violated)));
         all
@@ -287,7 +288,7 @@ impl Diagram for Layers {
         }
         TextAlternative {
             caption: "Limits, design patterns and implementations under the assumptions".to_owned(),
-            head: ["name", "kind", "applies", "statement", "source"].map(str::to_owned).into(),
+            header: ["name", "kind", "applies", "statement", "source"].map(str::to_owned).into(),
             rows: NODES.iter().map(row).collect(),
         }
     }
@@ -295,8 +296,8 @@ impl Diagram for Layers {
     #[cfg(feature = "files")]
     fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
         if let CurrentView::Bench(bench) = current_view(at) {
-            let (story, names) = (bench.narrator(), Self::notation(at.params));
-            bench.run.replay(&mut crate::kit::agreement::Tracer { story, names, each });
+            let (narrator, names) = (bench.narrator(), Self::notation(at.params));
+            bench.run.replay(&mut crate::kit::agreement::Tracer { narrator, names, each });
         }
     }
 }
@@ -317,7 +318,7 @@ fn consensus_protocol(params: &Settings) -> Option<&'static MapNode> {
 fn agreement_possible(params: &Settings) -> Verdict {
     if let Some(protocol) = consensus_protocol(params) {
         let needs: Vec<_> = assumptions(params, protocol).iter().map(|it| it.0).collect();
-        let when = if params.set.losses { " once messages get through again" } else { "" };
+        let when = if params.values.losses { " once messages get through again" } else { "" };
         let MapNode { name, source, .. } = protocol;
         let why = format!(
             "The protocol “{name}” ({source}) decides{when}. It needs: {}.",
@@ -326,7 +327,7 @@ fn agreement_possible(params: &Settings) -> Verdict {
         return Verdict::new("possible", CLAIMS[0].1, VerdictStatus::Holds, why);
     }
     let mut reliable = params.clone();
-    reliable.set.losses = false;
+    reliable.values.losses = false;
     let remedy = match consensus_protocol(&reliable) {
         // Retransmission turns losses into unbounded delays.
         Some(protocol) if !protocol.needs[0].contains(&(Assumption::Asynchrony, false)) => {
@@ -354,7 +355,7 @@ fn map_verdicts(params: &Settings) -> Vec<Verdict> {
         if unmet.is_empty() {
             let why = format!("{} ({})", node.statement, node.source);
             let verdict = Verdict::new(id, applies, VerdictStatus::Violated, why);
-            return Verdict { asked: false, ..verdict };
+            return Verdict { is_promised: false, ..verdict };
         }
         Verdict::new(id, label, VerdictStatus::Holds, format!("It needs {}.", unmet.join(" and ")))
     };

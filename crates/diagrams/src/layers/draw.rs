@@ -9,9 +9,9 @@ use super::map::{EDGES, Layer, MapNode, NODES, Relation};
 use super::route::{Route, applies, assumptions};
 use super::target::LayersTarget;
 use super::workbench::{self, Phase};
-use crate::kit::agreement::{across, glyph};
+use crate::kit::agreement::{glyph, horizontal_line};
 use crate::kit::parts::symbols::{MIDDLE, symbol};
-use figure::{LegendSymbol, SAMPLE};
+use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use machine::Time;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
@@ -25,13 +25,13 @@ pub const SIGNS: &[LegendSymbol] = &[
     symbol("running", "implementation", |s| node_box(s, BOX, Layer::Implementation, true)),
     symbol("gone", "ruled out by the assumptions", |s| node_box(s, BOX, Layer::Limit, false)),
     symbol("forces", "forces this pattern or an alternative", |s| {
-        across(s, edge(Relation::Forces));
+        horizontal_line(s, edge(Relation::Forces));
     }),
-    symbol("enables", "enables", |s| across(s, edge(Relation::Enables))),
+    symbol("enables", "enables", |s| horizontal_line(s, edge(Relation::Enables))),
     symbol("escapes", "is escaped by changing an assumption or a requirement", |s| {
-        across(s, edge(Relation::Escapes));
+        horizontal_line(s, edge(Relation::Escapes));
     }),
-    symbol("classifies", "classifies", |s| across(s, edge(Relation::Classifies))),
+    symbol("classifies", "classifies", |s| horizontal_line(s, edge(Relation::Classifies))),
     symbol("assumed", "assumption (struck out if it is not made)", |s| s.rect(BOX, 7.0, CHIP)),
     symbol("band", "round or view", |s| s.rect(BOX, 0.0, glyph::BAND)),
     symbol("liar", "Byzantine node, which may send false messages", |s| {
@@ -60,7 +60,8 @@ pub const SIGNS: &[LegendSymbol] = &[
     symbol(Phase::Aborted.symbol_id(), "aborted", |s| phase_box(s, Phase::Aborted)),
 ];
 
-const BOX: Rect = Rect { x: 2.0, y: 2.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 4.0 };
+const BOX: Rect =
+    Rect { x: 2.0, y: 2.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 4.0 };
 const CHIP: Style = Style::fill(Token::Gray).alpha(36);
 const SMALL: TextStyle = TextStyle::new(11.0);
 const TITLES: [&str; 3] = ["Limits", "Design patterns", "Implementations"];
@@ -169,7 +170,7 @@ impl MapView<'_> {
     /// Draws the full map. A small frame lists the layer `tab`, or else that of the route's start.
     pub fn draw(&self, all: Rect, tab: Option<usize>, scene: &mut Scene) {
         let (all, min_height) = (all.inset(10.0, 4.0), HEADER_HEIGHT + ROW * ROWS as f32);
-        let selected = self.params.told.node().is_some();
+        let selected = self.params.texts.node().is_some();
         let min_width = if scene.print { 620.0 } else { 680.0 };
         if all.w >= min_width && all.h >= min_height + if selected { CARD_MIN_HEIGHT } else { 0.0 }
         {
@@ -258,7 +259,7 @@ impl MapView<'_> {
     fn draw_map_node(&self, scene: &mut Scene, node: &MapNode, cell: Rect) {
         let (possible, rect) =
             (applies(self.params, node), cell.inset(3.0, (cell.h * 0.085).min(6.0)));
-        let (current, focus) = (self.route.nodes[0].id == node.id, &self.params.told);
+        let (current, focus) = (self.route.nodes[0].id == node.id, &self.params.texts);
         if focus.finds(node) {
             scene.rect(rect, 4.0, Style::fill(Token::Orange).alpha(70));
         }

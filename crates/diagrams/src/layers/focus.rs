@@ -2,7 +2,7 @@
 
 use super::map::{MapNode, NODES};
 use super::params::{Params, RouteStart};
-use figure::words;
+use figure::page_text;
 use params::{TextParams, TextSpec, WithTexts};
 
 /// All settings in a link: the parameters, the selection and the search text.
@@ -55,10 +55,10 @@ impl Focus {
 
 impl TextParams for Focus {
     const ALL: &'static [TextSpec] = &[
-        TextSpec { id: "at", help: words("the selected node of the map: `hotstuff`.") },
+        TextSpec { id: "at", help: page_text("the selected node of the map: `hotstuff`.") },
         TextSpec {
             id: figure::wire::SEARCH,
-            help: words("words to search the map for: `Bracha`."),
+            help: page_text("words to search the map for: `Bracha`."),
         },
     ];
 

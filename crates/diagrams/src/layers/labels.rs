@@ -23,8 +23,8 @@ pub fn message_label(msg: &Msg) -> String {
             hotstuff::Message::Certified(proof) => format!("quorum for {}", proof.value),
         },
         Msg::Broadcast(msg) => broadcast(msg),
-        Msg::Local(msg) => broadcast(&msg.says),
-        Msg::Coin(msg) | Msg::Rabin(msg) => match msg.says {
+        Msg::Local(msg) => broadcast(&msg.payload),
+        Msg::Coin(msg) | Msg::Rabin(msg) => match msg.payload {
             Payload::Estimate(value) => format!("estimate {value}"),
             Payload::Candidate(value) => format!("candidate {value}"),
             Payload::Confirm(Some(value)) => format!("confirm {value}"),
@@ -36,8 +36,8 @@ pub fn message_label(msg: &Msg) -> String {
         Msg::Close(msg) => format!("value {msg}"),
         Msg::Data(_) => "my state".to_owned(),
         Msg::Operations(_) => "my updates".to_owned(),
-        Msg::Gossip(gossip::Message::Tell) => "rumour".to_owned(),
-        Msg::Gossip(gossip::Message::Ask) => "any news?".to_owned(),
+        Msg::Gossip(gossip::Message::Push) => "rumour".to_owned(),
+        Msg::Gossip(gossip::Message::Pull) => "any news?".to_owned(),
         Msg::Log(_) | Msg::Bank(_) | Msg::Commit(_) => msg.to_string(),
     }
 }
@@ -79,8 +79,8 @@ pub fn message_purpose(msg: &Msg) -> &'static str {
             hotstuff::Message::Certified(_) => "with the collected votes as proof",
         },
         Msg::Broadcast(msg) => broadcast(msg),
-        Msg::Local(msg) => broadcast(&msg.says),
-        Msg::Coin(msg) | Msg::Rabin(msg) => match msg.says {
+        Msg::Local(msg) => broadcast(&msg.payload),
+        Msg::Coin(msg) | Msg::Rabin(msg) => match msg.payload {
             Payload::Estimate(_) => "to announce the value that it prefers",
             Payload::Candidate(_) => "to name a value that has enough support",
             Payload::Confirm(_) => "to commit itself before the coin is known",

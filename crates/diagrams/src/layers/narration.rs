@@ -114,8 +114,9 @@ impl Workbench<'_> {
     /// Explains the result by the verdict that decides it, and by the faults of the run.
     pub fn reason(self) -> Option<Reason> {
         let (verdicts, record) = (self.verdicts(), self.narrator().record());
-        let violated = verdicts.iter().find(|it| it.standing == VerdictStatus::Violated);
-        let first = violated.or(verdicts.first())?.why.split_inclusive(". ").next()?.trim_end();
+        let violated = verdicts.iter().find(|it| it.status == VerdictStatus::Violated);
+        let first =
+            violated.or(verdicts.first())?.explanation.split_inclusive(". ").next()?.trim_end();
         let all = NodeSet::first(record.proposals.len());
         let faults = match (record.byzantine.len(), record.down_at(self.now).len()) {
             (0, 0) => "No process is faulty.".to_owned(),

@@ -33,7 +33,7 @@ fn node_applies(params: &Settings, id: &str) -> bool {
 impl Navigation {
     /// Records the selection and the ways around FLP in new settings.
     pub fn observe(&mut self, params: &Settings) {
-        let (set, new) = (&params.set, params.told.node());
+        let (set, new) = (&params.values, params.texts.node());
         if new.map(|it| it.id) != self.selected[2].map(|it| it.id) {
             (self.selected, self.tab) = ([self.selected[1], self.selected[2], new], None);
         }
@@ -55,7 +55,7 @@ impl Navigation {
 
     /// Returns the id of each task on the map, with true if it is complete.
     pub fn tasks(&self, params: &Settings) -> Vec<(&'static str, bool)> {
-        let (map, [first, before, last]) = (params.set.show == Subject::Map, self.selected);
+        let (map, [first, before, last]) = (params.values.show == Subject::Map, self.selected);
         let leads = |from: Option<&MapNode>, to: Option<&MapNode>| {
             from.zip(to).is_some_and(|(from, to)| from.edges().any(|edge| edge.to().id == to.id))
         };
@@ -72,28 +72,28 @@ impl Navigation {
                 pair.contains(&"light") && (pair.contains(&"flp") || pair.contains(&"cap")),
             ),
             ("neither", map && !node_applies(params, "flp") && !node_applies(params, "cap")),
-            ("liars", map && params.set.byzantine_faults && !node_applies(params, "liars")),
+            ("liars", map && params.values.byzantine_faults && !node_applies(params, "liars")),
         ]
     }
 
     /// Returns the actions for a target of the map.
     pub fn menu(&self, params: &Settings, target: &Target) -> Option<Vec<MenuItem>> {
         if target.is_empty() {
-            let offered = params.set.show == Subject::Map && params.told.find.is_empty();
-            let node = params.told.node().filter(|_| offered)?;
+            let offered = params.values.show == Subject::Map && params.texts.find.is_empty();
+            let node = params.texts.node().filter(|_| offered)?;
             return Some(vec![MenuItem::in_menu(run(params, node), RUN_LABEL)]);
         }
         let action = match target.decode()? {
             LayersTarget::More(_) => {
                 return Some(Path::new(params).implementations.into_iter().map(go_to).collect());
             }
-            LayersTarget::Layer(index) => Action::Look(index.to_string()),
+            LayersTarget::Layer(index) => Action::ChangeView(index.to_string()),
             LayersTarget::Choice(id, index) => {
                 choices(params, map_node(id)?).into_iter().nth(index)?.action
             }
-            LayersTarget::Place(id) if params.told.node().is_some_and(|it| it.id == id) => {
+            LayersTarget::Place(id) if params.texts.node().is_some_and(|it| it.id == id) => {
                 match self.tab {
-                    Some(_) => Action::Look("card".to_owned()),
+                    Some(_) => Action::ChangeView("card".to_owned()),
                     None => return Some(choices(params, map_node(id)?)),
                 }
             }
@@ -110,7 +110,7 @@ impl Navigation {
 
 /// Returns a menu item for each of the first search results.
 pub fn results(params: &Settings) -> Vec<MenuItem> {
-    let found = params.told.found().into_iter().take(RESULTS_MAX);
+    let found = params.texts.found().into_iter().take(RESULTS_MAX);
     found.map(go_to).collect()
 }
 
@@ -127,7 +127,7 @@ fn run(params: &Settings, node: &MapNode) -> Action {
     if !node.run.starts_with("layers?") {
         return Action::Open(node.run.to_owned());
     }
-    let change = params.set.for_example(node.run).diff_query(&params.set);
+    let change = params.values.for_example(node.run).diff_query(&params.values);
     Action::Set(format!("{change}&at={}", node.id))
 }
 

@@ -29,8 +29,8 @@ impl Path {
     /// Returns the path of the chosen limit. If the selected node is not on that path, it returns
     /// the first path through the selected node instead.
     pub fn new(params: &Settings) -> Self {
-        let selected = params.told.node();
-        let chosen = NODES.iter().filter(|node| node.id == params.set.from.id());
+        let selected = params.texts.node();
+        let chosen = NODES.iter().filter(|node| node.id == params.values.from.id());
         let limit = chosen
             .chain(NODES)
             .find(|limit| selected.is_none_or(|node| reaches(limit, node)))
@@ -50,7 +50,7 @@ impl Path {
     /// Returns the implementations to draw under each pattern: one each, and then more until there
     /// are `capacity` in all. The selected node comes first, then those that work.
     pub fn columns(&self, params: &Settings, capacity: usize) -> Vec<Vec<&'static MapNode>> {
-        let selected = params.told.node().map(|node| node.id);
+        let selected = params.texts.node().map(|node| node.id);
         let count = self.patterns.len();
         let selected_pattern = self.patterns.iter().position(|edge| Some(edge.to().id) == selected);
         let mut columns: Vec<Vec<&MapNode>> = vec![Vec::new(); count];

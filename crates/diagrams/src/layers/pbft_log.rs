@@ -38,7 +38,7 @@ impl Workbench<'_> {
             record.events_until(self.now).iter().filter(|it| !record.byzantine.contains(it.node))
         {
             let (node, number) = (event.node, &mut executed[event.node.index()]);
-            let value = match event.what {
+            let value = match event.kind {
                 EventKind::Noted(Note::Adopted(value)) => {
                     *number += 1;
                     value

@@ -44,14 +44,14 @@ impl Protocol {
     /// Returns the Byzantine processes.
     pub fn byzantine(&self) -> NodeSet {
         match self {
-            Self::Pbft(ByzantineSystem { liars: nodes, .. })
-            | Self::Log(ByzantineSystem { liars: nodes, .. })
-            | Self::HotStuff(ByzantineSystem { liars: nodes, .. })
-            | Self::Broadcast(ByzantineSystem { liars: nodes, .. })
-            | Self::Coin(ByzantineSystem { liars: nodes, .. })
-            | Self::Local(ByzantineSystem { liars: nodes, .. })
-            | Self::Close(ByzantineSystem { liars: nodes, .. })
-            | Self::Rabin(ByzantineSystem { liars: nodes, .. })
+            Self::Pbft(ByzantineSystem { byzantine: nodes, .. })
+            | Self::Log(ByzantineSystem { byzantine: nodes, .. })
+            | Self::HotStuff(ByzantineSystem { byzantine: nodes, .. })
+            | Self::Broadcast(ByzantineSystem { byzantine: nodes, .. })
+            | Self::Coin(ByzantineSystem { byzantine: nodes, .. })
+            | Self::Local(ByzantineSystem { byzantine: nodes, .. })
+            | Self::Close(ByzantineSystem { byzantine: nodes, .. })
+            | Self::Rabin(ByzantineSystem { byzantine: nodes, .. })
             | Self::Chain(LongestChain { attackers: nodes, .. }) => *nodes,
             _ => NodeSet::default(),
         }
@@ -69,12 +69,12 @@ impl Msg {
             Self::Coin(msg) | Self::Rabin(msg) => CommonCoin::claim(msg),
             Self::Local(msg) => LocalCoin::claim(msg),
             Self::Close(msg) => ApproximateAgreement::claim(msg),
-            Self::Chain(chain) => MessageClaim::Proposal(chain.says),
+            Self::Chain(chain) => MessageClaim::Proposal(chain.value),
             Self::Commit(atomic_commit::Message::VoteYes) => MessageClaim::Vote(1),
             Self::Commit(atomic_commit::Message::VoteNo) => MessageClaim::Vote(0),
             Self::Commit(atomic_commit::Message::Abort) => MessageClaim::Proposal(0),
-            Self::Gossip(gossip::Message::Ask)
-            | Self::Bank(escrow::Message::Ask(_))
+            Self::Gossip(gossip::Message::Pull)
+            | Self::Bank(escrow::Message::Request(_))
             | Self::Commit(atomic_commit::Message::Prepare) => MessageClaim::None,
             Self::Gossip(_)
             | Self::Bank(_)
@@ -125,20 +125,20 @@ impl ObservableConsensus for Protocol {
             Msg::Broadcast(msg) => broadcast(msg),
             Msg::Local(msg) => {
                 let (round, step) = (msg.step / 3 + 1, msg.step % 3 + 1);
-                let says = broadcast(&msg.says);
-                format!("for {}'s broadcast in step {step} of round {round}: {says}", msg.of)
+                let payload = broadcast(&msg.payload);
+                format!("for {}'s broadcast in step {step} of round {round}: {payload}", msg.of)
             }
             Msg::Flood(msg) => format!("smallest known value: {msg}"),
-            Msg::Chain(Chain { length, says, .. }) => {
-                format!("a chain of {length} blocks whose first block holds {says}")
+            Msg::Chain(Chain { length, value: payload, .. }) => {
+                format!("a chain of {length} blocks whose first block holds {payload}")
             }
             Msg::Close(msg) => format!("value in round {}: {msg}", msg.round),
             Msg::Operations(log) => format!("a log of {log} operations"),
             Msg::Bank(_) | Msg::Rabin(_) | Msg::Commit(_) => msg.to_string(),
             Msg::Data(all) => format!("full state: {all}"),
-            Msg::Gossip(gossip::Message::Tell) => "the rumour".to_owned(),
-            Msg::Gossip(gossip::Message::Ask) => "a request for updates".to_owned(),
-            Msg::Coin(common_coin::Message { round, says }) => match says {
+            Msg::Gossip(gossip::Message::Push) => "the rumour".to_owned(),
+            Msg::Gossip(gossip::Message::Pull) => "a request for updates".to_owned(),
+            Msg::Coin(common_coin::Message { round, payload }) => match payload {
                 common_coin::Payload::Estimate(value) => {
                     format!("estimate {value} in round {round}")
                 }

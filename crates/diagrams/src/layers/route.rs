@@ -13,7 +13,8 @@ use sim::{Input, NodeNames};
 /// Returns the assumptions of a node, each with true if it is made. Among alternative sets of
 /// assumptions, it picks the one with the fewest missing.
 pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<(&'static str, bool)> {
-    let is_met = |(assumption, expected): &(_, bool)| params.set.assumes(*assumption) == *expected;
+    let is_met =
+        |(assumption, expected): &(_, bool)| params.values.assumes(*assumption) == *expected;
     let nearest =
         node.needs.iter().min_by_key(|needs| needs.iter().filter(|it| !is_met(it)).count());
     let mut all: Vec<_> = nearest
@@ -33,7 +34,7 @@ pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<(&'static str, bool
 /// Returns true if the selected node solves a weaker problem than consensus.
 pub fn is_weaker(params: &Settings) -> bool {
     params
-        .told
+        .texts
         .node()
         .is_some_and(|it| matches!(it.id, "weaker" | "close" | "broadcast" | "register"))
 }
@@ -62,10 +63,11 @@ impl Route {
     /// Builds the route from the chosen limit through all nodes that apply. If a node is selected,
     /// the route consists of that node alone.
     pub fn new(params: &Settings) -> Self {
-        if let Some(selected) = params.told.node() {
+        if let Some(selected) = params.texts.node() {
             return Self { nodes: vec![selected], now: Time::ZERO };
         }
-        let mut nodes: Vec<&'static MapNode> = map_node(params.set.from.id()).into_iter().collect();
+        let mut nodes: Vec<&'static MapNode> =
+            map_node(params.values.from.id()).into_iter().collect();
         let mut index = 0;
         while let Some(from) = nodes.get(index).copied() {
             let next = from.edges().map(Edge::to);

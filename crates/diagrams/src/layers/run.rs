@@ -22,9 +22,9 @@ pub enum Run {
 impl Run {
     /// Builds the run that the parameters select.
     pub fn new(params: &Settings, inputs: Vec<Input>, events: u64) -> Self {
-        match params.set.show {
+        match params.values.show {
             Subject::Map => Self::Route(Route::new(params)),
-            _ => Self::Live(Box::new(setup::build_run(&params.set, inputs, events))),
+            _ => Self::Live(Box::new(setup::build_run(&params.values, inputs, events))),
         }
     }
 

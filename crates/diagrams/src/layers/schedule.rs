@@ -33,7 +33,7 @@ pub fn plan(params: &Params) -> Vec<PlannedIntervention<Protocol>> {
     let mut plan = Vec::new();
     let mut add = |count: u64, first, every: machine::Time, action| {
         plan.extend(
-            (0..count).map(|at| PlannedIntervention { at: every * at + first, what: action }),
+            (0..count).map(|at| PlannedIntervention { at: every * at + first, choose: action }),
         );
     };
     let (steps, none) = (params.length, machine::Time::ZERO);

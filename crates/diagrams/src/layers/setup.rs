@@ -9,7 +9,7 @@ use super::protocol::Protocol;
 use super::schedule::{network, plan};
 use crate::kit::agreement::{ConsensusRun, Record, RecordWriter};
 use machine::{NodeId, NodeSet, Time};
-use protocols::byzantine::approximate::{ApproximateAgreement, MOST};
+use protocols::byzantine::approximate::{ApproximateAgreement, INPUT_MAX};
 use protocols::byzantine::common_coin::CommonCoin;
 use protocols::byzantine::hotstuff::HotStuff;
 use protocols::byzantine::local_coin::LocalCoin;
@@ -68,7 +68,7 @@ pub fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> ConsensusR
 /// participants have repeated their votes in vain.
 fn commit_end(record: &Record) -> Option<Time> {
     record.end_time().or_else(|| {
-        let last = record.moments.last()?.at;
+        let last = record.events.last()?.at;
         record.down_at(last).contains(COORDINATOR).then(|| last + STEP * RETRY_STEPS)
     })
 }
@@ -113,12 +113,13 @@ fn protocol(params: &Params) -> Protocol {
     let coins = machine::hash_words(&[params.seed as u32]);
     match params.show {
         Subject::HotStuff => {
-            let (chained, tenure) = match params.views {
+            let (chained, views_per_leader) = match params.views {
                 HotStuffMode::Apart => (false, 1),
                 HotStuffMode::Chained => (true, 1),
                 HotStuffMode::Lasting => (true, 4),
             };
-            let machine = HotStuff { quorum, chained, tenure, ..HotStuff::new(inputs, timeout) };
+            let machine =
+                HotStuff { quorum, chained, views_per_leader, ..HotStuff::new(inputs, timeout) };
             Protocol::HotStuff(with_byzantine(params, machine))
         }
         Subject::Pbft if params.has_log() => {
@@ -140,7 +141,7 @@ fn protocol(params: &Params) -> Protocol {
         }
         Subject::Flood => {
             let (k, rounds) = (params.values as u8, params.rounds as u32);
-            let protocol = FloodMin { inputs, k, rounds, early: params.early };
+            let protocol = FloodMin { inputs, k, rounds, decides_early: params.early };
             Protocol::Flood(Rounds { length: ROUND, ..Rounds::new(protocol) })
         }
         Subject::Chain => Protocol::Chain(miners(params, inputs)),
@@ -198,7 +199,7 @@ fn commit(params: &Params) -> AtomicCommit {
     let votes =
         (1..params.processes).map(|node| Bit::from(node + params.vetoes < params.processes));
     let (timeout, retry) = (STEP * params.timeout, STEP * RETRY_STEPS);
-    AtomicCommit(TwoPhaseCommit { votes: votes.collect(), patience: timeout, retry })
+    AtomicCommit(TwoPhaseCommit { votes: votes.collect(), vote_timeout: timeout, retry })
 }
 
 fn replicated(params: &Params, inputs: Vec<Bit>) -> StateBasedCrdt {
@@ -223,16 +224,16 @@ fn clocks(params: &Params) -> Vec<Clock> {
 /// Returns the inputs of approximate agreement in hundredths, evenly spaced in ascending order.
 pub fn values(params: &Params) -> Vec<u32> {
     let last = params.processes as u32 - 1;
-    (0..=last).map(|node| node * MOST / last).collect()
+    (0..=last).map(|node| node * INPUT_MAX / last).collect()
 }
 
 fn with_byzantine<M: ByzantineProtocol>(params: &Params, machine: M) -> ByzantineSystem<M> {
-    let lie = match params.how {
+    let strategy = match params.how {
         ByzantineBehaviour::Silent => ByzantineStrategy::Silence,
-        ByzantineBehaviour::TwoFaced => ByzantineStrategy::TwoFaces,
+        ByzantineBehaviour::TwoFaced => ByzantineStrategy::Equivocation,
         ByzantineBehaviour::Denying => ByzantineStrategy::Denial,
         ByzantineBehaviour::Twice => ByzantineStrategy::DoubleVotes,
         ByzantineBehaviour::Late => ByzantineStrategy::Lateness,
     };
-    ByzantineSystem { machine, liars: byzantine(params), lie }
+    ByzantineSystem { machine, byzantine: byzantine(params), strategy }
 }

@@ -28,28 +28,28 @@ const DELAY_STEPS: u64 = 5;
 
 /// The style of a proposal.
 pub const PROPOSAL: MessageStyle = MessageStyle {
-    sign: "proposal",
+    symbol: "proposal",
     line: Style::stroke(Token::Ink, 2.0),
     head: (Shape::Circle, 2.4, Style::fill(Token::Ink)),
 };
 
 /// The style of a vote.
 pub const VOTE: MessageStyle = MessageStyle {
-    sign: "vote",
+    symbol: "vote",
     line: Style { alpha: 170, ..Style::stroke(Token::Muted, 1.0) },
     head: (Shape::Circle, 1.6, Style::fill(Token::Muted)),
 };
 
 /// The style of a message that forwards collected votes as proof.
 pub const PROOF: MessageStyle = MessageStyle {
-    sign: "proof",
+    symbol: "proof",
     line: Style::stroke(Token::Blue, 1.75),
     head: (Shape::Square, 2.2, Style::fill(Token::Blue)),
 };
 
 /// The style of all other messages.
 pub const OTHER: MessageStyle =
-    MessageStyle { sign: "ask", line: Style::stroke(Token::Ink, 1.0).dotted(), ..VOTE };
+    MessageStyle { symbol: "ask", line: Style::stroke(Token::Ink, 1.0).dotted(), ..VOTE };
 
 /// A protocol run at one time, ready to be drawn, checked and measured.
 #[derive(Clone, Copy)]
@@ -81,7 +81,7 @@ fn abbreviate(mut text: String) -> String {
 impl<'a> Workbench<'a> {
     /// Returns the narrator of the run, with the terms of its protocol.
     pub fn narrator(self) -> Narrator<'a, Protocol> {
-        let step = match self.params.show {
+        let round_noun = match self.params.show {
             Subject::Coin | Subject::Rabin | Subject::Local | Subject::Flood | Subject::Close => {
                 "round"
             }
@@ -89,7 +89,7 @@ impl<'a> Workbench<'a> {
             Subject::Bank => "withdrawal",
             _ => "view",
         };
-        let decides = match self.params.show {
+        let decision_verb = match self.params.show {
             Subject::Pbft if self.params.has_log() => ["ends its log with", "ended its log with"],
             Subject::Broadcast => ["delivers", "delivered"],
             Subject::Gossip => ["receives the rumour", "received the rumour"],
@@ -98,11 +98,11 @@ impl<'a> Workbench<'a> {
             Subject::Bank => ["has answered all customers", "answered all customers"],
             _ => DECIDES,
         };
-        let valued = !matches!(
+        let shows_values = !matches!(
             self.params.show,
             Subject::Gossip | Subject::Close | Subject::Data | Subject::Bank | Subject::Commit
         );
-        Narrator { run: self.run, step, decides, valued, says: steps }
+        Narrator { run: self.run, round_noun, decision_verb, shows_values, format_time: steps }
     }
 
     /// Draws the sequence diagram.
@@ -130,19 +130,19 @@ impl<'a> Workbench<'a> {
             show => (show.title(), Vec::new()),
         };
         let (narrator, holds) = (self.narrator(), |node| self.lane_caption(node));
-        let bands = match self.params.show {
+        let first_round = match self.params.show {
             Subject::Pbft | Subject::HotStuff => Some(0),
-            _ => (narrator.step == "round").then_some(1),
+            _ => (narrator.round_noun == "round").then_some(1),
         };
         Lanes {
-            story: narrator,
+            narrator,
             window,
             steps: true,
-            bands,
+            first_round,
             title,
-            look: &look,
+            message_style: &look,
             gst,
-            holds: &holds,
+            value_caption: &holds,
         }
         .draw_with_phases(area, scene, phases);
     }
@@ -153,7 +153,7 @@ impl<'a> Workbench<'a> {
         Some(match world.state(node)? {
             _ if world.paused(node) => "paused".to_owned(),
             State::Close(state) => state.now.to_string(),
-            State::Chain(state) => format!("length {}", state.own.length),
+            State::Chain(state) => format!("length {}", state.mining_chain.length),
             State::Bank(state) => format!("{} left", state.rights),
             _ if self.narrator().record().byzantine.contains(node) => "Byzantine".to_owned(),
             _ => abbreviate(self.replica_data(node)?.to_string()),
@@ -174,8 +174,8 @@ impl<'a> Workbench<'a> {
     /// Returns a process's replica of the CRDT.
     fn replica_data(&self, node: NodeId) -> Option<&protocols::crdt::Message> {
         match self.run.playhead().state(node) {
-            Some(State::Data(state)) => Some(&state.has),
-            Some(State::Operations(state)) => Some(&state.replica.has),
+            Some(State::Data(state)) => Some(&state.replica),
+            Some(State::Operations(state)) => Some(&state.replica.replica),
             _ => None,
         }
     }
@@ -183,7 +183,7 @@ impl<'a> Workbench<'a> {
     /// Returns the actions for a message in flight, a process or the whole run.
     pub fn menu(self, names: NodeNames, target: &Target) -> Vec<MenuItem> {
         let (world, offer) =
-            (self.run.playhead(), |intervention| menu::offer(names, &intervention));
+            (self.run.playhead(), |intervention| menu::intervention_item(names, &intervention));
         match target.decode() {
             Some(RunTarget::Message(id)) => {
                 let found = self.narrator().message(id).filter(|found| found.until > self.now);
@@ -195,7 +195,7 @@ impl<'a> Workbench<'a> {
             Some(RunTarget::Process(name)) => {
                 let Some(node) = menu::process_named(names, name) else { return Vec::new() };
                 let [first, second] = menu::of_process(world, node).map(offer);
-                let partition = offer(Intervention::Part(vec![NodeSet::from_iter([node])]));
+                let partition = offer(Intervention::Partition(vec![NodeSet::from_iter([node])]));
                 if world.state(node).is_some() {
                     vec![first, second, partition]
                 } else {
@@ -230,7 +230,7 @@ impl<'a> Workbench<'a> {
         };
         TextAlternative {
             caption: format!("{}, after {}", self.params.show.title(), steps(self.now)),
-            head: ["process", if is_commit { "vote" } else { "proposal" }, "status", "state"]
+            header: ["process", if is_commit { "vote" } else { "proposal" }, "status", "state"]
                 .map(str::to_owned)
                 .into(),
             rows: NodeSet::first(narrator.record().proposals.len()).iter().map(row).collect(),

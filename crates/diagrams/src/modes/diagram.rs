@@ -61,8 +61,8 @@ impl ClusterDiagram for OperatingModes {
         let server = Modes {
             store: store(params),
             servers: params.replicas as u8,
-            patience: params.detection,
-            hold: params.hold,
+            detector_timeout: params.detection,
+            hold_down: params.hold,
             refuses: params.policy == Policy::Cp,
             callers: CallerConfig {
                 count: params.callers as u8,
@@ -73,7 +73,7 @@ impl ClusterDiagram for OperatingModes {
                     Breaker::Hystrix => breaker::Policy::HYSTRIX,
                     Breaker::Resilience4j => breaker::Policy::RESILIENCE4J,
                 },
-                admits: params.admits as u8,
+                max_in_flight: params.admits as u8,
                 budget: (params.budget != Ratio::ONE).then_some(params.budget),
             },
         };

@@ -17,7 +17,7 @@ use crate::kit::cluster::{DrawContext, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
-use figure::{Frame, LegendSymbol, SAMPLE, Server};
+use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol, Server};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Lanes;
@@ -41,7 +41,11 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         draw_mode_bar(scene, LEGEND_BAR, Mode::Target as usize, true);
     }),
     symbol("truth", "could in fact reach a majority", |scene| {
-        scene.line(Point::new(2.0, MIDDLE.y), Point::new(SAMPLE.0 - 2.0, MIDDLE.y), MAJORITY_LINE);
+        scene.line(
+            Point::new(2.0, MIDDLE.y),
+            Point::new(LEGEND_SAMPLE_SIZE.0 - 2.0, MIDDLE.y),
+            MAJORITY_LINE,
+        );
     }),
     symbol("call", "circuit breaker of a calling service: closed, open or half-open", |scene| {
         draw_mode_bar(scene, Rect { y: 7.0, h: 5.0, ..LEGEND_BAR }, Mode::Target as usize, false);
@@ -53,7 +57,8 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("promise", "a mode's promise was kept", |scene| check_or_cross(scene, MIDDLE, true)),
 ];
 
-const LEGEND_BAR: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: SAMPLE.1 - 6.0 };
+const LEGEND_BAR: Rect =
+    Rect { x: 2.0, y: 3.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 6.0 };
 /// The width from which a promise and its responses share one line.
 const PROMISES_WIDE: f32 = 640.0;
 const MAJORITY_LINE: Style = Style::stroke(Token::Ink, 2.5);
@@ -138,7 +143,7 @@ impl<'a> Picture<'a> {
     /// Collects the data at the playhead.
     pub fn of(context: DrawContext<'a, OperatingModes>) -> Self {
         let now = context.run.playhead().now();
-        let report = context.watch.report(context.run, now);
+        let report = context.monitor.report(context.run, now);
         let periods = periods::of_replicas(&report);
         let (counts, changes) = (
             periods::count_responses(&report, &periods, context.params.client_delay()),
@@ -160,7 +165,7 @@ impl<'a> Picture<'a> {
             self.draw_view(CLUSTER_VIEW, left, frame.zoom, scene);
             // The history shares the time axis of the modes.
             let zoom = zoom_for_window(self.context.run, self.window(frame.zoom));
-            self.context.watch.draw_view(
+            self.context.monitor.draw_view(
                 self.context.run,
                 (SHARED_HISTORY_VIEW, bottom, zoom),
                 scene,
@@ -190,7 +195,7 @@ impl<'a> Picture<'a> {
                 self.draw_promises(bottom, scene);
             }
             HEARTBEATS_VIEW => board::draw(&self.context, area, scene),
-            view => self.context.watch.draw_view(
+            view => self.context.monitor.draw_view(
                 self.context.run,
                 (view - CLUSTER_VIEW, area, zoom),
                 scene,

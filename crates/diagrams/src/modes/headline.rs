@@ -15,7 +15,7 @@ pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict
     };
     if verdicts
         .iter()
-        .any(|verdict| verdict.id == PROMISES_KEPT.0 && verdict.standing == VerdictStatus::Violated)
+        .any(|verdict| verdict.id == PROMISES_KEPT.0 && verdict.status == VerdictStatus::Violated)
     {
         let counts = periods::count_responses(report, &periods, params.client_delay());
         let sentence = match params.policy {

@@ -140,7 +140,7 @@ impl Diagram for Systems {
     fn make_steady(_params: &mut Params, inputs: &mut Vec<Input>) {
         inputs.retain(|input| {
             !matches!(
-                input.what,
+                input.intervention,
                 Intervention::Drop(_) | Intervention::Delay { .. } | Intervention::Deliver(_)
             )
         });
@@ -216,7 +216,7 @@ impl Diagram for Systems {
     fn check_intervention(params: &Params, input: &Input) -> Result<(), String> {
         match params.system {
             System::Replicas => Replicas::check_intervention(params, input),
-            System::Server => Change::of(&input.what).map(drop),
+            System::Server => Change::of(&input.intervention).map(drop),
         }
     }
 
@@ -254,7 +254,7 @@ impl Diagram for Systems {
     }
 
     fn intervention_label(params: &Params, input: &Input) -> String {
-        match (params.system, Change::of(&input.what)) {
+        match (params.system, Change::of(&input.intervention)) {
             (System::Server, Ok(change)) => change.label(),
             _ => Replicas::intervention_label(params, input),
         }

@@ -11,7 +11,7 @@ use super::params::{Params, Settings};
 use super::requests::{Phases, Request};
 use crate::kit::batch::{AuxiliaryRun, Batch};
 use crate::kit::cluster::{Cluster, HistoryAnalysis, RecordWriter};
-use crate::kit::item_results::{ItemResult, take_turns};
+use crate::kit::item_results::{ItemResult, take_round_robin};
 use crate::kit::setups::{AnyStore, Setup};
 use figure::work_items::WorkItems;
 use machine::NodeSet;
@@ -47,14 +47,14 @@ impl Auxiliary {
         if self.experiment.is_some() && self.params == *params {
             return self;
         }
-        let experiment = Experiment::new(&params.set, params.told.sites());
+        let experiment = Experiment::new(&params.values, params.texts.sites());
         // The repetitions depend on neither the prices nor the selected store, so their hash uses
         // fixed values for both.
-        let mut repeated = params.set.without_prices();
+        let mut repeated = params.values.without_prices();
         repeated.select(Setup::Log);
         let stamps = [&repeated, experiment.settings()].map(|settings| {
             let mut conditions = params.clone();
-            settings.clone_into(&mut conditions.set);
+            settings.clone_into(&mut conditions.values);
             machine::stable_hash(&conditions.to_pairs())
         });
         if stamps[0] != self.stamps[0] {
@@ -72,7 +72,7 @@ impl Auxiliary {
     pub fn work(&mut self, events: u32) -> bool {
         let pending = self.pending();
         let is_urgent =
-            |item: &&usize| store_of(**item).is_none_or(|store| store == self.params.set.store);
+            |item: &&usize| store_of(**item).is_none_or(|store| store == self.params.values.store);
         let Some(&next) = pending.iter().find(is_urgent).or(pending.first()) else { return false };
         let job = self.job.take().filter(|job| pending.contains(&job.result.item));
         let Some(mut job) = job.or_else(|| self.start(next)) else { return false };
@@ -109,7 +109,7 @@ impl Auxiliary {
         let is_pending = |item: &usize| match store_of(*item) {
             Some(store) => {
                 self.of(store).is_none()
-                    && class::listed(self.params.set.store).any(|listed| listed == store)
+                    && class::listed(self.params.values.store).any(|listed| listed == store)
             }
             None => self.repeated[*item].is_none(),
         };
@@ -132,8 +132,8 @@ impl Auxiliary {
 
     /// Returns the main run with another store, and without the reader's interventions.
     fn repetition(&self, store: Setup) -> TestRun {
-        let sites = self.params.told.sites();
-        let settings = Settings { store, ..Settings::clone(&self.params.set) };
+        let sites = self.params.texts.sites();
+        let settings = Settings { store, ..Settings::clone(&self.params.values) };
         let config = diagram::cluster_config(&settings, sites);
         let mut setup = config.trial((), settings.length).setup;
         setup.limits.events = EVENTS_MAX;
@@ -150,7 +150,7 @@ impl Auxiliary {
             return experiment.observe(store, &run).encode(&mut job.result.values);
         }
         let record = &run.record.record;
-        let mut analysis = HistoryAnalysis::new(self.params.told.sites().servers.len() as u32);
+        let mut analysis = HistoryAnalysis::new(self.params.texts.sites().servers.len() as u32);
         while analysis.work(record, true) {}
         let requests = Phases::of(record).requests(analysis.operations());
         job.result.values.extend(requests.into_iter().flat_map(Request::encode));
@@ -181,7 +181,7 @@ fn store_of(item: usize) -> Option<Setup> {
 
 impl WorkItems for Auxiliary {
     fn next_pending(&mut self, count: usize) -> Vec<usize> {
-        take_turns(self.pending(), &mut self.turn, count)
+        take_round_robin(self.pending(), &mut self.turn, count)
     }
 
     fn run(&mut self, items: &[usize]) -> Vec<f32> {

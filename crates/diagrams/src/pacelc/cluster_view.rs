@@ -26,17 +26,17 @@ const SWATCH_RADIUS: f32 = 7.0;
 pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
     let area = scene.bounds();
     scene.rect(area, 0.0, Style::fill(Token::Surface));
-    context.watch.draw_view(context.run, (0, area, zoom), scene);
+    context.monitor.draw_view(context.run, (0, area, zoom), scene);
     let Some(members) = in_sync_set(context.run) else { return };
     let label = "The in-sync replica set, as the controller has recorded it";
     let hit = |rect| Hit::pointer_only(PacelcTarget::InSync, label, rect).symbol("in-sync");
-    let (positions, radius) = context.watch.ring();
+    let (positions, radius) = context.monitor.ring();
     for member in members.iter() {
         let at = positions[member.index()];
         scene.circle(at, radius, MEMBER);
         scene.add_hit(hit(Rect::around(at.offset(-radius, 0.0), 3.0, 4.0)));
     }
-    let footer = context.watch.cluster_foot();
+    let footer = context.monitor.cluster_footer();
     let (swatch, count) = (Point::new(footer.x + 8.0, footer.center().y + 1.0), members.len());
     scene.circle(swatch, SWATCH_RADIUS, MEMBER);
     let texts = [&*format!("In-sync set: {{{members}}}"), &*format!("{count} in sync")];

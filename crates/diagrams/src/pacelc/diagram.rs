@@ -62,22 +62,25 @@ impl ClusterDiagram for Pacelc {
     type Store = AnyStore;
 
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
-        cluster_config(&params.set, params.told.sites())
+        cluster_config(&params.values, params.texts.sites())
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        let mut warnings =
-            params.told.normalize(params.set.spread, params.set.jitter, ClientPlacement::Beside);
-        params.told.set_conditions(&params.set.network);
-        params.set.clients.count = params.told.sites().clients.len() as u64;
-        if params.set.store == Setup::Kafka {
-            warnings.extend(params.set.in_sync.unreachable_minimum(params.told.sites()));
+        let mut warnings = params.texts.normalize(
+            params.values.spread,
+            params.values.jitter,
+            ClientPlacement::WithReplicas,
+        );
+        params.texts.set_conditions(&params.values.network);
+        params.values.clients.count = params.texts.sites().clients.len() as u64;
+        if params.values.store == Setup::Kafka {
+            warnings.extend(params.values.in_sync.unreachable_minimum(params.texts.sites()));
         }
         warnings
     }
 
     fn propagate_change(before: &Params, after: &mut Params) {
-        let (before, after) = (&before.set, &mut after.set);
+        let (before, after) = (&before.values, &mut after.values);
         let by_switch = after.store == before.store && after.switches() != before.switches();
         let store = if by_switch { class::representative(after.switches()) } else { after.store };
         after.select(store);
@@ -90,16 +93,16 @@ impl ClusterDiagram for Pacelc {
 
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         sample::make_steady(Self::config(params).servers, params, inputs);
-        *params.set = params.set.without_prices();
+        *params.values = params.values.without_prices();
     }
 
     fn prepare_sampled_run(shown: &Params, params: &mut Params, _: &mut Vec<Input>) {
-        *params.set = params.set.with_prices_of(&shown.set);
+        *params.values = params.values.with_prices_of(&shown.values);
     }
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        let run = |params: &Params| params.set.without_prices();
-        let sites = |params: &Params| params.told.sites().clone();
+        let run = |params: &Params| params.values.without_prices();
+        let sites = |params: &Params| params.texts.sites().clone();
         let same_run = sites(before) == sites(after) && run(before) == run(after);
         if same_run { Preserved::Run } else { Preserved::Inputs }
     }
@@ -143,16 +146,17 @@ impl ClusterDiagram for Pacelc {
         if frame.view == Some(CLUSTER_VIEW) {
             return cluster_view::draw(&mut context, frame.zoom, scene);
         }
-        let (settings, auxiliary) = (&context.params.set, &*self.auxiliary.update(context.params));
+        let (settings, auxiliary) =
+            (&context.params.values, &*self.auxiliary.update(context.params));
         if frame.view == Some(0) {
-            let now = context.watch.snapshot().at;
-            let report = context.watch.report(context.run, now);
+            let now = context.monitor.snapshot().at;
+            let report = context.monitor.report(context.run, now);
             let followed =
                 &followed::select(&Narrator::new(context.run, &report), &report, &self.phases);
             let network = Network {
-                sites: context.params.told.sites(),
+                sites: context.params.texts.sites(),
                 run: context.run,
-                monitor: context.watch,
+                monitor: context.monitor,
             };
             let (operations, phases) = (report.operations(), &self.phases);
             let tree = Tree { settings, auxiliary, operations, followed, network, phases, now };
@@ -171,11 +175,11 @@ impl ClusterDiagram for Pacelc {
         _: &[Metric],
     ) -> Headline {
         let durability = report.durability();
-        if params.set.store == Setup::Kafka && durability.standing == VerdictStatus::Violated {
+        if params.values.store == Setup::Kafka && durability.status == VerdictStatus::Violated {
             return headline::lost_writes(&durability);
         }
         let requests = self.phases.requests(report.operations());
-        headline::headline(&requests, report, report.now >= params.set.length)
+        headline::headline(&requests, report, report.now >= params.values.length)
     }
 
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
@@ -184,9 +188,9 @@ impl ClusterDiagram for Pacelc {
             discards: Self::config(params).server.discards_concurrent_writes(),
             has_faults: report.was_partitioned()
                 || report.has_crash_or_pause()
-                || params.set.network.loss > Ratio::ZERO,
+                || params.values.network.loss > Ratio::ZERO,
         };
-        let measured = self.auxiliary.of(params.set.store);
+        let measured = self.auxiliary.of(params.values.store);
         let mut verdicts =
             vec![measured.map_or_else(measuring, |measurement| measurement.verdict(&shown))];
         verdicts.extend(report.verdicts());
@@ -199,8 +203,8 @@ impl ClusterDiagram for Pacelc {
         machine::sort_by_key(&mut metrics, |metric| !leading_ids.contains(&metric.id));
         let cost = self
             .auxiliary
-            .of(params.set.store)
-            .and_then(|measurement| measurement.cost(&params.set));
+            .of(params.values.store)
+            .and_then(|measurement| measurement.cost(&params.values));
         let metric = Metric::new("cost", "yearly cost", cost.map(|cost| cost.mean))
             .unit("million $")
             .decimals(cost.map_or(0, Cost::decimals))
@@ -210,9 +214,9 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let store = params.set.store;
+        let store = params.values.store;
         let class = self.auxiliary.of(store).and_then(Measurement::class);
-        let lost = report.durability().standing == VerdictStatus::Violated;
+        let lost = report.durability().status == VerdictStatus::Violated;
         let cheapest = |settings: &Settings| {
             let costs = self
                 .auxiliary
@@ -220,14 +224,14 @@ impl ClusterDiagram for Pacelc {
                 .filter_map(|measurement| Some((measurement.cost(settings)?.mean, measurement)));
             costs.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, measurement)| measurement.leaf())
         };
-        let default_prices = params.set.without_prices();
+        let default_prices = params.values.without_prices();
         let complete = self.auxiliary.is_complete(store);
         vec![
             ("pcel", class == Some(PC_EL)),
             ("paec", class == Some(PA_EC)),
             ("pael", class == Some(PA_EL)),
             ("lose", store == Setup::Leader && lost),
-            ("cheapest", complete && cheapest(&params.set) != cheapest(&default_prices)),
+            ("cheapest", complete && cheapest(&params.values) != cheapest(&default_prices)),
         ]
     }
 
@@ -237,7 +241,7 @@ impl ClusterDiagram for Pacelc {
         _run: &Run<Self::Store>,
         target: &Target,
     ) -> Option<String> {
-        params.told.sites().describe(target)
+        params.texts.sites().describe(target)
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
@@ -256,7 +260,7 @@ impl ClusterDiagram for Pacelc {
             };
             return leaf.map(choose).into_iter().collect();
         }
-        params.told.sites().menu(target)
+        params.texts.sites().menu(target)
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {

@@ -138,7 +138,7 @@ impl Experiment {
         };
         let size = usize::from(log.min_in_sync).min(log.replicas().len().saturating_sub(1));
         let minority = around_leader(&sites, log.replicas(), size);
-        (sites.clients, sites.from) = (sites.servers.clone(), 0);
+        (sites.clients, sites.own_client_index) = (sites.servers.clone(), 0);
         settings.clients = Settings::default().clients;
         (settings.clients.count, settings.clients.timeout) =
             (sites.servers.len() as u64, self.settings.clients.timeout);
@@ -177,21 +177,22 @@ impl Experiment {
 
     /// Returns the interventions that start the partition, in time order.
     fn partition_inputs(&self) -> Vec<Input> {
-        let partition = Intervention::Part(vec![self.minority]);
+        let partition = Intervention::Partition(vec![self.minority]);
         let Some(controller) = self.reachable else {
-            let mut inputs = vec![Input { at: self.start, what: partition }];
+            let mut inputs = vec![Input { at: self.start, intervention: partition }];
             // One write reaches the minority before any replica can detect the partition.
             if let Some(node) = self.clients().find(|client| self.in_minority(*client)) {
                 let what = Intervention::Command { node, code: 1 };
-                inputs.push(Input { at: self.start + Time::ms(1), what });
+                inputs.push(Input { at: self.start + Time::ms(1), intervention: what });
             }
             return inputs;
         };
         let others = NodeSet::first(self.sites.servers.len()).minus(self.minority);
         let others = others.without(controller);
         let links = self.minority.iter().flat_map(|a| others.iter().map(move |b| (a, b)));
-        let first = links.map(|(a, b)| Input { at: self.start, what: Intervention::CutLink(a, b) });
-        first.chain([Input { at: self.start + self.half, what: partition }]).collect()
+        let first =
+            links.map(|(a, b)| Input { at: self.start, intervention: Intervention::CutLink(a, b) });
+        first.chain([Input { at: self.start + self.half, intervention: partition }]).collect()
     }
 
     fn run(&self, store: Setup, index: u64) -> TestRun {
@@ -202,7 +203,7 @@ impl Experiment {
         let mut setup = config.trial((), end).setup;
         if !self.minority.is_empty() {
             setup.inputs.extend(self.partition_inputs());
-            setup.inputs.push(Input { at: self.heal_time(), what: Intervention::Heal });
+            setup.inputs.push(Input { at: self.heal_time(), intervention: Intervention::Heal });
         }
         let record = RecordWriter::new(config.server, NodeSet::first(self.sites.servers.len()));
         AuxiliaryRun { key: self.reachable.is_some(), setup, end, record }
@@ -262,7 +263,7 @@ impl Experiment {
     /// Returns true if `op` is a write from before the heal that was lost at `since` or later.
     fn lost_since(&self, record: &Record, op: &ClientOperation, since: Time) -> bool {
         op.invoked < self.heal_time()
-            && record.lost.iter().any(|&(at, id, _)| id == op.id && at >= since)
+            && record.lost_writes.iter().any(|&(at, id, _)| id == op.id && at >= since)
     }
 
     /// Returns the keys for which both sides acknowledged a write during the partition.

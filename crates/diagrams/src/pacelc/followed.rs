@@ -28,9 +28,9 @@ pub fn select<'a>(
         let (start, end) = (period[0].invoked, period[period.len() - 1].invoked);
         let steady = &period[period.len() / 3..];
         let candidates = || {
-            steady
-                .iter()
-                .filter(|request| !request.astray && request.ended.is_some_and(|at| at <= end))
+            steady.iter().filter(|request| {
+                !request.lost_in_network && request.ended.is_some_and(|at| at <= end)
+            })
         };
         let picks = match phases.at(start) {
             Phase::Partitioned => during_partition(&candidates().collect::<Vec<_>>()),

@@ -15,7 +15,7 @@ pub fn lost_writes(durability: &Verdict) -> Headline {
 pub fn headline(requests: &[Request], report: &ClusterReport<'_>, is_over: bool) -> Headline {
     let [healthy, partitioned] =
         [false, true].map(|partitioned| Tally::of(requests, partitioned, report.now));
-    let is_unavailable = report.availability().standing == VerdictStatus::Violated;
+    let is_unavailable = report.availability().status == VerdictStatus::Violated;
     let otherwise =
         healthy.median_text().map(|median| format!(" Otherwise, the median read took {median}."));
     let during = |title: &str, outcome: String, verdict| {
@@ -62,11 +62,11 @@ pub fn headline(requests: &[Request], report: &ClusterReport<'_>, is_over: bool)
 /// of the tree do not show.
 fn other_anomaly(report: &ClusterReport<'_>, healthy: Tally) -> Option<Headline> {
     let durability = report.durability();
-    if durability.standing == VerdictStatus::Violated {
+    if durability.status == VerdictStatus::Violated {
         return Some(lost_writes(&durability));
     }
     let violation = report.linearizability_violation().filter(|_| healthy.stale == 0)?;
-    let at = number::seconds(violation.turned_at.as_us(), 2);
+    let at = number::seconds(violation.violated_at.as_us(), 2);
     let sentence =
         format!("At {at} s, a read returned a value that fits no single order of requests.");
     Some(Headline::new(Tone::Violated, "Not linearizable", sentence).explained_by("linearizable"))

@@ -144,7 +144,7 @@ impl ShownRun<'_> {
             (promises_linearizability, self.report.linearizability(), "is not linearizable"),
         ];
         let (_, violated, anomaly) = promises.into_iter().find(|(is_promised, verdict, _)| {
-            *is_promised && verdict.standing == VerdictStatus::Violated
+            *is_promised && verdict.status == VerdictStatus::Violated
         })?;
         let name = class::name(class);
         let why = format!(

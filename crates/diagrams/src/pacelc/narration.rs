@@ -31,7 +31,7 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
     for request in followed::select(narrator, report, &Phases::of(report.record)) {
         cues.extend(narrate_request(params, report, request));
     }
-    if let Some((at, ..)) = report.record.lost.first() {
+    if let Some((at, ..)) = report.record.lost_writes.first() {
         let text = "An acknowledged write is lost, because no replica holds it any more.";
         cues.push(Cue::new(*at, text).named("write lost"));
     }
@@ -49,7 +49,7 @@ fn narrate_request(
     report: &ClusterReport<'_>,
     request: &ClientOperation,
 ) -> Vec<Cue> {
-    let (sites, home) = (params.told.sites(), report.home(request.id.client));
+    let (sites, home) = (params.texts.sites(), report.home(request.id.client));
     let (region, elapsed) = (sites.region_name_of(request.id.client), latency(request));
     let verb = if let Op::Read(_) = request.op { "read" } else { "write" };
     let (reachable, total) = side_size(report, request);
@@ -103,7 +103,7 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, result: &Headline) ->
         report
             .operations()
             .iter()
-            .filter(|request| request.ended_by(report.now).is_some() && !request.astray)
+            .filter(|request| request.ended_by(report.now).is_some() && !request.lost_in_network)
     };
     let (partitioned, text) = match result.verdict? {
         "available" => {
@@ -116,7 +116,7 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, result: &Headline) ->
         "linearizable" if ended().filter(is_partitioned).any(|request| request.stale.is_some()) => {
             (true, "The store kept answering reads during the partition. Writes could not cross the partition, so some of those reads returned old values.".to_owned())
         }
-        "linearizable" if params.set.otherwise == Otherwise::Fast => {
+        "linearizable" if params.values.otherwise == Otherwise::Fast => {
             (false, "The store answers a read without waiting for the distant replicas. That is fast, but the answer can miss a write that has finished elsewhere.".to_owned())
         }
         "linearizable" if !report.violates_linearizability() => {
@@ -124,7 +124,7 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, result: &Headline) ->
         }
         _ => return None,
     };
-    let class = params.set.switches();
+    let class = params.values.switches();
     let mut leaves = super::leaf::ALL.iter();
     let leaf =
         leaves.find(|leaf| leaf.partitioned == partitioned && leaf.applied_to(class) == class)?;

@@ -36,7 +36,7 @@ impl Network<'_> {
         scene.text_middle(line(QUESTION_ROW), question, title.middle());
         scene.add_hit(Hit::pointer_only(PacelcTarget::Question, question, area).symbol("question"));
         let (order, positions) = self.arrange(area, line(REPLICAS_ROW).y);
-        let links = &self.monitor.snapshot().cuts;
+        let links = &self.monitor.snapshot().blocked_links;
         for pair in order.windows(2) {
             let (from, to) = (positions[pair[0]], positions[pair[1]]);
             let [a, b] = [pair[0], pair[1]].map(|server| NodeId(server as u8));
@@ -74,7 +74,7 @@ impl Network<'_> {
     fn arrange(&self, area: Rect, y: f32) -> (Vec<usize>, Vec<Point>) {
         let sites = self.sites;
         let mut order: Vec<usize> = (0..sites.servers.len()).collect();
-        let location = |server: usize| sites.matrix.regions()[sites.servers[server]].place;
+        let location = |server: usize| sites.matrix.regions()[sites.servers[server]].coordinates;
         machine::sort_by_key(&mut order, |server| {
             location(*server).map(|location| location.longitude as i32)
         });

@@ -26,10 +26,10 @@ impl Phases {
     /// Reads the phases from a run's record.
     pub fn of(record: &Record) -> Self {
         let mut changes = Vec::new();
-        for links in &record.wirings {
-            let heal = record.healings.iter().find(|heal| heal.0 == links.at);
+        for links in &record.connectivity_changes {
+            let heal = record.heals.iter().find(|heal| heal.0 == links.at);
             match heal {
-                _ if links.cut => changes.push((links.at, Phase::Partitioned)),
+                _ if links.is_partitioned => changes.push((links.at, Phase::Partitioned)),
                 Some(&(healed, converged)) => {
                     changes.push((healed, Phase::Recovering));
                     changes.extend(converged.map(|at| (at, Phase::Healthy)));
@@ -62,7 +62,7 @@ impl Phases {
                 Op::Read(_) => Outcome::FreshRead,
             };
             let (latency, partitioned) = (ended - op.invoked, phase == Phase::Partitioned);
-            let is_counted = phase != Phase::Recovering && !op.astray;
+            let is_counted = phase != Phase::Recovering && !op.lost_in_network;
             is_counted.then_some(Request { ended, latency, partitioned, outcome })
         };
         operations.iter().filter_map(request).collect()

@@ -32,13 +32,13 @@ pub fn text_alternative(params: &Params, auxiliary: &Auxiliary) -> TextAlternati
             both_sides(|side| side.failed),
             both_sides(|side| side.stale),
             measurement.linearizable.as_str().to_owned(),
-            measurement.cost(&params.set).map_or_else(dash, Cost::text),
+            measurement.cost(&params.values).map_or_else(dash, Cost::text),
             both_sides(|side| side.lost),
         ]
     };
     TextAlternative {
         caption: "Results of each store under the same test partition".to_owned(),
-        head: [
+        header: [
             "store",
             "measured class",
             "latency, p50 to p90",
@@ -50,6 +50,6 @@ pub fn text_alternative(params: &Params, auxiliary: &Auxiliary) -> TextAlternati
         ]
         .map(str::to_owned)
         .into(),
-        rows: auxiliary.shown(params.set.store).map(row).collect(),
+        rows: auxiliary.shown(params.values.store).map(row).collect(),
     }
 }

@@ -11,7 +11,7 @@ use crate::kit::cluster::ClientOperation;
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::parts::traveller::{progress, traveller};
-use figure::{LegendSymbol, SAMPLE};
+use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
@@ -21,7 +21,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         scene.mark(MIDDLE, Shape::Diamond, 7.0, OUTLINE.filled(Token::Yellow));
     }),
     symbol("leaf", "choice and its measured cost", |scene| {
-        let rect = Rect::new(2.0, 3.0, SAMPLE.0 - 4.0, SAMPLE.1 - 6.0);
+        let rect = Rect::new(2.0, 3.0, LEGEND_SAMPLE_SIZE.0 - 4.0, LEGEND_SAMPLE_SIZE.1 - 6.0);
         scene.rect(rect, 3.0, Style::stroke(Token::Blue, 1.5));
     }),
     symbol("tree-request", "recent request", |scene| scene.circle(MIDDLE, 6.0, REQUEST)),

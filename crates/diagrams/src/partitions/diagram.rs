@@ -119,12 +119,12 @@ impl Diagram for Partitions {
     }
 
     fn check_intervention(_params: &Params, input: &Input) -> Result<(), String> {
-        let is_request = matches!(input.what, Intervention::Command { .. });
+        let is_request = matches!(input.intervention, Intervention::Command { .. });
         (!is_request).then_some(()).ok_or_else(|| "This diagram has no client requests.".to_owned())
     }
 
     fn intervention_label(params: &Params, input: &Input) -> String {
-        common::intervention(params.names(), &input.what)
+        common::intervention(params.names(), &input.intervention)
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
@@ -227,7 +227,10 @@ impl Diagram for Partitions {
             _ if world.blocked_links().any() => vec![Intervention::Heal],
             _ => Vec::new(),
         };
-        interventions.iter().map(|intervention| menu::offer(names, intervention)).collect()
+        interventions
+            .iter()
+            .map(|intervention| menu::intervention_item(names, intervention))
+            .collect()
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {

@@ -3,7 +3,7 @@
 use super::draw::{self, ProcessMarker};
 use super::ground_truth::LinkState;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
-use figure::{LegendSymbol, SAMPLE};
+use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use protocols::store::raft::Role;
 use scene::{Point, Rect, Scene, Token};
 
@@ -42,7 +42,11 @@ fn disc(scene: &mut Scene, disc: ProcessMarker) {
 }
 
 fn link(scene: &mut Scene, line: LinkState) {
-    draw::link(scene, (Point::new(2.0, MIDDLE.y), Point::new(SAMPLE.0 - 2.0, MIDDLE.y)), line);
+    draw::link(
+        scene,
+        (Point::new(2.0, MIDDLE.y), Point::new(LEGEND_SAMPLE_SIZE.0 - 2.0, MIDDLE.y)),
+        line,
+    );
 }
 
 fn message(scene: &mut Scene, (_, shape, size, style): draw::MessageStyle) {

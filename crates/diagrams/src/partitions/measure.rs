@@ -41,11 +41,11 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
     // A message's id differs from run to run.
     inputs.retain(|input| {
         !matches!(
-            input.what,
+            input.intervention,
             Intervention::Drop(_) | Intervention::Delay { .. } | Intervention::Deliver(_)
         )
     });
-    let manual = inputs.iter().rfind(|input| matches!(input.what, Intervention::Crash(_)));
+    let manual = inputs.iter().rfind(|input| matches!(input.intervention, Intervention::Crash(_)));
     if manual.is_none() && params.crash == Time::ZERO {
         params.crash = params.length;
     }
@@ -78,7 +78,10 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
     let times: Vec<f64> = quality.detections.iter().map(|time| time.as_ms_f64()).collect();
     // A randomly crashed node may restart before it is suspected. Other misses leave the mean open.
     let is_known = quality.missed == 0 || params.crashes > 0;
-    vec![percent(quality.wrong.as_us(), quality.watched.as_us()), mean(&times).filter(|_| is_known)]
+    vec![
+        percent(quality.falsely_suspected.as_us(), quality.uptime.as_us()),
+        mean(&times).filter(|_| is_known),
+    ]
 }
 
 /// Explains false suspicions over healthy links, or a partition that no node notices.

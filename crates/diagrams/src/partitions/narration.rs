@@ -79,7 +79,8 @@ impl ReportInput<'_> {
         }
         for (at, blocked) in &self.record.blocked_links {
             let input = inputs.iter().rfind(|input| input.at == *at);
-            let action = input.map(|it| format!("You {}.", intervention(params.names(), &it.what)));
+            let action =
+                input.map(|it| format!("You {}.", intervention(params.names(), &it.intervention)));
             let name = if blocked.any() { "links change" } else { "healed" };
             cues.extend(self.link_change(*at).or(action).map(|it| Cue::new(*at, it).named(name)));
         }

@@ -228,18 +228,22 @@ impl Params {
         let period = self.swim_period;
         HeartbeatMonitor {
             nodes: self.nodes as u8,
-            tuning: Tuning { beat: self.beat, timeout: self.timeout, phi_milli: self.phi as u32 },
-            hold: self.hold,
-            spread: if self.beats == HeartbeatChoice::All {
+            tuning: Tuning {
+                interval: self.beat,
+                timeout: self.timeout,
+                phi_milli: self.phi as u32,
+            },
+            hold_down: self.hold,
+            topology: if self.beats == HeartbeatChoice::All {
                 HeartbeatTopology::All
             } else {
                 HeartbeatTopology::Ring
             },
             swim: Swim {
                 period,
-                wait: self.swim_period / 3,
+                probe_timeout: self.swim_period / 3,
                 proxies: 3,
-                objection: self.suspicion_timeout,
+                suspicion_timeout: self.suspicion_timeout,
             },
         }
     }

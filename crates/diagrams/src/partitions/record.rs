@@ -220,7 +220,11 @@ impl Record {
             for of in NodeSet::first(nodes).iter().filter(|&of| of != by) {
                 let flips = self.outputs((by, of), method, now);
                 let up_periods = &up_periods[of.index()];
-                quality.add(&DetectorTrace { flips: &flips, lives: up_periods, until: now });
+                quality.add(&DetectorTrace {
+                    transitions: &flips,
+                    up_intervals: up_periods,
+                    until: now,
+                });
             }
         }
         quality
@@ -333,7 +337,7 @@ impl Observer<Cluster> for RecordWriter {
             }
             SimEvent::Paused(node) => self.add_event(at, *node, ProcessEventKind::Paused),
             SimEvent::Resumed(node) => self.add_event(at, *node, ProcessEventKind::Resumed),
-            SimEvent::Rewired(blocked_links) => {
+            SimEvent::ConnectivityChanged(blocked_links) => {
                 self.record.blocked_links.push((at, (*blocked_links).clone()));
             }
             _ => {}

@@ -47,12 +47,12 @@ impl ReportInput<'_> {
     fn headline_so_far(&self, verdicts: &[Verdict]) -> Headline {
         let [complete, accurate, rest @ ..] = verdicts else { return Headline::default() };
         if let Some(leader) = rest.first() {
-            let title = match leader.standing {
+            let title = match leader.status {
                 VerdictStatus::Holds => "Raft keeps its leader",
                 VerdictStatus::Violated => "Raft has changed its leader",
                 VerdictStatus::Unknown => "Raft has no leader yet",
             };
-            return Headline::of(leader, title, &leader.why);
+            return Headline::of(leader, title, &leader.explanation);
         }
         let (down, suspects) = (self.truth.down(self.now), self.suspects());
         let up = NodeSet::first(self.nodes()).minus(down);
@@ -66,14 +66,14 @@ impl ReportInput<'_> {
                 format!("Node {by} believes that {of} has crashed, but {of} is up.{others}");
             return Headline::of(accurate, "A live node is suspected", sentence);
         }
-        if complete.standing == VerdictStatus::Holds {
+        if complete.status == VerdictStatus::Holds {
             let (live, all) = (up.iter().count(), self.nodes());
             let sentence =
                 format!("Every live node ({live} of {all}) suspects every crashed node.");
             return Headline::of(complete, "The crash is detected", sentence);
         }
         if !down.is_empty() {
-            return Headline::of(complete, "A crash is not yet detected", &complete.why);
+            return Headline::of(complete, "A crash is not yet detected", &complete.explanation);
         }
         let mistakes = self.record.quality(self.nodes(), self.params.method(), self.now).mistakes;
         if mistakes == 0 {
@@ -276,7 +276,7 @@ impl ReportInput<'_> {
         let until = up_periods.get(1).map_or(self.now, |(restart, _)| self.now.min(*restart));
         let flips = self.record.outputs((by, of), self.params.method(), self.now);
         let mut quality = QualityOfService::default();
-        quality.add(&DetectorTrace { flips: &flips, lives: &up_periods[..1], until });
+        quality.add(&DetectorTrace { transitions: &flips, up_intervals: &up_periods[..1], until });
         quality.detections.first().copied()
     }
 
@@ -288,7 +288,7 @@ impl ReportInput<'_> {
         let dead = |link, at| self.truth.link_state(link, at) == LinkState::Dead;
         let suspected = |at| {
             let by = |method| suspects(self.record, self.nodes(), method, at);
-            let all = Method::BEATS.into_iter().flat_map(by);
+            let all = Method::HEARTBEAT_BASED.into_iter().flat_map(by);
             all.fold(NodeSet::default(), NodeSet::union)
         };
         // A suspicion that the fault causes persists, so ignore those that last only a few

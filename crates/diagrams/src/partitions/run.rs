@@ -40,13 +40,13 @@ pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster
         let crash = |_: &_, setup: &Setup<Cluster>| {
             vec![Intervention::Crash(NodeId(setup.nodes as u8 - 1))]
         };
-        setup.plan = vec![PlannedIntervention { at: params.crash, what: crash }];
+        setup.plan = vec![PlannedIntervention { at: params.crash, choose: crash }];
     }
     setup.crashes = (params.crashes > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         // The rate is in thousandths of a crash per minute.
-        every: Time::us(60_000_000_000 / params.crashes),
-        down: DOWNTIME..=DOWNTIME,
+        mean_interval: Time::us(60_000_000_000 / params.crashes),
+        downtime: DOWNTIME..=DOWNTIME,
     });
     let writer = RecordWriter::new(watch, setup.network.clone(), params.pair());
     (setup, writer)

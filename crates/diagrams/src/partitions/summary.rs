@@ -11,7 +11,7 @@ pub fn summarize(of: &dyn Fn(&str) -> Option<Summary>) -> Option<String> {
 }
 
 fn mistake_clause(rate: Summary) -> String {
-    let Some(values) = rate.of else { return "no node was monitored".to_owned() };
+    let Some(values) = rate.statistics else { return "no node was monitored".to_owned() };
     if values.mean == 0.0 {
         return format!("no node was falsely suspected in {} runs", rate.n);
     }
@@ -20,7 +20,7 @@ fn mistake_clause(rate: Summary) -> String {
 }
 
 fn detection_clause(detect: Summary) -> String {
-    let Some(values) = detect.of else {
+    let Some(values) = detect.statistics else {
         return "no crash was detected (the parameter crash schedules one)".to_owned();
     };
     let [half, most] = [values.p50, values.p99].map(|ms| format_duration(ms * 1e3));

@@ -98,7 +98,7 @@ impl Scenario {
             Self::Crash => {
                 params.loss = Ratio::ZERO;
                 let at = params.at;
-                inputs.push(Input { at, what: Intervention::Crash(NodeId(0)) });
+                inputs.push(Input { at, intervention: Intervention::Crash(NodeId(0)) });
             }
             Self::Flapping | Self::Full => {}
         }

@@ -135,7 +135,7 @@ fn link(picture: &Picture<'_>, (a, b): (NodeId, NodeId)) -> String {
 
 fn message(picture: &Picture<'_>, id: u32) -> Option<String> {
     let flight = picture.run.playhead().in_flight_messages().find(|flight| flight.id.0 == id)?;
-    let end = if flight.doomed.is_some() { "will be lost" } else { "arrives" };
+    let end = if flight.loss.is_some() { "will be lost" } else { "arrives" };
     Some(format!(
         "{} from {} to {}, sent at {} s, {end} at {} s",
         text::message(&flight.msg),

@@ -20,12 +20,12 @@ fn report(query: &str) -> Report {
 }
 
 fn number(report: &Report, id: &str) -> Option<f64> {
-    let metric = report.readout.iter().find(|metric| metric.id == id).expect("a metric");
+    let metric = report.metrics.iter().find(|metric| metric.id == id).expect("a metric");
     metric.amount.map(Amount::get)
 }
 
 fn status(report: &Report, id: &str) -> VerdictStatus {
-    report.verdicts.iter().find(|verdict| verdict.id == id).expect("a verdict").standing
+    report.verdicts.iter().find(|verdict| verdict.id == id).expect("a verdict").status
 }
 
 fn task(report: &Report, id: &str) -> bool {

@@ -79,10 +79,10 @@ pub fn role(role: Role) -> &'static str {
 pub fn message(msg: &Msg) -> String {
     match msg {
         Msg::Detector(monitor::Msg::Alive(_)) => "Heartbeat".to_owned(),
-        Msg::Detector(monitor::Msg::Ask) => "Request for a heartbeat".to_owned(),
+        Msg::Detector(monitor::Msg::Probe) => "Request for a heartbeat".to_owned(),
         Msg::Detector(monitor::Msg::Swim(msg)) => match msg.kind {
             swim::Kind::Ping => format!("SWIM: is {} up?", msg.target),
-            swim::Kind::Ask => format!("SWIM: please probe {} for me", msg.target),
+            swim::Kind::PingReq => format!("SWIM: please probe {} for me", msg.target),
             swim::Kind::Ack => format!("SWIM: {} is up", msg.target),
         },
         Msg::Raft(_) => format!("Raft: {msg}"),

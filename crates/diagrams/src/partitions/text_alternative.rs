@@ -37,9 +37,16 @@ fn of_suspicions(picture: &Picture<'_>) -> TextAlternative {
     let (kind, links) = (FaultKind::of(params).label(), FaultKind::describe(params));
     TextAlternative {
         caption: format!("{kind} ({links}); suspicions at {now} s"),
-        head: ["monitor", "monitored node", "link to the monitor", "detector", "level", "verdict"]
-            .map(str::to_owned)
-            .into(),
+        header: [
+            "monitor",
+            "monitored node",
+            "link to the monitor",
+            "detector",
+            "level",
+            "verdict",
+        ]
+        .map(str::to_owned)
+        .into(),
         rows,
     }
 }
@@ -66,7 +73,7 @@ fn of_belief(params: &Params) -> TextAlternative {
     };
     TextAlternative {
         caption: "The probability that a silent node is up".to_owned(),
-        head: ["missed heartbeats in a row", "by Bayes", "by the half-life rule of thumb"]
+        header: ["missed heartbeats in a row", "by Bayes", "by the half-life rule of thumb"]
             .map(str::to_owned)
             .into(),
         rows: (0..=10).map(row).collect(),
@@ -105,7 +112,7 @@ fn of_table(table: &Table) -> TextAlternative {
     ];
     TextAlternative {
         caption: "Each detector's reaction to each kind of fault".to_owned(),
-        head: head.map(str::to_owned).into(),
+        header: head.map(str::to_owned).into(),
         rows,
     }
 }

@@ -48,9 +48,9 @@ impl Observer<Cluster> for Tracer<'_> {
             SimEvent::Restarted(node, _) => of_process(node, ProcessEventKind::Restarted),
             SimEvent::Paused(node) => of_process(node, ProcessEventKind::Paused),
             SimEvent::Resumed(node) => of_process(node, ProcessEventKind::Resumed),
-            SimEvent::Rewired(blocked) => convert("links changed manually".to_owned())
+            SimEvent::ConnectivityChanged(blocked) => convert("links changed manually".to_owned())
                 .with_details([facts::network(self.names, blocked)]),
-            SimEvent::Missed(missed) => {
+            SimEvent::Ineffective(missed) => {
                 let intervention = common::intervention_in_trace(self.names, missed);
                 convert(format!("not possible then: {intervention}"))
             }

@@ -45,11 +45,11 @@ fn register(settings: &Settings, analysis: &QuorumAnalysis) -> Abd {
         writer: settings.single_writer.then_some(NodeId(0)),
         write_back: match settings.write_back {
             WriteBack::Never => register::WriteBack::Never,
-            WriteBack::Needed => register::WriteBack::Unstored,
+            WriteBack::Needed => register::WriteBack::UnlessStored,
             WriteBack::Always => register::WriteBack::Always,
         },
         // The last replicas are Byzantine. No client connects to them if there are enough others.
-        liars: (replicas - settings.byzantine as u8..replicas).map(NodeId).collect(),
+        byzantine: (replicas - settings.byzantine as u8..replicas).map(NodeId).collect(),
         tolerates: if settings.system == QuorumKind::Masking && !settings.signed {
             settings.tolerated as u8
         } else {
@@ -62,7 +62,7 @@ fn register(settings: &Settings, analysis: &QuorumAnalysis) -> Abd {
 
 /// Returns the configuration of the run.
 pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Abd> {
-    let (settings, analysis) = (&params.set, params.told.analysis());
+    let (settings, analysis) = (&params.values, params.texts.analysis());
     ClusterConfig {
         server: register(settings, analysis),
         servers: settings.replicas,
@@ -93,7 +93,7 @@ impl ClusterDiagram for Register {
     fn on_new_run(&mut self) {}
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
-        self.staleness.work(&params.set);
+        self.staleness.work(&params.values);
         self.search.work(params, events)
     }
 
@@ -114,14 +114,14 @@ impl ClusterDiagram for Register {
         verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        headline(params.told.analysis(), report, verdicts)
+        headline(params.texts.analysis(), report, verdicts)
     }
 
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let row = self.row?;
         let inside = Some(row.inside(trail)).filter(|inside| !inside.is_empty())?;
         self.loop_action(params, inside).or_else(|| {
-            let code = cluster_config(params).names().write(&Intervention::Part(vec![inside]));
+            let code = cluster_config(params).names().write(&Intervention::Partition(vec![inside]));
             (inside.len() < row.count).then_some(Action::Intervene(code))
         })
     }
@@ -141,12 +141,12 @@ impl ClusterDiagram for Register {
 
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
         let mut verdicts = vec![
-            overlap_verdict(params.told.analysis()),
+            overlap_verdict(params.texts.analysis()),
             report.linearizability(),
             report.availability(),
         ];
         verdicts.extend(report.invariants().map(|mut verdict| {
-            let holds = verdict.standing == VerdictStatus::Holds;
+            let holds = verdict.status == VerdictStatus::Holds;
             verdict.label = match (verdict.id, holds) {
                 ("nothing-forged", true) => "no forged value accepted",
                 ("nothing-forged", false) => "a forged value was accepted",
@@ -167,29 +167,29 @@ impl ClusterDiagram for Register {
             reads.filter(|read| !only_stale || read.stale.is_some()).count()
         };
         let stale = Metric::count("stale", "stale reads", count_reads(true) as u64);
-        let (mut metrics, secondary) = system_metrics(params.told.analysis());
+        let (mut metrics, secondary) = system_metrics(params.texts.analysis());
         metrics.extend([
             stale.note(format!("of {}", count_reads(false))),
             Metric::count("inversions", "new-old inversions", inversions::count(report)),
         ]);
         metrics.extend(latency_metrics(params, report));
         metrics.extend(secondary);
-        metrics.extend(self.staleness.metrics(&params.set));
+        metrics.extend(self.staleness.metrics(&params.values));
         metrics.extend(self.search.metrics());
         metrics
     }
 
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let (settings, analysis) = (&params.set, params.told.analysis());
+        let (settings, analysis) = (&params.values, params.texts.analysis());
         let all = NodeSet::first(settings.replicas as usize);
         let reads_need = |node: NodeId| !analysis.reads.is_quorum(all.without(node));
         let reads_need_writer =
             settings.single_writer && reads_need(NodeId(0)) && !all.iter().all(reads_need);
-        let overlaps = overlap_verdict(analysis).standing == VerdictStatus::Holds;
+        let overlaps = overlap_verdict(analysis).status == VerdictStatus::Holds;
         let reads = report.latencies(|_, op| matches!(op, Op::Read(_))).len();
-        let holds = reads > 5 && report.linearizability().standing == VerdictStatus::Holds;
+        let holds = reads > 5 && report.linearizability().status == VerdictStatus::Holds;
         let accepted_forgery = report.invariants().any(|verdict| {
-            verdict.id == "nothing-forged" && verdict.standing == VerdictStatus::Violated
+            verdict.id == "nothing-forged" && verdict.status == VerdictStatus::Violated
         });
         vec![
             ("miss", !overlaps && report.has_stale_read()),
@@ -203,8 +203,8 @@ impl ClusterDiagram for Register {
     }
 
     fn loop_action(&self, params: &Params, inside: NodeSet) -> Option<Action> {
-        let is_custom = params.set.system == QuorumKind::Custom;
-        is_custom.then(|| Action::Set(params.told.query_adding(params.set.drawn, inside)))
+        let is_custom = params.values.system == QuorumKind::Custom;
+        is_custom.then(|| Action::Set(params.texts.query_adding(params.values.drawn, inside)))
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
@@ -212,7 +212,7 @@ impl ClusterDiagram for Register {
             return Vec::new();
         }
         let mut items: Vec<MenuItem> = inversions::menu_item(params).into_iter().collect();
-        if params.set.system == QuorumKind::Custom && params.told.has_custom() {
+        if params.values.system == QuorumKind::Custom && params.texts.has_custom() {
             let clear = Action::Set("reads-of=&writes-of=".to_owned());
             items.push(MenuItem::in_menu(clear, "Clear the custom quorums"));
         }
@@ -227,7 +227,7 @@ fn headline(
     verdicts: &[Verdict],
 ) -> Headline {
     let is_forged = |verdict: &&Verdict| {
-        verdict.id == "nothing-forged" && verdict.standing == VerdictStatus::Violated
+        verdict.id == "nothing-forged" && verdict.status == VerdictStatus::Violated
     };
     if let Some(verdict) = verdicts.iter().find(is_forged) {
         let at = scene::number::seconds(verdict.since.unwrap_or(report.now).as_us(), 2);

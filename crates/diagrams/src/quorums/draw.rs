@@ -50,7 +50,7 @@ impl Picture<'_> {
                 let cluster_width = (bounds.w * 0.45).round();
                 let (left, right) = bounds.split_left(cluster_width);
                 // Without a staleness curve, the other two views share its space.
-                let has_curve = self.context.params.set.system == QuorumKind::Counts;
+                let has_curve = self.context.params.values.system == QuorumKind::Counts;
                 let (messages_share, history_share) =
                     if has_curve { (0.3, 0.32) } else { (0.5, 0.5) };
                 let (top, below) = right.split_top((bounds.h * messages_share).round());
@@ -75,8 +75,8 @@ impl Picture<'_> {
 
     fn draw_panel(&mut self, panel: usize, area: Rect, zoom: f32, scene: &mut Scene) {
         if panel == STALENESS_PANEL {
-            return self.staleness.draw(&self.context.params.set, area, scene);
+            return self.staleness.draw(&self.context.params.values, area, scene);
         }
-        self.context.watch.draw_view(self.context.run, (panel, area, zoom), scene);
+        self.context.monitor.draw_view(self.context.run, (panel, area, zoom), scene);
     }
 }

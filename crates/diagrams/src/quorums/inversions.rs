@@ -50,9 +50,9 @@ impl InversionSearch {
         let run = |seed| {
             let mut config = cluster_config(&stressed);
             config.seed = seed;
-            config.trial(seed, stressed.set.length)
+            config.trial(seed, stressed.values.length)
         };
-        self.search = Some(ViolationSearch::of((1..=RUNS).map(run)));
+        self.search = Some(ViolationSearch::new((1..=RUNS).map(run)));
         self.search_params = Some(stressed);
     }
 
@@ -76,8 +76,8 @@ pub fn menu_item(params: &Params) -> Option<MenuItem> {
 /// Returns the link query of a minimal inversion: a write that only its coordinator stores, a read
 /// whose quorum includes that replica, and a later read whose quorum does not.
 fn counterexample_query(params: &Params) -> Option<String> {
-    let reads = &params.told.analysis().reads;
-    let replicas = params.set.replicas as u8;
+    let reads = &params.texts.analysis().reads;
+    let replicas = params.values.replicas as u8;
     let others = NodeSet::first(replicas.into()).without(NodeId(0));
     // The home replicas of the first two of the three clients.
     let [writer, first_reader] = [0, replicas / 3].map(NodeId);
@@ -87,7 +87,7 @@ fn counterexample_query(params: &Params) -> Option<String> {
         let needed = quorum.contains(writer) && !reads.is_quorum(quorum.without(writer));
         needed.then_some(quorum)
     })?;
-    if params.set.system == QuorumKind::Masking || !reads.is_quorum(others) {
+    if params.values.system == QuorumKind::Masking || !reads.is_quorum(others) {
         return None;
     }
     let link_failures: String = others
@@ -109,7 +109,7 @@ fn stress_params(params: &Params) -> Params {
         let result = stressed.set_text(id, text);
         debug_assert!(result.is_ok(), "{result:?}");
     }
-    stressed.set.seed = 0;
+    stressed.values.seed = 0;
     super::system::normalize(&mut stressed);
     stressed
 }

@@ -14,7 +14,7 @@ use protocols::store::register::Abd;
 
 /// Returns the sentences that narrate a run.
 pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> Vec<Cue> {
-    let (narrator, settings) = (Narrator::new(run, report), &params.set);
+    let (narrator, settings) = (Narrator::new(run, report), &params.values);
     let (n, r, w) = (settings.replicas, settings.read_quorum, settings.write_quorum);
     let introduction = match settings.system {
         QuorumKind::Counts => format!("Writes need {w} of the {n} replicas, and reads need {r}."),
@@ -32,7 +32,7 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
         let arrival = request.at + home_round_trip / 2;
         let response =
             read_result(params, report, operation).or_else(|| narrator.response(operation));
-        if !operation.astray && arrival < request.until {
+        if !operation.lost_in_network && arrival < request.until {
             let cue = Cue::new(arrival, describe_gathering(params, report, operation))
                 .until(request.until);
             cues.push(if response.is_some() { cue } else { cue.outcome() });
@@ -53,7 +53,7 @@ fn describe_gathering(
     report: &ClusterReport<'_>,
     operation: &ClientOperation,
 ) -> String {
-    let (home, analysis) = (report.home(operation.id.client), params.told.analysis());
+    let (home, analysis) = (report.home(operation.id.client), params.texts.analysis());
     let is_read = matches!(operation.op, Op::Read(_));
     let (kind, system) =
         if is_read { ("read", &analysis.reads) } else { ("write", &analysis.writes) };
@@ -63,7 +63,7 @@ fn describe_gathering(
         format!("Only {} can answer: {verdict} for a {kind} quorum.", list(report.names, reachable))
     } else if is_read {
         format!("{home} collects the values of a read quorum.")
-    } else if params.set.single_writer {
+    } else if params.values.single_writer {
         "The value must reach a write quorum.".to_owned()
     } else {
         format!("{home} finds the latest version, and then writes.")
@@ -93,7 +93,7 @@ fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperati
 }
 
 fn must_overlap(params: &Params) -> bool {
-    params.told.analysis().smallest_overlap.is_some_and(|pair| !pair.intersection().is_empty())
+    params.texts.analysis().smallest_overlap.is_some_and(|pair| !pair.intersection().is_empty())
 }
 
 /// Returns the plain answer to "Why?".

@@ -54,7 +54,7 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
     let (top, rest) = body.split_top(client_height);
     let bottom = rest.split_top((rest.h - client_height).max(0.0)).1;
     let middle = body.inset(0.0, client_height + gap + label_height);
-    let count = context.params.set.replicas as usize;
+    let count = context.params.values.replicas as usize;
     let radius_share = if narrow { 0.35 } else { 0.31 };
     // In a low picture, the replicas' labels matter more than the space around the replicas.
     let radius_max = (middle.h / 2.0 - ROW_PADDING).max((middle.h / 2.0 - 4.0).min(24.0));
@@ -64,7 +64,7 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
     let font_size = if narrow || scene.height < LOW_HEIGHT { 14.0 } else { 16.0 };
     let picture = Overlap { context, row, label_height, client_rows: [bottom, top], font_size };
 
-    let report = context.watch.report(context.run, context.watch.snapshot().at);
+    let report = context.monitor.report(context.run, context.monitor.snapshot().at);
     let [read, write] = match selection::used(context, report.operations()) {
         [_, None] => selection::example(context),
         used => used,
@@ -74,18 +74,19 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
             picture.draw_region(scene, quorum, is_write);
         }
     }
-    let failed = row.draw_partitions(context.watch, scene);
+    let failed = row.draw_partitions(context.monitor, scene);
     let clients = picture.place_clients();
     let lane = area.center().y - radius - MESSAGE_LANE_GAP;
-    let traffic = RowTraffic { watch: context.watch, row, clients: &clients, lane, listener: None };
+    let traffic =
+        RowTraffic { monitor: context.monitor, row, clients: &clients, lane, listener: None };
     let flights = traffic.draw_paths(scene);
-    let honest = NodeSet::first(count.saturating_sub(context.params.set.byzantine as usize));
-    row.draw(context.watch, context.run, NodeSet::first(count).minus(honest), scene);
+    let honest = NodeSet::first(count.saturating_sub(context.params.values.byzantine as usize));
+    row.draw(context.monitor, context.run, NodeSet::first(count).minus(honest), scene);
     if let (Some(read), Some(write)) = (read, write) {
         picture.label_intersection(scene, read.members.intersection(write.members));
     }
     for &client in &clients {
-        draw_client(context.watch, context.run, client, scene);
+        draw_client(context.monitor, context.run, client, scene);
     }
     picture.label_faults(scene, &failed, &clients);
     draw_rule(scene, context.params, footer, font_size);
@@ -179,23 +180,23 @@ impl Overlap<'_> {
 
     /// Places each client near its home replica. The positions do not depend on the requests.
     fn place_clients(&self) -> Vec<(NodeId, Rect)> {
-        let snapshot = self.context.watch.snapshot();
+        let snapshot = self.context.monitor.snapshot();
         let all_clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
         let width = if self.client_rows[0].h < 32.0 { 190.0 } else { self.font_size * 9.5 };
         let place_row = |side: usize| {
             let clients = all_clients.iter().skip(side).step_by(2).collect();
-            self.row.place_clients(self.context.watch, clients, self.client_rows[side], width)
+            self.row.place_clients(self.context.monitor, clients, self.client_rows[side], width)
         };
         [place_row(0), place_row(1)].concat()
     }
 
     /// Names the partition or the failed links, in a corner that no client occupies.
     fn label_faults(&self, scene: &mut Scene, failed: &[[NodeId; 2]], clients: &[(NodeId, Rect)]) {
-        if !self.context.watch.snapshot().cuts.any() {
+        if !self.context.monitor.snapshot().blocked_links.any() {
             return;
         }
         let style = TextStyle::new(14.0).bold().token(Token::Red);
-        let partition_line = scene.hits.iter().find(|hit| hit.sign == "cut").map(|hit| hit.rect);
+        let partition_line = scene.hits.iter().find(|hit| hit.symbol == "cut").map(|hit| hit.rect);
         if let Some(line) = partition_line {
             let at = |y| Point::new(line.center().x, y);
             let positions = [
@@ -227,7 +228,7 @@ fn region_labels(params: &Params, quorum: ShownQuorum<'_>, is_write: bool) -> [S
     let count = quorum.members.len();
     let mut replicas = format!("{count} replica{}", if count == 1 { "" } else { "s" });
     let mut name = format!("{kind} quorum");
-    if params.set.system == QuorumKind::Counts {
+    if params.values.system == QuorumKind::Counts {
         replicas = format!("{letter} = {replicas}");
         name = format!("{name}: {letter} = {count}");
     }
@@ -241,7 +242,7 @@ fn region_labels(params: &Params, quorum: ShownQuorum<'_>, is_write: bool) -> [S
             (format!("Write quorum: {replicas} stored {value}"), name)
         }
         // A masking read ignores a version that too few replicas report, however new it is.
-        Some(_) if params.set.system == QuorumKind::Masking => {
+        Some(_) if params.values.system == QuorumKind::Masking => {
             (format!("Read quorum: {replicas}"), name)
         }
         Some(_) => (format!("Read quorum: {replicas}; the newest version wins"), name),
@@ -251,8 +252,8 @@ fn region_labels(params: &Params, quorum: ShownQuorum<'_>, is_write: bool) -> [S
 
 /// States whether every read quorum overlaps every write quorum.
 fn draw_rule(scene: &mut Scene, params: &Params, area: Rect, font_size: f32) {
-    let Some(pair) = params.told.analysis().smallest_overlap else { return };
-    let (settings, shared) = (&params.set, pair.intersection().len());
+    let Some(pair) = params.texts.analysis().smallest_overlap else { return };
+    let (settings, shared) = (&params.values, pair.intersection().len());
     let (claim, short) = if shared == 0 {
         ("a read quorum can miss a write quorum".to_owned(), "quorums can miss each other")
     } else {

@@ -40,14 +40,14 @@ pub fn used<'a>(
 
 /// Returns a read quorum and a write quorum with the smallest possible overlap.
 pub fn example(context: &DrawContext<'_, Register>) -> [Option<ShownQuorum<'static>>; 2] {
-    let settings = &context.params.set;
+    let settings = &context.params.values;
     let first = |count: u64| NodeSet::first(count as usize);
     let pair = if settings.system == QuorumKind::Counts {
         let read = first(settings.replicas)
             .minus(first(settings.replicas.saturating_sub(settings.read_quorum)));
         Some(QuorumPair { read, write: first(settings.write_quorum) })
     } else {
-        context.params.told.analysis().smallest_overlap
+        context.params.texts.analysis().smallest_overlap
     };
     let shown = |members| Some(ShownQuorum { members, operation: None });
     pair.map_or([None; 2], |pair| [shown(pair.read), shown(pair.write)])
@@ -58,7 +58,7 @@ fn quorum_of<'a>(
     context: &DrawContext<'_, Register>,
     operation: &'a ClientOperation,
 ) -> Option<ShownQuorum<'a>> {
-    let (run, analysis) = (context.run, context.params.told.analysis());
+    let (run, analysis) = (context.run, context.params.texts.analysis());
     let is_read = matches!(operation.op, Op::Read(_));
     let system = if is_read { &analysis.reads } else { &analysis.writes };
     let answers = run.trail().messages().filter(|message| match &message.msg {
@@ -68,7 +68,7 @@ fn quorum_of<'a>(
     });
     let mut answers = answers.filter(|message| message.lost.is_none());
     let mut members = NodeSet::default();
-    members.insert(run.setup().places[operation.id.client.index()]);
+    members.insert(run.setup().colocated_with[operation.id.client.index()]);
     while !system.is_quorum(members) {
         members.insert(answers.next()?.from);
     }

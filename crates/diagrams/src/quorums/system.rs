@@ -154,7 +154,7 @@ impl CustomQuorums {
 
 /// Adjusts conflicting parameters, and builds and analyses their quorum system.
 pub fn normalize(params: &mut Params) -> Vec<Warning> {
-    let Params { set: settings, told: custom } = params;
+    let Params { values: settings, texts: custom } = params;
     let mut warnings = Vec::new();
     adjust_counts(settings, custom, &mut warnings);
     let replicas = settings.replicas as u8;

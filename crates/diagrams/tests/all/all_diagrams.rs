@@ -142,8 +142,8 @@ fn a_verdict_change_is_logged_once_and_marked() {
             let (report, log) = (figure.report(), figure.take_log_lines());
             for verdict in report.verdicts.iter().filter(|verdict| verdict.since > Some(Time::ZERO))
             {
-                let line = format!("{}: {}", verdict.label, verdict.why);
-                let count = log.iter().filter(|logged| logged.words == line).count();
+                let line = format!("{}: {}", verdict.label, verdict.explanation);
+                let count = log.iter().filter(|logged| logged.text == line).count();
                 assert_eq!(count, 1, "{}?{query}: {line}", entry.id);
             }
             assert_eq!(
@@ -155,7 +155,7 @@ fn a_verdict_change_is_logged_once_and_marked() {
             let violated = report
                 .verdicts
                 .iter()
-                .filter(|verdict| verdict.standing == figure::VerdictStatus::Violated);
+                .filter(|verdict| verdict.status == figure::VerdictStatus::Violated);
             for verdict in violated.filter(|verdict| verdict.since.is_some()) {
                 let marked = report.marks.iter().any(|mark| Some(mark.at) == verdict.since);
                 assert!(marked, "{}?{query}: {}", entry.id, verdict.label);
@@ -174,9 +174,9 @@ fn a_linearizable_run_has_no_stale_reads() {
             figure.seek(figure.end());
             let report = figure.report();
             let holds = |id| {
-                report.verdicts.iter().any(|verdict| verdict.id == id && verdict.standing == Holds)
+                report.verdicts.iter().any(|verdict| verdict.id == id && verdict.status == Holds)
             };
-            let stale = report.readout.iter().find(|metric| metric.id == "stale");
+            let stale = report.metrics.iter().find(|metric| metric.id == "stale");
             if let Some(stale) = stale.filter(|_| holds("linearizable")) {
                 assert_eq!(stale.text(), "0", "{}?{query}", entry.id);
                 runs += 1;
@@ -257,7 +257,7 @@ fn menu_items_have_labels_and_view_actions_can_be_applied() {
                 for item in figure.menu(&target).into_iter().take(2) {
                     assert!(!item.label.is_empty(), "{}: {target}", entry.id);
                     // Only view actions are applied, because they leave the run unchanged.
-                    if matches!(item.action, Action::Look(_)) {
+                    if matches!(item.action, Action::ChangeView(_)) {
                         figure
                             .apply_action(&item.action)
                             .unwrap_or_else(|warning| panic!("{}", warning.message));
@@ -399,12 +399,12 @@ fn final_results(figure: &mut dyn Figure) -> Vec<String> {
     let report = figure.report();
     // `escapes` is counted over a reader's visit, not over one run.
     let metrics = report
-        .readout
+        .metrics
         .iter()
         .filter(|metric| metric.id != "escapes")
         .map(|metric| format!("{}: {}", metric.id, metric.text()));
     metrics
-        .chain(report.verdicts.into_iter().map(|verdict| verdict.why))
+        .chain(report.verdicts.into_iter().map(|verdict| verdict.explanation))
         .chain(figure.text_alternative().rows.iter().map(|row| row.join(" ")))
         .collect()
 }

@@ -9,7 +9,7 @@ use scene::{Scene, Target};
 
 /// Returns the log lines of the deliveries since the last call, without those of verdict changes.
 fn deliveries(figure: &mut dyn Figure) -> Vec<String> {
-    let lines = figure.take_log_lines().into_iter().map(|line| line.words);
+    let lines = figure.take_log_lines().into_iter().map(|line| line.text);
     lines.filter(|line| !line.starts_with("decided")).collect()
 }
 
@@ -213,7 +213,7 @@ fn every_protocol_draws_in_every_view_at_every_step() {
         for step in 0..=steps {
             figure.seek(Time::s(step));
             for lens in ["waits", "diamond", "inputs", "odds"] {
-                figure.apply_action(&Action::Look(format!("lens:{lens}"))).expect(lens);
+                figure.apply_action(&Action::ChangeView(format!("lens:{lens}"))).expect(lens);
                 for view in [None, Some(0), Some(1), Some(2), Some(3), Some(4)] {
                     let mut scene = Scene::default();
                     let width = if view.is_some() { 390.0 } else { 915.0 };
@@ -232,7 +232,7 @@ fn the_main_picture_shows_both_univalent_successors_of_each_bivalent_configurati
     let mut scene = Scene::default();
     figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
     let count = |symbol: &str, suffix: &str| {
-        scene.hits.iter().filter(|hit| hit.sign == symbol && hit.label.ends_with(suffix)).count()
+        scene.hits.iter().filter(|hit| hit.symbol == symbol && hit.label.ends_with(suffix)).count()
     };
     assert_eq!(count("taken", ""), 4);
     assert_eq!(count("avoided", "only 0 possible"), 4);
@@ -334,7 +334,7 @@ fn the_round_of_the_first_decision_is_reported() {
         "{rounds:?}"
     );
     let without_rounds = final_report("bivalence?protocol=wait-one&player=chance");
-    assert!(without_rounds.readout.iter().all(|metric| metric.id != "round"));
+    assert!(without_rounds.metrics.iter().all(|metric| metric.id != "round"));
 }
 
 #[test]

@@ -44,7 +44,11 @@ fn an_available_store_answers_on_both_sides_and_violates_linearizability() {
     assert_eq!(metric_text(&during, "availability-smaller"), "100");
     let violated_at = during.verdicts[0].since.expect("the time of the violation");
     assert!(violated_at > Time::s(1) && violated_at < Time::ms(2_400));
-    assert!(during.verdicts[0].why.contains("began after"), "{}", during.verdicts[0].why);
+    assert!(
+        during.verdicts[0].explanation.contains("began after"),
+        "{}",
+        during.verdicts[0].explanation
+    );
     assert!(
         during.marks.iter().any(|mark| mark.kind == MarkKind::Verdict && mark.at == violated_at)
     );
@@ -116,9 +120,9 @@ fn disk_loss_breaks_raft_and_the_verdict_names_the_cause() {
         let report = report(seed, ev);
         lost += u32::from(status(&report, "no-lost-write") == VerdictStatus::Violated);
         let violation = report.verdicts.iter().find(|verdict| {
-            verdict.standing == VerdictStatus::Violated && verdict.id == "leader-completeness"
+            verdict.status == VerdictStatus::Violated && verdict.id == "leader-completeness"
         });
-        explanations.extend(violation.map(|verdict| verdict.why.clone()));
+        explanations.extend(violation.map(|verdict| verdict.explanation.clone()));
     }
     assert!(lost >= 10, "acknowledged writes are lost in most runs: {lost}");
     assert!(explanations.iter().any(|why| why.contains("lost its disk")), "{explanations:?}");
@@ -289,7 +293,7 @@ fn network_links_are_hit_along_their_length_and_focusable_from_a_selected_replic
     let mut cap = computed("cap?part=none&pace=manual&sync=0&t=1");
     let frame = Frame { width: 915.0, height: 472.0, view: Some(0), zoom: 1.0 };
     cap.draw(frame, &mut scene);
-    let links: Vec<_> = scene.hits.iter().filter(|hit| hit.sign == "link").collect();
+    let links: Vec<_> = scene.hits.iter().filter(|hit| hit.symbol == "link").collect();
     assert_eq!(links.len(), 10);
     for link in &links {
         let (from, to) = link.line.expect("a line");
@@ -302,7 +306,7 @@ fn network_links_are_hit_along_their_length_and_focusable_from_a_selected_replic
         }
         assert!(!link.focusable);
     }
-    cap.apply_action(&Action::Look("pick:A".to_owned())).expect("picking");
+    cap.apply_action(&Action::ChangeView("pick:A".to_owned())).expect("picking");
     cap.draw(frame, &mut scene);
     let focusable_links = scene.hits.iter().filter(|hit| hit.line.is_some() && hit.focusable);
     assert_eq!(focusable_links.count(), 4, "the links from A to the other four replicas");
@@ -368,8 +372,12 @@ fn requests_that_the_network_loses_do_not_count_against_availability() {
     assert!(lost > 5, "{lost} requests were lost");
     assert_eq!(metric_text(&report, "refused"), "0");
     assert_eq!(status(&report, "available"), VerdictStatus::Holds);
-    let why =
-        &report.verdicts.iter().find(|verdict| verdict.id == "available").expect("the verdict").why;
+    let why = &report
+        .verdicts
+        .iter()
+        .find(|verdict| verdict.id == "available")
+        .expect("the verdict")
+        .explanation;
     assert!(why.contains(&format!("{lost} more were lost on the way")), "{why}");
     // A replica that has the request and cannot reach the others owes an answer.
     let isolated = report_at(
@@ -465,7 +473,7 @@ fn an_operation_highlights_its_messages_and_they_describe_their_payload() {
     let plain_items = scene(cap.as_mut()).items.len();
     cap.set_highlights(vec![Target::parse("o:0")]);
     let highlighted = scene(cap.as_mut());
-    let request = highlighted.hits.iter().find(|hit| hit.sign == "write").expect("the request");
+    let request = highlighted.hits.iter().find(|hit| hit.symbol == "write").expect("the request");
     assert!(
         highlighted.items.len() >= plain_items + 6,
         "the bar, and the message in cluster and lanes"
@@ -485,7 +493,7 @@ fn a_step_logs_the_delivered_message() {
         computed("cap?mode=ap&pace=manual&clients=1&part=none&sync=0&ev=ic1-1@0.05&t=0.051");
     cap.take_log_lines();
     cap.step(true);
-    let lines: Vec<String> = cap.take_log_lines().into_iter().map(|line| line.words).collect();
+    let lines: Vec<String> = cap.take_log_lines().into_iter().map(|line| line.text).collect();
     assert_eq!(lines, ["A receives w x=1 from c1"]);
 }
 
@@ -500,7 +508,7 @@ fn simultaneous_deliveries_take_one_step_each() {
         cap.step(true);
         steps.push((
             cap.now(),
-            cap.take_log_lines().into_iter().map(|line| line.words).collect::<Vec<_>>(),
+            cap.take_log_lines().into_iter().map(|line| line.text).collect::<Vec<_>>(),
         ));
     }
     let [(first_time, first_log), (second_time, second_log)] = steps.try_into().expect("two steps");
@@ -518,11 +526,11 @@ fn the_logged_value_of_a_sibling_read_matches_the_history() {
     let mut cap = computed("cap");
     cap.seek(cap.end());
     let sibling_reads =
-        cap.take_log_lines().into_iter().filter(|line| line.words.contains("conflicting values;"));
+        cap.take_log_lines().into_iter().filter(|line| line.text.contains("conflicting values;"));
     let history = cap.history();
     let mut count = 0;
     for line in sibling_reads {
-        let value = line.words.split(" by ").nth(1).and_then(|rest| rest.split(',').next());
+        let value = line.text.split(" by ").nth(1).and_then(|rest| rest.split(',').next());
         let value = value.and_then(|value| value.parse().ok());
         let mut events = history.iter().filter(|event| event.at == line.at);
         assert!(value.is_some() && events.any(|event| event.value == value), "{line:?}");

@@ -44,7 +44,7 @@ fn stores_with_fixed_membership_offer_no_requests() {
 fn a_cluster_converges_without_its_non_members() {
     let figure = run("cap?mode=cp&spare=2&part=leader");
     let converged = figure.report().verdicts.into_iter().find(|verdict| verdict.id == "converged");
-    assert_eq!(converged.expect("a verdict").standing, figure::VerdictStatus::Holds);
+    assert_eq!(converged.expect("a verdict").status, figure::VerdictStatus::Holds);
 }
 
 /// The leader D reaches only B, whose pre-vote the others need (Howard and Abraham 2020).

@@ -47,7 +47,7 @@ fn the_opening_is_labelled_at_every_size() {
 fn the_violation_stays_in_view() {
     let scene = draw(open_at("cap", Time::s(4)).as_mut(), "cluster", (902.0, 460.0));
     let bars = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("o:"));
-    assert!(bars.filter(|hit| hit.sign == "witness").count() >= 2);
+    assert!(bars.filter(|hit| hit.symbol == "witness").count() >= 2);
     assert!(shows(&scene, "the read began"));
 }
 
@@ -125,7 +125,7 @@ fn replication_is_labelled_and_lost_messages_end_at_the_partition() {
         assert!(shows(&scene, fragment), "{fragment}");
     }
     assert!(!shows(&scene, "stored"), "the replies to heartbeats have no label");
-    let hits_of = |symbol: &'static str| scene.hits.iter().filter(move |hit| hit.sign == symbol);
+    let hits_of = |symbol: &'static str| scene.hits.iter().filter(move |hit| hit.symbol == symbol);
     assert_eq!(hits_of("log").count(), 5);
     let boundary = hits_of("cut").find(|hit| hit.rect.h > 200.0).expect("the boundary").rect;
     let on_boundary: Vec<bool> = hits_of("lost").map(|hit| boundary.covers(hit.rect)).collect();

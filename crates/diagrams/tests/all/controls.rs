@@ -76,19 +76,19 @@ fn walks(entry: &Entry) -> Vec<Vec<Move>> {
 
 /// Checks that the result agrees with the verdicts, and that no metric has two values.
 fn report_problems(report: &Report) -> Vec<String> {
-    let Report { headline, verdicts, readout, explanation, .. } = report;
+    let Report { headline, verdicts, metrics, explanation, .. } = report;
     let mut problems: Vec<String> = result_problem(headline).into_iter().collect();
     let cited = verdicts.iter().find(|verdict| Some(verdict.id) == headline.verdict);
     let agrees = cited.is_none_or(|verdict| match headline.tone {
-        Tone::Holds => verdict.standing == VerdictStatus::Holds && !verdict.waiting,
-        Tone::Violated => verdict.standing == VerdictStatus::Violated,
+        Tone::Holds => verdict.status == VerdictStatus::Holds && !verdict.waiting,
+        Tone::Violated => verdict.status == VerdictStatus::Violated,
         Tone::Waiting | Tone::Measured => true,
     });
     if !agrees {
         problems.push(format!("{headline:?} contradicts {cited:?}"));
     }
-    for (index, metric) in readout.iter().enumerate() {
-        let mut same = readout[..index].iter().filter(|other| other.label == metric.label);
+    for (index, metric) in metrics.iter().enumerate() {
+        let mut same = metrics[..index].iter().filter(|other| other.label == metric.label);
         if same.any(|other| other.note == metric.note && other.text() != metric.text()) {
             problems.push(format!("{:?} has two values", metric.label));
         }
@@ -112,7 +112,7 @@ fn latency_problem(figure: &dyn Figure) -> Option<String> {
     let (round_trip, history) = (Time::us(latency * 3 / 2), figure.history());
     let too_fast = history.iter().enumerate().find_map(|(index, end)| {
         let start = history[..index].iter().rfind(|event| event.process == end.process)?;
-        let is_write = (end.told, end.f) == (HistoryEventKind::Ok, Access::Write);
+        let is_write = (end.kind, end.f) == (HistoryEventKind::Ok, Access::Write);
         Some(end.at - start.at).filter(|took| is_write && *took < round_trip)
     });
     let took = too_fast.filter(|_| needs_another_replica)?;
@@ -121,7 +121,7 @@ fn latency_problem(figure: &dyn Figure) -> Option<String> {
 
 /// Checks the median read in `latency` against the round trips that its level needs.
 fn median_problem(figure: &dyn Figure, report: &Report) -> Option<String> {
-    let amount = |id| Some(report.readout.iter().find(|metric| metric.id == id)?.amount?.get());
+    let amount = |id| Some(report.metrics.iter().find(|metric| metric.id == id)?.amount?.get());
     let (median, needed) = (amount("read")?, amount("read-form")?);
     // A fault can move the leader, and the formula assumes its first region.
     let is_healthy = figure.param_value("crash")? == "0" && figure.param_value("loss")? == "0%";

@@ -38,8 +38,8 @@ fn a_counterexample_replays_in_the_diagram_with_the_same_verdict() {
         assert_eq!(figure.warnings(), [], "{link}");
         let found = figure.report().verdicts.into_iter().find(|found| found.id == verdict);
         let found = found.expect(verdict);
-        assert_eq!(found.standing, status, "{spec}: {link}: {found:?}");
-        assert!(found.why.contains(why), "{spec}: {link}: {found:?}");
+        assert_eq!(found.status, status, "{spec}: {link}: {found:?}");
+        assert!(found.explanation.contains(why), "{spec}: {link}: {found:?}");
     }
 }
 

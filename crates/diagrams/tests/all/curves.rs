@@ -57,7 +57,7 @@ fn a_sampled_run_has_the_numbers_of_the_run_that_its_link_shows() {
             let mut sampled = SampledRun { link: link.to_owned(), seed, values: Vec::new() };
             let shown = run(&format!("{link}&seed={seed}"));
             shown.entry().sample(&mut sampled);
-            let outcomes = shown.history().into_iter().map(|event| event.told);
+            let outcomes = shown.history().into_iter().map(|event| event.kind);
             let outcomes: Vec<_> =
                 outcomes.filter(|kind| *kind != figure::HistoryEventKind::Invoke).collect();
             let failed =

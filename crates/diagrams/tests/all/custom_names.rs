@@ -23,7 +23,7 @@ fn names_appear_in_the_picture_the_log_and_the_result_but_not_in_the_run() {
     assert_eq!(named.link(false).names, NAMES);
     named.seek(Time::ZERO);
     named.seek(example.at);
-    assert!(named.take_log_lines().iter().any(|line| line.words == "Bob reads 1"));
+    assert!(named.take_log_lines().iter().any(|line| line.text == "Bob reads 1"));
     assert!(named.report().headline.sentence.starts_with("Bob read balance = 1"));
     let mut scene = Scene::default();
     named.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
@@ -76,13 +76,15 @@ fn texts_in(scene: &Scene) -> Vec<String> {
 fn all_texts(figure: &mut dyn Figure, at: Time) -> Vec<String> {
     figure.seek(Time::ZERO);
     figure.seek(at);
-    let mut texts: Vec<_> = figure.take_log_lines().into_iter().map(|line| line.words).collect();
+    let mut texts: Vec<_> = figure.take_log_lines().into_iter().map(|line| line.text).collect();
     texts.extend(figure.narration().cues.into_iter().flat_map(|cue| [cue.text, cue.name]));
     texts.extend(figure.reason().map(|reason| reason.text));
     texts.extend(figure.text_alternative().rows.concat());
     let report = figure.report();
     texts.extend([report.headline.title, report.headline.sentence]);
-    texts.extend(report.verdicts.into_iter().flat_map(|verdict| [verdict.label, verdict.why]));
+    texts.extend(
+        report.verdicts.into_iter().flat_map(|verdict| [verdict.label, verdict.explanation]),
+    );
     for view in 0..figure.entry().views.len() {
         let scene = picture(figure, view, DESKTOP);
         texts.extend(texts_in(&scene));

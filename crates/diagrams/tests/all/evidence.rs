@@ -127,7 +127,7 @@ fn a_lease_can_be_revoked_manually_and_a_late_read_reports_missed_writes() {
         description.contains("granted by D") && description.contains("is transferable"),
         "{description}"
     );
-    let why = run(&format!("evidence?{PAUSE}")).report().verdicts.remove(0).why;
+    let why = run(&format!("evidence?{PAUSE}")).report().verdicts.remove(0).explanation;
     assert!(why.ends_with("that this action ignored: 1."), "{why}");
 }
 

@@ -76,7 +76,7 @@ fn the_crash_is_halfway_between_two_renewals() {
 #[test]
 fn a_timeout_below_a_round_trip_is_marked_and_does_not_affect_the_cheapest_lifetime() {
     let mut short = measured("evidence-cost?kind=swim&renewals=3&life=100ms");
-    let cost = short.report().readout.remove(0);
+    let cost = short.report().metrics.remove(0);
     assert!(cost.amount.is_none() && cost.note.starts_with("unusable"), "{cost:?}");
     let hits = drawn(short.as_mut(), "cost").hits;
     let marked = |start: &str| {
@@ -99,7 +99,7 @@ fn a_timeout_below_a_round_trip_is_marked_and_does_not_affect_the_cheapest_lifet
 #[test]
 fn the_cheapest_lifetime_costs_less_than_half_or_twice_that_lifetime() {
     let figure = measured("evidence-cost");
-    let texts: Vec<_> = figure.report().readout[..4].iter().map(figure::Metric::text).collect();
+    let texts: Vec<_> = figure.report().metrics[..4].iter().map(figure::Metric::text).collect();
     assert_eq!(texts[..3], ["650", "10", "20"]);
     let cost = |life| amount(measured(&format!("evidence-cost?life={life}s")).as_ref(), "cost");
     let least = cost(10);
@@ -199,7 +199,7 @@ fn the_cheapest_lifetime_has_one_price() {
 fn the_curve_has_the_cost_that_the_figure_shows() {
     for link in ["evidence-cost?life=10s&harm=200", "evidence-cost?kind=swim&loss=5%"] {
         let shown: String =
-            run(link).report().readout[0].text().matches(char::is_numeric).collect();
+            run(link).report().metrics[0].text().matches(char::is_numeric).collect();
         assert_near(means(link)[0], shown.parse().expect("a number"), 1e-9, link);
     }
 }

@@ -100,7 +100,7 @@ fn the_adversary_only_delays_messages_by_half_a_latency() {
     assert!(delivered > 2_900, "{delivered}");
     assert_eq!(metric_text(&report, "undecided"), delivered.to_string());
     assert_eq!(metric_text(&report, "slowest"), "30.0");
-    let why = &report.verdicts[2].why;
+    let why = &report.verdicts[2].explanation;
     assert!(why.starts_with("Round 2 begins as round 1 began"), "{why}");
 }
 
@@ -165,7 +165,7 @@ fn a_run_ends_soon_after_the_last_decision_and_shows_it() {
     for (query, end) in [("async=off&time=always", 90_002), ("safe=off", 60_000), ("", 1_000_000)] {
         let mut figure = run(&format!("flp-triangle?{query}"));
         assert_eq!(figure.end(), Time::us(end), "{query}");
-        let decided = scene_of(figure.as_mut()).hits.iter().any(|hit| hit.sign == "decided");
+        let decided = scene_of(figure.as_mut()).hits.iter().any(|hit| hit.symbol == "decided");
         assert_eq!(decided, !query.is_empty(), "{query}: the end shows the decisions");
         assert!(figure.warnings().is_empty());
     }
@@ -199,7 +199,7 @@ fn a_message_describes_its_payload_and_highlights_its_effects() {
     figure.seek(Time::ms(20));
     figure.step(true);
     let log = figure.take_log_lines();
-    assert!(log.iter().any(|line| line.minor && line.words.contains("receives from")), "{log:?}");
+    assert!(log.iter().any(|line| line.minor && line.text.contains("receives from")), "{log:?}");
 }
 
 /// Draws both views.
@@ -247,13 +247,13 @@ fn the_handle_is_dragged_and_the_corners_follow() {
     );
     let held = Point::new(170.0, 200.0);
     figure
-        .apply_action(&Action::Look("hold:170,200".to_owned()))
+        .apply_action(&Action::ChangeView("hold:170,200".to_owned()))
         .expect("the handle follows the pointer");
     let mut dragged = Scene::default();
     figure.draw(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut dragged);
     let knob = dragged.hits.iter().find(|hit| hit.target.as_str() == "knob").expect("the knob");
     assert_eq!(knob.rect.center(), held);
-    figure.apply_action(&Action::Look("hold".to_owned())).expect("the handle is released");
+    figure.apply_action(&Action::ChangeView("hold".to_owned())).expect("the handle is released");
     let action =
         figure.gesture_action(&[middle, safety_and_liveness.offset(-6.0, 4.0)]).expect("a spot");
     figure.apply_action(&action).expect("a valid position");

@@ -31,7 +31,7 @@ fn completed_tasks(report: &Report) -> Vec<&str> {
 }
 
 fn metric(report: &Report, id: &str) -> f64 {
-    let metric = report.readout.iter().find(|metric| metric.id == id).expect(id);
+    let metric = report.metrics.iter().find(|metric| metric.id == id).expect(id);
     metric.amount.expect(id).get()
 }
 
@@ -53,7 +53,7 @@ fn drawn(figure: &mut dyn Figure) -> Scene {
 #[test]
 fn a_read_of_an_unfinished_write_is_not_stale() {
     let report = own_design("frontier?store=follower&lead=dub&runs=1");
-    assert!(metric(&report, "own-stale") < 0.001, "{:#?}", report.readout);
+    assert!(metric(&report, "own-stale") < 0.001, "{:#?}", report.metrics);
     let report = own_design("frontier?store=one&runs=1");
     assert!(metric(&report, "own-stale") > 1.0, "reads that miss a write still count");
 }
@@ -62,7 +62,7 @@ fn a_read_of_an_unfinished_write_is_not_stale() {
 fn an_axis_without_requests_has_no_value() {
     for (reads, expected) in [("0%", [false, true, false]), ("100%", [true, false, true])] {
         let report = own_design(&format!("frontier?net=continent&runs=1&reads={reads}"));
-        let has_value = [0, 1, 2].map(|index| report.readout[index].amount.is_some());
+        let has_value = [0, 1, 2].map(|index| report.metrics[index].amount.is_some());
         assert_eq!(has_value, expected, "{reads}");
     }
 }
@@ -85,7 +85,7 @@ fn a_request_that_times_out_counts_as_slow() {
 
 /// Checks that the slowest write has no value, but a lower bound that starts with `digits`.
 fn assert_lower_bound(report: &Report, digits: &str) {
-    let write = report.readout.iter().find(|metric| metric.id == "own-write").expect("a metric");
+    let write = report.metrics.iter().find(|metric| metric.id == "own-write").expect("a metric");
     assert!(write.amount.is_none() && write.note.starts_with(&format!("≥ {digits}")), "{write:?}");
 }
 
@@ -143,11 +143,11 @@ fn changing_the_regions_keeps_the_interventions() {
 #[test]
 fn configured_values_and_maxima_are_labelled_as_such() {
     let figure = opened("frontier?net=continent&runs=1");
-    let metrics = figure.report().readout;
+    let metrics = figure.report().metrics;
     let configured = metrics.iter().filter(|metric| metric.note == "configured");
     let ids: Vec<&str> = configured.map(|metric| metric.id).collect();
     assert_eq!(ids, ["own-stored", "own-asked", "own-honest"]);
-    let header = figure.text_alternative().head;
+    let header = figure.text_alternative().header;
     assert_eq!(header.iter().filter(|title| title.ends_with("configured)")).count(), 3);
     assert_eq!([metrics[0].label, metrics[1].label], ["slowest read", "slowest write"]);
 }
@@ -210,7 +210,7 @@ fn late_results_count_only_if_their_design_and_conditions_are_unchanged() {
     assert_eq!(metric(&accepted("x", "load"), "tried") as usize, pending.len());
     let report = accepted("store", "one");
     assert_eq!(metric(&report, "tried") as usize, pending.len() - 1);
-    assert_eq!(report.readout[0].amount, None, "the new design is not measured yet");
+    assert_eq!(report.metrics[0].amount, None, "the new design is not measured yet");
 }
 
 /// Workers run only some of the work items, in another order, and the results are still the same.
@@ -264,7 +264,7 @@ fn each_task_can_be_completed() {
     assert_eq!(completed_tasks(&report), ["near"], "{:#?}", report.verdicts);
 
     let report = set(figure.as_mut(), "store=one");
-    assert!(completed_tasks(&report).ends_with(&["move", "pass"]), "{:#?}", report.readout);
+    assert!(completed_tasks(&report).ends_with(&["move", "pass"]), "{:#?}", report.metrics);
     assert_eq!(status(&report, "linearizable"), VerdictStatus::Violated);
 }
 

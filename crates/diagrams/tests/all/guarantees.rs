@@ -65,7 +65,7 @@ proptest! {
 #[test]
 fn ranges_and_transactions_meet_in_objects() {
     assert!(!Axis::Scope.at_most(RANGE, TRANSACTION) && !Axis::Scope.at_most(TRANSACTION, RANGE));
-    assert_eq!(composed("chain=router:2:3,causal,serializable&keys=2").ceiling[Axis::Scope], 0);
+    assert_eq!(composed("chain=router:2:3,causal,serializable&keys=2").upper_bound[Axis::Scope], 0);
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn staleness_adds_and_availability_multiplies() {
         "chain=gateway:2:3,gateway:50%:4,gateway:50%,eventual:80%&rate=100&reads=100%&len=9s";
     assert_eq!(composed(shared).vector[Axis::Availability], 600_000);
     let amount = |query: &str, id: &str| {
-        let readout = run(query).report().readout;
+        let readout = run(query).report().metrics;
         readout
             .iter()
             .find(|metric| metric.id == id)
@@ -113,15 +113,15 @@ fn checkers_find_each_counterexample() {
         let mut figure = run(example_query(id));
         let found = verdict(&*figure, "ceiling");
         assert!(
-            found.why.starts_with(&format!("Violation of {}", axis.label())),
+            found.explanation.starts_with(&format!("Violation of {}", axis.label())),
             "{id}: {found:?}"
         );
-        assert_eq!(verdict(&*figure, "composed").standing, VerdictStatus::Holds, "{id}");
+        assert_eq!(verdict(&*figure, "composed").status, VerdictStatus::Holds, "{id}");
         let badge = format!("badge:{}", axis as u8);
         assert_eq!(figure.menu(&Target::parse(&badge))[0].action, Action::Example(id.to_owned()));
         figure.set_param("chain", repaired).expect("a chain");
         finish(figure.as_mut());
-        assert_eq!(verdict(&*figure, "ceiling").standing, VerdictStatus::Holds, "{repaired}");
+        assert_eq!(verdict(&*figure, "ceiling").status, VerdictStatus::Holds, "{repaired}");
         assert_eq!(figure.menu(&Target::parse(&badge)), []);
     }
     for (chain, status) in [
@@ -130,7 +130,7 @@ fn checkers_find_each_counterexample() {
         ("cache:token,causal", VerdictStatus::Holds),
     ] {
         let figure = run(&format!("chain={chain}&{}", example_query("cache")));
-        assert_eq!(verdict(&*figure, "own-writes").standing, status, "{chain}");
+        assert_eq!(verdict(&*figure, "own-writes").status, status, "{chain}");
     }
 }
 
@@ -191,16 +191,16 @@ fn ten_thousand_random_chains_keep_their_composed_vector() {
         let faults = pick(rng, &faults);
         let query = format!("chain={chain}&keys=2&lat=4ms&rate=30&len=1s&seed={seed}{faults}");
         let composition = composed(&query);
-        assert!(composition.vector.at_most(composition.ceiling), "{query}");
+        assert!(composition.vector.at_most(composition.upper_bound), "{query}");
         let verdicts = run(&query).report().verdicts;
         assert_eq!(
-            (verdicts[1].id, verdicts[1].standing),
+            (verdicts[1].id, verdicts[1].status),
             ("composed", VerdictStatus::Holds),
             "{query}: {}",
-            verdicts[1].why
+            verdicts[1].explanation
         );
         for axis in Axis::ALL {
-            if verdicts[0].why.starts_with(&format!("Violation of {}", axis.label())) {
+            if verdicts[0].explanation.starts_with(&format!("Violation of {}", axis.label())) {
                 assert!(composition.examples[axis as usize].is_some(), "{query}: no badge");
                 violations[axis as usize] += 1;
             }

@@ -48,7 +48,7 @@ fn each_mechanism_is_needed_and_holds_in_thousands_of_seeds() {
         let figure = measured(&format!("guardian?guard={mechanism}&seeds=2000"));
         assert!(amount(figure.as_ref(), "without") > 0.0, "{mechanism}");
         assert!(amount(figure.as_ref(), "with") <= 0.0, "{mechanism}");
-        assert_eq!(figure.report().readout[1].note, "of 2000 runs");
+        assert_eq!(figure.report().metrics[1].note, "of 2000 runs");
     }
 }
 
@@ -100,9 +100,9 @@ fn a_smaller_manual_counterexample_completes_the_task_and_minimality_is_reported
         (0..100).map(manual_link).find(|link| violates_safety(run(link).as_ref())).expect("a seed");
     let figure = measured(&link);
     assert!(achieved(figure.as_ref(), "shorter"), "{link}");
-    assert_eq!(figure.report().readout[3].note, "");
+    assert_eq!(figure.report().metrics[3].note, "");
     assert_eq!(
-        measured("guardian?guard=masking").report().readout[3].note,
+        measured("guardian?guard=masking").report().metrics[3].note,
         "no smaller one exists"
     );
 }
@@ -113,7 +113,7 @@ fn pbft_changes_view_with_f_byzantine_nodes_and_violates_agreement_with_more() {
     let mut figure = run(&link);
     let log = figure.take_log_lines();
     for expected in ["B changes to view 1", "B decides", "C decides", "D decides"] {
-        assert!(log.iter().any(|line| line.words.starts_with(expected)), "{expected}: {log:?}");
+        assert!(log.iter().any(|line| line.text.starts_with(expected)), "{expected}: {log:?}");
     }
     assert!(!violates_safety(figure.as_ref()));
     assert_eq!(violated(run(&(link + "&f=2")).as_ref()), ["agreement"]);

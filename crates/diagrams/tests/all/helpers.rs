@@ -89,26 +89,26 @@ pub fn intervene(code: &str) -> Action {
 
 /// Returns the status of the verdict `id`.
 pub fn status(report: &Report, id: &str) -> VerdictStatus {
-    report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).standing
+    report.verdicts.iter().find(|verdict| verdict.id == id).expect(id).status
 }
 
 /// Returns the displayed value of the metric `id`.
 pub fn metric_text(report: &Report, id: &str) -> String {
-    report.readout.iter().find(|metric| metric.id == id).expect(id).text()
+    report.metrics.iter().find(|metric| metric.id == id).expect(id).text()
 }
 
 /// Returns the ids of the verdicts that are violated at the playhead.
 pub fn violated(figure: &dyn Figure) -> Vec<&'static str> {
     let verdicts = figure.report().verdicts.into_iter();
     verdicts
-        .filter(|verdict| verdict.standing == VerdictStatus::Violated)
+        .filter(|verdict| verdict.status == VerdictStatus::Violated)
         .map(|verdict| verdict.id)
         .collect()
 }
 
 /// Returns the numeric value of the metric `id` at the playhead.
 pub fn amount(figure: &dyn Figure, id: &str) -> f64 {
-    let metric = figure.report().readout.into_iter().find(|metric| metric.id == id);
+    let metric = figure.report().metrics.into_iter().find(|metric| metric.id == id);
     metric.and_then(|metric| metric.amount).expect(id).get()
 }
 
@@ -121,5 +121,5 @@ pub fn achieved(figure: &dyn Figure, task: &str) -> bool {
 pub fn labels(figure: &mut dyn Figure, symbol: &str) -> Vec<String> {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 960.0, height: 520.0, view: None, zoom: 4.0 }, &mut scene);
-    scene.hits.into_iter().filter(|hit| hit.sign == symbol).map(|hit| hit.label).collect()
+    scene.hits.into_iter().filter(|hit| hit.symbol == symbol).map(|hit| hit.label).collect()
 }

@@ -95,7 +95,7 @@ fn clock_uncertainty_does_not_change_the_main_run() {
 #[ignore = "slow: cargo xtask test"]
 fn simultaneous_transactions_start_in_their_published_order() {
     let report = report("level=primary&jitter=8.7%&eps=6.266ms&rate=3.416&seed=61515");
-    let text = |id| report.readout.iter().find(|metric| metric.id == id).expect(id).text();
+    let text = |id| report.metrics.iter().find(|metric| metric.id == id).expect(id).text();
     assert_eq!([text("txn-read"), text("txn-write")], ["300.0", "365.8"]);
 }
 
@@ -111,7 +111,7 @@ fn run(link: &str) -> Box<dyn Figure> {
 }
 
 fn metric<'a>(report: &'a Report, id: &str) -> &'a Metric {
-    report.readout.iter().find(|metric| metric.id == id).expect(id)
+    report.metrics.iter().find(|metric| metric.id == id).expect(id)
 }
 
 fn verdict<'a>(report: &'a Report, id: &str) -> &'a Verdict {
@@ -122,7 +122,7 @@ fn verdict<'a>(report: &'a Report, id: &str) -> &'a Verdict {
 fn paths(figure: &mut dyn Figure) -> [usize; 2] {
     let lines = figure.take_log_lines();
     ["fast path", "slow path"]
-        .map(|path| lines.iter().filter(|line| line.words.contains(path)).count())
+        .map(|path| lines.iter().filter(|line| line.text.contains(path)).count())
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn epaxos_is_linearizable_and_keeps_its_writes_under_faults() {
             let link = format!("latency?level=epaxos&seed={seed}&{faults}");
             let report = run(&link).report();
             for id in ["linearizable", "no-lost-write"] {
-                assert_eq!(verdict(&report, id).standing, VerdictStatus::Holds, "{link}: {id}");
+                assert_eq!(verdict(&report, id).status, VerdictStatus::Holds, "{link}: {id}");
             }
             for id in ["reads", "writes"] {
                 let answered: u32 = metric(&report, id).text().parse().expect("a count");
@@ -188,7 +188,7 @@ fn epaxos_is_linearizable_and_keeps_its_writes_under_faults() {
 fn epaxos_loses_a_write_only_with_the_last_disk_that_holds_it() {
     let durability = |wipes: &str| {
         let link = format!("latency?level=epaxos&pace=manual&len=3s&ev=ic3-1@1,{wipes},ic1-0@2.5");
-        verdict(&run(&link).report(), "no-lost-write").standing
+        verdict(&run(&link).report(), "no-lost-write").status
     };
     assert_eq!(durability("xA@2,xB@2,xC@2,wA@2.1,wB@2.1"), VerdictStatus::Holds);
     assert_eq!(durability("xA@2,xB@2,xC@2,wA@2.1,wB@2.1,wC@2.1"), VerdictStatus::Violated);
@@ -197,7 +197,7 @@ fn epaxos_loses_a_write_only_with_the_last_disk_that_holds_it() {
 #[test]
 fn the_metrics_of_epaxos_follow_those_of_earlier_releases() {
     let report = run("latency?pace=manual&len=2s").report();
-    let ids: Vec<&str> = report.readout.iter().map(|metric| metric.id).collect();
+    let ids: Vec<&str> = report.metrics.iter().map(|metric| metric.id).collect();
     assert!(ids.ends_with(&["txn-write", "epaxos", "epaxos-write"]), "{ids:?}");
 }
 
@@ -241,8 +241,11 @@ fn weak_levels_attribute_slow_and_failed_writes_to_raft() {
         let report = run(&format!("{link}&ev=ic3-1@2,ic3-1@3.2")).report();
         let (write, available) = (metric(&report, "write"), verdict(&report, "available"));
         assert_eq!(write.text(), "295.0", "{level}");
-        assert_eq!(available.standing, VerdictStatus::Violated, "{level}");
-        assert_eq!([write.note.contains("Raft"), available.why.contains("Raft")], [is_weak; 2]);
+        assert_eq!(available.status, VerdictStatus::Violated, "{level}");
+        assert_eq!(
+            [write.note.contains("Raft"), available.explanation.contains("Raft")],
+            [is_weak; 2]
+        );
     }
 }
 
@@ -294,7 +297,7 @@ fn a_level_has_no_latency_if_most_of_its_reads_fail() {
     assert_eq!(short.headline.title, "Too few data");
     let report = crate::helpers::run("latency?loss=50%&len=60s").report();
     assert!(report.headline.sentence.contains("no median latency"), "{:?}", report.headline);
-    assert!(report.readout.iter().any(|metric| metric.id == "read" && metric.amount.is_none()));
+    assert!(report.metrics.iter().any(|metric| metric.id == "read" && metric.amount.is_none()));
 }
 
 #[test]
@@ -310,7 +313,7 @@ fn the_sampled_read_takes_its_round_trips_at_every_latency() {
     for scale in [25, 100, 200] {
         let link = format!("latency?scale={scale}");
         let report = crate::helpers::run(&link).report();
-        let mut metrics = report.readout.iter().filter(|metric| metric.id == "read-form");
+        let mut metrics = report.metrics.iter().filter(|metric| metric.id == "read-form");
         let expected = metrics.find_map(|metric| metric.amount).expect("a closed form").get();
         let sampled = crate::slider_helpers::means(&link)[0];
         assert!((0.9..1.2).contains(&(sampled / expected)), "{scale}: {sampled} and {expected}");

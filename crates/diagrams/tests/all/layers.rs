@@ -24,12 +24,12 @@ impl Page {
     }
 
     fn metric(&self, id: &str) -> f64 {
-        let metric = self.0.report().readout.into_iter().find(|it| it.id == id);
+        let metric = self.0.report().metrics.into_iter().find(|it| it.id == id);
         metric.and_then(|it| it.amount).expect(id).get()
     }
 
     fn status(&self, id: &str) -> VerdictStatus {
-        self.0.report().verdicts.iter().find(|it| it.id == id).expect(id).standing
+        self.0.report().verdicts.iter().find(|it| it.id == id).expect(id).status
     }
 
     fn tap(&mut self, target: &str) {
@@ -152,7 +152,7 @@ fn a_check_waits_until_the_run_has_tested_it() {
         for (at, waiting) in [(page.0.end(), false), (Time::s(1), true)] {
             page.0.seek(at);
             let verdict = page.0.report().verdicts.into_iter().find(|it| it.id == id).expect(id);
-            assert_eq!((verdict.standing, verdict.waiting), (Holds, waiting), "{query} at {at:?}");
+            assert_eq!((verdict.status, verdict.waiting), (Holds, waiting), "{query} at {at:?}");
         }
     }
 }

@@ -10,7 +10,7 @@ fn commit(query: &str) -> Box<dyn Figure> {
 
 fn termination(figure: &dyn Figure) -> VerdictStatus {
     let verdicts = figure.report().verdicts;
-    verdicts.iter().find(|it| it.id == "termination").expect("the verdict").standing
+    verdicts.iter().find(|it| it.id == "termination").expect("the verdict").status
 }
 
 /// Returns the state of each process, from the picture's text alternative.

@@ -29,7 +29,7 @@ fn open(link: &str) -> Box<dyn Figure> {
 }
 
 fn status(figure: &dyn Figure, id: &str) -> VerdictStatus {
-    figure.report().verdicts.iter().find(|it| it.id == id).expect(id).standing
+    figure.report().verdicts.iter().find(|it| it.id == id).expect(id).status
 }
 
 /// Returns the link of every combination of assumptions, with the faults that it allows.
@@ -112,7 +112,7 @@ fn the_map_finds_agreement_where_a_protocol_reaches_it() {
         ("det=off&loss=off&lie=on", "common coin"),
     ] {
         let verdict = open(&format!("layers?{query}")).report().verdicts.remove(0);
-        assert!(verdict.standing == Holds && verdict.why.contains(protocol), "{verdict:?}");
+        assert!(verdict.status == Holds && verdict.explanation.contains(protocol), "{verdict:?}");
     }
 }
 

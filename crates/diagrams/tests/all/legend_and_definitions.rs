@@ -79,7 +79,7 @@ fn check_legend(id: &str) {
             figure.seek(at);
             for scene in draw_views(figure.as_mut()) {
                 drawn.extend(
-                    scene.hits.iter().map(|hit| hit.sign).filter(|symbol| !symbol.is_empty()),
+                    scene.hits.iter().map(|hit| hit.symbol).filter(|symbol| !symbol.is_empty()),
                 );
                 for (position, shape) in visible_marks(&scene) {
                     let name = format!("{}, {at} s: {shape:?} at {position:?}", example.id);
@@ -91,7 +91,7 @@ fn check_legend(id: &str) {
     assert_eq!(drawn.difference(&known).collect::<Vec<_>>(), [&""; 0], "not in the legend");
     for symbol in entry.legend {
         let mut scene = Scene::default();
-        scene.clear(figure::SAMPLE.0, figure::SAMPLE.1);
+        scene.clear(figure::LEGEND_SAMPLE_SIZE.0, figure::LEGEND_SAMPLE_SIZE.1);
         (symbol.draw)(&mut scene);
         assert_eq!(scene.validate(), Ok(()), "{}", symbol.id);
         assert!(!scene.items.is_empty() && !symbol.name.is_empty(), "{}", symbol.id);
@@ -106,7 +106,7 @@ fn check_definitions(id: &str) {
         let mut figure = computed(entry, example.query());
         figure.seek(figure.end());
         let report = figure.report();
-        let ids = report.readout.iter().map(|metric| metric.id);
+        let ids = report.metrics.iter().map(|metric| metric.id);
         for id in ids.chain(report.verdicts.iter().map(|verdict| verdict.id)) {
             assert!(defined.contains_key(id), "{}: {id} is not defined", entry.id);
         }

@@ -150,11 +150,11 @@ fn circuit_breakers_stay_open_as_long_as_their_libraries_specify() {
             .find(|example| example.id == id)
             .expect(id);
         let mut log = run(&format!("modes?{}", example.query())).take_log_lines();
-        log.retain(|line| line.words.starts_with("service 1 in front of C"));
+        log.retain(|line| line.text.starts_with("service 1 in front of C"));
         let [opens, half_opens, closes] = &log[..] else { panic!("{id}: {log:?}") };
         assert_eq!(half_opens.at - opens.at, Time::s(open_seconds));
         assert!(
-            closes.words.ends_with("resumes its calls")
+            closes.text.ends_with("resumes its calls")
                 && closes.at
                     < example.opening_and_steps().iter().map(|step| step.at).min().expect("a step"),
             "{log:?}"

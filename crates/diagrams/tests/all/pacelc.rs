@@ -28,14 +28,14 @@ fn classified(query: &str) -> Box<dyn Figure> {
 
 fn assert_class(query: &str, class: &str) {
     let found = class_verdict(classified(query).as_ref());
-    assert_eq!(found.label, format!("behaved as {class}"), "{query}: {}", found.why);
+    assert_eq!(found.label, format!("behaved as {class}"), "{query}: {}", found.explanation);
     assert!(!found.waiting, "{query}");
 }
 
 fn cost(query: &str) -> Metric {
     classified(query)
         .report()
-        .readout
+        .metrics
         .into_iter()
         .find(|metric| metric.id == "cost")
         .expect("a cost")
@@ -186,7 +186,7 @@ fn the_cluster_view_marks_the_in_sync_set() {
         let mut scene = Scene::default();
         figure.seek(Time::s(seconds));
         figure.draw(Frame { width: 902.0, height: 460.0, view, zoom: 1.0 }, &mut scene);
-        let marks = scene.hits.iter().filter(|hit| hit.sign == "in-sync").count();
+        let marks = scene.hits.iter().filter(|hit| hit.symbol == "in-sync").count();
         assert_eq!(marks, members + 1, "one ring for each member and the caption, at {seconds} s");
     }
 }

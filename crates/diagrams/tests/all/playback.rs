@@ -108,7 +108,7 @@ fn a_deposed_leader_is_narrated_and_logged_with_its_cause() {
     let mut figure = run("cap?mode=cp&n=3&seed=1&part=none&pace=manual&jitter=0%&ev=pC@0.7,h@1.5");
     let cause = "A steps down, because C has a higher term";
     assert!(texts(figure.as_ref()).contains(&format!("{cause}.")));
-    assert!(figure.take_log_lines().iter().any(|line| line.words.starts_with(cause)));
+    assert!(figure.take_log_lines().iter().any(|line| line.text.starts_with(cause)));
 }
 
 #[test]

@@ -72,7 +72,7 @@ impl Session {
         let items: Vec<_> = targets.iter().flat_map(|target| self.figure.menu(target)).collect();
         let Some(item) = self.pick(&items) else { return };
         // A change of view is not part of the link.
-        if !matches!(item.action, Action::Look(_)) {
+        if !matches!(item.action, Action::ChangeView(_)) {
             self.log.push(format!("at {} s: {:?}", self.figure.now(), item.action));
             drop(self.figure.apply_action(&item.action));
         }
@@ -157,7 +157,7 @@ fn final_state(figure: &mut dyn Figure) -> Vec<String> {
     let mut lines = vec![figure.link(false).to_string(), figure.hash().to_string()];
     lines.extend(report.verdicts.iter().map(|verdict| format!("{verdict:?}")));
     // `escapes` is counted over a reader's visit, not over one run.
-    let metrics = report.readout.iter().filter(|metric| metric.id != "escapes");
+    let metrics = report.metrics.iter().filter(|metric| metric.id != "escapes");
     lines.extend(metrics.map(|metric| format!("{}: {}", metric.id, metric.text())));
     lines.extend(figure.text_alternative().rows.iter().map(|row| row.join(" ")));
     lines

@@ -39,15 +39,15 @@ fn verdict(figure: &dyn Figure, id: &str) -> Verdict {
 }
 
 fn has_tick(verdict: &Verdict) -> bool {
-    verdict.standing == VerdictStatus::Holds && !verdict.waiting
+    verdict.status == VerdictStatus::Holds && !verdict.waiting
 }
 
 /// Asserts that the verdict `id` holds but is waiting, and returns its explanation.
 #[track_caller]
 fn assert_waiting(figure: &dyn Figure, id: &str) -> String {
     let found = verdict(figure, id);
-    assert!(found.waiting && found.standing == VerdictStatus::Holds, "{found:?}");
-    found.why
+    assert!(found.waiting && found.status == VerdictStatus::Holds, "{found:?}");
+    found.explanation
 }
 
 #[track_caller]
@@ -131,7 +131,7 @@ fn availability_waits_while_a_request_is_overdue() {
     assert_ticked(run_at(link, 450).as_ref(), "available");
     let why = assert_waiting(run_at(link, 700).as_ref(), "available");
     assert!(why.starts_with("c1's write x=4 has been open since 0.400 s"), "{why}");
-    assert_eq!(verdict(run(link).as_ref(), "available").standing, VerdictStatus::Violated);
+    assert_eq!(verdict(run(link).as_ref(), "available").status, VerdictStatus::Violated);
     // A crashed replica owes no answer.
     assert_ticked(run_at(&link.replace("pA", "xA"), 700).as_ref(), "available");
 }
@@ -205,7 +205,7 @@ fn guarantees_name_the_weakest_part_and_wait_for_a_read() {
 
 #[test]
 fn pictures_draw_no_tick_for_an_untested_check() {
-    let promise = |hit: &scene::Hit| hit.sign == "promise";
+    let promise = |hit: &scene::Hit| hit.symbol == "promise";
     assert_eq!(drawn_ticks(run_at("modes?part=none", 0).as_mut(), promise), 0);
     // Without a partition, only the target mode serves requests.
     assert_eq!(drawn_ticks(run("modes?part=none").as_mut(), promise), 1);
@@ -224,7 +224,7 @@ fn an_example_quorum_is_not_labelled_as_an_operation() {
         let mut scene = Scene::default();
         let frame = Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 };
         run_at(&link, ms).draw(frame, &mut scene);
-        scene.hits.into_iter().find(|hit| hit.sign == "write-quorum").expect("a quorum").label
+        scene.hits.into_iter().find(|hit| hit.symbol == "write-quorum").expect("a quorum").label
     };
     assert_eq!(label(10), "A possible write quorum: W = 2 replicas");
     assert_eq!(label(450), "Write quorum: W = 2 replicas stored x = 1");

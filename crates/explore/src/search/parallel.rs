@@ -41,7 +41,7 @@ struct Chunk {
 impl<M: SharedModel> Search<M> {
     /// Does the same as [`Search::work`] on several threads.
     pub fn work_on(&mut self, mut states: u32, threads: Threads<'_>) -> Progress {
-        if self.found.limits.keep {
+        if self.found.limits.keep_states {
             return self.work(states);
         }
         let mut batches: [Batch; 3] = Default::default();

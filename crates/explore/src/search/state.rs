@@ -79,7 +79,7 @@ impl SearchState {
             Err(slot) => slot,
         };
         candidates.new_indices.push(at);
-        if self.limits.keep {
+        if self.limits.keep_states {
             debug_assert_eq!(self.kept.len(), self.graph.states() as usize, "all are kept");
             self.kept.push(words, Actor::ENVIRONMENT);
         } else {
@@ -90,7 +90,8 @@ impl SearchState {
 
     /// Returns the state number of a configuration, or else a free slot for it.
     pub fn find(&self, words: &[u32], hash: u64) -> Result<u32, usize> {
-        self.graph.find(hash, |at| !self.limits.keep || self.kept.state(at as usize) == words)
+        self.graph
+            .find(hash, |at| !self.limits.keep_states || self.kept.state(at as usize) == words)
     }
 
     pub fn is_over_budget(&self) -> bool {

@@ -13,7 +13,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
         let nodes = (0..self.nodes as u8).map(NodeId);
         let initial_result = |node| {
             let result = Some(self.result(start, node)?);
-            Some(Event { node, what: EventKind::Result, result })
+            Some(Event { node, kind: EventKind::Result, result })
         };
         let mut events: Vec<Event> = nodes.filter_map(initial_result).collect();
         let mut words = start.to_vec();
@@ -42,9 +42,9 @@ impl<M: Machine, V: View<M>> System<M, V> {
         let index = self.message_index(words, raw);
         let message_info = |from, msg| {
             let sent = index.and_then(|at| sent.get(at)).copied().unwrap_or_default();
-            MessageInfo { from, sent, says: self.view().describe_message(&msg) }
+            MessageInfo { from, sent, payload: self.view().describe_message(&msg) }
         };
-        let (node, what) = match resolved {
+        let (node, kind) = match resolved {
             Action::Deliver { from, to, msg, outcome } => {
                 let drawn = (outcome > 0 || has_more_outcomes).then_some(outcome);
                 (to, EventKind::Arrival(message_info(from, msg), drawn))
@@ -58,7 +58,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
             Action::Absent(node) => (node, EventKind::Absence),
             Action::Recover { node, .. } => (node, EventKind::Recovery),
         };
-        Event { node, what, result: None }
+        Event { node, kind, result: None }
     }
 
     /// Describes the result that a process has reached in a configuration, if any.
@@ -93,7 +93,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
         let old_indices = next[1 + self.nodes..].iter().map(|&message| {
             // Compaction may have swapped payloads, so a message can also be matched by its sender
             // and receiver. This excludes messages from the acting process, which may be new.
-            let is_from_actor = by.mover() == Some(endpoints(message).0.0);
+            let is_from_actor = by.acting_process() == Some(endpoints(message).0.0);
             let same = |at: &usize| before[*at] == message;
             let has_same_endpoints =
                 |at: &usize| !is_from_actor && endpoints(before[*at]) == endpoints(message);

@@ -173,7 +173,7 @@ fn trace_records_when_each_message_was_sent() {
     let observed: Vec<_> =
         events.iter().map(|event| event.describe(|node| node.to_string())).collect();
     assert_eq!(observed, wanted);
-    let sent = events.iter().filter_map(|event| match &event.what {
+    let sent = events.iter().filter_map(|event| match &event.kind {
         EventKind::Arrival(message, _) => Some(message.sent),
         _ => None,
     });

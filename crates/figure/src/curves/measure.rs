@@ -140,7 +140,7 @@ impl Estimate {
     #[must_use]
     pub fn of(unit: Unit, values: &[Option<f64>]) -> Option<Self> {
         let summary = Summary::of(values);
-        let statistics = summary.of.filter(|_| summary.n >= summary.skipped)?;
+        let statistics = summary.statistics.filter(|_| summary.n >= summary.skipped)?;
         let mean = statistics.mean;
         if unit == Unit::PercentOfRuns {
             let count = values.iter().flatten().filter(|value| **value > 0.0).count();

@@ -110,7 +110,7 @@ impl Curves {
         };
         TextAlternative {
             caption: self.gist(curve),
-            head: [curve.spec.label].into_iter().chain(labels).map(str::to_owned).collect(),
+            header: [curve.spec.label].into_iter().chain(labels).map(str::to_owned).collect(),
             rows: self.known_points(curve).into_iter().map(row).collect(),
         }
     }

@@ -1,6 +1,6 @@
 //! The legend and the link below a picture for print.
 
-use crate::{LegendSymbol, SAMPLE};
+use crate::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{
     Address, Hit, Item, Path, Point, Rect, Scene, Segment, Shape, Style, TextStyle, Token,
@@ -45,7 +45,7 @@ fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
     scene.line(Point::new(MARGIN, y), Point::new(MARGIN + width, y), rule);
     y += 6.0;
     let columns = (width / COLUMN_WIDTH_MIN).floor().max(1.0);
-    let (column_width, indent) = (width / columns, SAMPLE.0 + 6.0);
+    let (column_width, indent) = (width / columns, LEGEND_SAMPLE_SIZE.0 + 6.0);
     for row in drawn.chunks(columns as usize) {
         let mut lines = 1;
         for (column, symbol) in row.iter().enumerate() {
@@ -54,7 +54,8 @@ fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
             let name = wrap(symbol.name, LEGEND_TEXT.font, column_width - indent - MARGIN);
             lines = lines.max(name.len());
             for (line, text) in name.into_iter().enumerate() {
-                let at = corner.offset(indent, SAMPLE.1 / 2.0 + line as f32 * LINE_HEIGHT);
+                let at =
+                    corner.offset(indent, LEGEND_SAMPLE_SIZE.1 / 2.0 + line as f32 * LINE_HEIGHT);
                 scene.text_middle(at, text, LEGEND_TEXT);
             }
         }
@@ -65,7 +66,7 @@ fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
 
 fn sample(symbol: &LegendSymbol) -> Scene {
     let mut sample = Scene::default();
-    sample.clear(SAMPLE.0, SAMPLE.1);
+    sample.clear(LEGEND_SAMPLE_SIZE.0, LEGEND_SAMPLE_SIZE.1);
     (symbol.draw)(&mut sample);
     sample
 }
@@ -74,7 +75,7 @@ fn sample(symbol: &LegendSymbol) -> Scene {
 /// symbol's sample. Another view may draw the same object differently from the sample.
 fn is_drawn(symbol: &LegendSymbol, scene: &Scene) -> bool {
     let is_present = |part| scene.items.iter().filter_map(appearance).any(|it| it == part);
-    scene.hits.iter().any(|hit| hit.sign == symbol.id)
+    scene.hits.iter().any(|hit| hit.symbol == symbol.id)
         && sample(symbol).items.iter().filter_map(appearance).all(is_present)
 }
 

@@ -56,7 +56,7 @@ impl Sampled {
 fn outcome<D: Diagram>(run: &CompletedRun<'_, D>, now: Time) -> Outcome {
     let at = RunAt { now, ..run.at_end() };
     let verdicts = run.diagram.verdicts(at).into_iter();
-    let violated = verdicts.filter(|it| it.standing == VerdictStatus::Violated).map(|it| it.id);
+    let violated = verdicts.filter(|it| it.status == VerdictStatus::Violated).map(|it| it.id);
     (run.diagram.request_results(at), violated.collect())
 }
 

@@ -175,7 +175,7 @@ impl<D: Diagram> LiveFigure<D> {
         let (result, verdicts) = result_at(end);
         let violation = verdicts
             .iter()
-            .find(|it| Some(it.id) == result.verdict && it.standing == VerdictStatus::Violated);
+            .find(|it| Some(it.id) == result.verdict && it.status == VerdictStatus::Violated);
         let Some(since) = violation.and_then(|verdict| verdict.since) else { return end };
         let hundredth = Time::us(end.as_us() / 100);
         let early = end.min(since + hundredth * 2);

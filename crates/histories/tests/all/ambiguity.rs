@@ -19,7 +19,7 @@ fn check(model: &str, init: Option<&str>, ops: &[[&str; 3]]) -> Result<CheckResu
 }
 
 fn status(model: &str, ops: &[[&str; 3]]) -> Status {
-    check(model, None, ops).unwrap().standing
+    check(model, None, ops).unwrap().status
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn nil_is_an_unknown_result_only_for_registers() {
         assert!(check(model, Some("0"), &[op, read]).unwrap_err().contains("found nil"));
     }
     let result = check("auto", Some("0"), &[["write", "1", "1"], read]);
-    assert_eq!(result.unwrap().standing, Status::Holds);
+    assert_eq!(result.unwrap().status, Status::Holds);
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn a_numeric_key_is_called_a_key() {
     for (key, name) in [("1", "read key 1 before"), (":x", "read x before")] {
         let (append, read) = (format!("[[:append {key} 1]]"), format!("[[:r {key} nil]]"));
         let result = check("auto", None, &[["txn", &append, &append], ["txn", &read, &read]]);
-        assert!(result.unwrap().why.contains(name));
+        assert!(result.unwrap().explanation.contains(name));
     }
 }
 

@@ -19,7 +19,7 @@ fn checked_at(isolation: IsolationLevel, text: &str) -> String {
     while history.advance(1_000) == Progress::Working {}
     let result = history.result();
     let (limit, notes) = (result.limit().unwrap_or_default(), result.notes().join(" "));
-    format!("{}; {limit}; {}; {notes}", result.label(), result.judged.why)
+    format!("{}; {limit}; {}; {notes}", result.label(), result.report.explanation)
 }
 
 fn checked(text: &str) -> String {

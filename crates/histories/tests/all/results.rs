@@ -88,7 +88,7 @@ fn a_long_contradiction_starts_with_the_operation_that_caused_it() {
     let text = format!("1 :invoke :append \"y\"\n{}1 :ok :append \"y\"", sequence(&operations));
     let options = CheckOptions::new(ModelName::Auto);
     let mut history = read_with(&text, &options).unwrap();
-    while history.result().judged.witness.is_empty() {
+    while history.result().report.witness.is_empty() {
         history.advance(1);
     }
     let heading = history.result().heading().unwrap();
@@ -167,9 +167,9 @@ fn the_verdict_precedes_a_witness_that_is_short_although_values_repeat() {
         assert!(history.steps() < known_at + 300_000);
     }
     let result = history.result();
-    let witness: Vec<_> = result.judged.witness.iter().map(|op| (&*op.text, op.line)).collect();
+    let witness: Vec<_> = result.report.witness.iter().map(|op| (&*op.text, op.line)).collect();
     assert_eq!(witness, [("write 1", 1203), ("read 0", 1205)]);
-    assert!(result.judged.minimal && result.judged.turned_line == Some(1206));
+    assert!(result.report.minimal && result.report.violation_line == Some(1206));
     assert_eq!(result.states(), ["1"]);
 }
 
@@ -178,7 +178,7 @@ fn a_witness_that_begins_with_a_read_shows_the_value_of_that_read() {
     let writes = ["write 1", "write 2"].repeat(20);
     let history = checked(&sequence(&[&writes[..], &["read 2", "read 1"]].concat()), None);
     let result = history.result();
-    let witness: Vec<_> = result.judged.witness.iter().map(|op| &*op.text).collect();
+    let witness: Vec<_> = result.report.witness.iter().map(|op| &*op.text).collect();
     assert_eq!(witness, ["read 2", "read 1"]);
     assert_eq!(result.states(), ["2"]);
 }

@@ -27,8 +27,7 @@ const HEIGHT_MAX: f32 = 380.0;
 pub struct PlotOptions<'a> {
     /// The id of a metric, a verdict or one of the diagram's charts. A metric is plotted as its
     /// mean, and a verdict as the share of runs in which it holds.
-    // RENAME of quantity
-    pub of: &'a str,
+    pub quantity: &'a str,
     /// The width in CSS pixels. A heat map with many columns becomes wider.
     pub width: f32,
 }
@@ -40,10 +39,10 @@ pub struct PlotOptions<'a> {
 pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: PlotOptions<'_>) -> Result<Scene, Error> {
     let (link, _) = Link::parse(&plan.link);
     let entry = open::entry(&link.diagram)?;
-    let chart = entry.charts.iter().find(|chart| chart.id == plot.of);
+    let chart = entry.charts.iter().find(|chart| chart.id == plot.quantity);
     let curves = match chart {
         Some(chart) => Line::of_chart(plan, chart)?,
-        None => vec![Line::single(Quantity::of(plan, plot.of)?)],
+        None => vec![Line::single(Quantity::of(plan, plot.quantity)?)],
     };
     let mut varied = plan.vary.iter().filter_map(|(key, values)| {
         let spec = entry.specs.iter().find(|spec| spec.id == key)?;
@@ -95,14 +94,14 @@ impl<'a> Line<'a> {
     /// own closed form, the two share a colour. Otherwise the closed forms are grey.
     fn of_chart(plan: &'a Plan, chart: &'static Chart) -> Result<Vec<Self>, Error> {
         let [measured, closed] = [false, true].map(|closed| {
-            let curves = chart.curves.iter().filter(move |curve| curve.closed == closed);
+            let curves = chart.curves.iter().filter(move |curve| curve.is_closed_form == closed);
             curves
-                .filter_map(|curve| Some((curve, Quantity::of(plan, curve.of).ok()?)))
+                .filter_map(|curve| Some((curve, Quantity::of(plan, curve.metric).ok()?)))
                 .collect::<Vec<_>>()
         });
         if measured.is_empty() {
-            let there = plan.columns().into_iter().map(|column| column.id.clone()).collect();
-            return Err(Error::NoReadout { id: chart.id.to_owned(), there });
+            let available = plan.columns().into_iter().map(|column| column.id.clone()).collect();
+            return Err(Error::UnknownMetric { id: chart.id.to_owned(), available });
         }
         let is_paired = closed.len() == measured.len();
         let markers = MARKERS.into_iter().cycle();
@@ -283,7 +282,8 @@ mod tests {
             let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
             for Column { id, .. } in plan.columns().into_iter().chain(plan.verdicts()) {
                 for width in [300.0, 900.0] {
-                    let scene = plot(&plan, &rows, PlotOptions { of: id, width }).expect("a plot");
+                    let scene =
+                        plot(&plan, &rows, PlotOptions { quantity: id, width }).expect("a plot");
                     assert_eq!(scene.validate(), Ok(()), "{vary:?} {id} {width}");
                     let is_point = |hit: &&Hit| !hit.target.as_str().starts_with("key:");
                     let points: Vec<_> = scene.hits.iter().filter(is_point).collect();
@@ -300,7 +300,8 @@ mod tests {
         let options =
             ResultOptions { worst: Some(WorstCriterion::parse("p99")), ..ResultOptions::default() };
         let rows = options.rows(&plan, &outcomes).expect("rows");
-        let scene = plot(&plan, &rows, PlotOptions { of: "p99", width: 600.0 }).expect("a plot");
+        let scene =
+            plot(&plan, &rows, PlotOptions { quantity: "p99", width: 600.0 }).expect("a plot");
         let worst = rows[0].worst.as_ref().expect("a worst run");
         let hit = scene.hits.iter().find(|hit| hit.target.as_str() == worst.link).expect("a point");
         assert!(
@@ -309,21 +310,21 @@ mod tests {
             hit.label
         );
         assert!(
-            hit.label.ends_with(&format!("; opens the worst run, {}", worst.what)),
+            hit.label.ends_with(&format!("; opens the worst run, {}", worst.description)),
             "{}",
             hit.label
         );
     }
 
     /// Returns the names in the legend of a plot.
-    fn keys(seeds: u64, vary: &str, of: &str) -> Vec<String> {
+    fn keys(seeds: u64, vary: &str, quantity: &str) -> Vec<String> {
         let (plan, outcomes) = run_sweep_with_seeds(seeds, "hol?n=10", &[vary]);
         let options = ResultOptions {
             worst: Some(WorstCriterion::parse("tcp-done")),
             ..ResultOptions::default()
         };
         let rows = options.rows(&plan, &outcomes).expect("rows");
-        let scene = plot(&plan, &rows, PlotOptions { of, width: 600.0 }).expect("a plot");
+        let scene = plot(&plan, &rows, PlotOptions { quantity, width: 600.0 }).expect("a plot");
         assert_eq!(scene.validate(), Ok(()));
         let keys = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("key:"));
         keys.map(|hit| hit.label.split(':').next().unwrap_or_default().to_owned()).collect()
@@ -344,8 +345,8 @@ mod tests {
     fn a_verdict_is_plotted_with_the_label_of_its_property() {
         let (plan, outcomes) = run_sweep("hol?n=10", &["loss=1%,4%"]);
         let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
-        let scene =
-            plot(&plan, &rows, PlotOptions { of: "tcp-order", width: 600.0 }).expect("a plot");
+        let scene = plot(&plan, &rows, PlotOptions { quantity: "tcp-order", width: 600.0 })
+            .expect("a plot");
         let prefix = "message loss 1 %: TCP delivers each frame once, in order 100 % of runs, ";
         assert!(scene.hits[0].label.starts_with(prefix), "{}", scene.hits[0].label);
     }
@@ -362,7 +363,7 @@ mod tests {
                 let (figure, _) = open::link(&format!("{}?{query}", entry.id)).expect("a link");
                 let others = figure.report().verdicts.into_iter().filter(|verdict| {
                     let claimed = entry.claims.iter().any(|(id, _)| *id == verdict.id);
-                    !claimed && verdict.standing != VerdictStatus::Holds
+                    !claimed && verdict.status != VerdictStatus::Holds
                 });
                 unlabelled.extend(others.map(|verdict| (entry.id, verdict.id, verdict.label)));
             }
@@ -374,19 +375,19 @@ mod tests {
     fn plotting_needs_a_known_quantity_and_a_varied_parameter() {
         let (plan, outcomes) = run_sweep("cap?len=500ms", &["n=3,5"]);
         let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
-        let error = plot(&plan, &rows, PlotOptions { of: "speed", width: 600.0 })
+        let error = plot(&plan, &rows, PlotOptions { quantity: "speed", width: 600.0 })
             .expect_err("an unknown metric");
         assert_eq!(error.to_string(), "these runs have no verdict or metric \"speed\"");
         let (plan, outcomes) = run_sweep("cap?len=500ms", &[]);
         let rows = ResultOptions::default().rows(&plan, &outcomes).expect("rows");
-        let error = plot(&plan, &rows, PlotOptions { of: "p99", width: 600.0 })
+        let error = plot(&plan, &rows, PlotOptions { quantity: "p99", width: 600.0 })
             .expect_err("no varied parameter");
         assert_eq!(error, Error::PlotDimensions(0));
     }
 
     #[test]
     fn a_diagrams_chart_shows_closed_forms_and_measurements() {
-        for (link, of, closed) in [
+        for (link, quantity, closed) in [
             ("hol?n=20", "done", 1),
             ("hol?n=20", "stalled", 2),
             ("hol?n=20&mode=window", "goodput", 1),
@@ -399,13 +400,13 @@ mod tests {
             };
             let rows = options.rows(&plan, &outcomes).expect("rows");
             for width in [300.0, 900.0] {
-                let scene = plot(&plan, &rows, PlotOptions { of, width }).expect("a plot");
-                assert_eq!(scene.validate(), Ok(()), "{link} {of} {width}");
+                let scene = plot(&plan, &rows, PlotOptions { quantity, width }).expect("a plot");
+                assert_eq!(scene.validate(), Ok(()), "{link} {quantity} {width}");
                 let keys = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("key:"));
-                assert_eq!(keys.count(), 2 + closed, "{link} {of}");
+                assert_eq!(keys.count(), 2 + closed, "{link} {quantity}");
                 let points =
                     scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("hol?"));
-                assert_eq!(points.count(), 2 * 2, "{link} {of}");
+                assert_eq!(points.count(), 2 * 2, "{link} {quantity}");
             }
         }
     }
@@ -416,7 +417,7 @@ mod tests {
             for chart in entry.charts {
                 let (key, values) = chart.over;
                 let spec = entry.specs.iter().find(|spec| spec.id == key).expect(key);
-                assert!(!chart.curves[0].closed, "{}: the first is measured", chart.id);
+                assert!(!chart.curves[0].is_closed_form, "{}: the first is measured", chart.id);
                 for value in values.split(", ") {
                     assert_eq!(spec.parse(value, spec.default).1, None, "{} {value}", chart.id);
                 }
@@ -424,13 +425,18 @@ mod tests {
                     let (figure, _) = open::link(link).expect("a link");
                     let report = figure.report();
                     assert!(report.verdicts.iter().all(|verdict| verdict.id != chart.id));
-                    report.readout.into_iter().map(|metric| metric.id).collect::<Vec<_>>()
+                    report.metrics.into_iter().map(|metric| metric.id).collect::<Vec<_>>()
                 };
                 let links = lessons::of(entry.id).examples.iter().map(lessons::Example::query);
                 let links = links.chain([""]).map(|query| format!("{}?{query}", entry.id));
                 let metric_ids: Vec<_> = links.flat_map(|link| metrics(&link)).collect();
                 for curve in chart.curves {
-                    assert!(metric_ids.contains(&curve.of), "{} has no {}", entry.id, curve.of);
+                    assert!(
+                        metric_ids.contains(&curve.metric),
+                        "{} has no {}",
+                        entry.id,
+                        curve.metric
+                    );
                 }
                 assert!(!metric_ids.contains(&chart.id), "{} is also a metric", chart.id);
             }

@@ -44,8 +44,7 @@ pub struct Plan {
     /// Every combination of those values. The last parameter varies fastest.
     pub settings: Vec<Setting>,
     /// The warnings from opening the settings' links.
-    // RENAME issues warnings
-    pub issues: Vec<Warning>,
+    pub warnings: Vec<Warning>,
 }
 
 /// One combination of parameter values, which gives one row of the result.
@@ -56,8 +55,7 @@ pub struct Setting {
     /// The link, without a seed.
     pub link: String,
     /// The metrics.
-    // RENAME readout metrics
-    pub readout: Vec<Column>,
+    pub metrics: Vec<Column>,
     /// The verdicts. Each is measured as the share of runs in which it holds.
     pub verdicts: Vec<Column>,
 }
@@ -106,7 +104,7 @@ impl Plan {
             charts: self.charts().into_iter().map(ChartSummary::of).collect(),
             readout: self.columns(),
             verdicts: self.verdicts(),
-            issues: self.issues.iter().map(|warning| &*warning.message).collect(),
+            issues: self.warnings.iter().map(|warning| &*warning.message).collect(),
         }
     }
 
@@ -120,7 +118,7 @@ impl Plan {
         for (key, values) in &request.vary {
             let (spec, values) = parse_values(figure, key, values)?;
             if vary.iter().any(|(other, _)| other == spec.id) {
-                return Err(Error::Twice(spec.id));
+                return Err(Error::DuplicateParameter(spec.id));
             }
             vary.push((spec.id.to_owned(), values));
         }
@@ -132,14 +130,14 @@ impl Plan {
             seeds: request.seeds,
             vary,
             settings: Vec::new(),
-            issues: Vec::new(),
+            warnings: Vec::new(),
         };
         plan.check(request.runs_max)?;
         for values in plan.grid() {
             let setting = plan.setting(&link, values)?;
             plan.settings.push(setting);
         }
-        if plan.settings.iter().all(|setting| setting.readout.is_empty()) {
+        if plan.settings.iter().all(|setting| setting.metrics.is_empty()) {
             return Err(Error::NoMetrics(link.diagram));
         }
         Ok(plan)
@@ -154,10 +152,11 @@ impl Plan {
         let columns = self.columns();
         let with_metrics = |chart: &'static Chart| {
             let find = |id| columns.iter().copied().find(|column| column.id == id);
-            let metrics: Vec<_> = chart.curves.iter().filter_map(|curve| find(curve.of)).collect();
+            let metrics: Vec<_> =
+                chart.curves.iter().filter_map(|curve| find(curve.metric)).collect();
             metrics
                 .first()
-                .is_some_and(|first| first.id == chart.curves[0].of)
+                .is_some_and(|first| first.id == chart.curves[0].metric)
                 .then_some((chart, metrics))
         };
         charts.iter().filter_map(with_metrics).collect()
@@ -195,9 +194,9 @@ impl Plan {
             link.pairs.push((key.clone(), value.clone()));
         }
         let (figure, warnings) = open::link(&link.to_string())?;
-        self.issues.extend(warnings);
+        self.warnings.extend(warnings);
         let (report, claims) = (figure.report(), figure.entry().claims);
-        let main_run_metrics = report.readout.into_iter().filter(|metric| !metric.beside);
+        let main_run_metrics = report.metrics.into_iter().filter(|metric| !metric.is_auxiliary);
         let metrics = main_run_metrics.map(|metric| Column {
             id: metric.id.to_owned(),
             label: metric.label.to_owned(),
@@ -214,7 +213,7 @@ impl Plan {
         Ok(Setting {
             values,
             link: link.to_string(),
-            readout: metrics.collect(),
+            metrics: metrics.collect(),
             verdicts: verdicts.collect(),
         })
     }
@@ -232,7 +231,7 @@ impl Plan {
     /// Returns the indices of a shard's runs. Consecutive runs go to different shards, so that all
     /// shards take about the same time.
     pub fn shard_runs(&self, shard: Shard) -> Vec<usize> {
-        (shard.index..self.run_count()).step_by(shard.of).collect()
+        (shard.index..self.run_count()).step_by(shard.count).collect()
     }
 
     /// Returns the index of the run at `position` of the execution order. That order covers
@@ -245,7 +244,7 @@ impl Plan {
 
     /// Returns the distinct metrics of all settings. If an id has several units, the first is used.
     pub fn columns(&self) -> Vec<&Column> {
-        distinct_by_id(self.settings.iter().flat_map(|setting| &setting.readout))
+        distinct_by_id(self.settings.iter().flat_map(|setting| &setting.metrics))
     }
 
     /// Returns the distinct verdicts of all settings.

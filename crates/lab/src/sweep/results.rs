@@ -12,8 +12,7 @@ use serde::{Serialize, Serializer};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResultOptions {
     /// The ids of the metrics to include, or `None` for all.
-    // RENAME readout metrics
-    pub readout: Option<Vec<String>>,
+    pub metrics: Option<Vec<String>>,
     /// The criterion for the worst run. The default is the setting's first verdict.
     pub worst: Option<WorstCriterion>,
 }
@@ -31,8 +30,7 @@ pub struct Row<'a> {
     /// The number of runs.
     pub n: usize,
     /// The statistics of each metric.
-    // RENAME readout metrics
-    pub readout: Vec<(&'a Column, Summary)>,
+    pub metrics: Vec<(&'a Column, Summary)>,
     /// For each verdict, the number of runs with each status of [`STATUSES`].
     pub verdicts: Vec<(&'a Column, [usize; 3])>,
     /// The worst run, if anything was measured.
@@ -47,22 +45,22 @@ impl ResultOptions {
     pub fn check(&self, plan: &Plan) -> Result<(), Error> {
         let ids = |all: Vec<&Column>| all.into_iter().map(|column| column.id.clone()).collect();
         let metrics: Vec<String> = ids(plan.columns());
-        let absent = self.readout.iter().flatten().find(|id| !metrics.contains(id));
+        let absent = self.metrics.iter().flatten().find(|id| !metrics.contains(id));
         if let Some(id) = absent {
-            return Err(Error::NoReadout { id: id.clone(), there: metrics });
+            return Err(Error::UnknownMetric { id: id.clone(), available: metrics });
         }
         let Some(WorstCriterion { id, is_minimum }) = &self.worst else { return Ok(()) };
         let mut available: Vec<String> = ids(plan.verdicts());
         let is_verdict = available.contains(id);
         if *is_minimum && is_verdict {
             let example = metrics.first().or(available.first()).cloned().unwrap_or_default();
-            return Err(Error::LeastVerdict { id: id.clone(), example });
+            return Err(Error::MinimumOfVerdict { id: id.clone(), example });
         }
         available.extend(metrics);
         if available.contains(id) {
             Ok(())
         } else {
-            Err(Error::NoWorst { id: id.clone(), there: available })
+            Err(Error::UnknownQuantity { id: id.clone(), available })
         }
     }
 
@@ -89,7 +87,7 @@ impl ResultOptions {
         let (setting, seed_count) = (&plan.settings[row], plan.seed_count());
         let all = &outcomes[row * seed_count..][..seed_count];
         let runs: Vec<_> = all.iter().flatten().collect();
-        let columns = setting.readout.iter().enumerate();
+        let columns = setting.metrics.iter().enumerate();
         let columns = columns.filter(|(_, column)| self.includes_metric(&column.id));
         let metrics = columns.map(|(index, column)| {
             let values: Vec<_> =
@@ -104,14 +102,14 @@ impl ResultOptions {
             values: &setting.values,
             link: &setting.link,
             n: runs.len(),
-            readout: metrics.collect(),
+            metrics: metrics.collect(),
             verdicts: verdicts.collect(),
             worst: self.worst_criterion(plan, row).find(plan, row, all)?,
         })
     }
 
     fn includes_metric(&self, id: &String) -> bool {
-        self.readout.as_ref().is_none_or(|ids| ids.contains(id))
+        self.metrics.as_ref().is_none_or(|ids| ids.contains(id))
     }
 
     /// Returns the result in the documented JSON format.
@@ -153,9 +151,9 @@ impl Row<'_> {
     #[must_use]
     pub fn summary(&self) -> Option<String> {
         let (link, _) = Link::parse(self.link);
-        let summarize = open::entry(&link.diagram).ok()?.says?;
+        let summarize = open::entry(&link.diagram).ok()?.summarize_sweep?;
         summarize(&|id| {
-            let found = self.readout.iter().find(|(column, _)| column.id == id);
+            let found = self.metrics.iter().find(|(column, _)| column.id == id);
             found.map(|(_, summary)| *summary)
         })
     }
@@ -165,10 +163,10 @@ impl Row<'_> {
         let mut cells = self.values.to_vec();
         cells.push(self.n.to_string());
         for id in metrics {
-            let found = self.readout.iter().find(|(column, _)| column.id == *id);
+            let found = self.metrics.iter().find(|(column, _)| column.id == *id);
             let n = found.map(|(_, summary)| summary.n.to_string()).unwrap_or_default();
             cells.push(n);
-            cells.extend(format_exact(found.and_then(|(_, summary)| summary.of)));
+            cells.extend(format_exact(found.and_then(|(_, summary)| summary.statistics)));
         }
         for id in verdicts {
             let found = self.verdicts.iter().find(|(column, _)| column.id == *id);
@@ -252,7 +250,7 @@ impl<'a> SweepRow<'a> {
             link: row.link,
             n: row.n,
             says: row.summary(),
-            readout: row.readout.iter().map(MetricSummary::of).collect(),
+            readout: row.metrics.iter().map(MetricSummary::of).collect(),
             verdicts: row.verdicts.iter().map(verdict).collect(),
             worst: row.worst.as_ref(),
         }
@@ -262,7 +260,7 @@ impl<'a> SweepRow<'a> {
 impl<'a> MetricSummary<'a> {
     fn of((column, summary): &(&'a Column, Summary)) -> Self {
         let Column { id, label, unit } = column;
-        let Summary { n, skipped, of: statistics } = *summary;
+        let Summary { n, skipped, statistics } = *summary;
         let amount = |select: fn(&SampleStatistics) -> f64| {
             statistics.as_ref().map(select).and_then(Amount::new)
         };

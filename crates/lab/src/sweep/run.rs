@@ -29,10 +29,10 @@ pub fn run(plan: &Plan, index: usize) -> Result<Outcome, Error> {
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let report = figure.report();
-    let metric = |id: &str| report.readout.iter().find(|metric| metric.id == id);
+    let metric = |id: &str| report.metrics.iter().find(|metric| metric.id == id);
     let amount = |id: &str| metric(id).and_then(|metric| metric.amount);
     Ok(Outcome {
-        values: setting.readout.iter().map(|column| amount(&column.id)).collect(),
+        values: setting.metrics.iter().map(|column| amount(&column.id)).collect(),
         verdicts: setting.verdicts.iter().map(|column| status(&report, &column.id)).collect(),
         complete: figure.computed_until() >= figure.end(),
     })
@@ -40,5 +40,5 @@ pub fn run(plan: &Plan, index: usize) -> Result<Outcome, Error> {
 
 fn status(report: &Report, id: &str) -> VerdictStatus {
     let verdict = report.verdicts.iter().find(|verdict| verdict.id == id);
-    verdict.map_or(VerdictStatus::Unknown, |verdict| verdict.standing)
+    verdict.map_or(VerdictStatus::Unknown, |verdict| verdict.status)
 }

@@ -15,13 +15,12 @@ pub struct Shard {
     /// The index of the shard, from 0.
     pub index: usize,
     /// The number of shards.
-    // RENAME of count
-    pub of: usize,
+    pub count: usize,
 }
 
 impl Shard {
     /// The single shard that holds the whole sweep.
-    pub const WHOLE: Self = Self { index: 0, of: 1 };
+    pub const WHOLE: Self = Self { index: 0, count: 1 };
 }
 
 /// The version in a shard file. Another version may compute different runs from the same link.
@@ -84,7 +83,7 @@ pub fn format_shard(plan: &Plan, shard: Shard, outcomes: &Outcomes) -> String {
         let Outcome { values, verdicts, .. } = outcome.as_ref()?;
         Some((index, &values[..], verdicts.iter().copied().map(status_code).collect()))
     });
-    let (shard, runs) = ([shard.index, shard.of], runs.collect());
+    let (shard, runs) = ([shard.index, shard.count], runs.collect());
     let mut text = json(&ShardFile { bivalent: VERSION, shard, sweep: SweepJson::of(plan), runs });
     // Remove the closing brace, to append the checksum as the last field.
     text.pop();
@@ -100,7 +99,7 @@ impl<'a> SweepJson<'a> {
         let setting_json = |setting: &'a Setting| SettingJson {
             link: &setting.link,
             verdicts: columns(&setting.verdicts),
-            readout: columns(&setting.readout),
+            readout: columns(&setting.metrics),
         };
         Self {
             link: &plan.link,
@@ -352,7 +351,7 @@ fn parse_plan(sweep: &Value) -> Result<Plan, ShardError> {
         seeds: number(&sweep["seeds"][0])?..number(&sweep["seeds"][1])?,
         vary: Vec::new(),
         settings: Vec::new(),
-        issues: Vec::new(),
+        warnings: Vec::new(),
     };
     for vary in array(&sweep["vary"])? {
         plan.vary.push((text(&vary["key"])?, texts(&vary["values"])?));
@@ -362,7 +361,7 @@ fn parse_plan(sweep: &Value) -> Result<Plan, ShardError> {
         plan.settings.push(Setting {
             values,
             link: text(&setting["link"])?,
-            readout: columns(&setting["readout"])?,
+            metrics: columns(&setting["readout"])?,
             verdicts: columns(&setting["verdicts"])?,
         });
     }
@@ -404,7 +403,7 @@ fn parse_run(plan: &Plan, run: &Value) -> Result<(usize, Outcome), ShardError> {
         complete: true,
     };
     let (setting, _) = plan.setting_and_seed(index);
-    let (values, verdicts) = (setting.readout.len(), setting.verdicts.len());
+    let (values, verdicts) = (setting.metrics.len(), setting.verdicts.len());
     if (outcome.values.len(), outcome.verdicts.len()) != (values, verdicts) {
         return Err(ShardError::Corrupt);
     }

@@ -38,7 +38,7 @@ impl WorstCriterion {
     ) -> Result<Option<WorstRun>, Error> {
         let setting = &plan.settings[row];
         let verdict = setting.verdicts.iter().position(|column| column.id == self.id);
-        let metric = setting.readout.iter().position(|column| column.id == self.id);
+        let metric = setting.metrics.iter().position(|column| column.id == self.id);
         let mut worst: Option<(f64, u64, &Outcome)> = None;
         for (seed, run) in plan.seeds.clone().zip(runs) {
             let Some(run) = run else { continue };
@@ -58,13 +58,13 @@ impl WorstCriterion {
         let Some((_, seed, run)) = worst else { return Ok(None) };
         let link = setting.open(seed)?.link(false).to_string();
         let value = metric.and_then(|metric| run.values[metric]);
-        let what = match (verdict, value) {
+        let description = match (verdict, value) {
             (Some(verdict), _) => run.verdicts[verdict].as_str().to_owned(),
             (None, value) => {
                 value.map(|amount| format_thousandths(amount.get())).unwrap_or_default()
             }
         };
-        Ok(Some(WorstRun { seed, link, what, value }))
+        Ok(Some(WorstRun { seed, link, description, value }))
     }
 }
 
@@ -78,8 +78,7 @@ pub struct WorstRun {
     pub link: String,
     /// The status of the verdict, or the value of the metric rounded to three decimals.
     #[serde(rename = "found")]
-    // RENAME what description
-    pub what: String,
+    pub description: String,
     /// The exact value, if the criterion is a metric.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "number"))]
@@ -130,7 +129,7 @@ mod tests {
 
     #[test]
     fn statistics_are_formatted_exactly_or_to_three_decimals() {
-        let statistics = Summary::of(&[Some(0.1), Some(0.2), Some(0.0002)]).of;
+        let statistics = Summary::of(&[Some(0.1), Some(0.2), Some(0.0002)]).statistics;
         let [mean, _, p50, p99] = format_exact(statistics);
         assert_eq!(mean.parse::<f64>().ok(), statistics.map(|statistics| statistics.mean));
         assert_eq!([p50.as_str(), &p99], ["0.1", "0.2"]);

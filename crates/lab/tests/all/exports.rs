@@ -54,15 +54,15 @@ fn an_exported_history_gets_the_verdict_of_its_run_in_every_format() {
         let run_verdict =
             verdicts.iter().find(|verdict| verdict.id == "linearizable").expect("a verdict");
         let events = figure.history();
-        for (name, file_format) in history::FORMS {
+        for (name, file_format) in history::FORMATS {
             let imported = import_and_check(&lab::collect_lines(|line| {
                 history::write(&events, file_format, line);
             }));
             let result = imported.result();
-            assert_eq!(result.status(), run_verdict.standing, "{link} as {name}");
+            assert_eq!(result.status(), run_verdict.status, "{link} as {name}");
             let invocations =
-                events.iter().filter(|event| event.told == figure::HistoryEventKind::Invoke);
-            assert_eq!(result.judged.operations, invocations.count(), "{link} as {name}");
+                events.iter().filter(|event| event.kind == figure::HistoryEventKind::Invoke);
+            assert_eq!(result.report.operations, invocations.count(), "{link} as {name}");
         }
     }
 }
@@ -199,7 +199,7 @@ fn the_table_shows_the_linearization_order() {
                 0,ok,write,x,1\n2,invoke,read,y,\n2,ok,read,y,\n";
     let imported = import_and_check(text);
     let result = imported.result();
-    let keys: Vec<_> = result.judged.keys.iter().map(|(key, _)| key.as_str()).collect();
+    let keys: Vec<_> = result.report.keys.iter().map(|(key, _)| key.as_str()).collect();
     assert_eq!((result.label().as_str(), &keys[..]), ("linearizable", &["x", "y"][..]));
     let alternative = HistoryDisplay::new(imported).0.table(window(6));
     let positions: Vec<_> =

@@ -49,8 +49,8 @@ fn every_metric_is_exact_in_json_csv_and_sweeps() {
         let csv = ResultOptions::default().csv(&plan, &rows);
         let mut lines = csv.lines().map(|line| line.split(',').collect::<Vec<_>>());
         let (header, cells) = (lines.next().expect("a header"), lines.next().expect("a row"));
-        let metrics = report(&plan).readout;
-        for (index, metric) in metrics.iter().filter(|metric| !metric.beside).enumerate() {
+        let metrics = report(&plan).metrics;
+        for (index, metric) in metrics.iter().filter(|metric| !metric.is_auxiliary).enumerate() {
             let run: Value = serde_json::from_str(&lab::json(metric)).expect("JSON");
             assert_amount(&run["value"], metric, &link);
             assert_eq!(run["text"], metric.text(), "{link}");
@@ -79,7 +79,7 @@ fn merging_shards_preserves_exact_values() {
         let (plan, outcomes) = run_sweep(entry.id, 0..5);
         let mut merger = ShardMerger::default();
         for index in 0..3 {
-            let shard = Shard { index, of: 3 };
+            let shard = Shard { index, count: 3 };
             let indices = plan.shard_runs(shard);
             let runs = outcomes.iter().enumerate();
             let runs =

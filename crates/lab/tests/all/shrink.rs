@@ -21,7 +21,7 @@ fn is_violated(link: &Link, verdict: &str) -> bool {
     while figure.work(100_000) {}
     figure.seek(figure.end());
     let verdicts = figure.report().verdicts;
-    verdicts.iter().any(|found| found.id == verdict && found.standing == VerdictStatus::Violated)
+    verdicts.iter().any(|found| found.id == verdict && found.status == VerdictStatus::Violated)
 }
 
 #[test]
@@ -67,11 +67,11 @@ fn traces_distinguish_random_losses_from_other_losses() {
         while figure.work(100_000) {}
         let mut reasons = Vec::new();
         figure.trace(&mut |event| {
-            let is_random = event.loss_reason == Some(LossReason::Chance);
+            let is_random = event.loss_reason == Some(LossReason::Random);
             assert_eq!(is_random, event.text.ends_with("(by chance)"), "{}", event.text);
             reasons.extend(event.loss_reason);
         });
-        assert!(reasons.contains(&LossReason::Chance) && reasons.contains(&other), "{link}");
+        assert!(reasons.contains(&LossReason::Random) && reasons.contains(&other), "{link}");
     }
 }
 

@@ -158,7 +158,7 @@ fn all_text(figure: &mut dyn Figure, steps: &[Step]) -> String {
     figure.seek(Time::ZERO);
     figure.seek(figure.end());
     let mut texts: Vec<String> =
-        figure.take_log_lines().into_iter().map(|line| line.words).collect();
+        figure.take_log_lines().into_iter().map(|line| line.text).collect();
     texts.extend(figure.narration().cues.into_iter().map(|cue| cue.text));
     // A picture may leave out a process, but the trace has all of them.
     let mut processes = BTreeSet::new();
@@ -177,7 +177,7 @@ fn all_text(figure: &mut dyn Figure, steps: &[Step]) -> String {
             _ => None,
         }));
         texts.extend(figure.text_alternative().rows.concat());
-        texts.extend(figure.report().verdicts.into_iter().map(|verdict| verdict.why));
+        texts.extend(figure.report().verdicts.into_iter().map(|verdict| verdict.explanation));
     }
     texts.concat()
 }

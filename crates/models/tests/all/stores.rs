@@ -15,7 +15,7 @@ fn violated(report: &Report) -> Vec<&str> {
 /// Searches a finite model. Returns true if no property is violated, and the number of states.
 fn check(spec: &str) -> (bool, u32) {
     let report = report(spec, 3_000_000);
-    assert!(!report.is_cut, "{spec} is finite");
+    assert!(!report.is_incomplete, "{spec} is finite");
     (violated(&report).is_empty(), report.states)
 }
 

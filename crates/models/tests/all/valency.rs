@@ -66,9 +66,9 @@ const COUNTS: [(&str, [u64; 7]); 28] = [
 fn counts_are_exact() {
     let mut found = Vec::new();
     for (spec, _) in COUNTS {
-        let Report { states, edges, depth, valency, is_cut, .. } = report(spec);
+        let Report { states, edges, depth, valency, is_incomplete, .. } = report(spec);
         let Counts { zero, one, bivalent, undecidable, unknown } = valency.expect("a decision");
-        assert!(!is_cut && unknown == 0, "{spec} is finite");
+        assert!(!is_incomplete && unknown == 0, "{spec} is finite");
         let counts = [states, depth, zero, one, bivalent, undecidable].map(u64::from);
         let [states, depth, zero, one, bivalent, undecidable] = counts;
         assert_eq!(zero + one + bivalent + undecidable, states);
@@ -117,7 +117,7 @@ fn each_protocol_violates_exactly_the_expected_properties() {
     for (spec, expected) in table {
         let report = report(spec);
         assert_eq!(violated(&report), expected, "{spec}");
-        assert!(!report.is_cut, "{spec}");
+        assert!(!report.is_incomplete, "{spec}");
     }
 }
 
@@ -279,7 +279,10 @@ fn lemma_3_every_event_can_happen_and_leave_both_decisions_open() {
                     // Delivering the message now would fix the decision, so its receiver reads
                     // another message first. The message then arrives too late to be read.
                     assert!(!valencies.is_bivalent(event.to));
-                    assert_eq!(steps.last().map(|step| step.by.mover()), Some(event.by.mover()));
+                    assert_eq!(
+                        steps.last().map(|step| step.by.acting_process()),
+                        Some(event.by.acting_process())
+                    );
                     late += 1;
                 } else {
                     // Steps of other processes commute with the event, so none of them could help.
@@ -302,7 +305,7 @@ fn lemma_1_events_at_different_processes_commute() {
         let edges: Vec<_> = search.graph().actions(state).collect();
         let words = search.state(state);
         for (first, second) in edges.iter().flat_map(|a| edges.iter().map(move |b| (a, b))) {
-            if first.by.mover() >= second.by.mover() {
+            if first.by.acting_process() >= second.by.acting_process() {
                 continue;
             }
             let then = |search: &mut Search<BenOrSystem>, taken: u32, event: u32, to: u32| {
@@ -337,7 +340,8 @@ fn from_every_bivalent_start_a_fair_run_never_decides() {
             let cycle = &run.steps[run.cycle.expect("a cycle")..];
             let entry = run.cycle.and_then(|at| at.checked_sub(1)).map(|at| run.steps[at].to);
             assert_eq!(run.end(), entry.unwrap_or(*start), "the cycle is closed");
-            let movers: BTreeSet<_> = cycle.iter().filter_map(|step| step.by.mover()).collect();
+            let movers: BTreeSet<_> =
+                cycle.iter().filter_map(|step| step.by.acting_process()).collect();
             assert_eq!(movers.len(), 3, "every process moves");
         }
     }
@@ -355,7 +359,7 @@ fn bivalent_states_reach_both_decisions_and_let_every_process_move() {
         }
         for process in 0..3 {
             let path = valencies.bivalent_move(graph, state, process).expect("Lemma 3");
-            assert_eq!(path.steps.last().and_then(|step| step.by.mover()), Some(process));
+            assert_eq!(path.steps.last().and_then(|step| step.by.acting_process()), Some(process));
             assert!(valencies.is_bivalent(path.end()));
         }
     }
@@ -397,7 +401,7 @@ fn a_truncated_report_lists_unknown_properties() {
     while exploration.work(1_000) == machine::Progress::Working {}
     let stats = exploration.stats();
     let report = exploration.report();
-    assert!(report.is_cut && stats.frontier > 0 && report.states >= 20_000);
+    assert!(report.is_incomplete && stats.frontier > 0 && report.states >= 20_000);
     assert!(report.conclusions[0].contains("ended at its budget of 20000 states"));
     assert!(
         report.conclusions[1].contains("are unknown") && report.conclusions[1].contains("agree")
@@ -489,7 +493,7 @@ fn counts_of_executions() {
         // Two of the five processes are kings, and also send the king's message.
         let expected =
             if spec.ends_with("n=5 f=1 phases=2") { 32 * (3 * 256 + 2 * 4096) } else { all };
-        assert!(all > 0 && all == expected && !report.is_cut, "{spec}: {all}");
+        assert!(all > 0 && all == expected && !report.is_incomplete, "{spec}: {all}");
         assert_eq!(wrong > 0, violated, "{spec}: {wrong} of {all}");
         assert_eq!(!report.violations.is_empty(), violated);
     }

@@ -20,13 +20,11 @@ use machine::{Effects, Event, Machine, NodeId};
 use std::fmt::{Display, Formatter, Result};
 
 /// The largest allowed input, in hundredths.
-// RENAME MOST INPUT_MAX
-pub const MOST: u32 = 10_000;
+pub const INPUT_MAX: u32 = 10_000;
 /// The largest distance between the final values of honest processes, in hundredths.
-// RENAME CLOSE EPSILON
-pub const CLOSE: u32 = 100;
-/// The number of halvings that reduce a spread of [`MOST`] to less than [`CLOSE`].
-const ROUNDS: u32 = (MOST / CLOSE).ilog2() + 1;
+pub const EPSILON: u32 = 100;
+/// The number of halvings that reduce a spread of [`INPUT_MAX`] to less than [`EPSILON`].
+const ROUNDS: u32 = (INPUT_MAX / EPSILON).ilog2() + 1;
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,10 +68,10 @@ impl State {
 }
 
 impl ApproximateAgreement {
-    /// Creates a configuration with one process per value. No value may exceed [`MOST`].
+    /// Creates a configuration with one process per value. No value may exceed [`INPUT_MAX`].
     #[must_use]
     pub fn new(values: Vec<u32>) -> Self {
-        debug_assert!(values.iter().all(|value| *value <= MOST));
+        debug_assert!(values.iter().all(|value| *value <= INPUT_MAX));
         Self { inputs: vec![0; values.len()], values }
     }
 
@@ -113,7 +111,7 @@ impl ApproximateAgreement {
     }
 
     fn start_round(&self, me: NodeId, state: &State, out: &mut Effects<Self>) {
-        out.note(Note::Began(state.now.round));
+        out.note(Note::EnteredRound(state.now.round));
         tell_all(self, me, &state.now, out);
     }
 }
@@ -122,8 +120,8 @@ impl Invariants for ApproximateAgreement {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "within",
         name: "Validity",
-        sentence: "Every value lies between two values that honest processes began with.",
-        falls: |protocol, all| {
+        statement: "Every value lies between two values that honest processes began with.",
+        check: |protocol, all| {
             let inputs = || all.iter().map(|(node, _)| protocol.values[node.index()]);
             let range = inputs().min()?..=inputs().max()?;
             let (node, state) = all.iter().find(|(_, state)| !range.contains(&state.now.value))?;
@@ -182,7 +180,7 @@ impl ByzantineProtocol for ApproximateAgreement {
 
     /// Replaces the value with an extreme: the maximum for 1 and the minimum for 0.
     fn with_value(msg: &Message, value: Bit) -> Message {
-        Message { value: u32::from(value) * MOST, ..*msg }
+        Message { value: u32::from(value) * INPUT_MAX, ..*msg }
     }
 
     fn signatures(&self, _: &Message) -> u32 {

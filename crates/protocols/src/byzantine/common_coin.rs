@@ -50,8 +50,7 @@ pub struct Message {
     /// The round number, starting at 1.
     pub round: u32,
     /// The payload.
-    // RENAME says payload
-    pub says: Payload,
+    pub payload: Payload,
 }
 
 /// The content of a message.
@@ -108,7 +107,7 @@ impl CommonCoin {
         let is_withheld = |at: &usize| {
             let (to, msg) = in_flight[*at];
             // Together with the Byzantine node's share, one honest share reveals the coin.
-            let share = Message { says: Payload::Share, ..msg };
+            let share = Message { payload: Payload::Share, ..msg };
             let is_revealed = states[1..]
                 .iter()
                 .flatten()
@@ -134,18 +133,18 @@ impl CommonCoin {
         }
         let side = state.me.0 % 2;
         let has_announced = Self::senders(state, Payload::Candidate(side)).contains(state.me);
-        msg.says == Payload::Estimate(1 - side) && (early || !has_announced)
+        msg.payload == Payload::Estimate(1 - side) && (early || !has_announced)
     }
 
     fn start_round(&self, state: &mut State, out: &mut Effects<Self>) {
-        out.note(Note::Began(state.round));
+        out.note(Note::EnteredRound(state.round));
         state.announced = None;
         self.broadcast_in_round(state, Payload::Estimate(state.estimate), out);
     }
 
     /// Broadcasts a payload for the current round, at most once.
-    fn broadcast_in_round(&self, state: &mut State, says: Payload, out: &mut Effects<Self>) {
-        self.broadcast_once(state, Message { round: state.round, says }, out);
+    fn broadcast_in_round(&self, state: &mut State, payload: Payload, out: &mut Effects<Self>) {
+        self.broadcast_once(state, Message { round: state.round, payload }, out);
     }
 
     fn broadcast_once(&self, state: &mut State, msg: Message, out: &mut Effects<Self>) {
@@ -158,14 +157,14 @@ impl CommonCoin {
         state.votes.add(msg, from);
         // Estimates of every round are relayed, because other processes may still need them.
         let count = state.votes.of(msg).len();
-        if matches!(msg.says, Payload::Estimate(_)) && count > self.tolerated {
+        if matches!(msg.payload, Payload::Estimate(_)) && count > self.tolerated {
             self.broadcast_once(state, msg, out);
         }
         while self.try_advance(state, out) {}
     }
 
-    fn senders(state: &State, says: Payload) -> NodeSet {
-        state.votes.of(Message { round: state.round, says })
+    fn senders(state: &State, payload: Payload) -> NodeSet {
+        state.votes.of(Message { round: state.round, payload })
     }
 
     /// Takes the next step of the round if its messages have arrived. Returns true if it did.
@@ -270,8 +269,8 @@ impl Invariants for CommonCoin {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-alone",
         name: "Unique candidate",
-        sentence: "In a round, at most one value is the only candidate that somebody hears.",
-        falls: |_, all| {
+        statement: "In a round, at most one value is the only candidate that somebody hears.",
+        check: |_, all| {
             let sole_candidate = |state: &State| {
                 Some((
                     state.round,
@@ -327,7 +326,7 @@ impl Consensus for CommonCoin {
 
 impl ByzantineProtocol for CommonCoin {
     fn claim(msg: &Message) -> MessageClaim {
-        match msg.says {
+        match msg.payload {
             Payload::Estimate(value)
             | Payload::Candidate(value)
             | Payload::Confirm(Some(value)) => MessageClaim::Vote(value),
@@ -338,25 +337,25 @@ impl ByzantineProtocol for CommonCoin {
     }
 
     fn with_value(msg: &Message, value: Bit) -> Message {
-        let says = match msg.says {
+        let payload = match msg.payload {
             Payload::Estimate(_) => Payload::Estimate(value),
             Payload::Candidate(_) => Payload::Candidate(value),
             Payload::Confirm(_) => Payload::Confirm(Some(value)),
             Payload::Share => Payload::Share,
         };
-        Message { says, ..*msg }
+        Message { payload, ..*msg }
     }
 
     /// Only shares of the coin are signed.
     fn signatures(&self, msg: &Message) -> u32 {
-        u32::from(msg.says == Payload::Share)
+        u32::from(msg.payload == Payload::Share)
     }
 }
 
 /// `tells 1`, `names 1`, `share`.
 impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        match self.says {
+        match self.payload {
             Payload::Estimate(value) => write!(f, "tells {value}"),
             Payload::Candidate(value) => write!(f, "names {value}"),
             Payload::Confirm(Some(value)) => write!(f, "confirms {value}"),

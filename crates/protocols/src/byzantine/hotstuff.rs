@@ -41,13 +41,11 @@ pub struct HotStuff {
     /// The number of votes in a certificate, including the leader's own.
     pub quorum: usize,
     /// The view timeout under the first leader. It doubles with each later leader.
-    // RENAME patience view_timeout
-    pub patience: Time,
+    pub view_timeout: Time,
     /// True for the chained protocol.
     pub chained: bool,
     /// The number of consecutive views that each process leads.
-    // RENAME tenure views_per_leader
-    pub tenure: View,
+    pub views_per_leader: View,
 }
 
 /// The voting phases of a view. In the chained protocol, each view advances by one phase.
@@ -116,18 +114,18 @@ pub struct State {
 impl HotStuff {
     /// Creates a configuration of the basic protocol with one process per input.
     #[must_use]
-    pub fn new(inputs: Vec<Bit>, patience: Time) -> Self {
+    pub fn new(inputs: Vec<Bit>, view_timeout: Time) -> Self {
         let quorum = quorum(inputs.len());
-        Self { inputs, quorum, patience, chained: false, tenure: 1 }
+        Self { inputs, quorum, view_timeout, chained: false, views_per_leader: 1 }
     }
 
     fn leader(&self, view: View) -> NodeId {
-        NodeId(((view / self.tenure) as usize % self.inputs.len()) as u8)
+        NodeId(((view / self.views_per_leader) as usize % self.inputs.len()) as u8)
     }
 
     /// Returns the first view of the next leader.
     fn next_leader_view(&self, view: View) -> View {
-        (view / self.tenure + 1) * self.tenure
+        (view / self.views_per_leader + 1) * self.views_per_leader
     }
 
     /// Returns the view whose leader counts the votes cast in `view`.
@@ -315,7 +313,7 @@ impl HotStuff {
         debug_assert!(view >= state.view, "views never decrease");
         if view > state.view {
             (state.view, state.voted) = (view, None);
-            out.note(Note::Began(view));
+            out.note(Note::EnteredRound(view));
             self.set_view_timer(state, out);
         }
     }
@@ -323,7 +321,8 @@ impl HotStuff {
     /// Restarts the view timer, unless the process has decided.
     fn set_view_timer(&self, state: &State, out: &mut Effects<Self>) {
         if state.decided.is_none() {
-            let timeout = self.patience * (1 << (state.view / self.tenure).min(DOUBLINGS_MAX));
+            let timeout =
+                self.view_timeout * (1 << (state.view / self.views_per_leader).min(DOUBLINGS_MAX));
             out.set_timer((), timeout..=timeout);
         }
     }
@@ -333,8 +332,8 @@ impl Invariants for HotStuff {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-certified",
         name: "Unique certificate",
-        sentence: "No two values are certified in one view.",
-        falls: |_, all| {
+        statement: "No two values are certified in one view.",
+        check: |_, all| {
             let certified = |state: &State| {
                 [state.prepared, state.locked, state.decided]
                     .map(|qc| qc.map(|qc| (qc.view, qc.value)))

@@ -45,8 +45,7 @@ pub struct Message {
     /// The process that started the broadcast.
     pub of: NodeId,
     /// The reliable broadcast message.
-    // RENAME says payload
-    pub says: reliable::Message,
+    pub payload: reliable::Message,
 }
 
 /// A step number and the value sent in that step, which may be [`NONE`].
@@ -159,7 +158,7 @@ impl LocalCoin {
 
     fn start_next_round(&self, state: &mut State, value: Bit, out: &mut Effects<Self>) {
         out.note(Note::Adopted(value));
-        out.note(Note::Began(state.step / 3 + 2));
+        out.note(Note::EnteredRound(state.step / 3 + 2));
         self.start_next_step(state, value, out);
     }
 
@@ -196,7 +195,7 @@ impl LocalCoin {
         inner.prune();
         for effect in effects.drain() {
             match effect {
-                Effect::Send { to, msg: says } => out.send(to, Message { step, of, says }),
+                Effect::Send { to, msg: payload } => out.send(to, Message { step, of, payload }),
                 Effect::Note(Note::Decided(value)) => state.unvalidated.push(((step, value), of)),
                 _ => {}
             }
@@ -232,7 +231,7 @@ impl LocalCoin {
     /// all processes.
     #[must_use]
     pub fn withheld_messages(&self, sent: &[(NodeId, Message)]) -> Vec<usize> {
-        let ready = |(at, (to, msg)): (usize, &(NodeId, Message))| match msg.says {
+        let ready = |(at, (to, msg)): (usize, &(NodeId, Message))| match msg.payload {
             reliable::Message::Ready(value) => Some((at, *to, msg.of, (msg.step, value))),
             _ => None,
         };
@@ -263,8 +262,8 @@ impl Invariants for LocalCoin {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-word",
         name: "No equivocation",
-        sentence: "Nobody is counted for different values in one step.",
-        falls: |_, all| {
+        statement: "Nobody is counted for different values in one step.",
+        check: |_, all| {
             conflict(all, |a, b| {
                 a.validated.keys().any(|(step, value)| {
                     let others = b.validated.of((step, (value + 1) % 3));
@@ -297,7 +296,7 @@ impl Machine for LocalCoin {
                 unvalidated,
                 validated,
             };
-            out.note(Note::Began(1));
+            out.note(Note::EnteredRound(1));
             self.broadcast_value(&mut state, self.inputs()[me.index()], out);
             state
         })
@@ -305,10 +304,10 @@ impl Machine for LocalCoin {
 
     fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Message { from, msg: Message { step, of, says } } => {
+            Event::Message { from, msg: Message { step, of, payload } } => {
                 let me = state.me;
                 let action = |inner: &mut reliable::State, out: &mut _| {
-                    self.broadcast.step(me, inner, Event::Message { from, msg: says }, out);
+                    self.broadcast.step(me, inner, Event::Message { from, msg: payload }, out);
                 };
                 self.run_broadcast(state, (step, of), &action, out);
             }
@@ -342,11 +341,11 @@ impl Consensus for LocalCoin {
 
 impl ByzantineProtocol for LocalCoin {
     fn claim(msg: &Message) -> MessageClaim {
-        ReliableBroadcast::claim(&msg.says)
+        ReliableBroadcast::claim(&msg.payload)
     }
 
     fn with_value(msg: &Message, value: Bit) -> Message {
-        Message { says: ReliableBroadcast::with_value(&msg.says, value), ..*msg }
+        Message { payload: ReliableBroadcast::with_value(&msg.payload, value), ..*msg }
     }
 
     /// Returns 0, because authenticated channels are sufficient.
@@ -358,7 +357,7 @@ impl ByzantineProtocol for LocalCoin {
 /// `A: echo 1`, or `A: echo ⊥` if no value is marked.
 impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        let (part, value) = match self.says {
+        let (part, value) = match self.payload {
             reliable::Message::Initial(value) => ("", value),
             reliable::Message::Echo(value) => ("echo ", value),
             reliable::Message::Ready(value) => ("ready ", value),

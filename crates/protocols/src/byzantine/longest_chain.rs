@@ -54,8 +54,7 @@ pub struct Chain {
     /// The number of blocks.
     pub length: u32,
     /// The value in the first block.
-    // RENAME says value
-    pub says: Bit,
+    pub value: Bit,
     /// The number of blocks that attackers found.
     pub by_attackers: u32,
 }
@@ -66,11 +65,9 @@ pub struct State {
     /// The longest public chain that the process knows. In a tie, it is the one seen first.
     pub chain: Chain,
     /// The chain that the process mines on. It differs from `chain` only for an attacker.
-    // RENAME own mining_chain
-    pub own: Chain,
+    pub mining_chain: Chain,
     /// True if the process keeps its new blocks secret.
-    // RENAME hiding is_withholding
-    pub hiding: bool,
+    pub is_withholding: bool,
     decided: Option<Bit>,
 }
 
@@ -95,20 +92,23 @@ fn exponential(mean: Time, draw: u32) -> Time {
 impl LongestChain {
     /// Adds a block to the process's own chain.
     fn mine_block(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
-        if state.own.length == 0 {
-            state.own.says = self.inputs[me.index()];
+        if state.mining_chain.length == 0 {
+            state.mining_chain.value = self.inputs[me.index()];
         }
-        state.own.length += 1;
-        state.own.by_attackers += u32::from(self.attackers.contains(me));
-        if !state.hiding {
+        state.mining_chain.length += 1;
+        state.mining_chain.by_attackers += u32::from(self.attackers.contains(me));
+        if !state.is_withholding {
             self.publish(me, state, out);
         }
     }
 
     fn publish(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
-        debug_assert!(state.own.length >= state.chain.length, "a shorter chain is never published");
-        tell_all(self, me, &state.own, out);
-        self.adopt_chain(me, state, state.own, out);
+        debug_assert!(
+            state.mining_chain.length >= state.chain.length,
+            "a shorter chain is never published"
+        );
+        tell_all(self, me, &state.mining_chain, out);
+        self.adopt_chain(me, state, state.mining_chain, out);
     }
 
     /// Adopts a longer chain, and decides its value once the chain is deep enough. A later chain
@@ -118,19 +118,19 @@ impl LongestChain {
             return;
         }
         let before = std::mem::replace(&mut state.chain, chain);
-        if !state.hiding {
-            state.own = chain;
+        if !state.is_withholding {
+            state.mining_chain = chain;
         }
         if self.attackers.contains(me) {
             return;
         }
-        debug_assert!(!state.hiding, "honest miners publish every block");
-        if before.length == 0 || before.says != chain.says {
-            out.note(Note::Adopted(chain.says));
+        debug_assert!(!state.is_withholding, "honest miners publish every block");
+        if before.length == 0 || before.value != chain.value {
+            out.note(Note::Adopted(chain.value));
         }
-        if chain.length >= self.depth && state.decided != Some(chain.says) {
-            state.decided = Some(chain.says);
-            out.note(Note::Decided(chain.says));
+        if chain.length >= self.depth && state.decided != Some(chain.value) {
+            state.decided = Some(chain.value);
+            out.note(Note::Decided(chain.value));
         }
     }
 
@@ -143,17 +143,17 @@ impl LongestChain {
         out: &mut Effects<Self>,
     ) {
         debug_assert!(self.attackers.contains(me));
-        let (public, own) = (state.chain.length, state.own.length);
+        let (public, own) = (state.chain.length, state.mining_chain.length);
         match self.attack {
-            Attack::Withhold if state.hiding && public >= self.depth && own > public => {
-                (state.own.says, state.hiding) = (1 - state.chain.says, false);
+            Attack::Withhold if state.is_withholding && public >= self.depth && own > public => {
+                (state.mining_chain.value, state.is_withholding) = (1 - state.chain.value, false);
                 self.publish(me, state, out);
             }
             // This block has broken a tie.
-            Attack::Selfish if !state.hiding => state.hiding = true,
-            Attack::Selfish if own < public => state.own = state.chain,
+            Attack::Selfish if !state.is_withholding => state.is_withholding = true,
+            Attack::Selfish if own < public => state.mining_chain = state.chain,
             Attack::Selfish if by_honest_miner && own <= public + 1 => {
-                state.hiding = own > public;
+                state.is_withholding = own > public;
                 self.publish(me, state, out);
             }
             Attack::Withhold | Attack::Selfish => {}
@@ -173,13 +173,13 @@ impl Machine for LongestChain {
     type Note = Note;
 
     fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
-        let hiding = self.leads_attack(me);
-        if hiding || !self.attackers.contains(me) {
+        let is_withholding = self.leads_attack(me);
+        if is_withholding || !self.attackers.contains(me) {
             out.choose(1 << BITS);
         }
-        let length = u32::from(hiding && self.attack == Attack::Withhold);
-        let own = Chain { length, says: 0, by_attackers: length };
-        disk.unwrap_or(State { own, hiding, ..State::default() })
+        let length = u32::from(is_withholding && self.attack == Attack::Withhold);
+        let mining_chain = Chain { length, value: 0, by_attackers: length };
+        disk.unwrap_or(State { mining_chain, is_withholding, ..State::default() })
     }
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
@@ -225,14 +225,14 @@ impl Consensus for LongestChain {
 impl Display for Chain {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let blocks = if self.length == 1 { "block" } else { "blocks" };
-        write!(f, "{} {blocks}: {}", self.length, self.says)
+        write!(f, "{} {blocks}: {}", self.length, self.value)
     }
 }
 
 /// `4 blocks on 1`, then `, decided 1`.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        write!(f, "{} blocks on {}", self.chain.length, self.chain.says)?;
+        write!(f, "{} blocks on {}", self.chain.length, self.chain.value)?;
         self.decided.map_or(Ok(()), |value| write!(f, ", decided {value}"))
     }
 }

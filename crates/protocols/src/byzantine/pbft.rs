@@ -62,8 +62,7 @@ pub struct Pbft {
     /// than this has made it.
     pub tolerated: usize,
     /// The timeout in view 0. It doubles with each later view (section 4.5.2).
-    // RENAME patience view_timeout
-    pub patience: Time,
+    pub view_timeout: Time,
     /// The rule that starts the timer during a view change.
     pub timer: ViewTimer,
 }
@@ -112,10 +111,10 @@ pub struct State {
 impl Pbft {
     /// Creates a configuration with one process per input.
     #[must_use]
-    pub fn new(inputs: Vec<Bit>, patience: Time) -> Self {
+    pub fn new(inputs: Vec<Bit>, view_timeout: Time) -> Self {
         let quorum = quorum(inputs.len());
         let timer = ViewTimer::AfterRequest;
-        Self { tolerated: max_faulty(inputs.len()), inputs, quorum, patience, timer }
+        Self { tolerated: max_faulty(inputs.len()), inputs, quorum, view_timeout, timer }
     }
 
     /// Returns true if the timer of a requested view may run, given the view and the sender of
@@ -244,7 +243,7 @@ impl Pbft {
     fn enter_view(&self, state: &mut State, view: View, changing: bool, out: &mut Effects<Self>) {
         debug_assert!(view >= state.view, "views never decrease");
         (state.view, state.changing, state.accepted) = (view, changing, None);
-        out.note(Note::Began(view));
+        out.note(Note::EnteredRound(view));
         self.reset_timer(state, out);
     }
 
@@ -253,7 +252,7 @@ impl Pbft {
         if !self.timer_may_run(state) {
             out.cancel_timer(());
         } else if state.decided.is_none() {
-            let timeout = self.patience * (1 << state.view.min(DOUBLINGS_MAX));
+            let timeout = self.view_timeout * (1 << state.view.min(DOUBLINGS_MAX));
             out.set_timer((), timeout..=timeout);
         }
     }
@@ -319,8 +318,8 @@ impl Invariants for Pbft {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-prepared",
         name: "Unique preparation",
-        sentence: "No two values are prepared in one view.",
-        falls: |_, all| conflict(all, |a, b| differ(a.prepared, b.prepared)),
+        statement: "No two values are prepared in one view.",
+        check: |_, all| conflict(all, |a, b| differ(a.prepared, b.prepared)),
     }];
 }
 

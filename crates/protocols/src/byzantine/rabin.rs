@@ -49,7 +49,7 @@ pub struct State {
 
 impl State {
     fn voters(&self, round: u32) -> [NodeSet; 2] {
-        [0, 1].map(|value| self.votes.of(Message { round, says: Payload::Estimate(value) }))
+        [0, 1].map(|value| self.votes.of(Message { round, payload: Payload::Estimate(value) }))
     }
 }
 
@@ -57,12 +57,12 @@ impl Rabin {
     fn start_round(&self, state: &mut State, out: &mut Effects<Self>) {
         debug_assert!(!state.stopped);
         (state.round, state.count) = (state.round + 1, None);
-        out.note(Note::Began(state.round));
+        out.note(Note::EnteredRound(state.round));
         self.broadcast(state, Payload::Estimate(state.value), out);
     }
 
     fn broadcast(&self, state: &mut State, payload: Payload, out: &mut Effects<Self>) {
-        let msg = Message { round: state.round, says: payload };
+        let msg = Message { round: state.round, payload };
         let is_new = state.votes.add(msg, state.me);
         debug_assert!(is_new, "a process votes once");
         tell_all(self, state.me, &msg, out);
@@ -85,7 +85,7 @@ impl Rabin {
     /// did.
     fn lottery(&self, state: &mut State, out: &mut Effects<Self>) -> bool {
         let n = self.inputs.len();
-        let shares = state.votes.of(Message { round: state.round, says: Payload::Share }).len();
+        let shares = state.votes.of(Message { round: state.round, payload: Payload::Share }).len();
         let Some(count) = state.count.filter(|_| shares > max_faulty(n)) else { return false };
         let (count, coin) = (usize::from(count), (self.coins >> (state.round % 64) & 1) as Bit);
         let (meets_low, meets_high) = (2 * count >= n, count >= n - 2 * max_faulty(n));
@@ -111,8 +111,8 @@ impl Invariants for Rabin {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "kept",
         name: "Persistence",
-        sentence: "Once a value is decided, all hold it in every later round.",
-        falls: |_, all| {
+        statement: "Once a value is decided, all hold it in every later round.",
+        check: |_, all| {
             conflict(all, |a, b| {
                 b.round >= a.round && a.decided.is_some_and(|decided| decided != b.value)
             })
@@ -138,7 +138,7 @@ impl Machine for Rabin {
     fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         let Event::Message { from, msg } = event else { return };
         let [zeros, ones] = state.voters(msg.round);
-        if msg.says == Payload::Share || !zeros.union(ones).contains(from) {
+        if msg.payload == Payload::Share || !zeros.union(ones).contains(from) {
             state.votes.add(msg, from);
         }
         while !state.stopped && (self.poll(state, out) || self.lottery(state, out)) {}
@@ -171,7 +171,7 @@ impl ByzantineProtocol for Rabin {
 
     /// Counts the sender's signature, plus the dealer's on a share.
     fn signatures(&self, msg: &Message) -> u32 {
-        1 + u32::from(msg.says == Payload::Share)
+        1 + u32::from(msg.payload == Payload::Share)
     }
 }
 

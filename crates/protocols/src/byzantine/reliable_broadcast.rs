@@ -77,7 +77,7 @@ impl State {
     /// Discards the votes that no later step reads.
     pub fn prune(&mut self) {
         let (ready, delivered) = (self.ready.is_some(), self.delivered.is_some());
-        self.votes.keep(|msg| !(delivered || ready && matches!(msg, Message::Echo(_))));
+        self.votes.retain(|msg| !(delivered || ready && matches!(msg, Message::Echo(_))));
     }
 }
 
@@ -144,8 +144,8 @@ impl Invariants for ReliableBroadcast {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-ready",
         name: "Unique readiness",
-        sentence: "All honest processes that are ready are ready for one value.",
-        falls: |_, all| conflict(all, |a, b| a.ready.zip(b.ready).is_some_and(|(a, b)| a != b)),
+        statement: "All honest processes that are ready are ready for one value.",
+        check: |_, all| conflict(all, |a, b| a.ready.zip(b.ready).is_some_and(|(a, b)| a != b)),
     }];
 }
 

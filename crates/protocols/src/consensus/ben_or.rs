@@ -33,8 +33,7 @@ pub struct BenOr {
     /// The number of reports, and of proposals, that a process waits for, including its own. It is
     /// normally `n - f`, so that no process waits for a crashed one. With reliable clocks, a
     /// process may wait for all.
-    // RENAME wait quorum
-    pub wait: u8,
+    pub quorum: u8,
     /// The coin that a process uses when it sees no proposed value.
     pub coin: Coin,
 }
@@ -66,8 +65,7 @@ pub struct Msg {
     /// The round number, starting at 1.
     pub round: u32,
     /// The payload.
-    // RENAME says payload
-    pub says: Payload,
+    pub payload: Payload,
 }
 
 /// The content of a message.
@@ -78,8 +76,7 @@ pub enum Payload {
     /// The value the sender proposes, if any: phase 2.
     Proposal(Option<Bit>),
     /// A request to the dealer to reveal the coin.
-    // RENAME Ask CoinRequest
-    Ask,
+    CoinRequest,
     /// The coin's value, sent by the dealer.
     Coin(Bit),
 }
@@ -108,16 +105,13 @@ pub struct State {
     pub value: Bit,
     /// The number of messages for 0, for 1 and for no value in this phase, including the process's
     /// own.
-    // RENAME heard counts
-    pub heard: [u8; 3],
+    pub counts: [u8; 3],
     /// The decision, if any.
     pub decided: Option<Bit>,
     /// Buffered messages of later phases, sorted.
-    // RENAME early buffered
-    pub early: Vec<Msg>,
+    pub buffered: Vec<Msg>,
     /// The dealer's count of coin requests for each round, as (round, count).
-    // RENAME asked coin_requests
-    pub asked: Vec<(u32, u8)>,
+    pub coin_requests: Vec<(u32, u8)>,
 }
 
 impl BenOr {
@@ -134,7 +128,7 @@ impl BenOr {
             "of {n} processes {f} cannot be allowed to crash"
         );
         assert!(n < machine::NODES_MAX && inputs.iter().all(|input| *input < 2));
-        Self { inputs, f, wait: (n - faulty) as u8, coin }
+        Self { inputs, f, quorum: (n - faulty) as u8, coin }
     }
 
     /// Returns the number of processes that take part in the agreement.
@@ -170,10 +164,10 @@ impl BenOr {
 /// ignores the message.
 #[must_use]
 pub fn stage(msg: &Msg) -> (u32, Phase) {
-    let phase = match msg.says {
+    let phase = match msg.payload {
         Payload::Report(_) => Phase::Report,
         Payload::Proposal(_) => Phase::Propose,
-        Payload::Ask | Payload::Coin(_) => Phase::Flip,
+        Payload::CoinRequest | Payload::Coin(_) => Phase::Flip,
     };
     (msg.round, phase)
 }
@@ -190,10 +184,10 @@ impl Machine for BenOr {
             round: 1,
             phase: if crashed.0 { Phase::Stop } else { Phase::Report },
             value: self.inputs.get(me.index()).copied().unwrap_or(0),
-            heard: [0; 3],
+            counts: [0; 3],
             decided: None,
-            early: Vec::new(),
-            asked: Vec::new(),
+            buffered: Vec::new(),
+            coin_requests: Vec::new(),
         };
         if !crashed.0 && Some(me) != self.dealer() {
             self.report(me, &mut state, out);
@@ -208,7 +202,7 @@ impl Machine for BenOr {
             }
             Event::Message { msg, .. } => self.receive(me, state, msg, out),
             Event::Chosen(bit) if Some(me) == self.dealer() => {
-                let msg = Msg { round: state.round, says: Payload::Coin(bit as Bit) };
+                let msg = Msg { round: state.round, payload: Payload::Coin(bit as Bit) };
                 self.broadcast(me, msg, out);
                 state.round += 1;
                 self.reveal_coin(state, out);
@@ -230,26 +224,26 @@ impl BenOr {
     fn receive(&self, me: NodeId, state: &mut State, msg: Msg, out: &mut Effects<Self>) {
         let current = (state.round, state.phase);
         if stage(&msg) > current && state.phase != Phase::Stop {
-            let at = state.early.partition_point(|early| *early <= msg);
-            state.early.insert(at, msg);
-            debug_assert!(state.early.is_sorted());
+            let at = state.buffered.partition_point(|early| *early <= msg);
+            state.buffered.insert(at, msg);
+            debug_assert!(state.buffered.is_sorted());
         }
         if stage(&msg) != current {
             return;
         }
-        match msg.says {
+        match msg.payload {
             Payload::Report(value) | Payload::Proposal(Some(value)) => {
-                state.heard[usize::from(value)] += 1;
+                state.counts[usize::from(value)] += 1;
             }
-            Payload::Proposal(None) => state.heard[2] += 1,
-            Payload::Ask => {}
+            Payload::Proposal(None) => state.counts[2] += 1,
+            Payload::CoinRequest => {}
             Payload::Coin(value) => return self.adopt_coin(me, state, value, out),
         }
         debug_assert!(
-            state.heard.iter().sum::<u8>() <= self.wait,
+            state.counts.iter().sum::<u8>() <= self.quorum,
             "a phase counts at most `wait` messages"
         );
-        if state.heard.iter().sum::<u8>() == self.wait {
+        if state.counts.iter().sum::<u8>() == self.quorum {
             match state.phase {
                 Phase::Report => self.propose(me, state, out),
                 Phase::Propose => self.finish_round(me, state, out),
@@ -260,40 +254,40 @@ impl BenOr {
 
     /// Phase 1: broadcasts the current value and counts the process's own report.
     fn report(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
-        out.note(Note::Began(state.round));
-        self.broadcast(me, Msg { round: state.round, says: Payload::Report(state.value) }, out);
+        out.note(Note::EnteredRound(state.round));
+        self.broadcast(me, Msg { round: state.round, payload: Payload::Report(state.value) }, out);
         if let (Coin::CommonEarly, Some(dealer)) = (self.coin, self.dealer()) {
-            out.send(dealer, Msg { round: state.round, says: Payload::Ask });
+            out.send(dealer, Msg { round: state.round, payload: Payload::CoinRequest });
         }
         state.phase = Phase::Report;
-        state.heard = [0; 3];
-        state.heard[usize::from(state.value)] = 1;
+        state.counts = [0; 3];
+        state.counts[usize::from(state.value)] = 1;
         self.replay_buffered(me, state, out);
     }
 
     /// Phase 2: proposes the value that more than half of all processes reported, if any.
     fn propose(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         let majority =
-            [0, 1].into_iter().find(|v: &Bit| 2 * state.heard[usize::from(*v)] > self.n());
-        self.broadcast(me, Msg { round: state.round, says: Payload::Proposal(majority) }, out);
+            [0, 1].into_iter().find(|v: &Bit| 2 * state.counts[usize::from(*v)] > self.n());
+        self.broadcast(me, Msg { round: state.round, payload: Payload::Proposal(majority) }, out);
         state.phase = Phase::Propose;
-        state.heard = [0; 3];
-        state.heard[majority.map_or(2, usize::from)] = 1;
+        state.counts = [0; 3];
+        state.counts[majority.map_or(2, usize::from)] = 1;
         self.replay_buffered(me, state, out);
     }
 
     /// Decides, adopts a proposed value or flips the coin, depending on the proposals received.
     fn finish_round(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         if let (Coin::Common, Some(dealer)) = (self.coin, self.dealer()) {
-            out.send(dealer, Msg { round: state.round, says: Payload::Ask });
+            out.send(dealer, Msg { round: state.round, payload: Payload::CoinRequest });
         }
         if state.decided.is_some() {
             state.phase = Phase::Stop;
-            state.heard = [0; 3];
-            state.early.clear();
+            state.counts = [0; 3];
+            state.buffered.clear();
             return;
         }
-        let heard = std::mem::take(&mut state.heard);
+        let heard = std::mem::take(&mut state.counts);
         debug_assert!(heard[0] == 0 || heard[1] == 0, "two values were proposed in one round");
         let proposed = [0, 1].into_iter().find(|v: &Bit| heard[usize::from(*v)] > 0);
         let Some(value) = proposed else { return self.flip_coin(me, state, out) };
@@ -338,26 +332,29 @@ impl BenOr {
     /// Handles the buffered messages of the current phase, and drops those of earlier phases.
     fn replay_buffered(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         let current = (state.round, state.phase);
-        state.early.retain(|msg| stage(msg) >= current);
+        state.buffered.retain(|msg| stage(msg) >= current);
         // A message may end the phase. The next phase then replays the remaining messages itself.
         while current == (state.round, state.phase)
-            && let Some(at) = state.early.iter().position(|msg| stage(msg) == current)
+            && let Some(at) = state.buffered.iter().position(|msg| stage(msg) == current)
         {
-            let msg = state.early.remove(at);
+            let msg = state.buffered.remove(at);
             self.receive(me, state, msg, out);
         }
     }
 
     /// Counts a request for the coin at the dealer.
     fn on_coin_request(&self, state: &mut State, msg: Msg, out: &mut Effects<Self>) {
-        if msg.says != Payload::Ask || msg.round < state.round {
+        if msg.payload != Payload::CoinRequest || msg.round < state.round {
             return;
         }
-        match state.asked.binary_search_by_key(&msg.round, |(round, _)| *round) {
-            Ok(at) => state.asked[at].1 += 1,
-            Err(at) => state.asked.insert(at, (msg.round, 1)),
+        match state.coin_requests.binary_search_by_key(&msg.round, |(round, _)| *round) {
+            Ok(at) => state.coin_requests[at].1 += 1,
+            Err(at) => state.coin_requests.insert(at, (msg.round, 1)),
         }
-        debug_assert!(state.asked.is_sorted_by(|a, b| a.0 < b.0), "each round has one count");
+        debug_assert!(
+            state.coin_requests.is_sorted_by(|a, b| a.0 < b.0),
+            "each round has one count"
+        );
         self.reveal_coin(state, out);
     }
 
@@ -365,9 +362,9 @@ impl BenOr {
     /// order.
     fn reveal_coin(&self, state: &mut State, out: &mut Effects<Self>) {
         let needed = if self.coin == Coin::CommonEarly { 1 } else { self.quorum() };
-        state.asked.retain(|(round, _)| *round >= state.round);
+        state.coin_requests.retain(|(round, _)| *round >= state.round);
         if state
-            .asked
+            .coin_requests
             .first()
             .is_some_and(|(round, count)| *round == state.round && *count >= needed)
         {
@@ -396,10 +393,10 @@ impl Consensus for BenOr {
 impl Display for Msg {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let round = self.round;
-        match self.says {
+        match self.payload {
             Payload::Report(value) => write!(f, "R({round}, {value})"),
             Payload::Proposal(value) => write!(f, "P({round}, {})", bit_symbol(value)),
-            Payload::Ask => write!(f, "ask({round})"),
+            Payload::CoinRequest => write!(f, "ask({round})"),
             Payload::Coin(value) => write!(f, "coin({round}, {value})"),
         }
     }
@@ -408,7 +405,7 @@ impl Display for Msg {
 /// `round 2, reports 1`, then `, decided 1`.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        let [zeros, ones, none] = self.heard;
+        let [zeros, ones, none] = self.counts;
         match self.phase {
             Phase::Report => {
                 write!(f, "round {}, reports {}, heard {zeros}/{ones}", self.round, self.value)?;

@@ -240,7 +240,7 @@ impl ChandraToueg {
         state.estimates.discard_before(round);
         state.proposals.discard_before(round);
         state.replies.discard_before(round);
-        out.note(Note::Began(round));
+        out.note(Note::EnteredRound(round));
         let coordinator = self.coordinator(round);
         if coordinator == state.me {
             state.phase = Phase::Estimates;

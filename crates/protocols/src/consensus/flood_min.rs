@@ -28,16 +28,14 @@ pub struct FloodMin {
     /// The maximum number of rounds, at least 1. Tolerating f crashes takes f/k + 1.
     pub rounds: u32,
     /// True if a process decides as early as it can.
-    // RENAME early decides_early
-    pub early: bool,
+    pub decides_early: bool,
 }
 
 /// The message that a process broadcasts in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
     /// The smallest value that the sender knows.
-    // RENAME least minimum
-    pub least: Bit,
+    pub minimum: Bit,
     /// True if the sender decides that value in this round.
     pub decides: bool,
 }
@@ -73,7 +71,7 @@ impl SynchronousProtocol for FloodMin {
     }
 
     fn start(&self, me: NodeId) -> State {
-        let message = Message { least: self.inputs[me.index()], decides: false };
+        let message = Message { minimum: self.inputs[me.index()], decides: false };
         State { message, heard: self.inputs.len() as u8, done: false }
     }
 
@@ -96,9 +94,11 @@ impl SynchronousProtocol for FloodMin {
         // Outside the model, where messages are late or lost, a process may hear more than before.
         let can_decide =
             state.heard.saturating_sub(heard) < self.k || messages().any(|message| message.decides);
-        let least = messages().map(|message| message.least).chain([state.message.least]).min();
-        state.message =
-            Message { least: least.unwrap_or_default(), decides: self.early && can_decide };
+        let least = messages().map(|message| message.minimum).chain([state.message.minimum]).min();
+        state.message = Message {
+            minimum: least.unwrap_or_default(),
+            decides: self.decides_early && can_decide,
+        };
         state.heard = heard;
     }
 
@@ -107,7 +107,7 @@ impl SynchronousProtocol for FloodMin {
     }
 
     fn decide(&self, _: NodeId, state: &State) -> Bit {
-        state.message.least
+        state.message.minimum
     }
 
     /// Counts one choice for each value and one for silence.
@@ -116,20 +116,20 @@ impl SynchronousProtocol for FloodMin {
     }
 
     fn byzantine_message(&self, _: &State, _: Route, pick: u32) -> Option<Message> {
-        pick.checked_sub(1).map(|least| Message { least: least as Bit, decides: false })
+        pick.checked_sub(1).map(|least| Message { minimum: least as Bit, decides: false })
     }
 }
 
 /// `1`, or `1!` if the sender decides that value.
 impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        write!(f, "{}{}", self.least, if self.decides { "!" } else { "" })
+        write!(f, "{}{}", self.minimum, if self.decides { "!" } else { "" })
     }
 }
 
 /// `knows 1`.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        write!(f, "knows {}", self.message.least)
+        write!(f, "knows {}", self.message.minimum)
     }
 }

@@ -41,11 +41,9 @@ pub enum Exchange {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// The value.
-    // RENAME Tell Push
-    Tell,
+    Push,
     /// A request for the value.
-    // RENAME Ask Pull
-    Ask,
+    Pull,
 }
 
 /// The state of one process.
@@ -92,17 +90,17 @@ impl Machine for Gossip {
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Message { msg: Message::Tell, .. } => Self::learn(state, out),
-            Event::Message { from, msg: Message::Ask } if state.informed => {
-                out.send(from, Message::Tell);
+            Event::Message { msg: Message::Push, .. } => Self::learn(state, out),
+            Event::Message { from, msg: Message::Pull } if state.informed => {
+                out.send(from, Message::Push);
             }
             Event::Timeout(()) => self.start_round(state, out),
             Event::Chosen(pick) => {
                 // `pick` indexes the other processes, so it skips this one.
                 let peer = NodeId(pick as u8 + u8::from(pick >= u32::from(me.0)));
                 match (state.informed, self.exchange) {
-                    (true, Exchange::Push | Exchange::PushPull) => out.send(peer, Message::Tell),
-                    (false, Exchange::Pull | Exchange::PushPull) => out.send(peer, Message::Ask),
+                    (true, Exchange::Push | Exchange::PushPull) => out.send(peer, Message::Push),
+                    (false, Exchange::Pull | Exchange::PushPull) => out.send(peer, Message::Pull),
                     _ => {}
                 }
             }
@@ -129,7 +127,7 @@ impl Consensus for Gossip {
 /// `tell`, `ask`.
 impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        f.write_str(if *self == Self::Tell { "tell" } else { "ask" })
+        f.write_str(if *self == Self::Push { "tell" } else { "ask" })
     }
 }
 

@@ -76,8 +76,7 @@ pub enum Message {
     /// The chosen value.
     Chosen(Bit),
     /// A request for the chosen value, if there is one.
-    // RENAME Ask Query
-    Ask,
+    Query,
     /// A heartbeat.
     Alive,
 }
@@ -213,7 +212,7 @@ impl Paxos {
     fn on_message(&self, state: &mut State, from: NodeId, msg: Message, out: &mut Effects<Self>) {
         // A process that knows the chosen value answers every request with it, because the sender
         // has evidently missed the decision.
-        let is_request = matches!(msg, Message::Prepare(_) | Message::Accept(..) | Message::Ask);
+        let is_request = matches!(msg, Message::Prepare(_) | Message::Accept(..) | Message::Query);
         if let (Some(value), true) = (state.disk.chosen, is_request) {
             return out.send(from, Message::Chosen(value));
         }
@@ -230,7 +229,7 @@ impl Paxos {
             Message::Accepted(ballot, _) => self.on_accepted(state, from, ballot, out),
             Message::Nack(ballot) => self.on_nack(state, ballot),
             Message::Chosen(value) => Self::learn(state, value, out),
-            Message::Ask => {}
+            Message::Query => {}
             Message::Alive => {
                 self.detector().alive(&mut state.suspicions, from, out);
                 self.on_suspicion_change(state, out);

@@ -194,7 +194,7 @@ impl<S: Display, Msg> Display for State<S, Msg> {
     fn fmt(&self, f: &mut Formatter<'_>) -> std::fmt::Result {
         match self.role {
             Role::Crashed => return write!(f, "crashed in r{}", self.round),
-            Role::Byzantine(_) => write!(f, "liar ")?,
+            Role::Byzantine(_) => write!(f, "Byzantine ")?,
             _ => {}
         }
         match self.decided {
@@ -244,7 +244,7 @@ impl<P: SynchronousProtocol> Rounds<P> {
 
     fn start_round(&self, me: NodeId, state: &mut StateOf<P>, out: &mut Out<P>) {
         debug_assert!((1..=self.protocol.rounds()).contains(&state.round), "no such round");
-        out.note(Note::Began(state.round));
+        out.note(Note::EnteredRound(state.round));
         out.set_timer((), self.length..=self.length);
         match state.role {
             Role::Correct => self.send_subset(me, state, u32::MAX, out),

@@ -28,8 +28,7 @@ pub struct TwoPhaseCommit {
     /// unilaterally.
     pub votes: Vec<Bit>,
     /// The timeout after which the transaction manager aborts unless all have prepared.
-    // RENAME patience vote_timeout
-    pub patience: Time,
+    pub vote_timeout: Time,
     /// The interval at which a prepared resource manager resends `Prepared`.
     pub retry: Time,
 }
@@ -109,8 +108,7 @@ impl Display for State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The transaction manager's timeout, after which it aborts.
-    // RENAME Patience VoteTimeout
-    Patience,
+    VoteTimeout,
     /// A prepared resource manager's timer for resending `Prepared`.
     Retry,
 }
@@ -119,7 +117,7 @@ impl TwoPhaseCommit {
     /// Creates a configuration whose timeouts suit message delays on the order of ten milliseconds.
     #[must_use]
     pub fn new(votes: Vec<Bit>) -> Self {
-        Self { votes, patience: Time::ms(200), retry: Time::ms(100) }
+        Self { votes, vote_timeout: Time::ms(200), retry: Time::ms(100) }
     }
 
     /// Returns the number of processes, including the transaction manager.
@@ -139,7 +137,7 @@ impl TwoPhaseCommit {
             "a commit requires every resource manager to be prepared"
         );
         record_outcome(state, phase, out);
-        out.cancel_timer(Timer::Patience);
+        out.cancel_timer(Timer::VoteTimeout);
         if let Some(outcome) = outcome(phase) {
             self.resource_managers().iter().for_each(|to| out.send(to, outcome));
         }
@@ -212,7 +210,7 @@ impl Machine for TwoPhaseCommit {
         let mut state = State { phase, prepared: NodeSet::default() };
         match phase {
             Phase::Working if me == MANAGER => {
-                out.set_timer(Timer::Patience, self.patience..=self.patience);
+                out.set_timer(Timer::VoteTimeout, self.vote_timeout..=self.vote_timeout);
             }
             Phase::Working => self.vote(me, &mut state, out),
             Phase::Prepared => self.send_prepared(out),
@@ -224,7 +222,7 @@ impl Machine for TwoPhaseCommit {
     fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
             Event::Message { from, msg } => self.on_message(state, from, msg, out),
-            Event::Timeout(Timer::Patience) => self.decide(state, Phase::Aborted, out),
+            Event::Timeout(Timer::VoteTimeout) => self.decide(state, Phase::Aborted, out),
             Event::Timeout(Timer::Retry) => self.send_prepared(out),
             Event::Command(_) | Event::Chosen(_) => {}
         }

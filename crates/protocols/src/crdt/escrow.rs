@@ -48,8 +48,7 @@ pub enum Message {
     /// The total amount that the sender has paid.
     Paid(u32),
     /// A request for a right, numbered in sequence for each pair of branches.
-    // RENAME Ask Request
-    Ask(u32),
+    Request(u32),
     /// The response to the request with this number, true if the right is granted.
     Answer(u32, bool),
 }
@@ -104,7 +103,7 @@ impl Bank {
             }
         } else if state.lender.index() < lenders {
             (state.waited, state.requesting) = (state.waited + u32::from(!state.requesting), true);
-            out.send(state.lender, Message::Ask(state.received.of(state.lender) + 1));
+            out.send(state.lender, Message::Request(state.received.of(state.lender) + 1));
             return out.set_timer((), self.round * 3..=self.round * 3);
         } else {
             state.refused += 1;
@@ -132,8 +131,8 @@ impl Invariants for Bank {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "covered",
         name: "Covered rights",
-        sentence: "What the branches may still pay without asking is no more than the balance.",
-        falls: |bank, all| {
+        statement: "What the branches may still pay without asking is no more than the balance.",
+        check: |bank, all| {
             let rights: u32 = all.iter().map(|(_, state)| state.rights).sum();
             let balance = bank.balance(all.iter().map(|(_, state)| *state));
             (i64::from(rights) > balance)
@@ -163,7 +162,7 @@ impl Machine for Bank {
         match event {
             Event::Timeout(()) if !state.done => {
                 if !state.requesting {
-                    out.note(Note::Began(state.paid + state.refused + 1));
+                    out.note(Note::EnteredRound(state.paid + state.refused + 1));
                 }
                 self.serve(me, state, out);
             }
@@ -172,7 +171,7 @@ impl Machine for Bank {
                 state.received.add(from, newly_paid);
                 state.rights = state.rights.saturating_sub(newly_paid);
             }
-            Event::Message { from, msg: Message::Ask(number) } => {
+            Event::Message { from, msg: Message::Request(number) } => {
                 out.send(from, Message::Answer(number, Self::grant_right(state, from, number)));
             }
             Event::Message { from, msg: Message::Answer(number, granted) }
@@ -209,7 +208,7 @@ impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Paid(total) => write!(f, "paid {total}"),
-            Self::Ask(_) => f.write_str("one more?"),
+            Self::Request(_) => f.write_str("one more?"),
             Self::Answer(_, granted) => f.write_str(if *granted { "granted" } else { "none left" }),
         }
     }

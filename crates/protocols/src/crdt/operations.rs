@@ -107,7 +107,7 @@ pub struct State {
 impl OperationBasedCrdt {
     /// Applies and logs the operations that the version vector does not cover.
     fn receive(&self, state: &mut State, log: Log) {
-        let local = &mut state.replica.has;
+        let local = &mut state.replica.replica;
         for (tag, operation) in log.0 {
             debug_assert!(tag.1 <= local.seen.of(tag.0) + 1, "a log has no gaps");
             let new = tag.1 > local.seen.of(tag.0);
@@ -158,10 +158,10 @@ impl Machine for OperationBasedCrdt {
                 self.0.check_converged(&mut state.replica, &mut inner);
             }
             Event::Timeout(()) => {
-                let tag = (me, state.replica.has.seen.of(me) + 1);
-                let operation = state.replica.has.data.prepare(tag);
+                let tag = (me, state.replica.replica.seen.of(me) + 1);
+                let operation = state.replica.replica.data.prepare(tag);
                 self.0.start_round(me, &mut state.replica, &mut inner);
-                if state.replica.has.seen.of(me) == tag.1 {
+                if state.replica.replica.seen.of(me) == tag.1 {
                     state.log.0.push((tag, operation));
                 }
             }
@@ -170,7 +170,7 @@ impl Machine for OperationBasedCrdt {
             }
             Event::Command(_) => {}
         }
-        debug_assert_eq!(state.log.0.len(), state.replica.has.seen.sum() as usize);
+        debug_assert_eq!(state.log.0.len(), state.replica.replica.seen.sum() as usize);
         Self::forward_effects(&state.log, inner, out);
     }
 

@@ -17,11 +17,9 @@ pub struct Attestation {
     /// The number of processes, at least three.
     pub nodes: u8,
     /// The time between two rounds.
-    // RENAME beat interval
-    pub beat: Time,
+    pub interval: Time,
     /// The time for which evidence stays valid.
-    // RENAME life lifetime
-    pub life: Time,
+    pub lifetime: Time,
     /// True if acknowledgements are signed, and therefore transferable.
     pub signed: bool,
 }
@@ -31,8 +29,7 @@ pub struct Attestation {
 pub enum Message {
     /// A request with its round number. It is a write if the subject sends it, and a read
     /// otherwise.
-    // RENAME Ask Request
-    Ask(u32),
+    Request(u32),
     /// A response: the round, and the subject's latest heartbeat that the sender stores.
     Answer(u32, u32),
     /// A certificate that a majority has stored this heartbeat.
@@ -43,8 +40,7 @@ pub enum Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The next round is due.
-    // RENAME Beat Round
-    Beat,
+    Round,
     /// The evidence expires.
     Expiry,
 }
@@ -84,7 +80,7 @@ impl Attestation {
     fn trust(&self, state: &mut State, beat: u32, out: &mut Effects<Self>) {
         if beat > state.proven {
             state.proven = beat;
-            out.set_timer(Timer::Expiry, self.life..=self.life);
+            out.set_timer(Timer::Expiry, self.lifetime..=self.lifetime);
         }
     }
 }
@@ -98,22 +94,22 @@ impl Machine for Attestation {
     type Note = EvidenceExpiry;
 
     fn boot(&self, me: NodeId, round: u32, out: &mut Effects<Self>) -> State {
-        debug_assert!(self.nodes >= 3 && self.beat < self.life);
+        debug_assert!(self.nodes >= 3 && self.interval < self.lifetime);
         if me == SUBJECT || !self.signed {
-            out.set_timer(Timer::Beat, self.beat..=self.beat);
+            out.set_timer(Timer::Round, self.interval..=self.interval);
         }
         State { round, answered: vec![0; self.nodes.into()], ..State::default() }
     }
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Timeout(Timer::Beat) => {
+            Event::Timeout(Timer::Round) => {
                 state.round += 1;
-                self.broadcast(me, Message::Ask(state.round), out);
-                out.set_timer(Timer::Beat, self.beat..=self.beat);
+                self.broadcast(me, Message::Request(state.round), out);
+                out.set_timer(Timer::Round, self.interval..=self.interval);
             }
             Event::Timeout(Timer::Expiry) => out.note(EvidenceExpiry),
-            Event::Message { from, msg: Message::Ask(round) } => {
+            Event::Message { from, msg: Message::Request(round) } => {
                 if from == SUBJECT {
                     state.stored = state.stored.max(round);
                 }

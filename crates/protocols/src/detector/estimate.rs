@@ -30,8 +30,7 @@ impl Method {
     pub const ALL: [Self; 6] =
         [Self::Fixed, Self::Adaptive, Self::Additive, Self::Normal, Self::Exponential, Self::Swim];
     /// The methods that use heartbeats.
-    // RENAME BEATS HEARTBEAT_BASED
-    pub const BEATS: [Self; 5] =
+    pub const HEARTBEAT_BASED: [Self; 5] =
         [Self::Fixed, Self::Adaptive, Self::Additive, Self::Normal, Self::Exponential];
 }
 
@@ -39,8 +38,7 @@ impl Method {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tuning {
     /// The time between two heartbeats.
-    // RENAME beat interval
-    pub beat: Time,
+    pub interval: Time,
     /// The fixed timeout, which is also the initial timeout of the adaptive and additive methods.
     pub timeout: Time,
     /// The threshold of phi, in thousandths. (Akka and Cassandra have 8.)
@@ -59,13 +57,13 @@ impl Tuning {
     /// network would exceed any threshold. Akka's `min-std-deviation` is also a tenth of its
     /// default interval.
     fn deviation_min(&self) -> Time {
-        Time::us(self.beat.as_us() / 10)
+        Time::us(self.interval.as_us() / 10)
     }
 
     /// Returns the resolution of a process's clock.
     #[must_use]
     pub fn tick(&self) -> Time {
-        Time::us((self.beat.as_us() / super::monitor::TICKS).max(1))
+        Time::us((self.interval.as_us() / super::monitor::TICKS).max(1))
     }
 }
 
@@ -77,8 +75,7 @@ pub enum Estimate {
     /// The mean gap and its deviation.
     Gaps(RttEstimator),
     /// The number of false suspicions.
-    // RENAME Wrong FalseSuspicions
-    Wrong(u32),
+    FalseSuspicions(u32),
     /// The latest gaps.
     Window(Window),
 }
@@ -90,26 +87,26 @@ impl Estimate {
         match method {
             Method::Fixed | Method::Swim => Self::Nothing,
             Method::Adaptive => Self::Gaps(RttEstimator::new()),
-            Method::Additive => Self::Wrong(0),
+            Method::Additive => Self::FalseSuspicions(0),
             Method::Normal | Method::Exponential => Self::Window(Window::default()),
         }
     }
 
     /// Records the time between two consecutive heartbeats. Very long gaps are ignored.
     pub fn record_gap(&mut self, tuning: &Tuning, gap: Time) {
-        if gap.as_us() > GAP_MAX * tuning.beat.as_us() {
+        if gap.as_us() > GAP_MAX * tuning.interval.as_us() {
             return;
         }
         match self {
             Self::Gaps(rtt) => rtt.sample(gap),
             Self::Window(window) => window.push(gap),
-            Self::Nothing | Self::Wrong(_) => {}
+            Self::Nothing | Self::FalseSuspicions(_) => {}
         }
     }
 
     /// Records that a suspicion was wrong.
     pub fn record_false_suspicion(&mut self) {
-        if let Self::Wrong(times) = self {
+        if let Self::FalseSuspicions(times) = self {
             *times += 1;
         }
     }
@@ -120,8 +117,8 @@ impl Estimate {
         match self {
             Self::Nothing => tuning.timeout,
             Self::Gaps(rtt) => rtt.bound(tuning.tick()).unwrap_or(tuning.timeout),
-            Self::Wrong(times) => {
-                tuning.timeout + Time::us(tuning.beat.as_us() * u64::from(*times))
+            Self::FalseSuspicions(times) => {
+                tuning.timeout + Time::us(tuning.interval.as_us() * u64::from(*times))
             }
             Self::Window(window) => {
                 let (mean, deviation) = window.fit(tuning);
@@ -194,7 +191,7 @@ impl Window {
     pub fn fit(&self, tuning: &Tuning) -> (Time, Time) {
         let count = self.gaps.len() as u64;
         if count < 2 {
-            return (tuning.beat, Time::us(tuning.beat.as_us() / 4));
+            return (tuning.interval, Time::us(tuning.interval.as_us() / 4));
         }
         let mean = self.sum / count;
         let square = u128::from(self.squares / count) << 8;

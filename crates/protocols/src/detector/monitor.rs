@@ -32,11 +32,9 @@ pub struct HeartbeatMonitor {
     pub tuning: Tuning,
     /// The time for which a suspect's heartbeats must arrive without a timeout before the suspect
     /// is trusted again.
-    // RENAME hold hold_down
-    pub hold: Time,
+    pub hold_down: Time,
     /// The pattern in which processes send heartbeats.
-    // RENAME spread topology
-    pub spread: HeartbeatTopology,
+    pub topology: HeartbeatTopology,
     /// The probing detector.
     pub swim: Swim,
 }
@@ -47,8 +45,7 @@ pub enum Msg {
     /// A heartbeat. On a ring, it carries the processes that each method suspects.
     Alive(Vec<NodeSet>),
     /// A request for a heartbeat, used on a ring that has suspects.
-    // RENAME Ask Probe
-    Ask,
+    Probe,
     /// A SWIM message.
     Swim(swim::Msg),
 }
@@ -58,12 +55,12 @@ impl Display for Msg {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let (word, target) = match self {
             Self::Alive(_) => return f.write_str("hb"),
-            Self::Ask => return f.write_str("hb?"),
+            Self::Probe => return f.write_str("hb?"),
             Self::Swim(msg) => (msg.kind, msg.target),
         };
         let word = match word {
             swim::Kind::Ping => "ping",
-            swim::Kind::Ask => "ask",
+            swim::Kind::PingReq => "ask",
             swim::Kind::Ack => "ack",
         };
         write!(f, "{word} {target}")
@@ -161,7 +158,7 @@ impl HeartbeatMonitor {
     /// to the first unsuspected one. That process is also returned, because `me` adopts its
     /// suspicions.
     fn monitored(&self, me: NodeId, state: &State, method: usize) -> (NodeSet, Option<NodeId>) {
-        if self.spread == HeartbeatTopology::All {
+        if self.topology == HeartbeatTopology::All {
             return (self.others(me), None);
         }
         let mut monitored = NodeSet::default();
@@ -176,7 +173,7 @@ impl HeartbeatMonitor {
     }
 
     fn send_heartbeats(&self, me: NodeId, state: &State, out: &mut Effects<Self>) {
-        if self.spread == HeartbeatTopology::All {
+        if self.topology == HeartbeatTopology::All {
             self.others(me).iter().for_each(|to| out.send(to, Msg::Alive(Vec::new())));
             return;
         }
@@ -187,7 +184,7 @@ impl HeartbeatMonitor {
             let (monitored, _) = self.monitored(me, state, method);
             for node in monitored.minus(polled).iter() {
                 polled.insert(node);
-                out.send(node, Msg::Ask);
+                out.send(node, Msg::Probe);
             }
         }
     }
@@ -198,14 +195,14 @@ impl HeartbeatMonitor {
         debug_assert!(from != me && peer.last_heartbeat.is_none_or(|before| before <= now));
         let gap = peer.last_heartbeat.map(|before| self.duration(now - before));
         peer.last_heartbeat = Some(now);
-        for (status, method) in peer.statuses.iter_mut().zip(Method::BEATS) {
+        for (status, method) in peer.statuses.iter_mut().zip(Method::HEARTBEAT_BASED) {
             if let Some(gap) = gap {
                 status.estimate.record_gap(&self.tuning, gap);
             }
             status.since = now;
             if status.suspects {
                 let steady_since = *status.steady_since.get_or_insert(now);
-                if self.duration(now - steady_since) >= self.hold {
+                if self.duration(now - steady_since) >= self.hold_down {
                     status.suspects = false;
                     status.estimate.record_false_suspicion();
                 }
@@ -281,10 +278,11 @@ impl Machine for HeartbeatMonitor {
             let timeout = estimate.timeout(method, &self.tuning);
             PeerStatus { estimate, timeout, since: 0, suspects: false, steady_since: None }
         };
-        let peer = Peer { last_heartbeat: None, statuses: Method::BEATS.map(status).into() };
+        let peer =
+            Peer { last_heartbeat: None, statuses: Method::HEARTBEAT_BASED.map(status).into() };
         out.choose(1 << 24);
         // Start at a random phase, because clocks are not synchronized.
-        out.set_timer(Tick, Time::ZERO..=self.tuning.beat);
+        out.set_timer(Tick, Time::ZERO..=self.tuning.interval);
         State {
             ticks: 0,
             peers: vec![peer; self.nodes.into()],
@@ -312,7 +310,7 @@ impl Machine for HeartbeatMonitor {
             Event::Message { from, msg: Msg::Alive(suspicions) } => {
                 self.on_heartbeat(me, state, from, &suspicions);
             }
-            Event::Message { from, msg: Msg::Ask } => {
+            Event::Message { from, msg: Msg::Probe } => {
                 out.send(from, Msg::Alive(state.reported[..5].to_vec()));
             }
             Event::Message { from, msg: Msg::Swim(msg) } => {

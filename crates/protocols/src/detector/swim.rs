@@ -17,13 +17,11 @@ pub struct Swim {
     pub period: Time,
     /// The timeout of a direct probe, after which indirect probes start. It is less than a third of
     /// the period.
-    // RENAME wait probe_timeout
-    pub wait: Time,
+    pub probe_timeout: Time,
     /// The number of processes that are asked to probe indirectly.
     pub proxies: u8,
     /// The time that a suspect has to refute the suspicion before it is declared failed.
-    // RENAME objection suspicion_timeout
-    pub objection: Time,
+    pub suspicion_timeout: Time,
 }
 
 /// The membership status of a process. For equal incarnation numbers, a later variant overrides an
@@ -70,8 +68,7 @@ pub enum Kind {
     /// A probe.
     Ping,
     /// A request to probe the target on the sender's behalf (`ping-req`).
-    // RENAME Ask PingReq
-    Ask,
+    PingReq,
     /// The response to a probe.
     Ack,
 }
@@ -236,7 +233,7 @@ impl Swim {
     pub fn tick(&self, me: NodeId, state: &mut State, now: Time, send: SendFn<'_>) {
         debug_assert!(now >= state.period_start, "time ran backwards");
         for node in state.suspected().iter() {
-            if now.saturating_sub(state.members[node.index()].since) >= self.objection {
+            if now.saturating_sub(state.members[node.index()].since) >= self.suspicion_timeout {
                 state.declare(me, node, Status::Failed, now);
             }
         }
@@ -244,7 +241,7 @@ impl Swim {
             (state.probe_index == usize::MAX, now.saturating_sub(state.period_start));
         if first || elapsed >= self.period {
             self.start_period(me, state, now, send);
-        } else if elapsed >= self.wait {
+        } else if elapsed >= self.probe_timeout {
             self.probe_indirectly(me, state, send);
         }
     }
@@ -284,7 +281,7 @@ impl Swim {
             }
             let pick = state.random_below(others.len());
             let (number, rumours) = (state.probes, state.piggyback(probe.target));
-            let (kind, origin, target) = (Kind::Ask, me, probe.target);
+            let (kind, origin, target) = (Kind::PingReq, me, probe.target);
             send(others.swap_remove(pick), Msg { kind, probe: number, origin, target, rumours });
         }
     }
@@ -304,7 +301,7 @@ impl Swim {
         let Msg { kind, probe, origin, target, .. } = *msg;
         let (to, kind) = match kind {
             Kind::Ping => (from, Kind::Ack),
-            Kind::Ask => (target, Kind::Ping),
+            Kind::PingReq => (target, Kind::Ping),
             Kind::Ack if origin != me => (origin, Kind::Ack),
             Kind::Ack => {
                 if probe == state.probes && state.probe.is_some_and(|p| p.target == target) {

@@ -285,8 +285,7 @@ pub enum ClientTimer {
     /// The next operation is due.
     Next,
     /// The pending attempt timed out.
-    // RENAME Patience Timeout
-    Patience,
+    Timeout,
 }
 
 /// The number and the behavior of the clients.

@@ -260,8 +260,7 @@ pub enum PeerMessage {
     /// Anti-entropy: the versions of the keys on which the servers differ.
     Exchange {
         /// The versions, sorted by key.
-        // RENAME copies entries
-        copies: Box<[(Key, Versions)]>,
+        entries: Box<[(Key, Versions)]>,
         /// True if the sender wants the receiver's versions in return.
         answer: bool,
     },
@@ -427,7 +426,9 @@ impl StepContext<'_> {
             PeerMessage::Handoff { key, versions } => self.handle_handoff(from, key, &versions),
             PeerMessage::HandoffAck { key, digest } => self.handle_handoff_ack(from, key, digest),
             PeerMessage::Compare(hashes) => self.handle_compare(from, &hashes),
-            PeerMessage::Exchange { copies, answer } => self.handle_exchange(from, &copies, answer),
+            PeerMessage::Exchange { entries, answer } => {
+                self.handle_exchange(from, &entries, answer)
+            }
         }
     }
 

@@ -53,8 +53,7 @@ pub struct EPaxos {
     pub servers: u8,
     /// The recovery timeout. A server recovers the unfinished commands of a key if it executes none
     /// of them for this long. It should be well above the longest round trip.
-    // RENAME patience recovery_timeout
-    pub patience: RangeInclusive<Time>,
+    pub recovery_timeout: RangeInclusive<Time>,
     /// The maximum number of recovery timeouts on a server between restarts. The model checker
     /// needs this bound to terminate.
     pub recoveries_max: u32,
@@ -69,8 +68,14 @@ impl EPaxos {
     #[must_use]
     pub fn new(servers: u8) -> Self {
         debug_assert!((1..=SERVERS_MAX).contains(&servers.into()), "1 to 9 servers");
-        let patience = Time::ms(800)..=Time::ms(1_600);
-        Self { servers, patience, recoveries_max: u32::MAX, retries: true, clients_move: false }
+        let recovery_timeout = Time::ms(800)..=Time::ms(1_600);
+        Self {
+            servers,
+            recovery_timeout,
+            recoveries_max: u32::MAX,
+            retries: true,
+            clients_move: false,
+        }
     }
 
     /// Creates a configuration for a network whose longest round trip between servers is
@@ -78,7 +83,7 @@ impl EPaxos {
     #[must_use]
     pub fn for_network(servers: u8, diameter: Time) -> Self {
         let unit = diameter.max(Time::ms(10));
-        Self { patience: unit * 4..=unit * 8, ..Self::new(servers) }
+        Self { recovery_timeout: unit * 4..=unit * 8, ..Self::new(servers) }
     }
 
     /// Returns the size of a slow-path quorum.
@@ -180,8 +185,7 @@ impl PeerMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The key has unfinished commands, and none was executed within the recovery timeout.
-    // RENAME Stuck Recovery
-    Stuck(Key),
+    Recovery(Key),
 }
 
 /// An event that a server reports to observers.
@@ -195,11 +199,9 @@ pub enum Note {
         fast: bool,
     },
     /// The server started to recover a command.
-    // RENAME Recovers StartedRecovery
-    Recovers(CommandId),
+    StartedRecovery(CommandId),
     /// One of the server's commands became a no-op, and the server proposed it again under this id.
-    // RENAME ProposesAnew Reproposed
-    ProposesAnew(CommandId),
+    Reproposed(CommandId),
 }
 
 /// The state of a running server.
@@ -317,7 +319,7 @@ impl Server for EPaxos {
         match event {
             ServerEvent::Request(op, operation, ()) => context.on_request(op, operation),
             ServerEvent::Peer(from, peer) => context.on_message(from, peer),
-            ServerEvent::Timeout(Timer::Stuck(key)) => context.on_recovery_timeout(key),
+            ServerEvent::Timeout(Timer::Recovery(key)) => context.on_recovery_timeout(key),
             ServerEvent::Chosen(_) => {}
         }
     }
@@ -365,12 +367,12 @@ impl StepContext<'_> {
             Ok(_) if has_unexecuted && progress => {}
             Ok(at) if !has_unexecuted => {
                 self.state.timer_keys.remove(at);
-                return self.out.cancel_timer(Timer::Stuck(key));
+                return self.out.cancel_timer(Timer::Recovery(key));
             }
             _ => return,
         }
         if self.state.recoveries < self.server.recoveries_max {
-            self.out.set_timer(Timer::Stuck(key), self.server.patience.clone());
+            self.out.set_timer(Timer::Recovery(key), self.server.recovery_timeout.clone());
         }
     }
 

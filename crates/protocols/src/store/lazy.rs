@@ -30,11 +30,9 @@ pub struct LazyReplication {
     /// The interval between a server's anti-entropy exchanges with the next server.
     pub exchange: Time,
     /// The time to live of a value. With `None`, values never expire.
-    // RENAME life ttl
-    pub life: Option<Time>,
+    pub ttl: Option<Time>,
     /// The mechanism that is disabled, if any.
-    // RENAME without disabled
-    pub without: Option<Mechanism>,
+    pub disabled: Option<Mechanism>,
 }
 
 /// A mechanism that enforces one of the guarantees.
@@ -76,8 +74,7 @@ pub struct PeerMessage {
     /// All of the sender's entries, or only the new ones.
     pub entries: Vec<Entry>,
     /// True if the receiver should reply with the entries that the sender lacks.
-    // RENAME compares wants_reply
-    pub compares: bool,
+    pub wants_reply: bool,
 }
 
 /// The timers of a server.
@@ -126,11 +123,11 @@ impl LazyReplication {
     /// Creates a configuration with every mechanism enabled and an anti-entropy interval of 200 ms.
     #[must_use]
     pub fn new(servers: u8) -> Self {
-        Self { servers, exchange: Time::ms(200), life: None, without: None }
+        Self { servers, exchange: Time::ms(200), ttl: None, disabled: None }
     }
 
     fn has(&self, mechanism: Mechanism) -> bool {
-        self.without != Some(mechanism)
+        self.disabled != Some(mechanism)
     }
 
     /// Returns true if the server has every dependency of an entry, or a newer write to its key.
@@ -242,7 +239,7 @@ impl StepContext<'_> {
         let entry = Entry { key, stamp, value, after };
         self.server.merge(self.state, entry.clone());
         for other in NodeSet::first(self.server.servers.into()).without(self.me).iter() {
-            self.out.send(other, PeerMessage { entries: vec![entry.clone()], compares: false });
+            self.out.send(other, PeerMessage { entries: vec![entry.clone()], wants_reply: false });
         }
         stamp
     }
@@ -250,7 +247,7 @@ impl StepContext<'_> {
     /// Starts anti-entropy with the next server on the ring. It first deletes one expired value
     /// that this server wrote, if there is one.
     fn exchange(&mut self) {
-        if let Some(life) = self.server.life {
+        if let Some(life) = self.server.ttl {
             let (now, me) = (self.out.clock().time, self.me);
             let is_expired = |entry: &&Entry| {
                 entry.value > 0 && entry.stamp.writer == me && entry.stamp.time + life < now
@@ -261,13 +258,17 @@ impl StepContext<'_> {
             }
         }
         let next = NodeId((self.me.0 + 1) % self.server.servers);
-        self.out.send(next, PeerMessage { entries: self.state.entries.clone(), compares: true });
+        self.out.send(next, PeerMessage { entries: self.state.entries.clone(), wants_reply: true });
         self.out.set_timer(Timer::Exchange, self.server.exchange..=self.server.exchange);
     }
 
     /// Merges another server's entries. If `compares` is set, replies with the entries that the
     /// sender lacks.
-    fn on_message(&mut self, from: NodeId, PeerMessage { entries, compares }: PeerMessage) {
+    fn on_message(
+        &mut self,
+        from: NodeId,
+        PeerMessage { entries, wants_reply: compares }: PeerMessage,
+    ) {
         if compares {
             let knows = |ours: &&Entry| {
                 entries.iter().any(|other| other.key == ours.key && other.stamp >= ours.stamp)
@@ -275,7 +276,7 @@ impl StepContext<'_> {
             let missing = self.state.entries.iter().filter(|ours| !knows(ours));
             let missing: Vec<Entry> = missing.cloned().collect();
             if !missing.is_empty() {
-                self.out.send(from, PeerMessage { entries: missing, compares: false });
+                self.out.send(from, PeerMessage { entries: missing, wants_reply: false });
             }
         }
         // Entries are applied in the sender's order, which puts dependencies first.

@@ -32,8 +32,7 @@ pub struct Levels {
     /// The consistency level of reads.
     pub level: Level,
     /// The condition for acknowledging a write.
-    // RENAME acknowledged write_concern
-    pub acknowledged: WriteConcern,
+    pub write_concern: WriteConcern,
     /// The initial leader.
     pub leader: NodeId,
     /// True if clients move to the next replica after each operation.
@@ -116,11 +115,9 @@ pub enum PeerMessage {
     /// The outcome of a forwarded operation, with the log position that it reflects.
     Outcome(OpId, Outcome, Index),
     /// A replica's poll for the leader's commit index. Polls have increasing numbers.
-    // RENAME HowFar CommitPoll
-    HowFar(u32),
+    CommitPoll(u32),
     /// The reply of a leader that holds a lease: the number of the poll and the commit index.
-    // RENAME SoFar CommitPollReply
-    SoFar(u32, Index),
+    CommitPollReply(u32, Index),
 }
 
 /// The timers of a server.
@@ -129,8 +126,7 @@ pub enum Timer {
     /// A Raft timer.
     Raft(raft::Timer),
     /// The next poll for the leader's commit index is due.
-    // RENAME HowFar CommitPoll
-    HowFar,
+    CommitPoll,
 }
 
 /// The state that survives a crash.
@@ -212,7 +208,7 @@ impl Levels {
         Self {
             raft,
             level,
-            acknowledged: WriteConcern::ByMajority,
+            write_concern: WriteConcern::ByMajority,
             leader: NodeId(0),
             clients_move: false,
             drift: Ratio::ppm(200),
@@ -272,13 +268,13 @@ impl Server for Levels {
             ServerEvent::Peer(_, PeerMessage::Outcome(id, outcome, at)) => {
                 out.respond(id, outcome, self.session_token(id, outcome, at));
             }
-            ServerEvent::Peer(from, PeerMessage::HowFar(poll)) => {
+            ServerEvent::Peer(from, PeerMessage::CommitPoll(poll)) => {
                 self.on_poll(state, from, poll, out);
             }
-            ServerEvent::Peer(_, PeerMessage::SoFar(poll, index)) => {
+            ServerEvent::Peer(_, PeerMessage::CommitPollReply(poll, index)) => {
                 state.freshness.record_reply(poll, index);
             }
-            ServerEvent::Timeout(Timer::HowFar) => self.poll_leader(state, out),
+            ServerEvent::Timeout(Timer::CommitPoll) => self.poll_leader(state, out),
             ServerEvent::Timeout(Timer::Raft(timer)) => {
                 if timer == raft::Timer::Heartbeat && state.raft.is_leader() && self.uses_leases() {
                     state.raft.next_round();
@@ -329,7 +325,7 @@ impl Levels {
         let mut adapter = EffectsAdapter { out, replies: Vec::new() };
         self.raft.step(state.raft.me(), &mut state.raft, event, &mut adapter);
         let mut replies = adapter.replies;
-        if self.acknowledged == WriteConcern::ByLeader {
+        if self.write_concern == WriteConcern::ByLeader {
             replies.retain(|(_, _, outcome)| *outcome != Outcome::Written);
             let appended =
                 write.filter(|_| state.raft.is_leader() && state.raft.last_index() > last);
@@ -396,7 +392,7 @@ impl Levels {
 
     /// Returns true if reads see uncommitted log entries.
     fn reads_uncommitted(&self) -> bool {
-        let early = self.acknowledged == WriteConcern::ByLeader;
+        let early = self.write_concern == WriteConcern::ByLeader;
         self.level == Level::Eventual || early && self.level != Level::Log
     }
 

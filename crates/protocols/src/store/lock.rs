@@ -65,8 +65,7 @@ pub struct Lock {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PeerMessage {
     /// A request to acquire or renew the lock, with the replica's current tick.
-    // RENAME Ask Acquire
-    Ask(u32),
+    Acquire(u32),
     /// A grant of the lock, with its token and the tick of the request.
     Grant(Epoch, u32),
     /// A denial, with the current holder and the tick of the request.
@@ -96,8 +95,7 @@ pub enum PeerMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// A replica's periodic tick.
-    // RENAME Beat Tick
-    Beat,
+    Tick,
     /// The lease expires at the lock service.
     End,
     /// The holder's buffered writes are due to be sent.
@@ -114,11 +112,9 @@ pub enum Note {
     /// The lease ended early because its holder returned the lock.
     Returned(Epoch),
     /// A replica started to rely on the lease.
-    // RENAME Relies StartedRelying
-    Relies(Epoch),
+    StartedRelying(Epoch),
     /// A replica stopped relying on the lease.
-    // RENAME Stops StoppedRelying
-    Stops(Epoch),
+    StoppedRelying(Epoch),
     /// An action that requires the lock took effect.
     Acted {
         /// The token of the acting replica.
@@ -126,8 +122,7 @@ pub enum Note {
         /// The action that took effect.
         act: HolderAction,
         /// True if the holder acted locally, and false if the storage performed the action.
-        // RENAME alone is_local
-        alone: bool,
+        is_local: bool,
     },
     /// The storage rejected an operation with an outdated token.
     Fenced(Epoch, OpId),
@@ -250,7 +245,7 @@ impl Server for Lock {
     fn step(&self, me: NodeId, state: &mut State, event: ServerEvent<Self>, out: &mut LockEffects) {
         match (state, event) {
             (State::Replica(replica), event) => self.step_replica(me, replica, event, out),
-            (State::Service(service), ServerEvent::Peer(from, PeerMessage::Ask(tick))) => {
+            (State::Service(service), ServerEvent::Peer(from, PeerMessage::Acquire(tick))) => {
                 self.on_acquire(service, (from, tick), out);
             }
             (State::Service(service), ServerEvent::Peer(from, PeerMessage::Return(epoch))) => {

@@ -53,12 +53,10 @@ pub struct Modes<S> {
     /// The number of servers.
     pub servers: u8,
     /// The timeout of the failure detector. It is four heartbeat intervals long.
-    // RENAME patience detector_timeout
-    pub patience: Time,
+    pub detector_timeout: Time,
     /// The time for which a majority must be reachable again before normal operation resumes. Zero
     /// disables this hysteresis.
-    // RENAME hold hold_down
-    pub hold: Time,
+    pub hold_down: Time,
     /// True if a server refuses requests in every mode except [`Mode::Target`].
     pub refuses: bool,
     /// The services through which clients reach a server.
@@ -69,8 +67,7 @@ pub struct Modes<S> {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PeerMessage<P> {
     /// A heartbeat.
-    // RENAME Here Heartbeat
-    Here,
+    Heartbeat,
     /// A message of the wrapped store.
     Store(P),
 }
@@ -79,18 +76,15 @@ pub enum PeerMessage<P> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer<T> {
     /// The next heartbeat is due.
-    // RENAME Beat Heartbeat
-    Beat,
+    Heartbeat,
     /// The failure detector's timeout for this peer expired.
-    // RENAME Silence PeerTimeout
-    Silence(NodeId),
+    PeerTimeout(NodeId),
     /// A majority has been reachable for the hold time.
     Hold,
     /// The circuit breaker of the service with this index has been open for its full duration.
     HalfOpen(u8),
     /// The time window of the circuit breakers advances by one second.
-    // RENAME Second WindowTick
-    Second,
+    WindowTick,
     /// A timer of the wrapped store.
     Store(T),
 }
@@ -101,8 +95,7 @@ pub enum Note<N> {
     /// The server entered a mode, based on this set of reachable servers.
     Entered(Mode, NodeSet),
     /// The service with this index entered a mode, based on the results of its calls.
-    // RENAME Called CallerEntered
-    Called(u8, Mode),
+    CallerEntered(u8, Mode),
     /// A call was a retry, or did not reach the server.
     Gated(CallOutcome),
     /// A note of the wrapped store.
@@ -177,16 +170,19 @@ impl<S: Server> Server for Modes<S> {
             true => ([me].into_iter().collect(), Mode::Minority),
         };
         for other in reachable.without(me).iter() {
-            out.set_timer(Timer::Silence(other), self.patience..=self.patience);
+            out.set_timer(Timer::PeerTimeout(other), self.detector_timeout..=self.detector_timeout);
         }
         if disk.has_run {
             out.note(Note::Entered(mode, reachable));
             (0..self.callers.count)
-                .for_each(|service| out.note(Note::Called(service, Mode::Target)));
+                .for_each(|service| out.note(Note::CallerEntered(service, Mode::Target)));
         }
         self.schedule_second(out);
         // A random first delay keeps the servers' heartbeats out of phase.
-        out.set_timer(Timer::Beat, Time::ZERO..=self.patience / HEARTBEATS_PER_TIMEOUT);
+        out.set_timer(
+            Timer::Heartbeat,
+            Time::ZERO..=self.detector_timeout / HEARTBEATS_PER_TIMEOUT,
+        );
         State {
             store,
             admissions: disk.admissions,
@@ -212,13 +208,13 @@ impl<S: Server> Server for Modes<S> {
             ServerEvent::Peer(from, peer) => {
                 self.mark_reachable(state, from, out);
                 match peer {
-                    PeerMessage::Here => return,
+                    PeerMessage::Heartbeat => return,
                     PeerMessage::Store(peer) => ServerEvent::Peer(from, peer),
                 }
             }
             ServerEvent::Timeout(Timer::Store(timer)) => ServerEvent::Timeout(timer),
-            ServerEvent::Timeout(Timer::Beat) => return self.send_heartbeats(me, out),
-            ServerEvent::Timeout(Timer::Silence(other)) => {
+            ServerEvent::Timeout(Timer::Heartbeat) => return self.send_heartbeats(me, out),
+            ServerEvent::Timeout(Timer::PeerTimeout(other)) => {
                 debug_assert!(other != me, "a server never suspects itself");
                 state.reachable.remove(other);
                 return self.update_mode(state, out);
@@ -227,7 +223,7 @@ impl<S: Server> Server for Modes<S> {
             ServerEvent::Timeout(Timer::HalfOpen(service)) => {
                 return state.chain.half_open(service, &mut self.mode_callback(out));
             }
-            ServerEvent::Timeout(Timer::Second) => {
+            ServerEvent::Timeout(Timer::WindowTick) => {
                 state.chain.second += 1;
                 return self.schedule_second(out);
             }
@@ -279,16 +275,16 @@ impl<S: Server> Modes<S> {
     /// Schedules the next one-second tick, if the breakers have time-based windows.
     fn schedule_second(&self, out: &mut dyn ServerEffects<Self>) {
         if self.callers.policy.seconds.is_some() {
-            out.set_timer(Timer::Second, Time::s(1)..=Time::s(1));
+            out.set_timer(Timer::WindowTick, Time::s(1)..=Time::s(1));
         }
     }
 
     /// Returns a callback that reports a service's mode change, and starts the timer of a breaker
     /// that has opened.
     fn mode_callback<'a>(&self, out: &'a mut dyn ServerEffects<Self>) -> impl FnMut(u8, Mode) + 'a {
-        let open_for = self.callers.policy.rest;
+        let open_for = self.callers.policy.open_duration;
         move |service, mode| {
-            out.note(Note::Called(service, mode));
+            out.note(Note::CallerEntered(service, mode));
             if mode == Mode::Minority {
                 out.set_timer(Timer::HalfOpen(service), open_for..=open_for);
             }
@@ -296,10 +292,10 @@ impl<S: Server> Modes<S> {
     }
 
     fn send_heartbeats(&self, me: NodeId, out: &mut dyn ServerEffects<Self>) {
-        let interval = self.patience / HEARTBEATS_PER_TIMEOUT;
-        out.set_timer(Timer::Beat, interval..=interval);
+        let interval = self.detector_timeout / HEARTBEATS_PER_TIMEOUT;
+        out.set_timer(Timer::Heartbeat, interval..=interval);
         for other in NodeSet::first(self.servers.into()).without(me).iter() {
-            out.send(other, PeerMessage::Here);
+            out.send(other, PeerMessage::Heartbeat);
         }
     }
 
@@ -310,7 +306,7 @@ impl<S: Server> Modes<S> {
         from: NodeId,
         out: &mut dyn ServerEffects<Self>,
     ) {
-        out.set_timer(Timer::Silence(from), self.patience..=self.patience);
+        out.set_timer(Timer::PeerTimeout(from), self.detector_timeout..=self.detector_timeout);
         if state.reachable.insert(from) {
             self.update_mode(state, out);
         }
@@ -324,11 +320,11 @@ impl<S: Server> Modes<S> {
                 out.cancel_timer(Timer::Hold);
                 self.enter(state, Mode::Minority, out);
             }
-            (true, Mode::Minority) if self.hold == Time::ZERO => {
+            (true, Mode::Minority) if self.hold_down == Time::ZERO => {
                 self.enter(state, Mode::Target, out);
             }
             (true, Mode::Minority) => {
-                out.set_timer(Timer::Hold, self.hold..=self.hold);
+                out.set_timer(Timer::Hold, self.hold_down..=self.hold_down);
                 self.enter(state, Mode::Recovery, out);
             }
             _ => {}

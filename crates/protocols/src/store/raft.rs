@@ -58,8 +58,7 @@ pub struct Raft<S: StateMachine = Store> {
     pub servers: u8,
     /// The number of servers by which the commit quorum is smaller than a majority. It is 0 in the
     /// thesis.
-    // RENAME fewer quorum_reduction
-    pub fewer: u8,
+    pub quorum_reduction: u8,
     /// The range of the election timeout, which is drawn each time the timer is set (thesis 3.4:
     /// 150 to 300 ms).
     pub election: RangeInclusive<Time>,
@@ -78,8 +77,7 @@ pub struct Raft<S: StateMachine = Store> {
     /// The maximum number of entries in one message.
     pub batch: u32,
     /// A mechanism to disable, in order to show why it is needed.
-    // RENAME without disabled
-    pub without: Option<Mechanism>,
+    pub disabled: Option<Mechanism>,
     /// A marker for the state machine type. Every server starts from its default value.
     pub replicates: PhantomData<S>,
 }
@@ -90,7 +88,7 @@ impl<S: StateMachine> Raft<S> {
     pub fn new(servers: u8) -> Self {
         Self {
             servers,
-            fewer: 0,
+            quorum_reduction: 0,
             election: Time::ms(150)..=Time::ms(300),
             heartbeat: Time::ms(50),
             pre_vote: false,
@@ -98,7 +96,7 @@ impl<S: StateMachine> Raft<S> {
             administration: None,
             log_kept: 64,
             batch: 64,
-            without: None,
+            disabled: None,
             replicates: PhantomData,
         }
     }
@@ -112,7 +110,9 @@ impl<S: StateMachine> Raft<S> {
 
     fn quorum_in(&self, members: Members) -> usize {
         let majority = members.voters(self.servers) / 2 + 1;
-        usize::from(majority - self.fewer - u8::from(self.is_disabled(Mechanism::Majority)))
+        usize::from(
+            majority - self.quorum_reduction - u8::from(self.is_disabled(Mechanism::Majority)),
+        )
     }
 
     /// Returns true if `servers` include a commit quorum of the state's latest configuration.
@@ -156,7 +156,7 @@ impl<S: StateMachine> Raft<S> {
     }
 
     fn is_disabled(&self, mechanism: Mechanism) -> bool {
-        self.without == Some(mechanism)
+        self.disabled == Some(mechanism)
     }
 
     /// Returns the servers to which a leader replicates its log: the other members, including one

@@ -47,8 +47,7 @@ pub struct Abd {
     /// The write-back policy of reads.
     pub write_back: WriteBack,
     /// The Byzantine servers. They all report the same false value to other servers.
-    // RENAME liars byzantine
-    pub liars: NodeSet,
+    pub byzantine: NodeSet,
     /// The number of Byzantine servers that reads and writes tolerate.
     pub tolerates: u8,
     /// True if writers sign their values. A Byzantine server can then hide a value but not forge
@@ -65,8 +64,7 @@ pub enum WriteBack {
     /// Write back unless a whole write quorum replied with the value, in which case the read takes
     /// one round trip. With majorities, a unanimous read quorum is enough. It is not enough if read
     /// quorums are smaller than write quorums.
-    // RENAME Unstored UnlessStored
-    Unstored,
+    UnlessStored,
     /// Always write back, as in the paper.
     Always,
 }
@@ -81,8 +79,8 @@ impl Abd {
             reads: QuorumSystem::majority(servers),
             writes: QuorumSystem::majority(servers),
             writer: None,
-            write_back: WriteBack::Unstored,
-            liars: NodeSet::default(),
+            write_back: WriteBack::UnlessStored,
+            byzantine: NodeSet::default(),
             tolerates: 0,
             signed: false,
         }
@@ -191,8 +189,7 @@ pub enum Note {
         copy: VersionedValue,
     },
     /// All servers have replied to a read, but no value has enough support to be accepted.
-    // RENAME Doubts Inconclusive
-    Doubts(OpId),
+    Inconclusive(OpId),
 }
 
 /// The state that survives a crash.
@@ -344,7 +341,7 @@ impl StepContext<'_> {
     fn handle_message(&mut self, from: NodeId, peer: PeerMessage) {
         match peer {
             PeerMessage::Query { op, key } => {
-                let is_byzantine = self.server.liars.contains(self.me);
+                let is_byzantine = self.server.byzantine.contains(self.me);
                 let copy = match (is_byzantine, self.server.signed) {
                     (false, _) => self.state.versioned_value(key),
                     (true, false) => FORGED,

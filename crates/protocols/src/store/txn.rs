@@ -101,15 +101,13 @@ pub enum Timer {
     /// A leader resends its unanswered messages.
     Retry,
     /// A server's commit wait has ended.
-    // RENAME Past CommitWait
-    Past,
+    CommitWait,
     /// A leader closes the current timestamp.
     Close,
     /// A client starts its next transaction.
     Next,
     /// A client's request timed out.
-    // RENAME Patience ClientTimeout
-    Patience,
+    ClientTimeout,
 }
 
 /// An event that a process reports to observers.

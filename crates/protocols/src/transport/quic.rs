@@ -37,19 +37,16 @@ pub enum Msg {
         /// The workload bytes in the packet. Each byte's position determines its stream and offset.
         data: RangeSet,
         /// True if some of the bytes are retransmitted.
-        // RENAME again is_retransmission
-        again: bool,
+        is_retransmission: bool,
     },
     /// An acknowledgement.
     Ack {
         /// The ranges of packet numbers that have arrived, in ascending order.
         spans: Vec<(u32, u32)>,
         /// `MAX_DATA`, in bytes. RFC 9000, sec. 19.9.
-        // RENAME all max_data
-        all: u32,
+        max_data: u32,
         /// `MAX_STREAM_DATA` of each stream, in bytes. RFC 9000, sec. 19.10.
-        // RENAME each max_stream_data
-        each: Vec<u32>,
+        max_stream_data: Vec<u32>,
     },
 }
 
@@ -62,8 +59,7 @@ pub enum Timer {
     /// The sender's clock tick.
     Tick,
     /// The next time slot of an ideal sender.
-    // RENAME Turn Slot
-    Turn,
+    Slot,
     /// The time threshold at which a packet is declared lost. RFC 9002, sec. 6.1.2.
     Loss,
     /// The probe timeout. RFC 9002, sec. 6.2.
@@ -159,18 +155,24 @@ impl Machine for Quic {
                 }
                 let spans = numbers.as_slice();
                 let latest = spans.len().saturating_sub(ACK_SPANS_MAX);
-                let (all, each) = credit::advertised_limits(&self.0, buffer.read());
-                out.send(from, Msg::Ack { spans: spans[latest..].to_vec(), all, each });
+                let (max_data, max_stream_data) = credit::advertised_limits(&self.0, buffer.read());
+                out.send(
+                    from,
+                    Msg::Ack { spans: spans[latest..].to_vec(), max_data, max_stream_data },
+                );
             }
-            (State::Sender(sender), Event::Message { msg: Msg::Ack { spans, all, each }, .. }) => {
-                sender.credit.raise(all, &each);
+            (
+                State::Sender(sender),
+                Event::Message { msg: Msg::Ack { spans, max_data, max_stream_data }, .. },
+            ) => {
+                sender.credit.raise(max_data, &max_stream_data);
                 self.on_ack(sender, &spans, out);
             }
             (State::Sender(sender), Event::Timeout(Timer::Tick)) => {
                 sender.clock += 1;
                 out.set_timer(Timer::Tick, TICK..=TICK);
             }
-            (State::Sender(sender), Event::Timeout(Timer::Turn)) => self.send_slot(sender, out),
+            (State::Sender(sender), Event::Timeout(Timer::Slot)) => self.send_slot(sender, out),
             (State::Sender(sender), Event::Timeout(Timer::Loss)) => {
                 Self::queue_lost_data(sender);
                 self.send_available(sender, out);
@@ -186,16 +188,18 @@ impl Machine for Quic {
 }
 
 impl Quic {
-    fn send(sender: &mut Sender, (data, again): (RangeSet, bool), out: &mut Out) {
+    fn send(sender: &mut Sender, (data, is_retransmission): (RangeSet, bool), out: &mut Out) {
         debug_assert!(data.count() > 0, "an empty packet");
         let number = sender.recovery.on_packet_sent(data.clone(), sender.clock);
-        out.send(RECEIVER, Msg::Packet { number, data, again });
+        out.send(RECEIVER, Msg::Packet { number, data, is_retransmission });
     }
 
     /// Sends the packets of an ideal sender's next time slot.
     fn send_slot(&self, sender: &mut Sender, out: &mut Out) {
-        let Pacing::Ideal { every, later } = self.0.pace else { return };
-        let Some((new, old)) = self.0.ideal_turn(sender.clock, later) else { return };
+        let Pacing::Ideal { slot_duration, retransmit_slots } = self.0.pace else {
+            return;
+        };
+        let Some((new, old)) = self.0.ideal_turn(sender.clock, retransmit_slots) else { return };
         sender.clock += 1;
         let old = old.map(|packet| self.0.packet(packet));
         if let Some(bytes) = old.filter(|bytes| !sender.acked.contains(bytes.start)) {
@@ -204,7 +208,7 @@ impl Quic {
         if let Some(packet) = new {
             Self::send(sender, (once(self.0.packet(packet)).collect(), false), out);
         }
-        out.set_timer(Timer::Turn, every..=every);
+        out.set_timer(Timer::Slot, slot_duration..=slot_duration);
     }
 
     fn on_ack(&self, sender: &mut Sender, spans: &[(u32, u32)], out: &mut Out) {

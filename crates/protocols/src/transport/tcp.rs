@@ -32,8 +32,7 @@ pub enum Msg {
         /// The segment's index in the byte stream.
         number: u32,
         /// True if the segment is a retransmission.
-        // RENAME again is_retransmission
-        again: bool,
+        is_retransmission: bool,
     },
     /// An acknowledgement.
     Ack {
@@ -53,8 +52,7 @@ pub enum Timer {
     /// The sender's clock tick.
     Tick,
     /// The next time slot of an ideal sender.
-    // RENAME Turn Slot
-    Turn,
+    Slot,
     /// The retransmission timeout.
     Rto,
 }
@@ -145,7 +143,7 @@ impl Machine for Tcp {
                 sender.clock += 1;
                 out.set_timer(Timer::Tick, TICK..=TICK);
             }
-            (State::Sender(sender), Event::Timeout(Timer::Turn)) => self.send_slot(sender, out),
+            (State::Sender(sender), Event::Timeout(Timer::Slot)) => self.send_slot(sender, out),
             (State::Sender(sender), Event::Timeout(Timer::Rto)) => self.on_rto(sender, out),
             _ => {}
         }
@@ -170,8 +168,8 @@ impl Tcp {
     }
 
     fn send(&self, sender: &mut Sender, number: u32, out: &mut Out) {
-        let again = number < sender.scoreboard.next;
-        if again {
+        let is_retransmission = number < sender.scoreboard.next;
+        if is_retransmission {
             sender.retransmitted.insert(number..number + 1);
             sender.sent_at[number as usize] = sender.clock;
         } else {
@@ -183,13 +181,15 @@ impl Tcp {
             sender.scoreboard.next as usize,
             "each segment has a send time"
         );
-        out.send(crate::transport::RECEIVER, Msg::Segment { number, again });
+        out.send(crate::transport::RECEIVER, Msg::Segment { number, is_retransmission });
     }
 
     /// Sends the segments of an ideal sender's next time slot.
     fn send_slot(&self, sender: &mut Sender, out: &mut Out) {
-        let Pacing::Ideal { every, later } = self.0.pace else { return };
-        let Some((new, old)) = self.0.ideal_turn(sender.clock, later) else { return };
+        let Pacing::Ideal { slot_duration, retransmit_slots } = self.0.pace else {
+            return;
+        };
+        let Some((new, old)) = self.0.ideal_turn(sender.clock, retransmit_slots) else { return };
         sender.clock += 1;
         if let Some(number) = old.filter(|number| !sender.scoreboard.acked.contains(*number)) {
             self.send(sender, number, out);
@@ -197,7 +197,7 @@ impl Tcp {
         if let Some(number) = new {
             self.send(sender, number, out);
         }
-        out.set_timer(Timer::Turn, every..=every);
+        out.set_timer(Timer::Slot, slot_duration..=slot_duration);
     }
 
     fn on_ack(&self, sender: &mut Sender, next: u32, sacks: &[(u32, u32)], out: &mut Out) {

@@ -42,8 +42,7 @@ pub struct Span {
     /// The minimum and the maximum.
     pub ends: (f64, f64),
     /// The id of the legend symbol.
-    // RENAME sign symbol
-    pub sign: &'static str,
+    pub symbol: &'static str,
     /// The tooltip text.
     pub label: String,
 }
@@ -54,13 +53,11 @@ pub struct RowMarker {
     /// The value.
     pub at: f64,
     /// The id of the legend symbol.
-    // RENAME sign symbol
-    pub sign: &'static str,
+    pub symbol: &'static str,
     /// The tooltip text.
     pub label: String,
     /// The shape, size and style.
-    // RENAME look appearance
-    pub look: (Shape, f32, Style),
+    pub appearance: (Shape, f32, Style),
 }
 
 /// The height of the axis labels and the axis title below the rows.
@@ -135,24 +132,25 @@ impl Row {
         scene.text_middle(Point::new(line.x, middle), name, text_style);
         let hit_rect = Rect::new(line.x, line.y, name_width, line.h).inset(0.0, 2.0);
         scene.add_hit(Hit::new(self.target.clone(), self.label.clone(), hit_rect));
-        if let Some(Span { ends: (low, high), sign, label }) = &self.span {
+        if let Some(Span { ends: (low, high), symbol, label }) = &self.span {
             let ends = [*low, *high].map(|value| Point::new(x(value), middle));
             scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25));
             let hit_rect = Rect::around(ends[0].lerp(ends[1], 0.5), 3.0, 3.0);
-            let hit = Hit::pointer_only(self.target.clone(), label.clone(), hit_rect).symbol(sign);
+            let hit =
+                Hit::pointer_only(self.target.clone(), label.clone(), hit_rect).symbol(symbol);
             scene.add_hit(hit.along(ends[0], ends[1]));
         }
         let marks = self.marks.iter().map(|marker| (x(marker.at), marker));
         for (x, marker) in marks.chain(self.badge.iter().map(|badge| (line.right() - 9.0, badge))) {
             let at = Point::new(x, middle);
-            let (shape, size, style) = marker.look;
+            let (shape, size, style) = marker.appearance;
             scene.mark(at, shape, size, style);
             let hit = Hit::pointer_only(
                 self.target.clone(),
                 marker.label.clone(),
                 Rect::around(at, 6.0, 6.0),
             );
-            scene.add_hit(hit.symbol(marker.sign));
+            scene.add_hit(hit.symbol(marker.symbol));
         }
     }
 }

@@ -9,8 +9,7 @@ use crate::item::{Anchor, Point, Rect};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ring {
     /// The position of each node.
-    // RENAME places slots
-    pub places: Vec<RingSlot>,
+    pub slots: Vec<RingSlot>,
     /// The radius of a node in pixels. It shrinks as the number of nodes grows.
     pub radius: f32,
     /// The interval between labelled nodes that keeps labels 14 pixels high from overlapping.
@@ -37,7 +36,7 @@ pub fn ring(rect: Rect, count: usize) -> Ring {
     if count <= 1 {
         let slot = RingSlot { at: center, out: Point::new(0.0, -1.0), anchor: Anchor::Middle };
         return Ring {
-            places: vec![slot; count],
+            slots: vec![slot; count],
             radius: NODE_RADIUS_MAX.min(half_size),
             label_every: 1,
         };
@@ -63,7 +62,7 @@ pub fn ring(rect: Rect, count: usize) -> Ring {
     });
     let spacing = (2.0 * minor_radius * s).max(0.1);
     Ring {
-        places: places.collect(),
+        slots: places.collect(),
         radius,
         label_every: (LABEL_HEIGHT / spacing).ceil().max(1.0) as usize,
     }
@@ -86,7 +85,7 @@ mod tests {
         let ring = ring(Rect::new(0.0, 0.0, 270.0, 270.0), 5);
         assert!((ring.radius - 23.0).abs() < 0.01);
         assert_eq!(ring.label_every, 1);
-        let [a, b, c, d, e] = ring.places[..] else { panic!("five places") };
+        let [a, b, c, d, e] = ring.slots[..] else { panic!("five places") };
         assert!(
             (a.at.x - 135.0).abs() < 0.01 && (a.at.y - 23.0).abs() < 0.01,
             "the first is at the top"
@@ -110,12 +109,12 @@ mod tests {
         fn nodes_are_inside_and_apart(count in 1_usize..=101, w in 60.0_f32..2000.0, h in 60.0_f32..2000.0) {
             let rect = Rect::new(10.0, 20.0, w, h);
             let ring = ring(rect, count);
-            prop_assert_eq!(ring.places.len(), count);
+            prop_assert_eq!(ring.slots.len(), count);
             prop_assert!(ring.radius > 0.0);
             let grown = rect.inset(-0.01, -0.01);
-            for (i, slot) in ring.places.iter().enumerate() {
+            for (i, slot) in ring.slots.iter().enumerate() {
                 prop_assert!(grown.covers(Rect::around(slot.at, ring.radius, ring.radius)));
-                for other in &ring.places[i + 1..] {
+                for other in &ring.slots[i + 1..] {
                     prop_assert!(slot.at.distance(other.at) > 2.0 * ring.radius);
                 }
             }

@@ -19,7 +19,7 @@ impl<M: Machine> World<M> {
             Intervention::Restart { node, wiped } => self.restart(setup, *node, *wiped, observer),
             Intervention::Pause(node) => self.pause(*node, observer),
             Intervention::Resume(node) => self.resume(setup, *node, observer),
-            Intervention::Pace { node, percent } => self.set_clock_speed(*node, *percent),
+            Intervention::ClockRate { node, percent } => self.set_clock_speed(*node, *percent),
             Intervention::Command { node, code } => self.command(setup, *node, *code, observer),
             Intervention::Drop(id) => self.drop_message(*id, observer),
             Intervention::Delay { id, by } => self.queue.reschedule(*id, |flight| flight.due + *by),
@@ -33,7 +33,7 @@ impl<M: Machine> World<M> {
             }
         };
         if !applied {
-            observer.on_event(self.now, &SimEvent::Missed(intervention));
+            observer.on_event(self.now, &SimEvent::Ineffective(intervention));
         }
         false
     }
@@ -116,7 +116,7 @@ impl<M: Machine> World<M> {
     /// Schedules the next random crash, if the run has random crashes.
     pub(super) fn schedule_random_crash(&mut self, setup: &Setup<M>) {
         if let Some(crashes) = &setup.crashes {
-            let time = self.now + self.rng.exponential(crashes.every);
+            let time = self.now + self.rng.exponential(crashes.mean_interval);
             let key = (time, self.next_sequence());
             self.queue.push(key, QueueEntry::Crash);
         }
@@ -130,7 +130,7 @@ impl<M: Machine> World<M> {
         if let Some(node) = crashes.among.iter().nth(victim)
             && self.crash(setup, node, observer)
         {
-            let time = self.now + self.rng.time(&crashes.down);
+            let time = self.now + self.rng.time(&crashes.downtime);
             let key = (time, self.next_sequence());
             self.nodes[node.index()].scheduled_restart = Some(key);
             self.queue.push(key, QueueEntry::Repair(node));

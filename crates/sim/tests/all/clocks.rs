@@ -66,7 +66,7 @@ fn timers_follow_clock_drift_and_readings_also_follow_steps() {
 
 #[test]
 fn a_paused_process_reads_its_clock_on_resuming() {
-    let input = |ms, what| Input { at: Time::ms(ms), what };
+    let input = |ms, intervention| Input { at: Time::ms(ms), intervention };
     let pause = vec![
         input(900, Intervention::Pause(NodeId(0))),
         input(1_700, Intervention::Resume(NodeId(0))),
@@ -77,8 +77,9 @@ fn a_paused_process_reads_its_clock_on_resuming() {
 
 #[test]
 fn slowing_a_clock_rescales_its_running_timers() {
-    let slow = Intervention::Pace { node: NodeId(0), percent: 50 };
-    let [slowed, other] = readings(Vec::new(), vec![Input { at: Time::ms(500), what: slow }]);
+    let slow = Intervention::ClockRate { node: NodeId(0), percent: 50 };
+    let [slowed, other] =
+        readings(Vec::new(), vec![Input { at: Time::ms(500), intervention: slow }]);
     assert_eq!(slowed, [(0, 0), (1_500, 1_000), (3_500, 2_000)]);
     assert_eq!(other.len(), 4, "the others' clocks are right");
 }

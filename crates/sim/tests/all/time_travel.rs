@@ -116,8 +116,9 @@ fn setup(seed: u64, ev: &str) -> Setup<Gossip> {
     let mut setup = Setup::new(Gossip { nodes: 5 }, 5, seed, Network::uniform(delay));
     setup.network.loss = Ratio::percent(3);
     setup.network.duplication = Ratio::percent(1);
-    let (among, every) = (NodeSet::first(5), Time::s(4));
-    setup.crashes = Some(RandomCrashes { among, every, down: Time::ms(200)..=Time::s(2) });
+    let (among, mean_interval) = (NodeSet::first(5), Time::s(4));
+    setup.crashes =
+        Some(RandomCrashes { among, mean_interval, downtime: Time::ms(200)..=Time::s(2) });
     setup.inputs = NAMES.read_inputs(ev).0;
     setup
 }
@@ -174,7 +175,8 @@ fn stepping_back_and_forth_visits_the_same_events() {
 #[test]
 fn filtered_steps_reach_distant_events() {
     let mut timeline = timeline(3, "pAB@10,h@40");
-    let is_link_change = |event: &SimEvent<'_, Gossip>| matches!(event, SimEvent::Rewired(_));
+    let is_link_change =
+        |event: &SimEvent<'_, Gossip>| matches!(event, SimEvent::ConnectivityChanged(_));
     let mut positions = Vec::new();
     for _ in 0..3 {
         timeline.step_forward(is_link_change);
@@ -261,7 +263,7 @@ fn a_timer_reset_after_a_pause_does_not_fire() {
 fn a_manually_crashed_process_stays_down() {
     let down = |ev: &str| {
         let mut setup = setup(23, ev);
-        setup.crashes.as_mut().expect("crashes").down = Time::s(1)..=Time::s(1);
+        setup.crashes.as_mut().expect("crashes").downtime = Time::s(1)..=Time::s(1);
         let mut world = World::new(&setup, &mut ());
         world.run(&setup, Time::s(60), &mut ());
         (0..5).filter(|&node| world.state(NodeId(node)).is_none()).count()

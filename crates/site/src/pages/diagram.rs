@@ -25,7 +25,7 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
         prompt => &lessons::of(entry.id).prompt,
         table => context! {
             caption => &table.caption,
-            columns => strings(&table.head),
+            columns => strings(&table.header),
             rows => list(&table.rows, |row| strings(row)),
         },
         previous => neighbour(-1),

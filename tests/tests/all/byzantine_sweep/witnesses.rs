@@ -54,7 +54,7 @@ impl<'a, M: ByzantineProtocol<Msg: Display>> Run<'a, M> {
     }
 
     fn decisions(&self) -> impl Iterator<Item = (NodeId, Bit)> {
-        let honest = NodeSet::first(self.states.len()).minus(self.system.liars).iter();
+        let honest = NodeSet::first(self.states.len()).minus(self.system.byzantine).iter();
         honest.filter_map(|node| Some((node, M::decision(&self.states[node.index()])?)))
     }
 
@@ -90,7 +90,7 @@ impl<'a, M: ByzantineProtocol<Msg: Display>> Run<'a, M> {
     }
 
     fn lines(&self) -> Vec<String> {
-        let ByzantineSystem { machine, liars: byzantine, lie: strategy } = self.system;
+        let ByzantineSystem { machine, byzantine, strategy } = self.system;
         let mut lines =
             vec![format!("inputs {:?}; Byzantine {byzantine} ({strategy:?})", machine.inputs())];
         lines.extend(
@@ -111,8 +111,8 @@ fn assert_disagreement<M: ByzantineProtocol<Msg: Display>>(
         let machine = make((0..n).map(|_| rng.below(2) as Bit).collect(), rng);
         let system = ByzantineSystem {
             machine,
-            liars: pick_nodes(faulty, n, rng),
-            lie: ByzantineStrategy::TwoFaces,
+            byzantine: pick_nodes(faulty, n, rng),
+            strategy: ByzantineStrategy::Equivocation,
         };
         let run = Run::new(&system).run_randomly(rng);
         run.disagrees().then(|| run.shrunk().lines())
@@ -122,8 +122,11 @@ fn assert_disagreement<M: ByzantineProtocol<Msg: Display>>(
 
 /// Asserts that with one of three processes silent, every message arrives but no process decides.
 fn assert_stalls(name: &str, machine: impl ByzantineProtocol<Msg: Display>) {
-    let system =
-        ByzantineSystem { machine, liars: NodeSet::first(1), lie: ByzantineStrategy::Silence };
+    let system = ByzantineSystem {
+        machine,
+        byzantine: NodeSet::first(1),
+        strategy: ByzantineStrategy::Silence,
+    };
     let run = Run::new(&system).run_randomly(&mut Rng::new(0));
     assert!(run.pending.is_empty() && run.decisions().count() == 0, "{name}");
     check_witness(name, &[run.lines(), vec!["no message is left".to_owned()]].concat());

@@ -8,8 +8,7 @@ use machine::Time;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     /// The evidence was issued, but its holder does not rely on it yet.
-    // RENAME Made Issued
-    Made,
+    Issued,
     /// The holder has validated the evidence, but has not acted on it yet.
     Checked,
     /// The holder acts on the evidence.
@@ -38,7 +37,7 @@ impl Ledger {
     #[must_use]
     pub fn lifecycle(&self, on: usize, warning: Time, now: Time) -> Vec<StateInterval> {
         let evidence = &self.evidence[on];
-        debug_assert!(evidence.made <= now, "the evidence was issued by now");
+        debug_assert!(evidence.granted_at <= now, "the evidence was issued by now");
         let (ended, end) = evidence.ends.unwrap_or((now, State::Expired));
         let warned = (evidence.renewed + warning.min(now)).min(ended);
         let mut intervals = Vec::new();
@@ -47,10 +46,10 @@ impl Ledger {
                 intervals.push((state, from, to));
             }
         };
-        let spans = self.relied.iter().filter(|span| span.on == on);
+        let spans = self.reliances.iter().filter(|span| span.evidence == on);
         add(
-            State::Made,
-            evidence.made,
+            State::Issued,
+            evidence.granted_at,
             spans.clone().next().map_or(ended, |span| span.from.min(ended)),
         );
         let mut until = ended;

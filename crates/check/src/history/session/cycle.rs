@@ -64,7 +64,7 @@ impl SessionChecker<'_> {
         read: usize,
         is_constrained: &dyn Fn(usize, usize) -> bool,
     ) -> Option<Witness> {
-        let turned_at = self.ops[read].ended.filter(|_| self.source[read] != Source::Unknown)?;
+        let violated_at = self.ops[read].ended.filter(|_| self.source[read] != Source::Unknown)?;
         let near = read.saturating_sub(WINDOW)..self.ops.len().min(read + WINDOW);
         let known = |op: &usize| {
             self.source[*op] != Source::Unknown
@@ -82,7 +82,7 @@ impl SessionChecker<'_> {
                     next = queue[next].1;
                 }
                 debug_assert!(ops.len() > 1, "no operation depends on itself");
-                return Some(Witness { ops, turned_at, minimal: false });
+                return Some(Witness { ops, violated_at, minimal: false });
             }
             for to in near.clone().filter(known) {
                 let depends = self.depends(from, to);

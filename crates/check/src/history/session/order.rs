@@ -31,7 +31,7 @@ pub(super) struct WriteInterval {
 pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
     let mut writes: Vec<(u32, u32, u32)> = Vec::new();
     for (index, op) in ops.iter().enumerate().filter(|(_, op)| op.end != OpStatus::Failed) {
-        if let RegisterOp::Write(value) | RegisterOp::Cas(_, value) = op.what {
+        if let RegisterOp::Write(value) | RegisterOp::Cas(_, value) = op.data {
             writes.push((op.key, value, index as u32));
         }
     }
@@ -47,7 +47,7 @@ pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
             (None | Some(_), None) | (None, Some(_)) => Source::Unwritten,
         }
     };
-    let source = |(index, op): (usize, &&Op<RegisterOp>)| match (op.end, op.what) {
+    let source = |(index, op): (usize, &&Op<RegisterOp>)| match (op.end, op.data) {
         (OpStatus::Ok, RegisterOp::Read(value)) => read(op, value),
         (OpStatus::Failed, _) | (_, RegisterOp::Read(_)) => Source::Unknown,
         (_, RegisterOp::Write(_) | RegisterOp::Cas(..)) => Source::Write(index as u32),

@@ -29,8 +29,7 @@ pub struct AnomalyEntry {
     /// The id of the transaction in the history.
     pub op: u32,
     /// The dependency that orders this transaction before the next.
-    // RENAME why dependency
-    pub why: Option<Dependency>,
+    pub dependency: Option<Dependency>,
 }
 
 /// The reason that one transaction precedes another.
@@ -85,7 +84,7 @@ impl Flaw {
         } else {
             IsolationLevel::ReadCommitted
         };
-        let cycle = ops.iter().map(|&op| AnomalyEntry { op, why: None }).collect();
+        let cycle = ops.iter().map(|&op| AnomalyEntry { op, dependency: None }).collect();
         Anomaly { name, cycle, is_certain: true, level }
     }
 }
@@ -119,7 +118,7 @@ impl Facts<'_> {
         let (name, level) = classify(&dependencies, timing);
         let entry = |(link, why): (&Link, Dependency)| AnomalyEntry {
             op: self.table.txns[link.txn as usize],
-            why: Some(why),
+            dependency: Some(why),
         };
         Anomaly {
             name,

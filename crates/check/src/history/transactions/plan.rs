@@ -95,7 +95,7 @@ impl Shared {
     async fn decide_all(&self, source: &Source) -> Result<(), Limit> {
         let (meter, ops) = (&self.meter, source.history.ops());
         meter.reserve(
-            ops.iter().map(|op| TRANSACTION_BYTES + STEP_BYTES * op.what.len() as u64).sum(),
+            ops.iter().map(|op| TRANSACTION_BYTES + STEP_BYTES * op.data.len() as u64).sum(),
         )?;
         let facts = Facts::of(source, Scope::Observed, meter).await?;
         facts.table.flaws.iter().for_each(|(flaw, ops)| self.report(flaw.anomaly(ops)));

@@ -25,10 +25,10 @@ impl Source {
         history: Rc<History<Vec<Step>>>,
         reported: &[VersionedValue],
     ) -> Result<Self, DuplicateWrite> {
-        let count = history.ops().iter().flat_map(|op| &op.what).filter_map(Step::written).count();
+        let count = history.ops().iter().flat_map(|op| &op.data).filter_map(Step::written).count();
         let (mut writers, mut writes) = (Vec::with_capacity(count), PairMap::with_capacity(count));
         for (op, of) in (0..).zip(history.ops()) {
-            for (key, value) in of.what.iter().filter_map(Step::written) {
+            for (key, value) in of.data.iter().filter_map(Step::written) {
                 let earlier = writes.insert((key, value), writers.len() as u32);
                 writers.push(op);
                 let Some(earlier) = earlier else { continue };
@@ -227,7 +227,7 @@ impl<'a> Builder<'a> {
     async fn observe(&mut self) -> Result<(), Limit> {
         for (op, of) in (0..).zip(self.source.history.ops()) {
             let first_write = self.writes.len();
-            for step in &of.what {
+            for step in &of.data {
                 let key = self.key(step.key());
                 match *step {
                     Step::Append(_, value) | Step::Write(_, value) => {
@@ -343,7 +343,7 @@ impl<'a> Builder<'a> {
         let mut next_write = 0;
         for (op, of) in (0..).zip(self.source.history.ops()) {
             let (txn, first_read) = (self.table.txn_of[op as usize], reads.len());
-            for step in &of.what {
+            for step in &of.data {
                 self.meter.spend(cost(step)).await?;
                 if step.written().is_some() {
                     self.keys[self.writes[next_write].key as usize].write = next_write as u32;

@@ -139,7 +139,7 @@ impl Workload for Bank {
     fn visit(&mut self, history: &History<BankOp>, pass: usize, event: usize) -> u64 {
         let event = history.log()[event];
         let op = history.op(event.op);
-        match &op.what {
+        match &op.data {
             BankOp::Transfer(from, to) if pass == 0 => self.transferred.extend([from, to]),
             BankOp::Read(balances) if event.end && op.end == OpStatus::Ok => {
                 if pass == 0 {

@@ -205,7 +205,7 @@ impl Workload for Counter {
         let event = history.log()[event];
         let op = history.op(event.op);
         let totals = self.counters.entry(op.key).or_default();
-        match op.what {
+        match op.data {
             CounterOp::Add(amount) if !event.end => totals.add(amount, op.end),
             CounterOp::Read { is_final, .. } if !event.end => totals.has_marked_read |= is_final,
             _ if op.end != OpStatus::Ok => {}

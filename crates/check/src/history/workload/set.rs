@@ -173,7 +173,7 @@ impl Workload for GSet {
         let event = history.log()[event];
         let op = history.op(event.op);
         let set = self.sets.entry(op.key).or_default();
-        match &op.what {
+        match &op.data {
             GSetOp::Add(element) => set.add(event.op, op, *element, event.end),
             GSetOp::Read { is_final, .. } if !event.end => {
                 set.has_marked_read |= is_final;

@@ -25,7 +25,7 @@ impl Workload for UniqueIds {
         let event = history.log()[event];
         let op = history.op(event.op);
         if event.end && op.end == OpStatus::Ok {
-            let owner = *self.owners.entry((op.key, op.what)).or_insert(event.op);
+            let owner = *self.owners.entry((op.key, op.data)).or_insert(event.op);
             if owner != event.op {
                 self.violation.get_or_insert([owner, event.op]);
                 self.repeats += 1;

@@ -121,7 +121,7 @@ impl Clusters {
         };
         self.members.push(Member { key, cluster: NONE, returned_before: 0, next: NONE });
         let has_failed = |op: u32| history.op(op).end == OpStatus::Failed;
-        let is_distinct = match op.what {
+        let is_distinct = match op.data {
             RegisterOp::Read(_) => true,
             RegisterOp::Write(value) if value != self.init => match self.find(key, value) {
                 // A client may repeat a write that has failed.
@@ -167,7 +167,7 @@ impl Clusters {
         }
         let cluster = self.clusters.get_mut(member.cluster as usize);
         let mut proof = None;
-        match (op.what, op.end, cluster) {
+        match (op.data, op.end, cluster) {
             (_, _, Some(cluster)) if !event.end => cluster.is_readable = true,
             _ if !event.end => member.returned_before = key.returned.len(),
             (RegisterOp::Read(value), OpStatus::Ok, _) => proof = self.read(history, id, value),

@@ -23,12 +23,12 @@ impl Subset {
         let (op, at) = (history.op(event.op), history.time(index as usize));
         if !event.end {
             self.ids.push(event.op);
-            self.checker.invoke(at, op.process, op.key, op.what);
+            self.checker.invoke(at, op.process, op.key, op.data);
             return;
         }
         let local = self.ids.partition_point(|&id| id < event.op) as u32;
         match op.end {
-            OpStatus::Ok => self.checker.ok(local, at, op.what),
+            OpStatus::Ok => self.checker.ok(local, at, op.data),
             OpStatus::Failed => self.checker.fail(local, at),
             OpStatus::Unknown | OpStatus::Pending => self.checker.info(local, at),
         }

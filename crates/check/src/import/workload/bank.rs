@@ -91,7 +91,7 @@ fn explain(bank: &Bank, context: &Context) -> Findings {
     if let Some((read, fault)) = bank.violation {
         findings.witness.push(read);
         let reader = context.mention(read);
-        findings.why = match (fault, reference) {
+        findings.explanation = match (fault, reference) {
             (BankFault::UnknownAccount(id), _) => {
                 format!("{reader} lists the unknown account {}", account(id))
             }
@@ -115,7 +115,7 @@ fn explain(bank: &Bank, context: &Context) -> Findings {
                 .push(format!("{} of the {} reads are wrong", bank.wrong_reads, bank.reads));
         }
     } else if let Status::Unknown(_) = bank.status() {
-        findings.why = match bank.reads {
+        findings.explanation = match bank.reads {
             0 => "no read succeeded, so there was nothing to check",
             _ => "there are too few reads to infer the total; give it with --init",
         }
@@ -134,7 +134,7 @@ fn explain(bank: &Bank, context: &Context) -> Findings {
         if bank.allows_overdrafts || bank.violation.is_some() {
             findings.notes.push(format!("a balance is negative in {reads}; first, {first}"));
         } else {
-            (findings.witness, findings.why) = (vec![read], first);
+            (findings.witness, findings.explanation) = (vec![read], first);
             findings.notes.push(format!(
                 "a balance is negative in {reads}, and no read has another fault; if your bank \
                  allows overdrafts, use --model bank-overdraft"

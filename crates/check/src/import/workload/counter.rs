@@ -47,14 +47,15 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, only_grows: bool) -> 
 fn explain(counter: &Counter, context: &Context) -> Findings {
     let mut findings = Findings::default();
     if let Some(wrong) = counter.violation {
-        (findings.witness, findings.why) = (vec![wrong.read], mismatch(wrong, context));
+        (findings.witness, findings.explanation) = (vec![wrong.read], mismatch(wrong, context));
     } else if counter.is_too_hard {
-        findings.why = "the adds with an unknown outcome have too many possible sums".to_owned();
+        findings.explanation =
+            "the adds with an unknown outcome have too many possible sums".to_owned();
     } else if let Some(wrong) = counter.undecided {
-        findings.why = mismatch(wrong, context)
+        findings.explanation = mismatch(wrong, context)
             + "; no read is marked as a final read with :final? true, so this one may only be stale";
     } else if counter.status() != Status::Holds {
-        findings.why = "no final read succeeded after the last add".to_owned();
+        findings.explanation = "no final read succeeded after the last add".to_owned();
     } else if counter.is_unmarked {
         let note = "no read has :final? true, so each process's last read after all adds counted as \
                     final";

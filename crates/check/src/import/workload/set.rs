@@ -47,7 +47,7 @@ fn explain(set: &GSet, context: &Context) -> Findings {
         let element = shown(context.names.value_name(bad.element));
         format!("{} lacks the element {element}", context.mention(bad.read))
     };
-    let why = match set.undecided {
+    let explanation = match set.undecided {
         _ if set.status() == Status::Holds => String::new(),
         _ if set.lacks_final_read => "no final read succeeded".to_owned(),
         Some(bad) => format!(
@@ -57,31 +57,31 @@ fn explain(set: &GSet, context: &Context) -> Findings {
         None => "no final read returned an element, so there was nothing to check".to_owned(),
     };
     let mut notes = Vec::new();
-    if why.is_empty() && set.stale > 0 {
+    if explanation.is_empty() && set.stale > 0 {
         notes.push(format!(
             "stale reads missed {} that had already been added; eventual consistency allows this, \
              but linearizability (--model set) does not",
             counted(set.stale, "element")
         ));
     }
-    if let Some(bad) = set.lagging.filter(|_| why.is_empty()) {
+    if let Some(bad) = set.lagging.filter(|_| explanation.is_empty()) {
         notes.push(format!(
             "{}, and that process did not read again; only the last read of the history counted as \
              final, because no read has :final? true",
             lacks(bad)
         ));
     }
-    if why.is_empty() && set.unread > 0 {
+    if explanation.is_empty() && set.unread > 0 {
         let elements = counted(set.unread, "element");
         notes.push(format!("{elements} could not be checked, because no read followed the add"));
     }
-    Findings { witness: Vec::new(), why, notes }
+    Findings { witness: Vec::new(), explanation, notes }
 }
 
 fn violation(BadRead { read, element, fault }: BadRead, context: &Context) -> Findings {
     let (element, reader) = (shown(context.names.value_name(element)), context.mention(read));
     let (mut witness, mut notes) = (vec![read], Vec::new());
-    let why = match fault {
+    let explanation = match fault {
         ElementFault::Missing { known_by, count } => {
             witness.push(known_by);
             if count > 1 {
@@ -113,5 +113,5 @@ fn violation(BadRead { read, element, fault }: BadRead, context: &Context) -> Fi
             format!("{reader} returned the element {element} twice")
         }
     };
-    Findings { witness, why, notes }
+    Findings { witness, explanation, notes }
 }

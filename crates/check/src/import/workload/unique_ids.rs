@@ -44,8 +44,8 @@ fn explain(ids: &UniqueIds, context: &Context) -> Findings {
     let Some([first, second]) = ids.violation else { return Findings::default() };
     let id = context.operations.get(second as usize).ok().map_or(Value::Nil, |ok| ok.value);
     let [earlier, later] = [first, second].map(|op| context.mention(op));
-    let why = format!("{earlier} and {later} both returned the ID {}", shown(id));
+    let explanation = format!("{earlier} and {later} both returned the ID {}", shown(id));
     let more = counted(ids.repeats - 1, "later request");
     let note = (ids.repeats > 1).then(|| format!("{more} also returned a duplicate ID"));
-    Findings { witness: vec![first, second], why, notes: note.into_iter().collect() }
+    Findings { witness: vec![first, second], explanation, notes: note.into_iter().collect() }
 }

@@ -32,7 +32,7 @@ fn every_shape_is_decided_in_nearly_linear_steps_and_short_slices() {
         let [small, large] = [2_000, 20_000].map(|size| {
             let (result, longest) =
                 checked(&(shape.generate)(size), shape.holds, Budget::default());
-            assert_eq!(result.standing, Status::Holds, "{}", shape.name);
+            assert_eq!(result.status, Status::Holds, "{}", shape.name);
             let is_decided = |(_, status): &(_, Status)| !matches!(status, Status::Unknown(_));
             assert!(result.models.iter().all(is_decided), "{}: {:?}", shape.name, result.models);
             // A slice may run over by one pass over the edges of one node.
@@ -46,15 +46,15 @@ fn every_shape_is_decided_in_nearly_linear_steps_and_short_slices() {
 #[test]
 fn lost_updates_are_refuted_by_two_transactions() {
     let (result, _) = checked(&(SHAPES[0].generate)(10_000), "serializable", Budget::default());
-    assert_eq!((result.standing, result.witness.len()), (Status::Violated, 2));
-    assert!(result.why.starts_with("lost-update"), "{}", result.why);
+    assert_eq!((result.status, result.witness.len()), (Status::Violated, 2));
+    assert!(result.explanation.starts_with("lost-update"), "{}", result.explanation);
 }
 
 #[test]
 fn a_level_that_needs_too_much_memory_is_unknown() {
     let text = (SHAPES[4].generate)(2_000);
     let status =
-        |bytes| checked(&text, "serializable", Budget { bytes, ..Budget::default() }).0.standing;
+        |bytes| checked(&text, "serializable", Budget { bytes, ..Budget::default() }).0.status;
     let statuses: Vec<Status> = (1..=40).map(|part| status(part * 50_000)).collect();
     let enough = statuses.iter().take_while(|&&it| it == Status::Unknown(Limit::Memory)).count();
     assert!((1..40).contains(&enough), "{statuses:?}");

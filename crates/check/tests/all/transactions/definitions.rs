@@ -22,7 +22,7 @@ pub(super) fn elements(txn: &Op<Vec<Step>>, key: u32) -> Vec<u32> {
         Append(of, value) | Write(of, value) if of == key => Some(value),
         _ => None,
     };
-    txn.what.iter().filter_map(own).collect()
+    txn.data.iter().filter_map(own).collect()
 }
 
 impl Execution<'_> {
@@ -34,7 +34,7 @@ impl Execution<'_> {
     /// Returns true if step `at` of `txn` has the right result when `seen` is the last visible
     /// writer.
     fn explains(&self, txn: usize, at: usize, seen: Option<usize>) -> bool {
-        let steps = &self.txns[txn].what;
+        let steps = &self.txns[txn].data;
         let key = steps[at].key();
         let own: Vec<u32> = steps[..at]
             .iter()
@@ -56,8 +56,8 @@ impl Execution<'_> {
     /// Returns true if every read returned the last version that its transaction sees.
     fn is_external(&self) -> bool {
         (0..self.txns.len()).filter(|&txn| self.txns[txn].end == OpStatus::Ok).all(|txn| {
-            (0..self.txns[txn].what.len()).all(|at| {
-                let key = self.txns[txn].what[at].key();
+            (0..self.txns[txn].data.len()).all(|at| {
+                let key = self.txns[txn].data[at].key();
                 let writes = |other: &usize| {
                     self.sees(txn, *other) && !elements(self.txns[*other], key).is_empty()
                 };
@@ -73,8 +73,8 @@ impl Execution<'_> {
     /// Returns true if every read returned some committed version.
     fn is_committed(&self) -> bool {
         (0..self.txns.len()).filter(|&txn| self.txns[txn].end == OpStatus::Ok).all(|txn| {
-            (0..self.txns[txn].what.len()).all(|at| {
-                let step = &self.txns[txn].what[at];
+            (0..self.txns[txn].data.len()).all(|at| {
+                let step = &self.txns[txn].data[at];
                 let any = |seen| self.explains(txn, at, seen) || self.ignores_own(step, seen);
                 any(None)
                     || (0..txn).any(|seen| {
@@ -146,20 +146,20 @@ impl Execution<'_> {
     /// aborted transactions, is a prefix of the final list. A write follows the values that its
     /// transaction had read from the register.
     fn has_write_order(&self) -> bool {
-        let agrees = |txn: usize, at: usize| match self.txns[txn].what[at] {
+        let agrees = |txn: usize, at: usize| match self.txns[txn].data[at] {
             List(key, ref list) => {
                 let kept = list.iter().copied().filter(|&value| self.writer(key, value).is_some());
                 self.written(key, self.txns.len()).starts_with(&kept.collect::<Vec<_>>())
             }
             Read(key, value) => {
-                let mut later = self.txns[txn].what[at..].iter();
+                let mut later = self.txns[txn].data[at..].iter();
                 !later.any(|step| matches!(*step, Write(of, _) if of == key))
                     || self.writer(key, value).is_none_or(|writer| writer <= txn)
             }
             Append(..) | Write(..) => true,
         };
         let mut returned = (0..self.txns.len()).filter(|&txn| self.txns[txn].end == OpStatus::Ok);
-        returned.all(|txn| (0..self.txns[txn].what.len()).all(|at| agrees(txn, at)))
+        returned.all(|txn| (0..self.txns[txn].data.len()).all(|at| agrees(txn, at)))
     }
 
     /// Lets each transaction see as little as the level allows. To see more can only make a read
@@ -170,7 +170,7 @@ impl Execution<'_> {
             let is_read = |other: usize| {
                 let from = |key, value| self.writer(key, value) == Some(other);
                 self.txns[txn].end == OpStatus::Ok
-                    && self.txns[txn].what.iter().any(|step| match *step {
+                    && self.txns[txn].data.iter().any(|step| match *step {
                         Read(key, value) => from(key, value),
                         List(key, ref list) => {
                             let is_foreign = |value: &&u32| self.writer(key, **value) != Some(txn);

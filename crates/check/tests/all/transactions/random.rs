@@ -111,8 +111,8 @@ pub(super) fn checked(history: &History<Vec<Step>>) -> IsolationChecker {
 
 fn describe(history: &History<Vec<Step>>) -> String {
     let line = |(index, op): (usize, &Op<Vec<Step>>)| {
-        let Op { process, what, call, ret, end, .. } = op;
-        format!("\n{index}: process {process}, {what:?}, {call} to {ret}, {end:?}")
+        let Op { process, data, call, ret, end, .. } = op;
+        format!("\n{index}: process {process}, {data:?}, {call} to {ret}, {end:?}")
     };
     history.ops().iter().enumerate().map(line).collect()
 }
@@ -188,10 +188,10 @@ fn assert_explained(checker: &IsolationChecker) {
     }
     for cycle in anomalies.iter().map(|anomaly| &anomaly.cycle) {
         for (link, next) in cycle.iter().zip(cycle.iter().cycle().skip(1)) {
-            let Some(Dependency { kind, key, value }) = link.why else { continue };
+            let Some(Dependency { kind, key, value }) = link.dependency else { continue };
             let (from, to) = (history.op(link.op), history.op(next.op));
             let reads = |op: &Op<Vec<Step>>| {
-                op.what.iter().any(|step| matches!(*step, Read(of, _) | List(of, _) if of == key))
+                op.data.iter().any(|step| matches!(*step, Read(of, _) | List(of, _) if of == key))
             };
             let is_real = match kind {
                 DependencyKind::Ww => {

@@ -135,7 +135,8 @@ fn an_accurate_detector_ends_every_run() {
     for (dead, most) in [(None, 16), (Some(NodeId(0)), 11), (Some(NodeId(2)), 11)] {
         let search = Search::new(DetectorGame::new(dead), Limits::default()).run_to_end();
         let graph = search.graph();
-        let stabilized = |state: &u32| graph.actions(*state).all(|edge| edge.by.mover().is_some());
+        let stabilized =
+            |state: &u32| graph.actions(*state).all(|edge| edge.by.acting_process().is_some());
         let mut longest = vec![0; graph.states() as usize];
         for _ in 0..=most + 1 {
             for state in (0..graph.states()).filter(stabilized) {

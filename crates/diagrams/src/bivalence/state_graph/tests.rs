@@ -185,8 +185,11 @@ impl NaiveSearch {
                 .flat_map(|candidate| candidate.edges.iter().map(move |edge| (candidate, edge)));
             let mut next: Vec<NaiveNode> =
                 each.map(|(candidate, edge)| naive_node.after(candidate, *edge)).collect();
-            let stabilize =
-                state_graph.search.graph().actions(state).filter(|edge| edge.by.mover().is_none());
+            let stabilize = state_graph
+                .search
+                .graph()
+                .actions(state)
+                .filter(|edge| edge.by.acting_process().is_none());
             next.extend(stabilize.map(|edge| naive_node.stabilized(edge.to)));
             naive.all[at].next =
                 next.into_iter().map(|naive_node| naive.number(naive_node)).collect();

@@ -42,7 +42,7 @@ struct Timeline<'a> {
 
 /// Draws the timeline into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
-    let params = picture.stage.params;
+    let params = picture.context.params;
     let window = (params.lease * WINDOW_LEASES).max(Time::s(4)).as_us() as f32 * zoom;
     let window = Time::us(window as u64).min(params.length).max(Time::ms(1));
     let from = picture.now.saturating_sub(window);
@@ -78,17 +78,20 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
 /// names. The last replica that acted too late is always included.
 fn latest_holders(picture: &Picture<'_>, from: Time, count: usize) -> Vec<NodeId> {
     let ledger = picture.ledger;
-    let late =
-        ledger.late_actions().last().filter(|action| action.at >= from).map(|action| action.on);
+    let late = ledger
+        .late_actions()
+        .last()
+        .filter(|action| action.at >= from)
+        .map(|action| action.evidence);
     let relied = ledger
-        .relied
+        .reliances
         .iter()
         .rev()
         .filter(|reliance| reliance.until >= from)
-        .map(|reliance| reliance.on);
+        .map(|reliance| reliance.evidence);
     let leases = late.into_iter().chain(ledger.evidence.len().checked_sub(1)).chain(relied);
     let mut replicas = Vec::new();
-    for replica in leases.map(|lease| ledger.evidence[lease].about) {
+    for replica in leases.map(|lease| ledger.evidence[lease].holder) {
         if replicas.len() < count && !replicas.contains(&replica) {
             replicas.insert(replicas.partition_point(|other| *other < replica), replica);
         }
@@ -110,7 +113,7 @@ impl Timeline<'_> {
 
     /// Returns the position of a moment on the lane of a lease's holder, if it is in view.
     fn point(&self, lease: usize, at: Time) -> Option<Point> {
-        let y = self.replica_y(self.picture.ledger.evidence[lease].about)?;
+        let y = self.replica_y(self.picture.ledger.evidence[lease].holder)?;
         (at.as_us() >= self.lanes.from_us).then(|| Point::new(self.lanes.x(at.as_us()), y))
     }
 
@@ -170,10 +173,10 @@ impl Timeline<'_> {
         let (picture, Some(y)) = (self.picture, self.replica_y(replica)) else { return };
         self.draw_name(scene, y, &format!("Replica {replica}"), replica);
         let leases = picture.ledger.evidence.iter().enumerate();
-        for (index, evidence) in leases.filter(|(_, evidence)| evidence.about == replica) {
+        for (index, evidence) in leases.filter(|(_, evidence)| evidence.holder == replica) {
             let target = EvidenceTarget::Lease(index);
             if let Some(rect) =
-                self.bar_rect(y, evidence.made, evidence.end_time().unwrap_or(picture.now))
+                self.bar_rect(y, evidence.granted_at, evidence.end_time().unwrap_or(picture.now))
             {
                 draw_tinted_box(scene, rect, Token::Green, 1.5);
                 let name = text::short_name(evidence);
@@ -204,7 +207,7 @@ impl Timeline<'_> {
                 );
             }
         }
-        let absences = picture.stage.run.record().record.absences(picture.now);
+        let absences = picture.context.run.record().record.outages(picture.now);
         for (_, (from, to), crashed) in absences.into_iter().filter(|(node, ..)| *node == replica) {
             let Some(lane_bar) = self.bar_rect(y, from, to) else { continue };
             let h = (self.bar_height * 0.6).max(18.0);
@@ -220,17 +223,18 @@ impl Timeline<'_> {
 
     /// Returns the latest writes with their indices in the ledger, the most recent first.
     fn writes(&self) -> impl Iterator<Item = (usize, &ActionRecord)> {
-        let actions = self.picture.ledger.acts.iter().enumerate().rev().take(ACTIONS_MAX);
+        let actions = self.picture.ledger.actions.iter().enumerate().rev().take(ACTIONS_MAX);
         actions.filter(|(_, action)| action.act.kind == ActionKind::Write && action.act.shared)
     }
 
     /// Returns the assignment that a write stored, such as `x = 3`.
     fn value(&self, action: &ActionRecord) -> String {
-        let context = &self.picture.stage;
-        let report = context.watch.report(context.run, self.picture.now);
+        let context = &self.picture.context;
+        let report = context.monitor.report(context.run, self.picture.now);
         let mut operations = report.operations().iter().rev();
-        let found = operations
-            .find(|operation| Some((operation.id.client, operation.id.number)) == action.act.of);
+        let found = operations.find(|operation| {
+            Some((operation.id.client, operation.id.number)) == action.act.operation
+        });
         match found.map(|operation| operation.op) {
             Some(Op::Write(key, value)) => assignment(key, value),
             _ => String::new(),
@@ -240,7 +244,7 @@ impl Timeline<'_> {
     /// Draws the stored values, each until the next write.
     fn draw_storage(&self, scene: &mut Scene) {
         let (y, rect) = (self.y(STORAGE_LANE), self.lanes.rect);
-        self.draw_name(scene, y, "Storage", NodeId(self.picture.stage.params.replicas as u8 + 1));
+        self.draw_name(scene, y, "Storage", NodeId(self.picture.context.params.replicas as u8 + 1));
         let mut until = self.picture.now;
         for (index, action) in self.writes() {
             if let Some(bar) = self.bar_rect(y, action.at, until) {
@@ -293,16 +297,16 @@ impl Timeline<'_> {
 
     /// Returns the fencing token of an action, such as `token 2`.
     fn token(&self, action: &ActionRecord) -> String {
-        text::epoch(&self.picture.ledger.evidence[action.on])
+        text::epoch(&self.picture.ledger.evidence[action.evidence])
     }
 
     /// Returns the highest token that the storage had seen before `time`, if it is newer than that
     /// of `lease`.
     fn newer_token(&self, lease: usize, time: Time) -> Option<String> {
         let ledger = self.picture.ledger;
-        let stored = ledger.acts.iter().filter(|action| action.act.shared && action.at <= time);
+        let stored = ledger.actions.iter().filter(|action| action.act.shared && action.at <= time);
         let newest = stored
-            .map(|action| &ledger.evidence[action.on])
+            .map(|action| &ledger.evidence[action.evidence])
             .max_by_key(|evidence| evidence.epoch)?;
         (newest.epoch > ledger.evidence[lease].epoch).then(|| text::epoch(newest))
     }
@@ -310,7 +314,7 @@ impl Timeline<'_> {
     /// Marks the lease check for the write that reached the storage at `time`. The holder checks
     /// its lease when it receives the request, so a request that waited in a pause gets no mark.
     fn draw_check(&self, scene: &mut Scene, lease: usize, time: Time) -> Option<()> {
-        let (run, holder) = (self.picture.stage.run, self.picture.ledger.evidence[lease].about);
+        let (run, holder) = (self.picture.context.run, self.picture.ledger.evidence[lease].holder);
         let arrived = || run.trail().messages().filter(|message| message.lost.is_none());
         let mut stored =
             arrived().filter(|message| message.from == holder && message.ended == time);
@@ -326,7 +330,7 @@ impl Timeline<'_> {
                 matches!(message.msg, WireMessage::Request(id, ..)
                 | WireMessage::Peer(Either::Left(PeerMessage::Forward(id, _))) if id == write)
             })?;
-        let absences = run.record().record.absences(self.picture.now);
+        let absences = run.record().record.outages(self.picture.now);
         let waited = absences
             .iter()
             .any(|(node, (from, to), _)| *node == holder && (*from..=*to).contains(&request.ended));
@@ -337,10 +341,10 @@ impl Timeline<'_> {
     /// Marks the lease check for the last write that a pause catches in the holder's buffer. The
     /// mark therefore appears before that write reaches the storage.
     fn draw_interrupted_check(&self, scene: &mut Scene) -> Option<()> {
-        let (context, now) = (&self.picture.stage, self.picture.now);
+        let (context, now) = (&self.picture.context, self.picture.now);
         let buffer = Some(context.params.buffer)
             .filter(|delay| *delay > Time::ZERO && !self.picture.is_raft())?;
-        let absences = context.run.record().record.absences(now + buffer);
+        let absences = context.run.record().record.outages(now + buffer);
         let (holder, (paused, _), _) =
             absences.into_iter().rfind(|(.., is_crashed)| !is_crashed)?;
         let requests = context.run.trail().messages().filter(|message| {
@@ -358,8 +362,9 @@ impl Timeline<'_> {
         let at = requests.last()?.ended;
         let ledger = self.picture.ledger;
         let mut relied =
-            ledger.relied.iter().filter(|reliance| reliance.from <= at && at < reliance.until);
-        let lease = relied.rfind(|reliance| ledger.evidence[reliance.on].about == holder)?.on;
+            ledger.reliances.iter().filter(|reliance| reliance.from <= at && at < reliance.until);
+        let lease =
+            relied.rfind(|reliance| ledger.evidence[reliance.evidence].holder == holder)?.evidence;
         self.mark_check(scene, self.point(lease, at)?);
         Some(())
     }
@@ -378,7 +383,7 @@ impl Timeline<'_> {
     fn draw_writes(&self, scene: &mut Scene) {
         let visible = self
             .writes()
-            .filter_map(|(_, action)| Some((action, self.point(action.on, action.at)?)));
+            .filter_map(|(_, action)| Some((action, self.point(action.evidence, action.at)?)));
         let writes: Vec<_> = visible.filter(|(action, _)| action.late.is_none()).collect();
         let count = if writes.len() > ARROWS_MAX { 1 } else { ARROWS_MAX };
         for (action, from) in writes.into_iter().take(count) {
@@ -392,9 +397,9 @@ impl Timeline<'_> {
     /// Marks the last action on an expired lease.
     fn draw_late_action(&self, scene: &mut Scene) {
         let (ledger, bold) = (self.picture.ledger, self.text_style.bold());
-        let late = ledger.acts.iter().enumerate().rfind(|(_, action)| action.late.is_some());
+        let late = ledger.actions.iter().enumerate().rfind(|(_, action)| action.late.is_some());
         if let Some((index, action)) = late
-            && let Some(from) = self.point(action.on, action.at)
+            && let Some(from) = self.point(action.evidence, action.at)
         {
             let at = match action.act.shared {
                 true => self.draw_arrow(scene, from, Token::Red),
@@ -417,7 +422,7 @@ impl Timeline<'_> {
                 self.annotate(scene, upper, &[&description, short, &token], red);
                 let late = [format!("accepted {delay} after expiry"), format!("{delay} late")];
                 self.annotate(scene, lower, &[&late[0], &late[1]], red);
-                if let Some(newer) = self.newer_token(action.on, action.at) {
+                if let Some(newer) = self.newer_token(action.evidence, action.at) {
                     let fix =
                         ["If the storage checked tokens, it would reject this,", "A token check"];
                     let reason = format!("because it has already seen {newer}");
@@ -432,7 +437,7 @@ impl Timeline<'_> {
                     );
                     self.annotate_left(scene, lower, &[reason], self.text_style);
                 }
-                self.draw_check(scene, action.on, action.at);
+                self.draw_check(scene, action.evidence, action.at);
             } else {
                 let late = [format!("{description} {delay} after expiry"), format!("{delay} late")];
                 let has_room_on_left = from.x - self.lanes.rect.x > 200.0;

@@ -25,7 +25,7 @@ impl Picture<'_> {
     fn trust_periods(&self) -> Vec<TrustPeriod> {
         let mut periods: Vec<TrustPeriod> = Vec::new();
         // A message counts if a current leader sent it and a follower received it.
-        let heartbeats = self.stage.run.trail().messages().filter(|message| {
+        let heartbeats = self.context.run.trail().messages().filter(|message| {
             let is_heartbeat = |peer| {
                 matches!(Store::message_kind(peer), MessageKind::Heartbeat | MessageKind::Append)
             };
@@ -62,23 +62,26 @@ impl Picture<'_> {
 
     /// Returns the evidence on which `node` acts as leader at time `at`, even if it is deposed.
     fn leader_evidence(&self, node: NodeId, at: Time) -> Option<&Evidence> {
-        let current = self.ledger.relied.iter().filter(|span| span.from <= at && at < span.until);
-        current.map(|span| &self.ledger.evidence[span.on]).rfind(|evidence| evidence.about == node)
+        let current =
+            self.ledger.reliances.iter().filter(|span| span.from <= at && at < span.until);
+        current
+            .map(|span| &self.ledger.evidence[span.evidence])
+            .rfind(|evidence| evidence.holder == node)
     }
 
     /// Returns the first time after `since` at which `follower` suspected its leader.
     fn next_suspicion(&self, follower: NodeId, since: Time) -> Option<Time> {
-        let mut suspicions = self.ledger.doubts.iter();
+        let mut suspicions = self.ledger.suspicions.iter();
         suspicions.find(|(at, node)| *node == follower && *at > since).map(|(at, _)| *at)
     }
 
     /// Returns the time at which the trusted leader crashed, was paused or was replaced.
     fn leader_lost_at(&self, period: &TrustPeriod) -> Option<Time> {
-        let absences = self.stage.run.record().record.absences(self.now);
+        let absences = self.context.run.record().record.outages(self.now);
         let absent = absences.into_iter().filter(|(node, ..)| *node == period.leader);
         let absent =
             absent.map(|(_, span, _)| span).filter(|(_, until)| *until > period.last_heartbeat);
-        let terms = self.ledger.evidence.iter().filter(|evidence| evidence.about == period.leader);
+        let terms = self.ledger.evidence.iter().filter(|evidence| evidence.holder == period.leader);
         let replaced =
             terms.filter_map(Evidence::end_time).filter(|ended| *ended >= period.first_heartbeat);
         absent.map(|(from, _)| from).chain(replaced).min()
@@ -103,7 +106,7 @@ impl LeaseLanes<'_> {
                 .unwrap_or(until)
                 .clamp(period.first_heartbeat, until);
             // Three quarters of the shortest default election timeout, which is half a lease.
-            let expiring_after = self.picture.stage.params.lease * 3 / 8;
+            let expiring_after = self.picture.context.params.lease * 3 / 8;
             let expiring_at = (period.last_heartbeat + expiring_after).min(lost_at);
             let spans = [
                 (State::Active, (period.first_heartbeat, expiring_at)),

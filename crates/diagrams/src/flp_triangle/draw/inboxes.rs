@@ -6,7 +6,7 @@ use super::{Picture, round};
 use crate::flp_triangle::claim::Witness;
 use crate::flp_triangle::protocol::{Msg, Protocol, State};
 use crate::kit::agreement::ObservableConsensus as _;
-use crate::kit::lanes::{HAIR, LOST};
+use crate::kit::lanes::{HAIRLINE, LOST};
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::{pill::pill, symbols};
 use figure::RunTarget;
@@ -70,7 +70,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             scene.text_middle(name, sender.to_string(), TEXT.bold().muted());
             let (from, to) =
                 (name.offset(-side * name_gap, 0.0), middle.offset(side * half_width, 0.0));
-            scene.line(from, to, HAIR);
+            scene.line(from, to, HAIRLINE);
             scene.arrow_head(from, to, 3.5, Style::fill(Token::Muted));
             let link =
                 Link { from, to: to.offset(side * arrow_head_length, 0.0), has_notes: is_tall };
@@ -99,7 +99,7 @@ fn draw_process(picture: &Picture<'_>, node: NodeId, (rect, row): (Rect, Rect), 
         (_, Some(state)) if state.phase == Phase::Report => {
             (format!("votes {value}, and waits for one more vote"), format!("votes {value}"))
         }
-        (_, Some(state)) if state.heard[2] == 0 => {
+        (_, Some(state)) if state.counts[2] == 0 => {
             (format!("heard {value} and {value}: a majority"), format!("heard {value} and {value}"))
         }
         (_, Some(_)) => ("heard 1 and 0: no majority".to_owned(), "heard 1 and 0".to_owned()),
@@ -157,10 +157,10 @@ fn draw_message(
     let covered = match (is_held, is_released) {
         (_, true) => 0.5 + share(elapsed - latency, delay - latency) / 2.0,
         (true, _) => share(elapsed, latency).min(0.5),
-        _ => share(elapsed, delay) * if flight.doomed.is_some() { 0.5 } else { 1.0 },
+        _ => share(elapsed, delay) * if flight.loss.is_some() { 0.5 } else { 1.0 },
     };
     let label = match &flight.msg {
-        Msg::BenOr(msg) if link.from.distance(link.to) < LONG_LINK => match msg.says {
+        Msg::BenOr(msg) if link.from.distance(link.to) < LONG_LINK => match msg.payload {
             Payload::Proposal(Some(_)) => "yes".to_owned(),
             Payload::Proposal(None) => "no".to_owned(),
             _ => Protocol::message_label(&flight.msg),
@@ -192,7 +192,7 @@ fn is_deciding_vote(picture: &Picture<'_>, flight: &InFlightMessage<Msg>) -> boo
     let (Msg::BenOr(msg), Some(state)) = (&flight.msg, ben_or_state(picture, flight.to)) else {
         return false;
     };
-    ben_or::stage(msg) == (state.round, state.phase) && msg.says == Payload::Report(state.value)
+    ben_or::stage(msg) == (state.round, state.phase) && msg.payload == Payload::Report(state.value)
 }
 
 /// Draws the adversary's barrier just in front of a label of this half width that waits halfway.

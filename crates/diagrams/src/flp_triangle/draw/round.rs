@@ -30,7 +30,7 @@ pub fn history(picture: &Picture<'_>, node: NodeId) -> History {
     let mut values: Vec<Bit> = record.proposals[node.index()].into_iter().collect();
     let (mut decision, has_rounds) = (None, last_shown(picture).is_some());
     for event in record.events_until(now).iter().filter(|it| it.node == node) {
-        match event.what {
+        match event.kind {
             EventKind::Noted(Note::Decided(value)) => decision = Some(value),
             EventKind::Noted(Note::Adopted(value)) if has_rounds => values.push(value),
             _ => {}

@@ -395,11 +395,12 @@ impl Panel<'_> {
     /// Returns the title of the time axis. At a constant rate, it also gives the time between two
     /// packets and the time until a retransmission.
     fn axis_title(&self) -> String {
-        let Pacing::Ideal { every: packet_time, later } = self.picture.load.pace else {
+        let Pacing::Ideal { slot_duration: packet_time, retransmit_slots } = self.picture.load.pace
+        else {
             return "Arrival time at the receiver".to_owned();
         };
         let [interval, wait] =
-            [packet_time, packet_time * u64::from(later)].map(|it| duration(it.as_us()));
+            [packet_time, packet_time * u64::from(retransmit_slots)].map(|it| duration(it.as_us()));
         if self.wide {
             format!(
                 "Arrival time (one packet every {interval}; a lost packet is resent after {wait})"

@@ -28,7 +28,7 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
         let (mut faults, mut rounds, mut latest) = (Vec::new(), Vec::new(), 0);
         for event in events.iter().filter(|event| !record.byzantine.contains(event.node)) {
             let (at, node) = (event.at, event.node);
-            match event.what {
+            match event.kind {
                 EventKind::Crashed if faults.len() < FAULTS_MAX => {
                     let text = format!("{node} crashes, and sends nothing more.");
                     faults.push(Cue::new(at, text).named("crash"));
@@ -36,11 +36,11 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
                 EventKind::Restarted if faults.len() < FAULTS_MAX => {
                     faults.push(Cue::new(at, format!("{node} restarts.")));
                 }
-                EventKind::Noted(Note::Began(round)) if round > latest => {
+                EventKind::Noted(Note::EnteredRound(round)) if round > latest => {
                     latest = round;
                     let is_open = record.decisions(at).next().is_none();
                     if at > Time::ZERO && rounds.len() < ROUNDS_MAX && is_open {
-                        let name = format!("{} {round}", self.step);
+                        let name = format!("{} {round}", self.round_noun);
                         let text = format!("No process has finished, and {node} begins {name}.");
                         rounds.push(Cue::new(at, text).named(name).optional());
                     }
@@ -60,14 +60,14 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
         let Some((at, first, value)) = record.decisions(now).next() else { return Vec::new() };
         let mut cues =
             vec![Cue::new(at, format!("{}.", describe(first, value))).named("first done")];
-        let other = record.decisions(now).find(|(.., other)| self.valued && *other != value);
+        let other = record.decisions(now).find(|(.., other)| self.shows_values && *other != value);
         if let Some((at, node, other)) = other {
             let text = format!("{}, which differs from {first}'s {value}.", describe(node, other));
             cues.push(Cue::new(at, text).named("different values").outcome());
         } else if let Some(at) = record.last_decision_time(now) {
             let adjective = if record.byzantine.is_empty() { "running" } else { "honest" };
             let value_text =
-                if self.valued { format!(" with the value {value}") } else { String::new() };
+                if self.shows_values { format!(" with the value {value}") } else { String::new() };
             let text = format!("Every {adjective} process has now finished{value_text}.");
             cues.push(Cue::new(at, text).named("all done").outcome());
         }

@@ -33,25 +33,21 @@ const DECISION_RADIUS: f32 = 12.0;
 /// The input for drawing the sequence diagram of a consensus run.
 pub struct Lanes<'a, P: ObservableConsensus> {
     /// The run and the descriptions of its objects.
-    // RENAME story narrator
-    pub story: Narrator<'a, P>,
+    pub narrator: Narrator<'a, P>,
     /// The length of the visible time window.
     pub window: Time,
     /// True if the time axis counts steps. A step lasts one second of virtual time.
     pub steps: bool,
     /// The number of the first round, if rounds are drawn as bands.
-    // RENAME bands first_round
-    pub bands: Option<u32>,
+    pub first_round: Option<u32>,
     /// The heading.
     pub title: &'a str,
     /// The style of a message, given its content and its delay.
-    // RENAME look message_style
-    pub look: &'a dyn Fn(&P::Msg, Time) -> MessageStyle,
+    pub message_style: &'a dyn Fn(&P::Msg, Time) -> MessageStyle,
     /// The global stabilization time, if message delays were unbounded at first.
     pub gst: Option<Time>,
     /// The text for a value that a process holds, if that value is not a bit.
-    // RENAME holds value_caption
-    pub holds: &'a dyn Fn(NodeId) -> Option<String>,
+    pub value_caption: &'a dyn Fn(NodeId) -> Option<String>,
 }
 
 impl<P: ObservableConsensus> Lanes<'_, P> {
@@ -81,7 +77,7 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
             let axis_title_at = Point::new(rect.center().x, rect.bottom() + 35.0);
             scene.text(axis_title_at, "Time in steps (message delays)", TEXT.middle().muted());
         }
-        lanes::limit_axis(scene, plot.now.saturating_sub(self.story.run.trail().span()));
+        lanes::limit_axis(scene, plot.now.saturating_sub(self.narrator.run.trail().span()));
         view.draw_gst(scene);
         view.draw_bands(scene);
         view.draw_names(scene);
@@ -110,7 +106,7 @@ struct View<'a, P: ObservableConsensus> {
 
 impl<'a, P: ObservableConsensus> View<'a, P> {
     fn new(input: &'a Lanes<'a, P>, rect: Rect) -> Self {
-        let (run, world) = (input.story.run, input.story.run.playhead());
+        let (run, world) = (input.narrator.run, input.narrator.run.playhead());
         let (from, to) = lanes::span(world.now(), input.window);
         let ended = run.trail().messages().filter(|it| it.ended >= from).map(|it| {
             let lost = it.lost.is_some_and(|loss| loss != sim::LossReason::Down);
@@ -118,14 +114,14 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         });
         let in_flight = world
             .in_flight_messages()
-            .map(|it| (it.id.0, (it.from, it.to), it.sent, it.due, it.doomed.is_some(), &it.msg));
+            .map(|it| (it.id.0, (it.from, it.to), it.sent, it.due, it.loss.is_some(), &it.msg));
         let (mut messages, mut contents, mut heartbeats) = (Vec::new(), Vec::new(), 0);
         for (id, ends, sent, until, lost, content) in ended.chain(in_flight) {
             if P::is_heartbeat(content) {
                 heartbeats += 1;
             } else {
-                let look = (input.look)(content, until - sent);
-                messages.push(Message { id, ends, sent, until, lost, look });
+                let style = (input.message_style)(content, until - sent);
+                messages.push(Message { id, ends, sent, until, lost, style });
                 contents.push((id, content));
             }
         }
@@ -134,12 +130,12 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let lane_of = (0..count).map(Some).collect();
         let plot = SpaceTime::new(lanes, lane_of, world.now(), messages.len());
         let plot = SpaceTime { steps: input.steps, ..plot };
-        let bands = crash_bands(input.story.record().events_until(world.now()), world.now());
+        let bands = crash_bands(input.narrator.record().events_until(world.now()), world.now());
         Self { input, sequence: Sequence { plot, messages, bands }, contents, heartbeats, from }
     }
 
     fn draw_names(&self, scene: &mut Scene) {
-        let (lanes, record) = (&self.sequence.plot.lanes, self.input.story.record());
+        let (lanes, record) = (&self.sequence.plot.lanes, self.input.narrator.record());
         let (rect, height) = (lanes.rect, lanes.height());
         let (name_x, name_width, proposal_x) = (rect.x - 62.0, 26.0, rect.x - 22.0);
         let (hit_width, hit_height) = (54.0, height.min(44.0));
@@ -150,7 +146,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             let name_area =
                 self.sequence.draw_lane(scene, (lane, name_x, name_width), &name, false);
             let target = Target::from(RunTarget::Process(&name));
-            let description = self.input.story.describe_process(node);
+            let description = self.input.narrator.describe_process(node);
             let along = Hit::pointer_only(
                 target.clone(),
                 description.clone(),
@@ -161,7 +157,9 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             scene.add_hit(
                 Hit::new(target.clone(), description.clone(), name_area).symbol("process"),
             );
-            if let Some(caption) = (self.input.holds)(node).filter(|_| height > CAPTIONED_HEIGHT) {
+            if let Some(caption) =
+                (self.input.value_caption)(node).filter(|_| height > CAPTIONED_HEIGHT)
+            {
                 let under =
                     Point::new(rect.x - NAMES_WIDTH / 2.0, y + (height / 2.0 - 1.0).min(22.0));
                 scene.text_middle(
@@ -188,10 +186,10 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws a band for each round, starting when the first honest process begins that round.
     fn draw_bands(&self, scene: &mut Scene) {
-        let Some(first) = self.input.bands else { return };
-        let (record, mut open) = (self.input.story.record(), (first, Time::ZERO));
+        let Some(first) = self.input.first_round else { return };
+        let (record, mut open) = (self.input.narrator.record(), (first, Time::ZERO));
         for event in record.events_until(self.sequence.plot.now) {
-            if let EventKind::Noted(Note::Began(round)) = event.what
+            if let EventKind::Noted(Note::EnteredRound(round)) = event.kind
                 && round > open.0
                 && !record.byzantine.contains(event.node)
             {
@@ -213,7 +211,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         if round % 2 == 1 {
             scene.rect(band, 0.0, glyph::BAND);
         }
-        let name = format!("{} {round}", self.input.story.step);
+        let name = format!("{} {round}", self.input.narrator.round_noun);
         let (label_height, hit_height) = (20.0, 14.0);
         let above = Rect { y: band.y - label_height, h: label_height, ..band };
         let at = Point::new(left + 4.0, band.y - 9.0);
@@ -252,12 +250,13 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws the rounds, values, crashes and decisions on their lanes.
     fn draw_events(&self, scene: &mut Scene) {
-        let record = self.input.story.record();
+        let record = self.input.narrator.record();
         let until = record.events_until(self.sequence.plot.now);
         let first = until.partition_point(|event| event.at < self.from);
         // An adopted value has no symbol in a protocol whose values are not shown.
         let is_shown = |(_, event): &(usize, &RecordedEvent)| {
-            self.input.story.valued || !matches!(event.what, EventKind::Noted(Note::Adopted(_)))
+            self.input.narrator.shows_values
+                || !matches!(event.kind, EventKind::Noted(Note::Adopted(_)))
         };
         let visible = || until.iter().enumerate().skip(first).filter(is_shown);
         visible().for_each(|(_, event)| self.draw_event(scene, event));
@@ -268,8 +267,8 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     /// Draws the start of a round, a crash, a checkpoint or a newly adopted value.
     fn draw_event(&self, scene: &mut Scene, event: &RecordedEvent) {
         let Some(at) = self.sequence.plot.position(event.node, event.at) else { return };
-        match event.what {
-            EventKind::Noted(Note::Began(_)) => glyph::round(scene, at),
+        match event.kind {
+            EventKind::Noted(Note::EnteredRound(_)) => glyph::round(scene, at),
             EventKind::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
             EventKind::Noted(Note::Adopted(value)) => {
                 glyph::value(
@@ -286,14 +285,14 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     /// Adds a hit region for an event, identified by its index in the record.
     fn add_hit(&self, scene: &mut Scene, (index, event): (usize, &RecordedEvent)) {
         let Some(at) = self.sequence.plot.position(event.node, event.at) else { return };
-        let symbol = match event.what {
-            EventKind::Noted(Note::Began(_)) => "round",
+        let symbol = match event.kind {
+            EventKind::Noted(Note::EnteredRound(_)) => "round",
             EventKind::Noted(Note::Adopted(value)) => glyph::symbol_id(value),
             EventKind::Noted(Note::Stable(_)) => "checkpoint",
             EventKind::Crashed => "crashed",
             _ => return,
         };
-        let label = self.input.story.describe_event(event.node, &event.what);
+        let label = self.input.narrator.describe_event(event.node, &event.kind);
         let hit =
             Hit::pointer_only(AgreementTarget::Event(index), label, Rect::around(at, 6.0, 8.0));
         scene.add_hit(hit.symbol(symbol));
@@ -301,11 +300,11 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws the decisions. A decision made before the visible window appears at its left edge.
     fn draw_decisions(&self, scene: &mut Scene) {
-        let events = self.input.story.record().events_until(self.sequence.plot.now);
+        let events = self.input.narrator.record().events_until(self.sequence.plot.now);
         let mut drawn: Vec<(NodeId, f32)> = Vec::new();
         // A later decision of a process hides an earlier one at the same position.
         for (index, event) in events.iter().enumerate().rev() {
-            let EventKind::Noted(Note::Decided(value)) = event.what else { continue };
+            let EventKind::Noted(Note::Decided(value)) = event.kind else { continue };
             let offset = if event.at < self.from { DECISION_RADIUS + 1.0 } else { 0.0 };
             let Some(at) = self.sequence.plot.position(event.node, event.at.max(self.from)) else {
                 continue;
@@ -319,9 +318,9 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             }
             drawn.push((event.node, at.x));
             let size = (self.sequence.plot.lanes.height() * 0.35).min(9.0);
-            let value = self.input.story.valued.then_some(value);
+            let value = self.input.narrator.shows_values.then_some(value);
             glyph::decision(scene, at, (value, size));
-            let label = self.input.story.describe_event(event.node, &event.what);
+            let label = self.input.narrator.describe_event(event.node, &event.kind);
             let hit = Hit::pointer_only(
                 AgreementTarget::Event(index),
                 label,
@@ -335,7 +334,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 /// Returns a band for each period in which a process is down.
 fn crash_bands(events: &[RecordedEvent], now: Time) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
-    for &RecordedEvent { at, node, what: ref kind } in events {
+    for &RecordedEvent { at, node, ref kind } in events {
         if *kind == EventKind::Crashed {
             let name = node.to_string();
             let hit = Hit::pointer_only(RunTarget::Process(&name), "has crashed", Rect::default());

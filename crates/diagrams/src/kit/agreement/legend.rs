@@ -2,15 +2,14 @@
 
 use super::glyph;
 use super::lanes::{GST, UNBOUNDED};
-use crate::kit::lanes::HAIR;
-use crate::kit::parts::symbols::{self, MIDDLE, across, symbol, vertical_line};
-use figure::{LegendSymbol, SAMPLE};
+use crate::kit::lanes::HAIRLINE;
+use crate::kit::parts::symbols::{self, MIDDLE, horizontal_line, symbol, vertical_line};
+use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use scene::{Rect, Scene, Shape, Style, Token};
 
 /// The symbols in legend order. Each diagram adds symbols for its own kinds of message.
-// RENAME SIGNS LEGEND
-pub const SIGNS: &[LegendSymbol] = &[
-    symbol("process", "process", |scene| across(scene, HAIR)),
+pub const LEGEND: &[LegendSymbol] = &[
+    symbol("process", "process", |scene| horizontal_line(scene, HAIRLINE)),
     symbol("zero", "value 0 (at the left edge: the input)", |scene| {
         glyph::held_value(scene, MIDDLE, 0);
     }),
@@ -31,6 +30,6 @@ fn crashed(scene: &mut Scene) {
 }
 
 fn gst(scene: &mut Scene) {
-    scene.rect(Rect::new(3.0, 1.0, MIDDLE.x - 3.0, SAMPLE.1 - 2.0), 0.0, UNBOUNDED);
+    scene.rect(Rect::new(3.0, 1.0, MIDDLE.x - 3.0, LEGEND_SAMPLE_SIZE.1 - 2.0), 0.0, UNBOUNDED);
     vertical_line(scene, GST);
 }

@@ -10,7 +10,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
 use scene::Target;
 
-/// The default verb forms for [`Narrator::decides`].
+/// The default verb forms for [`Narrator::decision_verb`].
 pub const DECIDES: [&str; 2] = ["decides", "decided"];
 
 /// A consensus run together with the terms that are used to describe it.
@@ -18,17 +18,13 @@ pub struct Narrator<'a, P: ObservableConsensus> {
     /// The run, at its playhead.
     pub run: &'a ConsensusRun<P>,
     /// The protocol's word for a round, such as "view" or "ballot".
-    // RENAME step round_noun
-    pub step: &'static str,
+    pub round_noun: &'static str,
     /// The verb for deciding, in the present and the past tense.
-    // RENAME decides decision_verb
-    pub decides: [&'static str; 2],
+    pub decision_verb: [&'static str; 2],
     /// True if descriptions of a decision include the decided value.
-    // RENAME valued shows_values
-    pub valued: bool,
+    pub shows_values: bool,
     /// The function that formats a time or a duration, for example as `20 ms`.
-    // RENAME says format_time
-    pub says: fn(Time) -> String,
+    pub format_time: fn(Time) -> String,
 }
 
 impl<P: ObservableConsensus> Clone for Narrator<'_, P> {
@@ -68,12 +64,12 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             return text;
         }
         match kind {
-            EventKind::Noted(Note::Began(number)) => {
-                format!("{node} begins {} {number}", self.step)
+            EventKind::Noted(Note::EnteredRound(number)) => {
+                format!("{node} begins {} {number}", self.round_noun)
             }
             EventKind::Noted(Note::Flipped(value)) => format!("{node} {} {value}", P::COIN),
             EventKind::Noted(Note::Decided(value)) => {
-                format!("{node} {}{}", self.decides[0], self.value(*value))
+                format!("{node} {}{}", self.decision_verb[0], self.value(*value))
             }
             EventKind::Noted(note) => format!("{node} {note}"),
             EventKind::Crashed => format!("{node} crashes"),
@@ -82,7 +78,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     }
 
     fn value(self, value: Bit) -> String {
-        if self.valued { format!(" {value}") } else { String::new() }
+        if self.shows_values { format!(" {value}") } else { String::new() }
     }
 
     /// Describes a process at the playhead: its proposal, and its state or decision.
@@ -100,9 +96,9 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             (None, _) => format!("{subject}{and} has crashed"),
             (_, Some((at, _, value))) => {
                 let custom = self.run.setup().machine.describe_note(node, Note::Decided(value));
-                let (decided, value) = (self.decides[1], self.value(value));
+                let (decided, value) = (self.decision_verb[1], self.value(value));
                 let text = custom.unwrap_or_else(|| format!("{subject}{and} {decided}{value}"));
-                format!("{text} at {}", (self.says)(at))
+                format!("{text} at {}", (self.format_time)(at))
             }
             (Some(state), None) => format!("{subject}, undecided: {}", P::describe_state(state)),
         }
@@ -140,7 +136,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     }
 
     fn event(self, index: usize) -> Option<&'a RecordedEvent> {
-        self.record().moments.get(index)
+        self.record().events.get(index)
     }
 
     /// Returns the process with this name.
@@ -154,9 +150,9 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     pub fn log_lines(self, (from, to): (Time, Time)) -> Vec<LogLine> {
         let new = self.record().events_until(to).iter().filter(|event| event.at > from);
         let line = |event: &RecordedEvent| {
-            let text = self.describe_event(event.node, &event.what);
-            match event.what {
-                EventKind::Noted(Note::Began(_) | Note::Adopted(_)) => {
+            let text = self.describe_event(event.node, &event.kind);
+            match event.kind {
+                EventKind::Noted(Note::EnteredRound(_) | Note::Adopted(_)) => {
                     LogLine::minor(event.at, text)
                 }
                 _ => LogLine::new(event.at, text),
@@ -174,8 +170,10 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             .messages()
             .filter(|message| message.ended > from && message.ended <= to);
         let line = |message: &sim::MessageRecord<P::Msg>| {
-            let (content, delay) =
-                (P::describe_message(&message.msg), (self.says)(message.ended - message.sent));
+            let (content, delay) = (
+                P::describe_message(&message.msg),
+                (self.format_time)(message.ended - message.sent),
+            );
             let text = match message.lost {
                 None => {
                     format!(
@@ -198,7 +196,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             (Some(RunTarget::Message(id)), _) => self.message(id).map(
                 |MessageView { id, ends, sent, until, outcome, msg, .. }| {
                     let (content, [sent, until]) =
-                        (P::describe_message(msg), [sent, until].map(self.says));
+                        (P::describe_message(msg), [sent, until].map(self.format_time));
                     let (from, to) = ends;
                     format!(
                         "{from} to {to}, #{id}: {content}. Sent at {sent}, {outcome} at {until}."
@@ -208,8 +206,8 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             (_, Some(AgreementTarget::Event(id))) => self.event(id).map(|event| {
                 format!(
                     "{}, at {}",
-                    self.describe_event(event.node, &event.what),
-                    (self.says)(event.at)
+                    self.describe_event(event.node, &event.kind),
+                    (self.format_time)(event.at)
                 )
             }),
             (Some(RunTarget::Process(name)), _) => {
@@ -236,7 +234,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     pub fn related_targets(self, target: &Target) -> Vec<Target> {
         match (target.decode(), target.decode()) {
             (Some(RunTarget::Message(id)), _) => self.message(id).map_or_else(Vec::new, |found| {
-                let events = self.record().moments.iter().enumerate();
+                let events = self.record().events.iter().enumerate();
                 let caused = events
                     .filter(|(_, event)| event.at == found.until && event.node == found.ends.1)
                     .map(|(index, _)| AgreementTarget::Event(index).into());

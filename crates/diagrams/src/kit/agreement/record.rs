@@ -25,8 +25,7 @@ pub struct Record {
     /// counted.
     pub byzantine: NodeSet,
     /// The events at all processes.
-    // RENAME moments events
-    pub moments: Vec<RecordedEvent>,
+    pub events: Vec<RecordedEvent>,
     /// The first message with each purpose.
     pub first_messages: Vec<FirstMessage>,
     /// The arrival time and the delay of each delivered message, except heartbeats.
@@ -36,8 +35,7 @@ pub struct Record {
     sent: Vec<(Time, u64)>,
     /// The first time that all processes began a round in the same states as the previous round,
     /// apart from the round number.
-    // RENAME returned recurrence
-    pub returned: Option<Recurrence>,
+    pub recurrence: Option<Recurrence>,
 }
 
 /// The first message of a run that has a certain purpose.
@@ -72,8 +70,7 @@ pub struct RecordedEvent {
     /// The process at which the event happened.
     pub node: NodeId,
     /// The kind of event.
-    // RENAME what kind
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The kinds of recorded event.
@@ -93,12 +90,12 @@ const NO_DECISION: &str = "No process has decided yet.";
 impl Record {
     /// Returns the events up to and including `now`.
     pub fn events_until(&self, now: Time) -> &[RecordedEvent] {
-        &self.moments[..self.moments.partition_point(|event| event.at <= now)]
+        &self.events[..self.events.partition_point(|event| event.at <= now)]
     }
 
     /// Returns the time, process and value of each decision up to `now`.
     pub fn decisions(&self, now: Time) -> impl Iterator<Item = (Time, NodeId, Bit)> {
-        self.events_until(now).iter().filter_map(|event| match event.what {
+        self.events_until(now).iter().filter_map(|event| match event.kind {
             EventKind::Noted(Note::Decided(value)) => Some((event.at, event.node, value)),
             _ => None,
         })
@@ -114,7 +111,7 @@ impl Record {
     pub fn down_at(&self, now: Time) -> NodeSet {
         let mut down = NodeSet::default();
         for event in self.events_until(now) {
-            match event.what {
+            match event.kind {
                 EventKind::Crashed => _ = down.insert(event.node),
                 EventKind::Restarted => down.remove(event.node),
                 EventKind::Noted(_) => {}
@@ -142,17 +139,17 @@ impl Record {
     /// nothing of interest happens later. Returns `None` while an honest process that is up has not
     /// decided.
     pub fn end_time(&self) -> Option<Time> {
-        let is_relevant = |event: &&RecordedEvent| match event.what {
+        let is_relevant = |event: &&RecordedEvent| match event.kind {
             EventKind::Noted(note) => matches!(note, Note::Decided(_)),
             EventKind::Crashed | EventKind::Restarted => true,
         };
-        let last = self.moments.iter().filter(is_relevant).map(|event| event.at).max();
+        let last = self.events.iter().filter(is_relevant).map(|event| event.at).max();
         last.filter(|_| self.undecided(Time::MAX).is_empty())
     }
 
     /// Returns the number of crashes up to `now`.
     pub fn crashes(&self, now: Time) -> usize {
-        self.events_until(now).iter().filter(|event| event.what == EventKind::Crashed).count()
+        self.events_until(now).iter().filter(|event| event.kind == EventKind::Crashed).count()
     }
 
     /// Returns the arrival time and delay of each message delivered up to `now`.
@@ -169,8 +166,8 @@ impl Record {
 
     /// Returns the highest round (or view, or ballot) that any process had begun by `now`.
     pub fn rounds(&self, now: Time) -> Option<u32> {
-        let begun = self.events_until(now).iter().filter_map(|event| match event.what {
-            EventKind::Noted(Note::Began(round)) => Some(round),
+        let begun = self.events_until(now).iter().filter_map(|event| match event.kind {
+            EventKind::Noted(Note::EnteredRound(round)) => Some(round),
             _ => None,
         });
         begun.max()
@@ -257,7 +254,7 @@ impl<P: ObservableConsensus> RecordWriter<P> {
     }
 
     fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
-        self.record.moments.push(RecordedEvent { at, node, what: kind });
+        self.record.events.push(RecordedEvent { at, node, kind });
     }
 }
 
@@ -288,9 +285,9 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
         }
         let before =
             std::mem::replace(&mut self.state, WriterState { round, state_hash: Some(hash) });
-        if self.record.returned.is_none() && before.state_hash == Some(hash) {
+        if self.record.recurrence.is_none() && before.state_hash == Some(hash) {
             let (at, rounds) = (world.now(), (before.round, round));
-            self.record.returned = Some(Recurrence { at, rounds });
+            self.record.recurrence = Some(Recurrence { at, rounds });
         }
     }
 }
@@ -309,21 +306,21 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
     fn position(&self) -> RecordPosition {
         let record = &self.record;
         let lengths = [
-            record.moments.len(),
+            record.events.len(),
             record.arrivals.len(),
             record.sent.len(),
             record.first_messages.len(),
         ];
-        RecordPosition { lengths, returned: record.returned, state: self.state.clone() }
+        RecordPosition { lengths, returned: record.recurrence, state: self.state.clone() }
     }
 
     fn rewind_to(&mut self, position: &RecordPosition) {
         let [moments, arrivals, sent, first_messages] = position.lengths;
         self.record.first_messages.truncate(first_messages);
         self.record.sent.truncate(sent);
-        self.record.moments.truncate(moments);
+        self.record.events.truncate(moments);
         self.record.arrivals.truncate(arrivals);
-        self.record.returned = position.returned;
+        self.record.recurrence = position.returned;
         self.state = position.state.clone();
     }
 }

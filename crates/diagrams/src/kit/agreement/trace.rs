@@ -11,8 +11,7 @@ use sim::{NodeNames, Observer, SimEvent};
 /// An observer that converts each simulator event to a trace event.
 pub struct Tracer<'a, P: ObservableConsensus> {
     /// The source of the event descriptions.
-    // RENAME story narrator
-    pub story: Narrator<'a, P>,
+    pub narrator: Narrator<'a, P>,
     /// The names of the processes.
     pub names: NodeNames,
     /// The callback that receives each trace event.
@@ -29,15 +28,17 @@ impl<P: ObservableConsensus> Observer<P> for Tracer<'_, P> {
             SimEvent::TimedOut(node, ..) => format!("timeout {node}"),
             SimEvent::Noted(node, note) => {
                 fact = facts::consensus(*note);
-                self.story.describe_event(node, &EventKind::Noted(*note))
+                self.narrator.describe_event(node, &EventKind::Noted(*note))
             }
-            SimEvent::Crashed(node) => self.story.describe_event(node, &EventKind::Crashed),
-            SimEvent::Restarted(node, _) => self.story.describe_event(node, &EventKind::Restarted),
-            SimEvent::Missed(missed) => {
+            SimEvent::Crashed(node) => self.narrator.describe_event(node, &EventKind::Crashed),
+            SimEvent::Restarted(node, _) => {
+                self.narrator.describe_event(node, &EventKind::Restarted)
+            }
+            SimEvent::Ineffective(missed) => {
                 format!("not possible then: {}", common::intervention(self.names, missed))
             }
             // Pauses and connectivity changes are not traced.
-            SimEvent::Paused(_) | SimEvent::Resumed(_) | SimEvent::Rewired(_) => return,
+            SimEvent::Paused(_) | SimEvent::Resumed(_) | SimEvent::ConnectivityChanged(_) => return,
         };
         (self.each)(&trace::convert(at, event, text, &|node| node.to_string()).with_details(fact));
     }

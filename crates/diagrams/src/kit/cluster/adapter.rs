@@ -111,7 +111,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn check_intervention(params: &C::Params, input: &Input) -> Result<(), String> {
-        let Intervention::Command { node, code } = input.what else { return Ok(()) };
+        let Intervention::Command { node, code } = input.intervention else { return Ok(()) };
         let config = C::config(params);
         let is_accepted =
             u64::from(node.0) >= config.servers || config.server.accepts_command(node, code);
@@ -163,7 +163,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn intervention_label(params: &C::Params, input: &Input) -> String {
-        C::intervention_label(Self::notation(params), &input.what)
+        C::intervention_label(Self::notation(params), &input.intervention)
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
@@ -213,7 +213,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
-        let context = DrawContext { params: at.params, run: at.run, watch: &mut self.monitor };
+        let context = DrawContext { params: at.params, run: at.run, monitor: &mut self.monitor };
         self.diagram.draw(context, frame, scene);
     }
 

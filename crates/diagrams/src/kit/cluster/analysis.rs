@@ -29,8 +29,7 @@ pub struct ClientOperation {
     pub outcome: Option<Outcome>,
     /// True if the request or its response was lost between client and server. Such a loss does not
     /// count against the store.
-    // RENAME astray lost_in_network
-    pub astray: bool,
+    pub lost_in_network: bool,
     /// The staleness of the value that a read returned, if a newer write had been acknowledged.
     pub stale: Option<ReadStaleness>,
 }
@@ -51,8 +50,7 @@ impl ClientOperation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PropertyViolation {
     /// The time at which the run first violated the property.
-    // RENAME turned_at violated_at
-    pub turned_at: Time,
+    pub violated_at: Time,
     /// The operations of the witness, as indices into [`HistoryAnalysis::operations`].
     pub ops: Vec<u32>,
     /// The explanation, such as which operation began only after another had returned.
@@ -64,7 +62,7 @@ impl PropertyViolation {
     /// and the first is the last one that had returned when the second began.
     pub fn ordered_pair(&self, all: &[ClientOperation]) -> Option<(usize, usize)> {
         let ops = self.ops.iter().map(|op| *op as usize);
-        let answered = ops.filter(|op| all[*op].answered_by(self.turned_at));
+        let answered = ops.filter(|op| all[*op].answered_by(self.violated_at));
         let later = answered.clone().max_by_key(|op| all[*op].ended)?;
         let before = answered.filter(|op| *op != later && all[*op].answered_by(all[later].invoked));
         Some((before.max_by_key(|op| all[*op].ended)?, later))
@@ -112,11 +110,11 @@ impl HistoryAnalysis {
         for (index, (at, note)) in (self.consumed as u32..).zip(new_events) {
             self.consume(*at, *note, record);
             if let ClientNote::Returned(id, _) = note
-                && record.astray.binary_search(&index).is_ok()
+                && record.lost_in_network.binary_search(&index).is_ok()
                 && let Some(operation) =
                     self.operations.iter_mut().rfind(|operation| operation.id == *id)
             {
-                operation.astray = true;
+                operation.lost_in_network = true;
             }
         }
         self.consumed = record.history.len();
@@ -167,7 +165,7 @@ impl HistoryAnalysis {
 
     /// Returns the linearizability violation, if one was found and had occurred by `now`.
     pub fn violation_at(&self, now: Time) -> Option<&PropertyViolation> {
-        self.violation.as_ref().filter(|violation| violation.turned_at <= now)
+        self.violation.as_ref().filter(|violation| violation.violated_at <= now)
     }
 
     /// Returns a violation of a session guarantee in the whole recorded history, if there is one.
@@ -186,7 +184,7 @@ impl HistoryAnalysis {
             self.describe(op.key as Key, op)
         };
         let why = witness.ops.iter().map(describe).collect::<Vec<_>>().join(", then ");
-        PropertyViolation { turned_at: witness.turned_at, ops: witness.ops, why }
+        PropertyViolation { violated_at: witness.violated_at, ops: witness.ops, why }
     }
 
     /// Returns all operations as one history, in the order of [`HistoryAnalysis::operations`].
@@ -251,7 +249,7 @@ impl HistoryAnalysis {
                     invoked: at,
                     ended: None,
                     outcome: None,
-                    astray: false,
+                    lost_in_network: false,
                     stale: None,
                 });
             }
@@ -297,7 +295,7 @@ impl HistoryAnalysis {
 
     /// Describes an operation with its client and start time: `c1's read x=4 (1.20 s)`.
     fn describe(&self, key: Key, op: &HistoryOp<RegisterOp>) -> String {
-        let request = match op.what {
+        let request = match op.data {
             RegisterOp::Write(value) => text::request(Op::Write(key, value)),
             RegisterOp::Read(value) => format!("read {}", text::register(key, value)),
             RegisterOp::Cas(..) => text::request(Op::Read(key)),
@@ -316,7 +314,7 @@ impl HistoryAnalysis {
             let key = violation.key as Key;
             let why = check::history::witness::explain(&ops, &|op| self.describe(key, op));
             PropertyViolation {
-                turned_at: violation.witness.turned_at,
+                violated_at: violation.witness.violated_at,
                 ops: violation.witness.ops,
                 why,
             }
@@ -334,6 +332,6 @@ impl HistoryAnalysis {
 
 /// Returns the connectivity at `now`.
 pub fn connectivity_at(record: &Record, now: Time) -> &Connectivity {
-    let index = record.wirings.partition_point(|connectivity| connectivity.at <= now);
-    &record.wirings[index.max(1) - 1]
+    let index = record.connectivity_changes.partition_point(|connectivity| connectivity.at <= now);
+    &record.connectivity_changes[index.max(1) - 1]
 }

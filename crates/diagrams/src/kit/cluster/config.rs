@@ -83,7 +83,7 @@ pub const TRAIL_WINDOWS: u64 = 4;
 fn scripted_writes(servers: u64, inputs: &[Input]) -> Vec<OpId> {
     let (mut requests, mut writes) = ([0; 256], Vec::new());
     for input in inputs {
-        if let Intervention::Command { node: client, code } = input.what
+        if let Intervention::Command { node: client, code } = input.intervention
             && u64::from(client.0) >= servers
         {
             requests[client.index()] += 1;
@@ -202,7 +202,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         let homes = (0..nodes as u8).map(home).collect();
         let server = self.server.clone();
         let mut setup = Setup::new(System { server, workload }, nodes, self.seed, network);
-        (setup.places, setup.crashes, setup.plan) = (homes, self.crashes(), self.plan());
+        (setup.colocated_with, setup.crashes, setup.plan) = (homes, self.crashes(), self.plan());
         setup.clocks.clone_from(&self.clocks);
         setup
     }
@@ -212,8 +212,8 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         (crashes > 0).then(|| RandomCrashes {
             among: NodeSet::first(self.servers as usize),
             // The rate is in thousandths of a crash per minute.
-            every: Time::us(60_000_000_000 / crashes),
-            down: down..=down,
+            mean_interval: Time::us(60_000_000_000 / crashes),
+            downtime: down..=down,
         })
     }
 
@@ -223,8 +223,8 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
             return Vec::new();
         }
         let heal =
-            PlannedIntervention { at: cut_at + cut_for, what: |_, _| vec![Intervention::Heal] };
-        vec![PlannedIntervention { at: cut_at, what: partition_plan(partition) }, heal]
+            PlannedIntervention { at: cut_at + cut_for, choose: |_, _| vec![Intervention::Heal] };
+        vec![PlannedIntervention { at: cut_at, choose: partition_plan(partition) }, heal]
     }
 }
 
@@ -261,7 +261,7 @@ fn partition_plan<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> 
         Partition::None => |_, _| Vec::new(),
         Partition::Minority => |_, setup| {
             let servers = setup.machine.workload.servers;
-            vec![Intervention::Part(vec![servers_from(setup, servers / 2 + 1)])]
+            vec![Intervention::Partition(vec![servers_from(setup, servers / 2 + 1)])]
         },
         Partition::Middle => |_, setup| {
             let servers = setup.machine.workload.servers;
@@ -269,12 +269,12 @@ fn partition_plan<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> 
             if servers % 2 == 1 {
                 groups.push([NodeId(servers / 2)].into_iter().collect());
             }
-            vec![Intervention::Part(groups)]
+            vec![Intervention::Partition(groups)]
         },
         Partition::Leader => |world, setup| {
             let leader = setup.machine.server.leader(&|node| store::server(world, node));
             let leader = leader.unwrap_or(NodeId(0));
-            vec![Intervention::Part(vec![[leader].into_iter().collect()])]
+            vec![Intervention::Partition(vec![[leader].into_iter().collect()])]
         },
         Partition::OneWay => |_, setup| {
             let first = setup.machine.workload.servers / 2 + 1;

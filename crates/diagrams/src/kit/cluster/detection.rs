@@ -11,9 +11,9 @@ impl ClusterReport<'_> {
     /// Returns the servers' mode changes up to `now`, in time order. Each change includes the set
     /// of servers that the server had recently heard from.
     pub fn mode_changes(&self) -> impl Iterator<Item = (Time, NodeId, Mode, NodeSet)> {
-        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
-        events.filter_map(|event| match event.what {
-            EventKind::Entered(mode, heard) => Some((event.at, event.node, mode, heard)),
+        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
+        events.filter_map(|event| match event.kind {
+            EventKind::ModeChanged(mode, heard) => Some((event.at, event.node, mode, heard)),
             _ => None,
         })
     }
@@ -21,19 +21,21 @@ impl ClusterReport<'_> {
     /// Returns the mode changes of the services in front of the servers up to `now`, in time order.
     /// Each change includes the index of the service.
     pub fn service_mode_changes(&self) -> impl Iterator<Item = (Time, NodeId, u8, Mode)> {
-        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
-        events.filter_map(|event| match event.what {
-            EventKind::Called(service, mode) => Some((event.at, event.node, service, mode)),
+        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
+        events.filter_map(|event| match event.kind {
+            EventKind::ServiceModeChanged(service, mode) => {
+                Some((event.at, event.node, service, mode))
+            }
             _ => None,
         })
     }
 
     /// Returns the number of calls up to `now` that had the given outcome.
     pub fn count_calls(&self, outcome: CallOutcome) -> u64 {
-        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
+        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
         events
             .filter(
-                |event| matches!(&event.what, EventKind::Tended(text) if text == outcome.description()),
+                |event| matches!(&event.kind, EventKind::Routine(text) if text == outcome.description()),
             )
             .count() as u64
     }
@@ -42,18 +44,21 @@ impl ClusterReport<'_> {
     /// partition, a heal, a crash or a restart.
     pub fn reachability_changes(&self) -> impl Iterator<Item = Time> {
         let changes_reachability = |kind: &EventKind| {
-            matches!(kind, EventKind::Rewired | EventKind::Crashed | EventKind::Restarted(_))
+            matches!(
+                kind,
+                EventKind::ConnectivityChanged | EventKind::Crashed | EventKind::Restarted(_)
+            )
         };
-        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
-        events.filter(move |event| changes_reachability(&event.what)).map(|event| event.at)
+        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
+        events.filter(move |event| changes_reachability(&event.kind)).map(|event| event.at)
     }
 
     /// Returns the servers that `server` can reach at time `at`, including itself. The set is empty
     /// if `server` is down.
     pub fn reachable_servers(&self, server: NodeId, at: Time) -> NodeSet {
         let mut up = NodeSet::first(self.servers());
-        for event in self.record.moments.iter().take_while(|event| event.at <= at) {
-            match event.what {
+        for event in self.record.events.iter().take_while(|event| event.at <= at) {
+            match event.kind {
                 EventKind::Crashed => up.remove(event.node),
                 EventKind::Restarted(_) => _ = up.insert(event.node),
                 _ => {}
@@ -73,9 +78,9 @@ impl ClusterReport<'_> {
     pub fn longest_detection_time(&self, suspicions: &[(Time, NodeId)]) -> Option<Time> {
         let mut leader = None;
         let mut longest = None;
-        for event in self.record.moments.iter().take_while(|event| event.at <= self.now) {
-            match event.what {
-                EventKind::Led(_) => leader = Some(event.node),
+        for event in self.record.events.iter().take_while(|event| event.at <= self.now) {
+            match event.kind {
+                EventKind::BecameLeader(_) => leader = Some(event.node),
                 EventKind::Crashed | EventKind::Paused if leader == Some(event.node) => {
                     let suspicion =
                         suspicions.iter().find(|(at, by)| *at > event.at && *by != event.node);

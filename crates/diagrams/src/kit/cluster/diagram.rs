@@ -87,7 +87,7 @@ pub trait ClusterDiagram: Default + 'static {
         run: &Run<Self::Store>,
         report: &ClusterReport<'_>,
     ) -> Option<Explanation> {
-        super::explanation::of_failures(params, run, report)
+        super::explanation::explain_failures(params, run, report)
     }
 
     /// Returns the sentences that narrate the run. See [`Diagram::narrate`].
@@ -181,7 +181,7 @@ pub trait ClusterDiagram: Default + 'static {
 
     /// Draws the views that `frame` requests.
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        context.watch.draw(context.run, frame, scene);
+        context.monitor.draw(context.run, frame, scene);
     }
 
     /// Returns the full description of one of the diagram's own targets.
@@ -258,6 +258,5 @@ pub struct DrawContext<'a, C: ClusterDiagram> {
     /// The run.
     pub run: &'a Run<C::Store>,
     /// The monitor, which holds the state at the playhead and draws the shared views.
-    // RENAME watch monitor
-    pub watch: &'a mut ClusterMonitor,
+    pub monitor: &'a mut ClusterMonitor,
 }

@@ -115,8 +115,8 @@ fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
     match kind {
         MessageKind::Read => (Shape::Diamond, 5.0, hollow(Token::Cyan)),
         MessageKind::Write => (Shape::Square, 4.5, Style::fill(Token::Cyan)),
-        MessageKind::Answer => (Shape::Circle, 4.0, hollow(Token::Cyan)),
-        MessageKind::Ask => (Shape::Triangle, 5.0, hollow(Token::Ink)),
+        MessageKind::Response => (Shape::Circle, 4.0, hollow(Token::Cyan)),
+        MessageKind::Query => (Shape::Triangle, 5.0, hollow(Token::Ink)),
         MessageKind::Vote => (Shape::TriangleDown, 5.0, Style::fill(Token::Ink)),
         MessageKind::Append => (Shape::Circle, 4.5, Style::fill(Token::Blue)),
         MessageKind::Ack => (Shape::Circle, 4.0, hollow(Token::Blue)),
@@ -134,16 +134,16 @@ pub fn message_style(kind: MessageKind) -> MessageStyle {
     let (shape, size, style) = glyph(kind);
     let line = match kind {
         MessageKind::Read | MessageKind::Write => Style::stroke(Token::Cyan, 1.5),
-        MessageKind::Answer => Style::stroke(Token::Cyan, 1.25).dashed(),
+        MessageKind::Response => Style::stroke(Token::Cyan, 1.25).dashed(),
         MessageKind::Append => Style::stroke(Token::Blue, 1.25),
         MessageKind::Ack => Style::stroke(Token::Blue, 1.0).dashed(),
-        MessageKind::Ask => Style::stroke(Token::Ink, 1.0).alpha(190),
+        MessageKind::Query => Style::stroke(Token::Ink, 1.0).alpha(190),
         MessageKind::Vote => Style::stroke(Token::Ink, 1.0).alpha(190).dashed(),
         MessageKind::Heartbeat | MessageKind::Gossip => {
             Style::stroke(Token::Muted, 1.0).alpha(110).dotted()
         }
     };
-    MessageStyle { sign: message_symbol(kind), line, head: (shape, size * 0.6, style) }
+    MessageStyle { symbol: message_symbol(kind), line, head: (shape, size * 0.6, style) }
 }
 
 /// Returns the id of the legend symbol for a kind of message.
@@ -151,8 +151,8 @@ fn message_symbol(kind: MessageKind) -> &'static str {
     match kind {
         MessageKind::Read => "read",
         MessageKind::Write => "write",
-        MessageKind::Answer => "answer",
-        MessageKind::Ask => "ask",
+        MessageKind::Response => "answer",
+        MessageKind::Query => "ask",
         MessageKind::Vote => "vote",
         MessageKind::Append => "append",
         MessageKind::Ack => "ack",
@@ -185,7 +185,7 @@ pub fn countdown(scene: &mut Scene, at: Point, radius: f32, remaining: f32) {
 
 /// Returns the id of the legend symbol for a replica's status and role.
 fn state_symbol(node: &ProcessView) -> &'static str {
-    match (node.up, node.face.role) {
+    match (node.status, node.server.role) {
         (ProcessStatus::Crashed, _) => "crashed",
         (ProcessStatus::Paused, _) => "paused",
         (ProcessStatus::Running, Role::Leader) => "leader",

@@ -31,13 +31,13 @@ impl Elections {
         let mut statistics = Self::default();
         let mut terms = Vec::new();
         let (mut leader, mut crashed) = (None, None);
-        for event in record.moments.iter().take_while(|event| event.at <= now) {
-            match event.what {
-                EventKind::Stood(term) => {
+        for event in record.events.iter().take_while(|event| event.at <= now) {
+            match event.kind {
+                EventKind::StartedElection(term) => {
                     statistics.candidacies += 1;
                     *term_flags(&mut terms, term) |= HAD_CANDIDATE;
                 }
-                EventKind::Led(term) => {
+                EventKind::BecameLeader(term) => {
                     statistics.won += 1;
                     *term_flags(&mut terms, term) |= HAD_LEADER;
                     leader = Some(event.node);
@@ -84,19 +84,19 @@ mod tests {
         let event = |(at, node, kind): &(u64, u8, EventKind)| RecordedEvent {
             at: Time::ms(*at),
             node: NodeId(*node),
-            what: kind.clone(),
+            kind: kind.clone(),
         };
-        Record { moments: events.iter().map(event).collect(), ..Record::default() }
+        Record { events: events.iter().map(event).collect(), ..Record::default() }
     }
 
     #[test]
     fn a_split_vote_is_a_term_without_a_leader() {
         let run = record(&[
-            (100, 0, EventKind::Stood(1)),
-            (101, 1, EventKind::Stood(1)),
-            (300, 2, EventKind::Stood(2)),
-            (320, 2, EventKind::Led(2)),
-            (900, 4, EventKind::Stood(3)),
+            (100, 0, EventKind::StartedElection(1)),
+            (101, 1, EventKind::StartedElection(1)),
+            (300, 2, EventKind::StartedElection(2)),
+            (320, 2, EventKind::BecameLeader(2)),
+            (900, 4, EventKind::StartedElection(3)),
         ]);
         let all = Elections::of(&run, Time::s(1));
         assert_eq!((all.candidacies, all.won, all.terms, all.failed_terms), (4, 1, 3, 1));
@@ -107,13 +107,13 @@ mod tests {
     #[test]
     fn leaderless_time_counts_only_leader_crashes() {
         let run = record(&[
-            (100, 0, EventKind::Led(1)),
+            (100, 0, EventKind::BecameLeader(1)),
             (200, 1, EventKind::Crashed),
             (300, 0, EventKind::Crashed),
-            (550, 2, EventKind::Led(2)),
+            (550, 2, EventKind::BecameLeader(2)),
             (600, 2, EventKind::SteppedDown),
             (700, 2, EventKind::Crashed),
-            (800, 1, EventKind::Led(3)),
+            (800, 1, EventKind::BecameLeader(3)),
             (900, 1, EventKind::Crashed),
         ]);
         let all = Elections::of(&run, Time::s(1));

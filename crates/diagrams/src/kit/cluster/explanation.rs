@@ -35,7 +35,8 @@ struct Failures {
 
 impl Failures {
     fn of(report: &ClusterReport<'_>) -> Self {
-        let (outages, changes) = (report.record.absences(report.now), &report.record.wirings);
+        let (outages, changes) =
+            (report.record.outages(report.now), &report.record.connectivity_changes);
         let mut failures = Self::default();
         for request in report.operations() {
             let (Some(outcome), Some(ended)) = (request.ended_by(report.now), request.ended) else {
@@ -50,7 +51,7 @@ impl Failures {
                 outages.iter().filter(|(_, span, _)| span.0 <= ended && span.1 >= invoked);
             let first = changes.partition_point(|change| change.at <= invoked).saturating_sub(1);
             let was_partitioned =
-                changes[first..].iter().any(|change| change.cut && change.at <= ended);
+                changes[first..].iter().any(|change| change.is_partitioned && change.at <= ended);
             failures.all += 1;
             failures.timeouts += usize::from(outcome == Outcome::Unknown);
             failures.without_fault +=
@@ -80,8 +81,7 @@ fn setting<P: Parameters>(params: &P, key: &str) -> Option<(&'static Spec, u64)>
 }
 
 /// Returns the setting that raises a duration to `minimum`, rounded up, unless it is long enough.
-// RENAME raised raise_duration
-pub fn raised(
+pub fn raise_duration(
     params: &impl Parameters,
     key: &str,
     minimum: Time,
@@ -91,8 +91,7 @@ pub fn raised(
 }
 
 /// Explains the main cause of a run's failed requests, unless that cause is a planned fault.
-// RENAME of_failures explain_failures
-pub fn of_failures<S: ObservableStore>(
+pub fn explain_failures<S: ObservableStore>(
     params: &impl Parameters,
     run: &Run<S>,
     report: &ClusterReport<'_>,
@@ -150,8 +149,8 @@ fn longer_timeout_settings(
     start: Time,
 ) -> Vec<(&'static str, String)> {
     let timeout = round_trip * 6;
-    let Some(longer) = raised(params, "timeout", timeout) else { return Vec::new() };
-    [longer].into_iter().chain(raised(params, "len", start + timeout * 3)).collect()
+    let Some(longer) = raise_duration(params, "timeout", timeout) else { return Vec::new() };
+    [longer].into_iter().chain(raise_duration(params, "len", start + timeout * 3)).collect()
 }
 
 /// Explains elections that fail because a vote takes longer than the election timeout.
@@ -177,7 +176,7 @@ fn explain_slow_votes(
     let election_timeout = round_trip * 3;
     // Clients start after three election timeouts.
     let waits = longer_timeout_settings(params, round_trip, election_timeout * 3);
-    let settings = raised(params, "et", election_timeout).into_iter().chain(waits);
+    let settings = raise_duration(params, "et", election_timeout).into_iter().chain(waits);
     Some(Explanation { cause, cure: cure("Raise the election timeout", settings) })
 }
 

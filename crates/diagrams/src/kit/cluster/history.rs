@@ -44,5 +44,5 @@ fn history_event(
         Some(Outcome::Unknown) => (HistoryEventKind::Info, written),
     };
     let process = u32::from(operation.id.client.0) - servers;
-    HistoryEvent { at, process, told: kind, f: access, key: text::key(key), value }
+    HistoryEvent { at, process, kind, f: access, key: text::key(key), value }
 }

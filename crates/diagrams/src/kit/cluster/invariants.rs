@@ -5,7 +5,7 @@ use super::report::{ClusterReport, NO_WRITE};
 use super::store::InvariantInfo;
 use figure::{Verdict, VerdictStatus};
 use machine::NodeId;
-use protocols::store::lazy::invariants::{CAUSES_FIRST, LATER_WINS};
+use protocols::store::lazy::invariants::{CAUSAL_ORDER, TIMESTAMP_ORDER};
 use protocols::store::raft::invariants::ELECTION_SAFETY;
 use protocols::store::register::invariants::NOTHING_FORGED;
 
@@ -63,16 +63,16 @@ impl ClusterReport<'_> {
     /// names the event that is missing otherwise.
     fn is_exercised(&self, id: &str) -> (bool, &'static str) {
         if self.is_raft() {
-            let elected = self.events().any(|(_, kind)| matches!(kind, EventKind::Led(_)));
+            let elected = self.events().any(|(_, kind)| matches!(kind, EventKind::BecameLeader(_)));
             (elected, "No leader has been elected yet.")
         } else if id == "agreement" {
             let decided = self.events().any(
-                |(_, kind)| matches!(kind, EventKind::Said(text) if text.starts_with("decides")),
+                |(_, kind)| matches!(kind, EventKind::Notable(text) if text.starts_with("decides")),
             );
             (decided, "No replica has decided yet.")
         } else if id == NOTHING_FORGED.id {
             (self.has_answered_read(), "No read has returned a value yet.")
-        } else if id == CAUSES_FIRST.id || id == LATER_WINS.id {
+        } else if id == CAUSAL_ORDER.id || id == TIMESTAMP_ORDER.id {
             (self.total().writes > 1, "Fewer than two writes have been acknowledged so far.")
         } else {
             (self.total().writes > 0, NO_WRITE)
@@ -81,7 +81,7 @@ impl ClusterReport<'_> {
 
     /// Merges the verdicts on Raft's log invariants: the first violation, or else one summary.
     fn log_safety(&self, logs: &[Verdict]) -> Verdict {
-        if let Some(violation) = logs.iter().find(|log| log.standing == VerdictStatus::Violated) {
+        if let Some(violation) = logs.iter().find(|log| log.status == VerdictStatus::Violated) {
             return violation.clone();
         }
         let names: Vec<&str> = logs.iter().map(|log| log.label.as_str()).collect();
@@ -106,7 +106,7 @@ impl ClusterReport<'_> {
     fn rival_leaders(&self) -> Option<String> {
         let mut leaders: Vec<(NodeId, u32)> = Vec::new();
         for (node, kind) in self.events() {
-            if let EventKind::Led(term) = kind
+            if let EventKind::BecameLeader(term) = kind
                 && self.leaders.contains(node)
             {
                 leaders.retain(|(leader, _)| *leader != node);
@@ -120,7 +120,7 @@ impl ClusterReport<'_> {
 
     /// Returns the events up to `now`, each with the process at which it happened.
     fn events(&self) -> impl Iterator<Item = (NodeId, &EventKind)> {
-        let events = self.record.moments.iter().take_while(|event| event.at <= self.now);
-        events.map(|event| (event.node, &event.what))
+        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
+        events.map(|event| (event.node, &event.kind))
     }
 }

@@ -3,9 +3,9 @@
 use super::draw::{self, message_style};
 use super::store::MessageKind;
 use crate::kit::history;
-use crate::kit::lanes::HAIR;
+use crate::kit::lanes::HAIRLINE;
 use crate::kit::parts::symbols::{self, MIDDLE, symbol};
-use figure::{LegendSymbol, SAMPLE};
+use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The outlines of an operation that succeeded, and of one that failed.
@@ -26,14 +26,14 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("client", "client", client),
     symbol("version", "version: a write, a term or a fencing token", version),
     symbol("behind", "stale value", stale_value),
-    symbol("link", "link", |scene| line(scene, HAIR)),
+    symbol("link", "link", |scene| line(scene, HAIRLINE)),
     symbol("cut", "partition", |scene| draw::draw_partition_mark(scene, MIDDLE)),
     symbol("one-way", "link that works in one direction", one_way),
     symbol("side", "side of a partition", partition_sides),
     symbol("read", "read request", |scene| message_style(MessageKind::Read).sample(scene)),
     symbol("write", "write request", |scene| message_style(MessageKind::Write).sample(scene)),
-    symbol("answer", "response", |scene| message_style(MessageKind::Answer).sample(scene)),
-    symbol("ask", "vote or read request", |scene| message_style(MessageKind::Ask).sample(scene)),
+    symbol("answer", "response", |scene| message_style(MessageKind::Response).sample(scene)),
+    symbol("ask", "vote or read request", |scene| message_style(MessageKind::Query).sample(scene)),
     symbol("vote", "vote or reply", |scene| message_style(MessageKind::Vote).sample(scene)),
     symbol("append", "write to a replica", |scene| {
         message_style(MessageKind::Append).sample(scene);
@@ -55,8 +55,8 @@ pub const LEGEND: &[LegendSymbol] = &[
 ];
 
 fn line(scene: &mut Scene, style: Style) {
-    let y = SAMPLE.1 / 2.0;
-    scene.line(Point::new(2.0, y), Point::new(SAMPLE.0 - 2.0, y), style);
+    let y = LEGEND_SAMPLE_SIZE.1 / 2.0;
+    scene.line(Point::new(2.0, y), Point::new(LEGEND_SAMPLE_SIZE.0 - 2.0, y), style);
 }
 
 fn client(scene: &mut Scene) {
@@ -75,7 +75,7 @@ fn stale_value(scene: &mut Scene) {
 fn one_way(scene: &mut Scene) {
     let style = Style::stroke(Token::Purple, 1.25).dashed();
     line(scene, style);
-    let tip = Point::new(SAMPLE.0 - 2.0, MIDDLE.y);
+    let tip = Point::new(LEGEND_SAMPLE_SIZE.0 - 2.0, MIDDLE.y);
     scene.arrow_head(Point::new(2.0, MIDDLE.y), tip, 4.0, Style::fill(Token::Purple));
 }
 

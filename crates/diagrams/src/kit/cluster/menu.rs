@@ -30,12 +30,12 @@ pub fn items_for<S: ObservableStore>(
 
 /// Returns the intervention that partitions the last servers, fewer than half, from the others.
 fn minority_partition(servers: u8) -> Intervention {
-    Intervention::Part(vec![(servers / 2 + 1..servers).map(NodeId).collect()])
+    Intervention::Partition(vec![(servers / 2 + 1..servers).map(NodeId).collect()])
 }
 
 /// Removes the button that partitions a minority. An embedding page can still select that action.
 pub fn hide_partition(items: &mut Vec<MenuItem>, target: &Target, names: NodeNames) {
-    let partition = menu::offer(names, &minority_partition(names.servers));
+    let partition = menu::intervention_item(names, &minority_partition(names.servers));
     match target.as_str() {
         "" => items.retain(|choice| *choice != partition),
         "more-actions" => items.push(partition),
@@ -51,7 +51,7 @@ struct Menu<'a, S: ObservableStore> {
 
 impl<S: ObservableStore> Menu<'_, S> {
     fn item(&self, intervention: &Intervention) -> MenuItem {
-        menu::offer(self.names, intervention)
+        menu::intervention_item(self.names, intervention)
     }
 
     fn items(&self, interventions: &[Intervention]) -> Vec<MenuItem> {
@@ -67,9 +67,9 @@ impl<S: ObservableStore> Menu<'_, S> {
             return self.client_items(node);
         }
         let mut items = self.items(&menu::of_process(self.run.playhead(), node));
-        items.push(self.item(&Intervention::Part(vec![[node].into_iter().collect()])));
+        items.push(self.item(&Intervention::Partition(vec![[node].into_iter().collect()])));
         let name = self.names.name(node);
-        let toggle = Action::Look(format!("pick:{name}"));
+        let toggle = Action::ChangeView(format!("pick:{name}"));
         let verb = if self.selected.contains(node) { "Deselect" } else { "Select" };
         items.push(MenuItem::in_menu(toggle, format!("{verb} {name}")));
         items.extend(self.partition_selection_item());
@@ -82,7 +82,7 @@ impl<S: ObservableStore> Menu<'_, S> {
     fn partition_selection_item(&self) -> Option<MenuItem> {
         let all = NodeSet::first(self.servers().into());
         let is_group = self.selected.len() > 1 && self.selected != all;
-        is_group.then(|| self.item(&Intervention::Part(vec![self.selected])))
+        is_group.then(|| self.item(&Intervention::Partition(vec![self.selected])))
     }
 
     /// Returns true if the servers are split into several sides.
@@ -125,7 +125,7 @@ impl<S: ObservableStore> Menu<'_, S> {
             items.push(self.item(&Intervention::Heal));
         }
         if !self.selected.is_empty() && items.len() < 2 {
-            let clear = Action::Look("clear".to_owned());
+            let clear = Action::ChangeView("clear".to_owned());
             items.push(MenuItem::in_menu(clear, "Clear the selection"));
         }
         items

@@ -96,7 +96,7 @@ impl ClusterMonitor {
         let inside = self.servers_inside(trail);
         let others = self.snapshot.all_servers().minus(inside);
         let splits_cluster = !inside.is_empty() && !others.is_empty();
-        let code = || names(run).write(&sim::Intervention::Part(vec![inside]));
+        let code = || names(run).write(&sim::Intervention::Partition(vec![inside]));
         splits_cluster.then(|| Action::Intervene(code()))
     }
 
@@ -120,7 +120,7 @@ impl ClusterMonitor {
         let store = &run.setup().machine.server;
         ClusterReport {
             names: names(run),
-            homes: &run.setup().places,
+            homes: &run.setup().colocated_with,
             invariants: store.invariants(),
             has_leaders: store.has_leaders(),
             leaders: if now == run.playhead().now() {

@@ -43,8 +43,8 @@ impl<'a> Narrator<'a> {
         let servers =
             if count == 1 { "One replica".to_owned() } else { format!("{count} replicas") };
         let plural = |verb: &str| format!("{verb}{}", if count == 1 { "s" } else { "" });
-        let mut events = self.report.record.moments.iter();
-        match events.find(|event| matches!(event.what, EventKind::Led(_))) {
+        let mut events = self.report.record.events.iter();
+        match events.find(|event| matches!(event.kind, EventKind::BecameLeader(_))) {
             Some(first) => {
                 let text = format!("{servers} {} without a leader.", plural("start"));
                 Cue::new(Time::ZERO, text).until(first.at)
@@ -59,27 +59,29 @@ impl<'a> Narrator<'a> {
     /// Returns the cues for partitions, heals, crashes, restarts and pauses.
     pub fn faults(&self) -> Vec<Cue> {
         let (record, mut cues) = (self.report.record, Vec::new());
-        for pair in record.wirings.windows(2) {
+        for pair in record.connectivity_changes.windows(2) {
             let (before, after) = (&pair[0], &pair[1]);
-            if (before.cut, &before.components) == (after.cut, &after.components) {
+            if (before.is_partitioned, &before.components)
+                == (after.is_partitioned, &after.components)
+            {
                 continue;
             }
             let text = capitalize(&text::describe_connectivity(self.report.names, after)) + ".";
-            let name = match (after.cut, after.components.len()) {
+            let name = match (after.is_partitioned, after.components.len()) {
                 (false, _) => "healed",
                 (true, 1) => "link down",
                 (true, _) => "partition",
             };
             cues.push(Cue::new(after.at, text).named(name));
         }
-        for &(healed, converged) in &record.healings {
-            let next = record.wirings.iter().find(|next| next.at > healed);
+        for &(healed, converged) in &record.heals {
+            let next = record.connectivity_changes.iter().find(|next| next.at > healed);
             let end = next.map_or(self.report.now, |next| next.at);
             cues.push(after_heal(healed, converged, end).outcome());
         }
-        for event in &record.moments {
+        for event in &record.events {
             let name = self.name(event.node);
-            let (text, label) = match event.what {
+            let (text, label) = match event.kind {
                 EventKind::Crashed if self.report.leader_before(event.at) == Some(event.node) => {
                     (format!("Leader {name} crashes, so its heartbeats stop."), "crashes")
                 }
@@ -102,25 +104,24 @@ impl<'a> Narrator<'a> {
     /// Returns the cues for elections and for leaders that step down. A series of failed elections
     /// has one cue.
     pub fn elections(&self) -> Vec<Cue> {
-        let events = &self.report.record.moments;
+        let events = &self.report.record.events;
         let (mut cues, mut in_election_series, mut had_leader) = (Vec::new(), false, false);
         for (index, event) in events.iter().enumerate() {
             let (at, name) = (event.at, self.name(event.node));
-            match event.what {
-                EventKind::Stood(term) if had_leader && !in_election_series => {
+            match event.kind {
+                EventKind::StartedElection(term) if had_leader && !in_election_series => {
                     in_election_series = true;
                     cues.push(self.candidacy(event, term, &events[index + 1..]));
                 }
-                EventKind::Led(term) => {
+                EventKind::BecameLeader(term) => {
                     (in_election_series, had_leader) = (false, true);
                     let text =
                         format!("{name} wins a majority of the votes, and leads term {term}.");
                     let cue = Cue::new(at, text).named(format!("{name} elected"));
                     // After a heal, the outcome is that the replicas catch up.
-                    let is_healing =
-                        self.report.record.healings.iter().any(|&(healed, converged)| {
-                            healed <= at && converged.is_some_and(|converged| at < converged)
-                        });
+                    let is_healing = self.report.record.heals.iter().any(|&(healed, converged)| {
+                        healed <= at && converged.is_some_and(|converged| at < converged)
+                    });
                     cues.push(if is_healing { cue } else { cue.outcome() });
                 }
                 EventKind::Deposed(by, _) => {
@@ -135,7 +136,7 @@ impl<'a> Narrator<'a> {
                     let cue = Cue::new(at, format!("{name} steps down{cause}."));
                     cues.push(cue.named(format!("{name} steps down")));
                 }
-                EventKind::Rewired | EventKind::Crashed => in_election_series = false,
+                EventKind::ConnectivityChanged | EventKind::Crashed => in_election_series = false,
                 _ => {}
             }
         }
@@ -149,7 +150,7 @@ impl<'a> Narrator<'a> {
                 format!("{name} hears no leader and asks for votes, but cannot reach a majority.");
             return Cue::new(event.at, text).optional();
         }
-        let won = later.iter().find(|it| it.what == EventKind::Led(term));
+        let won = later.iter().find(|it| it.kind == EventKind::BecameLeader(term));
         let cue = Cue::new(event.at, format!("{name} asks for votes to lead term {term}."));
         cue.until(won.map_or(event.at, |won| won.at)).optional()
     }
@@ -158,9 +159,9 @@ impl<'a> Narrator<'a> {
     pub fn notes(&self) -> Vec<Cue> {
         const NOTES_MAX: usize = 12;
         let mut cues: Vec<Cue> = Vec::new();
-        for event in &self.report.record.moments {
-            if cues.len() < NOTES_MAX && matches!(event.what, EventKind::Said(_)) {
-                let text = text::describe_event(self.report.names, event.node, &event.what) + ".";
+        for event in &self.report.record.events {
+            if cues.len() < NOTES_MAX && matches!(event.kind, EventKind::Notable(_)) {
+                let text = text::describe_event(self.report.names, event.node, &event.kind) + ".";
                 if cues.iter().all(|cue| cue.text != text) {
                     cues.push(Cue::new(event.at, text).optional());
                 }
@@ -195,7 +196,7 @@ impl<'a> Narrator<'a> {
     pub fn is_requested(&self, operation: &ClientOperation) -> bool {
         let invokes_operation = |input: &Input| {
             input.at == operation.invoked
-                && matches!(input.what, Intervention::Command { node, .. } if node == operation.id.client)
+                && matches!(input.intervention, Intervention::Command { node, .. } if node == operation.id.client)
         };
         self.is_scripted || self.inputs.iter().any(invokes_operation)
     }

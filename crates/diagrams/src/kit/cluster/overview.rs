@@ -63,8 +63,8 @@ impl ClusterReport<'_> {
         if let Some(sentence) = self.violation_sentence() {
             return Headline::of(&linearizable, "Not linearizable", sentence);
         }
-        let (total, holds) = (self.total(), linearizable.standing == VerdictStatus::Holds);
-        if available.standing == VerdictStatus::Violated {
+        let (total, holds) = (self.total(), linearizable.status == VerdictStatus::Holds);
+        if available.status == VerdictStatus::Violated {
             let (failed, ended) = (total.refused + total.unanswered, total.ended());
             let verb = if failed == 1 { "was" } else { "were" };
             let timeouts = if total.unanswered > 0 { " or timed out" } else { "" };
@@ -79,13 +79,14 @@ impl ClusterReport<'_> {
             return Headline::of(&available, "Not available", sentence);
         }
         if !holds {
-            return Headline::of(&linearizable, "No result yet", &linearizable.why);
+            return Headline::of(&linearizable, "No result yet", &linearizable.explanation);
         }
         if linearizable.waiting {
-            let waiting = Headline::new(Tone::Waiting, "Waiting for a read", &linearizable.why);
+            let waiting =
+                Headline::new(Tone::Waiting, "Waiting for a read", &linearizable.explanation);
             return waiting.explained_by(linearizable.id);
         }
-        let (answered, ended) = (total.answered, total.ended() + total.astray);
+        let (answered, ended) = (total.answered, total.ended() + total.lost_in_network);
         let sentence =
             format!("The store answered {answered} of {ended} requests, with no stale read.");
         Headline::of(&linearizable, "Linearizable so far", sentence)
@@ -113,7 +114,7 @@ impl ClusterReport<'_> {
             })
         };
         Some(stale_read().unwrap_or_else(|| {
-            let at = number::seconds(violation.turned_at.as_us(), 2);
+            let at = number::seconds(violation.violated_at.as_us(), 2);
             format!("From {at} s on, no order of the operations explains what the clients read.")
         }))
     }

@@ -34,9 +34,9 @@ impl ClusterReport<'_> {
     /// Returns the most recently elected leader, unless it had crashed or stepped down before `at`.
     pub fn leader_before(&self, at: Time) -> Option<NodeId> {
         let mut leader = None;
-        for event in self.record.moments.iter().take_while(|event| event.at < at) {
-            match event.what {
-                EventKind::Led(_) => leader = Some(event.node),
+        for event in self.record.events.iter().take_while(|event| event.at < at) {
+            match event.kind {
+                EventKind::BecameLeader(_) => leader = Some(event.node),
                 EventKind::Crashed | EventKind::SteppedDown | EventKind::Deposed(..) => {
                     leader = leader.filter(|leader| *leader != event.node);
                 }
@@ -86,12 +86,12 @@ impl ClusterReport<'_> {
         if operation.answered_by(at) {
             return None;
         }
-        let is_down = self.record.absences(at).into_iter().any(|(node, (from, to), _)| {
+        let is_down = self.record.outages(at).into_iter().any(|(node, (from, to), _)| {
             node == home && from <= operation.invoked && operation.invoked < to
         });
         if is_down {
             Some(format!("its replica {} is not running", self.name(home)))
-        } else if operation.astray {
+        } else if operation.lost_in_network {
             Some("the request or its answer was lost".to_owned())
         } else if side.len() < self.names.servers.into() {
             let is_minority = 2 * side.len() <= self.names.servers.into();
@@ -117,7 +117,9 @@ impl ClusterReport<'_> {
                 .stale_read_reason(self.linearizability_violation()?.ordered_pair(operations)?.1),
             ("available", Tone::Violated) => {
                 let has_failed = |op: &ClientOperation| {
-                    !op.astray && op.ended_by(self.now).is_some() && !op.answered_by(self.now)
+                    !op.lost_in_network
+                        && op.ended_by(self.now).is_some()
+                        && !op.answered_by(self.now)
                 };
                 self.failure_reason(operations.iter().rposition(has_failed)?)
             }

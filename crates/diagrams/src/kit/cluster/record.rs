@@ -17,23 +17,18 @@ pub struct Record {
     /// The clients' invocations and returns.
     pub history: Vec<(Time, ClientNote)>,
     /// All other events, such as crashes and elections.
-    // RENAME moments events
-    pub moments: Vec<RecordedEvent>,
+    pub events: Vec<RecordedEvent>,
     /// The events about leases and votes, if the store has any.
     pub evidence: Vec<(Time, Event)>,
     /// The initial connectivity and each change to it.
-    // RENAME wirings connectivity_changes
-    pub wirings: Vec<Connectivity>,
+    pub connectivity_changes: Vec<Connectivity>,
     /// The time of each heal, and the time at which all replicas had converged afterwards.
-    // RENAME healings heals
-    pub healings: Vec<(Time, Option<Time>)>,
+    pub heals: Vec<(Time, Option<Time>)>,
     /// The acknowledged writes that no replica holds any more, with the time of each loss.
-    // RENAME lost lost_writes
-    pub lost: Vec<(Time, OpId, Value)>,
+    pub lost_writes: Vec<(Time, OpId, Value)>,
     /// The indices in `history` at which a client gave up although no server owed it a response.
     /// The request or its response was lost in the network.
-    // RENAME astray lost_in_network
-    pub astray: Vec<u32>,
+    pub lost_in_network: Vec<u32>,
     /// The first violation of each invariant.
     pub violations: Vec<(Time, InvariantViolation)>,
     /// The number of times that the record was rewound.
@@ -48,13 +43,12 @@ impl Record {
 
     /// Returns the periods in which a process was paused or down, truncated at `now`. The flag is
     /// true if the process was down.
-    // RENAME absences outages
-    pub fn absences(&self, now: Time) -> Vec<(NodeId, (Time, Time), bool)> {
+    pub fn outages(&self, now: Time) -> Vec<(NodeId, (Time, Time), bool)> {
         let mut outages: Vec<(NodeId, (Time, Time), bool)> = Vec::new();
-        for event in self.moments.iter().take_while(|event| event.at <= now) {
+        for event in self.events.iter().take_while(|event| event.at <= now) {
             let open =
                 outages.iter_mut().rfind(|(node, (_, end), _)| *node == event.node && *end == now);
-            match event.what {
+            match event.kind {
                 EventKind::Crashed
                 | EventKind::Paused
                 | EventKind::Restarted(_)
@@ -63,8 +57,8 @@ impl Record {
                 }
                 _ => {}
             }
-            if let EventKind::Crashed | EventKind::Paused = event.what {
-                let is_down = event.what == EventKind::Crashed;
+            if let EventKind::Crashed | EventKind::Paused = event.kind {
+                let is_down = event.kind == EventKind::Crashed;
                 outages.push((event.node, (event.at, now), is_down));
             }
         }
@@ -87,8 +81,7 @@ pub struct Connectivity {
     /// The time from which this connectivity applies.
     pub at: Time,
     /// True if any link is cut.
-    // RENAME cut is_partitioned
-    pub cut: bool,
+    pub is_partitioned: bool,
     /// The groups of servers that can reach each other, largest first.
     pub components: Vec<NodeSet>,
 }
@@ -101,8 +94,7 @@ pub struct RecordedEvent {
     /// The process at which the event happened.
     pub node: NodeId,
     /// The kind of event.
-    // RENAME what kind
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The kinds of event that are reported to the reader.
@@ -117,11 +109,9 @@ pub enum EventKind {
     /// The process resumed.
     Resumed,
     /// The server became a candidate in this term.
-    // RENAME Stood StartedElection
-    Stood(u32),
+    StartedElection(u32),
     /// The server won the election of this term.
-    // RENAME Led BecameLeader
-    Led(u32),
+    BecameLeader(u32),
     /// The leader stepped down.
     SteppedDown,
     /// The leader stepped down, because this server has this higher term.
@@ -129,26 +119,21 @@ pub enum EventKind {
     /// The server answered a read with several siblings.
     Siblings(OpId, [Value; 4]),
     /// A link was cut or healed.
-    // RENAME Rewired ConnectivityChanged
-    Rewired,
+    ConnectivityChanged,
     /// The server changed its mode, based on the set of servers that it had recently heard from.
-    // RENAME Entered ModeChanged
-    Entered(Mode, NodeSet),
+    ModeChanged(Mode, NodeSet),
     /// The service with this index in front of the server changed its mode, based on the outcomes
     /// of its calls.
-    // RENAME Called ServiceModeChanged
-    Called(u8, Mode),
+    ServiceModeChanged(u8, Mode),
     /// An event that is only described in the event log.
-    // RENAME Said Notable
-    Said(String),
+    Notable(String),
     /// A routine event, such as a read repair. It is a minor line in the event log.
-    // RENAME Tended Routine
-    Tended(String),
+    Routine(String),
 }
 
 impl EventKind {
     /// Returns true if the event is a minor line in the event log.
     pub fn is_minor(&self) -> bool {
-        matches!(self, Self::Siblings(..) | Self::Tended(_))
+        matches!(self, Self::Siblings(..) | Self::Routine(_))
     }
 }

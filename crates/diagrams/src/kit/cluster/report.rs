@@ -77,9 +77,9 @@ impl ClusterReport<'_> {
         let is_crash_or_pause =
             |kind: &EventKind| matches!(kind, EventKind::Paused | EventKind::Crashed);
         self.record
-            .moments
+            .events
             .iter()
-            .any(|event| event.at <= self.now && is_crash_or_pause(&event.what))
+            .any(|event| event.at <= self.now && is_crash_or_pause(&event.kind))
     }
 
     /// Returns the ledger of the lease and vote events up to `now`.
@@ -89,14 +89,15 @@ impl ClusterReport<'_> {
 
     /// Returns the acknowledged writes that had been lost by `now`, in time order.
     fn lost_writes(&self) -> &[(Time, OpId, Value)] {
-        &self.record.lost[..self.record.lost.partition_point(|(at, ..)| *at <= self.now)]
+        &self.record.lost_writes
+            [..self.record.lost_writes.partition_point(|(at, ..)| *at <= self.now)]
     }
 
     /// Returns a violation of a session guarantee, if one had occurred by `now`.
     pub fn guarantee_violation(&self, guarantee: Guarantee) -> Option<PropertyViolation> {
         self.analysis
             .guarantee_violation(guarantee)
-            .filter(|violation| violation.turned_at <= self.now)
+            .filter(|violation| violation.violated_at <= self.now)
     }
 
     /// Returns the history of the whole run, for other checkers.
@@ -118,24 +119,24 @@ impl ClusterReport<'_> {
     pub fn invariant_violation(&self, id: &str) -> Option<PropertyViolation> {
         let (at, violation) =
             self.record.violations.iter().find(|(_, violation)| violation.id == id)?;
-        Some(PropertyViolation { turned_at: *at, ops: Vec::new(), why: violation.why.clone() })
+        Some(PropertyViolation { violated_at: *at, ops: Vec::new(), why: violation.why.clone() })
     }
 
     /// Returns true if a link is cut at any time in the run.
     pub fn was_partitioned(&self) -> bool {
-        self.record.wirings.iter().any(|connectivity| connectivity.cut)
+        self.record.connectivity_changes.iter().any(|connectivity| connectivity.is_partitioned)
     }
 
     /// Counts the operations invoked during each partition: first those on the side with the most
     /// replicas, then those on all other sides.
     fn side_tallies(&self) -> Vec<(Tally, Tally)> {
-        let changes = &self.record.wirings;
+        let changes = &self.record.connectivity_changes;
         let mut tallies = vec![<(Tally, Tally)>::default(); changes.len()];
         for operation in self.analysis.operations() {
             let index =
                 changes.partition_point(|connectivity| connectivity.at <= operation.invoked).max(1)
                     - 1;
-            if changes[index].cut {
+            if changes[index].is_partitioned {
                 let home = self.home(operation.id.client);
                 let larger =
                     changes[index].components.first().is_some_and(|side| side.contains(home));
@@ -174,10 +175,12 @@ impl ClusterReport<'_> {
         let (mut leader, mut crashed) = (None, None);
         let written = |by: Time| self.has_acknowledged_write(by);
         let mut survived = false;
-        for event in self.record.moments.iter().filter(|event| event.at <= self.now) {
-            match event.what {
-                EventKind::Led(_) if crashed.is_some_and(|at| at < event.at) => survived = true,
-                EventKind::Led(_) => leader = Some(event.node),
+        for event in self.record.events.iter().filter(|event| event.at <= self.now) {
+            match event.kind {
+                EventKind::BecameLeader(_) if crashed.is_some_and(|at| at < event.at) => {
+                    survived = true
+                }
+                EventKind::BecameLeader(_) => leader = Some(event.node),
                 EventKind::Crashed if leader == Some(event.node) && written(event.at) => {
                     crashed = Some(event.at);
                 }
@@ -190,8 +193,8 @@ impl ClusterReport<'_> {
     /// Returns the timeline marks for the run's partitions, heals, crashes, restarts and elections.
     pub fn marks(&self) -> Vec<Mark> {
         let mut marks = Vec::new();
-        for pair in self.record.wirings.windows(2) {
-            let (kind, label) = match (pair[0].cut, pair[1].cut) {
+        for pair in self.record.connectivity_changes.windows(2) {
+            let (kind, label) = match (pair[0].is_partitioned, pair[1].is_partitioned) {
                 (false, true) => (MarkKind::Cut, "partition starts"),
                 (true, true) if pair[0].components != pair[1].components => {
                     (MarkKind::Cut, "partition changes")
@@ -201,14 +204,14 @@ impl ClusterReport<'_> {
             };
             marks.push(Mark { at: pair[1].at, kind, label: label.to_owned() });
         }
-        for event in &self.record.moments {
-            let kind = match event.what {
+        for event in &self.record.events {
+            let kind = match event.kind {
                 EventKind::Crashed => MarkKind::Crash,
                 EventKind::Restarted(_) => MarkKind::Restart,
-                EventKind::Led(_) => MarkKind::Election,
+                EventKind::BecameLeader(_) => MarkKind::Election,
                 _ => continue,
             };
-            let label = text::describe_event(self.names, event.node, &event.what);
+            let label = text::describe_event(self.names, event.node, &event.kind);
             marks.push(Mark { at: event.at, kind, label });
         }
         marks

@@ -50,7 +50,7 @@ pub fn request_measure() -> Measure {
 /// Replaces a script of requests with steady traffic, and keeps the faults.
 pub fn make_steady(servers: u64, params: &mut impl Parameters, inputs: &mut Vec<Input>) {
     add_steady_traffic(params, inputs);
-    inputs.retain(|input| match input.what {
+    inputs.retain(|input| match input.intervention {
         Intervention::Command { node, .. } => u64::from(node.0) < servers,
         _ => true,
     });
@@ -64,7 +64,7 @@ pub fn add_steady_traffic(params: &mut impl Parameters, inputs: &mut Vec<Input>)
         let set = params.set_text("pace", "rate").and(params.set_text("rate", STEADY_RATE));
         debug_assert_eq!(set, Ok(()));
     }
-    inputs.retain(|input| !matches!(input.what, Drop(_) | Delay { .. } | Deliver(_)));
+    inputs.retain(|input| !matches!(input.intervention, Drop(_) | Delay { .. } | Deliver(_)));
 }
 
 /// Simulates a run and returns its clients' history, or `None` if the run exceeds `events` events.
@@ -123,7 +123,7 @@ struct RequestRecorder {
 impl RequestRecorder {
     fn newest_sibling(&self, id: OpId) -> Option<Value> {
         let (_, values) = self.siblings.iter().rfind(|(read, _)| *read == id)?;
-        self.requests.history.ops().iter().rev().find_map(|op| match op.what {
+        self.requests.history.ops().iter().rev().find_map(|op| match op.data {
             RegisterOp::Write(value) if values.contains(&value) => Some(value),
             _ => None,
         })

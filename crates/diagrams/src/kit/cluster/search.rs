@@ -13,8 +13,7 @@ pub struct ViolationSearch<K, S: ObservableStore> {
 
 impl<K: Copy, S: ObservableStore> ViolationSearch<K, S> {
     /// Creates a search without starting any run.
-    // RENAME of new
-    pub fn of(runs: impl IntoIterator<Item = Trial<K, S>>) -> Self {
+    pub fn new(runs: impl IntoIterator<Item = Trial<K, S>>) -> Self {
         Self { batch: Batch::new(runs), finished: Vec::new(), violating: Vec::new() }
     }
 

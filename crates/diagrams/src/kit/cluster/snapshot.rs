@@ -18,14 +18,11 @@ pub struct Snapshot {
     /// All processes.
     pub nodes: Vec<ProcessView>,
     /// The links that are cut.
-    // RENAME cuts blocked_links
-    pub cuts: BlockedLinks,
+    pub blocked_links: BlockedLinks,
     /// The messages in flight, in no particular order.
-    // RENAME flights in_flight
-    pub flights: Vec<InFlightView>,
+    pub in_flight: Vec<InFlightView>,
     /// The messages that were recently delivered or lost, in the order of their ends.
-    // RENAME crossings ended_messages
-    pub crossings: Vec<EndedMessage>,
+    pub ended_messages: Vec<EndedMessage>,
 }
 
 impl Default for Snapshot {
@@ -35,9 +32,9 @@ impl Default for Snapshot {
             servers: 0,
             has_logs: false,
             nodes: Vec::new(),
-            cuts: BlockedLinks::none(0),
-            flights: Vec::new(),
-            crossings: Vec::new(),
+            blocked_links: BlockedLinks::none(0),
+            in_flight: Vec::new(),
+            ended_messages: Vec::new(),
         }
     }
 }
@@ -51,18 +48,18 @@ impl Snapshot {
         self.has_logs = run.setup().machine.server.has_logs();
         self.nodes.clear();
         self.nodes.extend(NodeSet::first(world.size()).iter().map(|id| process_view(run, id)));
-        self.cuts.clone_from(world.blocked_links());
-        self.flights.clear();
-        self.flights.extend(world.in_flight_messages().map(|flight| InFlightView {
+        self.blocked_links.clone_from(world.blocked_links());
+        self.in_flight.clear();
+        self.in_flight.extend(world.in_flight_messages().map(|flight| InFlightView {
             id: flight.id.0,
             ends: (flight.from, flight.to),
             sent: flight.sent,
             due: flight.due,
-            doomed: flight.doomed.is_some(),
+            will_be_lost: flight.loss.is_some(),
             kind: store::kind::<S>(&flight.msg),
         }));
-        self.crossings.clear();
-        self.crossings.extend(run.trail().messages().map(|message| EndedMessage {
+        self.ended_messages.clear();
+        self.ended_messages.extend(run.trail().messages().map(|message| EndedMessage {
             id: message.id.0,
             ends: (message.from, message.to),
             sent: message.sent,
@@ -78,8 +75,8 @@ impl Snapshot {
         match kind {
             MessageKind::Heartbeat | MessageKind::Gossip => true,
             MessageKind::Ack => {
-                let later = &self.crossings
-                    [self.crossings.partition_point(|message| message.ended < sent)..];
+                let later = &self.ended_messages
+                    [self.ended_messages.partition_point(|message| message.ended < sent)..];
                 let mut causes = later.iter().take_while(|message| message.ended == sent);
                 causes.any(|message| {
                     message.ends == (to, from) && message.kind == MessageKind::Heartbeat
@@ -99,7 +96,7 @@ impl Snapshot {
     pub fn voters(&self) -> NodeSet {
         self.all_servers()
             .iter()
-            .filter(|id| self.nodes[id.index()].face.apart.is_empty())
+            .filter(|id| self.nodes[id.index()].server.special_role.is_empty())
             .collect()
     }
 }
@@ -119,11 +116,9 @@ pub enum ProcessStatus {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProcessView {
     /// The status of the process.
-    // RENAME up status
-    pub up: ProcessStatus,
+    pub status: ProcessStatus,
     /// A server's role, value and version.
-    // RENAME face server
-    pub face: ServerView,
+    pub server: ServerView,
     /// The end of a server's log.
     pub log: Option<LogView>,
     /// The concurrent values that a server holds, if the store keeps them.
@@ -148,8 +143,7 @@ pub struct InFlightView {
     /// The time at which the message will arrive, or be lost halfway.
     pub due: Time,
     /// True if the message will be lost.
-    // RENAME doomed will_be_lost
-    pub doomed: bool,
+    pub will_be_lost: bool,
     /// The kind of message.
     pub kind: MessageKind,
 }
@@ -159,7 +153,7 @@ impl InFlightView {
     pub fn progress(&self, now: Time) -> f32 {
         let delay = self.due.saturating_sub(self.sent).as_us().max(1) as f32;
         let elapsed = now.saturating_sub(self.sent).as_us() as f32 / delay;
-        elapsed * if self.doomed { 0.5 } else { 1.0 }
+        elapsed * if self.will_be_lost { 0.5 } else { 1.0 }
     }
 }
 
@@ -214,6 +208,6 @@ fn process_view<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
                 Some((left.as_us() as f32 / longest.as_us().max(1) as f32).min(1.0))
             },
         );
-    let home = run.setup().places[id.index()];
-    ProcessView { up: status, face: server, log, siblings, election_timer, pending_op, home }
+    let home = run.setup().colocated_with[id.index()];
+    ProcessView { status, server, log, siblings, election_timer, pending_op, home }
 }

@@ -161,11 +161,9 @@ pub enum MessageKind {
     /// A client's write, or a write to a replica.
     Write,
     /// The response to a read or a write.
-    // RENAME Answer Response
-    Answer,
+    Response,
     /// A request for a vote, or a similar query.
-    // RENAME Ask Query
-    Ask,
+    Query,
     /// A vote or a refusal.
     Vote,
     /// New log entries or values for a replica.
@@ -184,8 +182,7 @@ pub struct ServerView {
     /// The server's role.
     pub role: Role,
     /// True if the server holds a copy of the first register.
-    // RENAME holds has_value
-    pub holds: bool,
+    pub has_value: bool,
     /// The value of the first register, or 0 if it was never written.
     pub value: Value,
     /// The number of concurrent values (siblings) that the server holds.
@@ -195,8 +192,7 @@ pub struct ServerView {
     /// An explanation of that notation.
     pub version_help: &'static str,
     /// The function of a server that is not a replica, such as "lock service". Empty for a replica.
-    // RENAME apart special_role
-    pub apart: &'static str,
+    pub special_role: &'static str,
 }
 
 /// The displayed end of a replica's log.
@@ -257,7 +253,7 @@ pub struct InvariantInfo {
 
 impl InvariantInfo {
     const fn of<F>(invariant: &Invariant<F>) -> Self {
-        Self { id: invariant.id, name: invariant.name, sentence: invariant.sentence }
+        Self { id: invariant.id, name: invariant.name, sentence: invariant.statement }
     }
 }
 
@@ -299,7 +295,7 @@ pub fn kind<S: ObservableStore>(msg: &Msg<S>) -> MessageKind {
     match msg {
         WireMessage::Request(_, Op::Read(_), _) => MessageKind::Read,
         WireMessage::Request(_, Op::Write(..), _) => MessageKind::Write,
-        WireMessage::Response(..) => MessageKind::Answer,
+        WireMessage::Response(..) => MessageKind::Response,
         WireMessage::Peer(message) => S::message_kind(message),
     }
 }

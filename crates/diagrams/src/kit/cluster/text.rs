@@ -82,14 +82,14 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
         EventKind::Restarted(true) => format!("{name} restarts without its disk"),
         EventKind::Paused => format!("{name} is paused"),
         EventKind::Resumed => format!("{name} resumes"),
-        EventKind::Stood(term) => format!("{name} starts an election for term {term}"),
-        EventKind::Led(term) => format!("{name} leads term {term}"),
+        EventKind::StartedElection(term) => format!("{name} starts an election for term {term}"),
+        EventKind::BecameLeader(term) => format!("{name} leads term {term}"),
         EventKind::SteppedDown => format!("{name} steps down"),
         EventKind::Deposed(by, term) => {
             format!("{name} steps down, because {} has a higher term ({term})", names.name(*by))
         }
         EventKind::Siblings(..) => format!("{name} returns conflicting values"),
-        EventKind::Entered(mode, reachable) => {
+        EventKind::ModeChanged(mode, reachable) => {
             let reachable = list(names, *reachable);
             let behaviour = match mode {
                 Mode::Target => "operates normally",
@@ -98,7 +98,7 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
             };
             format!("{name} {behaviour}: it hears from {reachable}")
         }
-        EventKind::Called(service, mode) => {
+        EventKind::ServiceModeChanged(service, mode) => {
             let behaviour = match mode {
                 Mode::Target => "resumes its calls",
                 Mode::Minority => "stops its calls",
@@ -106,8 +106,8 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
             };
             format!("service {} in front of {name} {behaviour}", service + 1)
         }
-        EventKind::Rewired => "a link fails or heals".to_owned(),
-        EventKind::Said(text) | EventKind::Tended(text) => format!("{name} {text}"),
+        EventKind::ConnectivityChanged => "a link fails or heals".to_owned(),
+        EventKind::Notable(text) | EventKind::Routine(text) => format!("{name} {text}"),
     }
 }
 
@@ -164,7 +164,7 @@ pub fn operation<S: ObservableStore>(msg: &Msg<S>) -> Option<OpId> {
 /// Returns the text for the reason that a message was lost.
 pub fn loss(loss: LossReason) -> &'static str {
     match loss {
-        LossReason::Chance => "random loss",
+        LossReason::Random => "random loss",
         LossReason::Cut => "link down",
         LossReason::Down => "receiver down",
         LossReason::Dropped => "dropped manually",
@@ -188,7 +188,7 @@ pub fn outcome(outcome: Outcome) -> String {
 
 /// Describes the connectivity: `a partition separates D and E from A, B and C`.
 pub fn describe_connectivity(names: NodeNames, connectivity: &Connectivity) -> String {
-    if !connectivity.cut {
+    if !connectivity.is_partitioned {
         return "the partition heals".to_owned();
     }
     if connectivity.components.len() < 2 {

@@ -25,23 +25,23 @@ pub fn text_alternative(
                 let others = side.iter().filter(|other| *other != id);
                 others.map(|other| names.name(other)).collect::<Vec<_>>().join(" ")
             });
-        let is_stale = node.face.holds && analysis.is_stale(node.face.value, snapshot.at);
+        let is_stale = node.server.has_value && analysis.is_stale(node.server.value, snapshot.at);
         vec![
             names.name(id),
             role_name(index < snapshot.servers, node).to_owned(),
-            if node.face.holds {
-                text::register(0, node.face.value)
+            if node.server.has_value {
+                text::register(0, node.server.value)
             } else {
                 node.pending_op.map_or_else(|| "nothing".to_owned(), text::request)
             },
-            node.face.version.clone(),
+            node.server.version.clone(),
             if is_stale { "stale" } else { "" }.to_owned(),
             reachable.unwrap_or_default(),
         ]
     };
     TextAlternative {
         caption: format!("The cluster at {} s", snapshot.at),
-        head: ["process", "role", "value or request", "version", "freshness", "can reach"]
+        header: ["process", "role", "value or request", "version", "freshness", "can reach"]
             .map(str::to_owned)
             .into(),
         rows: snapshot.nodes.iter().enumerate().map(row).collect(),
@@ -50,7 +50,7 @@ pub fn text_alternative(
 
 /// Returns the word for a process's role, or for its status if it is not running.
 pub fn role_name(is_server: bool, node: &ProcessView) -> &'static str {
-    match (node.up, node.face.role) {
+    match (node.status, node.server.role) {
         (ProcessStatus::Crashed, _) => "crashed",
         (ProcessStatus::Paused, _) => "paused",
         (ProcessStatus::Running, _) if !is_server => "client",

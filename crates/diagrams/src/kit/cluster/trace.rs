@@ -49,11 +49,11 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
             }
             SimEvent::Paused(node) => convert(format!("pause {}", name(node))),
             SimEvent::Resumed(node) => convert(format!("resume {}", name(node))),
-            SimEvent::Rewired(blocked) => {
+            SimEvent::ConnectivityChanged(blocked) => {
                 let text = if blocked.any() { "network cut" } else { "network whole" };
                 convert(text.to_owned()).with_details([facts::network(self.names, blocked)])
             }
-            SimEvent::Missed(missed) => {
+            SimEvent::Ineffective(missed) => {
                 convert(format!("not possible: {}", self.names.write(missed)))
             }
         };
@@ -76,7 +76,7 @@ fn client_event(note: ClientNote) -> String {
 /// Returns the reason for a loss. Programs read traces, so their wording is fixed.
 fn loss(reason: LossReason) -> &'static str {
     match reason {
-        LossReason::Chance => "by chance",
+        LossReason::Random => "by chance",
         LossReason::Cut => "link cut",
         LossReason::Dropped => "dropped by hand",
         other => text::loss(other),
@@ -87,9 +87,9 @@ fn loss(reason: LossReason) -> &'static str {
 fn server_event(names: NodeNames, node: NodeId, kind: &EventKind) -> String {
     let name = names.name(node);
     match kind {
-        EventKind::Stood(term) => format!("{name} stands for election in term {term}"),
+        EventKind::StartedElection(term) => format!("{name} stands for election in term {term}"),
         EventKind::Siblings(..) => format!("{name} answers with several values"),
-        EventKind::Entered(mode, heard) => {
+        EventKind::ModeChanged(mode, heard) => {
             let behaviour = match mode {
                 Mode::Target => "works as usual",
                 Mode::Minority => "takes itself for a minority",
@@ -97,7 +97,7 @@ fn server_event(names: NodeNames, node: NodeId, kind: &EventKind) -> String {
             };
             format!("{name} {behaviour}: it hears {}", nodes(names, *heard))
         }
-        EventKind::Called(index, mode) => {
+        EventKind::ServiceModeChanged(index, mode) => {
             let behaviour = match mode {
                 Mode::Target => "calls it again",
                 Mode::Minority => "calls it no more",

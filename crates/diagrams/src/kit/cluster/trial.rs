@@ -27,7 +27,7 @@ impl HistoryRecorder {
     pub fn violation_time(self) -> Option<Time> {
         let mut checker = LinearizabilityChecker::from_history(Register::default(), self.history);
         while checker.advance(u64::MAX) == Progress::Working {}
-        checker.violations().first().map(|violation| violation.witness.turned_at)
+        checker.violations().first().map(|violation| violation.witness.violated_at)
     }
 
     /// Returns the latencies of the successful operations that `filter` selects, in ascending

@@ -18,8 +18,7 @@ use scene::layout::{LabelRequest, place_labels};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The legend symbols that the map adds to those of the cluster views.
-// RENAME SIGNS LEGEND
-pub const SIGNS: &[LegendSymbol] = &[
+pub const LEGEND: &[LegendSymbol] = &[
     symbol("region", "region without a replica", |scene| {
         scene.mark(MIDDLE, REGION.0, REGION.1, REGION.2);
     }),
@@ -53,8 +52,7 @@ pub struct MapView<'a, S: ObservableStore> {
     /// The run.
     pub run: &'a Run<S>,
     /// The monitor, which holds the state at the playhead.
-    // RENAME watch monitor
-    pub watch: &'a ClusterMonitor,
+    pub monitor: &'a ClusterMonitor,
     /// The coastlines.
     pub map: &'a Map,
 }
@@ -64,7 +62,7 @@ impl<S: ObservableStore> MapView<'_, S> {
     pub fn draw(&self, area: Rect, scene: &mut Scene) -> bool {
         let regions = self.sites.matrix.regions();
         let locations: Vec<Coordinates> =
-            regions.iter().filter_map(|region| region.place).collect();
+            regions.iter().filter_map(|region| region.coordinates).collect();
         if locations.len() < regions.len() {
             return false;
         }
@@ -105,8 +103,8 @@ impl<S: ObservableStore> MapView<'_, S> {
     fn last_request(&self) -> Option<(&ClientOperation, Vec<EndedMessage>)> {
         let sites = self.sites;
         let client = sites.own_client();
-        let operation = self.watch.last_answered(client)?;
-        Some((operation, self.watch.critical_path(self.run, operation)))
+        let operation = self.monitor.last_answered(client)?;
+        Some((operation, self.monitor.critical_path(self.run, operation)))
     }
 
     /// Draws the routes of the messages that were sent during the reader's last request. The routes
@@ -120,9 +118,9 @@ impl<S: ObservableStore> MapView<'_, S> {
         let ends =
             |(from, to): (NodeId, NodeId)| (self.sites.region_of(from), self.sites.region_of(to));
         let crosses_regions = |(from, to): &(usize, usize)| from != to;
-        let snapshot = self.watch.snapshot();
+        let snapshot = self.monitor.snapshot();
         if let Some((operation, critical_path)) = self.last_request() {
-            let during = snapshot.crossings.iter().filter(|message| {
+            let during = snapshot.ended_messages.iter().filter(|message| {
                 message.sent >= operation.invoked
                     && operation.ended.is_some_and(|ended| message.sent <= ended)
             });
@@ -160,8 +158,8 @@ impl<S: ObservableStore> MapView<'_, S> {
     /// Draws the messages between regions. Those that carry a request or its answer have a label,
     /// the reader's own first.
     fn draw_flights(&self, projection: &Projection, locations: &[Coordinates], scene: &mut Scene) {
-        let (snapshot, mut labelled) = (self.watch.snapshot(), Vec::new());
-        for flight in &snapshot.flights {
+        let (snapshot, mut labelled) = (self.monitor.snapshot(), Vec::new());
+        for flight in &snapshot.in_flight {
             let [from, to] = [flight.ends.0, flight.ends.1].map(|node| self.sites.region_of(node));
             if from != to && !matches!(flight.kind, MessageKind::Heartbeat | MessageKind::Gossip) {
                 let at = projection
@@ -172,13 +170,13 @@ impl<S: ObservableStore> MapView<'_, S> {
                 }
             }
         }
-        let home = self.sites.home(self.sites.from);
+        let home = self.sites.home(self.sites.own_client_index);
         machine::sort_by_key(&mut labelled, |(_, flight)| {
             (flight.ends.0 != home && flight.ends.1 != home, flight.id)
         });
         for (at, flight) in labelled.into_iter().take(LABELS_MAX) {
             let label = ClusterMonitor::message_label(self.run, flight.id);
-            let is_answer = matches!(flight.kind, MessageKind::Answer | MessageKind::Vote);
+            let is_answer = matches!(flight.kind, MessageKind::Response | MessageKind::Vote);
             pill(scene, at, &label, Token::Cyan, !is_answer);
         }
     }
@@ -190,7 +188,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         locations: &[Coordinates],
         scene: &mut Scene,
     ) {
-        let (servers, blocked) = (&self.sites.servers, &self.watch.snapshot().cuts);
+        let (servers, blocked) = (&self.sites.servers, &self.monitor.snapshot().blocked_links);
         for b in 0..servers.len() {
             for a in 0..b {
                 let (first, second) = (NodeId(a as u8), NodeId(b as u8));
@@ -253,8 +251,8 @@ impl<S: ObservableStore> MapView<'_, S> {
         }
         let mut servers: Vec<Point> = sites.servers.iter().map(|region| at(*region)).collect();
         move_apart(&mut servers, REPLICA_SPACING);
-        self.watch.draw_servers(self.run, &servers, scene);
-        let client_position = at(sites.clients[sites.from]).offset(CLIENT_OFFSET, 0.0);
+        self.monitor.draw_servers(self.run, &servers, scene);
+        let client_position = at(sites.clients[sites.own_client_index]).offset(CLIENT_OFFSET, 0.0);
         let style = Style::stroke(Token::Cyan, 1.75).filled(Token::Surface);
         scene.rect(Rect::around(client_position, 17.0, 10.0), 4.0, style);
         first_fit(scene, area, client_position, &["You"], TextStyle::new(13.0).middle());
@@ -298,7 +296,7 @@ fn draw_flight(at: Point, flight: &InFlightView, scene: &mut Scene) {
         scene.mark(at, shape, size * 1.4, style);
         let rect = Rect::around(at, 6.0, 6.0);
         let hit = Hit::pointer_only(RunTarget::Message(flight.id), "message", rect);
-        scene.add_hit(hit.symbol(appearance.sign));
+        scene.add_hit(hit.symbol(appearance.symbol));
     }
 }
 

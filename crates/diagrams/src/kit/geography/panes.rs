@@ -43,14 +43,14 @@ pub fn draw_views<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
 ) {
     let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(canvas, 0.0, Style::fill(Token::Surface));
-    let DrawContext { params, run, watch } = context;
+    let DrawContext { params, run, monitor } = context;
     let mut draw = |view: usize, area: Rect, scene: &mut Scene| {
-        let map_view = |watch| MapView { sites: params.told.sites(), run, watch, map };
+        let map_view = |monitor| MapView { sites: params.texts.sites(), run, monitor, map };
         match view {
             CHART => chart(area, scene),
-            MAP if map_view(&*watch).draw(area, scene) => {}
+            MAP if map_view(&*monitor).draw(area, scene) => {}
             // If a region has no coordinates, the cluster's first view replaces the map.
-            view => watch.draw_view(run, (view - 1, area, frame.zoom), scene),
+            view => monitor.draw_view(run, (view - 1, area, frame.zoom), scene),
         }
     };
     if let Some(view) = frame.view {

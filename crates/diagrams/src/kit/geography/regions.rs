@@ -132,10 +132,10 @@ impl Regions {
         }
         if !clients.is_empty() {
             sites.clients = clients;
-        } else if client_placement == ClientPlacement::Usual {
+        } else if client_placement == ClientPlacement::DefaultRegions {
             sites.clients = default_regions;
         }
-        sites.from = sites.clients.len() - 1;
+        sites.own_client_index = sites.clients.len() - 1;
         let region = |name: &String| sites.matrix.find(name).filter(|_| !name.is_empty());
         let [_, leader_id, own_client_id, _] = &self.region_ids;
         let [leader, own_client] = [leader_id, own_client_id].map(region);
@@ -177,11 +177,9 @@ impl Regions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientPlacement {
     /// In the regions of the replicas.
-    // RENAME Beside WithReplicas
-    Beside,
+    WithReplicas,
     /// In the default regions, regardless of where the replicas are.
-    // RENAME Usual DefaultRegions
-    Usual,
+    DefaultRegions,
 }
 
 #[cfg(test)]
@@ -194,7 +192,7 @@ mod tests {
         for (index, text) in texts {
             regions.parse_text(*index, text).expect("a valid text");
         }
-        let warnings = regions.normalize(spread, Ratio::ZERO, ClientPlacement::Beside);
+        let warnings = regions.normalize(spread, Ratio::ZERO, ClientPlacement::WithReplicas);
         (regions, warnings.into_iter().map(|warning| warning.message).collect())
     }
 
@@ -210,7 +208,7 @@ mod tests {
         let (regions, _) = normalized(&settings, Spread::Planet);
         let texts = settings.map(|(index, _)| regions.text(index).unwrap_or_default());
         assert_eq!(texts, ["tyo.syd.fra", "syd", ""]);
-        assert_eq!((regions.sites.leader, regions.sites.from), (1, 2));
+        assert_eq!((regions.sites.leader, regions.sites.own_client_index), (1, 2));
     }
 
     #[test]

@@ -31,8 +31,7 @@ pub struct Sites {
     /// The region of each client.
     pub clients: Vec<usize>,
     /// The reader's client, as an index into `clients`.
-    // RENAME from own_client_index
-    pub from: usize,
+    pub own_client_index: usize,
     /// The jitter, as a fraction of each delay.
     pub(super) jitter: Ratio,
     /// The factor on every delay, where [`UNSCALED`] means 1.
@@ -63,7 +62,7 @@ impl Sites {
             servers,
             leader: 0,
             clients,
-            from: 0,
+            own_client_index: 0,
             jitter,
             scale: UNSCALED,
             loss: Ratio::ZERO,
@@ -72,7 +71,7 @@ impl Sites {
 
     /// Places the replicas. The first is the leader, and the reader's client is next to the last.
     pub(super) fn place_replicas(&mut self, servers: Vec<usize>) {
-        (self.leader, self.from) = (0, servers.len() - 1);
+        (self.leader, self.own_client_index) = (0, servers.len() - 1);
         self.clients.clone_from(&servers);
         self.servers = servers;
     }
@@ -86,7 +85,7 @@ impl Sites {
     /// Puts the reader's client into a region.
     pub(super) fn place_own_client(&mut self, region: usize) {
         let known = self.clients.iter().position(|client| *client == region);
-        self.from = known.unwrap_or(self.clients.len());
+        self.own_client_index = known.unwrap_or(self.clients.len());
         if known.is_none() {
             self.clients.push(region);
         }
@@ -131,7 +130,7 @@ impl Sites {
 
     /// Returns the process id of the reader's client.
     pub fn own_client(&self) -> NodeId {
-        NodeId((self.servers.len() + self.from) as u8)
+        NodeId((self.servers.len() + self.own_client_index) as u8)
     }
 
     /// Returns the link values for the replicas, leader and clients. Defaults are empty.
@@ -143,20 +142,20 @@ impl Sites {
         };
         let replicas = ids(&self.servers);
         // The placement of the clients if the link named only the reader's region.
-        let implied_clients = if client_placement == ClientPlacement::Usual {
+        let implied_clients = if client_placement == ClientPlacement::DefaultRegions {
             &default.servers
         } else {
             &self.servers
         };
         let mut implied = Self { clients: implied_clients.clone(), ..default.clone() };
-        implied.place_own_client(self.clients[self.from]);
+        implied.place_own_client(self.clients[self.own_client_index]);
         let clients_are_implied = implied.clients == self.clients;
         let last = if clients_are_implied { implied_clients.len() } else { self.clients.len() } - 1;
         let unless = |is_default: bool, text: String| if is_default { String::new() } else { text };
         [
             unless(default.servers == self.servers, replicas),
             unless(self.leader == 0, id(self.servers[self.leader])),
-            unless(self.from == last, id(self.clients[self.from])),
+            unless(self.own_client_index == last, id(self.clients[self.own_client_index])),
             unless(clients_are_implied, ids(&self.clients)),
         ]
     }
@@ -179,7 +178,7 @@ impl Sites {
 
     /// Returns the part of the world that a replica is in, if its region has coordinates.
     pub fn continent(&self, server: usize) -> Option<&'static str> {
-        let location = self.matrix.regions()[self.servers[server]].place?;
+        let location = self.matrix.regions()[self.servers[server]].coordinates?;
         Some(match (location.longitude, location.latitude) {
             (..-30.0, _) => "America",
             (..45.0, 35.0..) => "Europe",
@@ -191,7 +190,7 @@ impl Sites {
 
     /// Returns the name of the region of the reader's client.
     pub fn own_region_name(&self) -> &str {
-        &self.matrix.regions()[self.clients[self.from]].name
+        &self.matrix.regions()[self.clients[self.own_client_index]].name
     }
 
     /// Returns the round-trip time between two replicas. If `a` equals `b`, this is the time
@@ -224,7 +223,7 @@ impl Sites {
     /// Returns the round-trip time of light in fibre between the reader's client and the leader, if
     /// both regions have coordinates.
     pub fn light_round_trip(&self) -> Option<Time> {
-        let (from, leader) = (self.clients[self.from], self.servers[self.leader]);
+        let (from, leader) = (self.clients[self.own_client_index], self.servers[self.leader]);
         let one_way = self.matrix.min_delay(from, leader, Medium::Fibre)?;
         Some(Time::us(one_way.rtt().as_us()))
     }
@@ -246,7 +245,8 @@ impl Sites {
     /// Describes a region and its round-trip time from the reader's client.
     pub fn describe(&self, target: &Target) -> Option<String> {
         let region = self.region(target)?;
-        let round_trip = self.region_round_trip(self.clients[self.from], region).as_us();
+        let round_trip =
+            self.region_round_trip(self.clients[self.own_client_index], region).as_us();
         let (round_trip, from) = (number::duration(round_trip), self.own_region_name());
         Some(format!("{}: {round_trip} round trip from {from}", self.matrix.regions()[region].name))
     }
@@ -261,7 +261,7 @@ impl Sites {
         if server.is_some_and(|server| server != self.leader) {
             items.push(item(format!("lead={id}"), format!("Move the leader to {name}")));
         }
-        if self.clients[self.from] != region {
+        if self.clients[self.own_client_index] != region {
             items.push(item(format!("from={id}"), format!("Move your client to {name}")));
         }
         if let Some(query) = self.toggle_replica_query(region) {

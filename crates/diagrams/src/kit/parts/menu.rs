@@ -12,8 +12,7 @@ pub fn process_named(names: NodeNames, name: &str) -> Option<NodeId> {
 }
 
 /// Returns the menu entry for an intervention.
-// RENAME offer intervention_item
-pub fn offer(names: NodeNames, intervention: &Intervention) -> MenuItem {
+pub fn intervention_item(names: NodeNames, intervention: &Intervention) -> MenuItem {
     let label = text::capitalize(&text::intervention(names, intervention));
     MenuItem::in_menu(Action::Intervene(names.write(intervention)), label)
 }
@@ -42,7 +41,7 @@ pub fn of_link<M: Machine>(
         (!forward_blocked || !reverse_blocked, Intervention::CutLink(a, b)),
         (!forward_blocked, Intervention::CutOneWay(a, b)),
         (!reverse_blocked, Intervention::CutOneWay(b, a)),
-        (forward_blocked || reverse_blocked, Intervention::Mend(a, b)),
+        (forward_blocked || reverse_blocked, Intervention::HealLink(a, b)),
     ];
     choices
         .into_iter()

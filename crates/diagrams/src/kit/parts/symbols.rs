@@ -1,11 +1,11 @@
 //! The legend symbols that several diagrams share.
 
 use crate::kit::lanes;
-use figure::{LegendSymbol, SAMPLE, words};
+use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol, page_text};
 use scene::{Point, Scene, Shape, Style, Token};
 
 /// The centre of a legend sample.
-pub const MIDDLE: Point = Point { x: SAMPLE.0 / 2.0, y: SAMPLE.1 / 2.0 };
+pub const MIDDLE: Point = Point { x: LEGEND_SAMPLE_SIZE.0 / 2.0, y: LEGEND_SAMPLE_SIZE.1 / 2.0 };
 
 /// The legend entry for a lost message.
 pub const LOST_MESSAGE: LegendSymbol = symbol(lanes::LOST, "lost message", lost);
@@ -17,18 +17,17 @@ pub const CURRENT_TIME: LegendSymbol =
 /// Creates a legend entry. Its name goes through [`words`], and so stays out of a diagram's
 /// WebAssembly module.
 pub const fn symbol(id: &'static str, name: &'static str, draw: fn(&mut Scene)) -> LegendSymbol {
-    LegendSymbol { id, name: words(name), draw }
+    LegendSymbol { id, name: page_text(name), draw }
 }
 
 /// Draws a horizontal line across a legend sample.
-// RENAME across horizontal_line
-pub fn across(scene: &mut Scene, style: Style) {
-    scene.line(Point::new(3.0, MIDDLE.y), Point::new(SAMPLE.0 - 3.0, MIDDLE.y), style);
+pub fn horizontal_line(scene: &mut Scene, style: Style) {
+    scene.line(Point::new(3.0, MIDDLE.y), Point::new(LEGEND_SAMPLE_SIZE.0 - 3.0, MIDDLE.y), style);
 }
 
 /// Draws a vertical line through a legend sample.
 pub fn vertical_line(scene: &mut Scene, style: Style) {
-    scene.line(Point::new(MIDDLE.x, 1.0), Point::new(MIDDLE.x, SAMPLE.1 - 1.0), style);
+    scene.line(Point::new(MIDDLE.x, 1.0), Point::new(MIDDLE.x, LEGEND_SAMPLE_SIZE.1 - 1.0), style);
 }
 
 /// Draws a running process.

@@ -44,16 +44,20 @@ pub fn intervention(names: NodeNames, action: &Intervention) -> String {
         }
         Intervention::Pause(node) => format!("pause {}", name(node)),
         Intervention::Resume(node) => format!("resume {}", name(node)),
-        Intervention::Pace { node, percent: 100 } => format!("reset {}'s clock rate", name(node)),
-        Intervention::Pace { node, percent } => {
+        Intervention::ClockRate { node, percent: 100 } => {
+            format!("reset {}'s clock rate", name(node))
+        }
+        Intervention::ClockRate { node, percent } => {
             format!("run {}'s clock at {percent} %", name(node))
         }
-        Intervention::Part(groups) => {
+        Intervention::Partition(groups) => {
             format!("partition {} from the others", partition_groups(names, groups))
         }
         Intervention::CutOneWay(a, b) => format!("block messages from {} to {}", name(a), name(b)),
         Intervention::CutLink(a, b) => format!("cut the link between {} and {}", name(a), name(b)),
-        Intervention::Mend(a, b) => format!("heal the link between {} and {}", name(a), name(b)),
+        Intervention::HealLink(a, b) => {
+            format!("heal the link between {} and {}", name(a), name(b))
+        }
         Intervention::Heal => "heal the partition".to_owned(),
         Intervention::Drop(id) => format!("drop message {}", id.0),
         Intervention::Delay { id, by } => format!("delay message {} by {} s", id.0, by),
@@ -74,16 +78,18 @@ pub fn intervention(names: NodeNames, action: &Intervention) -> String {
 pub fn intervention_in_trace(names: NodeNames, action: &Intervention) -> String {
     let name = |node: &_| names.name(*node);
     match action {
-        Intervention::Part(groups) if groups.iter().any(|group| group.len() > LISTED_MAX) => {
+        Intervention::Partition(groups) if groups.iter().any(|group| group.len() > LISTED_MAX) => {
             format!("part {} from the others", partition_groups(names, groups))
         }
-        Intervention::Part(groups) => {
+        Intervention::Partition(groups) => {
             let groups: Vec<String> = groups.iter().map(|group| nodes(names, *group)).collect();
             format!("part {} from the others", groups.join(" | "))
         }
         Intervention::CutOneWay(a, b) => format!("cut {} to {}, one way", name(a), name(b)),
         Intervention::CutLink(a, b) => format!("cut {} from {}", name(a), name(b)),
-        Intervention::Mend(a, b) => format!("mend the link between {} and {}", name(a), name(b)),
+        Intervention::HealLink(a, b) => {
+            format!("mend the link between {} and {}", name(a), name(b))
+        }
         Intervention::Heal => "heal the network".to_owned(),
         other => intervention(names, other),
     }

@@ -374,7 +374,7 @@ impl MapView<'_> {
         let is_playing = self.route.known_end().is_some_and(|end| self.now < end);
         let step = self.route.step_at(self.now);
         let current = is_playing && self.route.nodes[step].id == node.id;
-        let focus = &self.params.told;
+        let focus = &self.params.texts;
         if current || focus.finds(node) || focus.node().is_some_and(|it| it.id == node.id) {
             scene.rect(
                 rect,

@@ -43,7 +43,7 @@ impl Workbench<'_> {
     /// Returns the time and the participant of each vote for `value` so far.
     fn votes(self, value: Bit) -> Vec<(Time, NodeId)> {
         let events = self.narrator().record().events_until(self.now).iter();
-        let votes = events.filter(|event| event.what == EventKind::Noted(Note::Adopted(value)));
+        let votes = events.filter(|event| event.kind == EventKind::Noted(Note::Adopted(value)));
         votes.map(|event| (event.at, event.node)).collect()
     }
 
@@ -130,9 +130,9 @@ impl Workbench<'_> {
     /// Returns the outcome of the transaction, or the reason why it has none yet.
     pub(super) fn commit_headline(self, verdicts: &[Verdict]) -> Headline {
         let [agreement, validity, termination] = verdicts else { return Headline::default() };
-        let is_violated = |verdict: &&Verdict| verdict.standing == VerdictStatus::Violated;
+        let is_violated = |verdict: &&Verdict| verdict.status == VerdictStatus::Violated;
         if let Some(verdict) = [agreement, validity].into_iter().find(is_violated) {
-            return Headline::of(verdict, "Not atomic", verdict.why.clone());
+            return Headline::of(verdict, "Not atomic", verdict.explanation.clone());
         }
         let (record, blocked) = (self.narrator().record(), self.blocked().len());
         if blocked > 0 {

@@ -27,7 +27,7 @@ impl Workbench<'_> {
                 return Headline::new(Tone::Measured, "Share of the blocks", sentence);
             }
         }
-        if let Some(verdict) = verdicts.iter().find(|it| it.standing == VerdictStatus::Violated) {
+        if let Some(verdict) = verdicts.iter().find(|it| it.status == VerdictStatus::Violated) {
             let sentence = match verdict.id {
                 "agreement" if !self.params.has_log() => format!(
                     "Honest processes decided {} different values within {elapsed}.",
@@ -40,7 +40,7 @@ impl Workbench<'_> {
                             inputs."
                     .to_owned(),
                 "totality" => format!("After {elapsed}, some honest processes can never deliver."),
-                _ => verdict.why.clone(),
+                _ => verdict.explanation.clone(),
             };
             return Headline::of(verdict, capitalized(&verdict.label), sentence);
         }

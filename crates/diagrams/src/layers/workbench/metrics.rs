@@ -190,10 +190,10 @@ impl Workbench<'_> {
             ended.chain(in_flight).take(COMPARED_MESSAGES_MAX).collect();
         let read = |node, now| self.run.setup().read_clock(node, now).time;
         let ordered = clocks::compare(self.params.processes as usize, &sent, &read);
-        let share = |id, label, clocks::PairCounts { rightly, wrongly }| {
-            let unordered = ordered.pairs - rightly - wrongly;
-            Metric::percent(id, label, (rightly, ordered.pairs))
-                .note(format!("{wrongly} wrong, {unordered} unordered"))
+        let share = |id, label, clocks::PairCounts { correct, inverted }| {
+            let unordered = ordered.pairs - correct - inverted;
+            Metric::percent(id, label, (correct, ordered.pairs))
+                .note(format!("{inverted} wrong, {unordered} unordered"))
         };
         [
             share("caused", "correct order: vector clocks", ordered.vector),

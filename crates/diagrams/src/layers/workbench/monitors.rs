@@ -8,7 +8,7 @@ use crate::layers::setup::{byzantine, values};
 use check::analysis::convergence::find_divergence;
 use figure::{Claim, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet};
-use protocols::byzantine::approximate::CLOSE;
+use protocols::byzantine::approximate::EPSILON;
 use scene::number;
 
 /// The claim that replicas with the same updates hold the same data.
@@ -68,7 +68,7 @@ impl Workbench<'_> {
     /// Checks agreement under proof of work, where it can be violated but is never certain.
     fn finality(self) -> Verdict {
         let verdict = self.agreement();
-        if verdict.standing == VerdictStatus::Violated {
+        if verdict.status == VerdictStatus::Violated {
             return verdict;
         }
         let why = "No decision has been undone, but a longer chain can still appear.";
@@ -199,7 +199,7 @@ impl Workbench<'_> {
             if outside { "outside" } else { "within" }
         );
         let verdict = |label, status| Verdict::new(CLOSENESS.0, label, status, why);
-        if spread > CLOSE || outside {
+        if spread > EPSILON || outside {
             verdict("values not close", VerdictStatus::Violated)
         } else {
             verdict(CLOSENESS.1, VerdictStatus::Holds)

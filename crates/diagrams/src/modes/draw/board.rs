@@ -73,7 +73,7 @@ fn draw_peer_timer(
     scene: &mut Scene,
 ) {
     let world = context.run.playhead();
-    let deadline = world.timer(replica, client::Timer::Server(modes::Timer::Silence(peer)));
+    let deadline = world.timer(replica, client::Timer::Server(modes::Timer::PeerTimeout(peer)));
     let remaining = deadline.map_or(Time::ZERO, |deadline| deadline.saturating_sub(world.now()));
     draw_gauge(scene, rect, remaining.as_us() as f32 / context.params.detection.as_us() as f32);
     let (text, token) = if remaining == Time::ZERO {

@@ -16,7 +16,7 @@ const CLIENT_WIDTH: f32 = 190.0;
 
 /// Draws the network into `area`, with the heartbeats that travel to `listener`.
 pub fn draw(picture: &Picture<'_>, area: Rect, listener: NodeId, scene: &mut Scene) {
-    let DrawContext { watch: monitor, run, params } = &picture.context;
+    let DrawContext { monitor, run, params } = &picture.context;
     let (snapshot, count) = (monitor.snapshot(), params.replicas as usize);
     let (space_above, space_below, client_height) =
         if area.h < COMPACT_HEIGHT { (33.0, 22.0, 20.0) } else { (42.0, 34.0, 26.0) };
@@ -28,8 +28,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, listener: NodeId, scene: &mut Sce
     let client_ids = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
     let clients = row.place_clients(monitor, client_ids, strip, CLIENT_WIDTH);
     let lane = middle.center().y - radius - space_above + 11.0;
-    let traffic =
-        RowTraffic { watch: monitor, row, clients: &clients, lane, listener: Some(listener) };
+    let traffic = RowTraffic { monitor, row, clients: &clients, lane, listener: Some(listener) };
 
     traffic.draw_client_links(scene);
     let full_height_row = ReplicaRow { area: body, ..row };

@@ -34,7 +34,7 @@ pub fn followed(picture: &Picture<'_>, zoom: f32) -> NodeId {
     let visible = || picture.periods.iter().filter(|period| period.end > from);
     let cut_off = visible().find(|period| period.majority == Some(false));
     let chosen = cut_off.or_else(|| visible().find(|period| period.mode != Mode::Target));
-    let whole_run = picture.context.watch.report(picture.context.run, Time::MAX);
+    let whole_run = picture.context.monitor.report(picture.context.run, Time::MAX);
     let degraded = || whole_run.mode_changes().map(|(_, server, ..)| server).min();
     chosen.map(|period| period.server).or_else(degraded).unwrap_or(NodeId(0))
 }

@@ -207,7 +207,7 @@ pub fn text_alternative(run: &LoadRun, now: Time) -> TextAlternative {
     }
     let header = ["Time", "New requests/s", "Sent/s", "Goodput/s", "Queue length", "Outage"];
     let caption = "Request rates and queue length over time".to_owned();
-    TextAlternative { caption, head: header.map(str::to_owned).to_vec(), rows }
+    TextAlternative { caption, header: header.map(str::to_owned).to_vec(), rows }
 }
 
 /// Calls `emit` for the lines of the event log and for the totals after each second, in time order.
@@ -224,6 +224,6 @@ pub fn trace(run: &LoadRun, emit: &mut dyn FnMut(&figure::TraceEvent)) {
     machine::sort_by_key(&mut lines, |line| line.at);
     for line in lines {
         let process = Some(super::change::SERVER.to_string());
-        emit(&figure::TraceEvent::new(line.at, figure::TraceKind::Server, process, line.words));
+        emit(&figure::TraceEvent::new(line.at, figure::TraceKind::Server, process, line.text));
     }
 }

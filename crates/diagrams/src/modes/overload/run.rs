@@ -118,7 +118,7 @@ impl Run for LoadRun {
 
     fn intervene(&mut self, input: Input) -> Result<(), String> {
         let conditions = self.sample(self.now).conditions;
-        if Change::of(&input.what)?.applied_to(conditions) == conditions {
+        if Change::of(&input.intervention)?.applied_to(conditions) == conditions {
             return Err("The system is already in that state.".to_owned());
         }
         let mut inputs = std::mem::take(&mut self.simulation.inputs);
@@ -137,8 +137,8 @@ impl Run for LoadRun {
 
     fn warnings(&self, names: &NodeNames) -> Vec<Warning> {
         let mut warnings = Vec::new();
-        for Input { at, what } in self.ineffective_inputs() {
-            let message = format!("{}@{at} did nothing then.", names.write(what));
+        for Input { at, intervention } in self.ineffective_inputs() {
+            let message = format!("{}@{at} did nothing then.", names.write(intervention));
             warnings.push(Warning { key: "ev".to_owned(), message });
         }
         if self.hit_limit() {

@@ -192,7 +192,7 @@ impl Simulation {
     fn apply_input(&mut self) {
         let input = self.inputs[self.next_input].clone();
         self.next_input += 1;
-        if !Change::of(&input.what).is_ok_and(|change| self.apply(change)) {
+        if !Change::of(&input.intervention).is_ok_and(|change| self.apply(change)) {
             self.ineffective.push(input);
         }
     }
@@ -307,7 +307,7 @@ impl Simulation {
 
     /// Sends an attempt of the request that began at `start`, unless the breaker stops it.
     fn send(&mut self, start: Time, retries: u8) {
-        if self.policy().is_some_and(|policy| !self.breaker.lets(policy)) {
+        if self.policy().is_some_and(|policy| !self.breaker.allow_call(policy)) {
             self.state.add(Total::Stopped, 1);
             return self.give_up();
         }
@@ -340,7 +340,8 @@ impl Simulation {
         // An attempt from before the breaker opened must not count as its trial call.
         let is_current = attempt.breaker_changes == self.breaker_changes;
         if let Some(policy) = self.policy().filter(|_| is_current) {
-            let mode = self.breaker.ended(((now.as_us() / 1_000_000) as u32, success), policy);
+            let mode =
+                self.breaker.record_result(((now.as_us() / 1_000_000) as u32, success), policy);
             self.set_breaker(mode);
         }
         if success {
@@ -380,7 +381,7 @@ impl Simulation {
         self.breaker_changes += 1;
         self.state.breaker_open = mode != Mode::Target;
         let open_duration =
-            self.policy().filter(|_| mode == Mode::Minority).map(|policy| policy.rest);
+            self.policy().filter(|_| mode == Mode::Minority).map(|policy| policy.open_duration);
         self.breaker_trial = self.now() + open_duration.unwrap_or(Time::MAX);
         self.log_event(match mode {
             Mode::Target => "the circuit breaker closes",

@@ -39,11 +39,11 @@ struct ClusterView<'a> {
 
 impl ClusterView<'_> {
     fn at(&self, node: NodeId) -> Point {
-        self.ring.places[node.index()].at
+        self.ring.slots[node.index()].at
     }
 
     fn pairs(&self) -> impl Iterator<Item = (NodeId, NodeId)> + use<> {
-        let nodes = self.ring.places.len() as u8;
+        let nodes = self.ring.slots.len() as u8;
         (0..nodes).flat_map(move |a| (0..nodes).map(move |b| (NodeId(a), NodeId(b))))
     }
 
@@ -89,7 +89,7 @@ impl ClusterView<'_> {
             let (from, to) = self.ends((flight.from, flight.to));
             let flight_us = flight.due.saturating_sub(flight.sent).as_us().max(1) as f32;
             let progress = now.saturating_sub(flight.sent).as_us() as f32 / flight_us;
-            let progress = if flight.doomed.is_some() { progress / 2.0 } else { progress };
+            let progress = if flight.loss.is_some() { progress / 2.0 } else { progress };
             let at = from.lerp(to, progress.min(1.0));
             let (symbol_id, shape, size, style) = kind(&flight.msg);
             scene.mark(at, shape, size, style);
@@ -136,7 +136,7 @@ impl ClusterView<'_> {
     fn nodes(&self, scene: &mut Scene) {
         let suspects = self.picture.suspects(self.picture.params.method());
         let down = self.picture.truth.down(self.picture.now());
-        for (index, position) in self.ring.places.iter().enumerate() {
+        for (index, position) in self.ring.slots.iter().enumerate() {
             let (node, radius) = (NodeId(index as u8), self.ring.radius);
             let world = self.picture.run.playhead();
             let (crashed, paused) = (down.contains(node), world.paused(node));
@@ -249,7 +249,7 @@ pub fn badge(scene: &mut Scene, at: Point, count: usize) {
 /// Draws one direction of a link.
 pub fn link(scene: &mut Scene, (from, to): (Point, Point), state: LinkState) {
     let (token, style) = match state {
-        LinkState::Good => (Token::Line, crate::kit::lanes::HAIR),
+        LinkState::Good => (Token::Line, crate::kit::lanes::HAIRLINE),
         LinkState::Poor => (Token::Yellow, Style::stroke(Token::Muted, 1.25).dashed()),
         LinkState::FlappingUp => (Token::Orange, Style::stroke(Token::Orange, 1.25).dashed()),
         LinkState::Dead => (Token::Red, Style::stroke(Token::Red, 1.5).dotted()),

@@ -105,7 +105,7 @@ fn messages(
         let Some(label) = label(&flight.msg, picture.params.method()) else { continue };
         let length = flight.due.saturating_sub(flight.sent).as_us().max(1) as f32;
         let share = (picture.now().saturating_sub(flight.sent).as_us() as f32 / length).min(1.0);
-        let (end, token) = match flight.doomed {
+        let (end, token) = match flight.loss {
             Some(_) => (from.lerp(to, 0.5).toward(from, 6.0), Token::Red),
             None => (to, Token::Blue),
         };
@@ -121,7 +121,7 @@ fn messages(
 fn label(msg: &Msg, method: Method) -> Option<&'static str> {
     match (msg, method == Method::Swim) {
         (Msg::Detector(monitor::Msg::Alive(_)), false) => Some("heartbeat"),
-        (Msg::Detector(monitor::Msg::Ask), false) => Some("still up?"),
+        (Msg::Detector(monitor::Msg::Probe), false) => Some("still up?"),
         (Msg::Detector(monitor::Msg::Swim(msg)), true) => {
             Some(if msg.kind == swim::Kind::Ack { "reply" } else { "probe" })
         }

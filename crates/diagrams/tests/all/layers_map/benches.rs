@@ -151,7 +151,7 @@ impl Trial {
                 self.check_consensus(Rounds { length: STEP * 5 / 4, ..rounds })
             }
             _ => {
-                let detector = Detector::Heartbeats { beat: STEP, patience: STEP * 5 / 2 };
+                let detector = Detector::Heartbeats { interval: STEP, timeout: STEP * 5 / 2 };
                 let (proposers, retry) = (Proposers::Leader(detector), STEP * 5..=STEP * 6);
                 self.check_consensus(Paxos { proposers, retry, ..Paxos::new(inputs) })
             }
@@ -180,7 +180,7 @@ impl Trial {
 
 fn keeps_promise(figure: &mut dyn Figure, promise: Promise) -> bool {
     let metric = |figure: &dyn Figure, id| {
-        figure.report().readout.into_iter().find(|it| it.id == id).expect(id)
+        figure.report().metrics.into_iter().find(|it| it.id == id).expect(id)
     };
     match promise {
         Verdict(id) => status(figure, id) == Holds,

@@ -51,7 +51,7 @@ impl Model {
     /// Returns the crashes, pauses and partitions of a run. The nodes in `spared` do not crash.
     pub fn inputs(self, cluster: Cluster, spared: NodeSet, step: Time, seed: u64) -> Vec<Input> {
         let (mut rng, mut inputs) = (Rng::new(seed), Vec::new());
-        let mut add = |at, what| inputs.push(Input { at, what });
+        let mut add = |at, intervention| inputs.push(Input { at, intervention });
         let all = NodeSet::first(cluster.n);
         let mut up: Vec<NodeId> = all.minus(spared).iter().collect();
         for _ in 0..cluster.crashes {
@@ -73,7 +73,7 @@ impl Model {
             for at in (0..RECOVERY).step_by(2) {
                 let bits = 1 + rng.below((1 << cluster.n) - 2);
                 let side = all.iter().filter(|node| bits >> node.0 & 1 == 1).collect();
-                add(step * at + step / 10, Intervention::Part(vec![side]));
+                add(step * at + step / 10, Intervention::Partition(vec![side]));
                 add(step * (at + 2), Intervention::Heal);
             }
         }

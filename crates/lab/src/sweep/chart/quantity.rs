@@ -26,7 +26,7 @@ impl<'a> Quantity<'a> {
         }
         let Some(column) = find(&metrics) else {
             let ids = metrics.iter().chain(&verdicts).map(|column| column.id.clone());
-            return Err(Error::NoWorst { id: id.to_owned(), there: ids.collect() });
+            return Err(Error::UnknownQuantity { id: id.to_owned(), available: ids.collect() });
         };
         Ok(Self { column, is_verdict: false })
     }
@@ -59,8 +59,8 @@ impl<'a> Quantity<'a> {
 
     /// Returns the number of a setting's runs that measured the metric, and their statistics.
     pub(super) fn values(&self, row: &Row<'_>) -> Option<(usize, SampleStatistics)> {
-        let (_, summary) = row.readout.iter().find(|(column, _)| column.id == self.column.id)?;
-        Some((summary.n, summary.of?))
+        let (_, summary) = row.metrics.iter().find(|(column, _)| column.id == self.column.id)?;
+        Some((summary.n, summary.statistics?))
     }
 
     /// Returns the tooltip of a setting's point.
@@ -74,7 +74,7 @@ impl<'a> Quantity<'a> {
             format!(", 95 % confidence interval {} to {}", format_short(low), format_short(high))
         });
         let worst =
-            row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.what));
+            row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.description));
         format!(
             "{setting}: {label} {}{unit}{}, {n} runs{}",
             format_short(value),

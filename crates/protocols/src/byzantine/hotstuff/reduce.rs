@@ -32,7 +32,7 @@ impl HotStuff {
         let is_open = |view: View| !Self::has_started(&snapshot, view);
         let may_lead =
             |view| snapshot.decided.is_none() && self.leader(view) == snapshot.me && is_open(view);
-        state.new_views.keep(may_lead);
+        state.new_views.retain(may_lead);
         // A certificate forms only once, so its signers no longer matter.
         let all = NodeSet::first(self.inputs.len());
         state.votes.map(|voters| if voters.len() < self.quorum { voters } else { all });

@@ -261,9 +261,9 @@ impl Log {
         }
         debug_assert!(!state.done && checkpoint.number <= self.requests);
         state.stable = checkpoint;
-        state.log.keep(|(entry, _)| entry.number > checkpoint.number);
+        state.log.retain(|(entry, _)| entry.number > checkpoint.number);
         state.prepared.retain(|entry| entry.number > checkpoint.number);
-        state.checkpoints.keep(|other| other.number > checkpoint.number);
+        state.checkpoints.retain(|other| other.number > checkpoint.number);
         if state.executed.number < checkpoint.number {
             state.executed = checkpoint;
             // Others may need this announcement for their quorum.
@@ -293,7 +293,7 @@ impl Log {
         if !self.timer_may_run(state) {
             out.cancel_timer(());
         } else if !state.done {
-            let timeout = self.pbft.patience * (1 << state.view.min(DOUBLINGS_MAX));
+            let timeout = self.pbft.view_timeout * (1 << state.view.min(DOUBLINGS_MAX));
             out.set_timer((), timeout..=timeout);
         }
     }
@@ -301,7 +301,7 @@ impl Log {
     fn enter_view(&self, state: &mut State, view: View, out: &mut Effects<Self>) {
         debug_assert!(view >= state.view, "views never decrease");
         if view > state.view {
-            out.note(Note::Began(view));
+            out.note(Note::EnteredRound(view));
         }
         state.view = view;
         state.view_changes.retain(|change| change.view >= view);
@@ -393,8 +393,8 @@ impl Invariants for Log {
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "prefix",
         name: "Total order",
-        sentence: "Of two replicas' executed requests, one list begins with the other.",
-        falls: |_, all| {
+        statement: "Of two replicas' executed requests, one list begins with the other.",
+        check: |_, all| {
             conflict(all, |a, b| {
                 !a.executed.is_consistent_with(b.executed)
                     || !a.executed.is_consistent_with(b.stable)

@@ -46,7 +46,7 @@ impl Pbft {
         debug_assert!(state.view < 2, "there are two views");
         let snapshot = state.clone();
         let leads = |view: View| self.leader(view) == snapshot.me;
-        state.votes.keep(|key| snapshot.awaits_vote(key));
+        state.votes.retain(|key| snapshot.awaits_vote(key));
         state.view_changes.retain(|(view, _)| {
             *view > snapshot.view || leads(*view) && snapshot.awaits_view(*view)
         });

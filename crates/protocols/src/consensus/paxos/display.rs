@@ -16,7 +16,7 @@ impl Display for Message {
             Self::Accepted(ballot, value) => write!(f, "2b({ballot},{value})"),
             Self::Nack(ballot) => write!(f, "no({ballot})"),
             Self::Chosen(value) => write!(f, "D({value})"),
-            Self::Ask => f.write_str("ask"),
+            Self::Query => f.write_str("ask"),
             Self::Alive => f.write_str("hb"),
         }
     }

@@ -13,7 +13,7 @@ impl Paxos {
         }
         state.tries += 1;
         if let Some(leader) = state.suspicions.leader(self.inputs.len()) {
-            out.send(leader, Message::Ask);
+            out.send(leader, Message::Query);
         }
         self.set_retry_timer(state, out);
     }
@@ -28,7 +28,7 @@ impl Paxos {
         debug_assert!(ballot > state.disk.promised, "a new ballot exceeds the promised one");
         let quorum = NodeSet::default();
         state.attempt = Some(Attempt { ballot, quorum, highest_vote: None, value: None });
-        out.note(Note::Began(ballot));
+        out.note(Note::EnteredRound(ballot));
         self.set_retry_timer(state, out);
         self.broadcast(state.me, Message::Prepare(ballot), out);
         if let Some(Message::Promise(_, vote)) = self.on_prepare(state, ballot) {

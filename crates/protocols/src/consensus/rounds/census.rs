@@ -130,8 +130,7 @@ pub struct Execution {
     /// The choices of the faulty processes, in order.
     pub choices: Vec<u32>,
     /// The violated property.
-    // RENAME broken violation
-    pub broken: SafetyViolation,
+    pub violation: SafetyViolation,
 }
 
 /// The counts of a census.
@@ -144,18 +143,16 @@ pub struct Tally {
     /// The number of executions that violate validity.
     pub invalid: u64,
     /// The number of executions that violate either property.
-    // RENAME wrong violating
-    pub wrong: u64,
+    pub violating: u64,
     /// The first counterexample to each violated property.
-    // RENAME firsts counterexamples
-    pub firsts: Vec<Execution>,
+    pub counterexamples: Vec<Execution>,
 }
 
 impl Tally {
     /// Returns the first execution that violates the given property.
     #[must_use]
     pub fn first(&self, broken: SafetyViolation) -> Option<&Execution> {
-        self.firsts.iter().find(|execution| execution.broken == broken)
+        self.counterexamples.iter().find(|execution| execution.violation == broken)
     }
 }
 
@@ -252,19 +249,19 @@ impl<P: SynchronousProtocol, Build: Fn(Vec<Bit>) -> P> Census<P, Build> {
         self.tally.executions += 1;
         let decided = states.iter().filter_map(Rounds::<P>::decision);
         let found = k_set_violations(&system.proposed(), system.protocol.k(), decided);
-        self.tally.wrong += u64::from(!found.is_empty());
-        for broken in found {
-            match broken {
+        self.tally.violating += u64::from(!found.is_empty());
+        for violation in found {
+            match violation {
                 SafetyViolation::Agreement => self.tally.disagreements += 1,
                 SafetyViolation::Validity => self.tally.invalid += 1,
             }
-            if self.tally.first(broken).is_none() {
+            if self.tally.first(violation).is_none() {
                 let (faults, choices) = (system.faults, self.choices.picks());
                 let inputs = system.protocol.inputs().to_vec();
-                self.tally.firsts.push(Execution { inputs, faults, choices, broken });
+                self.tally.counterexamples.push(Execution { inputs, faults, choices, violation });
             }
         }
-        debug_assert!(self.tally.wrong <= self.tally.executions);
+        debug_assert!(self.tally.violating <= self.tally.executions);
     }
 
     fn is_valid_fault_set(&self) -> bool {

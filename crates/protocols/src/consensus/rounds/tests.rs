@@ -21,8 +21,9 @@ fn flood_set(n: usize, f: u32, rounds: u32) -> Tally {
     Census::new(n, Fault::Crash, f, |inputs| FloodSet { inputs, rounds }).run_to_end()
 }
 
-fn flood_min(n: usize, (f, k): (u32, u8), rounds: u32, early: bool) -> Tally {
-    Census::new(n, Fault::Crash, f, |inputs| FloodMin { inputs, k, rounds, early }).run_to_end()
+fn flood_min(n: usize, (f, k): (u32, u8), rounds: u32, decides_early: bool) -> Tally {
+    Census::new(n, Fault::Crash, f, |inputs| FloodMin { inputs, k, rounds, decides_early })
+        .run_to_end()
 }
 
 fn oral_messages(processes: usize, f: u32, rounds: u32) -> Tally {
@@ -71,7 +72,7 @@ fn latest_decision_rounds(n: usize, f: u32, k: u8) -> Vec<u32> {
     for faulty in (0..1u32 << n).filter(|faulty| faulty.count_ones() <= f) {
         let nodes = (0..n as u8).filter(|at| faulty >> at & 1 == 1).map(NodeId).collect();
         let inputs = (0..n as u8).map(|at| at.min(k)).collect();
-        let protocol = FloodMin { inputs, k, rounds: f / u32::from(k) + 1, early: true };
+        let protocol = FloodMin { inputs, k, rounds: f / u32::from(k) + 1, decides_early: true };
         let system = Rounds { faults: Faults::Crash(nodes), ..Rounds::new(protocol) };
         let mut choices = Choices::default();
         loop {
@@ -102,17 +103,17 @@ fn flood_min_decides_earlier_with_fewer_crashes() {
 fn protocols_are_safe_exactly_within_their_bounds() {
     for (n, f) in [(3, 0), (3, 1), (4, 0), (4, 1), (4, 2), (5, 1)] {
         for rounds in 1..=f + 1 {
-            let is_safe = flood_set(n, f, rounds).firsts.is_empty();
+            let is_safe = flood_set(n, f, rounds).counterexamples.is_empty();
             assert_eq!(is_safe, rounds > f, "flood set: n={n} f={f} rounds={rounds}");
         }
     }
     // f + 1 rounds are needed only if two processes survive: n >= f + 2 (Aguilera and Toueg 1999).
     for (n, f) in [(2, 1), (3, 2)] {
-        assert!(flood_set(n, f, f).firsts.is_empty(), "flood set: n={n} f={f}");
+        assert!(flood_set(n, f, f).counterexamples.is_empty(), "flood set: n={n} f={f}");
     }
     for (n, f) in [(3, 1), (4, 1), (5, 1), (4, 2)] {
         for rounds in 1..=3 {
-            let is_safe = oral_messages(n, f, rounds).firsts.is_empty();
+            let is_safe = oral_messages(n, f, rounds).counterexamples.is_empty();
             // OM(f) takes f + 1 rounds and needs n > 3f (Theorem 1 of the paper). With more rounds,
             // OM(m) is correct if n > 2f + m (Lemma 1). The census shows that it fails otherwise.
             let bound = n as u32 > 2 * f + rounds - 1 && rounds > f;
@@ -121,7 +122,7 @@ fn protocols_are_safe_exactly_within_their_bounds() {
     }
     for (n, f) in [(2, 0), (3, 1), (4, 1), (4, 2), (5, 1)] {
         for rounds in 1..=f + 1 {
-            let is_safe = dolev_strong(n, f, rounds).firsts.is_empty();
+            let is_safe = dolev_strong(n, f, rounds).counterexamples.is_empty();
             assert_eq!(is_safe, rounds > f, "Dolev-Strong: n={n} f={f} rounds={rounds}");
         }
     }
@@ -182,14 +183,14 @@ fn flood_set_does_not_tolerate_a_byzantine_node() {
 /// Replaying the choices of a census's counterexample reproduces the violation.
 #[test]
 fn the_first_violation_can_be_replayed() {
-    let first = flood_set(4, 2, 2).firsts.swap_remove(0);
+    let first = flood_set(4, 2, 2).counterexamples.swap_remove(0);
     let protocol = FloodSet { inputs: first.inputs, rounds: 2 };
     let system = Rounds { faults: first.faults, ..Rounds::new(protocol) };
     let mut choices = first.choices.iter();
     let states = execute(&system, &mut |of| *choices.next().filter(|pick| **pick < of).unwrap());
     let shown: Vec<String> = states.iter().map(ToString::to_string).collect();
     assert_eq!(choices.next(), None);
-    assert_eq!(first.broken, SafetyViolation::Agreement);
+    assert_eq!(first.violation, SafetyViolation::Agreement);
     assert_eq!(
         shown,
         ["crashed in r2", "{0,1}, decided 0", "{1}, decided 1", "crashed in r1"],

@@ -74,7 +74,7 @@ impl<S: Server> System<S> {
                     out.choose(self.workload.read_odds().0 * keys);
                 }
             }
-            Event::Timeout(Timer::Client(ClientTimer::Patience)) => {
+            Event::Timeout(Timer::Client(ClientTimer::Timeout)) => {
                 self.handle_timeout(me, state, out);
             }
             Event::Chosen(choice) => {
@@ -119,7 +119,7 @@ impl<S: Server> System<S> {
         state.pending = Some(pending);
         let server = self.server.route(self.workload.home(id.client), id);
         out.send(server, WireMessage::Request(id, pending.op, state.session.clone()));
-        out.set_timer(Timer::Client(ClientTimer::Patience), timeout..=timeout);
+        out.set_timer(Timer::Client(ClientTimer::Timeout), timeout..=timeout);
     }
 
     fn handle_response(
@@ -133,7 +133,7 @@ impl<S: Server> System<S> {
             return;
         }
         state.session.merge(session);
-        out.cancel_timer(Timer::Client(ClientTimer::Patience));
+        out.cancel_timer(Timer::Client(ClientTimer::Timeout));
         // The refusal of a retry is inconclusive, because an earlier attempt may still be executed.
         let is_conclusive = outcome != Outcome::Refused || pending.attempt == 0;
         self.complete(id, state, if is_conclusive { outcome } else { Outcome::Unknown }, out);

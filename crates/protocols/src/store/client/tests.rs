@@ -44,7 +44,7 @@ impl Client {
     }
 
     fn time_out(&mut self) -> Vec<ClientNote> {
-        notes(self.step(Event::Timeout(Timer::Client(ClientTimer::Patience))))
+        notes(self.step(Event::Timeout(Timer::Client(ClientTimer::Timeout))))
     }
 
     fn id(&self, number: u32) -> OpId {
@@ -93,7 +93,7 @@ fn written_values_are_small_and_unique() {
 fn a_retry_keeps_its_id_and_the_last_timeout_returns_unknown() {
     let mut client = Client::new(Pace::Manual);
     let first = requests(client.step(Event::Command(1)));
-    let retry = requests(client.step(Event::Timeout(Timer::Client(ClientTimer::Patience))));
+    let retry = requests(client.step(Event::Timeout(Timer::Client(ClientTimer::Timeout))));
     assert_eq!(first, retry);
     let id = client.id(1);
     assert_eq!(client.time_out(), [ClientNote::Returned(id, Outcome::Unknown)]);

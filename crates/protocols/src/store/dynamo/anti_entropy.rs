@@ -46,8 +46,8 @@ impl StepContext<'_> {
         }
         if !leaves.is_empty() {
             let copy = |key| (key, self.state.versions(key).cloned().unwrap_or_default());
-            let copies = leaves.into_iter().map(|leaf| copy(leaf.index)).collect();
-            self.send(from, PeerMessage::Exchange { copies, answer: true });
+            let entries = leaves.into_iter().map(|leaf| copy(leaf.index)).collect();
+            self.send(from, PeerMessage::Exchange { entries, answer: true });
         }
     }
 
@@ -71,7 +71,7 @@ impl StepContext<'_> {
         if answer {
             self.note(Note::AntiEntropySynced { partner: from, keys: theirs.len() as u8 });
             if !newer.is_empty() {
-                self.send(from, PeerMessage::Exchange { copies: newer.into(), answer: false });
+                self.send(from, PeerMessage::Exchange { entries: newer.into(), answer: false });
             }
         }
     }

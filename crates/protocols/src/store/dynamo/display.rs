@@ -49,9 +49,9 @@ impl Display for PeerMessage {
                 write!(f, " {}", first.0)?;
                 if hashes.len() > 1 { write!(f, " .. {}", last.0) } else { Ok(()) }
             }
-            Self::Exchange { copies, .. } => {
+            Self::Exchange { entries, .. } => {
                 f.write_str("Exchange")?;
-                copies.iter().try_for_each(|(key, versions)| write!(f, " k{key} {versions}"))
+                entries.iter().try_for_each(|(key, versions)| write!(f, " k{key} {versions}"))
             }
         }
     }

@@ -467,8 +467,8 @@ fn anti_entropy_sends_only_what_differs() {
     cluster.step(C, ServerEvent::Chosen(2));
     let mut exchanged = Vec::new();
     while let Some((from, to, peer)) = cluster.in_flight.front().cloned() {
-        if let PeerMessage::Exchange { copies, .. } = &peer {
-            exchanged.push(copies.iter().map(|copy| copy.0).collect::<Vec<_>>());
+        if let PeerMessage::Exchange { entries, .. } = &peer {
+            exchanged.push(entries.iter().map(|copy| copy.0).collect::<Vec<_>>());
         }
         cluster.deliver(from, to);
     }

@@ -72,8 +72,8 @@ impl Display for Note {
         match self {
             Self::Committed { id, fast: true } => write!(f, "commits {id} on the fast path"),
             Self::Committed { id, fast: false } => write!(f, "commits {id} on the slow path"),
-            Self::Recovers(id) => write!(f, "recovers {id}"),
-            Self::ProposesAnew(id) => write!(f, "proposes anew, as {id}"),
+            Self::StartedRecovery(id) => write!(f, "recovers {id}"),
+            Self::Reproposed(id) => write!(f, "proposes again, as {id}"),
         }
     }
 }

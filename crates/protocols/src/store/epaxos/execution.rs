@@ -28,7 +28,7 @@ impl StepContext<'_> {
             let id = self.state.disk.next_id(key, self.me);
             if let Some(session) = self.session(command.op) {
                 session.id = id;
-                self.out.note(Note::ProposesAnew(id));
+                self.out.note(Note::Reproposed(id));
                 self.propose(id, command);
             }
         }

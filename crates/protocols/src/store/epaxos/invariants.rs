@@ -12,17 +12,17 @@ pub type Invariant = crate::invariant::Invariant<fn(&[Option<&State>]) -> Option
 pub const AGREEMENT: Invariant = Invariant {
     id: "agreement",
     name: "Agreement",
-    sentence: "What two servers commit under one name is the same command with the same \
+    statement: "What two servers commit under one name is the same command with the same \
                dependencies.",
-    falls: agreement,
+    check: agreement,
 };
 
 /// Visibility: of two conflicting committed commands, at least one depends on the other.
 pub const VISIBILITY: Invariant = Invariant {
     id: "visibility",
     name: "Visibility",
-    sentence: "Of two committed commands that conflict, one depends on the other.",
-    falls: visibility,
+    statement: "Of two committed commands that conflict, one depends on the other.",
+    check: visibility,
 };
 
 /// Both invariants.

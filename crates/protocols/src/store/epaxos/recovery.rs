@@ -69,7 +69,7 @@ impl StepContext<'_> {
         let (n, own) = (Ballot::from(self.server.servers), Ballot::from(self.me.0) + 1);
         let ballot = (self.state.disk.instance(id).ballot + n).saturating_sub(own) / n * n + own;
         debug_assert!(ballot > self.state.disk.instance(id).ballot);
-        self.out.note(Note::Recovers(id));
+        self.out.note(Note::StartedRecovery(id));
         self.start_attempt(id, ballot, AttemptPhase::Recover(Vec::new()));
         self.multicast(self.others(), &PeerMessage::Recover(id, ballot));
         self.on_recover(self.me, id, ballot);

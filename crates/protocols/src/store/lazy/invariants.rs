@@ -10,34 +10,31 @@ pub type Invariant =
     crate::invariant::Invariant<fn(&Ghost, &LazyReplication, (NodeId, &State)) -> Option<String>>;
 
 /// Causal order: a server that exposes a value also has its dependencies.
-// RENAME CAUSES_FIRST CAUSAL_ORDER
-pub const CAUSES_FIRST: Invariant = Invariant {
+pub const CAUSAL_ORDER: Invariant = Invariant {
     id: "causes-first",
     name: "causal order",
-    sentence: "A server that shows a value has all that its writer had seen.",
-    falls: causes_first,
+    statement: "A server that shows a value has all that its writer had seen.",
+    check: causes_first,
 };
 
 /// Timestamp order: a write that starts after another was acknowledged has a later timestamp.
-// RENAME LATER_WINS TIMESTAMP_ORDER
-pub const LATER_WINS: Invariant = Invariant {
+pub const TIMESTAMP_ORDER: Invariant = Invariant {
     id: "later-wins",
     name: "order of timestamps",
-    sentence: "A write that begins after another was acknowledged has a later timestamp.",
-    falls: later_wins,
+    statement: "A write that begins after another was acknowledged has a later timestamp.",
+    check: later_wins,
 };
 
 /// Lasting deletions: a replaced or deleted value never reappears on a server.
-// RENAME NEVER_BACK LASTING_DELETIONS
-pub const NEVER_BACK: Invariant = Invariant {
+pub const LASTING_DELETIONS: Invariant = Invariant {
     id: "never-back",
     name: "lasting deletions",
-    sentence: "A server never goes back to a value that it has replaced or deleted.",
-    falls: never_back,
+    statement: "A server never goes back to a value that it has replaced or deleted.",
+    check: never_back,
 };
 
 /// All three invariants.
-pub const ALL: [&Invariant; 3] = [&CAUSES_FIRST, &LATER_WINS, &NEVER_BACK];
+pub const ALL: [&Invariant; 3] = [&CAUSAL_ORDER, &TIMESTAMP_ORDER, &LASTING_DELETIONS];
 
 /// Ghost state: the history of a run that the invariants need.
 #[derive(Clone, Debug, Default)]
@@ -59,7 +56,7 @@ impl Ghost {
         server: (NodeId, &State),
     ) -> Vec<(&'static str, String)> {
         let check =
-            |invariant: &Invariant| Some((invariant.id, (invariant.falls)(self, lazy, server)?));
+            |invariant: &Invariant| Some((invariant.id, (invariant.check)(self, lazy, server)?));
         let violations = ALL.into_iter().filter_map(check).collect();
         self.remember(server);
         violations
@@ -88,7 +85,7 @@ impl Ghost {
     }
 }
 
-/// Checks [`CAUSES_FIRST`]. Returns an explanation if the server exposes a value without its
+/// Checks [`CAUSAL_ORDER`]. Returns an explanation if the server exposes a value without its
 /// dependencies.
 pub fn causes_first(
     _: &Ghost,
@@ -99,7 +96,7 @@ pub fn causes_first(
     Some(format!("{node} shows {} without its cause", early.value))
 }
 
-/// Checks [`LATER_WINS`]. Returns an explanation if a new write has an earlier timestamp than an
+/// Checks [`TIMESTAMP_ORDER`]. Returns an explanation if a new write has an earlier timestamp than an
 /// acknowledged write to the same key.
 pub fn later_wins(
     ghost: &Ghost,
@@ -116,7 +113,7 @@ pub fn later_wins(
     ))
 }
 
-/// Checks [`NEVER_BACK`]. Returns an explanation if the server exposes a value that it had deleted
+/// Checks [`LASTING_DELETIONS`]. Returns an explanation if the server exposes a value that it had deleted
 /// or replaced.
 pub fn never_back(
     ghost: &Ghost,

@@ -10,8 +10,8 @@ impl Display for PeerMessage {
             Self::Raft(msg) => msg.fmt(f),
             Self::Read(id, key) => write!(f, "Read {id} k{key}"),
             Self::Outcome(id, outcome, at) => write!(f, "Outcome {id} {outcome}, at {at}"),
-            Self::HowFar(poll) => write!(f, "HowFar #{poll}"),
-            Self::SoFar(poll, index) => write!(f, "SoFar #{poll}, committed {index}"),
+            Self::CommitPoll(poll) => write!(f, "HowFar #{poll}"),
+            Self::CommitPollReply(poll, index) => write!(f, "SoFar #{poll}, committed {index}"),
         }
     }
 }

@@ -28,7 +28,7 @@ impl Levels {
             Level::Primary | Level::Lease => to_leader,
             Level::ReadIndex | Level::Log => to_leader + quorum,
         };
-        let write = match self.acknowledged {
+        let write = match self.write_concern {
             WriteConcern::ByMajority => to_leader + quorum,
             WriteConcern::ByLeader => to_leader,
         };

@@ -130,7 +130,7 @@ impl Levels {
 
     pub(super) fn schedule_poll(&self, out: &mut LevelsEffects) {
         if let Some((interval, _)) = self.poll_schedule() {
-            out.set_timer(Timer::HowFar, interval..=interval);
+            out.set_timer(Timer::CommitPoll, interval..=interval);
         }
     }
 
@@ -146,7 +146,7 @@ impl Levels {
         self.schedule_poll(out);
         state.freshness.last_poll += 1;
         if let Some(leader) = state.raft.leader().filter(|&leader| leader != state.raft.me()) {
-            out.send(leader, PeerMessage::HowFar(state.freshness.last_poll));
+            out.send(leader, PeerMessage::CommitPoll(state.freshness.last_poll));
         }
     }
 
@@ -168,7 +168,7 @@ impl Levels {
         if self.holds_lease(state) {
             let index = state.raft.commit_index();
             self.send_commit_index(state, to, out);
-            out.send(to, PeerMessage::SoFar(poll, index));
+            out.send(to, PeerMessage::CommitPollReply(poll, index));
         }
     }
 }

@@ -46,11 +46,11 @@ impl Levels {
         };
         let promised_term =
             |status: Status| (status.promises && status.knows_leader).then_some(status.term);
-        note(old.holds && !new.holds, LeaseNote::Stops(old.term));
+        note(old.holds && !new.holds, LeaseNote::StoppedRelying(old.term));
         note(old.promises && !new.promises, LeaseNote::Released);
         note(promised_term(new) > promised_term(old), LeaseNote::Promised(new.term));
-        note(new.leads && !old.leads, LeaseNote::Asked(new.term, self.raft.quorum() as u8 - 1));
-        note(new.holds && !old.holds, LeaseNote::Relies(new.term));
+        note(new.leads && !old.leads, LeaseNote::Requested(new.term, self.raft.quorum() as u8 - 1));
+        note(new.holds && !old.holds, LeaseNote::StartedRelying(new.term));
         note(
             new.holds && old.holds && new.confirmed && !old.confirmed,
             LeaseNote::Renewed(new.term),

@@ -6,7 +6,7 @@ use std::fmt::{Display, Formatter, Result};
 impl Display for PeerMessage {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
-            Self::Ask(beat) => write!(f, "Ask at beat {beat}"),
+            Self::Acquire(beat) => write!(f, "Ask at beat {beat}"),
             Self::Grant(epoch, beat) => write!(f, "Grant #{epoch} from beat {beat}"),
             Self::Deny(holder, beat) => write!(f, "Deny beat {beat}: {holder} has it"),
             Self::Recall(epoch) => write!(f, "Recall #{epoch}"),
@@ -41,8 +41,8 @@ impl Display for Note {
             Self::Granted(epoch, to) => write!(f, "grants #{epoch} to {to}"),
             Self::Ended(epoch) => write!(f, "#{epoch} ends"),
             Self::Returned(epoch) => write!(f, "#{epoch} is given back"),
-            Self::Relies(epoch) => write!(f, "relies on #{epoch}"),
-            Self::Stops(epoch) => write!(f, "stops relying on #{epoch}"),
+            Self::StartedRelying(epoch) => write!(f, "relies on #{epoch}"),
+            Self::StoppedRelying(epoch) => write!(f, "stops relying on #{epoch}"),
             Self::Acted { epoch, act, .. } => write!(f, "#{epoch} allows: {act}"),
             Self::Fenced(epoch, id) => write!(f, "refuses #{epoch}: {id}"),
         }

@@ -75,7 +75,7 @@ impl Replica {
 
     fn drop_lease(&mut self, out: &mut LockEffects) {
         if let Some(lease) = self.lease.take() {
-            out.note(Note::Stops(lease.epoch));
+            out.note(Note::StoppedRelying(lease.epoch));
         }
     }
 }
@@ -91,9 +91,9 @@ impl Lock {
     ) -> Replica {
         let tick = last + self.ticks_per_lease();
         if me == NodeId(0) {
-            out.send(self.service(), PeerMessage::Ask(tick));
+            out.send(self.service(), PeerMessage::Acquire(tick));
         }
-        out.set_timer(Timer::Beat, self.tick_interval()..=self.tick_interval());
+        out.set_timer(Timer::Tick, self.tick_interval()..=self.tick_interval());
         Replica {
             tick,
             tick_start: if self.monotonic_clock { out.clock().time } else { Time::ZERO },
@@ -154,8 +154,8 @@ impl Lock {
         if let Some(lease) = replica.lease.filter(|lease| !lease.loaded) {
             out.send(self.storage(), PeerMessage::Load(lease.epoch));
         }
-        out.send(self.service(), PeerMessage::Ask(replica.tick));
-        out.set_timer(Timer::Beat, next..=next);
+        out.send(self.service(), PeerMessage::Acquire(replica.tick));
+        out.set_timer(Timer::Tick, next..=next);
     }
 
     fn on_message(
@@ -203,7 +203,7 @@ impl Lock {
             }
             PeerMessage::Forward(id, op) => self.serve(replica, (from, id, op), out),
             PeerMessage::Outcome(id, outcome) => out.respond(id, outcome, ()),
-            PeerMessage::Ask(_)
+            PeerMessage::Acquire(_)
             | PeerMessage::Return(_)
             | PeerMessage::Load(_)
             | PeerMessage::Act(..) => {}
@@ -222,7 +222,7 @@ impl Lock {
             Some(lease) if lease.epoch == epoch => lease.until = until.max(lease.until),
             lease => {
                 *lease = Some(Lease { epoch, until, loaded: false });
-                out.note(Note::Relies(epoch));
+                out.note(Note::StartedRelying(epoch));
                 out.send(self.storage(), PeerMessage::Load(epoch));
             }
         }
@@ -244,7 +244,7 @@ impl Lock {
                 out.note(Note::Acted {
                     epoch: lease.epoch,
                     act: HolderAction::Read(id),
-                    alone: true,
+                    is_local: true,
                 });
                 return reply(via, id, read(replica, key), out);
             }

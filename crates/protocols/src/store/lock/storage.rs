@@ -88,7 +88,7 @@ impl Lock {
         }
         storage.highest = epoch.max(storage.highest);
         if !matches!(act, HolderAction::Write(id) if storage.has_executed(id)) {
-            out.note(Note::Acted { epoch, act, alone: false });
+            out.note(Note::Acted { epoch, act, is_local: false });
         }
         let reply = match *peer {
             PeerMessage::Act(_, id, Some((key, value))) => {

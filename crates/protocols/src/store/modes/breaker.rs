@@ -16,16 +16,14 @@ use machine::{Ratio, Time};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
     /// The minimum number of recorded calls before the breaker can open.
-    // RENAME least min_calls
-    pub least: u8,
+    pub min_calls: u8,
     /// The length of the sliding window in seconds. With `None`, the window is the last `least`
     /// calls.
     pub seconds: Option<u8>,
     /// The percentage of failed calls at which the breaker opens.
     pub percent: u8,
     /// The time for which the breaker stays open.
-    // RENAME rest open_duration
-    pub rest: Time,
+    pub open_duration: Time,
     /// The number of trial calls in the half-open state. The same failure percentage applies to
     /// them.
     pub trials: u8,
@@ -35,16 +33,28 @@ pub struct Policy {
 
 impl Policy {
     /// The defaults of Hystrix 1.5 (`HystrixCommandProperties`).
-    pub const HYSTRIX: Self =
-        Self { least: 20, seconds: Some(10), percent: 50, rest: Time::s(5), trials: 1, stagger: 0 };
+    pub const HYSTRIX: Self = Self {
+        min_calls: 20,
+        seconds: Some(10),
+        percent: 50,
+        open_duration: Time::s(5),
+        trials: 1,
+        stagger: 0,
+    };
     /// The defaults of resilience4j 2 (`CircuitBreakerConfig`).
-    pub const RESILIENCE4J: Self =
-        Self { least: 100, seconds: None, percent: 50, rest: Time::s(60), trials: 10, stagger: 0 };
+    pub const RESILIENCE4J: Self = Self {
+        min_calls: 100,
+        seconds: None,
+        percent: 50,
+        open_duration: Time::s(60),
+        trials: 10,
+        stagger: 0,
+    };
 
-    /// Creates a policy that opens after `least` consecutive failures and stays open for `rest`.
+    /// Creates a policy that opens after `min_calls` consecutive failures and stays open for `open_duration`.
     #[must_use]
-    pub fn consecutive_failures(least: u8, rest: Time) -> Self {
-        Self { least, seconds: None, percent: 100, rest, trials: 1, stagger: 1 }
+    pub fn consecutive_failures(min_calls: u8, open_duration: Time) -> Self {
+        Self { min_calls, seconds: None, percent: 100, open_duration, trials: 1, stagger: 1 }
     }
 }
 
@@ -56,8 +66,7 @@ pub struct CallerConfig {
     /// The policy of their circuit breakers.
     pub policy: Policy,
     /// The maximum number of calls in flight, or 0 for no limit.
-    // RENAME admits max_in_flight
-    pub admits: u8,
+    pub max_in_flight: u8,
     /// The retry budget as a fraction of first attempts, or `None` for no limit.
     pub budget: Option<Ratio>,
 }
@@ -145,8 +154,7 @@ impl Breaker {
     }
 
     /// Returns true if the breaker allows a call, and counts the call if it is a trial.
-    // RENAME lets allow_call
-    pub fn lets(&mut self, policy: Policy) -> bool {
+    pub fn allow_call(&mut self, policy: Policy) -> bool {
         debug_assert!(self.trials <= policy.trials);
         let is_trial = self.mode == Mode::Recovery && self.trials < policy.trials;
         self.trials += u8::from(is_trial);
@@ -154,10 +162,9 @@ impl Breaker {
     }
 
     /// Records the second in which a call ended and its success. Returns the state that follows.
-    // RENAME ended record_result
-    pub fn ended(&mut self, (now, succeeded): (u32, bool), policy: Policy) -> Mode {
+    pub fn record_result(&mut self, (now, succeeded): (u32, bool), policy: Policy) -> Mode {
         let least = usize::from(match self.mode {
-            Mode::Target => policy.least,
+            Mode::Target => policy.min_calls,
             Mode::Recovery if self.trials > 0 => policy.trials,
             // The call started before the breaker opened.
             _ => return self.mode,
@@ -231,7 +238,7 @@ impl Chain {
             return outcome;
         }
         if let Some(at) =
-            self.breakers.iter_mut().rposition(|breaker| !breaker.lets(callers.policy))
+            self.breakers.iter_mut().rposition(|breaker| !breaker.allow_call(callers.policy))
         {
             self.record_result(at + 1, false, callers, on_change);
             return CallOutcome::Stopped;
@@ -245,7 +252,7 @@ impl Chain {
         let is_retry = self.last.contains(&id);
         self.last.retain(|last| last.client != id.client);
         self.last.push(id);
-        if callers.admits > 0 && self.calls.len() >= callers.admits.into() {
+        if callers.max_in_flight > 0 && self.calls.len() >= callers.max_in_flight.into() {
             return CallOutcome::Shed;
         }
         match callers.budget {
@@ -286,8 +293,9 @@ impl Chain {
         on_change: &mut ModeCallback,
     ) {
         for (service, breaker) in (0..).zip(&mut self.breakers).skip(from) {
-            let least = callers.policy.least + service * callers.policy.stagger;
-            let mode = breaker.ended((self.second, succeeded), Policy { least, ..callers.policy });
+            let min_calls = callers.policy.min_calls + service * callers.policy.stagger;
+            let mode = breaker
+                .record_result((self.second, succeeded), Policy { min_calls, ..callers.policy });
             if mode != breaker.mode {
                 *breaker = Breaker::new(mode);
                 on_change(service, mode);
@@ -302,7 +310,7 @@ mod tests {
 
     /// Returns the mode after `count` calls that end in the same second with the same result.
     fn mode_after(breaker: &mut Breaker, count: usize, call: (u32, bool), policy: Policy) -> Mode {
-        (0..count).fold(breaker.mode, |_, _| breaker.ended(call, policy))
+        (0..count).fold(breaker.mode, |_, _| breaker.record_result(call, policy))
     }
 
     #[test]
@@ -323,7 +331,7 @@ mod tests {
         assert_eq!(mode_after(&mut breaker, 1, (0, false), policy), Mode::Minority);
         for (failed, mode) in [(4, Mode::Target), (5, Mode::Minority)] {
             let mut breaker = Breaker::new(Mode::Recovery);
-            assert_eq!((0..20).filter(|_| breaker.lets(policy)).count(), 10);
+            assert_eq!((0..20).filter(|_| breaker.allow_call(policy)).count(), 10);
             assert_eq!(mode_after(&mut breaker, failed, (0, false), policy), Mode::Recovery);
             assert_eq!(mode_after(&mut breaker, 10 - failed, (0, true), policy), mode);
         }

@@ -49,7 +49,7 @@ impl<S: StateMachine> Raft<S> {
     /// non-members, and the others as voters. The quorums must be majorities.
     #[must_use]
     pub fn with_administration(self, spare: u8) -> Self {
-        debug_assert!(self.fewer == 0 && !self.is_disabled(Mechanism::Majority));
+        debug_assert!(self.quorum_reduction == 0 && !self.is_disabled(Mechanism::Majority));
         debug_assert!(spare == 0 || spare < self.servers && self.servers <= ADMINISTERED_MAX);
         let remove = |server| AdminRequest { action: AdminAction::Remove, server: NodeId(server) };
         let spares = (self.servers - spare..self.servers).map(remove);

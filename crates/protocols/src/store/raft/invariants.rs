@@ -21,42 +21,42 @@ pub type Invariant =
 pub const ELECTION_SAFETY: Invariant = Invariant {
     id: "election-safety",
     name: "Election Safety",
-    sentence: "At most one leader can be elected in a given term.",
-    falls: election_safety,
+    statement: "At most one leader can be elected in a given term.",
+    check: election_safety,
 };
 
 /// Leader Append-Only: a leader never overwrites or deletes its entries.
 pub const LEADER_APPEND_ONLY: Invariant = Invariant {
     id: "leader-append-only",
     name: "Leader Append-Only",
-    sentence: "A leader never overwrites or deletes entries in its log; it only appends new ones.",
-    falls: leader_append_only,
+    statement: "A leader never overwrites or deletes entries in its log; it only appends new ones.",
+    check: leader_append_only,
 };
 
 /// Log Matching: logs with the same term at an index are identical up to that index.
 pub const LOG_MATCHING: Invariant = Invariant {
     id: "log-matching",
     name: "Log Matching",
-    sentence: "If two logs hold an entry with the same index and term, they are identical in all \
+    statement: "If two logs hold an entry with the same index and term, they are identical in all \
                entries up to that index.",
-    falls: log_matching,
+    check: log_matching,
 };
 
 /// Leader Completeness: the leader of every later term has every committed entry.
 pub const LEADER_COMPLETENESS: Invariant = Invariant {
     id: "leader-completeness",
     name: "Leader Completeness",
-    sentence: "An entry committed in a term is in the log of the leader of every later term.",
-    falls: leader_completeness,
+    statement: "An entry committed in a term is in the log of the leader of every later term.",
+    check: leader_completeness,
 };
 
 /// State Machine Safety: all servers apply the same entry at each index.
 pub const STATE_MACHINE_SAFETY: Invariant = Invariant {
     id: "state-machine-safety",
     name: "State Machine Safety",
-    sentence: "If a server has applied an entry at an index, no other server ever applies a \
+    statement: "If a server has applied an entry at an index, no other server ever applies a \
                different entry at that index.",
-    falls: state_machine_safety,
+    check: state_machine_safety,
 };
 
 /// All five properties, in the order of the thesis.
@@ -74,8 +74,7 @@ pub struct Violation {
     /// The violated property.
     pub invariant: &'static Invariant,
     /// An explanation for readers.
-    // RENAME why explanation
-    pub why: String,
+    pub explanation: String,
 }
 
 /// Checks [`ELECTION_SAFETY`]. Returns an explanation if another server has led the term that `at`

@@ -8,20 +8,17 @@ use std::fmt::{Display, Formatter, Result};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseNote {
     /// A new leader requests a lease, which needs promises from this number of followers.
-    // RENAME Asked Requested
-    Asked(Term, u8),
+    Requested(Term, u8),
     /// A follower promises not to vote for another server.
     Promised(Term),
     /// A follower's promise has ended.
     Released,
     /// The leader relies on its lease from now on.
-    // RENAME Relies StartedRelying
-    Relies(Term),
+    StartedRelying(Term),
     /// A quorum has answered another round of heartbeats.
     Renewed(Term),
     /// The leader no longer relies on its lease.
-    // RENAME Stops StoppedRelying
-    Stops(Term),
+    StoppedRelying(Term),
     /// The leader answers a read locally under its lease.
     Read(Term, OpId),
 }
@@ -29,12 +26,12 @@ pub enum LeaseNote {
 impl Display for LeaseNote {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         f.write_str(match self {
-            Self::Asked(..) => "asks for a lease",
+            Self::Requested(..) => "asks for a lease",
             Self::Promised(_) => "promises not to vote",
             Self::Released => "is free to vote",
-            Self::Relies(_) => "relies on its lease",
+            Self::StartedRelying(_) => "relies on its lease",
             Self::Renewed(_) => "has renewed its lease",
-            Self::Stops(_) => "no longer relies on its lease",
+            Self::StoppedRelying(_) => "no longer relies on its lease",
             Self::Read(..) => "reads by its lease",
         })
     }

@@ -122,7 +122,7 @@ impl StepContext<'_> {
                 }
                 let Some(copy) = self.server.select_value(answers) else {
                     if responders.len() == usize::from(self.server.servers) {
-                        self.out.note(Note::Doubts(op));
+                        self.out.note(Note::Inconclusive(op));
                     }
                     return;
                 };
@@ -213,7 +213,7 @@ impl Abd {
     pub(super) fn writes_back(&self, holders: NodeSet) -> bool {
         match self.write_back {
             WriteBack::Never => false,
-            WriteBack::Unstored => !self.writes.is_quorum(holders),
+            WriteBack::UnlessStored => !self.writes.is_quorum(holders),
             WriteBack::Always => true,
         }
     }

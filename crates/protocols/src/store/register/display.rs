@@ -36,7 +36,7 @@ impl Display for Note {
         match self {
             Self::Refused(op) => write!(f, "refuses {op}: only one server may write"),
             Self::WritesBack { op, copy } => write!(f, "stores {copy} before it answers {op}"),
-            Self::Doubts(op) => write!(f, "can believe no answer to {op}"),
+            Self::Inconclusive(op) => write!(f, "can believe no answer to {op}"),
         }
     }
 }

@@ -12,8 +12,8 @@ pub type Invariant = crate::invariant::Invariant<fn(&Abd, &[Option<&State>]) -> 
 pub const ONE_VALUE: Invariant = Invariant {
     id: "one-value",
     name: "One value a version",
-    sentence: "Copies of one version hold the same value.",
-    falls: one_value,
+    statement: "Copies of one version hold the same value.",
+    check: one_value,
 };
 
 /// The value of every completed operation, or a newer one, is stored at a write quorum. No later
@@ -21,17 +21,17 @@ pub const ONE_VALUE: Invariant = Invariant {
 pub const ANSWERS_ARE_STORED: Invariant = Invariant {
     id: "answers-are-stored",
     name: "Answers are stored",
-    sentence: "What a write was acknowledged for, and what a read returned, is held by a write \
+    statement: "What a write was acknowledged for, and what a read returned, is held by a write \
                quorum, or something newer is.",
-    falls: answers_are_stored,
+    check: answers_are_stored,
 };
 
 /// No server stores or returns a value that a Byzantine server forged.
 pub const NOTHING_FORGED: Invariant = Invariant {
     id: "nothing-forged",
     name: "Nothing forged",
-    sentence: "No operation returns or stores a value that nobody wrote.",
-    falls: nothing_forged,
+    statement: "No operation returns or stores a value that nobody wrote.",
+    check: nothing_forged,
 };
 
 /// All three invariants.

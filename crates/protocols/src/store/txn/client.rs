@@ -132,7 +132,7 @@ impl Transactions {
             }
             Event::Chosen(pick) => self.submit(me, client, self.random_code(pick), out),
             Event::Command(code) => self.submit(me, client, code, out),
-            Event::Timeout(Timer::Patience) => self.on_timeout(me, client, out),
+            Event::Timeout(Timer::ClientTimeout) => self.on_timeout(me, client, out),
             Event::Message { msg: Message::Call { by, now, call }, .. } => {
                 client.latest_received = client.latest_received.max(now);
                 self.on_reply(me, client, (by, call), out);
@@ -220,7 +220,7 @@ impl Transactions {
             return;
         };
         let timeout = self.workload.timeout;
-        out.set_timer(Timer::Patience, timeout..=timeout);
+        out.set_timer(Timer::ClientTimeout, timeout..=timeout);
         let now = match self.clocks {
             Clocks::Hybrid => client.latest_received.max(Timestamp::at(out.clock().time)),
             Clocks::TrueTime { .. } => Timestamp::ZERO,
@@ -303,7 +303,7 @@ impl Transactions {
             return;
         };
         let retry = outcome == Outcome::Aborted && retries + 1 < self.workload.attempts;
-        out.cancel_timer(Timer::Patience);
+        out.cancel_timer(Timer::ClientTimeout);
         out.note(Note::Returned(txn.id, outcome));
         if retry {
             self.start_attempt(me, client, (code, txn.age, retries + 1), out);

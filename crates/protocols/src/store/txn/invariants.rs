@@ -10,16 +10,16 @@ pub type Invariant = crate::invariant::Invariant<fn(&Server, &[&Server]) -> Opti
 pub const ATOMIC_COMMIT: Invariant = Invariant {
     id: "atomic-commit",
     name: "Atomic commit",
-    sentence: "No transaction commits at one shard and aborts at another, and it commits at one timestamp.",
-    falls: atomic_commit,
+    statement: "No transaction commits at one shard and aborts at another, and it commits at one timestamp.",
+    check: atomic_commit,
 };
 
 /// Mutual exclusion: conflicting transactions are never prepared at one shard at the same time.
 pub const EXCLUSION: Invariant = Invariant {
     id: "exclusion",
     name: "Two-phase locking",
-    sentence: "No two transactions that conflict are prepared at a shard at the same time.",
-    falls: exclusion,
+    statement: "No two transactions that conflict are prepared at a shard at the same time.",
+    check: exclusion,
 };
 
 /// Closed timestamps: the versions up to a closed timestamp do not change, except through
@@ -27,9 +27,9 @@ pub const EXCLUSION: Invariant = Invariant {
 pub const CLOSED_TIMESTAMP: Invariant = Invariant {
     id: "closed-timestamp",
     name: "Closed timestamp",
-    sentence: "Servers of a shard that have closed a timestamp have the same versions up to it, but for those \
+    statement: "Servers of a shard that have closed a timestamp have the same versions up to it, but for those \
                that are prepared.",
-    falls: closed_timestamp,
+    check: closed_timestamp,
 };
 
 /// All three invariants.

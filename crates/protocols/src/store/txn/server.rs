@@ -235,7 +235,7 @@ impl Transactions {
         }
         self.serve_snapshots(server, &mut wait, out);
         if wait < Time::MAX {
-            out.set_timer(Timer::Past, wait..=wait);
+            out.set_timer(Timer::CommitWait, wait..=wait);
         }
     }
 

@@ -20,8 +20,7 @@ pub struct Tally {
     /// Operations that reached a server but timed out at the client.
     pub unanswered: u32,
     /// Operations whose request or response was lost between client and server.
-    // RENAME astray lost_in_network
-    pub astray: u32,
+    pub lost_in_network: u32,
     /// Operations that have not ended.
     pub pending: u32,
     /// Reads that returned a stale value.
@@ -34,7 +33,7 @@ impl Tally {
         match operation.ended_by(now) {
             None => self.pending += u32::from(operation.invoked <= now),
             Some(Outcome::Refused) => self.refused += 1,
-            Some(Outcome::Unknown) if operation.astray => self.astray += 1,
+            Some(Outcome::Unknown) if operation.lost_in_network => self.lost_in_network += 1,
             Some(Outcome::Unknown) => self.unanswered += 1,
             Some(outcome) => {
                 self.answered += 1;
@@ -53,7 +52,7 @@ impl Tally {
             answered: self.answered + other.answered,
             refused: self.refused + other.refused,
             unanswered: self.unanswered + other.unanswered,
-            astray: self.astray + other.astray,
+            lost_in_network: self.lost_in_network + other.lost_in_network,
             pending: self.pending + other.pending,
             stale: self.stale + other.stale,
         }
@@ -121,7 +120,7 @@ impl HistoryAnalysis {
         now: Time,
     ) -> Vec<PartitionSide> {
         let connectivity = connectivity_at(record, now);
-        if !connectivity.cut {
+        if !connectivity.is_partitioned {
             return Vec::new();
         }
         let tallies: Vec<Tally> = connectivity

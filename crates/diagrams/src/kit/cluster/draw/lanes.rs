@@ -92,13 +92,13 @@ fn lane_order(input: &ViewInput<'_>) -> Vec<NodeId> {
 /// a heartbeat, gossip, or the acknowledgement of a heartbeat.
 fn messages(input: &ViewInput<'_>) -> Vec<(Message, bool)> {
     let snapshot = input.snapshot;
-    let ended = snapshot.crossings.iter();
+    let ended = snapshot.ended_messages.iter();
     let ended = ended.map(|it| (it.id, it.ends, it.sent, it.ended, it.lost, it.kind));
-    let in_flight = snapshot.flights.iter();
-    let in_flight = in_flight.map(|it| (it.id, it.ends, it.sent, it.due, it.doomed, it.kind));
+    let in_flight = snapshot.in_flight.iter();
+    let in_flight = in_flight.map(|it| (it.id, it.ends, it.sent, it.due, it.will_be_lost, it.kind));
     let all = ended.chain(in_flight).map(|(id, ends, sent, until, lost, kind)| {
         let is_routine = snapshot.is_routine(kind, ends, sent);
-        (Message { id, ends, sent, until, lost, look: message_style(kind) }, is_routine)
+        (Message { id, ends, sent, until, lost, style: message_style(kind) }, is_routine)
     });
     all.collect()
 }
@@ -114,7 +114,7 @@ fn window(input: &ViewInput<'_>, messages: &[(Message, bool)], width: f32) -> (T
     let span = Time::us((input.message_window.as_us() as f32 * share) as u64);
     let arrivals =
         messages.iter().filter(|(_, is_routine)| !is_routine).map(|(message, _)| message.until);
-    let (events, history) = (&input.record.moments, &input.record.history);
+    let (events, history) = (&input.record.events, &input.record.history);
     let event =
         events[..events.partition_point(|event| event.at <= now)].last().map(|event| event.at);
     let request =
@@ -131,13 +131,15 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
     // For each process, the start of its unfinished band and the event that gave it that role.
     let mut open: Vec<Option<(Time, &EventKind)>> = vec![None; input.snapshot.nodes.len()];
     let (mut before_pause, mut bands) = (open.clone(), Vec::new());
-    for event in input.record.moments.iter().take_while(|event| event.at <= now) {
+    for event in input.record.events.iter().take_while(|event| event.at <= now) {
         let index = event.node.index();
-        let next = match event.what {
-            EventKind::Stood(_) | EventKind::Led(_) | EventKind::Crashed => Some(&event.what),
+        let next = match event.kind {
+            EventKind::StartedElection(_) | EventKind::BecameLeader(_) | EventKind::Crashed => {
+                Some(&event.kind)
+            }
             EventKind::Paused => {
                 before_pause[index] = open[index];
-                Some(&event.what)
+                Some(&event.kind)
             }
             EventKind::Resumed => before_pause[index].take().map(|(_, role)| role),
             EventKind::SteppedDown | EventKind::Deposed(..) | EventKind::Restarted(_) => None,
@@ -145,7 +147,7 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
         };
         for (node, period) in open.iter_mut().enumerate() {
             let ended =
-                period.take_if(|(_, role)| node == index || ends_election(&event.what, role));
+                period.take_if(|(_, role)| node == index || ends_election(&event.kind, role));
             if let Some((start, role)) = ended.filter(|_| event.at >= from) {
                 bands.push(role_band(input, NodeId(node as u8), (start, event.at), role));
             }
@@ -163,16 +165,18 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
 /// does not say when the candidate learns of that event.
 fn ends_election(event: &EventKind, role: &EventKind) -> bool {
     match (event, role) {
-        (EventKind::Led(won), EventKind::Stood(term)) => won >= term,
-        (EventKind::Stood(later), EventKind::Stood(term)) => later > term,
+        (EventKind::BecameLeader(won), EventKind::StartedElection(term)) => won >= term,
+        (EventKind::StartedElection(later), EventKind::StartedElection(term)) => later > term,
         _ => false,
     }
 }
 
 fn role_band(input: &ViewInput<'_>, node: NodeId, span: (Time, Time), role: &EventKind) -> Band {
     let (symbol, term, outline) = match *role {
-        EventKind::Led(term) => ("leader", Some(term), Style::stroke(Token::Blue, 1.25)),
-        EventKind::Stood(term) => ("candidate", Some(term), Style::stroke(Token::Orange, 1.25)),
+        EventKind::BecameLeader(term) => ("leader", Some(term), Style::stroke(Token::Blue, 1.25)),
+        EventKind::StartedElection(term) => {
+            ("candidate", Some(term), Style::stroke(Token::Orange, 1.25))
+        }
         EventKind::Paused => ("paused", None, Style::stroke(Token::Gray, 1.25)),
         _ => ("crashed", None, Style::stroke(Token::Gray, 1.25).dashed()),
     };
@@ -206,8 +210,8 @@ fn request_bands(input: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band> {
 
 /// Shades each period of partition, and names the replicas that it cuts off.
 fn draw_partitions(input: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
-    let (changes, now, rect) = (&input.record.wirings, input.snapshot.at, lanes.rect);
-    for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.cut) {
+    let (changes, now, rect) = (&input.record.connectivity_changes, input.snapshot.at, lanes.rect);
+    for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.is_partitioned) {
         let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
         let left = lanes.x(change.at.as_us()).max(rect.x);
         let right = lanes.x(end.as_us()).min(rect.right());

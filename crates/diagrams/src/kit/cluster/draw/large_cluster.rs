@@ -4,7 +4,7 @@
 use super::zones::{TITLE_HEIGHT, ZoneLayout};
 use super::{Layout, ViewInput, target};
 use crate::kit::cluster::text;
-use crate::kit::lanes::HAIR;
+use crate::kit::lanes::HAIRLINE;
 use crate::kit::parts::label::{first_fit, is_free, labelled_box};
 use crate::kit::parts::symbols;
 use crate::kit::target::ClusterTarget;
@@ -86,7 +86,7 @@ impl LargeCluster<'_> {
             scene.rect(*rect, 8.0, Style::fill(tint).alpha(alpha));
             let count = side.intersection(voters).len();
             let name = match (2 * count).cmp(&voters.len()) {
-                _ if !self.input.snapshot.cuts.any() => "No partition",
+                _ if !self.input.snapshot.blocked_links.any() => "No partition",
                 _ if zones.len() == 1 => "Partial partition",
                 std::cmp::Ordering::Greater => "Majority",
                 std::cmp::Ordering::Equal => "Half",
@@ -126,7 +126,7 @@ impl LargeCluster<'_> {
             pairs.min_by_key(|(a, b)| self.position(*a).distance(self.position(*b)) as u32);
         let Some((a, b)) = nearest else { return };
         scene.path().polyline((0..=teeth).map(tooth)).draw(Style::stroke(Token::Red, 2.5));
-        let links = &self.input.snapshot.cuts;
+        let links = &self.input.snapshot.blocked_links;
         let is_two_way = links.is_blocked(a, b) && links.is_blocked(b, a);
         let (name, label) = if is_two_way {
             ("partition", "Messages between the sides of the partition are lost.")
@@ -153,9 +153,9 @@ impl LargeCluster<'_> {
                 let within = zones.iter().any(|(_, side)| side.contains(a) && side.contains(b));
                 self.draw_link(scene, a, b, within);
             }
-        } else if snapshot.cuts.any() {
+        } else if snapshot.blocked_links.any() {
             let all = zones.iter().flat_map(|(_, side)| pairs(*side));
-            let links = &snapshot.cuts;
+            let links = &snapshot.blocked_links;
             let failed = all.filter(|&(a, b)| links.is_blocked(a, b) || links.is_blocked(b, a));
             failed.take(FAILED_MAX).for_each(|(a, b)| self.draw_link(scene, a, b, true));
         }
@@ -163,16 +163,20 @@ impl LargeCluster<'_> {
 
     /// Draws a link. A failed link is dashed, and has a cross if it lies `within` one zone.
     fn draw_link(&self, scene: &mut Scene, a: NodeId, b: NodeId, within: bool) {
-        let (links, names) = (&self.input.snapshot.cuts, self.input.names);
+        let (links, names) = (&self.input.snapshot.blocked_links, self.input.names);
         let from = self.position(a).toward(self.position(b), self.layout.radius);
         let to = self.position(b).toward(self.position(a), self.layout.radius);
         let symbol = match (links.is_blocked(a, b), links.is_blocked(b, a)) {
             (false, false) => {
-                scene.line(from, to, HAIR);
+                scene.line(from, to, HAIRLINE);
                 "link"
             }
             (true, true) => {
-                scene.line(from, to, if within { HAIR.dashed() } else { HAIR.dotted().alpha(70) });
+                scene.line(
+                    from,
+                    to,
+                    if within { HAIRLINE.dashed() } else { HAIRLINE.dotted().alpha(70) },
+                );
                 if within {
                     symbols::lost_at(from.lerp(to, 0.5), scene);
                 }
@@ -207,7 +211,7 @@ impl LargeCluster<'_> {
         });
         let token = if failed { Token::Red } else { Token::Ink };
         let home = snapshot.nodes[id.index()].home;
-        let line = if failed { Style::stroke(token, 2.5) } else { HAIR };
+        let line = if failed { Style::stroke(token, 2.5) } else { HAIRLINE };
         scene.line(rect.nearest(self.position(home)), self.position(home), line);
         let (name, short) = (text::client(*names, id), names.name(id));
         let result = latest.map(|op| text::operation_labels(op, snapshot.at)).unwrap_or_default();

@@ -7,7 +7,7 @@ use crate::kit::cluster::record::EventKind;
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::kit::cluster::store::{LogView, Role};
 use crate::kit::cluster::text;
-use crate::kit::lanes::HAIR;
+use crate::kit::lanes::HAIRLINE;
 use crate::kit::parts::label::first_fit;
 use crate::kit::target::ClusterTarget;
 use machine::NodeId;
@@ -58,7 +58,7 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     }
     let is_replica = |id: &NodeId| {
         let node = &snapshot.nodes[id.index()];
-        node.log.is_some() || node.face.apart.is_empty()
+        node.log.is_some() || node.server.special_role.is_empty()
     };
     let mut rows: Vec<NodeId> = snapshot.all_servers().iter().filter(is_replica).collect();
     let total = rows.len();
@@ -74,7 +74,8 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let writes = input.analysis.operations().iter().filter(|it| matches!(it.op, Op::Write(..)));
     let column_width_min = if snapshot.has_logs { 58.0 } else { 78.0 };
     let columns_max = ((width / column_width_min) as usize).clamp(1, LogView::ENTRIES_MAX as usize);
-    let elections = input.record.moments.iter().filter(|it| matches!(it.what, EventKind::Led(_)));
+    let elections =
+        input.record.events.iter().filter(|it| matches!(it.kind, EventKind::BecameLeader(_)));
     let columns = (writes.take(columns_max).count() + elections.take(columns_max).count()).max(3);
     let columns = (columns + usize::from(snapshot.has_logs)).min(columns_max);
     let table = Table { input, area, grid, rows, row_height, columns };
@@ -124,15 +125,19 @@ impl Table<'_> {
     /// Draws a row's replica with its role and term, and the rule above the row.
     fn draw_name(&self, scene: &mut Scene, row: usize) {
         let (id, node, rect) = (self.rows[row], self.node(row), self.row(row));
-        scene.line(Point::new(rect.x, rect.y), Point::new(rect.right(), rect.y), HAIR.alpha(60));
+        scene.line(
+            Point::new(rect.x, rect.y),
+            Point::new(rect.right(), rect.y),
+            HAIRLINE.alpha(60),
+        );
         let radius_max = if self.area.w < NARROW_WIDTH { 12.0 } else { 17.0 };
         let radius = (self.row_height / 2.0 - 2.0).min(radius_max);
         let at = Point::new(rect.x + radius + 2.0, rect.center().y);
-        let stroke_width = if node.face.role == Role::Leader { 3.0 } else { 1.5 };
+        let stroke_width = if node.server.role == Role::Leader { 3.0 } else { 1.5 };
         scene.circle(at, radius, Style::stroke(Token::Ink, stroke_width).filled(Token::Surface));
         first_fit(scene, rect, at, &[&self.input.names.name(id)], SMALL.bold().middle());
         let role = match state_symbol(node) {
-            "replica" if !node.face.apart.is_empty() => node.face.apart,
+            "replica" if !node.server.special_role.is_empty() => node.server.special_role,
             "replica" if node.log.is_some() => "follower",
             role => role,
         };
@@ -171,7 +176,7 @@ impl Table<'_> {
     /// Writes a text in place of a row's cells.
     fn draw_placeholder(&self, scene: &mut Scene, row: usize, texts: &[&str]) {
         let at = Point::new(self.grid.x + 6.0, self.row(row).center().y);
-        let texts = if self.node(row).up == ProcessStatus::Crashed { &["down"] } else { texts };
+        let texts = if self.node(row).status == ProcessStatus::Crashed { &["down"] } else { texts };
         first_fit(scene, self.grid, at, texts, SMALL.muted());
     }
 
@@ -195,7 +200,7 @@ impl Table<'_> {
             let texts = [&*format!("entry {index}"), &*index.to_string()];
             self.draw_header(scene, column, [(&texts, SMALL.muted().middle()), (&[], SMALL)]);
         }
-        let leaders = nodes.iter().filter(|node| node.face.role == Role::Leader);
+        let leaders = nodes.iter().filter(|node| node.server.role == Role::Leader);
         let leader = leaders.filter_map(|node| node.log.as_ref()).max_by_key(|log| log.term);
         for row in 0..self.rows.len() {
             match &self.node(row).log {
@@ -260,11 +265,11 @@ impl Table<'_> {
 
     /// Describes the last time that a replica removed entries from its log.
     fn latest_truncation(&self, id: NodeId) -> Option<String> {
-        let events = &self.input.record.moments;
+        let events = &self.input.record.events;
         let past = &events[..events.partition_point(|event| event.at <= self.input.snapshot.at)];
         let event = past.iter().rfind(|event| {
             event.node == id
-                && matches!(&event.what, EventKind::Said(text) if text.starts_with("truncates"))
+                && matches!(&event.kind, EventKind::Notable(text) if text.starts_with("truncates"))
         })?;
         Some(format!("truncated at {} s", number::seconds(event.at.as_us(), 2)))
     }
@@ -300,10 +305,11 @@ impl Table<'_> {
     /// Draws the values that a replica stores, in the columns of their writes.
     fn draw_stored(&self, scene: &mut Scene, row: usize, values: &[Value]) {
         let (node, now) = (self.node(row), self.input.snapshot.at);
-        let server = &node.face;
-        let is_stored =
-            |value: &Value| server.holds && *value == server.value || node.siblings.contains(value);
-        let is_stale = server.holds && self.input.analysis.is_stale(server.value, now);
+        let server = &node.server;
+        let is_stored = |value: &Value| {
+            server.has_value && *value == server.value || node.siblings.contains(value)
+        };
+        let is_stale = server.has_value && self.input.analysis.is_stale(server.value, now);
         let token = if is_stale { Token::Red } else { Token::Blue };
         for (column, value) in values.iter().enumerate().filter(|(_, value)| is_stored(value)) {
             let (rect, text) = (self.cell(row, column), text::assignment(0, *value));

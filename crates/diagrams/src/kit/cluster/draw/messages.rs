@@ -54,10 +54,10 @@ impl Flight {
     fn label_style(&self) -> (Token, bool) {
         match self.message.kind {
             MessageKind::Read | MessageKind::Write => (Token::Cyan, true),
-            MessageKind::Answer => (Token::Cyan, false),
+            MessageKind::Response => (Token::Cyan, false),
             MessageKind::Append => (Token::Blue, true),
             MessageKind::Ack => (Token::Blue, false),
-            MessageKind::Ask => (Token::Ink, true),
+            MessageKind::Query => (Token::Ink, true),
             _ => (Token::Ink, false),
         }
     }
@@ -89,7 +89,7 @@ impl LargeCluster<'_> {
         }
         let shares = self.boundaries().map(|x| (x - start.x) / (end.x - start.x));
         let first = shares.filter(|share| (0.0..=1.0).contains(share)).reduce(f32::min);
-        let share = first.filter(|_| snapshot.cuts.is_blocked(from, to)).unwrap_or(0.5);
+        let share = first.filter(|_| snapshot.blocked_links.is_blocked(from, to)).unwrap_or(0.5);
         (start, start.lerp(end, share))
     }
 
@@ -102,14 +102,15 @@ impl LargeCluster<'_> {
             let kind = if is_reply { MessageKind::Heartbeat } else { message.kind };
             Flight {
                 message: InFlightView { kind, ..*message },
-                path: self.path(message.ends, message.doomed),
+                path: self.path(message.ends, message.will_be_lost),
                 // A lost message's progress stops at 0.5, which is the end of its shortened path.
-                progress: message.progress(snapshot.at) * if message.doomed { 2.0 } else { 1.0 },
+                progress: message.progress(snapshot.at)
+                    * if message.will_be_lost { 2.0 } else { 1.0 },
                 is_labelled: !is_routine,
             }
         };
         let mut flights: Vec<Flight> =
-            snapshot.flights.iter().take(MESSAGES_MAX).map(to_flight).collect();
+            snapshot.in_flight.iter().take(MESSAGES_MAX).map(to_flight).collect();
         if flights.iter().filter(|flight| flight.is_labelled).count() > LABELLED_MAX {
             flights.iter_mut().for_each(|flight| flight.is_labelled = false);
         } else {
@@ -122,19 +123,22 @@ impl LargeCluster<'_> {
     pub fn losses(&self) -> Vec<Loss> {
         let snapshot = self.input.snapshot;
         let since = snapshot.at.saturating_sub(self.input.message_window / 3);
-        let recent = snapshot.crossings.iter().rev().take_while(|message| message.ended >= since);
+        let recent =
+            snapshot.ended_messages.iter().rev().take_while(|message| message.ended >= since);
         let (mut links, mut losses) = (Vec::new(), Vec::new());
         for message in recent.filter(|message| message.lost && message.kind != MessageKind::Gossip)
         {
             // A cross from before a partition started or healed would move with the boundary.
-            let changes = &self.input.record.wirings;
+            let changes = &self.input.record.connectivity_changes;
             let next = changes.get(changes.partition_point(|change| change.at <= message.ended));
             if losses.len() == LOSSES_MAX || next.is_some_and(|change| change.at <= snapshot.at) {
                 break;
             }
             // After a heal, the cross of a message that left before it would look like a new fault.
             let network = connectivity_at(self.input.record, snapshot.at);
-            if (network.cut || message.sent >= network.at) && !links.contains(&message.ends) {
+            if (network.is_partitioned || message.sent >= network.at)
+                && !links.contains(&message.ends)
+            {
                 links.push(message.ends);
                 losses.push(Loss { id: message.id, path: self.path(message.ends, true) });
             }

@@ -53,7 +53,7 @@ impl LargeCluster<'_> {
         if self.layout.radius < ANNOTATED_MIN {
             return;
         }
-        let running = || all.iter().filter(|id| self.node(*id).up == ProcessStatus::Running);
+        let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
         let timers: Vec<NodeId> = running().filter(|id| self.draw_timer(scene, *id)).collect();
         all.iter().for_each(|id| self.draw_role(scene, id));
         for id in all.iter() {
@@ -64,7 +64,7 @@ impl LargeCluster<'_> {
         running().for_each(|id| self.draw_quorum(scene, id));
         let note = ["election timer", "is running out"];
         let is_timing_out = |node: &ProcessView| {
-            node.face.role == Role::Follower
+            node.server.role == Role::Follower
                 && node.election_timer.is_some_and(|remaining| remaining < 0.5)
         };
         let mut followers = timers.iter().filter(|id| is_timing_out(self.node(**id)));
@@ -82,8 +82,8 @@ impl LargeCluster<'_> {
     }
 
     fn is_stale(&self, id: NodeId) -> bool {
-        let server = &self.node(id).face;
-        server.holds && self.input.analysis.is_stale(server.value, self.input.snapshot.at)
+        let server = &self.node(id).server;
+        server.has_value && self.input.analysis.is_stale(server.value, self.input.snapshot.at)
     }
 
     /// Returns -1 if a replica's log belongs above it, and 1 if it belongs below.
@@ -99,8 +99,8 @@ impl LargeCluster<'_> {
     fn draw_replica(&self, scene: &mut Scene, id: NodeId) {
         let ViewInput { names, selected, .. } = self.input;
         let (at, radius, node) = (self.position(id), self.layout.radius, self.node(id));
-        let crashed = node.up == ProcessStatus::Crashed;
-        let outline = match node.face.role {
+        let crashed = node.status == ProcessStatus::Crashed;
+        let outline = match node.server.role {
             _ if crashed => Style::stroke(Token::Gray, 1.5).dashed(),
             Role::Leader => Style::stroke(Token::Ink, 3.5),
             Role::Candidate => Style::stroke(Token::Ink, 2.5).dashed(),
@@ -113,13 +113,13 @@ impl LargeCluster<'_> {
         let rect = Rect::around(at, radius, radius);
         let font_size = (radius * 0.48).clamp(13.0, 16.0);
         let style = TextStyle::new(font_size).middle();
-        let has_value = node.face.holds && radius >= VALUE_RADIUS_MIN;
+        let has_value = node.server.has_value && radius >= VALUE_RADIUS_MIN;
         let shift = if has_value { font_size * 0.56 } else { 0.0 };
         let bold = style.bold().token(if crashed { Token::Gray } else { Token::Ink });
         first_fit(scene, rect, at.offset(0.0, -shift), &[&names.name(id)], bold);
         if has_value {
             let style = if self.is_stale(id) { style.token(Token::Red) } else { style };
-            let value = node.face.value;
+            let value = node.server.value;
             let texts = [
                 &text::assignment(0, value),
                 &text::register(0, value),
@@ -139,8 +139,8 @@ impl LargeCluster<'_> {
         let snapshot = self.input.snapshot;
         let can_reset = |other: NodeId| {
             let node = self.node(other);
-            (node.up, node.face.role) == (ProcessStatus::Running, Role::Leader)
-                && !snapshot.cuts.is_blocked(other, id)
+            (node.status, node.server.role) == (ProcessStatus::Running, Role::Leader)
+                && !snapshot.blocked_links.is_blocked(other, id)
         };
         let is_relevant = |remaining: &f32| {
             *remaining < EXPIRING || !snapshot.all_servers().iter().any(can_reset)
@@ -159,16 +159,16 @@ impl LargeCluster<'_> {
     /// Tags a replica that is down, has a special role, or stores a stale value.
     fn draw_role(&self, scene: &mut Scene, id: NodeId) {
         let (node, side) = (self.node(id), -self.log_side(id));
-        let server = &node.face;
-        let (word, token) = match (node.up, server.role) {
+        let server = &node.server;
+        let (word, token) = match (node.status, server.role) {
             (ProcessStatus::Crashed, _) => ("crashed", Token::Muted),
             (ProcessStatus::Paused, _) => ("paused", Token::Muted),
-            _ if !server.apart.is_empty() => (server.apart, Token::Ink),
+            _ if !server.special_role.is_empty() => (server.special_role, Token::Ink),
             (_, Role::Leader) if node.log.is_none() => ("holder", Token::Ink),
             (_, Role::Leader) => ("leader", Token::Ink),
             (_, Role::Candidate) => ("candidate", Token::Ink),
             _ if self.is_stale(id) => ("stale", Token::Red),
-            _ if !server.holds && !server.version.is_empty() => (&*server.version, Token::Ink),
+            _ if !server.has_value && !server.version.is_empty() => (&*server.version, Token::Ink),
             _ => return,
         };
         let term = node.log.as_ref().map(|log| format!("{} {}", log.term_name, log.term));
@@ -252,7 +252,7 @@ impl LargeCluster<'_> {
         let node = self.node(id);
         let Some(log) = &node.log else { return };
         let Some((count, needed)) = log.quorum else { return };
-        if node.face.role == Role::Candidate {
+        if node.server.role == Role::Candidate {
             let lines = [format!("needs {needed} votes,"), format!("has {count}")];
             self.draw_note(scene, id, [&lines[0], &lines[1]], Token::Ink);
         } else if let Some(EntryContent::Write(key, value)) =

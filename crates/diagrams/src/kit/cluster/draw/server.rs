@@ -27,13 +27,13 @@ pub fn draw_server(
 ) {
     let node = &input.snapshot.nodes[id.index()];
     let stroke_width = if radius > 12.0 { 1.75 } else { 1.25 };
-    let body = if node.up == ProcessStatus::Crashed {
+    let body = if node.status == ProcessStatus::Crashed {
         Style::stroke(Token::Gray, 1.5).dashed().filled(Token::Surface)
     } else {
         Style::stroke(Token::Ink, stroke_width).filled(Token::Surface)
     };
     scene.circle(at, radius, body);
-    match node.face.role {
+    match node.server.role {
         Role::Leader => scene.circle(at, radius + ROLE_GAP, Style::stroke(Token::Ink, 1.75)),
         Role::Candidate => {
             scene.circle(at, radius + ROLE_GAP, Style::stroke(Token::Ink, 1.5).dashed());
@@ -44,7 +44,7 @@ pub fn draw_server(
         scene.circle(at, radius + SELECTION_GAP, Style::stroke(Token::Cyan, 2.0).dashed());
     }
     let name = input.names.name(id);
-    match node.up {
+    match node.status {
         ProcessStatus::Crashed => {
             scene.mark(at, Shape::Cross, radius * 0.62, Style::stroke(Token::Gray, 2.0));
         }
@@ -58,9 +58,9 @@ pub fn draw_server(
     }
     if radius >= NAME_RADIUS_MIN {
         let font_size = (radius * 0.7).clamp(13.0, 16.0);
-        let dy = if node.up == ProcessStatus::Paused { radius * 0.25 } else { 0.0 };
+        let dy = if node.status == ProcessStatus::Paused { radius * 0.25 } else { 0.0 };
         let text_style = TextStyle::new(font_size).bold().middle();
-        let text_style = if node.up == ProcessStatus::Crashed {
+        let text_style = if node.status == ProcessStatus::Crashed {
             text_style.token(Token::Gray)
         } else {
             text_style
@@ -75,7 +75,7 @@ pub fn draw_server(
 /// Returns the accessible name of a replica.
 pub fn label(input: &ViewInput<'_>, id: NodeId) -> String {
     let (name, node) = (input.names.name(id), &input.snapshot.nodes[id.index()]);
-    match node.face.apart {
+    match node.server.special_role {
         "" => format!("Replica {name}, {}", describe_state(node)),
         special_role => format!("{name}, the {special_role}"),
     }
@@ -83,7 +83,7 @@ pub fn label(input: &ViewInput<'_>, id: NodeId) -> String {
 
 /// Describes a replica's status, role and value.
 fn describe_state(node: &ProcessView) -> String {
-    match (node.up, node.face.role) {
+    match (node.status, node.server.role) {
         (ProcessStatus::Crashed, _) => "crashed".to_owned(),
         (ProcessStatus::Paused, _) => "paused".to_owned(),
         (ProcessStatus::Running, role) => {
@@ -93,7 +93,7 @@ fn describe_state(node: &ProcessView) -> String {
                 Role::Candidate => "candidate",
                 Role::Leader => "leader",
             };
-            format!("{role}, {} {}", text::register(0, node.face.value), node.face.version)
+            format!("{role}, {} {}", text::register(0, node.server.value), node.server.version)
         }
     }
 }

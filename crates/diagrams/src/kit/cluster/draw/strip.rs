@@ -5,7 +5,7 @@ use super::ViewInput;
 use crate::kit::cluster::analysis::ClientOperation;
 use crate::kit::cluster::text;
 use crate::kit::history::{draw_linearization_point, order_line};
-use crate::kit::lanes::{HAIR, playhead};
+use crate::kit::lanes::{HAIRLINE, playhead};
 use crate::kit::parts::label::first_fit;
 use crate::kit::target::{ClusterTarget, HistoryTarget};
 use figure::RunTarget;
@@ -129,7 +129,7 @@ fn window(input: &ViewInput<'_>, capacity: usize) -> (Time, Time) {
         let violation = input.analysis.violation_at(Time::MAX).and_then(|violation| {
             Some((
                 operations.get(*violation.ops.iter().min()? as usize)?.invoked,
-                violation.turned_at,
+                violation.violated_at,
             ))
         });
         let needed = violation.map_or(Time::ZERO, |(start, end)| end.saturating_sub(start));
@@ -167,7 +167,7 @@ impl Strip<'_> {
             let name = text::client(self.input.names, NodeId((servers + lane) as u8));
             first_fit(scene, self.area, Point::new(self.area.x, y), &[&name], SMALL.muted());
             let y = y + self.lanes.height() / 2.0;
-            let style = if lane + 1 == self.lanes.count { HAIR } else { HAIR.alpha(45) };
+            let style = if lane + 1 == self.lanes.count { HAIRLINE } else { HAIRLINE.alpha(45) };
             scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), style);
         }
         let label_y = rect.bottom() + 13.0;
@@ -176,7 +176,7 @@ impl Strip<'_> {
         let (tick_spacing, tick_length) = (48.0_f32.max(rect.w / 11.0), 4.0);
         for tick in self.lanes.ticks(tick_spacing) {
             let at = Point::new(tick.x, rect.bottom());
-            scene.line(at, at.offset(0.0, tick_length), HAIR);
+            scene.line(at, at.offset(0.0, tick_length), HAIRLINE);
             let style = SMALL.muted().middle();
             first_fit(scene, self.area, Point::new(tick.x, label_y), &[&tick.label], style);
         }
@@ -184,9 +184,11 @@ impl Strip<'_> {
 
     /// Shades the periods of partition, and returns the last shaded rectangle.
     fn draw_partitions(&self, scene: &mut Scene) -> Option<Rect> {
-        let (changes, now) = (&self.input.record.wirings, self.input.snapshot.at);
+        let (changes, now) = (&self.input.record.connectivity_changes, self.input.snapshot.at);
         let mut last = None;
-        for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.cut) {
+        for (index, change) in
+            changes.iter().enumerate().filter(|(_, change)| change.is_partitioned)
+        {
             let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
             let (left, right) = (self.x(change.at), self.x(end));
             if left < right {

@@ -104,7 +104,7 @@ impl ZoneLayout {
     /// Lays out the cluster in `area`.
     pub fn new(input: &ViewInput<'_>, area: Rect) -> Self {
         let snapshot = input.snapshot;
-        let groups = groups(&input.record.wirings, snapshot.at);
+        let groups = groups(&input.record.connectivity_changes, snapshot.at);
         let count = groups.len() as f32;
         let gap = (area.w * 0.06).min(30.0).min(area.w / (3.0 * count));
         let units = snapshot.servers as f32 + GROUP_BASE_UNITS * count;

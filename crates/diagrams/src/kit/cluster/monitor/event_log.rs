@@ -23,9 +23,11 @@ fn latest<T>(events: &[T], time_of: impl Fn(&T) -> Time, (from, to): (Time, Time
 
 /// Describes an event. For a change of connectivity, the details come from the record.
 fn describe_event(names: NodeNames, record: &Record, event: &RecordedEvent) -> String {
-    match event.what {
-        EventKind::Rewired => text::describe_connectivity(names, connectivity_at(record, event.at)),
-        _ => text::describe_event(names, event.node, &event.what),
+    match event.kind {
+        EventKind::ConnectivityChanged => {
+            text::describe_connectivity(names, connectivity_at(record, event.at))
+        }
+        _ => text::describe_event(names, event.node, &event.kind),
     }
 }
 
@@ -37,10 +39,10 @@ impl ClusterMonitor {
         (from, to): (Time, Time),
     ) -> Vec<LogLine> {
         let (names, record) = (names(run), &run.record().record);
-        let events = latest(&record.moments, |event| event.at, (from, to)).iter();
+        let events = latest(&record.events, |event| event.at, (from, to)).iter();
         let mut lines: Vec<LogLine> = events
             .map(|event| LogLine {
-                minor: event.what.is_minor(),
+                minor: event.kind.is_minor(),
                 ..LogLine::new(event.at, describe_event(names, record, event))
             })
             .collect();

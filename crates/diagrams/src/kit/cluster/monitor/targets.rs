@@ -104,7 +104,7 @@ impl ClusterMonitor {
         let role = role_name(true, &self.snapshot.nodes[id.index()]);
         let detail = S::describe_state(state);
         let name = names(run).name(id);
-        (!detail.is_empty()).then(|| match self.snapshot.nodes[id.index()].face.apart {
+        (!detail.is_empty()).then(|| match self.snapshot.nodes[id.index()].server.special_role {
             "" => format!("Replica {name}, {role}. {detail}"),
             special_role => format!("{name}, the {special_role}. {detail}"),
         })
@@ -178,7 +178,7 @@ impl ClusterMonitor {
             matches!(message.msg, WireMessage::Response(id, ..) if id == operation.id)
                 && message.lost.is_none()
         });
-        let arrived = || self.snapshot.crossings.iter().filter(|message| !message.lost);
+        let arrived = || self.snapshot.ended_messages.iter().filter(|message| !message.lost);
         let mut next =
             answer.and_then(|answer| arrived().find(|message| message.id == answer.id.0));
         let mut path = Vec::new();

@@ -100,7 +100,7 @@ impl ClusterMonitor {
         draw: impl FnOnce(&ViewInput<'_>) -> T,
     ) -> T {
         let record = &run.record().record;
-        let (homes, voters) = (&run.setup().places, self.snapshot.voters());
+        let (homes, voters) = (&run.setup().colocated_with, self.snapshot.voters());
         draw(&ViewInput {
             snapshot: &self.snapshot,
             record,
@@ -123,8 +123,7 @@ impl ClusterMonitor {
     }
 
     /// Returns the row under the most recently drawn cluster, in which a diagram may add a key.
-    // RENAME cluster_foot cluster_footer
-    pub fn cluster_foot(&self) -> Rect {
+    pub fn cluster_footer(&self) -> Rect {
         self.layout.footer
     }
 }

@@ -71,13 +71,14 @@ impl<S: ObservableStore> RecordWriter<S> {
             healed: None,
             last_check: Time::ZERO,
         };
-        let first = Connectivity { at: Time::ZERO, cut: false, components: vec![servers] };
-        let record = Record { wirings: vec![first], ..Record::default() };
+        let first =
+            Connectivity { at: Time::ZERO, is_partitioned: false, components: vec![servers] };
+        let record = Record { connectivity_changes: vec![first], ..Record::default() };
         Self { record, store, servers, state }
     }
 
     fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
-        self.record.moments.push(RecordedEvent { at, node, what: kind });
+        self.record.events.push(RecordedEvent { at, node, kind });
     }
 
     fn record_client_note(&mut self, at: Time, note: ClientNote) {
@@ -87,7 +88,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             ClientNote::Invoked(id, Op::Write(key, value)) => state.writes.push((id, key, value)),
             ClientNote::Returned(id, outcome) => {
                 if outcome == Outcome::Unknown && !state.owed.contains(&id) {
-                    self.record.astray.push(self.record.history.len() as u32 - 1);
+                    self.record.lost_in_network.push(self.record.history.len() as u32 - 1);
                 }
                 // A client never has two requests at a time.
                 state.owed.retain(|owed| owed.client != id.client);
@@ -127,18 +128,21 @@ impl<S: ObservableStore> RecordWriter<S> {
     fn record_connectivity(&mut self, at: Time, blocked: &sim::BlockedLinks) {
         let mut components = blocked.components(self.servers);
         machine::sort_by_key(&mut components, |component| std::cmp::Reverse(component.len()));
-        let was_partitioned =
-            self.record.wirings.last().is_some_and(|connectivity| connectivity.cut);
+        let was_partitioned = self
+            .record
+            .connectivity_changes
+            .last()
+            .is_some_and(|connectivity| connectivity.is_partitioned);
         let is_partitioned = blocked.any();
         self.state.healed = (was_partitioned && !is_partitioned).then_some(at);
         if self.state.healed.is_some() {
-            self.record.healings.push((at, None));
+            self.record.heals.push((at, None));
         }
         if is_partitioned {
             self.state.goal = None;
         }
-        self.record.wirings.push(Connectivity { at, cut: is_partitioned, components });
-        self.record_event(at, NodeId(0), EventKind::Rewired);
+        self.record.connectivity_changes.push(Connectivity { at, is_partitioned, components });
+        self.record_event(at, NodeId(0), EventKind::ConnectivityChanged);
     }
 
     /// Checks that the replicas have converged since the last heal, and looks for lost writes.
@@ -151,7 +155,7 @@ impl<S: ObservableStore> RecordWriter<S> {
         let goal = self.state.goal.take();
         if let Some(goal) = goal {
             if self.store.has_converged(&goal, &|node| store::server(world, node)) {
-                if let Some((_, converged)) = self.record.healings.last_mut() {
+                if let Some((_, converged)) = self.record.heals.last_mut() {
                     *converged = Some(now);
                 }
             } else {
@@ -182,7 +186,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             }
             acknowledged.remove(index);
             let mut record_loss =
-                |(id, _, value): Write| self.record.lost.push((world.now(), id, value));
+                |(id, _, value): Write| self.record.lost_writes.push((world.now(), id, value));
             record_loss(write);
             // The earlier writes that this one represented may be lost too. The newest one that is
             // still held takes its place.
@@ -272,14 +276,14 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
             }
             SimEvent::Paused(node) => self.record_event(at, *node, EventKind::Paused),
             SimEvent::Resumed(node) => self.record_event(at, *node, EventKind::Resumed),
-            SimEvent::Rewired(blocked) => self.record_connectivity(at, blocked),
+            SimEvent::ConnectivityChanged(blocked) => self.record_connectivity(at, blocked),
             SimEvent::Sent(flight) if matches!(flight.msg, WireMessage::Response(..)) => {
                 self.track_owed_response(&flight.msg);
             }
             SimEvent::Arrived(flight) if matches!(flight.msg, WireMessage::Request(..)) => {
                 self.track_owed_response(&flight.msg);
             }
-            SimEvent::Missed(_)
+            SimEvent::Ineffective(_)
             | SimEvent::Sent(_)
             | SimEvent::Arrived(_)
             | SimEvent::Lost(..)
@@ -325,16 +329,16 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
         RecordPosition {
             lengths: [
                 record.history.len(),
-                record.moments.len(),
-                record.wirings.len(),
-                record.healings.len(),
-                record.lost.len(),
+                record.events.len(),
+                record.connectivity_changes.len(),
+                record.heals.len(),
+                record.lost_writes.len(),
                 record.violations.len(),
                 record.siblings.len(),
-                record.astray.len(),
+                record.lost_in_network.len(),
                 record.evidence.len(),
             ],
-            is_converging: record.healings.last().is_some_and(|(_, converged)| converged.is_none()),
+            is_converging: record.heals.last().is_some_and(|(_, converged)| converged.is_none()),
             state: self.state.clone(),
         }
     }
@@ -353,16 +357,15 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
             evidence,
         ] = position.lengths;
         record.history.truncate(history);
-        record.moments.truncate(events);
-        record.wirings.truncate(changes);
-        record.healings.truncate(heals);
-        record.lost.truncate(lost);
+        record.events.truncate(events);
+        record.connectivity_changes.truncate(changes);
+        record.heals.truncate(heals);
+        record.lost_writes.truncate(lost);
         record.violations.truncate(violations);
         record.siblings.truncate(siblings);
-        record.astray.truncate(lost_in_network);
+        record.lost_in_network.truncate(lost_in_network);
         record.evidence.truncate(evidence);
-        if let Some((_, converged)) = record.healings.last_mut().filter(|_| position.is_converging)
-        {
+        if let Some((_, converged)) = record.heals.last_mut().filter(|_| position.is_converging) {
             *converged = None;
         }
         record.rewinds += 1;

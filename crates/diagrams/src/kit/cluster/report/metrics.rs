@@ -30,7 +30,7 @@ impl ClusterReport<'_> {
             .iter()
             .filter(|operation| operation.answered_by(self.now))
             .filter_map(|operation| operation.stale);
-        let oldest = stale.clone().map(|stale| stale.behind).max();
+        let oldest = stale.clone().map(|stale| stale.lag).max();
         let versions = stale.map(|stale| f64::from(stale.versions)).reduce(f64::max);
         let count = |id, label, count: u32| Metric::count(id, label, count.into());
         let mut metrics = vec![
@@ -42,7 +42,7 @@ impl ClusterReport<'_> {
             count("stale", "stale reads", total.stale).note(format!("of {}", total.reads)),
             count("lost", "acknowledged writes lost", self.lost_writes().len() as u32)
                 .note(format!("of {}", total.writes)),
-            count("astray", "requests lost in the network", total.astray),
+            count("astray", "requests lost in the network", total.lost_in_network),
             Metric::s("oldest", "maximum staleness", oldest).decimals(2),
             Metric::new("versions", "maximum versions behind", versions),
         ];
@@ -80,7 +80,7 @@ impl ClusterReport<'_> {
     fn push_convergence_metric(&self, metrics: &mut Vec<Metric>) {
         let healed = self
             .record
-            .healings
+            .heals
             .iter()
             .rfind(|(_, converged)| converged.is_some_and(|converged| converged <= self.now));
         let duration = healed

@@ -34,10 +34,10 @@ impl ClusterReport<'_> {
             );
             let label = "not linearizable".to_owned();
             return Verdict::new(id, label, VerdictStatus::Violated, why)
-                .since(Some(violation.turned_at));
+                .since(Some(violation.violated_at));
         }
         let total = self.total();
-        let ended = total.ended() + total.astray;
+        let ended = total.ended() + total.lost_in_network;
         let (status, why) = if self.analysis.checked_until() <= self.now {
             (VerdictStatus::Unknown, "The history is still being checked.".to_owned())
         } else if self.analysis.limit().is_some() {
@@ -60,20 +60,20 @@ impl ClusterReport<'_> {
     pub fn availability(&self) -> Verdict {
         let id = "available";
         let is_fault = |event: &&RecordedEvent| {
-            matches!(event.what, EventKind::Crashed | EventKind::Restarted(_))
+            matches!(event.kind, EventKind::Crashed | EventKind::Restarted(_))
         };
-        let mut faults: Vec<&RecordedEvent> = self.record.moments.iter().filter(is_fault).collect();
+        let mut faults: Vec<&RecordedEvent> = self.record.events.iter().filter(is_fault).collect();
         machine::sort_by_key(&mut faults, |fault| fault.node);
         let failed = |operation: &&ClientOperation| {
             let outcome = operation.ended_by(self.now);
             matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
-                && !operation.astray
+                && !operation.lost_in_network
                 && !self.home_was_down(operation, &faults)
         };
         let failed: Vec<&ClientOperation> =
             self.analysis.operations().iter().filter(failed).collect();
         let total = self.total();
-        let loss_note = match total.astray {
+        let loss_note = match total.lost_in_network {
             0 => String::new(),
             count => format!(
                 " {count} more were lost on the way between client and replica, and do not count against the store."
@@ -140,7 +140,7 @@ impl ClusterReport<'_> {
         let first = after(operation.invoked).saturating_sub(1);
         let last = after(operation.ended.map_or(self.now, |ended| ended.min(self.now)));
         let mut relevant = faults[first..last].iter().filter(|fault| fault.node == home);
-        relevant.any(|fault| matches!(fault.what, EventKind::Crashed))
+        relevant.any(|fault| matches!(fault.kind, EventKind::Crashed))
     }
 
     /// Returns the verdict on durability: no acknowledged write has been lost.
@@ -173,7 +173,7 @@ impl ClusterReport<'_> {
         let verdict = |label: &str, status, why: String, since| {
             Verdict::new(CONVERGED.0, label, status, why).since(since)
         };
-        if connectivity_at(self.record, self.now).cut {
+        if connectivity_at(self.record, self.now).is_partitioned {
             return verdict(
                 "convergence: still partitioned",
                 VerdictStatus::Unknown,
@@ -181,7 +181,7 @@ impl ClusterReport<'_> {
                 None,
             );
         }
-        match self.record.healings.iter().rfind(|(healed, _)| *healed <= self.now) {
+        match self.record.heals.iter().rfind(|(healed, _)| *healed <= self.now) {
             None => verdict(
                 "convergence: no partition yet",
                 VerdictStatus::Unknown,

@@ -200,12 +200,12 @@ impl ObservableStore for Dynamo {
         }
         ServerView {
             role: Role::Peer,
-            holds: true,
+            has_value: true,
             value,
             siblings,
             version,
             version_help,
-            apart: "",
+            special_role: "",
         }
     }
 
@@ -217,7 +217,7 @@ impl ObservableStore for Dynamo {
         match message {
             PeerMessage::Get { .. } => MessageKind::Read,
             PeerMessage::Put { .. } => MessageKind::Write,
-            PeerMessage::Got { .. } | PeerMessage::PutAck { .. } => MessageKind::Answer,
+            PeerMessage::Got { .. } | PeerMessage::PutAck { .. } => MessageKind::Response,
             PeerMessage::Repair { .. } | PeerMessage::Handoff { .. } => MessageKind::Append,
             PeerMessage::HandoffAck { .. } => MessageKind::Ack,
             PeerMessage::Compare(_) | PeerMessage::Exchange { .. } => MessageKind::Gossip,
@@ -269,7 +269,9 @@ impl ObservableStore for Dynamo {
             PeerMessage::Handoff { key, versions } => format!("hand off {}", value(key, versions)),
             PeerMessage::HandoffAck { key, .. } => format!("handoff of {} stored", text::key(*key)),
             PeerMessage::Compare(hashes) => format!("compare {} hashes", hashes.len()),
-            PeerMessage::Exchange { copies, .. } => format!("exchange {} keys", copies.len()),
+            PeerMessage::Exchange { entries, .. } => {
+                format!("exchange {} keys", entries.len())
+            }
         }
     }
 
@@ -278,9 +280,9 @@ impl ObservableStore for Dynamo {
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Tended(match note {
+        Some(EventKind::Routine(match note {
             Note::Suspected { server } => {
-                return Some(EventKind::Said(format!("suspects {server}")));
+                return Some(EventKind::Notable(format!("suspects {server}")));
             }
             Note::SiblingsFound { key, siblings } => {
                 format!("holds {siblings} conflicting values of {}", text::key(*key))

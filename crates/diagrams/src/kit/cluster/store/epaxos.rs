@@ -55,19 +55,17 @@ impl ObservableStore for EPaxos {
 
     fn server_view(state: &State) -> ServerView {
         let value = state.log().value(0);
-        ServerView { holds: true, value, siblings: 1, ..ServerView::default() }
+        ServerView { has_value: true, value, siblings: 1, ..ServerView::default() }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        let notable = |text: &str| EventKind::Said(text.to_owned());
-        let routine = |text: &str| EventKind::Tended(text.to_owned());
+        let notable = |text: &str| EventKind::Notable(text.to_owned());
+        let routine = |text: &str| EventKind::Routine(text.to_owned());
         Some(match note {
             Note::Committed { fast: true, .. } => routine("commits a command on the fast path"),
             Note::Committed { fast: false, .. } => routine("commits a command on the slow path"),
-            Note::Recovers(_) => routine("starts to recover an unfinished command"),
-            Note::ProposesAnew(_) => {
-                notable("proposes a command again, because recovery aborted it")
-            }
+            Note::StartedRecovery(_) => routine("starts to recover an unfinished command"),
+            Note::Reproposed(_) => notable("proposes a command again, because recovery aborted it"),
         })
     }
 
@@ -84,7 +82,7 @@ impl ObservableStore for EPaxos {
             }
             PeerMessage::PreAcceptOk(..) | PeerMessage::AcceptOk(..) => MessageKind::Ack,
             PeerMessage::Recover(..) | PeerMessage::Validate(..) | PeerMessage::Waiting(..) => {
-                MessageKind::Ask
+                MessageKind::Query
             }
             PeerMessage::RecoverOk(..) | PeerMessage::ValidateOk(..) => MessageKind::Vote,
         }

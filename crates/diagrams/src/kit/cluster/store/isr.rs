@@ -82,19 +82,19 @@ impl ObservableStore for IsrLog {
             return ServerView {
                 version: "controller".to_owned(),
                 version_help: "it records the in-sync set and elects the leader",
-                apart: "controller",
+                special_role: "controller",
                 ..ServerView::default()
             };
         }
         let disk = &state.disk;
         ServerView {
             role: if state.is_leader() { Role::Leader } else { Role::Follower },
-            holds: true,
+            has_value: true,
             value: disk.log.value(0, disk.high_watermark),
             siblings: 1,
             version: format!("epoch {}, #{}", disk.metadata.epoch, disk.high_watermark),
             version_help: "the leader epoch, and the number of committed entries (the high watermark)",
-            apart: "",
+            special_role: "",
         }
     }
 
@@ -127,7 +127,7 @@ impl ObservableStore for IsrLog {
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Said(note.to_string()))
+        Some(EventKind::Notable(note.to_string()))
     }
 
     #[cfg(feature = "files")]
@@ -137,7 +137,7 @@ impl ObservableStore for IsrLog {
 
     fn message_kind(message: &Message) -> MessageKind {
         match message {
-            Message::Heartbeat(Heartbeat { proposal: Some(_), .. }) => MessageKind::Ask,
+            Message::Heartbeat(Heartbeat { proposal: Some(_), .. }) => MessageKind::Query,
             Message::Entries { entries, .. } if !entries.is_empty() => MessageKind::Append,
             Message::Heartbeat(_) | Message::Metadata { .. } | Message::Entries { .. } => {
                 MessageKind::Heartbeat
@@ -146,7 +146,7 @@ impl ObservableStore for IsrLog {
             Message::Diverged { .. } => MessageKind::Vote,
             Message::Forward(_, Op::Read(_)) => MessageKind::Read,
             Message::Forward(..) => MessageKind::Write,
-            Message::Relay(..) => MessageKind::Answer,
+            Message::Relay(..) => MessageKind::Response,
         }
     }
 

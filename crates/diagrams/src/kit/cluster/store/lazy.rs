@@ -7,14 +7,14 @@ use super::{
 use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::Key;
-use protocols::store::lazy::invariants::{CAUSES_FIRST, Ghost, LATER_WINS, NEVER_BACK};
+use protocols::store::lazy::invariants::{CAUSAL_ORDER, Ghost, LASTING_DELETIONS, TIMESTAMP_ORDER};
 use protocols::store::lazy::{LazyReplication, Note, PeerMessage, Stamp, State};
 use scene::number;
 
 static INVARIANTS: [InvariantInfo; 3] = [
-    InvariantInfo::of(&CAUSES_FIRST),
-    InvariantInfo::of(&LATER_WINS),
-    InvariantInfo::of(&NEVER_BACK),
+    InvariantInfo::of(&CAUSAL_ORDER),
+    InvariantInfo::of(&TIMESTAMP_ORDER),
+    InvariantInfo::of(&LASTING_DELETIONS),
 ];
 
 impl ObservableStore for LazyReplication {
@@ -62,7 +62,7 @@ impl ObservableStore for LazyReplication {
 
     fn server_view(state: &State) -> ServerView {
         let Some(entry) = state.entry(0) else {
-            return ServerView { holds: true, ..ServerView::default() };
+            return ServerView { has_value: true, ..ServerView::default() };
         };
         let version =
             format!("{} s, {}", number::seconds(entry.stamp.time.as_us(), 2), entry.stamp.writer);
@@ -70,17 +70,17 @@ impl ObservableStore for LazyReplication {
         let value = entry.value;
         ServerView {
             role: Role::Peer,
-            holds: true,
+            has_value: true,
             value,
             siblings: 1,
             version,
             version_help,
-            apart: "",
+            special_role: "",
         }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Said(format!("deletes {}, which has expired", text::key(*note))))
+        Some(EventKind::Notable(format!("deletes {}, which has expired", text::key(*note))))
     }
 
     #[cfg(feature = "files")]
@@ -89,12 +89,12 @@ impl ObservableStore for LazyReplication {
     }
 
     fn message_kind(message: &PeerMessage) -> MessageKind {
-        if message.compares { MessageKind::Gossip } else { MessageKind::Append }
+        if message.wants_reply { MessageKind::Gossip } else { MessageKind::Append }
     }
 
     fn message_label(message: &PeerMessage) -> String {
         match &message.entries[..] {
-            _ if message.compares => "compare values".to_owned(),
+            _ if message.wants_reply => "compare values".to_owned(),
             [only] => format!("store {}", text::assignment(only.key, only.value)),
             entries => format!("store {} values", entries.len()),
         }
@@ -104,6 +104,6 @@ impl ObservableStore for LazyReplication {
         let describe =
             |entry: &protocols::store::lazy::Entry| text::register(entry.key, entry.value);
         let values = message.entries.iter().map(describe).collect::<Vec<_>>().join(", ");
-        if message.compares { values + "; requests a comparison" } else { values }
+        if message.wants_reply { values + "; requests a comparison" } else { values }
     }
 }

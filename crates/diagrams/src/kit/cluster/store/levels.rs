@@ -80,17 +80,17 @@ impl ObservableStore for Levels {
     fn evidence(node: NodeId, note: &Note) -> Option<Event> {
         let Note::Lease(note) = *note else { return Raft::evidence(node, note) };
         Some(match note {
-            LeaseNote::Asked(term, needed) => Event::Asked(term, needed),
+            LeaseNote::Requested(term, needed) => Event::Requested(term, needed),
             LeaseNote::Promised(term) => Event::Promised(term, node),
             LeaseNote::Released => Event::Released(node),
-            LeaseNote::Relies(term) => Event::Relies(term),
+            LeaseNote::StartedRelying(term) => Event::StartedRelying(term),
             LeaseNote::Renewed(term) => Event::Renewed(term),
-            LeaseNote::Stops(term) => Event::Stops(term),
+            LeaseNote::StoppedRelying(term) => Event::StoppedRelying(term),
             LeaseNote::Read(term, id) => {
                 let operation = Some((id.client, id.number));
                 Event::Acted(
                     term,
-                    Action { kind: evidence::ActionKind::Read, of: operation, shared: false },
+                    Action { kind: evidence::ActionKind::Read, operation, shared: false },
                 )
             }
         })
@@ -108,8 +108,8 @@ impl ObservableStore for Levels {
     fn message_kind(message: &PeerMessage) -> MessageKind {
         match message {
             PeerMessage::Raft(message) => Raft::message_kind(message),
-            PeerMessage::Read(..) | PeerMessage::HowFar(_) => MessageKind::Read,
-            PeerMessage::Outcome(..) | PeerMessage::SoFar(..) => MessageKind::Answer,
+            PeerMessage::Read(..) | PeerMessage::CommitPoll(_) => MessageKind::Read,
+            PeerMessage::Outcome(..) | PeerMessage::CommitPollReply(..) => MessageKind::Response,
         }
     }
 
@@ -117,7 +117,7 @@ impl ObservableStore for Levels {
         match message {
             PeerMessage::Raft(message) => Raft::operation(message),
             PeerMessage::Read(id, _) | PeerMessage::Outcome(id, ..) => Some(*id),
-            PeerMessage::HowFar(_) | PeerMessage::SoFar(..) => None,
+            PeerMessage::CommitPoll(_) | PeerMessage::CommitPollReply(..) => None,
         }
     }
 
@@ -126,8 +126,8 @@ impl ObservableStore for Levels {
             PeerMessage::Raft(message) => Raft::message_label(message),
             PeerMessage::Read(_, key) => format!("read {}", text::key(*key)),
             PeerMessage::Outcome(_, outcome, _) => text::outcome_label(*outcome),
-            PeerMessage::HowFar(_) => "What is committed?".to_owned(),
-            PeerMessage::SoFar(_, index) => format!("up to entry {index}"),
+            PeerMessage::CommitPoll(_) => "What is committed?".to_owned(),
+            PeerMessage::CommitPollReply(_, index) => format!("up to entry {index}"),
         }
     }
 
@@ -137,8 +137,8 @@ impl ObservableStore for Levels {
             PeerMessage::Read(_, key) => format!("read {} for a client", text::key(*key)),
             PeerMessage::Outcome(_, Outcome::Written, _) => "written".to_owned(),
             PeerMessage::Outcome(_, outcome, _) => text::outcome(*outcome),
-            PeerMessage::HowFar(_) => "request the commit index".to_owned(),
-            PeerMessage::SoFar(_, index) => format!("committed up to #{index}"),
+            PeerMessage::CommitPoll(_) => "request the commit index".to_owned(),
+            PeerMessage::CommitPollReply(_, index) => format!("committed up to #{index}"),
         }
     }
 }

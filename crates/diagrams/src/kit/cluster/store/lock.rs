@@ -78,18 +78,18 @@ impl ObservableStore for Lock {
                 let version_help = "the fencing token of its lease on the lock";
                 ServerView {
                     role,
-                    holds: cached.is_some(),
+                    has_value: cached.is_some(),
                     value,
                     siblings: 1,
                     version,
                     version_help,
-                    apart: "",
+                    special_role: "",
                 }
             }
             State::Service(_) => ServerView {
                 version: "lock".to_owned(),
                 version_help: "it grants the lock as a lease",
-                apart: "lock service",
+                special_role: "lock service",
                 ..ServerView::default()
             },
             State::Storage(storage) => {
@@ -97,12 +97,12 @@ impl ObservableStore for Lock {
                 let version_help = "it stores the data, and checks tokens only if fencing is on";
                 ServerView {
                     role: Role::Peer,
-                    holds: true,
+                    has_value: true,
                     value,
                     siblings: 1,
                     version,
                     version_help,
-                    apart: "storage",
+                    special_role: "storage",
                 }
             }
         }
@@ -131,25 +131,25 @@ impl ObservableStore for Lock {
             Note::Granted(epoch, to) => Event::Granted(epoch, to, node),
             Note::Ended(epoch) => Event::Ended(epoch),
             Note::Returned(epoch) => Event::Returned(epoch),
-            Note::Relies(epoch) => Event::Relies(epoch),
-            Note::Stops(epoch) => Event::Stops(epoch),
-            Note::Acted { epoch, act, alone } => {
+            Note::StartedRelying(epoch) => Event::StartedRelying(epoch),
+            Note::StoppedRelying(epoch) => Event::StoppedRelying(epoch),
+            Note::Acted { epoch, act, is_local } => {
                 let (kind, operation) = classify_action(act);
                 let operation = operation.map(|id| (id.client, id.number));
-                Event::Acted(epoch, evidence::Action { kind, of: operation, shared: !alone })
+                Event::Acted(epoch, evidence::Action { kind, operation, shared: !is_local })
             }
             Note::Fenced(epoch, _) => Event::Refused(epoch),
         })
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Said(match note {
+        Some(EventKind::Notable(match note {
             Note::Ended(epoch) => format!("lets the lease with token {epoch} expire"),
             Note::Returned(epoch) => {
                 format!("learns that the lock with token {epoch} was released")
             }
-            Note::Relies(epoch) => format!("acquires the lock with token {epoch}"),
-            Note::Stops(epoch) => format!("gives up the lock with token {epoch}"),
+            Note::StartedRelying(epoch) => format!("acquires the lock with token {epoch}"),
+            Note::StoppedRelying(epoch) => format!("gives up the lock with token {epoch}"),
             Note::Fenced(epoch, _) => format!("refuses token {epoch}: it has seen a higher one"),
             Note::Granted(..) | Note::Acted { .. } => return None,
         }))
@@ -162,12 +162,12 @@ impl ObservableStore for Lock {
 
     fn message_kind(message: &PeerMessage) -> MessageKind {
         match message {
-            PeerMessage::Ask(_) => MessageKind::Heartbeat,
+            PeerMessage::Acquire(_) => MessageKind::Heartbeat,
             PeerMessage::Grant(..) | PeerMessage::Deny(..) | PeerMessage::Return(_) => {
                 MessageKind::Vote
             }
             PeerMessage::Recall(_) | PeerMessage::Load(_) | PeerMessage::Act(_, _, None) => {
-                MessageKind::Ask
+                MessageKind::Query
             }
             PeerMessage::Act(..) => MessageKind::Append,
             PeerMessage::Loaded(..) | PeerMessage::Done(..) | PeerMessage::Fenced(..) => {
@@ -175,7 +175,7 @@ impl ObservableStore for Lock {
             }
             PeerMessage::Forward(_, Op::Read(_)) => MessageKind::Read,
             PeerMessage::Forward(..) => MessageKind::Write,
-            PeerMessage::Outcome(..) => MessageKind::Answer,
+            PeerMessage::Outcome(..) => MessageKind::Response,
         }
     }
 
@@ -192,7 +192,7 @@ impl ObservableStore for Lock {
 
     fn message_label(message: &PeerMessage) -> String {
         match message {
-            PeerMessage::Ask(_) => "request the lock".to_owned(),
+            PeerMessage::Acquire(_) => "request the lock".to_owned(),
             PeerMessage::Grant(epoch, _) => format!("granted (token {epoch})"),
             PeerMessage::Deny(..) => "denied".to_owned(),
             PeerMessage::Recall(_) => "release the lock".to_owned(),
@@ -212,7 +212,7 @@ impl ObservableStore for Lock {
 
     fn describe_message(message: &PeerMessage) -> String {
         match message {
-            PeerMessage::Ask(_) => "request the lock".to_owned(),
+            PeerMessage::Acquire(_) => "request the lock".to_owned(),
             PeerMessage::Grant(epoch, _) => format!("lock granted with token {epoch}"),
             PeerMessage::Deny(holder, _) => format!("denied: {holder} holds the lock"),
             PeerMessage::Recall(_) => "release the lock".to_owned(),

@@ -97,11 +97,15 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
     fn event_kind(note: &Self::Note) -> Option<EventKind> {
         match note {
             modes::Note::Store(note) => S::event_kind(note),
-            modes::Note::Entered(mode, reachable) => Some(EventKind::Entered(*mode, *reachable)),
-            modes::Note::Gated(outcome) => {
-                Some(EventKind::Tended(outcome.description().to_owned()))
+            modes::Note::Entered(mode, reachable) => {
+                Some(EventKind::ModeChanged(*mode, *reachable))
             }
-            modes::Note::Called(service, mode) => Some(EventKind::Called(*service, *mode)),
+            modes::Note::Gated(outcome) => {
+                Some(EventKind::Routine(outcome.description().to_owned()))
+            }
+            modes::Note::CallerEntered(service, mode) => {
+                Some(EventKind::ServiceModeChanged(*service, *mode))
+            }
         }
     }
 
@@ -110,35 +114,37 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
         match note {
             modes::Note::Store(note) => S::fact(note),
             modes::Note::Entered(mode, _) => Some(crate::kit::facts::mode(*mode)),
-            modes::Note::Called(service, mode) => Some(crate::kit::facts::breaker(*service, *mode)),
+            modes::Note::CallerEntered(service, mode) => {
+                Some(crate::kit::facts::breaker(*service, *mode))
+            }
             modes::Note::Gated(_) => None,
         }
     }
 
     fn message_kind(message: &Self::Peer) -> MessageKind {
         match message {
-            modes::PeerMessage::Here => MessageKind::Heartbeat,
+            modes::PeerMessage::Heartbeat => MessageKind::Heartbeat,
             modes::PeerMessage::Store(message) => S::message_kind(message),
         }
     }
 
     fn operation(message: &Self::Peer) -> Option<OpId> {
         match message {
-            modes::PeerMessage::Here => None,
+            modes::PeerMessage::Heartbeat => None,
             modes::PeerMessage::Store(message) => S::operation(message),
         }
     }
 
     fn message_label(message: &Self::Peer) -> String {
         match message {
-            modes::PeerMessage::Here => "heartbeat".to_owned(),
+            modes::PeerMessage::Heartbeat => "heartbeat".to_owned(),
             modes::PeerMessage::Store(message) => S::message_label(message),
         }
     }
 
     fn describe_message(message: &Self::Peer) -> String {
         match message {
-            modes::PeerMessage::Here => "heartbeat".to_owned(),
+            modes::PeerMessage::Heartbeat => "heartbeat".to_owned(),
             modes::PeerMessage::Store(message) => S::describe_message(message),
         }
     }

@@ -35,7 +35,7 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
-        let honest = servers(node).filter(|_| !self.0.liars.contains(node));
+        let honest = servers(node).filter(|_| !self.0.byzantine.contains(node));
         let Some(value) = honest.and_then(Pbft::decision) else { return Vec::new() };
         let (other, decided) = *first.get_or_insert((node, value));
         if decided == value {
@@ -69,8 +69,8 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Said(match note {
-            Note::Began(view) => format!("changes to view {view}"),
+        Some(EventKind::Notable(match note {
+            Note::EnteredRound(view) => format!("changes to view {view}"),
             Note::Decided(value) => format!("decides {value}"),
             _ => return None,
         }))
@@ -85,7 +85,7 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
         match Pbft::claim(message) {
             MessageClaim::Proposal(_) => MessageKind::Append,
             MessageClaim::Vote(_) => MessageKind::Vote,
-            _ => MessageKind::Ask,
+            _ => MessageKind::Query,
         }
     }
 

@@ -63,18 +63,18 @@ impl ObservableStore for Pnuts {
             (record.value, "the version number, which the record's master assigns");
         ServerView {
             role: Role::Peer,
-            holds: true,
+            has_value: true,
             value,
             siblings: 1,
             version,
             version_help,
-            apart: "",
+            special_role: "",
         }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
         match note {
-            Note::HandedOver { key, to } => Some(EventKind::Said(format!(
+            Note::HandedOver { key, to } => Some(EventKind::Notable(format!(
                 "transfers {} to its new master, {to}",
                 text::key(*key)
             ))),
@@ -88,7 +88,7 @@ impl ObservableStore for Pnuts {
             PeerMessage::Versions(_) => MessageKind::Gossip,
             PeerMessage::Forward { op: Op::Read(_), .. } => MessageKind::Read,
             PeerMessage::Forward { .. } => MessageKind::Write,
-            PeerMessage::Outcome(..) => MessageKind::Answer,
+            PeerMessage::Outcome(..) => MessageKind::Response,
         }
     }
 

@@ -70,7 +70,10 @@ impl ObservableStore for Raft {
         let violations = ghost.observe_at(node, &RaftServers { servers, count: self.servers });
         violations
             .into_iter()
-            .map(|violation| InvariantViolation { id: violation.invariant.id, why: violation.why })
+            .map(|violation| InvariantViolation {
+                id: violation.invariant.id,
+                why: violation.explanation,
+            })
             .collect()
     }
 
@@ -128,12 +131,12 @@ impl ObservableStore for Raft {
         let value = state.value(0);
         ServerView {
             role,
-            holds: true,
+            has_value: true,
             value,
             siblings: 1,
             version,
             version_help,
-            apart: special_role,
+            special_role,
         }
     }
 
@@ -202,7 +205,7 @@ impl ObservableStore for Raft {
     fn message_kind(message: &Message) -> MessageKind {
         match message {
             Message::RequestVote(_) | Message::RequestPreVote(_) | Message::TimeoutNow { .. } => {
-                MessageKind::Ask
+                MessageKind::Query
             }
             Message::Vote { .. } | Message::PreVote { .. } => MessageKind::Vote,
             Message::Append(append) if append.entries.as_slice().is_empty() => {
@@ -212,7 +215,7 @@ impl ObservableStore for Raft {
             Message::Appended { .. } | Message::Rejected { .. } => MessageKind::Ack,
             Message::Forward(_, Op::Read(_)) => MessageKind::Read,
             Message::Forward(..) => MessageKind::Write,
-            Message::Relay(..) => MessageKind::Answer,
+            Message::Relay(..) => MessageKind::Response,
         }
     }
 
@@ -221,28 +224,28 @@ impl ObservableStore for Raft {
             Note::BecameLeader { term } => Event::Elected(term, node),
             Note::BecameFollower { .. } | Note::SteppedDown { .. } => Event::Resigned(node),
             Note::Committed { .. } => Event::Stored(node),
-            Note::StartedPreVote { .. } | Note::StartedElection { .. } => Event::Doubted(node),
+            Note::StartedPreVote { .. } | Note::StartedElection { .. } => Event::Suspected(node),
             _ => return None,
         })
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
         Some(match note {
-            Note::StartedElection { term } => EventKind::Stood(*term),
-            Note::BecameLeader { term } => EventKind::Led(*term),
+            Note::StartedElection { term } => EventKind::StartedElection(*term),
+            Note::BecameLeader { term } => EventKind::BecameLeader(*term),
             Note::SteppedDown { .. } | Note::Admin(AdminNote::LeaderRemoved) => {
                 EventKind::SteppedDown
             }
             Note::Deposed { by, term } => EventKind::Deposed(*by, *term),
-            Note::Admin(note) => EventKind::Said(note.to_string()),
+            Note::Admin(note) => EventKind::Notable(note.to_string()),
             Note::StartedPreVote { term } => {
-                EventKind::Said(format!("starts a pre-vote for term {term}"))
+                EventKind::Notable(format!("starts a pre-vote for term {term}"))
             }
             Note::Truncated { from } => {
-                EventKind::Said(format!("truncates its log from entry {from}"))
+                EventKind::Notable(format!("truncates its log from entry {from}"))
             }
             Note::InstalledSnapshot { index } => {
-                EventKind::Said(format!("installs a snapshot up to entry {index}"))
+                EventKind::Notable(format!("installs a snapshot up to entry {index}"))
             }
             Note::Restarted { .. }
             | Note::Voted { .. }

@@ -74,7 +74,7 @@ impl ObservableStore for Abd {
             }
         }
         let servers = server_states(self, servers);
-        let is_violated = |invariant: &&&Invariant| (invariant.falls)(self, &servers).is_some();
+        let is_violated = |invariant: &&&Invariant| (invariant.check)(self, &servers).is_some();
         let violation = |invariant: &&Invariant| InvariantViolation {
             id: invariant.id,
             why: describe_violation(invariant).to_owned(),
@@ -121,28 +121,28 @@ impl ObservableStore for Abd {
             (stored.value, "the sequence number and the writer; the higher version is newer");
         ServerView {
             role: Role::Peer,
-            holds: true,
+            has_value: true,
             value,
             siblings: 1,
             version,
             version_help,
-            apart: "",
+            special_role: "",
         }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Said(match note {
+        Some(EventKind::Notable(match note {
             Note::Refused(_) => "refuses a write: only one replica accepts writes".to_owned(),
             Note::WritesBack { copy, .. } => {
                 format!("writes back {} before it replies", text::value(copy.value))
             }
-            Note::Doubts(_) => "finds no value that enough replicas confirm".to_owned(),
+            Note::Inconclusive(_) => "finds no value that enough replicas confirm".to_owned(),
         }))
     }
 
     fn message_kind(message: &PeerMessage) -> MessageKind {
         match message {
-            PeerMessage::Query { .. } => MessageKind::Ask,
+            PeerMessage::Query { .. } => MessageKind::Query,
             PeerMessage::Answer { .. } => MessageKind::Vote,
             PeerMessage::Store { .. } => MessageKind::Append,
             PeerMessage::Stored { .. } => MessageKind::Ack,

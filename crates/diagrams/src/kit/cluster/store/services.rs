@@ -146,13 +146,14 @@ impl ObservableStore for Services {
         Some(match note {
             Note::Store(0, note) => return Levels::event_kind(note),
             Note::Store(..) => return None,
-            Note::Hit(index) => EventKind::Tended(format!("answers from cache {}", index + 1)),
+            Note::Hit(index) => EventKind::Routine(format!("answers from cache {}", index + 1)),
             Note::Failed(index) => {
-                EventKind::Tended(format!("receives an error from service {}", index + 1))
+                EventKind::Routine(format!("receives an error from service {}", index + 1))
             }
-            Note::Degraded(index) => {
-                EventKind::Said(format!("answers from cache {}: degraded, may be stale", index + 1))
-            }
+            Note::Degraded(index) => EventKind::Notable(format!(
+                "answers from cache {}: degraded, may be stale",
+                index + 1
+            )),
         })
     }
 

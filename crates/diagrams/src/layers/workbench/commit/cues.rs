@@ -39,7 +39,7 @@ impl Workbench<'_> {
         let cues = events.filter_map(|event| {
             let (at, node) = (event.at, event.node);
             let role = if node == COORDINATOR { "coordinator" } else { "participant" };
-            let (verb, name) = match event.what {
+            let (verb, name) = match event.kind {
                 EventKind::Crashed => ("crashes", "crash"),
                 EventKind::Restarted => ("restarts from its disk", "restart"),
                 EventKind::Noted(_) => return None,

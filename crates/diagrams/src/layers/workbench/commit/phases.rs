@@ -90,8 +90,8 @@ fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
     let mut periods: Vec<Period> =
         stored.map(|phase| open(phase, Time::ZERO)).into_iter().collect();
     let mut down = NodeSet::default();
-    for event in record.moments.iter().filter(|it| [node, COORDINATOR].contains(&it.node)) {
-        match event.what {
+    for event in record.events.iter().filter(|it| [node, COORDINATOR].contains(&it.node)) {
+        match event.kind {
             EventKind::Crashed => _ = down.insert(event.node),
             EventKind::Restarted => down.remove(event.node),
             EventKind::Noted(_) if event.node != node => {}

@@ -117,8 +117,8 @@ impl Ghost {
 
     fn check_invariants(&self, at: NodeId, servers: &dyn Servers) -> Vec<Violation> {
         let check = |invariant: &'static Invariant| {
-            let why = (invariant.falls)(self, servers, at)?;
-            Some(Violation { invariant, why })
+            let explanation = (invariant.check)(self, servers, at)?;
+            Some(Violation { invariant, explanation })
         };
         ALL.into_iter().filter_map(check).collect()
     }
