@@ -181,6 +181,14 @@ impl Spec {
         self
     }
 
+    /// Returns true if the parameter has no `when` condition, or if the condition is met.
+    /// `value_of` returns the value of another parameter in link form.
+    #[must_use]
+    pub fn applies(&self, value_of: impl FnOnce(&str) -> Option<String>) -> bool {
+        let Some((id, allowed)) = self.when else { return true };
+        value_of(id).is_some_and(|value| allowed.split('|').any(|option| option == value))
+    }
+
     /// Sets the heading that the control appears under (`group "Network"`).
     #[must_use]
     pub const fn group(mut self, group: &'static str) -> Self {

@@ -49,10 +49,8 @@ impl Sweep {
             let opened = lab::open::link(&link.to_string());
             opened.is_ok_and(|(_, new_warnings)| new_warnings.len() <= warnings.len())
         };
-        let has_value = |(id, value): (&str, &str)| {
-            figure.param_value(id).is_some_and(|current| current == value)
-        };
-        let specs = figure.entry().specs.iter().filter(|spec| spec.when.is_none_or(has_value));
+        let specs =
+            figure.entry().specs.iter().filter(|spec| spec.applies(|id| figure.param_value(id)));
         let suggest = |spec: &Spec| {
             let Spec { id, label, .. } = *spec;
             let mut values = sweep::suggested_values(spec);

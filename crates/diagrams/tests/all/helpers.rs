@@ -32,11 +32,7 @@ pub fn visible_controls(figure: &dyn Figure) -> Vec<&'static Spec> {
     let spec = |id: &&str| {
         specs.iter().find(|spec| spec.id == *id).unwrap_or_else(|| panic!("{diagram} has no {id}"))
     };
-    let applies = |spec: &&Spec| {
-        spec.when.is_none_or(|(id, values)| {
-            values.split('|').any(|value| figure.param_value(id).as_deref() == Some(value))
-        })
-    };
+    let applies = |spec: &&Spec| spec.applies(|id| figure.param_value(id));
     controls.iter().map(spec).filter(applies).collect()
 }
 

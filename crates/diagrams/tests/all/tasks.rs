@@ -72,11 +72,7 @@ impl<'a> Page<'a> {
 
     fn set(&mut self, id: &str, value: &str) -> Result<(), String> {
         let spec = self.figure.entry().specs.iter().find(|spec| spec.id == id);
-        let applies = spec.and_then(|spec| spec.when).is_none_or(|(other, values)| {
-            values
-                .split('|')
-                .any(|required| self.figure.param_value(other).as_deref() == Some(required))
-        });
+        let applies = spec.is_none_or(|spec| spec.applies(|id| self.figure.param_value(id)));
         if !applies || !self.task.controls.iter().any(|shown| shown == id) {
             return Err(format!("the control {id} is not shown"));
         }

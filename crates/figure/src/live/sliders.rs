@@ -108,10 +108,7 @@ impl<D: Diagram> LiveFigure<D> {
     fn plan_curves(&self) -> Option<CurvePlan> {
         let (params, ev) = self.reader_scenario();
         let measure = D::MEASURE?(params);
-        let applies = |spec: &Spec| {
-            let Some((id, values)) = spec.when else { return true };
-            params.text(id).is_some_and(|text| values.split('|').any(|value| value == text))
-        };
+        let applies = |spec: &Spec| spec.applies(|id| params.text(id));
         let index = |id: &str| {
             let specs = D::Params::SPECS;
             specs.iter().position(|spec| spec.id == id && grid::is_slider(spec) && applies(spec))

@@ -12,6 +12,15 @@ fn messages(given: &[(&str, &str)]) -> Vec<String> {
 }
 
 #[test]
+fn a_parameter_applies_under_each_alternative_of_its_condition() {
+    let unconditional = Store::SPECS[1];
+    assert!(unconditional.applies(|_| None));
+    let spec = unconditional.when(("show", "pbft|hotstuff"));
+    let applies = |value: &str| spec.applies(|id| (id == "show").then(|| value.to_owned()));
+    assert_eq!(["pbft", "hotstuff", "map"].map(applies), [true, true, false]);
+}
+
+#[test]
 fn a_declaration_line_fills_the_spec() {
     let [mode, n, r, lat, _, _, _, seed] = Store::SPECS else { panic!("eight lines") };
     assert_eq!((n.id, n.label, n.default), ("n", "replicas", 5));
