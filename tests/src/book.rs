@@ -156,8 +156,7 @@ fn with_html_side_headings(text: &str) -> String {
         is_inside = line == "<aside>" || is_inside && line != "</aside>";
         match line.strip_prefix("## ").filter(|_| is_inside) {
             Some(title) => {
-                let html =
-                    title.replace('&', "&amp;").replace('<', "&lt;").replace('\'', "\u{2019}");
+                let html = svg::escape_content(title).replace('\'', "\u{2019}");
                 _ = write!(out, "<h2 id=\"{}\">{html}</h2>", anchor(title));
             }
             None => out += line,
