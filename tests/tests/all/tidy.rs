@@ -52,8 +52,9 @@ const PROGRAMS: [(&str, &str); 8] = [
     ),
 ];
 
-/// Crates in which a few modules form one unit and may import each other.
-const MAY_HAVE_CYCLES: [&str; 3] = ["explore", "figure", "models"];
+/// Crates whose modules may import each other. In `figure`, a `Diagram` names its `Entry`, and the
+/// entry starts a `LiveFigure` of that diagram.
+const MAY_HAVE_CYCLES: [&str; 1] = ["figure"];
 
 /// The crates that embed the files in `content/`, and the parser of those files.
 const CONTENT: [&str; 4] = ["lessons", "reference", "site", "toml"];
