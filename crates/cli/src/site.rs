@@ -51,6 +51,8 @@ Files for the whole site:
   DIR/tours/          The guided tours
   DIR/incidents/      The real incidents, each with its page and static images
   DIR/compare/        The page that compares two runs
+  DIR/check/          The history checker
+  DIR/try/            The challenges
   DIR/docs/           The manual
   DIR/card.png        The site's link preview image
   DIR/catalogue.json  The list of diagrams and the size of each module
@@ -60,7 +62,7 @@ Files for the whole site:
   DIR/assets/BUILD/   The copies of the data files that the site's own scripts load
 
 If the service worker DIR/sw.js exists, the command updates its list of files to cache. After one
-visit, all pages except the manual then work offline.
+visit, all pages except the manual and the challenges then work offline.
 
 Examples:
   bivalent site dist
