@@ -1,5 +1,12 @@
 //! Enums that select one of several stores at run time, so that a program needs only one
 //! instantiation of the simulator for all of them.
+//!
+//! The same enum wraps the stores and their associated types. For example, `Either<Raft, Dynamo>`
+//! is a [`Server`] whose state is `Either<Raft::State, Dynamo::State>`. It unwraps each event and
+//! passes it to the selected store, and an adapter wraps that store's effects again. All servers
+//! run the same store, so the variants of a server, its state and its events always match.
+//!
+//! Rust has no variadic generics, so a macro declares one enum for each number of stores.
 
 use crate::store::client::{OpId, Outcome, Server, ServerEffects, ServerEvent, Session};
 use crate::store::dynamo::Dynamo;
@@ -11,29 +18,35 @@ use std::ops::RangeInclusive;
 /// Raft or Dynamo.
 pub type Store = Either<Raft, Dynamo>;
 
-/// Declares an enum of stores. The arguments are its name, its type parameters and its default
-/// variant. Each variant follows with its type parameter, its index in the session tuple and the
-/// name of its effects adapter.
+/// Declares an enum of stores, and implements [`Server`] for it. See the end of the file for uses.
+///
+/// - `stores` lists all type parameters as one token tree. Each variant's adapter needs the whole
+///   list, and a macro cannot repeat `$store` inside a repetition over `$store`.
+/// - `default` is the variant of an empty disk.
+/// - `session` is the position of the store's token in the tuple of session tokens.
+/// - `adapter` names the struct that `effects_adapter!` declares for the store.
 macro_rules! one_of {
-    ($(#[$doc:meta])* $name:ident $types:tt, $default_variant:ident; $($rest:tt)+) => {
-        one_of!(@ $(#[$doc])* $name $types $types, $default_variant; $($rest)+);
-    };
     (
-        @ $(#[$doc:meta])* $name:ident ($first:ident $($param:ident)+) $types:tt,
-        $default_variant:ident;
-        $($variant:ident $store_type:ident $index:tt $adapter:ident),+
+        $(#[$doc:meta])*
+        enum $name:ident {
+            $($variant:ident($store:ident) {
+                session: $session_index:tt, adapter: $adapter:ident
+            },)+
+        }
+        stores: $all_stores:tt,
+        default: $default_variant:ident($default_store:ident),
     ) => {
         $(#[$doc])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub enum $name<$first, $($param),+> {
+        pub enum $name<$($store),+> {
             $(
                 /// The value for one of the stores.
-                $variant($store_type),
+                $variant($store),
             )+
         }
 
         /// Hashes only the inner value, so that wrapping a store does not change the hash of a run.
-        impl<$first: Hash, $($param: Hash),+> Hash for $name<$first, $($param),+> {
+        impl<$($store: Hash),+> Hash for $name<$($store),+> {
             fn hash<H: Hasher>(&self, hasher: &mut H) {
                 match self {
                     $(Self::$variant(inner) => inner.hash(hasher),)+
@@ -42,28 +55,28 @@ macro_rules! one_of {
         }
 
         /// Uses the first variant, because an empty disk does not identify its store.
-        impl<$first: Default, $($param),+> Default for $name<$first, $($param),+> {
+        impl<$($store),+> Default for $name<$($store),+> where $default_store: Default {
             fn default() -> Self {
-                Self::$default_variant($first::default())
+                Self::$default_variant($default_store::default())
             }
         }
 
         /// Keeps a separate session for each store.
-        impl<$first: Session, $($param: Session),+> Session for ($first, $($param),+) {
+        impl<$($store: Session),+> Session for ($($store),+) {
             fn merge(&mut self, other: Self) {
-                $(self.$index.merge(other.$index);)+
+                $(self.$session_index.merge(other.$session_index);)+
             }
         }
 
-        impl<$first: Server, $($param: Server),+> Server for $name<$first, $($param),+> {
-            type State = $name<$first::State, $($param::State),+>;
-            type Disk = $name<$first::Disk, $($param::Disk),+>;
-            type Peer = $name<$first::Peer, $($param::Peer),+>;
-            type Timer = $name<$first::Timer, $($param::Timer),+>;
-            type Note = $name<$first::Note, $($param::Note),+>;
-            type Session = ($first::Session, $($param::Session),+);
+        impl<$($store: Server),+> Server for $name<$($store),+> {
+            type State = $name<$($store::State),+>;
+            type Disk = $name<$($store::Disk),+>;
+            type Peer = $name<$($store::Peer),+>;
+            type Timer = $name<$($store::Timer),+>;
+            type Note = $name<$($store::Note),+>;
+            type Session = ($($store::Session),+);
 
-            const READS_CLOCK: bool = $first::READS_CLOCK $(|| $param::READS_CLOCK)+;
+            const READS_CLOCK: bool = $($store::READS_CLOCK)||+;
 
             fn route(&self, home: NodeId, id: OpId) -> NodeId {
                 match self {
@@ -71,10 +84,19 @@ macro_rules! one_of {
                 }
             }
 
-            fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn ServerEffects<Self>) -> Self::State {
+            fn boot(
+                &self,
+                me: NodeId,
+                disk: Self::Disk,
+                out: &mut dyn ServerEffects<Self>,
+            ) -> Self::State {
                 match self {
                     $(Self::$variant(store) => {
-                        let disk = if let $name::$variant(disk) = disk { disk } else { Default::default() };
+                        let disk = match disk {
+                            $name::$variant(disk) => disk,
+                            // An empty disk has the default variant, whichever store runs.
+                            _ => Default::default(),
+                        };
                         $name::$variant(store.boot(me, disk, &mut $adapter(out)))
                     })+
                 }
@@ -91,7 +113,7 @@ macro_rules! one_of {
                     $((Self::$variant(store), $name::$variant(state)) => {
                         let event = match event {
                             ServerEvent::Request(id, op, session) => {
-                                ServerEvent::Request(id, op, session.$index)
+                                ServerEvent::Request(id, op, session.$session_index)
                             }
                             ServerEvent::Peer(from, $name::$variant(peer)) => {
                                 ServerEvent::Peer(from, peer)
@@ -105,6 +127,7 @@ macro_rules! one_of {
                         };
                         store.step(me, state, event, &mut $adapter(out));
                     })+
+                    // The state always has the variant of its store.
                     _ => {}
                 }
             }
@@ -115,7 +138,12 @@ macro_rules! one_of {
                 }
             }
 
-            fn handle_command(&self, state: &mut Self::State, code: u32, out: &mut dyn ServerEffects<Self>) {
+            fn handle_command(
+                &self,
+                state: &mut Self::State,
+                code: u32,
+                out: &mut dyn ServerEffects<Self>,
+            ) {
                 match (self, state) {
                     $((Self::$variant(store), $name::$variant(state)) => {
                         store.handle_command(state, code, &mut $adapter(out));
@@ -129,40 +157,47 @@ macro_rules! one_of {
                     $((Self::$variant(store), $name::$variant(state)) => {
                         $name::$variant(store.crash(state))
                     })+
+                    // The state always has the variant of its store.
                     _ => $name::default(),
                 }
             }
         }
 
-        $(adapter!($name $types $variant $store_type $index $adapter);)+
+        $(effects_adapter! {
+            $adapter for $name::$variant($store), session: $session_index, stores: $all_stores
+        })+
     };
 }
 
-/// Declares the adapter that converts the effects of one store into those of the enum.
-macro_rules! adapter {
-    ($name:ident ($($param:ident)+) $variant:ident $store_type:ident $index:tt $adapter:ident) => {
+/// Declares `$adapter`, which wraps the effects of `$store` in `$variant` and passes them on.
+macro_rules! effects_adapter {
+    (
+        $adapter:ident for $name:ident::$variant:ident($store:ident),
+        session: $session_index:tt,
+        stores: [$($param:ident),+]
+    ) => {
         struct $adapter<'a, $($param: Server),+>(&'a mut dyn ServerEffects<$name<$($param),+>>);
 
-        impl<$($param: Server),+> ServerEffects<$store_type> for $adapter<'_, $($param),+> {
+        impl<$($param: Server),+> ServerEffects<$store> for $adapter<'_, $($param),+> {
             fn clock(&self) -> ClockReading {
                 self.0.clock()
             }
 
-            fn send(&mut self, to: NodeId, peer: $store_type::Peer) {
+            fn send(&mut self, to: NodeId, peer: $store::Peer) {
                 self.0.send(to, $name::$variant(peer));
             }
 
-            fn respond(&mut self, id: OpId, outcome: Outcome, session: $store_type::Session) {
+            fn respond(&mut self, id: OpId, outcome: Outcome, session: $store::Session) {
                 let mut sessions = <$name<$($param),+> as Server>::Session::default();
-                sessions.$index = session;
+                sessions.$session_index = session;
                 self.0.respond(id, outcome, sessions);
             }
 
-            fn set_timer(&mut self, timer: $store_type::Timer, after: RangeInclusive<Time>) {
+            fn set_timer(&mut self, timer: $store::Timer, after: RangeInclusive<Time>) {
                 self.0.set_timer($name::$variant(timer), after);
             }
 
-            fn cancel_timer(&mut self, timer: $store_type::Timer) {
+            fn cancel_timer(&mut self, timer: $store::Timer) {
                 self.0.cancel_timer($name::$variant(timer));
             }
 
@@ -170,34 +205,56 @@ macro_rules! adapter {
                 self.0.choose(of);
             }
 
-            fn note(&mut self, note: $store_type::Note) {
+            fn note(&mut self, note: $store::Note) {
                 self.0.note($name::$variant(note));
             }
         }
     };
 }
 
-one_of!(
+one_of! {
     /// One of two stores, or one of their states, messages or other associated types. All servers
     /// of a system run the same store.
-    Either (L R), Left;
-    Left L 0 LeftEffects, Right R 1 RightEffects
-);
+    enum Either {
+        Left(L) { session: 0, adapter: LeftEffects },
+        Right(R) { session: 1, adapter: RightEffects },
+    }
+    stores: [L, R],
+    default: Left(L),
+}
 
-one_of!(
+one_of! {
     /// One of three, like [`Either`].
-    OneOfThree (A B C), First;
-    First A 0 First3, Second B 1 Second3, Third C 2 Third3
-);
+    enum OneOfThree {
+        First(A) { session: 0, adapter: FirstOfThree },
+        Second(B) { session: 1, adapter: SecondOfThree },
+        Third(C) { session: 2, adapter: ThirdOfThree },
+    }
+    stores: [A, B, C],
+    default: First(A),
+}
 
-one_of!(
+one_of! {
     /// One of four, like [`Either`].
-    OneOfFour (A B C D), First;
-    First A 0 First4, Second B 1 Second4, Third C 2 Third4, Fourth D 3 Fourth4
-);
+    enum OneOfFour {
+        First(A) { session: 0, adapter: FirstOfFour },
+        Second(B) { session: 1, adapter: SecondOfFour },
+        Third(C) { session: 2, adapter: ThirdOfFour },
+        Fourth(D) { session: 3, adapter: FourthOfFour },
+    }
+    stores: [A, B, C, D],
+    default: First(A),
+}
 
-one_of!(
+one_of! {
     /// One of five, like [`Either`].
-    OneOfFive (A B C D E), First;
-    First A 0 First5, Second B 1 Second5, Third C 2 Third5, Fourth D 3 Fourth5, Fifth E 4 Fifth5
-);
+    enum OneOfFive {
+        First(A) { session: 0, adapter: FirstOfFive },
+        Second(B) { session: 1, adapter: SecondOfFive },
+        Third(C) { session: 2, adapter: ThirdOfFive },
+        Fourth(D) { session: 3, adapter: FourthOfFive },
+        Fifth(E) { session: 4, adapter: FifthOfFive },
+    }
+    stores: [A, B, C, D, E],
+    default: First(A),
+}
