@@ -1,4 +1,8 @@
 //! Clients of a replicated store, and the interface between clients and servers.
+//!
+//! A store implements [`Server`], and [`System`] adds the clients of a [`Workload`]. A client's
+//! *home replica* is the server to which it normally sends its requests. The *driver* is the
+//! simulator, model checker or script that runs the system.
 
 pub(crate) mod admission;
 mod display;
@@ -160,7 +164,8 @@ pub(crate) struct StepContext<'a, S: Server> {
 
 /// Returns the server for a client that moves to the next server in the ring after each operation.
 pub(crate) fn next_home(home: NodeId, id: OpId, servers: u8) -> NodeId {
-    NodeId(((u32::from(home.0) + id.number - 1) % u32::from(servers)) as u8)
+    let earlier_ops = id.number - 1;
+    NodeId(((u32::from(home.0) + earlier_ops) % u32::from(servers)) as u8)
 }
 
 /// An input event of a server.
@@ -199,6 +204,8 @@ pub trait ServerEffects<S: Server> {
     fn note(&mut self, note: S::Note);
 }
 
+/// Each method calls an inherent method of [`Effects`], which takes precedence over a trait method
+/// of the same name, so none of them recurses.
 impl<S: Server> ServerEffects<S> for Effects<System<S>> {
     fn clock(&self) -> ClockReading {
         self.clock()
@@ -337,8 +344,10 @@ pub enum Pace {
 /// The state of a client. A client sends one operation at a time to one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClientState<C = ()> {
+    /// The sequence number of the latest operation, or 0 before the first.
     number: u32,
     pending: Option<PendingOp>,
+    /// The codes of the commands that arrived while an operation was pending, oldest first.
     queue: Vec<u32>,
     session: C,
 }
@@ -347,6 +356,7 @@ pub struct ClientState<C = ()> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct PendingOp {
     op: Op,
+    /// The number of earlier attempts.
     attempt: u8,
 }
 
@@ -455,6 +465,7 @@ impl<S: Server> Machine for System<S> {
                 }
                 return;
             }
+            // Responses and client timers occur only at clients.
             Event::Message { .. } | Event::Timeout(_) => return,
         };
         self.server.step(me, server, event, out);

@@ -5,6 +5,9 @@
 //! a read or W replies for a write. Read repair, hinted handoff and anti-entropy reconcile replicas
 //! that differ.
 //!
+//! A *dot* identifies a write by its coordinator and a counter. A write's *context* is the set of
+//! writes that it replaces, and *siblings* are concurrent values that no write has replaced.
+//!
 //! Without sloppy quorums, R + W > N ensures that a read sees the latest completed write. The
 //! register is still not linearizable: of two reads during one write, the first may return the new
 //! value and the second the old one.
@@ -183,16 +186,18 @@ impl Dynamo {
     /// Returns the number of other servers that share a key with any given server. These are its
     /// anti-entropy partners.
     fn partner_count(&self) -> u8 {
-        let reach = self.n.saturating_sub(1);
-        self.servers.saturating_sub(1).min(reach.saturating_mul(2))
+        let per_side = self.n.saturating_sub(1);
+        self.servers.saturating_sub(1).min(per_side.saturating_mul(2))
     }
 
     /// Returns the anti-entropy partner of `me` with index `choice`. The partners that follow `me`
     /// on the ring come first.
     fn partner(&self, me: NodeId, choice: u32) -> NodeId {
-        let (servers, choice) = (u32::from(self.servers), choice + 1);
-        let ahead = u32::from(self.n) - 1;
-        let step = if choice <= ahead { choice } else { servers - (choice - ahead) };
+        let servers = u32::from(self.servers);
+        let rank = choice + 1;
+        let per_side = u32::from(self.n) - 1;
+        // On the ring, `servers - k` steps forward are `k` steps back.
+        let step = if rank <= per_side { rank } else { servers - (rank - per_side) };
         NodeId(((u32::from(me.0) + step) % servers) as u8)
     }
 }
@@ -427,7 +432,7 @@ impl StepContext<'_> {
             PeerMessage::HandoffAck { key, digest } => self.handle_handoff_ack(from, key, digest),
             PeerMessage::Compare(hashes) => self.handle_compare(from, &hashes),
             PeerMessage::Exchange { entries, answer } => {
-                self.handle_exchange(from, &entries, answer)
+                self.handle_exchange(from, &entries, answer);
             }
         }
     }

@@ -46,6 +46,9 @@ use std::ops::RangeInclusive;
 /// belongs to server `b - 1` modulo the number of servers.
 pub type Ballot = u32;
 
+/// The ballot in which a command's coordinator proposes it. Higher ballots are recoveries.
+const INITIAL_BALLOT: Ballot = 0;
+
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EPaxos {
@@ -101,7 +104,8 @@ impl EPaxos {
 
     /// Returns the number of failed servers that the fast path tolerates: the paper's e.
     fn fast_path_failures(&self) -> usize {
-        let (n, f) = (usize::from(self.servers), usize::from(self.servers).saturating_sub(1) / 2);
+        let n = usize::from(self.servers);
+        let f = n.saturating_sub(1) / 2; // The failures that the slow path tolerates.
         f.min((n - f).div_ceil(2))
     }
 
@@ -212,6 +216,7 @@ pub struct State {
     attempts: Vec<CommitAttempt>,
     /// The keys whose recovery timer is running, in ascending order.
     timer_keys: Vec<Key>,
+    /// The number of recovery timeouts since the last restart.
     recoveries: u32,
 }
 
@@ -257,11 +262,11 @@ impl State {
         instance.is_committed()
             || match peer {
                 PeerMessage::PreAccept(..) => {
-                    instance.ballot > 0 || instance.phase > Phase::PreAccepted
+                    instance.ballot > INITIAL_BALLOT || instance.phase > Phase::PreAccepted
                 }
-                PeerMessage::PreAcceptOk(..) => {
-                    !has_attempt(0, |phase| matches!(phase, AttemptPhase::PreAccept(..)))
-                }
+                PeerMessage::PreAcceptOk(..) => !has_attempt(INITIAL_BALLOT, |phase| {
+                    matches!(phase, AttemptPhase::PreAccept(..))
+                }),
                 PeerMessage::AcceptOk(_, ballot) => {
                     !has_attempt(*ballot, |phase| matches!(phase, AttemptPhase::Accept(_)))
                 }
@@ -349,8 +354,8 @@ impl StepContext<'_> {
             PeerMessage::Validate(id, ballot, command, deps) => {
                 self.on_validate(from, id, ballot, (command, deps));
             }
-            PeerMessage::ValidateOk(id, ballot, suspects, refuted) => {
-                self.on_validate_ok(from, id, ballot, (suspects, refuted));
+            PeerMessage::ValidateOk(id, ballot, rivals, refuted) => {
+                self.on_validate_ok(from, id, ballot, (rivals, refuted));
             }
             PeerMessage::Waiting(id, matching) => self.on_waiting(id, matching),
         }
@@ -360,15 +365,16 @@ impl StepContext<'_> {
     /// Keeps the key's recovery timer running while the key has unexecuted commands. The timer
     /// restarts on `progress`, which means that a command was executed.
     fn update_recovery_timer(&mut self, key: Key, progress: bool) {
-        let (has_unexecuted, found) =
-            (self.state.disk.has_unexecuted(key), self.state.timer_keys.binary_search(&key));
-        match found {
-            Err(at) if has_unexecuted => self.state.timer_keys.insert(at, key),
+        let has_unexecuted = self.state.disk.has_unexecuted(key);
+        match self.state.timer_keys.binary_search(&key) {
+            // In the first two cases, the timer is set below.
+            Err(index) if has_unexecuted => self.state.timer_keys.insert(index, key),
             Ok(_) if has_unexecuted && progress => {}
-            Ok(at) if !has_unexecuted => {
-                self.state.timer_keys.remove(at);
+            Ok(index) if !has_unexecuted => {
+                self.state.timer_keys.remove(index);
                 return self.out.cancel_timer(Timer::Recovery(key));
             }
+            // The timer is already running or stopped, as it should be.
             _ => return,
         }
         if self.state.recoveries < self.server.recoveries_max {
@@ -378,16 +384,16 @@ impl StepContext<'_> {
 
     /// Returns the index of this server's attempt to commit the command in this ballot.
     fn attempt_index(&self, id: CommandId, ballot: Ballot) -> Option<usize> {
-        let at = self.state.attempts.binary_search_by_key(&id, |attempt| attempt.id).ok()?;
-        (self.state.attempts[at].ballot == ballot).then_some(at)
+        let index = self.state.attempts.binary_search_by_key(&id, |attempt| attempt.id).ok()?;
+        (self.state.attempts[index].ballot == ballot).then_some(index)
     }
 
     /// Records an attempt to commit a command, replacing any earlier attempt for it.
     fn start_attempt(&mut self, id: CommandId, ballot: Ballot, phase: AttemptPhase) {
         let attempt = CommitAttempt { id, ballot, phase };
         match self.state.attempts.binary_search_by_key(&id, |attempt| attempt.id) {
-            Ok(at) => self.state.attempts[at] = attempt,
-            Err(at) => self.state.attempts.insert(at, attempt),
+            Ok(index) => self.state.attempts[index] = attempt,
+            Err(index) => self.state.attempts.insert(index, attempt),
         }
         debug_assert!(self.state.attempts.is_sorted_by(|a, b| a.id < b.id), "duplicate attempt");
     }

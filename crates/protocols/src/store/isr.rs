@@ -113,8 +113,9 @@ pub struct Tick;
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The time of the disk's first use, which distinguishes it from the server's earlier disks.
-    id: Option<Time>,
+    /// The time of the disk's first use. It serves as the server's incarnation number, which
+    /// increases whenever the server loses its disk.
+    incarnation: Option<Time>,
     /// The controller's record, or a replica's latest copy of it.
     pub metadata: Metadata,
     /// A replica's entries.
@@ -123,8 +124,9 @@ pub struct Disk {
     pub high_watermark: Offset,
     /// The in-sync set that the leader has requested for this version of the metadata.
     proposal: Option<NodeSet>,
-    /// At the controller, the id of each replica's disk.
-    registered: Vec<Option<Time>>,
+    /// At the controller, the incarnation that each replica has registered, if any.
+    incarnations: Vec<Option<Time>>,
+    /// The last write that each client sent to this server, and whether it was refused.
     admissions: Vec<AdmissionRecord>,
 }
 
@@ -163,9 +165,10 @@ impl Server for IsrLog {
     const READS_CLOCK: bool = true;
 
     fn boot(&self, me: NodeId, mut disk: Disk, out: &mut dyn ServerEffects<Self>) -> State {
-        let (now, servers) = (out.clock().time, usize::from(self.servers));
-        disk.id.get_or_insert(now);
-        disk.registered.resize(servers, None);
+        let now = out.clock().time;
+        let servers = usize::from(self.servers);
+        disk.incarnation.get_or_insert(now);
+        disk.incarnations.resize(servers, None);
         let mut state = State {
             me,
             is_controller: me == self.controller,
@@ -220,7 +223,9 @@ impl Step<'_> {
     fn on_message(&mut self, from: NodeId, message: Message) {
         match message {
             Message::Heartbeat(heartbeat) => self.on_heartbeat(from, heartbeat),
-            Message::Metadata { disk, sent, metadata } => self.on_metadata(disk, sent, metadata),
+            Message::Metadata { incarnation, sent, metadata } => {
+                self.on_metadata(incarnation, sent, metadata);
+            }
             Message::Fetch(fetch) => self.on_fetch(from, fetch),
             Message::Entries { epoch, after, entries, high_watermark } => {
                 if self.awaits(epoch, after) {
@@ -238,16 +243,17 @@ impl Step<'_> {
     }
 
     fn send_heartbeat(&mut self) {
-        let Disk { id, metadata, proposal, .. } = self.state.disk;
-        let (disk, sent) = (id.unwrap_or_default(), self.now());
-        let heartbeat = Heartbeat { disk, sent, version: metadata.version, proposal };
+        let Disk { incarnation, metadata, proposal, .. } = self.state.disk;
+        let (incarnation, sent) = (incarnation.unwrap_or_default(), self.now());
+        let heartbeat = Heartbeat { incarnation, sent, version: metadata.version, proposal };
         self.out.send(self.server.controller, Message::Heartbeat(heartbeat));
     }
 
     /// Handles the controller's answer to the heartbeat that was sent at the time `sent`.
-    fn on_metadata(&mut self, disk_id: Time, sent: Time, metadata: Metadata) {
+    fn on_metadata(&mut self, incarnation: Time, sent: Time, metadata: Metadata) {
         let disk = &mut self.state.disk;
-        if disk.id != Some(disk_id) {
+        // An answer to an earlier incarnation describes a log that this server has lost.
+        if disk.incarnation != Some(incarnation) {
             return;
         }
         self.state.lease_end = self.state.lease_end.max(sent + self.server.heartbeat * LEASE_BEATS);
@@ -278,6 +284,7 @@ impl Step<'_> {
             (Admission::Ignore, _) => {}
             (Admission::Pass, Some(leader)) if leader == self.me => self.execute(id, op, leader),
             (Admission::Pass, Some(leader)) => self.out.send(leader, Message::Forward(id, op)),
+            // The write was refused, or there is no leader.
             _ => self.out.respond(id, Outcome::Refused, ()),
         }
     }

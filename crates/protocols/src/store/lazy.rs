@@ -22,6 +22,9 @@ pub mod invariants;
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Value};
 use machine::{ClockReading, NodeId, NodeSet, Time};
 
+/// The value of a tombstone. Clients never write it, and read it as "never written".
+const DELETED: Value = 0;
+
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LazyReplication {
@@ -101,7 +104,9 @@ struct Write {
 /// The state of a server. All of it survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
+    /// One entry per key, in the order in which they were applied.
     entries: Vec<Entry>,
+    /// The last write of each client.
     writes: Vec<Write>,
 }
 
@@ -131,7 +136,7 @@ impl LazyReplication {
     }
 
     /// Returns true if the server has every dependency of an entry, or a newer write to its key.
-    fn has_causes(&self, state: &State, entry: &Entry) -> bool {
+    fn has_dependencies(&self, state: &State, entry: &Entry) -> bool {
         entry.after.iter().all(|(key, stamp)| match state.entry(*key) {
             Some(cause) => cause.stamp >= *stamp,
             // Without tombstones, a missing dependency may have been deleted.
@@ -142,13 +147,13 @@ impl LazyReplication {
     /// Stores an entry unless the server has the same or a newer one (last writer wins).
     fn merge(&self, state: &mut State, entry: Entry) {
         let known = state.entries.iter().position(|other| other.key == entry.key);
-        if known.is_some_and(|at| state.entries[at].stamp >= entry.stamp) {
+        if known.is_some_and(|index| state.entries[index].stamp >= entry.stamp) {
             return;
         }
-        if let Some(at) = known {
-            state.entries.remove(at);
+        if let Some(index) = known {
+            state.entries.remove(index);
         }
-        if entry.value > 0 || self.has(Mechanism::Tombstones) {
+        if entry.value != DELETED || self.has(Mechanism::Tombstones) {
             state.entries.push(entry);
         }
         debug_assert!(
@@ -205,12 +210,12 @@ type StepContext<'a> = client::StepContext<'a, LazyReplication>;
 
 impl StepContext<'_> {
     /// Handles a client's write, which may be a retry.
-    fn on_write(&mut self, op: OpId, update: (Key, Value)) {
+    fn on_write(&mut self, op: OpId, (key, value): (Key, Value)) {
         let last = self.state.writes.iter().find(|write| write.op.client == op.client);
         if last.is_none_or(|last| last.op.number < op.number) {
-            let stamp = self.write(update);
+            let stamp = self.write((key, value));
             self.state.writes.retain(|write| write.op.client != op.client);
-            let write = Write { op, key: update.0, stamp, acknowledged: false };
+            let write = Write { op, key, stamp, acknowledged: false };
             self.state.writes.push(write);
         }
         self.acknowledge(op);
@@ -220,9 +225,9 @@ impl StepContext<'_> {
     fn acknowledge(&mut self, op: OpId) {
         let Some(write) = self.state.writes.iter_mut().find(|write| write.op == op) else { return };
         let ClockReading { time, uncertainty } = self.out.clock();
-        let passed = write.stamp.time + uncertainty;
-        if time <= passed && self.server.has(Mechanism::CommitWait) {
-            let wait = passed - time + Time::us(1);
+        let wait_until = write.stamp.time + uncertainty;
+        if time <= wait_until && self.server.has(Mechanism::CommitWait) {
+            let wait = wait_until - time + Time::us(1);
             return self.out.set_timer(Timer::CommitWait(op), wait..=wait);
         }
         write.acknowledged = true;
@@ -231,6 +236,7 @@ impl StepContext<'_> {
 
     /// Applies a write locally and sends it to all other servers.
     fn write(&mut self, (key, value): (Key, Value)) -> Stamp {
+        // The write must win against the entry that it replaces, even if this clock is behind.
         let known = self.state.entry(key).map_or(Time::ZERO, |entry| entry.stamp.time);
         let time = self.out.clock().latest().max(known + Time::us(1));
         let stamp = Stamp { time, writer: self.me };
@@ -247,14 +253,14 @@ impl StepContext<'_> {
     /// Starts anti-entropy with the next server on the ring. It first deletes one expired value
     /// that this server wrote, if there is one.
     fn exchange(&mut self) {
-        if let Some(life) = self.server.ttl {
+        if let Some(ttl) = self.server.ttl {
             let (now, me) = (self.out.clock().time, self.me);
             let is_expired = |entry: &&Entry| {
-                entry.value > 0 && entry.stamp.writer == me && entry.stamp.time + life < now
+                entry.value != DELETED && entry.stamp.writer == me && entry.stamp.time + ttl < now
             };
             if let Some(key) = self.state.entries.iter().find(is_expired).map(|entry| entry.key) {
                 self.out.note(key);
-                self.write((key, 0));
+                self.write((key, DELETED));
             }
         }
         let next = NodeId((self.me.0 + 1) % self.server.servers);
@@ -262,14 +268,10 @@ impl StepContext<'_> {
         self.out.set_timer(Timer::Exchange, self.server.exchange..=self.server.exchange);
     }
 
-    /// Merges another server's entries. If `compares` is set, replies with the entries that the
+    /// Merges another server's entries. If `wants_reply` is set, replies with the entries that the
     /// sender lacks.
-    fn on_message(
-        &mut self,
-        from: NodeId,
-        PeerMessage { entries, wants_reply: compares }: PeerMessage,
-    ) {
-        if compares {
+    fn on_message(&mut self, from: NodeId, PeerMessage { entries, wants_reply }: PeerMessage) {
+        if wants_reply {
             let knows = |ours: &&Entry| {
                 entries.iter().any(|other| other.key == ours.key && other.stamp >= ours.stamp)
             };
@@ -279,10 +281,11 @@ impl StepContext<'_> {
                 self.out.send(from, PeerMessage { entries: missing, wants_reply: false });
             }
         }
-        // Entries are applied in the sender's order, which puts dependencies first.
+        // The sender's order usually puts dependencies first. An entry that still lacks one is
+        // dropped, and anti-entropy delivers it again.
         for entry in entries {
             let lazy = self.server;
-            if !lazy.has(Mechanism::Dependencies) || lazy.has_causes(self.state, &entry) {
+            if !lazy.has(Mechanism::Dependencies) || lazy.has_dependencies(self.state, &entry) {
                 lazy.merge(self.state, entry);
             }
         }

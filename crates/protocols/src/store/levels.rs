@@ -6,7 +6,9 @@
 //!
 //! A client sends a session token with each request. The token is the log position that the client
 //! has observed, as far as the level tracks it. A home replica that is behind this position waits
-//! until it has caught up.
+//! until it has caught up. A client's *home replica* is the server that it sends requests to.
+//!
+//! *The thesis* is D. Ongaro, "Consensus: Bridging Theory and Practice" (2014).
 
 mod display;
 mod latency;
@@ -143,7 +145,8 @@ pub struct State {
     raft: raft::State,
     /// The waiting reads, at most one per client.
     reads: Vec<read::Read>,
-    /// On a leader, the last round that each server acknowledged in this term, counted from 1.
+    /// On a leader, the last heartbeat round that each server acknowledged in this term. Rounds
+    /// count from 1 here, and 0 means none.
     acked_rounds: Vec<u32>,
     freshness: lease::Freshness,
 }
@@ -176,22 +179,23 @@ pub struct SessionToken {
     /// The number of the client's last snapshot. It is 0 except under [`Level::Snapshot`].
     snapshot: u32,
     /// The log position that the client has observed.
-    at: Index,
+    position: Index,
 }
 
 impl SessionToken {
     /// Creates a token for a log position, outside any snapshot.
-    pub(crate) fn at(at: Index) -> Self {
-        Self { snapshot: 0, at }
+    pub(crate) fn at(position: Index) -> Self {
+        Self { snapshot: 0, position }
     }
 
     pub(crate) fn position(self) -> Index {
-        self.at
+        self.position
     }
 }
 
 impl Session for SessionToken {
     fn merge(&mut self, other: Self) {
+        // The derived order compares the snapshot number first, and then the position.
         *self = other.max(*self);
     }
 }
@@ -250,10 +254,10 @@ impl Server for Levels {
         event: ServerEvent<Self>,
         out: &mut LevelsEffects,
     ) {
-        let before = self.lease_status(state);
+        let lease_before = self.lease_status(state);
         match event {
-            ServerEvent::Request(id, Op::Read(key), seen) => {
-                self.on_read(state, (id, key, seen), out);
+            ServerEvent::Request(id, Op::Read(key), token) => {
+                self.on_read(state, (id, key, token), out);
             }
             ServerEvent::Request(id, write, _) => {
                 let request = ServerEvent::Request(id, write, ());
@@ -265,8 +269,8 @@ impl Server for Levels {
             ServerEvent::Peer(from, PeerMessage::Read(id, key)) => {
                 self.read_at_leader(state, (from, id, key), out);
             }
-            ServerEvent::Peer(_, PeerMessage::Outcome(id, outcome, at)) => {
-                out.respond(id, outcome, self.session_token(id, outcome, at));
+            ServerEvent::Peer(_, PeerMessage::Outcome(id, outcome, position)) => {
+                out.respond(id, outcome, self.session_token(id, outcome, position));
             }
             ServerEvent::Peer(from, PeerMessage::CommitPoll(poll)) => {
                 self.on_poll(state, from, poll, out);
@@ -276,6 +280,7 @@ impl Server for Levels {
             }
             ServerEvent::Timeout(Timer::CommitPoll) => self.poll_leader(state, out),
             ServerEvent::Timeout(Timer::Raft(timer)) => {
+                // Each heartbeat starts a round, because a lease is measured in rounds.
                 if timer == raft::Timer::Heartbeat && state.raft.is_leader() && self.uses_leases() {
                     state.raft.next_round();
                 }
@@ -283,7 +288,7 @@ impl Server for Levels {
             }
             ServerEvent::Chosen(_) => {}
         }
-        self.note_lease(before, state, out);
+        self.note_lease(lease_before, state, out);
         self.serve_reads(state, out);
     }
 
@@ -326,14 +331,15 @@ impl Levels {
         self.raft.step(state.raft.me(), &mut state.raft, event, &mut adapter);
         let mut replies = adapter.replies;
         if self.write_concern == WriteConcern::ByLeader {
+            // A write is acknowledged when the leader appends it, and not again when it commits.
             replies.retain(|(_, _, outcome)| *outcome != Outcome::Written);
             let appended =
                 write.filter(|_| state.raft.is_leader() && state.raft.last_index() > last);
-            replies.extend(appended.map(|(via, id)| (via, id, Outcome::Written)));
+            replies.extend(appended.map(|(reply_to, id)| (reply_to, id, Outcome::Written)));
         }
-        for (via, id, outcome) in replies {
-            let at = self.position(state);
-            self.reply(state, (via, id), (outcome, at), out);
+        for (reply_to, id, outcome) in replies {
+            let position = self.position(state);
+            self.reply(state, (reply_to, id), (outcome, position), out);
         }
     }
 
@@ -343,18 +349,19 @@ impl Levels {
     fn reply(
         &self,
         state: &mut State,
-        (via, id): (NodeId, OpId),
-        (outcome, at): (Outcome, Index),
+        (reply_to, id): (NodeId, OpId),
+        (outcome, position): (Outcome, Index),
         out: &mut LevelsEffects,
     ) {
-        let seen = self.session_token(id, outcome, at);
-        if via == id.client {
-            return out.respond(id, outcome, seen);
+        let token = self.session_token(id, outcome, position);
+        if reply_to == id.client {
+            return out.respond(id, outcome, token);
         }
-        if outcome == Outcome::Written && seen.at > 0 {
-            self.send_commit_index(state, via, out);
+        let next_read_waits = outcome == Outcome::Written && token.position > 0;
+        if next_read_waits {
+            self.send_commit_index(state, reply_to, out);
         }
-        out.send(via, PeerMessage::Outcome(id, outcome, at));
+        out.send(reply_to, PeerMessage::Outcome(id, outcome, position));
     }
 
     /// Sends a follower a heartbeat, which carries the commit index.
@@ -367,18 +374,19 @@ impl Levels {
     }
 
     /// Returns the session token for an outcome at this log position.
-    fn session_token(&self, id: OpId, outcome: Outcome, at: Index) -> SessionToken {
+    fn session_token(&self, id: OpId, outcome: Outcome, position: Index) -> SessionToken {
         match (self.level, outcome) {
             (
                 Level::MonotonicReads | Level::ConsistentPrefix | Level::Causal,
                 Outcome::Read(..),
             )
             | (Level::ReadYourWrites | Level::Causal, Outcome::Written) => {
-                SessionToken { snapshot: 0, at }
+                SessionToken { snapshot: 0, position }
             }
             (Level::Snapshot(_), Outcome::Read(..)) => {
-                SessionToken { snapshot: self.snapshot_number(id), at }
+                SessionToken { snapshot: self.snapshot_number(id), position }
             }
+            // The level does not track this outcome. An empty token changes nothing at the client.
             _ => SessionToken::default(),
         }
     }
@@ -392,8 +400,8 @@ impl Levels {
 
     /// Returns true if reads see uncommitted log entries.
     fn reads_uncommitted(&self) -> bool {
-        let early = self.write_concern == WriteConcern::ByLeader;
-        self.level == Level::Eventual || early && self.level != Level::Log
+        let acks_before_commit = self.write_concern == WriteConcern::ByLeader;
+        self.level == Level::Eventual || (acks_before_commit && self.level != Level::Log)
     }
 
     /// Returns the log position that the server's reads reflect.
@@ -406,6 +414,7 @@ impl Levels {
 /// log position is known.
 struct EffectsAdapter<'a, 'b> {
     out: &'a mut LevelsEffects<'b>,
+    /// The recipient, operation and outcome of each reply.
     replies: Vec<(NodeId, OpId, Outcome)>,
 }
 

@@ -38,6 +38,9 @@ type LockEffects<'a> = dyn client::ServerEffects<Lock> + 'a;
 /// The number of a grant, which serves as the fencing token. Each is higher than all earlier ones.
 pub type Epoch = u32;
 
+/// The code of the external command that makes the lock service recall the lock.
+const RECALL_COMMAND: u32 = 0;
+
 /// The configuration, the same at every server. The replicas come first among the servers, then the
 /// lock service, then the storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -257,12 +260,13 @@ impl Server for Lock {
             (State::Storage(storage), ServerEvent::Peer(from, peer)) => {
                 self.step_storage(storage, from, &peer, out);
             }
+            // The lock service and the storage serve no clients, and expect no other events.
             _ => {}
         }
     }
 
     fn accepts_command(&self, node: NodeId, code: u32) -> bool {
-        node == self.service() && code == 0
+        node == self.service() && code == RECALL_COMMAND
     }
 
     fn handle_command(&self, state: &mut State, _code: u32, out: &mut LockEffects) {

@@ -11,7 +11,9 @@
 //! waiting. This is safe even if the suspicion is wrong. A server that favors availability
 //! continues to serve requests.
 //!
-//! Clients can reach a server through services with circuit breakers (see [`breaker`]).
+//! Clients can reach a server through a chain of services with circuit breakers, its *callers* (see
+//! [`breaker`]). A breaker's state is a [`Mode`] too: `Target` is closed, `Minority` is open and
+//! `Recovery` is half-open.
 
 pub mod breaker;
 
@@ -26,7 +28,7 @@ use std::ops::RangeInclusive;
 /// The operating mode of a server, based on which peers it believes to be reachable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Mode {
-    /// The server can reach a majority.
+    /// Normal operation: the server can reach a majority.
     Target,
     /// The server has not heard from a majority within the timeout.
     Minority,
@@ -145,6 +147,13 @@ impl<T> State<T> {
     }
 }
 
+/// The decision about a client's request.
+enum Decision {
+    PassToStore,
+    Respond(Outcome),
+    Ignore,
+}
+
 /// The number of heartbeat intervals in the failure detector's timeout.
 const HEARTBEATS_PER_TIMEOUT: u64 = 4;
 
@@ -177,7 +186,7 @@ impl<S: Server> Server for Modes<S> {
             (0..self.callers.count)
                 .for_each(|service| out.note(Note::CallerEntered(service, Mode::Target)));
         }
-        self.schedule_second(out);
+        self.schedule_window_tick(out);
         // A random first delay keeps the servers' heartbeats out of phase.
         out.set_timer(
             Timer::Heartbeat,
@@ -200,10 +209,10 @@ impl<S: Server> Server for Modes<S> {
         out: &mut dyn ServerEffects<Self>,
     ) {
         let event = match event {
-            ServerEvent::Request(id, op, seen) => match self.admit_request(state, id, op, out) {
-                Ok(()) => ServerEvent::Request(id, op, seen),
-                Err(Some(outcome)) => return out.respond(id, outcome, seen),
-                Err(None) => return,
+            ServerEvent::Request(id, op, session) => match self.admit_request(state, id, op, out) {
+                Decision::PassToStore => ServerEvent::Request(id, op, session),
+                Decision::Respond(outcome) => return out.respond(id, outcome, session),
+                Decision::Ignore => return,
             },
             ServerEvent::Peer(from, peer) => {
                 self.mark_reachable(state, from, out);
@@ -225,9 +234,9 @@ impl<S: Server> Server for Modes<S> {
             }
             ServerEvent::Timeout(Timer::WindowTick) => {
                 state.chain.second += 1;
-                return self.schedule_second(out);
+                return self.schedule_window_tick(out);
             }
-            ServerEvent::Chosen(pick) => ServerEvent::Chosen(pick),
+            ServerEvent::Chosen(choice) => ServerEvent::Chosen(choice),
         };
         let mut adapter = EffectsAdapter { out, responses: Vec::new() };
         self.store.step(me, &mut state.store, event, &mut adapter);
@@ -242,38 +251,40 @@ impl<S: Server> Server for Modes<S> {
 }
 
 impl<S: Server> Modes<S> {
-    /// Admits a request to the store, or returns the outcome for its client, if there is one. A
-    /// refused write stays refused, and a write that was admitted before cannot be refused.
+    /// Passes a request through the callers, and decides whether the store gets it. A refused write
+    /// stays refused, and a write that was admitted before cannot be refused.
     fn admit_request(
         &self,
         state: &mut State<S::State>,
         id: OpId,
         op: Op,
         out: &mut dyn ServerEffects<Self>,
-    ) -> Result<(), Option<Outcome>> {
+    ) -> Decision {
         let call_outcome = state.chain.call(id, self.callers, &mut self.mode_callback(out));
         if call_outcome != CallOutcome::Passed {
             out.note(Note::Gated(call_outcome));
         }
-        let arrives = matches!(call_outcome, CallOutcome::Passed | CallOutcome::Retried);
-        let passes = arrives && (!self.refuses || state.mode == Mode::Target);
+        let reaches_server = matches!(call_outcome, CallOutcome::Passed | CallOutcome::Retried);
+        let can_serve = reaches_server && (!self.refuses || state.mode == Mode::Target);
         let admission = match op {
-            Op::Write(..) => admit(&mut state.admissions, id, passes),
-            Op::Read(_) if passes => Admission::Pass,
+            Op::Write(..) => admit(&mut state.admissions, id, can_serve),
+            Op::Read(_) if can_serve => Admission::Pass,
             Op::Read(_) => Admission::Refuse,
         };
         match admission {
-            Admission::Pass => Ok(()),
+            Admission::Pass => Decision::PassToStore,
             Admission::Refuse => {
                 state.chain.end_call(id, false, self.callers, &mut self.mode_callback(out));
-                Err(Some(Outcome::Refused))
+                Decision::Respond(Outcome::Refused)
             }
-            Admission::Ignore => Err((!arrives).then_some(Outcome::Unknown)),
+            Admission::Ignore if reaches_server => Decision::Ignore,
+            // A caller rejected this attempt, but an earlier attempt may have been executed.
+            Admission::Ignore => Decision::Respond(Outcome::Unknown),
         }
     }
 
     /// Schedules the next one-second tick, if the breakers have time-based windows.
-    fn schedule_second(&self, out: &mut dyn ServerEffects<Self>) {
+    fn schedule_window_tick(&self, out: &mut dyn ServerEffects<Self>) {
         if self.callers.policy.seconds.is_some() {
             out.set_timer(Timer::WindowTick, Time::s(1)..=Time::s(1));
         }
@@ -314,8 +325,8 @@ impl<S: Server> Modes<S> {
 
     /// Updates the mode after the set of reachable servers has changed.
     fn update_mode(&self, state: &mut State<S::State>, out: &mut dyn ServerEffects<Self>) {
-        let majority = 2 * state.reachable.len() > usize::from(self.servers);
-        match (majority, state.mode) {
+        let has_majority = 2 * state.reachable.len() > usize::from(self.servers);
+        match (has_majority, state.mode) {
             (false, Mode::Target | Mode::Recovery) => {
                 out.cancel_timer(Timer::Hold);
                 self.enter(state, Mode::Minority, out);
@@ -327,7 +338,7 @@ impl<S: Server> Modes<S> {
                 out.set_timer(Timer::Hold, self.hold_down..=self.hold_down);
                 self.enter(state, Mode::Recovery, out);
             }
-            _ => {}
+            (true, Mode::Target | Mode::Recovery) | (false, Mode::Minority) => {}
         }
     }
 
@@ -349,10 +360,10 @@ impl<S: Server> ServerEffects<S> for EffectsAdapter<'_, '_, S> {
         self.out.send(to, PeerMessage::Store(peer));
     }
 
-    fn respond(&mut self, id: OpId, outcome: Outcome, seen: S::Session) {
+    fn respond(&mut self, id: OpId, outcome: Outcome, session: S::Session) {
         let succeeded = matches!(outcome, Outcome::Written | Outcome::Read(..));
         self.responses.push((id, succeeded));
-        self.out.respond(id, outcome, seen);
+        self.out.respond(id, outcome, session);
     }
 
     fn set_timer(&mut self, timer: S::Timer, after: RangeInclusive<Time>) {

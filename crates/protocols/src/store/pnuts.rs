@@ -26,6 +26,9 @@ use machine::{NodeId, Time};
 
 type PnutsEffects<'a> = dyn client::ServerEffects<Pnuts> + 'a;
 
+/// The number of rotations through all peers after which a silent peer is suspected.
+const SUSPECT_AFTER_ROTATIONS: u16 = 3;
+
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pnuts {
@@ -98,7 +101,7 @@ impl Versions {
 impl Session for Versions {
     fn merge(&mut self, other: Self) {
         self.0.resize(self.0.len().max(other.0.len()), 0);
-        self.0.iter_mut().zip(other.0).for_each(|(seen, other)| *seen = other.max(*seen));
+        self.0.iter_mut().zip(other.0).for_each(|(mine, other)| *mine = other.max(*mine));
     }
 }
 
@@ -189,9 +192,13 @@ impl Pnuts {
         key: Key,
         disks: impl IntoIterator<Item = (NodeId, &'a Disk)>,
     ) -> Vec<NodeId> {
-        let first = Record::new(key, servers);
-        let master = |disk: &Disk| disk.record(key).unwrap_or(&first).master;
-        disks.into_iter().filter(|(at, disk)| master(disk) == *at).map(|(at, _)| at).collect()
+        let unwritten = Record::new(key, servers);
+        let master = |disk: &Disk| disk.record(key).unwrap_or(&unwritten).master;
+        disks
+            .into_iter()
+            .filter(|(server, disk)| master(disk) == *server)
+            .map(|(server, _)| server)
+            .collect()
     }
 }
 
@@ -220,7 +227,7 @@ impl Server for Pnuts {
         out: &mut PnutsEffects,
     ) {
         match event {
-            ServerEvent::Request(id, op, seen) => self.on_request(state, (id, op, &seen), out),
+            ServerEvent::Request(id, op, token) => self.on_request(state, (id, op, &token), out),
             ServerEvent::Peer(from, peer) => {
                 state.silent_exchanges[from.index()] = 0;
                 self.on_message(state, from, peer, out);
@@ -253,16 +260,16 @@ impl Pnuts {
                 }
             }
             PeerMessage::Forward { id, op, home, record } => {
-                let (me, known) = (state.me, record.version);
+                let (me, sender_version) = (state.me, record.version);
                 let mine = self.record(state, op.key());
                 mine.merge(record);
                 // Each hop must know a newer version than the last, which prevents forwarding
                 // loops.
-                if mine.master == me || mine.version > known {
+                if mine.master == me || mine.version > sender_version {
                     self.execute(state, (id, op, home), out);
                 }
             }
-            PeerMessage::Outcome(id, outcome, seen) => out.respond(id, outcome, seen),
+            PeerMessage::Outcome(id, outcome, token) => out.respond(id, outcome, token),
         }
     }
 
@@ -270,8 +277,9 @@ impl Pnuts {
     fn record<'a>(&self, state: &'a mut State, key: Key) -> &'a mut Record {
         let records = &mut state.disk.records;
         while records.len() <= usize::from(key) {
-            let first = self.write_region.map_or(records.len() as Key, |master| master.0);
-            records.push(Record::new(first, self.servers));
+            // A new record's master is this number modulo the number of servers.
+            let placement = self.write_region.map_or(records.len() as Key, |master| master.0);
+            records.push(Record::new(placement, self.servers));
         }
         &mut records[usize::from(key)]
     }
@@ -280,14 +288,14 @@ impl Pnuts {
     fn on_request(
         &self,
         state: &mut State,
-        (id, op, seen): (OpId, Op, &Versions),
+        (id, op, token): (OpId, Op, &Versions),
         out: &mut PnutsEffects,
     ) {
         let key = op.key();
-        let (master, version) = (self.record(state, key).master, self.record(state, key).version);
+        let Record { master, version, .. } = *self.record(state, key);
         let is_local_read = match (op, self.read) {
             (Op::Read(_), ReadMode::Any) => true,
-            (Op::Read(_), ReadMode::Critical) => version >= seen.get(key),
+            (Op::Read(_), ReadMode::Critical) => version >= token.get(key),
             _ => false,
         };
         let me = state.me;
@@ -328,7 +336,8 @@ impl Pnuts {
         let outcome = match op {
             Op::Read(_) => Outcome::Read(record.value, 1),
             Op::Write(_, value) => {
-                if record.write(id, value, home) {
+                let is_new_write = record.write(id, value, home);
+                if is_new_write {
                     if let Some(to) = record.next_master(self.moves_after) {
                         record.master = to;
                         out.note(Note::HandedOver { key, to });
@@ -351,11 +360,11 @@ impl Pnuts {
         outcome: Outcome,
         out: &mut PnutsEffects,
     ) {
-        let seen = Versions::of(op.key(), self.record(state, op.key()).version);
+        let token = Versions::of(op.key(), self.record(state, op.key()).version);
         if home == state.me {
-            out.respond(id, outcome, seen);
+            out.respond(id, outcome, token);
         } else {
-            out.send(home, PeerMessage::Outcome(id, outcome, seen));
+            out.send(home, PeerMessage::Outcome(id, outcome, token));
         }
     }
 
@@ -367,14 +376,15 @@ impl Pnuts {
         if state.sync_peer == state.me {
             state.sync_peer = NodeId((state.sync_peer.0 + 1) % self.servers);
         }
+        // A single server has no peer.
         if state.sync_peer != state.me {
             let versions = state.disk.records.iter().map(|record| record.version).collect();
             out.send(state.sync_peer, PeerMessage::Versions(Versions(versions)));
         }
     }
 
-    /// Returns true if a server has sent nothing for three rotations.
     fn is_suspected(&self, state: &State, server: NodeId) -> bool {
-        u16::from(state.silent_exchanges[server.index()]) > 3 * u16::from(self.servers - 1)
+        let peers = u16::from(self.servers - 1);
+        u16::from(state.silent_exchanges[server.index()]) > SUSPECT_AFTER_ROTATIONS * peers
     }
 }

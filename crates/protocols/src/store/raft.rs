@@ -110,9 +110,8 @@ impl<S: StateMachine> Raft<S> {
 
     fn quorum_in(&self, members: Members) -> usize {
         let majority = members.voters(self.servers) / 2 + 1;
-        usize::from(
-            majority - self.quorum_reduction - u8::from(self.is_disabled(Mechanism::Majority)),
-        )
+        let quorum = majority - self.quorum_reduction;
+        usize::from(if self.is_disabled(Mechanism::Majority) { quorum - 1 } else { quorum })
     }
 
     /// Returns true if `servers` include a commit quorum of the state's latest configuration.
@@ -148,11 +147,14 @@ impl<S: StateMachine> Raft<S> {
     }
 
     fn election_quorum_in(&self, members: Members) -> usize {
-        let (voters, quorum) = (usize::from(members.voters(self.servers)), self.quorum_in(members));
+        let voters = usize::from(members.voters(self.servers));
+        let quorum = self.quorum_in(members);
         if self.is_disabled(Mechanism::Majority) {
             return quorum;
         }
-        (voters / 2 + 1).max(voters + 1 - quorum)
+        let majority = voters / 2 + 1;
+        let smallest_intersecting = voters + 1 - quorum;
+        majority.max(smallest_intersecting)
     }
 
     fn is_disabled(&self, mechanism: Mechanism) -> bool {
@@ -201,6 +203,7 @@ pub struct Disk<S: StateMachine = Store> {
     voted_for: Option<NodeId>,
     log: Log<S::Command>,
     snapshot: Snapshot<S>,
+    /// The last write that each client sent to this server, and whether it was refused.
     admissions: Vec<AdmissionRecord>,
     version: Version,
 }
@@ -234,11 +237,15 @@ pub struct State<S: StateMachine = Store> {
     /// On a candidate, the servers that granted their vote. On a leader, the followers that have
     /// replied since the last quorum check.
     responders: NodeSet,
+    /// On a leader, the replication state of each server, indexed by id.
     progress: Vec<Progress>,
     pending_writes: Vec<PendingWrite>,
     reads: Vec<PendingRead>,
+    /// On a leader, the current round of heartbeats. Rounds confirm its leadership for reads.
     round: u32,
+    /// The servers that have acknowledged `round`.
     round_acks: NodeSet,
+    /// On a leader, the index of the first entry of its term.
     term_start: Index,
     /// On a leader, the target of the leadership transfer that is in progress.
     transfer: Option<NodeId>,
@@ -347,7 +354,8 @@ impl<S: StateMachine> State<S> {
     }
 }
 
-/// A change counter. Equality and hashing ignore it, so states that differ only in it are equal.
+/// A change counter, which lets the invariant checker skip unchanged servers. It is no part of the
+/// protocol, so equality and hashing ignore it.
 #[derive(Clone, Copy, Debug, Default)]
 struct Version(u32);
 
@@ -431,6 +439,7 @@ impl<S: StateMachine> Server for Raft<S> {
 
     fn crash(&self, state: State<S>) -> Disk<S> {
         let State { mut disk, commit, .. } = state;
+        // A disabled mechanism loses the data that it would have made durable.
         if self.is_disabled(Mechanism::StoredVote) {
             disk.voted_for = None;
         }
@@ -500,6 +509,8 @@ impl<S: StateMachine> Raft<S> {
                 }
             }
             Message::Rejected { term, round, prev, hint } => {
+                // A `prev` of 0 rejects a message of an earlier term, and says nothing about the
+                // log.
                 if state.role == Role::Leader && term == state.disk.term && prev > 0 {
                     self.record_reply(state, from, round, out);
                     self.handle_rejected(state, from, (prev, hint), out);

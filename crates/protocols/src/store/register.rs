@@ -345,6 +345,7 @@ impl StepContext<'_> {
                 let copy = match (is_byzantine, self.server.signed) {
                     (false, _) => self.state.versioned_value(key),
                     (true, false) => FORGED,
+                    // It cannot forge a signature, so it claims that the key was never written.
                     (true, true) => VersionedValue::default(),
                 };
                 self.out.send(from, PeerMessage::Answer { op, copy });

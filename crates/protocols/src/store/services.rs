@@ -5,7 +5,8 @@
 //! replicated over all servers.
 //!
 //! A call carries an idempotency key, the client's identity and a session token (Terry et al. 1994,
-//! PDIS).
+//! PDIS). The *causes* of a store are the merged tokens of its writers: the log positions on which
+//! its data depends. See [`Flag::Token`].
 
 mod call;
 
@@ -133,12 +134,12 @@ pub struct CallContext {
     pub anonymous: bool,
 }
 
-/// Returns the idempotency key with index `key` for an operation. Index 0 is the client's own key.
-/// Stores use the result as the operation's id.
+/// Returns one of an operation's [`KEYS`] idempotency keys, which are numbered consecutively. Index
+/// 0 is the client's own key. Stores use the result as the operation's id.
 #[must_use]
-pub fn idempotency_key(id: OpId, key: u32) -> OpId {
-    debug_assert!(id.number > 0 && key < KEYS, "operations share no key");
-    OpId { number: (id.number - 1) * KEYS + key + 1, ..id }
+pub fn idempotency_key(id: OpId, index: u32) -> OpId {
+    debug_assert!(id.number > 0 && index < KEYS, "operations share no key");
+    OpId { number: (id.number - 1) * KEYS + index + 1, ..id }
 }
 
 /// Returns the id of the operation that an idempotency key belongs to.
@@ -184,21 +185,30 @@ pub enum Note {
 /// The state of a running server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The local replica of each store, with the merged tokens of that store's writers.
-    stores: Vec<(levels::State, Token)>,
+    stores: Vec<StoreReplica>,
+    /// The entries of all caches.
     entries: Vec<Entry>,
     /// The unanswered calls. They belong to at most one request per client.
     calls: Vec<Call>,
     /// A request that awaits a random choice, and the service whose availability is being chosen.
-    drawing: Option<(Call, u8)>,
+    awaiting_draw: Option<(Call, u8)>,
     /// The last generated idempotency key, indexed by client.
     generated_keys: Vec<u32>,
+    /// The first operation that reached a store without its client's identity.
     anonymous: Option<OpId>,
+}
+
+/// The local replica of a store.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct StoreReplica {
+    state: levels::State,
+    causes: Token,
 }
 
 /// An entry of a cache.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Entry {
+    /// The index of the cache in the graph, and the cached key.
     cache_key: (u8, Key),
     response: Response,
     expired: bool,
@@ -208,12 +218,12 @@ impl State {
     /// Returns the local replica of a store.
     #[must_use]
     pub fn store(&self, store: usize) -> &levels::State {
-        &self.stores[store].0
+        &self.stores[store].state
     }
 
     /// Returns the local replicas of all stores.
     pub fn stores(&self) -> impl Iterator<Item = &levels::State> {
-        self.stores.iter().map(|store| &store.0)
+        self.stores.iter().map(|replica| &replica.state)
     }
 
     /// Returns the value of a key in a cache, unless it is missing or expired.
@@ -259,11 +269,12 @@ impl Server for Services {
     fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut dyn ServerEffects<Self>) -> State {
         debug_assert!(self.graph.len() <= SERVICES_MAX, "a call path must fit in 64 bits");
         debug_assert!((1..=STORES_MAX).contains(&self.stores.len()), "a token covers all stores");
-        let (mut state, mut disks) = (State::default(), disk.into_iter());
+        let mut state = State::default();
+        let mut disks = disk.into_iter();
         for (store, levels) in (0..).zip(&self.stores) {
             let (disk, causes) = disks.next().unwrap_or_default();
             let mut adapter = EffectsAdapter { out, store, causes, responses: Vec::new() };
-            state.stores.push((levels.boot(me, disk, &mut adapter), causes));
+            state.stores.push(StoreReplica { state: levels.boot(me, disk, &mut adapter), causes });
         }
         state
     }
@@ -278,9 +289,9 @@ impl Server for Services {
         let mut context = StepContext { server: self, me, state, out };
         match event {
             ServerEvent::Request(id, op, token) => context.on_request(id, op, token),
-            ServerEvent::Chosen(pick) => context.on_availability_drawn(pick),
+            ServerEvent::Chosen(draw) => context.on_availability_drawn(draw),
             ServerEvent::Peer(from, PeerMessage { store, msg, causes }) => {
-                context.state.stores[usize::from(store)].1.merge(causes);
+                context.state.stores[usize::from(store)].causes.merge(causes);
                 context.step_store(store, ServerEvent::Peer(from, msg));
             }
             ServerEvent::Timeout(Timer::Store(store, timer)) => {
@@ -297,8 +308,8 @@ impl Server for Services {
 
     fn crash(&self, state: State) -> Self::Disk {
         let mut disks = Vec::new();
-        for (state, causes) in state.stores {
-            disks.push((self.stores[disks.len()].crash(state), causes));
+        for (levels, StoreReplica { state, causes }) in self.stores.iter().zip(state.stores) {
+            disks.push((levels.crash(state), causes));
         }
         disks
     }

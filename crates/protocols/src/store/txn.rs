@@ -90,7 +90,7 @@ pub enum State {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     raft: raft::Disk<Shard>,
-    number: u32,
+    transaction_count: u32,
 }
 
 /// The timers of a process.
@@ -223,10 +223,11 @@ impl Transactions {
 
     /// Merges the read results of each shard into the order of the transaction's operations.
     fn merge_reads(&self, ops: &Ops, parts: &[(u8, Reads)]) -> Reads {
+        // Each read takes the next unused result of its shard.
         let mut parts: Vec<_> = parts.iter().map(|(shard, reads)| (*shard, reads.iter())).collect();
         let reads = ops.iter().filter(|op| !is_write(**op)).filter_map(|op| {
-            let mut of_shard = parts.iter_mut().filter(|(shard, _)| *shard == self.shard_of(*op));
-            of_shard.next()?.1.next().cloned()
+            let (_, results) = parts.iter_mut().find(|(shard, _)| *shard == self.shard_of(*op))?;
+            results.next().cloned()
         });
         reads.collect()
     }
@@ -243,10 +244,12 @@ impl Machine for Transactions {
 
     fn boot(&self, me: NodeId, disk: Disk, out: &mut TxnEffects) -> State {
         let Some(shard) = self.shard(me) else {
-            return State::Client(self.boot_client(disk.number, out));
+            return State::Client(self.boot_client(disk.transaction_count, out));
         };
-        let (mut group, local) = (GroupEffects::new(self, me, out), NodeId(self.region(me)));
-        let raft = self.raft.boot(local, disk.raft, &mut group);
+        let mut group = GroupEffects::new(self, me, out);
+        // Within its Raft group, a server's id is its region.
+        let id_in_group = NodeId(self.region(me));
+        let raft = self.raft.boot(id_in_group, disk.raft, &mut group);
         if self.first_leader(shard) == me {
             self.raft.campaign_immediately(&raft, &mut group);
         }
@@ -273,6 +276,7 @@ impl Machine for Transactions {
             }
             Event::Timeout(Timer::Retry) => self.on_retry_timeout(server, out),
             Event::Timeout(Timer::Close) => self.close_current_timestamp(server, out),
+            // `CommitWait` needs no handler, because it only wakes the server up for `progress`.
             Event::Timeout(_) | Event::Command(_) | Event::Chosen(_) => {}
         }
         self.progress(server, out);
@@ -280,8 +284,12 @@ impl Machine for Transactions {
 
     fn crash(&self, state: State) -> Disk {
         match state {
-            State::Server(server) => Disk { raft: self.raft.crash(server.into_raft()), number: 0 },
-            State::Client(client) => Disk { number: client.transaction_count(), ..Disk::default() },
+            State::Server(server) => {
+                Disk { raft: self.raft.crash(server.into_raft()), transaction_count: 0 }
+            }
+            State::Client(client) => {
+                Disk { transaction_count: client.transaction_count(), ..Disk::default() }
+            }
         }
     }
 }

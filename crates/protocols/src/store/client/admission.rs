@@ -32,6 +32,7 @@ pub(crate) fn admit(records: &mut Vec<AdmissionRecord>, id: OpId, can_forward: b
     let index = match records.binary_search_by_key(&id.client, |record| record.client) {
         Ok(index) => index,
         Err(index) => {
+            // Operation numbers start at 1, so the write counts as new below.
             records.insert(index, AdmissionRecord { number: 0, ..new });
             debug_assert!(
                 records.is_sorted_by(|a, b| a.client < b.client),
@@ -46,6 +47,7 @@ pub(crate) fn admit(records: &mut Vec<AdmissionRecord>, id: OpId, can_forward: b
         *record = new;
     }
     match order {
+        // The client has already moved on to a later write.
         Ordering::Less => Admission::Ignore,
         _ if record.refused => Admission::Refuse,
         _ if can_forward => Admission::Pass,

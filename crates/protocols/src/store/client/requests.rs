@@ -8,25 +8,33 @@ use machine::{Effects, Event, NodeId, Ratio, Time};
 
 type State<S> = ClientState<<S as Server>::Session>;
 
+/// The share of reads as a fraction: `reads` out of `choices` equally likely choices.
+struct ReadOdds {
+    reads: u32,
+    choices: u32,
+}
+
 impl Workload {
-    /// Returns the read share as a fraction in lowest terms: the number of equally likely choices,
-    /// and the number of those that are reads. Fewer choices mean fewer branches for the model
-    /// checker.
-    fn read_odds(&self) -> (u32, u32) {
-        let (mut a, mut b) = (Ratio::ONE.as_ppm(), self.read_share.as_ppm());
-        while b > 0 {
-            (a, b) = (b, a % b);
+    /// Returns the read share in lowest terms, because fewer choices mean fewer branches for the
+    /// model checker.
+    fn read_odds(&self) -> ReadOdds {
+        // Euclid's algorithm.
+        let (mut gcd, mut remainder) = (Ratio::ONE.as_ppm(), self.read_share.as_ppm());
+        while remainder > 0 {
+            (gcd, remainder) = (remainder, gcd % remainder);
         }
-        (Ratio::ONE.as_ppm() / a, self.read_share.as_ppm() / a)
+        ReadOdds { reads: self.read_share.as_ppm() / gcd, choices: Ratio::ONE.as_ppm() / gcd }
     }
 
     /// Returns the value that operation `id` writes if it is a write. Values are small, unique
     /// across all clients, and never 0.
     fn write_value(&self, id: OpId) -> Value {
         let client = u32::from(id.client.0.saturating_sub(self.servers));
-        let unlisted = (id.number - 1) * u32::from(self.clients.max(1)) + client;
-        let listed = self.ordered_writes.iter().position(|write| *write == id);
-        listed.map_or(self.ordered_writes.len() as Value + unlisted, |index| index as Value) + 1
+        // The writes in `ordered_writes` get the first values. The clients take turns for the rest.
+        let turn = (id.number - 1) * u32::from(self.clients.max(1)) + client;
+        let unlisted_rank = self.ordered_writes.len() as Value + turn;
+        let listed_rank = self.ordered_writes.iter().position(|write| *write == id);
+        listed_rank.map_or(unlisted_rank, |rank| rank as Value) + 1
     }
 }
 
@@ -71,15 +79,18 @@ impl<S: Server> System<S> {
                     self.schedule_next(Time::ZERO, out);
                 }
                 if state.pending.is_none() {
-                    out.choose(self.workload.read_odds().0 * keys);
+                    // One draw selects the kind of operation and the key. It returns as `Chosen`.
+                    out.choose(self.workload.read_odds().choices * keys);
                 }
             }
             Event::Timeout(Timer::Client(ClientTimer::Timeout)) => {
                 self.handle_timeout(me, state, out);
             }
             Event::Chosen(choice) => {
-                let (write, key) = (choice / keys >= self.workload.read_odds().1, choice % keys);
-                self.invoke(me, state, key * 2 + u32::from(write), out);
+                let (kind_choice, key) = (choice / keys, choice % keys);
+                let is_write = kind_choice >= self.workload.read_odds().reads;
+                let code = if is_write { 2 * key + 1 } else { 2 * key };
+                self.invoke(me, state, code, out);
             }
             Event::Command(code) => self.invoke(me, state, code, out),
             Event::Message { .. } | Event::Timeout(Timer::Server(_)) => {}
@@ -97,7 +108,8 @@ impl<S: Server> System<S> {
             return;
         }
         state.number += 1;
-        let (id, key) = (OpId { client: me, number: state.number }, (code / 2) as Key);
+        let id = OpId { client: me, number: state.number };
+        let key = (code / 2) as Key;
         let op = if code.is_multiple_of(2) {
             Op::Read(key)
         } else {

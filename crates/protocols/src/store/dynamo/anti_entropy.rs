@@ -45,30 +45,32 @@ impl StepContext<'_> {
             self.send(from, PeerMessage::Compare(tree.expand(inner.into_iter())));
         }
         if !leaves.is_empty() {
-            let copy = |key| (key, self.state.versions(key).cloned().unwrap_or_default());
-            let entries = leaves.into_iter().map(|leaf| copy(leaf.index)).collect();
+            let entry = |key| (key, self.state.versions(key).cloned().unwrap_or_default());
+            let entries = leaves.into_iter().map(|leaf| entry(leaf.index)).collect();
             self.send(from, PeerMessage::Exchange { entries, answer: true });
         }
     }
 
-    /// Merges a partner's versions of the keys that differ. If `answer` is true, replies with the
-    /// versions that the partner lacks.
+    /// Merges a partner's versions of the keys that differ. If `wants_reply` is true, replies with
+    /// the versions that the partner lacks.
     pub(super) fn handle_exchange(
         &mut self,
         from: NodeId,
         theirs: &[(Key, Versions)],
-        answer: bool,
+        wants_reply: bool,
     ) {
         let mut newer = Vec::new();
         for (key, versions) in theirs {
             debug_assert!(self.server.owns(from, *key), "{from} does not own key {key}");
             self.join(*key, versions);
+            // After the join, the local versions differ only if they include more than the
+            // partner's.
             let mine = self.state.versions(*key);
             if let Some(mine) = mine.filter(|mine| *mine != versions) {
                 newer.push((*key, mine.clone()));
             }
         }
-        if answer {
+        if wants_reply {
             self.note(Note::AntiEntropySynced { partner: from, keys: theirs.len() as u8 });
             if !newer.is_empty() {
                 self.send(from, PeerMessage::Exchange { entries: newer.into(), answer: false });

@@ -1,9 +1,16 @@
 //! The coordinator, which sends a request to the owners of its key and responds after R or W
 //! replies (DeCandia et al. 2007, sec. 4.5 and 5).
+//!
+//! A handler takes a request out of the pending list, updates it and passes it to `advance`, which
+//! finishes it or puts it back. A request outlives its response, because late replies determine
+//! which replicas need read repair or a hint.
+//!
+//! A *dot* identifies a write by its coordinator and a counter. A *session* records a client's
+//! latest request, so that a retry does not write twice.
 
 use super::StepContext;
 use super::small_list::SmallList;
-use super::state::{PendingRequest, RequestKind, Session};
+use super::state::{Fallback, PendingRequest, RequestKind, Session};
 use super::version::{ConflictResolution, Dot, Versions};
 use super::{Completion, Note, PeerMessage, Timer, Timestamps};
 use crate::store::client::{Key, Op, OpId, Outcome, Value};
@@ -18,11 +25,12 @@ impl StepContext<'_> {
             Err(index) => sessions.insert(index, new_session),
             Ok(index) if sessions[index].op.number < op.number => sessions[index] = new_session,
             Ok(index) if sessions[index].op.number > op.number => return,
+            // A retry starts again only if a crash has lost the request in progress.
             Ok(index) => {
                 if let Some(outcome) = sessions[index].outcome {
                     return self.respond(op, outcome);
                 }
-                if self.find(op).is_ok() {
+                if self.pending_index(op).is_ok() {
                     return;
                 }
             }
@@ -37,7 +45,7 @@ impl StepContext<'_> {
         }
         let kind = match operation {
             Op::Read(_) => {
-                RequestKind::Read { merged: Versions::default(), current: NodeSet::default() }
+                RequestKind::Read { merged: Versions::default(), up_to_date: NodeSet::default() }
             }
             Op::Write(_, value) => RequestKind::Write(self.assign_dot(op, key, value)),
         };
@@ -48,7 +56,7 @@ impl StepContext<'_> {
     /// key.
     pub(super) fn handle_put_ack(&mut self, from: NodeId, op: OpId, key: Key, floor: u32) {
         self.raise_floor(key, floor);
-        if let Ok(index) = self.find(op) {
+        if let Ok(index) = self.pending_index(op) {
             let mut pending = self.state.pending.remove(index);
             pending.responders.insert(from);
             self.advance(pending);
@@ -57,7 +65,7 @@ impl StepContext<'_> {
 
     /// Handles a replica's reply to a read.
     pub(super) fn handle_get_reply(&mut self, from: NodeId, op: OpId, versions: &Versions) {
-        if let Ok(index) = self.find(op) {
+        if let Ok(index) = self.pending_index(op) {
             let mut pending = self.state.pending.remove(index);
             self.merge_reply(&mut pending, from, versions);
             self.advance(pending);
@@ -66,8 +74,8 @@ impl StepContext<'_> {
 
     /// Suspects the replicas that have not replied in time. If the request has time left, it is
     /// sent to fallback replicas. Otherwise it ends.
-    pub(super) fn handle_request_timeout(&mut self, slot: u16) {
-        let found = self.state.pending.iter().position(|pending| pending.slot == slot);
+    pub(super) fn handle_request_timeout(&mut self, timer_id: u16) {
+        let found = self.state.pending.iter().position(|pending| pending.timer_id == timer_id);
         let Some(index) = found else { return };
         let mut pending = self.state.pending.remove(index);
         for server in pending.contacted.minus(pending.responders).iter() {
@@ -83,7 +91,7 @@ impl StepContext<'_> {
         self.advance(pending);
     }
 
-    fn find(&self, op: OpId) -> Result<usize, usize> {
+    fn pending_index(&self, op: OpId) -> Result<usize, usize> {
         self.state.pending.binary_search_by_key(&op, |pending| pending.op)
     }
 
@@ -107,8 +115,9 @@ impl StepContext<'_> {
         }
     }
 
-    /// Returns the lowest timestamp for a new write. The clock stops after 35 minutes, which leaves
-    /// half of the counter's range for later writes.
+    /// Returns the lowest counter for a new write: the clock in microseconds with wall-clock
+    /// timestamps, and otherwise 0. The clock is capped at half of the counter's range (35
+    /// minutes), which leaves room for later writes.
     fn earliest_timestamp(&self) -> u32 {
         match (self.server.conflict, self.server.timestamps) {
             (ConflictResolution::LastWriterWins, Timestamps::WallClock) => {
@@ -121,6 +130,7 @@ impl StepContext<'_> {
     /// Refuses a request without executing it. Probes the suspected owners to detect their
     /// recovery.
     fn refuse(&mut self, op: OpId, key: Key) {
+        // A write that was sent before a crash may have reached some replicas.
         let started = self.session(op).is_some_and(|session| session.write.is_some());
         self.complete(op, if started { Outcome::Unknown } else { Outcome::Refused });
         self.note(Note::Refused { op });
@@ -135,17 +145,20 @@ impl StepContext<'_> {
         if let Some(versions) = self.session(op).and_then(|session| session.write.clone()) {
             return versions;
         }
-        let (conflict, earliest) = (self.server.conflict, self.earliest_timestamp());
+        let conflict = self.server.conflict;
+        let earliest = self.earliest_timestamp();
         let disk = &mut self.state.disk;
         let mut versions =
             disk.replicas.get(key).map_or_else(Versions::default, |slot| slot.versions.clone());
         if let Some(seen) = disk.seen.get(key) {
             versions.join(&seen.versions, conflict);
         }
-        let (me, owns) = (self.me, self.server.owns(self.me, key));
+        let me = self.me;
+        let owns = self.server.owns(me, key);
         let replaced = versions.siblings().len();
         let slot = if owns { disk.replicas.slot(key) } else { disk.seen.slot(key) };
-        let counter = (slot.counter(me).max(versions.counter(me)) + 1).max(earliest);
+        let last_counter = slot.counter(me).max(versions.counter(me));
+        let counter = (last_counter + 1).max(earliest);
         debug_assert!(versions.counter(me) < counter, "a dot is assigned once");
         versions.write(Dot { node: me, counter }, value, conflict);
         debug_assert_eq!(
@@ -164,11 +177,12 @@ impl StepContext<'_> {
     }
 
     fn start_request(&mut self, op: OpId, key: Key, kind: RequestKind) {
-        debug_assert!(self.find(op).is_err(), "{op} is being coordinated");
-        let used = |slot: &u16| self.state.pending.iter().any(|other| other.slot == *slot);
+        debug_assert!(self.pending_index(op).is_err(), "{op} is being coordinated");
+        let used =
+            |timer_id: &u16| self.state.pending.iter().any(|other| other.timer_id == *timer_id);
         let mut pending = PendingRequest {
             op,
-            slot: (0..u16::MAX).find(|slot| !used(slot)).unwrap_or(u16::MAX),
+            timer_id: (0..u16::MAX).find(|timer_id| !used(timer_id)).unwrap_or(u16::MAX),
             key,
             kind,
             contacted: NodeSet::default(),
@@ -193,18 +207,20 @@ impl StepContext<'_> {
         let (op, key) = (pending.op, pending.key);
         debug_assert!(to.0 < self.server.servers, "{to} is not a server");
         pending.contacted.insert(to);
-        match (&pending.kind, to == self.me) {
-            (RequestKind::Read { .. }, false) => self.send(to, PeerMessage::Get { op, key }),
-            (RequestKind::Read { .. }, true) => {
+        match &pending.kind {
+            RequestKind::Read { .. } if to != self.me => {
+                self.send(to, PeerMessage::Get { op, key });
+            }
+            RequestKind::Read { .. } => {
                 let versions = self.versions_with_hints(key);
                 self.merge_reply(pending, to, &versions);
             }
-            (RequestKind::Write(versions) | RequestKind::WriteBack(versions), false) => {
+            RequestKind::Write(versions) | RequestKind::WriteBack(versions) if to != self.me => {
                 self.send(to, PeerMessage::Put { op, key, versions: versions.clone(), owner });
             }
-            (RequestKind::Write(versions) | RequestKind::WriteBack(versions), true) => {
-                // The local replica was updated when the dot was assigned, or before the
-                // write-back.
+            RequestKind::Write(versions) | RequestKind::WriteBack(versions) => {
+                // As an owner, this server stored the versions when it assigned the dot or started
+                // the write-back. As a fallback replica, it must still store the hint.
                 if owner.is_none_or(|owner| self.store_hint(owner, key, versions)) {
                     pending.responders.insert(to);
                 }
@@ -220,8 +236,10 @@ impl StepContext<'_> {
         }
         let unresponsive = self.state.suspected.minus(pending.responders);
         for owner in self.server.owners(pending.key).filter(|&node| unresponsive.contains(node)) {
-            let existing = pending.fallbacks.iter().position(|pair| pair.0 == owner);
-            if existing.is_some_and(|index| !unresponsive.contains(pending.fallbacks[index].1)) {
+            let existing = pending.fallbacks.iter().position(|fallback| fallback.owner == owner);
+            if existing
+                .is_some_and(|index| !unresponsive.contains(pending.fallbacks[index].replica))
+            {
                 continue;
             }
             let is_available =
@@ -231,27 +249,29 @@ impl StepContext<'_> {
             };
             debug_assert!(owner != next, "an owner cannot be its own fallback");
             match existing {
-                Some(index) => pending.fallbacks.as_mut_slice()[index].1 = next,
-                None => pending.fallbacks.push((owner, next)),
+                Some(index) => pending.fallbacks.as_mut_slice()[index].replica = next,
+                None => pending.fallbacks.push(Fallback { owner, replica: next }),
             }
             self.send_request(pending, next, Some(owner));
         }
     }
 
+    /// Adds a reply to a read's result, and tracks which replicas hold that whole result.
     fn merge_reply(&mut self, pending: &mut PendingRequest, from: NodeId, reply: &Versions) {
-        let RequestKind::Read { merged, current } = &mut pending.kind else { return };
+        let RequestKind::Read { merged, up_to_date } = &mut pending.kind else { return };
         if !pending.responders.insert(from) {
             return;
         }
-        if merged.join(reply, self.server.conflict) {
-            *current = NodeSet::default();
+        let is_newer = merged.join(reply, self.server.conflict);
+        if is_newer {
+            *up_to_date = NodeSet::default();
         }
         debug_assert!(
-            current.minus(pending.responders).is_empty(),
-            "a current replica has replied"
+            up_to_date.minus(pending.responders).is_empty(),
+            "an up-to-date replica has replied"
         );
         if merged == reply {
-            current.insert(from);
+            up_to_date.insert(from);
         }
     }
 
@@ -259,21 +279,21 @@ impl StepContext<'_> {
         let wait = self.server.suspect_after.max(Time::us(1)).min(pending.time_left);
         debug_assert!(wait <= pending.time_left, "the wait must not exceed the request timeout");
         pending.time_left = pending.time_left - wait;
-        self.set_timer(Timer::Request(pending.slot), wait..=wait);
+        self.set_timer(Timer::Request(pending.timer_id), wait..=wait);
     }
 
     /// Starts the write-back of a read that has `required` replies, unless that many replicas
     /// already hold its result.
     fn write_back(&mut self, pending: &mut PendingRequest, required: usize) {
-        let RequestKind::Read { merged, current } = &pending.kind else { return };
-        if pending.answered || pending.responders.len() < required || current.len() >= required {
+        let RequestKind::Read { merged, up_to_date } = &pending.kind else { return };
+        if pending.answered || pending.responders.len() < required || up_to_date.len() >= required {
             return;
         }
-        let (merged, current) = (merged.clone(), *current);
+        let (merged, up_to_date) = (merged.clone(), *up_to_date);
         self.record_read(pending.key, &merged);
         pending.kind = RequestKind::WriteBack(merged);
-        (pending.contacted, pending.responders) = (current, current);
-        for owner in self.server.owners(pending.key).filter(|&node| !current.contains(node)) {
+        (pending.contacted, pending.responders) = (up_to_date, up_to_date);
+        for owner in self.server.owners(pending.key).filter(|&node| !up_to_date.contains(node)) {
             self.send_request(pending, owner, None);
         }
         // The timer restarts, so that no replica is suspected before it can acknowledge.
@@ -323,17 +343,17 @@ impl StepContext<'_> {
     /// Stops waiting for replies and repairs the replicas. A read sends the newest versions to
     /// stale replicas (sec. 5). A write stores a local hint for each owner that missed it.
     fn finish_request(&mut self, pending: PendingRequest) {
-        self.cancel_timer(Timer::Request(pending.slot));
+        self.cancel_timer(Timer::Request(pending.timer_id));
         let key = pending.key;
-        debug_assert!(self.find(pending.op).is_err(), "a finished request is not pending");
+        debug_assert!(self.pending_index(pending.op).is_err(), "a finished request is not pending");
         match pending.kind {
-            RequestKind::Read { merged, current } => {
+            RequestKind::Read { merged, up_to_date } => {
                 if !pending.answered {
                     self.complete(pending.op, Outcome::Refused);
                 }
                 if self.server.read_repair {
                     self.record_read(key, &merged);
-                    self.repair(key, &merged, pending.responders.minus(current));
+                    self.repair(key, &merged, pending.responders.minus(up_to_date));
                 }
             }
             RequestKind::WriteBack(_) => {
@@ -346,9 +366,10 @@ impl StepContext<'_> {
                     self.complete(pending.op, Outcome::Unknown);
                 }
                 let missed = |owner: &NodeId| {
-                    let is_for_owner = |pair: &&(NodeId, NodeId)| pair.0 == *owner;
-                    let fallback = pending.fallbacks.iter().find(is_for_owner);
-                    let hinted = fallback.is_some_and(|pair| pending.responders.contains(pair.1));
+                    let fallback =
+                        pending.fallbacks.iter().find(|fallback| fallback.owner == *owner);
+                    let hinted = fallback
+                        .is_some_and(|fallback| pending.responders.contains(fallback.replica));
                     !hinted && !pending.responders.contains(*owner)
                 };
                 for owner in self.server.owners(key).filter(missed) {

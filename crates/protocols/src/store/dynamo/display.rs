@@ -1,6 +1,6 @@
 //! Text formatting of versions, messages and notes, for traces and event logs.
 
-use super::merkle::{Branch, LEAVES};
+use super::merkle::{BITS_PER_LEVEL, Branch, LEAVES};
 use super::{Note, PeerMessage, State, Versions};
 use std::fmt::{Display, Formatter, Result};
 
@@ -10,20 +10,24 @@ impl Display for Versions {
         if self.is_empty() {
             return f.write_str("nothing");
         }
-        for (at, sibling) in self.siblings().iter().enumerate() {
-            write!(f, "{}{}@{}", if at == 0 { "" } else { " " }, sibling.value, sibling.dot)?;
+        for (index, sibling) in self.siblings().iter().enumerate() {
+            write!(f, "{}{}@{}", if index == 0 { "" } else { " " }, sibling.value, sibling.dot)?;
         }
         if self.context().dots().is_empty() { Ok(()) } else { write!(f, " [{}]", self.context()) }
     }
 }
 
-/// Formats a node as `root` or as its range of keys, such as `k16-31` or `k7`.
+/// Formats a Merkle tree node as `root` or as its range of keys, such as `k16-31` or `k7`.
 impl Display for Branch {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self.level {
             0 => f.write_str("root"),
             LEAVES => write!(f, "k{}", self.index),
-            _ => write!(f, "k{}-{}", self.index << 4, self.index << 4 | 15),
+            _ => {
+                let first_key = self.index << BITS_PER_LEVEL;
+                let key_count = 1 << BITS_PER_LEVEL;
+                write!(f, "k{first_key}-{}", first_key + (key_count - 1))
+            }
         }
     }
 }
@@ -43,11 +47,11 @@ impl Display for PeerMessage {
             Self::HandoffAck { key, .. } => write!(f, "HandoffAck k{key}"),
             Self::Compare(hashes) => {
                 f.write_str("Compare")?;
-                let (Some(first), Some(last)) = (hashes.first(), hashes.last()) else {
+                let (Some((first, _)), Some((last, _))) = (hashes.first(), hashes.last()) else {
                     return Ok(());
                 };
-                write!(f, " {}", first.0)?;
-                if hashes.len() > 1 { write!(f, " .. {}", last.0) } else { Ok(()) }
+                write!(f, " {first}")?;
+                if hashes.len() > 1 { write!(f, " .. {last}") } else { Ok(()) }
             }
             Self::Exchange { entries, .. } => {
                 f.write_str("Exchange")?;
@@ -75,8 +79,8 @@ impl Display for Note {
             Self::HintRefused { owner, key } => write!(f, "has no room to keep k{key} for {owner}"),
             Self::HandedOff { owner, key } => write!(f, "has handed k{key} off to {owner}"),
             Self::AntiEntropySynced { partner, keys } => {
-                let s = if *keys == 1 { "" } else { "s" };
-                write!(f, "levels {keys} key{s} with {partner}")
+                let plural = if *keys == 1 { "" } else { "s" };
+                write!(f, "levels {keys} key{plural} with {partner}")
             }
             Self::CounterLost { key, known, counter } => {
                 write!(f, "has lost its disk: it knows {known} of its writes of k{key}, others ")?;

@@ -7,7 +7,7 @@ use machine::stable_hash;
 /// The level of the leaves: the root is level 0, each leaf is one key.
 pub const LEAVES: u8 = 2;
 /// The number of key bits that each level consumes. A key has eight bits.
-const BITS_PER_LEVEL: u32 = 4;
+pub(super) const BITS_PER_LEVEL: u32 = 4;
 
 /// The identifier of a tree node. It covers the keys whose leading bits equal `index`, with four
 /// bits per level.
@@ -41,6 +41,7 @@ impl Branch {
 /// tree has at most 256 keys and writes are far more frequent than comparisons.
 #[derive(Clone, Debug, Default)]
 pub struct Tree {
+    /// Each key with the hash of its versions, sorted by key.
     leaves: Vec<(Key, u64)>,
 }
 
@@ -50,10 +51,10 @@ impl Tree {
     #[must_use]
     pub fn hash(&self, branch: Branch) -> u64 {
         if branch.level == LEAVES {
-            let leaf = self.leaves.binary_search_by_key(&branch.index, |leaf| leaf.0);
-            return leaf.map_or(0, |at| self.leaves[at].1);
+            let found = self.leaves.binary_search_by_key(&branch.index, |(key, _)| *key);
+            return found.map_or(0, |index| self.leaves[index].1);
         }
-        if !self.leaves.iter().any(|leaf| branch.contains(leaf.0)) {
+        if !self.leaves.iter().any(|(key, _)| branch.contains(*key)) {
             return 0;
         }
         let mut child_hashes = [0; 1 << BITS_PER_LEVEL];

@@ -1,4 +1,8 @@
 //! The replica, which stores versions, keeps hints for other servers and hands them off.
+//!
+//! A *hint* is a write that is kept for an unreachable owner of its key. A *dot* identifies a write
+//! by its coordinator and a counter. A *floor* is a counter that a coordinator's next dot must
+//! exceed. Acknowledgements report it, so that a coordinator whose counter is behind catches up.
 
 use super::StepContext;
 use super::state::{Hint, Slot};
@@ -55,7 +59,7 @@ impl StepContext<'_> {
         slot.versions.join(versions, self.server.conflict);
         debug_assert!(slot.versions.context().descends(versions.context()), "versions only grow");
         let after = slot.versions.siblings().len();
-        if after > before.max(1) {
+        if after > before && after > 1 {
             self.note(Note::SiblingsFound { key, siblings: after as u8 });
         }
     }
@@ -76,6 +80,7 @@ impl StepContext<'_> {
     /// If the local counter is lower, this server has lost its disk and may have reused a dot.
     fn recover_own_counter(&mut self, key: Key, counter: u32) {
         let me = self.me;
+        // The test for 0 comes first, because `counter_slot` creates a missing slot.
         if counter == 0 || counter <= self.counter_slot(key).counter(me) {
             return;
         }
@@ -111,6 +116,7 @@ impl StepContext<'_> {
             Err(index) => {
                 debug_assert!(hints.len() < usize::from(self.server.hints_max), "too many hints");
                 hints.insert(index, Hint { owner, key, versions: versions.clone() });
+                // The first hint starts the timer, which restarts itself while hints remain.
                 if hints.len() == 1 {
                     self.set_handoff_timer();
                 }

@@ -1,4 +1,7 @@
 //! The state of a Dynamo server: its replicas, its hints and the requests that it coordinates.
+//!
+//! The *owners* of a key are the N servers that replicate it. A *dot* identifies a write by its
+//! coordinator and a counter.
 
 use super::small_list::SmallList;
 use super::version::{Sibling, VersionVector, Versions};
@@ -175,18 +178,24 @@ pub(super) struct Session {
 pub(super) struct PendingRequest {
     pub(super) op: OpId,
     /// The number of its timer.
-    pub(super) slot: u16,
+    pub(super) timer_id: u16,
     pub(super) key: Key,
     pub(super) kind: RequestKind,
     pub(super) contacted: NodeSet,
     pub(super) responders: NodeSet,
-    /// Pairs of a suspected owner and its fallback replica.
-    pub(super) fallbacks: SmallList<(NodeId, NodeId), 2>,
+    pub(super) fallbacks: SmallList<Fallback, 2>,
     /// True if the client has its response. Late replies are still used for read repair and
     /// handoff.
     pub(super) answered: bool,
     /// The part of the request timeout that remains after the current timer.
     pub(super) time_left: Time,
+}
+
+/// A replica that receives a request in place of a suspected owner.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Fallback {
+    pub(super) owner: NodeId,
+    pub(super) replica: NodeId,
 }
 
 /// The kind of a request, with the data that is specific to that kind.
@@ -196,7 +205,7 @@ pub(super) enum RequestKind {
         /// The join of all replies.
         merged: Versions,
         /// The servers whose reply equals `merged`. The others that replied are stale.
-        current: NodeSet,
+        up_to_date: NodeSet,
     },
     Write(Versions),
     /// The second phase of a read with blocking read repair, which writes the result back.

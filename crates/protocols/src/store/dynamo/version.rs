@@ -77,13 +77,14 @@ impl VersionVector {
 
     /// Adds all writes of `dot.node` up to `dot`.
     pub fn add(&mut self, dot: Dot) {
-        let at = self.0.partition_point(|known| known.node < dot.node);
-        match self.0.as_mut_slice().get_mut(at) {
+        let index = self.0.partition_point(|known| known.node < dot.node);
+        match self.0.as_mut_slice().get_mut(index) {
             Some(known) if known.node == dot.node => known.counter = known.counter.max(dot.counter),
             _ if dot.counter == 0 => {}
             _ => {
+                // Inserts the dot at `index`.
                 self.0.push(dot);
-                self.0.as_mut_slice()[at..].rotate_right(1);
+                self.0.as_mut_slice()[index..].rotate_right(1);
             }
         }
         debug_assert!(self.covers(dot) && self.0.is_sorted_by(|a, b| a.node < b.node));
@@ -100,8 +101,8 @@ impl VersionVector {
 /// nothing.
 impl fmt::Display for VersionVector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (at, dot) in self.0.iter().enumerate() {
-            write!(f, "{}{dot}", if at == 0 { "" } else { " " })?;
+        for (index, dot) in self.0.iter().enumerate() {
+            write!(f, "{}{dot}", if index == 0 { "" } else { " " })?;
         }
         Ok(())
     }
@@ -163,11 +164,12 @@ impl Versions {
     #[must_use]
     pub fn counter(&self, node: NodeId) -> u32 {
         // Under last-writer-wins there is no context, and the counter of any node counts.
-        let stamp = |sibling: &Sibling| {
-            let counts = sibling.dot.node == node || self.context.dots().is_empty();
-            if counts { sibling.dot.counter } else { 0 }
+        let relevant_counter = |sibling: &Sibling| {
+            let is_relevant = sibling.dot.node == node || self.context.dots().is_empty();
+            if is_relevant { sibling.dot.counter } else { 0 }
         };
-        self.siblings.iter().map(stamp).max().unwrap_or(0).max(self.context.get(node))
+        let highest_live = self.siblings.iter().map(relevant_counter).max().unwrap_or(0);
+        highest_live.max(self.context.get(node))
     }
 
     /// Replaces all siblings with a write of `value` that is identified by `dot`.
@@ -210,25 +212,31 @@ impl Versions {
     fn join_siblings(&mut self, other: &Self) -> bool {
         let mut merged: SmallList<Sibling, 2> = SmallList::default();
         let (mut mine, mut theirs) = (self.siblings.iter(), other.siblings.iter());
-        let (mut left, mut right) = (mine.next(), theirs.next());
+        let (mut my_next, mut their_next) = (mine.next(), theirs.next());
+        // Merges the two sorted lists. Each round takes the smallest dot from the sides that hold
+        // it.
         loop {
-            let order = match (left, right) {
+            let order = match (my_next, their_next) {
                 (None, None) => break,
                 (Some(_), None) => std::cmp::Ordering::Less,
                 (None, Some(_)) => std::cmp::Ordering::Greater,
                 (Some(a), Some(b)) => a.dot.cmp(&b.dot),
             };
+            let in_both = order.is_eq();
+            let my_taken = my_next.filter(|_| order.is_le());
+            let their_taken = their_next.filter(|_| order.is_ge());
+            let my_live = my_taken.filter(|taken| in_both || !other.context.covers(taken.dot));
+            let their_live = their_taken.filter(|taken| in_both || !self.context.covers(taken.dot));
             // A dot has two values only after a lost disk. Every replica keeps the greater value.
-            let both = order.is_eq();
-            let a = left.filter(|_| order.is_le());
-            let b = right.filter(|_| order.is_ge());
-            let live_a = a.filter(|a| both || !other.context.covers(a.dot));
-            let live_b = b.filter(|b| both || !self.context.covers(b.dot));
-            if let Some(&live) = live_a.max(live_b) {
+            if let Some(&live) = my_live.max(their_live) {
                 merged.push(live);
             }
-            left = if a.is_some() { mine.next() } else { left };
-            right = if b.is_some() { theirs.next() } else { right };
+            if my_taken.is_some() {
+                my_next = mine.next();
+            }
+            if their_taken.is_some() {
+                their_next = theirs.next();
+            }
         }
         let changed = merged != self.siblings || !self.context.descends(&other.context);
         debug_assert!(merged.is_sorted_by(|a, b| a.dot < b.dot), "one sibling per dot");
@@ -257,14 +265,14 @@ mod tests {
     fn replicas(conflict: ConflictResolution) -> impl Strategy<Value = Vec<Versions>> {
         prop::collection::vec((0..4usize, 0..4usize), 0..24).prop_map(move |steps| {
             let mut replicas = vec![Versions::default(); 4];
-            for (value, (at, from)) in (1..).zip(steps) {
-                if at == from {
-                    let node = NodeId(at as u8);
-                    let counter = replicas[at].counter(node) + 1;
-                    replicas[at].write(Dot { node, counter }, value, conflict);
+            for (value, (replica, from)) in (1..).zip(steps) {
+                if replica == from {
+                    let node = NodeId(replica as u8);
+                    let counter = replicas[replica].counter(node) + 1;
+                    replicas[replica].write(Dot { node, counter }, value, conflict);
                 } else {
                     let sent = replicas[from].clone();
-                    replicas[at].join(&sent, conflict);
+                    replicas[replica].join(&sent, conflict);
                 }
             }
             replicas
@@ -322,26 +330,29 @@ mod tests {
             let mut replicas = vec![Versions::default(); 4];
             let mut known: Vec<Vec<u32>> = vec![Vec::new(); 4];
             let mut seen_by: Vec<Vec<u32>> = vec![Vec::new()];
-            for (value, (at, from)) in (1..).zip(steps) {
+            for (value, (replica, from)) in (1..).zip(steps) {
                 seen_by.push(Vec::new());
-                if at == from {
-                    let node = NodeId(at as u8);
-                    let counter = replicas[at].counter(node) + 1;
-                    replicas[at].write(Dot { node, counter }, value, ConflictResolution::Siblings);
-                    seen_by[value as usize] = known[at].clone();
-                    known[at].push(value);
+                if replica == from {
+                    let node = NodeId(replica as u8);
+                    let counter = replicas[replica].counter(node) + 1;
+                    let dot = Dot { node, counter };
+                    replicas[replica].write(dot, value, ConflictResolution::Siblings);
+                    seen_by[value as usize] = known[replica].clone();
+                    known[replica].push(value);
                 } else {
                     let (sent, received) = (replicas[from].clone(), known[from].clone());
-                    replicas[at].join(&sent, ConflictResolution::Siblings);
-                    known[at].extend(received);
+                    replicas[replica].join(&sent, ConflictResolution::Siblings);
+                    known[replica].extend(received);
                 }
                 let replaced = |value: &u32| {
-                    known[at].iter().any(|later| seen_by[*later as usize].contains(value))
+                    known[replica].iter().any(|later| seen_by[*later as usize].contains(value))
                 };
-                let mut live: Vec<_> = known[at].iter().filter(|it| !replaced(it)).collect();
+                let mut live: Vec<_> =
+                    known[replica].iter().filter(|value| !replaced(value)).collect();
                 live.sort_unstable();
                 live.dedup();
-                let mut held: Vec<_> = replicas[at].siblings().iter().map(|it| &it.value).collect();
+                let mut held: Vec<_> =
+                    replicas[replica].siblings().iter().map(|sibling| &sibling.value).collect();
                 held.sort_unstable();
                 prop_assert_eq!(held, live);
             }

@@ -1,9 +1,14 @@
-//! The commit protocol, with its fast path and its slow path (figure 3 of the paper).
+//! The EPaxos commit protocol (figure 3 of Ryabinin, Gotsman and Sutra, OPODIS 2025).
+//!
+//! The coordinator sends `PreAccept` with the conflicting commands that it knows: the *initial*
+//! dependencies. Each server adds the conflicts that it knows. If a fast quorum adds none, the
+//! command commits at once (the fast path). Otherwise a majority must first accept the union of the
+//! replies (the slow path). The coordinator counts itself by calling its own handlers.
 
 use super::log::{Instance, Session};
 use super::{
-    AttemptPhase, Ballot, Command, CommandId, CommitAttempt, Deps, Note, PeerMessage, Phase,
-    Proposal, StepContext,
+    AttemptPhase, Ballot, Command, CommandId, CommitAttempt, Deps, INITIAL_BALLOT, Note,
+    PeerMessage, Phase, Proposal, StepContext,
 };
 use crate::store::client::{Op, OpId};
 use machine::{NodeId, NodeSet};
@@ -13,8 +18,8 @@ impl StepContext<'_> {
     pub(super) fn on_request(&mut self, op: OpId, operation: Op) {
         let sessions = &self.state.disk.sessions;
         let found = sessions.binary_search_by_key(&op.client, |session| session.op.client);
-        if let Ok(at) = found {
-            let session = sessions[at];
+        if let Ok(index) = found {
+            let session = sessions[index];
             if session.op.number > op.number {
                 return;
             }
@@ -33,8 +38,8 @@ impl StepContext<'_> {
         let id = self.state.disk.next_id(key, self.me);
         let session = Session { op, id, outcome: None };
         match found {
-            Ok(at) => self.state.disk.sessions[at] = session,
-            Err(at) => self.state.disk.sessions.insert(at, session),
+            Ok(index) => self.state.disk.sessions[index] = session,
+            Err(index) => self.state.disk.sessions.insert(index, session),
         }
         debug_assert!(self.state.disk.sessions.is_sorted_by(|a, b| a.op.client < b.op.client));
         self.propose(id, Command { op, write });
@@ -49,7 +54,7 @@ impl StepContext<'_> {
         instance.phase = Phase::PreAccepted;
         instance.initial = Some((command, deps));
         instance.proposal = Some(Proposal { command: Some(command), deps });
-        self.start_attempt(id, 0, AttemptPhase::PreAccept(NodeSet::default(), deps));
+        self.start_attempt(id, INITIAL_BALLOT, AttemptPhase::PreAccept(NodeSet::default(), deps));
         self.multicast(self.others(), &PeerMessage::PreAccept(id, command, deps));
         self.on_pre_accept_ok(self.me, id, deps);
     }
@@ -66,7 +71,8 @@ impl StepContext<'_> {
         let mut merged = self.state.disk.conflicts(id, &command);
         merged.join(&deps);
         let instance = self.state.disk.instance_mut(id);
-        if instance.ballot > 0 {
+        // This server has promised a recovery to ignore the coordinator's ballot.
+        if instance.ballot > INITIAL_BALLOT {
             return;
         }
         if instance.phase == Phase::Initial {
@@ -82,8 +88,9 @@ impl StepContext<'_> {
     /// Collects a server's conflicts. If a fast quorum reports the initial dependencies, the
     /// command commits. If the replies differ, it takes the slow path.
     pub(super) fn on_pre_accept_ok(&mut self, from: NodeId, id: CommandId, deps: Deps) {
-        let Some(at) = self.attempt_index(id, 0) else { return };
-        let AttemptPhase::PreAccept(answered, merged) = &mut self.state.attempts[at].phase else {
+        let Some(index) = self.attempt_index(id, INITIAL_BALLOT) else { return };
+        let AttemptPhase::PreAccept(answered, merged) = &mut self.state.attempts[index].phase
+        else {
             return;
         };
         answered.insert(from);
@@ -96,14 +103,16 @@ impl StepContext<'_> {
     /// Ends the pre-accept phase with the replies received so far. Every reply includes the initial
     /// dependencies, so the union equals them only if no reply added any.
     fn finish_pre_accept(&mut self, id: CommandId) {
-        let Some(at) = self.attempt_index(id, 0) else { return };
-        let AttemptPhase::PreAccept(answered, deps) = self.state.attempts[at].phase else { return };
+        let Some(index) = self.attempt_index(id, INITIAL_BALLOT) else { return };
+        let AttemptPhase::PreAccept(answered, deps) = self.state.attempts[index].phase else {
+            return;
+        };
         let Some((command, initial)) = self.state.disk.instance(id).initial else { return };
         debug_assert!(answered.len() >= self.server.majority());
         let proposal = Proposal { command: Some(command), deps };
         let fast = deps == initial && answered.len() >= self.server.fast_quorum();
         if !fast {
-            return self.start_accept(id, 0, proposal);
+            return self.start_accept(id, INITIAL_BALLOT, proposal);
         }
         self.out.note(Note::Committed { id, fast });
         self.multicast(self.others(), &PeerMessage::Commit(id, proposal));
@@ -147,15 +156,16 @@ impl StepContext<'_> {
 
     /// Counts a vote, and commits the proposal once a majority has voted for it.
     pub(super) fn on_accept_ok(&mut self, from: NodeId, id: CommandId, ballot: Ballot) {
-        let Some(at) = self.attempt_index(id, ballot) else { return };
-        let AttemptPhase::Accept(votes) = &mut self.state.attempts[at].phase else { return };
+        let Some(index) = self.attempt_index(id, ballot) else { return };
+        let AttemptPhase::Accept(votes) = &mut self.state.attempts[index].phase else { return };
         votes.insert(from);
         let instance = self.state.disk.instance(id);
+        // After a higher ballot, the stored proposal may not be the one that these votes are for.
         let Some(proposal) = instance.proposal.filter(|_| instance.ballot == ballot) else {
             return;
         };
         if votes.len() >= self.server.majority() {
-            if ballot == 0 {
+            if ballot == INITIAL_BALLOT {
                 self.out.note(Note::Committed { id, fast: false });
             }
             self.multicast(self.others(), &PeerMessage::Commit(id, proposal));
@@ -190,7 +200,8 @@ impl StepContext<'_> {
         if self.state.disk.instance(id).is_committed() {
             return;
         }
-        let attempt = self.attempt_index(id, 0).map(|at| &self.state.attempts[at]);
+        let attempt =
+            self.attempt_index(id, INITIAL_BALLOT).map(|index| &self.state.attempts[index]);
         let Some(CommitAttempt { phase: AttemptPhase::PreAccept(answered, _), .. }) = attempt
         else {
             return self.recover(id);

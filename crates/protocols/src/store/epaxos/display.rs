@@ -11,7 +11,7 @@ impl Display for CommandId {
     }
 }
 
-/// `F#3 =7`, `F#4 read`.
+/// Formats the client operation and its action: `F#3 =7` writes 7, and `F#4 read` reads.
 impl Display for Command {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self.write {
@@ -21,7 +21,7 @@ impl Display for Command {
     }
 }
 
-/// `[A3 C1]`: all of A's up to the third, and C's first.
+/// `[A3 C1]`: the first three commands that A coordinates, and the first that C coordinates.
 impl Display for Deps {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         f.write_str("[")?;
@@ -57,9 +57,9 @@ impl Display for PeerMessage {
             Self::Validate(id, ballot, command, deps) => {
                 write!(f, "Validate({ballot}) {id} {command} {deps}")
             }
-            Self::ValidateOk(id, ballot, suspects, refuted) => {
+            Self::ValidateOk(id, ballot, rivals, refuted) => {
                 write!(f, "ValidateOK({ballot}) {id}")?;
-                suspects.iter().try_for_each(|suspect| write!(f, " {suspect}"))?;
+                rivals.iter().try_for_each(|rival| write!(f, " {rival}"))?;
                 f.write_str(if *refuted { ", one committed" } else { "" })
             }
             Self::Waiting(id, matching) => write!(f, "Waiting {id}, {matching} alike"),

@@ -1,5 +1,6 @@
 //! Command execution. The strongly connected components of the dependency graph execute in
-//! dependency order (section 4.3.2 of Moraru et al.; figure 1 of the paper).
+//! dependency order (section 4.3.2 of Moraru et al., SOSP 2013; figure 1 of Ryabinin et al., OPODIS
+//! 2025). The commands within a component execute in the order of their ids.
 
 use super::{Command, CommandId, Disk, Note, Phase, StepContext};
 use crate::store::client::{Key, Outcome};
@@ -11,20 +12,20 @@ impl StepContext<'_> {
     pub(super) fn execute(&mut self, key: Key) {
         let waiting = self.state.disk.recent(key);
         let waiting = waiting.filter(|(_, instance)| instance.phase == Phase::Committed);
-        let size = |(id, instance): (CommandId, &super::log::Instance)| {
+        let sort_key = |(id, instance): (CommandId, &super::log::Instance)| {
             (instance.proposal.map_or(0, |proposal| proposal.deps.len()), id)
         };
-        let mut waiting: Vec<(u32, CommandId)> = waiting.map(size).collect();
+        let mut waiting: Vec<(u32, CommandId)> = waiting.map(sort_key).collect();
         machine::sort(&mut waiting);
         let mut progress = false;
-        let mut failed = Vec::new();
+        let mut to_repropose = Vec::new();
         for (_, id) in waiting {
-            while let Some(component) = self.state.disk.component(id) {
+            while let Some(component) = self.state.disk.next_component(id) {
                 progress = true;
-                failed.extend(component.into_iter().filter_map(|id| self.apply(id)));
+                to_repropose.extend(component.into_iter().filter_map(|id| self.apply(id)));
             }
         }
-        for command in failed {
+        for command in to_repropose {
             let id = self.state.disk.next_id(key, self.me);
             if let Some(session) = self.session(command.op) {
                 session.id = id;
@@ -41,7 +42,8 @@ impl StepContext<'_> {
         let instance = self.state.disk.instance_mut(id);
         debug_assert_eq!(instance.phase, Phase::Committed, "{id} is executed once");
         instance.phase = Phase::Executed;
-        let (initial, decided) = (instance.initial.take(), instance.proposal?.command);
+        let initial = instance.initial.take();
+        let decided = instance.proposal?.command;
         let key_log = self.state.disk.key_log_mut(id.key);
         key_log.advance();
         let outcome = match decided {
@@ -49,12 +51,15 @@ impl StepContext<'_> {
                 key_log.value = value;
                 Outcome::Written
             }
+            // A read, or a no-op, whose outcome is never sent.
             _ => Outcome::Read(key_log.value, 1),
         };
+        // Only the coordinator responds, and only while the client still waits for this id.
         let command = initial.map(|(command, _)| command).filter(|_| id.server == self.me)?;
         let retries = self.server.retries;
         let session = self.session(command.op).filter(|session| session.id == id)?;
-        // A different command is decided only if this server lost its disk and reused the id.
+        // Recovery may have decided a no-op. A different command is decided only if this server
+        // lost its disk and reused the id.
         let failed = decided != Some(command);
         if failed && retries {
             return Some(command);
@@ -71,7 +76,7 @@ impl Disk {
     /// Returns the next strongly connected component to execute on the way to `id`, sorted by id.
     /// It has no unexecuted dependencies outside itself. Returns `None` if `id` is executed or if a
     /// dependency is not committed.
-    fn component(&self, id: CommandId) -> Option<Vec<CommandId>> {
+    fn next_component(&self, id: CommandId) -> Option<Vec<CommandId>> {
         if self.instance(id).phase == Phase::Executed {
             return None;
         }
@@ -92,9 +97,10 @@ impl Disk {
     fn reachable(&self, id: CommandId) -> Option<Vec<CommandId>> {
         let executed = self.key_log(id.key)?.executed;
         let mut reached = vec![id];
-        let mut at = 0;
-        while let Some(&CommandId { key, .. }) = reached.get(at) {
-            let deps = self.instance(reached[at]).committed()?.deps;
+        // A breadth-first search, whose queue is `reached[index..]`.
+        let mut index = 0;
+        while let Some(&CommandId { key, .. }) = reached.get(index) {
+            let deps = self.instance(reached[index]).committed()?.deps;
             for server in (0..super::SERVERS_MAX as u8).map(NodeId) {
                 for number in executed.up_to(server) + 1..=deps.up_to(server) {
                     let next = CommandId { key, number, server };
@@ -103,7 +109,7 @@ impl Disk {
                     }
                 }
             }
-            at += 1;
+            index += 1;
         }
         Some(reached)
     }

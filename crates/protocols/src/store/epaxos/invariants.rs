@@ -1,4 +1,4 @@
-//! The two invariants of the paper, as functions that check all servers together.
+//! The two invariants of EPaxos* (Ryabinin et al., OPODIS 2025), checked across all servers.
 //!
 //! They imply that all servers execute conflicting commands in the same order.
 
@@ -47,9 +47,9 @@ pub fn agreement(servers: &[Option<&State>]) -> Option<String> {
         committed(servers).map(|(server, id, proposal)| (id, proposal, server)).collect();
     machine::sort(&mut all);
     all.windows(2).find_map(|pair| {
-        let [(id, one, a), (other_id, other, b)] = pair else { return None };
-        let differ = id == other_id && one != other;
-        differ.then(|| format!("{id} is {one} for {a} and {other} for {b}"))
+        let [(id, proposal, server), (other_id, other, other_server)] = pair else { return None };
+        let differ = id == other_id && proposal != other;
+        differ.then(|| format!("{id} is {proposal} for {server} and {other} for {other_server}"))
     })
 }
 
@@ -60,16 +60,16 @@ pub fn visibility(servers: &[Option<&State>]) -> Option<String> {
         committed(servers).map(|(_, id, proposal)| (id, proposal)).collect();
     machine::sort(&mut all);
     all.dedup();
-    all.iter().enumerate().find_map(|(at, (id, one))| {
+    all.iter().enumerate().find_map(|(index, (id, proposal))| {
         let unordered = |(other_id, other): &&(CommandId, Proposal)| {
-            let commands = one.command.zip(other.command);
+            let commands = proposal.command.zip(other.command);
             id.key == other_id.key
                 && id != other_id
-                && commands.is_some_and(|(one, other)| one.conflicts(&other))
-                && !one.deps.contains(*other_id)
+                && commands.is_some_and(|(first, second)| first.conflicts(&second))
+                && !proposal.deps.contains(*other_id)
                 && !other.deps.contains(*id)
         };
-        let (other_id, other) = all[at + 1..].iter().find(unordered)?;
-        Some(format!("{id} {one} and {other_id} {other} do not know of each other"))
+        let (other_id, other) = all[index + 1..].iter().find(unordered)?;
+        Some(format!("{id} {proposal} and {other_id} {other} do not know of each other"))
     })
 }

@@ -1,4 +1,7 @@
 //! The command log of an EPaxos server.
+//!
+//! Commands are numbered from 1 for each key and coordinator. An *instance* is this server's state
+//! of one command, and the instance of command `n` has index `n - 1` in its coordinator's list.
 
 use super::Ballot;
 use crate::store::client::{Key, OpId, Outcome, Value};
@@ -114,7 +117,8 @@ pub struct Instance {
     pub(super) initial: Option<(Command, Deps)>,
     /// The proposal that the server pre-accepted, voted for or committed (cmd, dep).
     pub proposal: Option<Proposal>,
-    /// The highest count received in a [`super::PeerMessage::Waiting`].
+    /// The number of servers that pre-accepted the command unchanged, as reported by a waiting
+    /// recovery: the highest count received in a [`super::PeerMessage::Waiting`].
     pub(super) waiting_count: u8,
 }
 
@@ -167,10 +171,11 @@ impl KeyLog {
     /// Advances `executed` over each server's contiguous run of executed commands.
     pub(super) fn advance(&mut self) {
         for (server, list) in (0..).map(NodeId).zip(&self.instances) {
-            let from = self.executed.up_to(server);
-            let more = list[from as usize..].iter();
-            let more = more.take_while(|instance| instance.phase == Phase::Executed).count() as u32;
-            self.executed.add(CommandId { key: self.key, number: from + more, server });
+            let prefix = self.executed.up_to(server);
+            let rest = list[prefix as usize..].iter();
+            let added =
+                rest.take_while(|instance| instance.phase == Phase::Executed).count() as u32;
+            self.executed.add(CommandId { key: self.key, number: prefix + added, server });
         }
     }
 }
@@ -223,8 +228,8 @@ impl Disk {
         let mut writes = Vec::new();
         for key_log in &self.key_logs {
             for (server, list) in (0..).map(NodeId).zip(&key_log.instances) {
-                if let Some(at) = list.iter().rposition(is_executed_write) {
-                    writes.push(CommandId { key: key_log.key, number: at as u32 + 1, server });
+                if let Some(index) = list.iter().rposition(is_executed_write) {
+                    writes.push(CommandId { key: key_log.key, number: index as u32 + 1, server });
                 }
             }
         }
@@ -239,13 +244,14 @@ impl Disk {
         )
     }
 
+    /// Returns the commands on a key that are not in `deps`.
     fn commands_after(&self, key: Key, deps: Deps) -> impl Iterator<Item = (CommandId, &Instance)> {
         let key_logs = self.key_log(key).into_iter();
         key_logs.flat_map(move |key_log| {
             let servers = (0..).map(NodeId).zip(&key_log.instances);
             servers.flat_map(move |(server, instances)| {
-                let known = deps.up_to(server);
-                let numbered = (known + 1..).zip(&instances[known as usize..]);
+                let skipped = deps.up_to(server);
+                let numbered = (skipped + 1..).zip(&instances[skipped as usize..]);
                 numbered
                     .map(move |(number, instance)| (CommandId { key, number, server }, instance))
             })
@@ -265,11 +271,11 @@ impl Disk {
     pub(super) fn instance_mut(&mut self, id: CommandId) -> &mut Instance {
         debug_assert!(id.number > 0, "commands count from 1");
         let list = &mut self.key_log_mut(id.key).instances[id.server.index()];
-        let at = id.number as usize - 1;
-        if list.len() <= at {
-            list.resize(at + 1, Instance::default());
+        let index = id.number as usize - 1;
+        if list.len() <= index {
+            list.resize(index + 1, Instance::default());
         }
-        &mut list[at]
+        &mut list[index]
     }
 
     /// Creates an instance for every command in `deps` that is still unknown.
@@ -298,8 +304,9 @@ impl Disk {
                 instance.command().is_some_and(|other| command.conflicts(&other))
             };
             let end = if server == id.server { id.number as usize - 1 } else { usize::MAX };
-            if let Some(at) = instances[..end.min(instances.len())].iter().rposition(conflicts) {
-                deps.add(CommandId { key: id.key, number: at as u32 + 1, server });
+            // The newest conflict is enough, because a dependency includes all earlier commands.
+            if let Some(index) = instances[..end.min(instances.len())].iter().rposition(conflicts) {
+                deps.add(CommandId { key: id.key, number: index as u32 + 1, server });
             }
         }
         deps
@@ -307,28 +314,26 @@ impl Disk {
 
     /// Returns true if the key has commands that are not executed.
     pub(super) fn has_unexecuted(&self, key: Key) -> bool {
-        let open = |key_log: &KeyLog| {
-            let servers = (0..).map(NodeId).zip(&key_log.instances);
-            servers
-                .into_iter()
-                .any(|(server, list)| key_log.executed.up_to(server) < list.len() as u32)
-        };
-        self.key_log(key).is_some_and(open)
+        self.key_log(key).is_some_and(|key_log| {
+            let mut servers = (0..).map(NodeId).zip(&key_log.instances);
+            servers.any(|(server, list)| key_log.executed.up_to(server) < list.len() as u32)
+        })
     }
 
     pub(super) fn key_log(&self, key: Key) -> Option<&KeyLog> {
-        let at = self.key_logs.binary_search_by_key(&key, |key_log| key_log.key).ok()?;
-        Some(&self.key_logs[at])
+        let index = self.key_logs.binary_search_by_key(&key, |key_log| key_log.key).ok()?;
+        Some(&self.key_logs[index])
     }
 
     pub(super) fn key_log_mut(&mut self, key: Key) -> &mut KeyLog {
-        let at =
-            self.key_logs.binary_search_by_key(&key, |key_log| key_log.key).unwrap_or_else(|at| {
+        let index = self.key_logs.binary_search_by_key(&key, |key_log| key_log.key).unwrap_or_else(
+            |index| {
                 let (instances, executed) = (Default::default(), Deps::default());
-                self.key_logs.insert(at, KeyLog { key, instances, executed, value: 0 });
-                at
-            });
+                self.key_logs.insert(index, KeyLog { key, instances, executed, value: 0 });
+                index
+            },
+        );
         debug_assert!(self.key_logs.is_sorted_by(|a, b| a.key < b.key));
-        &mut self.key_logs[at]
+        &mut self.key_logs[index]
     }
 }

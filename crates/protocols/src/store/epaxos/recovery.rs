@@ -1,11 +1,16 @@
 //! Recovery, which determines what was or could have been decided when a coordinator stops
-//! responding (figure 5 of the paper).
+//! responding (figure 5 of Ryabinin, Gotsman and Sutra, OPODIS 2025).
 //!
 //! The hard case is a fast-path commit that the recovering server has not seen. Such a commit is
 //! possible only if all but e servers of the recovery quorum pre-accepted the command with its
 //! initial dependencies, and the coordinator is not in that quorum. Here e is the number of servers
-//! that a fast quorum may omit. Even then, a conflicting command with no dependency in either
-//! direction may prove that the fast path was not taken.
+//! that a fast quorum may omit. Even then, a *rival* may prove that the fast path was not taken. A
+//! rival is a conflicting command with no dependency in either direction.
+//!
+//! 1. `Recover` collects promises and reports from a majority, the recovery quorum.
+//! 2. If the fast path was possible, `Validate` asks that quorum for rivals.
+//! 3. If the rivals leave the outcome open, the recovery announces `Waiting` and waits for them.
+//! 4. `Accept` decides an earlier vote, the initial command or a no-op, as on the slow path.
 
 use super::{
     AttemptPhase, Ballot, Command, CommandId, Deps, Note, PeerMessage, Phase, Proposal, StepContext,
@@ -47,7 +52,7 @@ pub(super) struct Validation {
     /// The servers that replied to [`PeerMessage::Validate`].
     answered: NodeSet,
     /// The conflicting commands with no dependency in either direction, sorted by id.
-    suspects: Vec<CommandId>,
+    rivals: Vec<CommandId>,
     /// True if one of those commands is committed.
     refuted: bool,
 }
@@ -59,16 +64,21 @@ impl StepContext<'_> {
         self.state.recoveries += 1;
         debug_assert!(self.state.recoveries <= self.server.recoveries_max);
         let commands = self.state.disk.recent(key);
-        let open = commands.filter(|(_, instance)| !instance.is_committed()).map(|(id, _)| id);
-        open.collect::<Vec<_>>().into_iter().for_each(|id| self.retry_or_recover(id));
+        let uncommitted =
+            commands.filter(|(_, instance)| !instance.is_committed()).map(|(id, _)| id);
+        uncommitted.collect::<Vec<_>>().into_iter().for_each(|id| self.retry_or_recover(id));
         self.update_recovery_timer(key, false);
     }
 
     /// Starts to recover a command, with a ballot higher than any that this server has seen for it.
     pub(super) fn recover(&mut self, id: CommandId) {
-        let (n, own) = (Ballot::from(self.server.servers), Ballot::from(self.me.0) + 1);
-        let ballot = (self.state.disk.instance(id).ballot + n).saturating_sub(own) / n * n + own;
-        debug_assert!(ballot > self.state.disk.instance(id).ballot);
+        // This server owns the ballots `first_own + round * n`. It takes the next unused round.
+        let n = Ballot::from(self.server.servers);
+        let first_own = Ballot::from(self.me.0) + 1;
+        let promised = self.state.disk.instance(id).ballot;
+        let round = (promised + n).saturating_sub(first_own) / n;
+        let ballot = first_own + round * n;
+        debug_assert!(ballot > promised);
         self.out.note(Note::StartedRecovery(id));
         self.start_attempt(id, ballot, AttemptPhase::Recover(Vec::new()));
         self.multicast(self.others(), &PeerMessage::Recover(id, ballot));
@@ -86,10 +96,9 @@ impl StepContext<'_> {
             return;
         }
         instance.ballot = ballot;
-        let (accepted_ballot, phase) = (instance.accepted_ballot, instance.phase);
         let report = Report {
-            accepted_ballot,
-            phase,
+            accepted_ballot: instance.accepted_ballot,
+            phase: instance.phase,
             initial: instance.initial,
             proposal: instance.proposal,
         };
@@ -110,8 +119,8 @@ impl StepContext<'_> {
         ballot: Ballot,
         report: Report,
     ) {
-        let Some(at) = self.attempt_index(id, ballot) else { return };
-        match &mut self.state.attempts[at].phase {
+        let Some(index) = self.attempt_index(id, ballot) else { return };
+        match &mut self.state.attempts[index].phase {
             AttemptPhase::Recover(reports) => {
                 if !reports.iter().any(|(known, _)| *known == from) {
                     reports.push((from, report));
@@ -125,6 +134,7 @@ impl StepContext<'_> {
                 if let Some(vote) = report.vote() {
                     self.start_accept(id, ballot, vote);
                 } else if from == id.server {
+                    // The coordinator promised without a commit, so it never takes the fast path.
                     self.start_accept(id, ballot, Proposal::NO_OP);
                 }
             }
@@ -143,15 +153,19 @@ impl StepContext<'_> {
         let quorum: NodeSet = reports.iter().map(|(from, _)| *from).collect();
         let matching = reports.iter().filter_map(|(_, report)| report.unchanged_pre_accept());
         let count = matching.clone().count();
+        let fast_path_possible =
+            !quorum.contains(id.server) && count + self.server.fast_path_failures() >= quorum.len();
         match matching.clone().next() {
-            Some((command, deps))
-                if !quorum.contains(id.server)
-                    && count + self.server.fast_path_failures() >= quorum.len() =>
-            {
-                let (matching, answered) = (count as u8, NodeSet::default());
-                let (suspects, refuted) = (Vec::new(), false);
-                let validation =
-                    Validation { command, deps, quorum, matching, answered, suspects, refuted };
+            Some((command, deps)) if fast_path_possible => {
+                let validation = Validation {
+                    command,
+                    deps,
+                    quorum,
+                    matching: count as u8,
+                    answered: NodeSet::default(),
+                    rivals: Vec::new(),
+                    refuted: false,
+                };
                 self.start_attempt(id, ballot, AttemptPhase::Validate(validation));
                 self.multicast(
                     quorum.without(self.me),
@@ -182,59 +196,62 @@ impl StepContext<'_> {
             return;
         }
         instance.initial = Some((command, deps));
-        let (mut suspects, mut refuted) = (Vec::new(), false);
+        let (mut rivals, mut refuted) = (Vec::new(), false);
         for (other, instance) in self.state.disk.commands(id.key) {
             let known = match instance.committed() {
                 Some(proposal) => proposal.command.map(|command| (command, proposal.deps)),
                 None => instance.initial,
             };
-            let Some((rival, theirs)) = known else { continue };
-            let unordered = other != id && !deps.contains(other) && !theirs.contains(id);
-            if unordered && command.conflicts(&rival) {
-                suspects.push(other);
+            let Some((other_command, other_deps)) = known else { continue };
+            let unordered = other != id && !deps.contains(other) && !other_deps.contains(id);
+            if unordered && command.conflicts(&other_command) {
+                rivals.push(other);
                 refuted |= instance.is_committed();
             }
         }
         if from == self.me {
-            self.on_validate_ok(from, id, ballot, (suspects, refuted));
+            self.on_validate_ok(from, id, ballot, (rivals, refuted));
         } else {
-            self.out.send(from, PeerMessage::ValidateOk(id, ballot, suspects, refuted));
+            self.out.send(from, PeerMessage::ValidateOk(id, ballot, rivals, refuted));
         }
     }
 
-    /// Collects a server's suspects. Once the whole quorum has replied, proposes the command if
-    /// there are none, or a no-op if one rules out the fast path. Otherwise waits for the suspects
-    /// to commit.
+    /// Collects a server's rivals. Once the whole quorum has replied, proposes the command if there
+    /// are none, or a no-op if one rules out the fast path. Otherwise waits for the rivals to
+    /// commit.
     pub(super) fn on_validate_ok(
         &mut self,
         from: NodeId,
         id: CommandId,
         ballot: Ballot,
-        (suspects, refuted): (Vec<CommandId>, bool),
+        (rivals, refuted): (Vec<CommandId>, bool),
     ) {
         let failures = self.server.fast_path_failures();
-        let Some(at) = self.attempt_index(id, ballot) else { return };
-        let AttemptPhase::Validate(validation) = &mut self.state.attempts[at].phase else { return };
+        let Some(index) = self.attempt_index(id, ballot) else { return };
+        let AttemptPhase::Validate(validation) = &mut self.state.attempts[index].phase else {
+            return;
+        };
         if !validation.answered.insert(from) {
             return;
         }
-        validation.suspects.extend(suspects);
-        machine::sort(&mut validation.suspects);
-        validation.suspects.dedup();
+        validation.rivals.extend(rivals);
+        machine::sort(&mut validation.rivals);
+        validation.rivals.dedup();
         validation.refuted |= refuted;
         if validation.answered != validation.quorum {
             return;
         }
-        // If the fast path needed every server outside the quorum, none of them knew a rival then.
-        // A rival that one of them coordinates came later, and would depend on this command.
+        // Suppose that the fast path was taken and needed every server outside the quorum. A rival
+        // that one of them coordinates would then have come later, and would depend on this
+        // command. No rival does, so such a rival rules out the fast path.
         let all_needed = usize::from(validation.matching) + failures == validation.quorum.len();
-        let came_later =
-            validation.suspects.iter().any(|suspect| !validation.quorum.contains(suspect.server));
+        let has_outside_rival =
+            validation.rivals.iter().any(|rival| !validation.quorum.contains(rival.server));
         let proposal = Proposal { command: Some(validation.command), deps: validation.deps };
         let matching = validation.matching;
-        if validation.refuted || all_needed && came_later {
+        if validation.refuted || (all_needed && has_outside_rival) {
             self.start_accept(id, ballot, Proposal::NO_OP);
-        } else if validation.suspects.is_empty() {
+        } else if validation.rivals.is_empty() {
             self.start_accept(id, ballot, proposal);
         } else {
             self.multicast(self.others(), &PeerMessage::Waiting(id, matching));
@@ -267,10 +284,11 @@ impl StepContext<'_> {
     }
 
     /// Returns the proposal for a waiting recovery, or `None` if it must keep waiting. The proposal
-    /// is a no-op if a committed rival does not depend on the command, or if more servers
-    /// pre-accepted a rival unchanged than a fast quorum leaves over.
+    /// is a no-op if a committed rival does not depend on the command. It is also a no-op if a
+    /// rival's own recovery waits with more than `majority - e` unchanged pre-accepts, which keeps
+    /// recoveries from waiting for each other.
     fn resolve_validation(&self, id: CommandId, validation: &Validation) -> Option<Proposal> {
-        let rivals = validation.suspects.iter().map(|suspect| self.state.disk.instance(*suspect));
+        let rivals = validation.rivals.iter().map(|rival| self.state.disk.instance(*rival));
         let threshold = self.server.majority() - self.server.fast_path_failures();
         let ruled_out = rivals.clone().any(|rival| match rival.committed() {
             Some(proposal) => proposal.command.is_some() && !proposal.deps.contains(id),

@@ -1,40 +1,53 @@
 //! The controller, which registers replicas, records the in-sync set and elects leaders.
+//!
+//! The controller's *metadata* names the leader and two sets of replicas. The *in-sync* replicas
+//! must store an entry before it is committed. The *eligible* replicas have left the in-sync set,
+//! but still hold every committed entry, so they can be elected safely.
+//!
+//! Each heartbeat carries the replica's *incarnation*, which increases when it loses its disk.
 
 use super::{Heartbeat, Message, Note, SESSION_BEATS, Step};
 use machine::{NodeId, NodeSet};
 
 impl Step<'_> {
+    /// Registers the sender, applies the in-sync set that it proposes, and replies with the
+    /// metadata.
     pub(super) fn on_heartbeat(&mut self, from: NodeId, heartbeat: Heartbeat) {
-        let Heartbeat { disk, sent, version, proposal } = heartbeat;
-        let (record, known) = (self.state.disk.metadata, self.state.disk.registered[from.index()]);
+        let Heartbeat { incarnation, sent, version, proposal } = heartbeat;
+        let metadata = self.state.disk.metadata;
+        let registered = self.state.disk.incarnations[from.index()];
+        let is_old_incarnation = registered.is_some_and(|latest| incarnation < latest);
         // A replica can be ahead only of a controller that has lost its disk.
-        if version > record.version || Some(disk) < known {
+        if version > metadata.version || is_old_incarnation {
             return;
         }
         self.state.last_heartbeat[from.index()] = self.now();
-        self.state.disk.registered[from.index()] = Some(disk);
-        if record.version == 0 {
+        self.state.disk.incarnations[from.index()] = Some(incarnation);
+        if !metadata.is_log_created() {
             self.create_log();
-        } else if known != Some(disk) {
+        } else if registered != Some(incarnation) {
             self.forget(from);
-        } else if let Some(in_sync) = proposal.filter(|_| version == record.version) {
-            debug_assert!(record.leader == Some(from), "only the leader proposes a set");
+        } else if let Some(in_sync) = proposal.filter(|_| version == metadata.version) {
+            debug_assert!(metadata.leader == Some(from), "only the leader proposes a set");
             self.record_in_sync(in_sync);
         }
         self.replace_dead_leader();
-        self.out.send(from, Message::Metadata { disk, sent, metadata: self.state.disk.metadata });
+        self.out.send(
+            from,
+            Message::Metadata { incarnation, sent, metadata: self.state.disk.metadata },
+        );
     }
 
     /// Starts the first epoch once every replica has registered with an empty log.
     fn create_log(&mut self) {
         let replicas = self.server.replicas();
-        if replicas.iter().all(|replica| self.state.disk.registered[replica.index()].is_some()) {
+        if replicas.iter().all(|replica| self.state.disk.incarnations[replica.index()].is_some()) {
             self.start_epoch(Some(self.server.first_leader), false);
             self.record_in_sync(replicas);
         }
     }
 
-    /// Removes a replica that has lost its disk from the record. The new version also invalidates
+    /// Removes a replica that has lost its disk from both sets. The new version also invalidates
     /// any proposal that relies on the contents of the lost disk.
     fn forget(&mut self, replica: NodeId) {
         self.record_in_sync(self.state.disk.metadata.in_sync.without(replica));
@@ -44,21 +57,24 @@ impl Step<'_> {
     /// Elects a leader unless the current one is alive and in the set. The candidates are the live
     /// members of the set, then the eligible replicas, and in an unclean election all replicas.
     pub(super) fn replace_dead_leader(&mut self) {
-        let (record, now) = (self.state.disk.metadata, self.now());
-        let session = self.server.heartbeat * SESSION_BEATS;
+        let (metadata, now) = (self.state.disk.metadata, self.now());
+        let session_timeout = self.server.heartbeat * SESSION_BEATS;
         let is_alive =
-            |replica: &NodeId| now < self.state.last_heartbeat[replica.index()] + session;
+            |replica: &NodeId| now < self.state.last_heartbeat[replica.index()] + session_timeout;
         let alive: NodeSet = self.server.replicas().iter().filter(is_alive).collect();
-        let mut in_sync = record.in_sync.intersection(alive);
-        if record.version == 0 || record.leader.is_some_and(|leader| in_sync.contains(leader)) {
+        let mut in_sync = metadata.in_sync.intersection(alive);
+        let has_live_leader = metadata.leader.is_some_and(|leader| in_sync.contains(leader));
+        if !metadata.is_log_created() || has_live_leader {
             return;
         }
-        let clean = in_sync.iter().next().or(record.eligible.intersection(alive).iter().next());
-        let leader = clean.or(alive.iter().next().filter(|_| self.server.unclean_election));
-        if leader.is_none() && record.leader.is_none() {
+        let eligible = metadata.eligible.intersection(alive);
+        let clean_candidate = in_sync.iter().next().or(eligible.iter().next());
+        let unclean_candidate = alive.iter().next().filter(|_| self.server.unclean_election);
+        let leader = clean_candidate.or(unclean_candidate);
+        if leader.is_none() && metadata.leader.is_none() {
             return;
         }
-        let unclean = leader != clean;
+        let unclean = leader != clean_candidate;
         self.start_epoch(leader, unclean);
         if let Some(leader) = leader {
             in_sync.insert(leader);
@@ -71,23 +87,27 @@ impl Step<'_> {
     }
 
     fn start_epoch(&mut self, leader: Option<NodeId>, unclean: bool) {
-        let record = &mut self.state.disk.metadata;
-        (record.leader, record.epoch) = (leader, record.epoch + 1);
-        let epoch = record.epoch;
+        let metadata = &mut self.state.disk.metadata;
+        metadata.leader = leader;
+        metadata.epoch += 1;
+        let epoch = metadata.epoch;
         let note = leader.map_or(Note::Offline, |leader| Note::Elected { leader, epoch, unclean });
         self.out.note(note);
     }
 
     /// Records an in-sync set in a new version of the metadata.
     fn record_in_sync(&mut self, in_sync: NodeSet) {
-        let record = &mut self.state.disk.metadata;
-        record.eligible = if self.server.can_commit(in_sync) {
+        let metadata = &mut self.state.disk.metadata;
+        metadata.eligible = if self.server.can_commit(in_sync) {
+            // Commits can proceed, so a replica outside the set may miss committed entries.
             NodeSet::default()
         } else {
-            record.eligible.union(record.in_sync).minus(in_sync)
+            // A set below its minimum size commits nothing, so the replicas that leave it keep
+            // every committed entry (Kafka's KIP-966).
+            metadata.eligible.union(metadata.in_sync).minus(in_sync)
         };
-        record.version += 1;
-        if std::mem::replace(&mut record.in_sync, in_sync) != in_sync {
+        metadata.version += 1;
+        if std::mem::replace(&mut metadata.in_sync, in_sync) != in_sync {
             self.out.note(Note::InSync(in_sync));
         }
     }

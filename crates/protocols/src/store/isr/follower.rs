@@ -19,9 +19,11 @@ impl Step<'_> {
     }
 
     pub(super) fn on_entries(&mut self, mut entries: Vec<Entry>, high_watermark: Offset) {
-        let (disk, has_entries) = (&mut self.state.disk, !entries.is_empty());
+        let disk = &mut self.state.disk;
+        let has_entries = !entries.is_empty();
         disk.log.0.append(&mut entries);
         disk.high_watermark = disk.high_watermark.max(high_watermark).min(disk.log.end().offset);
+        // After an empty answer, the previous fetch is still waiting at the leader.
         if has_entries {
             self.fetch();
         }

@@ -1,5 +1,9 @@
 //! The leader, which appends writes, answers fetches, advances the high watermark and proposes
 //! changes to the in-sync set.
+//!
+//! The *high watermark* is the number of committed entries, which all in-sync replicas store. A
+//! follower's fetch names the end of its log, and so acknowledges all entries before that. Only the
+//! controller changes the in-sync set. The leader sends it one *proposal* at a time, in heartbeats.
 
 use super::{Acks, Entry, Fetch, Message, Offset, Position, Step};
 use crate::store::client::{Op, OpId, Outcome};
@@ -16,9 +20,17 @@ pub(super) struct Leadership {
     inherited: Offset,
     /// The progress of each server, by id.
     followers: Vec<Progress>,
-    /// The writes that await their commit: the required high watermark, the operation and the
-    /// client's home server.
-    uncommitted: Vec<(Offset, OpId, NodeId)>,
+    /// The writes that await their commit, in the order of their offsets.
+    uncommitted: Vec<PendingWrite>,
+}
+
+/// A write that is acknowledged when the high watermark reaches `offset`.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct PendingWrite {
+    offset: Offset,
+    id: OpId,
+    /// The server that relays the response to the client.
+    home: NodeId,
 }
 
 /// The leader's knowledge of one follower.
@@ -30,9 +42,11 @@ struct Progress {
     stored: Offset,
     /// The last time as of which the follower is known to have all of the leader's entries.
     caught_up: Time,
-    /// An earlier length of the leader's log and its time. Under steady load a follower never
-    /// reaches the end of the log, so its lag is measured against this target.
-    target: (Offset, Time),
+    /// An earlier length of the leader's log. Under steady load a follower never reaches the end of
+    /// the log, so its lag is measured against this target.
+    target: Offset,
+    /// The time at which the log had the length `target`.
+    target_time: Time,
     /// The position of a fetch that is waiting for new entries (a long poll).
     waiting: Option<Position>,
 }
@@ -40,8 +54,10 @@ struct Progress {
 impl Step<'_> {
     /// Becomes the leader or a follower, as the metadata says.
     pub(super) fn assume_role(&mut self) {
-        let (now, inherited) = (self.now(), self.state.disk.log.end().offset);
-        let start = Progress { caught_up: now, target: (inherited, now), ..Progress::default() };
+        let now = self.now();
+        let inherited = self.state.disk.log.end().offset;
+        let start =
+            Progress { caught_up: now, target: inherited, target_time: now, ..Progress::default() };
         let leads = self.state.disk.metadata.leader == Some(self.me);
         self.state.leadership = leads.then(|| Leadership {
             inherited,
@@ -58,6 +74,8 @@ impl Step<'_> {
             Op::Write(key, value) => (key, value),
             Op::Read(key) => {
                 let committed = disk.high_watermark;
+                // The lease rules out a newer leader. The high watermark must also cover the
+                // entries that earlier leaders may have committed.
                 let is_current = now < self.state.lease_end
                     && leadership.as_ref().is_some_and(|leader| committed >= leader.inherited);
                 let outcome = Outcome::Read(disk.log.value(key, committed), 1);
@@ -73,15 +91,22 @@ impl Step<'_> {
             _ => disk.log.0.push(Entry { epoch: disk.metadata.epoch, id, key, value }),
         }
         match self.server.acks {
-            Acks::All => leadership.uncommitted.push((disk.log.end().offset, id, home)),
+            Acks::All => leadership.uncommitted.push(PendingWrite {
+                offset: disk.log.end().offset,
+                id,
+                home,
+            }),
             Acks::Leader => self.reply(id, Outcome::Written, home),
         }
         self.commit();
         self.server.replicas().iter().for_each(|follower| self.answer_fetch(follower, false));
     }
 
+    /// Records a follower's progress, proposes it for the in-sync set if it has caught up, and
+    /// answers its fetch.
     pub(super) fn on_fetch(&mut self, from: NodeId, fetch: Fetch) {
-        let (Fetch { epoch, after, .. }, now) = (fetch, self.now());
+        let Fetch { epoch, after, .. } = fetch;
+        let now = self.now();
         let disk = &mut self.state.disk;
         let leadership = self.state.leadership.as_mut();
         let Some(leadership) = leadership.filter(|_| epoch == disk.metadata.epoch) else { return };
@@ -89,17 +114,20 @@ impl Step<'_> {
             let shared = disk.log.end_of_epoch(after.epoch);
             return self.out.send(from, Message::Diverged { epoch, after, shared });
         }
-        let (progress, end) = (&mut leadership.followers[from.index()], disk.log.end().offset);
+        let progress = &mut leadership.followers[from.index()];
+        let end = disk.log.end().offset;
         // A fetch with older metadata may describe a disk that has since been lost.
         if fetch.version < progress.version {
             return;
         }
         progress.version = fetch.version;
-        (progress.stored, progress.waiting) = (after.offset, Some(after));
-        if after.offset >= progress.target.0 {
-            progress.caught_up = if after.offset == end { now } else { progress.target.1 };
-            progress.target = (end, now);
+        progress.stored = after.offset;
+        progress.waiting = Some(after);
+        if after.offset >= progress.target {
+            progress.caught_up = if after.offset == end { now } else { progress.target_time };
+            (progress.target, progress.target_time) = (end, now);
         }
+        // A member can be elected, so it must hold every entry that may be committed.
         let may_join = fetch.version == disk.metadata.version
             && after.offset >= disk.high_watermark.max(leadership.inherited)
             && now <= progress.caught_up + self.server.max_lag;
@@ -109,7 +137,8 @@ impl Step<'_> {
             self.send_heartbeat();
         }
         self.commit();
-        self.answer_fetch(from, fetch.high_watermark < self.state.disk.high_watermark);
+        let has_stale_watermark = fetch.high_watermark < self.state.disk.high_watermark;
+        self.answer_fetch(from, has_stale_watermark);
     }
 
     /// Answers a follower's waiting fetch if there are new entries. With `even_if_empty`, it sends
@@ -146,9 +175,10 @@ impl Step<'_> {
             let everywhere = stored.fold(disk.log.end().offset, Offset::min);
             disk.high_watermark = disk.high_watermark.max(everywhere);
         }
-        let count = leadership.uncommitted.partition_point(|write| write.0 <= disk.high_watermark);
+        let count =
+            leadership.uncommitted.partition_point(|write| write.offset <= disk.high_watermark);
         let committed: Vec<_> = leadership.uncommitted.drain(..count).collect();
-        for (_, id, home) in committed {
+        for PendingWrite { id, home, .. } in committed {
             self.reply(id, Outcome::Written, home);
         }
     }

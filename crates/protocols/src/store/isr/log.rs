@@ -61,6 +61,7 @@ impl Log {
     /// Returns the end of the prefix whose last entry is this write, if the log contains it.
     #[must_use]
     pub fn find(&self, id: OpId) -> Option<Position> {
+        // A client's writes are in order, so the backward search can stop at an older write.
         let is_candidate =
             |entry: &Entry| entry.id.client == id.client && entry.id.number <= id.number;
         let index = self.0.iter().rposition(is_candidate)?;

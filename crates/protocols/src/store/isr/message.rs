@@ -20,11 +20,19 @@ pub struct Metadata {
     pub eligible: NodeSet,
 }
 
+impl Metadata {
+    /// Returns true once all replicas have registered and the first epoch has started.
+    pub(super) fn is_log_created(&self) -> bool {
+        self.version > 0
+    }
+}
+
 /// A replica's periodic message to the controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Heartbeat {
-    /// The id of the replica's disk. A later disk has a greater id.
-    pub disk: Time,
+    /// The replica's incarnation: the time of its disk's first use. It increases with each new
+    /// disk.
+    pub incarnation: Time,
     /// The send time on the replica's clock.
     pub sent: Time,
     /// The version of the replica's metadata.
@@ -53,8 +61,8 @@ pub enum Message {
     Heartbeat(Heartbeat),
     /// The controller's answer to a heartbeat.
     Metadata {
-        /// The disk id in that heartbeat.
-        disk: Time,
+        /// The incarnation in that heartbeat.
+        incarnation: Time,
         /// The send time in that heartbeat.
         sent: Time,
         /// The current record.

@@ -43,8 +43,17 @@ pub struct Ghost {
     started: Vec<OpId>,
     /// The latest timestamp that was acknowledged, by key.
     acknowledged: Vec<(Key, Stamp)>,
-    /// The timestamp that each server last exposed for each key, and a flag for a later deletion.
-    exposed: Vec<(NodeId, Key, Stamp, bool)>,
+    exposed: Vec<Exposed>,
+}
+
+/// The last entry that a server held for a key.
+#[derive(Clone, Debug)]
+struct Exposed {
+    node: NodeId,
+    key: Key,
+    stamp: Stamp,
+    /// True if the server has since removed the entry without leaving a tombstone.
+    deleted: bool,
 }
 
 impl Ghost {
@@ -66,21 +75,23 @@ impl Ghost {
         for write in &state.writes {
             self.started.retain(|op| op.client != write.op.client);
             self.started.push(write.op);
-            if write.acknowledged && self.latest(write.key).is_none_or(|last| last < write.stamp) {
+            if write.acknowledged
+                && self.latest_acknowledged(write.key).is_none_or(|last| last < write.stamp)
+            {
                 self.acknowledged.retain(|(key, _)| *key != write.key);
                 self.acknowledged.push((write.key, write.stamp));
             }
         }
-        for (_, key, _, deleted) in self.exposed.iter_mut().filter(|exposed| exposed.0 == node) {
-            *deleted = state.entry(*key).is_none();
+        for exposed in self.exposed.iter_mut().filter(|exposed| exposed.node == node) {
+            exposed.deleted = state.entry(exposed.key).is_none();
         }
         for entry in &state.entries {
-            self.exposed.retain(|exposed| (exposed.0, exposed.1) != (node, entry.key));
-            self.exposed.push((node, entry.key, entry.stamp, false));
+            self.exposed.retain(|exposed| (exposed.node, exposed.key) != (node, entry.key));
+            self.exposed.push(Exposed { node, key: entry.key, stamp: entry.stamp, deleted: false });
         }
     }
 
-    fn latest(&self, key: Key) -> Option<Stamp> {
+    fn latest_acknowledged(&self, key: Key) -> Option<Stamp> {
         self.acknowledged.iter().find(|(other, _)| *other == key).map(|(_, stamp)| *stamp)
     }
 }
@@ -92,20 +103,21 @@ pub fn causes_first(
     lazy: &LazyReplication,
     (node, state): (NodeId, &State),
 ) -> Option<String> {
-    let early = state.entries.iter().find(|entry| !lazy.has_causes(state, entry))?;
+    let early = state.entries.iter().find(|entry| !lazy.has_dependencies(state, entry))?;
     Some(format!("{node} shows {} without its cause", early.value))
 }
 
-/// Checks [`TIMESTAMP_ORDER`]. Returns an explanation if a new write has an earlier timestamp than an
-/// acknowledged write to the same key.
+/// Checks [`TIMESTAMP_ORDER`]. Returns an explanation if a new write has an earlier timestamp than
+/// an acknowledged write to the same key.
 pub fn later_wins(
     ghost: &Ghost,
     _: &LazyReplication,
     (node, state): (NodeId, &State),
 ) -> Option<String> {
     let new = state.writes.iter().filter(|write| !ghost.started.contains(&write.op));
-    let is_too_early =
-        |write: &&super::Write| ghost.latest(write.key).is_some_and(|last| write.stamp < last);
+    let is_too_early = |write: &&super::Write| {
+        ghost.latest_acknowledged(write.key).is_some_and(|last| write.stamp < last)
+    };
     let write = new.into_iter().find(is_too_early)?;
     Some(format!(
         "{node} writes at {}, and something later was acknowledged before",
@@ -113,8 +125,8 @@ pub fn later_wins(
     ))
 }
 
-/// Checks [`LASTING_DELETIONS`]. Returns an explanation if the server exposes a value that it had deleted
-/// or replaced.
+/// Checks [`LASTING_DELETIONS`]. Returns an explanation if the server exposes a value that it had
+/// deleted or replaced.
 pub fn never_back(
     ghost: &Ghost,
     _: &LazyReplication,
@@ -122,8 +134,8 @@ pub fn never_back(
 ) -> Option<String> {
     let is_regression = |key, stamp| {
         let mut exposed =
-            ghost.exposed.iter().filter(|exposed| (exposed.0, exposed.1) == (node, key));
-        exposed.any(|(.., last, deleted)| stamp < *last || *deleted && stamp == *last)
+            ghost.exposed.iter().filter(|exposed| (exposed.node, exposed.key) == (node, key));
+        exposed.any(|last| stamp < last.stamp || (last.deleted && stamp == last.stamp))
     };
     let entry = state.entries.iter().find(|entry| is_regression(entry.key, entry.stamp))?;
     Some(format!("{node} shows {} again", entry.value))

@@ -9,7 +9,9 @@ impl Display for PeerMessage {
         match self {
             Self::Raft(msg) => msg.fmt(f),
             Self::Read(id, key) => write!(f, "Read {id} k{key}"),
-            Self::Outcome(id, outcome, at) => write!(f, "Outcome {id} {outcome}, at {at}"),
+            Self::Outcome(id, outcome, position) => {
+                write!(f, "Outcome {id} {outcome}, at {position}")
+            }
             Self::CommitPoll(poll) => write!(f, "HowFar #{poll}"),
             Self::CommitPollReply(poll, index) => write!(f, "SoFar #{poll}, committed {index}"),
         }
@@ -19,7 +21,7 @@ impl Display for PeerMessage {
 /// `7`, or `7 in snapshot 3`.
 impl Display for SessionToken {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        write!(f, "{}", self.at)?;
+        write!(f, "{}", self.position)?;
         if self.snapshot > 0 { write!(f, " in snapshot {}", self.snapshot) } else { Ok(()) }
     }
 }
@@ -27,8 +29,10 @@ impl Display for SessionToken {
 impl Display for WireMessage<PeerMessage, SessionToken> {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
-            Self::Request(id, op, seen) => write!(f, "Request {id} {op}, seen {seen}"),
-            Self::Response(id, outcome, seen) => write!(f, "Response {id} {outcome}, seen {seen}"),
+            Self::Request(id, op, token) => write!(f, "Request {id} {op}, seen {token}"),
+            Self::Response(id, outcome, token) => {
+                write!(f, "Response {id} {outcome}, seen {token}")
+            }
             Self::Peer(msg) => msg.fmt(f),
         }
     }

@@ -1,5 +1,10 @@
 //! Leader leases and bounded staleness, measured with timers instead of a clock.
 //!
+//! - A leader numbers its heartbeats in *rounds*. It holds a lease while a quorum has acknowledged
+//!   a recent round.
+//! - Under bounded staleness, a replica sends numbered *polls* for the leader's commit index. It is
+//!   fresh enough once it has reached the index in the reply to a recent poll.
+//!
 //! Both count timer ticks from the time that a request was *sent*. The reply describes a state no
 //! older than that time. A lease or a staleness bound therefore expires early rather than late,
 //! whatever the message delay. It can be wrong only if a process is paused between the check and
@@ -18,35 +23,45 @@ pub(super) struct Freshness {
     /// The number of the last poll that the replica sent.
     pub(super) last_poll: u32,
     /// The last poll whose reported commit index the replica has reached.
-    reached: u32,
-    /// A poll and its reported commit index, which the replica may not have reached yet.
-    reply: (u32, Index),
+    reached_poll: u32,
+    /// The poll of the recorded reply.
+    reply_poll: u32,
+    /// The commit index in that reply, which the replica may not have reached yet.
+    reply_index: Index,
 }
 
 impl Freshness {
     pub(super) fn new(last_poll: u32) -> Self {
-        Self { last_poll, reached: 0, reply: (0, 0) }
+        Self { last_poll, reached_poll: 0, reply_poll: 0, reply_index: 0 }
     }
 
     /// Records the reply to a poll, unless the replica has yet to reach the index of an earlier
     /// reply. It will reach that index sooner.
     pub(super) fn record_reply(&mut self, poll: u32, index: Index) {
         debug_assert!(poll <= self.last_poll, "reply to a poll that was never sent");
-        if self.reply.0 <= self.reached {
-            self.reply = (poll, index);
+        if self.reply_poll <= self.reached_poll {
+            (self.reply_poll, self.reply_index) = (poll, index);
         }
     }
 
     /// Records that the replica has reached this log position.
     pub(super) fn advance(&mut self, position: Index) {
-        if position >= self.reply.1 {
-            self.reached = self.reached.max(self.reply.0);
+        if position >= self.reply_index {
+            self.reached_poll = self.reached_poll.max(self.reply_poll);
         }
     }
 
     /// Returns true if the replica's state is at least as recent as the sending of this poll.
     pub(super) fn covers(&self, poll: u32) -> bool {
-        self.reached >= poll
+        self.reached_poll >= poll
+    }
+}
+
+impl State {
+    /// Returns the leader's current round, counted from 1. Raft counts from 0, but `acked_rounds`
+    /// needs 0 for "none".
+    pub(super) fn current_round(&self) -> u32 {
+        self.raft.round() + 1
     }
 }
 
@@ -61,7 +76,9 @@ impl Levels {
     /// elected (thesis 6.4.1). The result is meaningful only at levels that use leases.
     #[must_use]
     pub fn holds_lease(&self, state: &State) -> bool {
-        let oldest = (state.raft.round() + 2).saturating_sub(self.heartbeats_per_lease());
+        // The lease covers the last `heartbeats_per_lease` rounds, including the current one.
+        let oldest = (state.current_round() + 1).saturating_sub(self.heartbeats_per_lease());
+        // A leader knows all earlier commits only once it has committed an entry of its own term.
         state.raft.is_leader()
             && state.raft.commit_index() >= state.raft.term_start()
             && self.is_round_acknowledged(state, oldest.max(1))
@@ -87,8 +104,8 @@ impl Levels {
     /// the case that the holder's clock is slow and a voter's clock is fast.
     fn heartbeats_per_lease(&self) -> u32 {
         let (slow, fast) = self.clock_rate_bounds();
-        (*self.raft.election.start() * slow / fast).as_us() as u32
-            / self.raft.heartbeat.as_us().max(1) as u32
+        let duration = *self.raft.election.start() * slow / fast;
+        duration.as_us() as u32 / self.raft.heartbeat.as_us().max(1) as u32
     }
 
     /// Returns the rates of the slowest and the fastest clock, in parts per million.
@@ -102,12 +119,14 @@ impl Levels {
     pub(super) fn record_ack(&self, state: &mut State, from: NodeId, msg: &Message) {
         let (term, round) = match *msg {
             Message::Appended { term, round, .. } => (term, round),
+            // A log mismatch still recognizes the leader. A `prev` of 0 rejects its term instead.
             Message::Rejected { term, round, prev, .. } if prev > 0 => (term, round),
             _ => return,
         };
         if state.raft.is_leader() && term == state.raft.term() {
             state.acked_rounds.resize(self.raft.servers.into(), 0);
             let last = &mut state.acked_rounds[from.index()];
+            // The message has Raft's round number, which counts from 0.
             *last = (round + 1).max(*last);
             debug_assert!(*last <= state.raft.round() + 1, "no round is answered before it begins");
         }
@@ -117,6 +136,7 @@ impl Levels {
     fn poll_schedule(&self) -> Option<(Time, u32)> {
         let Level::Bounded { age, .. } = self.level else { return None };
         let interval = (age / POLLS_MIN).min(self.raft.heartbeat).max(Time::us(1));
+        // The bound shrinks, so that it also holds on the slowest clock.
         let (slow, _) = self.clock_rate_bounds();
         let age = age * slow / u64::from(Ratio::ONE.as_ppm());
         Some((interval, (age.as_us() / interval.as_us()) as u32))

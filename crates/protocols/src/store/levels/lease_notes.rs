@@ -8,10 +8,10 @@ use crate::store::raft::{LeaseNote, Note, Term};
 #[derive(Clone, Copy)]
 pub(super) struct Status {
     term: Term,
-    leads: bool,
-    promises: bool,
+    is_leader: bool,
+    withholds_vote: bool,
     knows_leader: bool,
-    holds: bool,
+    holds_lease: bool,
     /// True if a quorum has acknowledged the current round.
     confirmed: bool,
 }
@@ -22,11 +22,11 @@ impl Levels {
         let raft = &state.raft;
         (self.level == Level::Lease).then(|| Status {
             term: raft.term(),
-            leads: raft.is_leader(),
-            promises: raft.is_led() && !raft.is_leader(),
+            is_leader: raft.is_leader(),
+            withholds_vote: raft.is_led() && !raft.is_leader(),
             knows_leader: raft.leader().is_some(),
-            holds: self.holds_lease(state),
-            confirmed: self.is_round_acknowledged(state, raft.round() + 1),
+            holds_lease: self.holds_lease(state),
+            confirmed: self.is_round_acknowledged(state, state.current_round()),
         })
     }
 
@@ -38,21 +38,23 @@ impl Levels {
         out: &mut LevelsEffects,
     ) {
         let Some((old, new)) = before.zip(self.lease_status(state)) else { return };
-        debug_assert!(new.leads || !new.holds, "only a leader holds a lease");
-        let mut note = |happened: bool, note| {
+        debug_assert!(new.is_leader || !new.holds_lease, "only a leader holds a lease");
+        let mut note_if = |happened: bool, note| {
             if happened {
                 out.note(Note::Lease(note));
             }
         };
         let promised_term =
-            |status: Status| (status.promises && status.knows_leader).then_some(status.term);
-        note(old.holds && !new.holds, LeaseNote::StoppedRelying(old.term));
-        note(old.promises && !new.promises, LeaseNote::Released);
-        note(promised_term(new) > promised_term(old), LeaseNote::Promised(new.term));
-        note(new.leads && !old.leads, LeaseNote::Requested(new.term, self.raft.quorum() as u8 - 1));
-        note(new.holds && !old.holds, LeaseNote::StartedRelying(new.term));
-        note(
-            new.holds && old.holds && new.confirmed && !old.confirmed,
+            |status: Status| (status.withholds_vote && status.knows_leader).then_some(status.term);
+        note_if(old.holds_lease && !new.holds_lease, LeaseNote::StoppedRelying(old.term));
+        note_if(old.withholds_vote && !new.withholds_vote, LeaseNote::Released);
+        // `None` orders first, so this holds for a first promise and for a promise in a later term.
+        note_if(promised_term(new) > promised_term(old), LeaseNote::Promised(new.term));
+        let followers_needed = self.raft.quorum() as u8 - 1;
+        note_if(new.is_leader && !old.is_leader, LeaseNote::Requested(new.term, followers_needed));
+        note_if(new.holds_lease && !old.holds_lease, LeaseNote::StartedRelying(new.term));
+        note_if(
+            new.holds_lease && old.holds_lease && new.confirmed && !old.confirmed,
             LeaseNote::Renewed(new.term),
         );
     }

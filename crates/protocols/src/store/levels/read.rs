@@ -1,4 +1,7 @@
 //! Read handling, including the condition that a read waits for at each level.
+//!
+//! A read is queued at the server that will answer it: the client's home replica, or the leader.
+//! After every step, `serve_reads` answers the queued reads that have become ready.
 
 use super::{EffectsAdapter, Level, Levels, LevelsEffects, PeerMessage, SessionToken, State};
 use crate::store::client::{Key, OpId, Outcome};
@@ -12,11 +15,11 @@ pub(super) struct Read {
     id: OpId,
     key: Key,
     /// The recipient of the outcome: the client or its home replica.
-    via: NodeId,
+    reply_to: NodeId,
     /// The log position that the server must reach.
-    after: Index,
+    min_position: Index,
     /// The log position to read at, or `None` for the latest state.
-    at: Option<Index>,
+    position: Option<Index>,
     /// The earliest confirmation that allows the read. For bounded staleness it is a poll that the
     /// leader must answer. For `ReadIndex` it is a round that a majority must acknowledge.
     confirmation: u32,
@@ -34,27 +37,28 @@ impl Levels {
     pub(super) fn on_read(
         &self,
         state: &mut State,
-        (id, key, seen): (OpId, Key, SessionToken),
+        (id, key, token): (OpId, Key, SessionToken),
         out: &mut LevelsEffects,
     ) {
-        let via = id.client;
+        let reply_to = id.client;
         if self.level.reads_at_leader() {
             return match state.raft.leader() {
                 None => out.respond(id, Outcome::Refused, SessionToken::default()),
                 Some(leader) if leader == state.raft.me() => {
-                    self.read_at_leader(state, (via, id, key), out);
+                    self.read_at_leader(state, (reply_to, id, key), out);
                 }
                 Some(leader) => out.send(leader, PeerMessage::Read(id, key)),
             };
         }
         let confirmation = self.oldest_fresh_poll(state);
-        let same_snapshot = seen.snapshot > 0 && seen.snapshot == self.snapshot_number(id);
+        // Later reads of a snapshot use the position of its first read. Snapshot 0 means none.
+        let same_snapshot = token.snapshot > 0 && token.snapshot == self.snapshot_number(id);
         let read = Read {
             id,
             key,
-            via,
-            after: seen.at,
-            at: same_snapshot.then_some(seen.at),
+            reply_to,
+            min_position: token.position,
+            position: same_snapshot.then_some(token.position),
             confirmation,
         };
         let refuses = matches!(self.level, Level::Bounded { refuses: true, .. });
@@ -68,28 +72,30 @@ impl Levels {
     pub(super) fn read_at_leader(
         &self,
         state: &mut State,
-        (via, id, key): (NodeId, OpId, Key),
+        (reply_to, id, key): (NodeId, OpId, Key),
         out: &mut LevelsEffects,
     ) {
         debug_assert!(self.level.reads_at_leader() && id.client != state.raft.me());
         if !state.raft.is_leader() {
-            return self.reply(state, (via, id), (Outcome::Refused, 0), out);
+            return self.reply(state, (reply_to, id), (Outcome::Refused, 0), out);
         }
         let mut adapter = EffectsAdapter { out, replies: Vec::new() };
-        let mut after = state.raft.commit_index().max(state.raft.term_start());
+        // A leader knows all earlier commits only once it has committed an entry of its own term.
+        let mut min_position = state.raft.commit_index().max(state.raft.term_start());
         match self.level {
-            Level::Log => after = self.raft.mark(&mut state.raft, &mut adapter),
-            // Unlike in Raft, reads do not share rounds, which could make one wait for two.
+            Level::Log => min_position = self.raft.append_no_op(&mut state.raft, &mut adapter),
+            // Each read starts its own heartbeat round. Sharing rounds, as plain Raft does, could
+            // make a read wait for two of them.
             Level::ReadIndex => self.raft.confirm(&mut state.raft, &mut adapter),
             _ => {}
         }
         state.enqueue_read(Read {
             id,
             key,
-            via,
-            after,
-            at: None,
-            confirmation: state.raft.round() + 1,
+            reply_to,
+            min_position,
+            position: None,
+            confirmation: state.current_round(),
         });
     }
 
@@ -109,17 +115,18 @@ impl Levels {
             if self.level == Level::Lease && !deposed {
                 out.note(Note::Lease(LeaseNote::Read(state.raft.term(), read.id)));
             }
-            let at = read.at.unwrap_or_else(|| self.position(state));
-            let value = if deposed { None } else { state.raft.value_at(read.key, at) };
+            let position = read.position.unwrap_or_else(|| self.position(state));
+            // There is also no value if the position has been compacted.
+            let value = if deposed { None } else { state.raft.value_at(read.key, position) };
             let outcome = value.map_or(Outcome::Refused, |value| Outcome::Read(value, 1));
-            self.reply(state, (read.via, read.id), (outcome, at), out);
+            self.reply(state, (read.reply_to, read.id), (outcome, position), out);
             false
         });
         state.reads = reads;
     }
 
     fn is_ready(&self, state: &State, read: &Read) -> bool {
-        self.position(state) >= read.after
+        self.position(state) >= read.min_position
             && match self.level {
                 Level::Lease => self.holds_lease(state),
                 Level::ReadIndex => self.is_round_acknowledged(state, read.confirmation),

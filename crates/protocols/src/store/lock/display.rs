@@ -6,13 +6,13 @@ use std::fmt::{Display, Formatter, Result};
 impl Display for PeerMessage {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
-            Self::Acquire(beat) => write!(f, "Ask at beat {beat}"),
-            Self::Grant(epoch, beat) => write!(f, "Grant #{epoch} from beat {beat}"),
-            Self::Deny(holder, beat) => write!(f, "Deny beat {beat}: {holder} has it"),
+            Self::Acquire(tick) => write!(f, "Ask at beat {tick}"),
+            Self::Grant(epoch, tick) => write!(f, "Grant #{epoch} from beat {tick}"),
+            Self::Deny(holder, tick) => write!(f, "Deny beat {tick}: {holder} has it"),
             Self::Recall(epoch) => write!(f, "Recall #{epoch}"),
             Self::Return(epoch) => write!(f, "Return #{epoch}"),
             Self::Load(epoch) => write!(f, "Load #{epoch}"),
-            Self::Loaded(epoch, copies) => write!(f, "Loaded #{epoch}, {} keys", copies.len()),
+            Self::Loaded(epoch, values) => write!(f, "Loaded #{epoch}, {} keys", values.len()),
             Self::Act(epoch, id, Some((key, value))) => {
                 write!(f, "Write #{epoch} {id} k{key}={value}")
             }

@@ -1,4 +1,9 @@
 //! A replica, which requests the lock and serves clients while it believes that it is the holder.
+//!
+//! A replica measures time in *ticks*, and asks the lock service for the lock at every tick. A
+//! grant lasts a fixed number of ticks from its request, and its *epoch* is the fencing token. A
+//! new holder loads all data from the storage server. It then reads from that cache and writes
+//! through to the storage. The other replicas forward their clients' requests to it.
 
 use super::{
     Disk, Epoch, HolderAction, Lock, LockEffects, Note, PeerMessage, Timer, VersionedValue,
@@ -14,11 +19,11 @@ pub struct Replica {
     /// The time on the monotonic clock at which the current tick began, if that clock is used.
     tick_start: Time,
     /// The last token that the replica returned. Delayed grants up to this token are ignored.
-    returned: Epoch,
+    returned_epoch: Epoch,
     /// The lock holder, as far as this replica knows.
     holder: Option<NodeId>,
     lease: Option<Lease>,
-    cache: BTreeMap<u8, VersionedValue>,
+    cache: BTreeMap<Key, VersionedValue>,
     /// The operations that await the storage, each with the node that sent it. There is at most one
     /// per client.
     waiting: Vec<(NodeId, OpId, Op)>,
@@ -53,15 +58,16 @@ impl Replica {
     }
 
     pub(super) fn disk(&self) -> Disk {
-        Disk::Replica(self.tick, self.returned)
+        Disk::Replica(self.tick, self.returned_epoch)
     }
 
+    /// Caches a value, unless a higher version is already cached.
     fn update_cache(&mut self, key: Key, value: VersionedValue) {
         self.cache.insert(key, value.max(self.cached(key)));
     }
 
     /// Returns the cached value of a key.
-    fn cached(&self, key: u8) -> VersionedValue {
+    fn cached(&self, key: Key) -> VersionedValue {
         self.cache.get(&key).copied().unwrap_or_default()
     }
 
@@ -86,10 +92,12 @@ impl Lock {
     pub(super) fn boot_replica(
         &self,
         me: NodeId,
-        (last, returned): (u32, Epoch),
+        (last_tick, returned_epoch): (u32, Epoch),
         out: &mut LockEffects,
     ) -> Replica {
-        let tick = last + self.ticks_per_lease();
+        // Skipping a whole lease makes every grant for a request from before a crash arrive
+        // expired.
+        let tick = last_tick + self.ticks_per_lease();
         if me == NodeId(0) {
             out.send(self.service(), PeerMessage::Acquire(tick));
         }
@@ -97,7 +105,7 @@ impl Lock {
         Replica {
             tick,
             tick_start: if self.monotonic_clock { out.clock().time } else { Time::ZERO },
-            returned,
+            returned_epoch,
             holder: None,
             lease: None,
             cache: BTreeMap::new(),
@@ -122,11 +130,12 @@ impl Lock {
                     out.send(self.storage(), PeerMessage::Act(epoch, id, Some(write)));
                 }
             }
+            // `Tick` is a replica's only other timer.
             ServerEvent::Timeout(_) => self.on_tick(replica, out),
             ServerEvent::Request(id, op, ()) => {
-                let holder =
+                let other_holder =
                     replica.holder.filter(|holder| *holder != me && replica.lease.is_none());
-                match holder {
+                match other_holder {
                     Some(holder) => out.send(holder, PeerMessage::Forward(id, op)),
                     None => self.serve(replica, (id.client, id, op), out),
                 }
@@ -145,9 +154,10 @@ impl Lock {
     }
 
     fn on_tick(&self, replica: &mut Replica, out: &mut LockEffects) {
-        let mut next = self.tick_interval();
+        let mut wait = self.tick_interval();
         if self.monotonic_clock {
-            next = (replica.tick_start + next).saturating_sub(out.clock().time);
+            // `read_clock` has already counted this tick.
+            wait = (replica.tick_start + wait).saturating_sub(out.clock().time);
         } else {
             replica.advance(1, out);
         }
@@ -155,7 +165,7 @@ impl Lock {
             out.send(self.storage(), PeerMessage::Load(lease.epoch));
         }
         out.send(self.service(), PeerMessage::Acquire(replica.tick));
-        out.set_timer(Timer::Tick, next..=next);
+        out.set_timer(Timer::Tick, wait..=wait);
     }
 
     fn on_message(
@@ -171,6 +181,7 @@ impl Lock {
                 self.on_grant(replica, epoch, request_tick + self.ticks_per_lease(), out);
             }
             PeerMessage::Deny(holder, request_tick) => {
+                // A denial is stale unless its request is newer than the last one that was granted.
                 let is_stale = replica
                     .lease
                     .is_some_and(|lease| request_tick + self.ticks_per_lease() <= lease.until);
@@ -180,7 +191,7 @@ impl Lock {
                 }
             }
             PeerMessage::Recall(epoch) => {
-                replica.returned = replica.returned.max(epoch);
+                replica.returned_epoch = replica.returned_epoch.max(epoch);
                 if replica.lease.is_some_and(|lease| lease.epoch <= epoch) {
                     replica.drop_lease(out);
                 }
@@ -197,12 +208,13 @@ impl Lock {
                 if replica.lease.is_some_and(|lease| lease.epoch < highest) {
                     replica.drop_lease(out);
                 }
-                if let Some((via, ..)) = take_waiting(&mut replica.waiting, id) {
-                    reply(via, id, Outcome::Refused, out);
+                if let Some((reply_to, ..)) = take_waiting(&mut replica.waiting, id) {
+                    reply(reply_to, id, Outcome::Refused, out);
                 }
             }
             PeerMessage::Forward(id, op) => self.serve(replica, (from, id, op), out),
             PeerMessage::Outcome(id, outcome) => out.respond(id, outcome, ()),
+            // Only the lock service and the storage receive these messages.
             PeerMessage::Acquire(_)
             | PeerMessage::Return(_)
             | PeerMessage::Load(_)
@@ -212,7 +224,7 @@ impl Lock {
 
     /// Handles a grant that lasts until the given tick, which may already have passed.
     fn on_grant(&self, replica: &mut Replica, epoch: Epoch, until: u32, out: &mut LockEffects) {
-        if epoch <= replica.returned
+        if epoch <= replica.returned_epoch
             || until <= replica.tick
             || replica.lease.is_some_and(|lease| lease.epoch > epoch)
         {
@@ -233,11 +245,11 @@ impl Lock {
     fn serve(
         &self,
         replica: &mut Replica,
-        (via, id, op): (NodeId, OpId, Op),
+        (reply_to, id, op): (NodeId, OpId, Op),
         out: &mut LockEffects,
     ) {
         let Some(lease) = replica.lease.filter(|lease| lease.loaded) else {
-            return reply(via, id, Outcome::Refused, out);
+            return reply(reply_to, id, Outcome::Refused, out);
         };
         let write = match op {
             Op::Read(key) if !self.fencing => {
@@ -246,13 +258,15 @@ impl Lock {
                     act: HolderAction::Read(id),
                     is_local: true,
                 });
-                return reply(via, id, read(replica, key), out);
+                return reply(reply_to, id, read(replica, key), out);
             }
+            // With fencing, a read sends an `Act` without a write, so the storage checks its token.
             Op::Read(_) => None,
             Op::Write(key, value) => Some((key, value)),
         };
         replica.waiting.retain(|(_, other, _)| other.client != id.client);
-        replica.waiting.push((via, id, op));
+        replica.waiting.push((reply_to, id, op));
+        // Only a write can be buffered. It then leaves without another check of the lease.
         let Some(write) = write.filter(|_| self.write_delay > Time::ZERO) else {
             return out.send(self.storage(), PeerMessage::Act(lease.epoch, id, write));
         };
@@ -265,7 +279,7 @@ impl Lock {
 
     /// Completes an operation after the storage has performed the write or confirmed the token.
     fn on_done(&self, replica: &mut Replica, id: OpId, version: u32, out: &mut LockEffects) {
-        let Some((via, _, op)) = take_waiting(&mut replica.waiting, id) else { return };
+        let Some((reply_to, _, op)) = take_waiting(&mut replica.waiting, id) else { return };
         let outcome = match op {
             Op::Write(key, value) => {
                 replica.update_cache(key, VersionedValue { version, value });
@@ -273,13 +287,13 @@ impl Lock {
             }
             Op::Read(key) => read(replica, key),
         };
-        reply(via, id, outcome, out);
+        reply(reply_to, id, outcome, out);
     }
 }
 
 fn take_waiting(waiting: &mut Vec<(NodeId, OpId, Op)>, id: OpId) -> Option<(NodeId, OpId, Op)> {
-    let at = waiting.iter().position(|(_, other, _)| *other == id)?;
-    Some(waiting.remove(at))
+    let index = waiting.iter().position(|(_, other, _)| *other == id)?;
+    Some(waiting.remove(index))
 }
 
 fn read(replica: &Replica, key: Key) -> Outcome {
@@ -287,10 +301,10 @@ fn read(replica: &Replica, key: Key) -> Outcome {
 }
 
 /// Responds to a client, or to the replica that forwarded its request.
-fn reply(via: NodeId, id: OpId, outcome: Outcome, out: &mut LockEffects) {
-    if via == id.client {
+fn reply(reply_to: NodeId, id: OpId, outcome: Outcome, out: &mut LockEffects) {
+    if reply_to == id.client {
         out.respond(id, outcome, ());
     } else {
-        out.send(via, PeerMessage::Outcome(id, outcome));
+        out.send(reply_to, PeerMessage::Outcome(id, outcome));
     }
 }

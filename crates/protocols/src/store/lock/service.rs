@@ -63,6 +63,7 @@ impl Lock {
                 service.next = Some((from, tick));
                 out.send(from, PeerMessage::Deny(holder, tick));
             }
+            // A renewal keeps its epoch, which is the fencing token. A new grant gets a higher one.
             Some(_) => self.grant(service, (from, tick), out),
             None => {
                 service.epoch += 1;

@@ -21,8 +21,9 @@ pub struct VersionedValue {
 pub struct Storage {
     /// The highest token seen.
     highest: Epoch,
+    /// The version of the last write to any key.
     version: u32,
-    values: BTreeMap<u8, VersionedValue>,
+    values: BTreeMap<Key, VersionedValue>,
     /// The number and version of each client's last write. They are stored atomically with the
     /// value, so that a retried write is not executed twice.
     last_writes: BTreeMap<u8, (u32, u32)>,
@@ -44,7 +45,8 @@ impl Storage {
     /// Returns true if this write, or a later write of the same client, was executed.
     #[must_use]
     pub fn has_executed(&self, id: OpId) -> bool {
-        self.last_write(id).0 >= id.number
+        let (last_number, _) = self.last_write(id);
+        last_number >= id.number
     }
 
     /// Returns the number and version of the last write by this operation's client.
@@ -87,14 +89,17 @@ impl Lock {
             return;
         }
         storage.highest = epoch.max(storage.highest);
-        if !matches!(act, HolderAction::Write(id) if storage.has_executed(id)) {
+        let is_duplicate = matches!(act, HolderAction::Write(id) if storage.has_executed(id));
+        if !is_duplicate {
             out.note(Note::Acted { epoch, act, is_local: false });
         }
         let reply = match *peer {
             PeerMessage::Act(_, id, Some((key, value))) => {
                 storage.write(id, key, value).map(|version| PeerMessage::Done(id, version))
             }
+            // A read only checks its token, so the version in the reply is unused.
             PeerMessage::Act(_, id, None) => Some(PeerMessage::Done(id, 0)),
+            // Only `Load` remains.
             _ => Some(PeerMessage::Loaded(epoch, storage.values.clone().into_iter().collect())),
         };
         reply.into_iter().for_each(|reply| out.send(from, reply));

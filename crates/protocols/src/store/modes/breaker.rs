@@ -12,12 +12,17 @@ use super::Mode;
 use crate::store::client::OpId;
 use machine::{Ratio, Time};
 
+// A breaker reports its state as a `Mode`, like the server behind it.
+const CLOSED: Mode = Mode::Target;
+const OPEN: Mode = Mode::Minority;
+const HALF_OPEN: Mode = Mode::Recovery;
+
 /// The conditions under which a circuit breaker opens and closes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
     /// The minimum number of recorded calls before the breaker can open.
     pub min_calls: u8,
-    /// The length of the sliding window in seconds. With `None`, the window is the last `least`
+    /// The length of the sliding window in seconds. With `None`, the window is the last `min_calls`
     /// calls.
     pub seconds: Option<u8>,
     /// The percentage of failed calls at which the breaker opens.
@@ -27,7 +32,7 @@ pub struct Policy {
     /// The number of trial calls in the half-open state. The same failure percentage applies to
     /// them.
     pub trials: u8,
-    /// The amount by which `least` grows with each service further from the server.
+    /// The amount by which `min_calls` grows with each service further from the server.
     pub stagger: u8,
 }
 
@@ -51,7 +56,8 @@ impl Policy {
         stagger: 0,
     };
 
-    /// Creates a policy that opens after `min_calls` consecutive failures and stays open for `open_duration`.
+    /// Creates a policy that opens after `min_calls` consecutive failures and stays open for
+    /// `open_duration`.
     #[must_use]
     pub fn consecutive_failures(min_calls: u8, open_duration: Time) -> Self {
         Self { min_calls, seconds: None, percent: 100, open_duration, trials: 1, stagger: 1 }
@@ -124,7 +130,6 @@ impl RetryBudget {
 /// A circuit breaker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Breaker {
-    /// The state of the breaker. `Target` means closed, `Minority` open and `Recovery` half-open.
     mode: Mode,
     /// The sliding window: a bucket for each second if it is time-based, or else for each call.
     window: Vec<Bucket>,
@@ -156,17 +161,17 @@ impl Breaker {
     /// Returns true if the breaker allows a call, and counts the call if it is a trial.
     pub fn allow_call(&mut self, policy: Policy) -> bool {
         debug_assert!(self.trials <= policy.trials);
-        let is_trial = self.mode == Mode::Recovery && self.trials < policy.trials;
+        let is_trial = self.mode == HALF_OPEN && self.trials < policy.trials;
         self.trials += u8::from(is_trial);
-        is_trial || self.mode == Mode::Target
+        is_trial || self.mode == CLOSED
     }
 
     /// Records the second in which a call ended and its success. Returns the state that follows.
     pub fn record_result(&mut self, (now, succeeded): (u32, bool), policy: Policy) -> Mode {
-        let least = usize::from(match self.mode {
-            Mode::Target => policy.min_calls,
-            Mode::Recovery if self.trials > 0 => policy.trials,
-            // The call started before the breaker opened.
+        let min_calls = usize::from(match self.mode {
+            CLOSED => policy.min_calls,
+            HALF_OPEN if self.trials > 0 => policy.trials,
+            // No call was allowed in this state, so this one started before the breaker opened.
             _ => return self.mode,
         });
         let failed = usize::from(!succeeded);
@@ -177,21 +182,23 @@ impl Breaker {
             }
             _ => self.window.push(Bucket { second: now, calls: 1, failed }),
         }
-        while policy
-            .seconds
-            .map_or(self.window.len() > least, |span| now - self.window[0].second >= span.into())
-        {
+        // Drops the oldest buckets, by count or by age.
+        let is_too_long = |window: &[Bucket]| match policy.seconds {
+            Some(span) => now - window[0].second >= span.into(),
+            None => window.len() > min_calls,
+        };
+        while is_too_long(&self.window) {
             self.window.remove(0);
         }
         debug_assert!(!self.window.is_empty(), "the last call counts");
-        let (total, failed) = self
-            .window
-            .iter()
-            .fold((0, 0), |sum, bucket| (sum.0 + bucket.calls, sum.1 + bucket.failed));
-        match failed * 100 >= total * usize::from(policy.percent) {
-            _ if total < least => self.mode,
-            true => Mode::Minority,
-            false => Mode::Target,
+        let calls: usize = self.window.iter().map(|bucket| bucket.calls).sum();
+        let failures: usize = self.window.iter().map(|bucket| bucket.failed).sum();
+        if calls < min_calls {
+            self.mode
+        } else if failures * 100 >= calls * usize::from(policy.percent) {
+            OPEN
+        } else {
+            CLOSED
         }
     }
 }
@@ -201,9 +208,9 @@ impl Breaker {
 pub(super) struct Chain {
     /// The breakers, starting with the one next to the server.
     breakers: Vec<Breaker>,
-    calls: Vec<OpId>,
+    in_flight: Vec<OpId>,
     /// The last request of each client.
-    last: Vec<OpId>,
+    last_requests: Vec<OpId>,
     budget: RetryBudget,
     /// The seconds since the server started. They are counted only for time-based windows.
     pub second: u32,
@@ -214,7 +221,7 @@ pub(super) type ModeCallback<'a> = dyn FnMut(u8, Mode) + 'a;
 
 impl Chain {
     pub fn new(callers: CallerConfig) -> Self {
-        let breakers = (0..callers.count).map(|_| Breaker::new(Mode::Target)).collect();
+        let breakers = (0..callers.count).map(|_| Breaker::new(CLOSED)).collect();
         Self { breakers, ..Self::default() }
     }
 
@@ -226,33 +233,36 @@ impl Chain {
         on_change: &mut ModeCallback,
     ) -> CallOutcome {
         // An unfinished earlier call of this client counts as a failure.
-        if let Some(abandoned) = self.calls.iter().copied().find(|call| call.client == id.client) {
+        if let Some(abandoned) =
+            self.in_flight.iter().copied().find(|call| call.client == id.client)
+        {
             self.end_call(abandoned, false, callers, on_change);
         }
         debug_assert!(
-            self.calls.iter().all(|call| call.client != id.client),
+            self.in_flight.iter().all(|call| call.client != id.client),
             "at most one call per client"
         );
         let outcome = self.admit(id, callers);
         if matches!(outcome, CallOutcome::Shed | CallOutcome::OverBudget) {
             return outcome;
         }
-        if let Some(at) =
+        if let Some(index) =
             self.breakers.iter_mut().rposition(|breaker| !breaker.allow_call(callers.policy))
         {
-            self.record_result(at + 1, false, callers, on_change);
+            // The services further out let the call through, and see the rejection as a failure.
+            self.record_result(index + 1, false, callers, on_change);
             return CallOutcome::Stopped;
         }
-        self.calls.push(id);
+        self.in_flight.push(id);
         outcome
     }
 
     /// Checks a call against the limit on calls in flight and against the retry budget.
     fn admit(&mut self, id: OpId, callers: CallerConfig) -> CallOutcome {
-        let is_retry = self.last.contains(&id);
-        self.last.retain(|last| last.client != id.client);
-        self.last.push(id);
-        if callers.max_in_flight > 0 && self.calls.len() >= callers.max_in_flight.into() {
+        let is_retry = self.last_requests.contains(&id);
+        self.last_requests.retain(|last| last.client != id.client);
+        self.last_requests.push(id);
+        if callers.max_in_flight > 0 && self.in_flight.len() >= callers.max_in_flight.into() {
             return CallOutcome::Shed;
         }
         match callers.budget {
@@ -271,17 +281,17 @@ impl Chain {
         callers: CallerConfig,
         on_change: &mut ModeCallback,
     ) {
-        let Some(at) = self.calls.iter().position(|call| *call == id) else { return };
-        self.calls.swap_remove(at);
+        let Some(index) = self.in_flight.iter().position(|call| *call == id) else { return };
+        self.in_flight.swap_remove(index);
         self.record_result(0, succeeded, callers, on_change);
     }
 
     /// Moves a breaker from open to half-open.
     pub fn half_open(&mut self, service: u8, on_change: &mut ModeCallback) {
         let breaker = &mut self.breakers[usize::from(service)];
-        debug_assert_eq!(breaker.mode, Mode::Minority, "only time ends the open state");
-        breaker.mode = Mode::Recovery;
-        on_change(service, Mode::Recovery);
+        debug_assert_eq!(breaker.mode, OPEN, "only time ends the open state");
+        breaker.mode = HALF_OPEN;
+        on_change(service, HALF_OPEN);
     }
 
     /// Records a call's result in the breakers from index `from` outward.
@@ -315,24 +325,24 @@ mod tests {
 
     #[test]
     fn hystrix_opens_at_half_of_twenty_calls_within_ten_seconds() {
-        for (second, mode) in [(9, Mode::Minority), (10, Mode::Target)] {
-            let mut breaker = Breaker::new(Mode::Target);
-            assert_eq!(mode_after(&mut breaker, 10, (0, false), Policy::HYSTRIX), Mode::Target);
-            assert_eq!(mode_after(&mut breaker, 9, (0, true), Policy::HYSTRIX), Mode::Target);
+        for (second, mode) in [(9, OPEN), (10, CLOSED)] {
+            let mut breaker = Breaker::new(CLOSED);
+            assert_eq!(mode_after(&mut breaker, 10, (0, false), Policy::HYSTRIX), CLOSED);
+            assert_eq!(mode_after(&mut breaker, 9, (0, true), Policy::HYSTRIX), CLOSED);
             assert_eq!(mode_after(&mut breaker, 1, (second, true), Policy::HYSTRIX), mode);
         }
     }
 
     #[test]
     fn resilience4j_evaluates_the_last_hundred_calls_and_then_ten_trials() {
-        let (mut breaker, policy) = (Breaker::new(Mode::Target), Policy::RESILIENCE4J);
+        let (mut breaker, policy) = (Breaker::new(CLOSED), Policy::RESILIENCE4J);
         mode_after(&mut breaker, 500, (0, true), policy);
-        assert_eq!(mode_after(&mut breaker, 49, (0, false), policy), Mode::Target);
-        assert_eq!(mode_after(&mut breaker, 1, (0, false), policy), Mode::Minority);
-        for (failed, mode) in [(4, Mode::Target), (5, Mode::Minority)] {
-            let mut breaker = Breaker::new(Mode::Recovery);
+        assert_eq!(mode_after(&mut breaker, 49, (0, false), policy), CLOSED);
+        assert_eq!(mode_after(&mut breaker, 1, (0, false), policy), OPEN);
+        for (failed, mode) in [(4, CLOSED), (5, OPEN)] {
+            let mut breaker = Breaker::new(HALF_OPEN);
             assert_eq!((0..20).filter(|_| breaker.allow_call(policy)).count(), 10);
-            assert_eq!(mode_after(&mut breaker, failed, (0, false), policy), Mode::Recovery);
+            assert_eq!(mode_after(&mut breaker, failed, (0, false), policy), HALF_OPEN);
             assert_eq!(mode_after(&mut breaker, 10 - failed, (0, true), policy), mode);
         }
     }

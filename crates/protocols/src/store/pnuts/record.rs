@@ -22,7 +22,7 @@ pub struct Record {
 }
 
 impl Record {
-    /// Creates a record that was never written.
+    /// Creates a record that was never written. Its master is server `key` modulo `servers`.
     pub(super) fn new(key: Key, servers: u8) -> Self {
         let master = NodeId(key % servers.max(1));
         Self { version: 0, value: 0, master, origin: (master, 0), executed: Vec::new() }
@@ -45,15 +45,16 @@ impl Record {
     /// client, was already applied.
     pub(super) fn write(&mut self, id: OpId, value: Value, home: NodeId) -> bool {
         match self.executed.binary_search_by_key(&id.client, |done| done.client) {
-            Ok(at) if id.number <= self.executed[at].number => return false,
-            Ok(at) => self.executed[at] = id,
-            Err(at) => self.executed.insert(at, id),
+            Ok(index) if id.number <= self.executed[index].number => return false,
+            Ok(index) => self.executed[index] = id,
+            Err(index) => self.executed.insert(index, id),
         }
         debug_assert!(
             self.executed.is_sorted_by(|a, b| a.client < b.client),
             "one entry per client"
         );
-        (self.version, self.value) = (self.version + 1, value);
+        self.version += 1;
+        self.value = value;
         let (origin, writes) = self.origin;
         self.origin = (home, if origin == home { writes.saturating_add(1) } else { 1 });
         true

@@ -50,7 +50,7 @@ impl<S: StateMachine> Raft<S> {
     #[must_use]
     pub fn with_administration(self, spare: u8) -> Self {
         debug_assert!(self.quorum_reduction == 0 && !self.is_disabled(Mechanism::Majority));
-        debug_assert!(spare == 0 || spare < self.servers && self.servers <= ADMINISTERED_MAX);
+        debug_assert!(spare == 0 || (spare < self.servers && self.servers <= ADMINISTERED_MAX));
         let remove = |server| AdminRequest { action: AdminAction::Remove, server: NodeId(server) };
         let spares = (self.servers - spare..self.servers).map(remove);
         let administration = Administration {
@@ -83,29 +83,31 @@ impl<S: StateMachine> Raft<S> {
         if is_dropped(state, &event) {
             return;
         }
-        let committed = state.committed_members();
-        let (mut appender, mut acknowledger, mut timeout_now_term) = (None, None, None);
+        let committed_before = state.committed_members();
+        // `handle` consumes the event, so the details that are needed afterwards are saved first.
+        let (mut append_from, mut ack_from, mut timeout_now_term) = (None, None, None);
         match event {
-            ServerEvent::Peer(from, Message::Append(_)) => appender = Some(from),
-            ServerEvent::Peer(from, Message::Appended { .. }) => acknowledger = Some(from),
+            ServerEvent::Peer(from, Message::Append(_)) => append_from = Some(from),
+            ServerEvent::Peer(from, Message::Appended { .. }) => ack_from = Some(from),
             ServerEvent::Peer(_, Message::TimeoutNow { term }) => timeout_now_term = Some(term),
             _ => {}
         }
         self.handle(state, event, out);
         if state.is_leader() {
-            if acknowledger == state.transfer {
+            // The target of a transfer may just have caught up.
+            if ack_from == state.transfer {
                 send_timeout_now(state, out);
             }
-            return self.finish_change(state, committed, out);
+            return self.finish_change(state, committed_before, out);
         }
         state.transfer = None;
+        let heard_from_leader = append_from.is_some() && append_from == state.leader;
         if timeout_now_term == Some(state.disk.term) && may_campaign(state) {
             // The leader has asked for this election, so it needs no pre-vote.
             self.campaign(state, out);
-        } else if appender.is_some()
-            && appender == state.leader
-            && state.members() != Members::default()
-        {
+        } else if heard_from_leader && state.members() != Members::default() {
+            // Some servers are not voters. While this timer runs, `is_dropped` ignores their
+            // requests for votes.
             self.start_lease_timer(state, out);
         }
     }
@@ -125,10 +127,10 @@ impl<S: StateMachine> Raft<S> {
         if request.action == AdminAction::AddLearner {
             state.progress[request.server.index()] = Progress::unknown(state.last_index());
         }
-        let committed = state.committed_members();
+        let committed_before = state.committed_members();
         let entry = Entry { term: state.disk.term, command: None, change: Some(request) };
         self.append_as_leader(state, entry, out);
-        self.finish_change(state, committed, out);
+        self.finish_change(state, committed_before, out);
     }
 
     /// Returns the reason why a server cannot act on a request now, if there is one.
@@ -150,6 +152,7 @@ impl<S: StateMachine> Raft<S> {
             (TransferLeadership, Learner | NonMember) => "that server is not a voter",
             (TransferLeadership, Voter) if server == state.me => "it is already the leader",
             (TransferLeadership, Voter) => return None,
+            // The remaining rules apply only to membership changes.
             _ if (state.commit + 1..=state.last_index()).any(is_uncommitted_change) => {
                 "the previous change is not committed"
             }
@@ -174,15 +177,17 @@ impl<S: StateMachine> Raft<S> {
         out.note(Note::Admin(AdminNote::ChangeCommitted));
         // A smaller quorum may already have confirmed the waiting reads.
         self.serve_reads(state, out);
-        let is_removed = !may_campaign(state);
+        let is_leader_removed = !may_campaign(state);
         for to in (0..self.servers).map(NodeId) {
-            // A last heartbeat tells a removed server that it need not start elections.
-            let is_last = before.is_member(to) && (is_removed || !after.is_member(to));
-            if is_last && to != state.me {
+            // A last heartbeat announces the commit to the servers that this leader stops
+            // contacting. A removed server then knows that it need not start elections.
+            let needs_last_heartbeat =
+                before.is_member(to) && (is_leader_removed || !after.is_member(to));
+            if needs_last_heartbeat && to != state.me {
                 self.send_heartbeat(state, to, out);
             }
         }
-        if is_removed {
+        if is_leader_removed {
             out.note(Note::Admin(AdminNote::LeaderRemoved));
             self.become_follower(state, state.disk.term, out);
             state.transfer = None;

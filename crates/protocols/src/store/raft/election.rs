@@ -1,4 +1,5 @@
-//! Leader election (thesis 3.4, 9.6) and stepping down (6.2).
+//! Raft's leader election (3.4, 9.6) and stepping down (6.2). The numbers are sections of Ongaro's
+//! thesis.
 
 use super::{
     Ballot, Mechanism, Message, Note, Raft, RaftEffects, Role, State, StateMachine, Term, Timer,
@@ -37,7 +38,8 @@ impl<S: StateMachine> Raft<S> {
         let log = &state.disk.log;
         let (last_index, last_term) = (log.last_index(), log.last_term());
         let is_pre_vote = role == Role::PreCandidate;
-        let term = state.disk.term + u32::from(is_pre_vote);
+        // A pre-vote asks about the next term without entering it.
+        let term = if is_pre_vote { state.disk.term + 1 } else { state.disk.term };
         let ballot = Ballot { term, last_index, last_term };
         out.note(if is_pre_vote {
             Note::StartedPreVote { term }
@@ -65,8 +67,8 @@ impl<S: StateMachine> Raft<S> {
         debug_assert!(matches!(state.role, Role::PreCandidate | Role::Candidate));
         debug_assert!(
             self.is_disabled(Mechanism::Majority)
-                || 2 * self.election_quorum() > usize::from(self.servers)
-                    && self.election_quorum() + self.quorum() > usize::from(self.servers),
+                || (2 * self.election_quorum() > usize::from(self.servers)
+                    && self.election_quorum() + self.quorum() > usize::from(self.servers)),
             "an election quorum must intersect every election quorum and every commit quorum"
         );
         state.responders.insert(from);
@@ -90,6 +92,7 @@ impl<S: StateMachine> Raft<S> {
         ballot: Ballot,
         out: &mut RaftEffects<S>,
     ) {
+        // A newer term was adopted on receipt, so a ballot of any other term is stale.
         let can_vote = state.disk.voted_for.is_none_or(|candidate| candidate == from);
         let granted = ballot.term == state.disk.term && can_vote && is_up_to_date(state, ballot);
         if granted {
@@ -116,8 +119,9 @@ impl<S: StateMachine> Raft<S> {
         ballot: Ballot,
         out: &mut RaftEffects<S>,
     ) {
-        let has_leader = state.role == Role::Leader || state.lease;
+        let has_leader = state.is_led();
         let granted = ballot.term > state.disk.term && !has_leader && is_up_to_date(state, ballot);
+        // A grant names the proposed term. A denial lets a sender that is behind update its term.
         let term = if granted { ballot.term } else { state.disk.term };
         out.send(from, Message::PreVote { term, granted });
     }
@@ -166,7 +170,7 @@ impl<S: StateMachine> Raft<S> {
     fn clear_leader_state(&self, state: &mut State<S>, out: &mut RaftEffects<S>) {
         debug_assert_eq!(state.role, Role::Leader);
         for read in std::mem::take(&mut state.reads) {
-            super::leader::reply(out, read.via, read.id, Outcome::Refused);
+            super::leader::reply(out, read.reply_to, read.id, Outcome::Refused);
         }
         state.pending_writes.clear();
         state.progress.clear();

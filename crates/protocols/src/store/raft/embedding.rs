@@ -44,7 +44,7 @@ impl<S: StateMachine> Raft<S> {
     }
 
     /// Appends a no-op to the leader's log and returns its index.
-    pub(crate) fn mark(&self, state: &mut State<S>, out: &mut RaftEffects<S>) -> Index {
+    pub(crate) fn append_no_op(&self, state: &mut State<S>, out: &mut RaftEffects<S>) -> Index {
         self.propose(state, None, out);
         state.last_index()
     }
@@ -61,13 +61,13 @@ impl<S: StateMachine> State<S> {
     /// leader that has stepped down.
     #[must_use]
     pub(crate) fn ignores(&self, msg: &Message<S>) -> bool {
-        let (term, role) = match *msg {
+        let (term, awaiting_role) = match *msg {
             Message::Vote { term, granted: false } => return term <= self.disk.term,
             Message::Vote { term, granted: true } => (term, Role::Candidate),
             Message::Appended { term, .. } | Message::Rejected { term, .. } => (term, Role::Leader),
             _ => return false,
         };
-        term < self.disk.term || term == self.disk.term && self.role != role
+        term < self.disk.term || (term == self.disk.term && self.role != awaiting_role)
     }
 
     /// Returns the leader of the current term, if this server knows it.
@@ -106,19 +106,20 @@ impl<S: StateMachine> State<S> {
         self.round += 1;
     }
 
-    /// Returns the value of a register as of log index `at`, committed or not. Returns `None` if
-    /// `at` precedes the snapshot.
-    pub(crate) fn value_at(&self, key: Key, at: Index) -> Option<Value> {
-        debug_assert!(at <= self.last_index(), "the index is beyond the end of the log");
+    /// Returns the value of a register as of log index `position`, committed or not. Returns `None`
+    /// if `position` precedes the snapshot.
+    pub(crate) fn value_at(&self, key: Key, position: Index) -> Option<Value> {
+        debug_assert!(position <= self.last_index(), "the index is beyond the end of the log");
         let snapshot = &self.disk.snapshot;
-        let (from, store) = match at {
-            at if at == self.commit => return Some(self.store.get(key)),
-            at if at > self.commit => (self.commit, &self.store),
-            at if at >= snapshot.index => (snapshot.index, &snapshot.store),
+        // Replays the log from the nearest materialized state at or before the position.
+        let (applied, store) = match position {
+            position if position == self.commit => return Some(self.store.get(key)),
+            position if position > self.commit => (self.commit, &self.store),
+            position if position >= snapshot.index => (snapshot.index, &snapshot.store),
             _ => return None,
         };
         let mut store = store.clone();
-        for index in from + 1..=at {
+        for index in applied + 1..=position {
             if let Some(command) = self.log().entry(index).and_then(|entry| entry.command) {
                 store.apply(&command);
             }

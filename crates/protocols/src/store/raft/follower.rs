@@ -1,4 +1,7 @@
-//! The follower's handling of entries and snapshots from the leader (thesis 3.5, 5).
+//! A Raft follower's handling of entries and snapshots from the leader (Ongaro's thesis, 3.5, 5).
+//!
+//! `prev` is the paper's prevLogIndex. The log's *base* is the last index that compaction removed.
+//! A reply echoes the heartbeat `round`, by which the leader confirms its leadership for reads.
 
 use super::log::LogPosition;
 use super::message::{Append, Snapshot};
@@ -44,6 +47,8 @@ impl<S: StateMachine> Raft<S> {
             has_last_entry(state, matched, entries),
             "the log ends with the appended entries or extends them"
         );
+        // Entries after `matched` may still differ from the leader's, so they must not be
+        // committed.
         self.commit_to(state, append.commit.min(matched));
         out.send(from, Message::Appended { term, round, matched });
     }
@@ -68,6 +73,7 @@ impl<S: StateMachine> Raft<S> {
         let matched = snapshot.index;
         if matched > state.commit {
             let Snapshot { index, term, digest, members, .. } = snapshot;
+            // A log that contains the snapshot's last entry is kept, with the entries after it.
             if state.disk.log.term_at(index) != Some(term) {
                 state.disk.log.reset(LogPosition { index, term, digest, members });
             }

@@ -5,6 +5,9 @@
 //! properties need, such as the leader of each term and the committed entries. The properties
 //! assume durable disks. If a server loses its disk, the ghost remembers the contents and mentions
 //! the loss when it explains a violation.
+//!
+//! Logs are compared by *digests*. The digest at an index is a checksum of all entries up to it, so
+//! one comparison covers a whole prefix. A digest that is no longer known counts as a match.
 
 mod ghost;
 
@@ -77,63 +80,64 @@ pub struct Violation {
     pub explanation: String,
 }
 
-/// Checks [`ELECTION_SAFETY`]. Returns an explanation if another server has led the term that `at`
-/// leads.
-pub fn election_safety(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
-    let state = leader_state(servers, at)?;
+/// Checks [`ELECTION_SAFETY`]. Returns an explanation if another server has led the term that
+/// `node` leads.
+pub fn election_safety(ghost: &Ghost, servers: &dyn Servers, node: NodeId) -> Option<String> {
+    let state = leader_state(servers, node)?;
     let term = state.term();
-    let first = ghost.leader_of(term).filter(|&first| first != at)?;
-    let mut why = format!("{first} and {at} were both elected in term {term}");
-    let double_voter = ghost
-        .lost_disks()
-        .find(|(voter, _)| ghost.voted(*voter, term, first) && ghost.voted(*voter, term, at));
+    let first_leader = ghost.leader_of(term).filter(|&first_leader| first_leader != node)?;
+    let mut explanation = format!("{first_leader} and {node} were both elected in term {term}");
+    let double_voter = ghost.lost_disks().find(|(voter, _)| {
+        ghost.voted(*voter, term, first_leader) && ghost.voted(*voter, term, node)
+    });
     if let Some((voter, _)) = double_voter {
-        let first_choice = if voter == first { "itself".into() } else { first.to_string() };
-        why += &format!(
-            ": {voter} had voted for {first_choice} in term {term}, forgot it and voted for {at}"
+        let first_choice =
+            if voter == first_leader { "itself".into() } else { first_leader.to_string() };
+        explanation += &format!(
+            ": {voter} had voted for {first_choice} in term {term}, forgot it and voted for {node}"
         );
     }
-    Some(why)
+    Some(explanation)
 }
 
-/// Checks [`LEADER_APPEND_ONLY`]. Returns an explanation if the leader `at` has changed or deleted
-/// an entry since its previous step.
-pub fn leader_append_only(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
-    let state = leader_state(servers, at)?;
-    let (last, digest) = ghost.leader_log_end(at, state.term())?;
+/// Checks [`LEADER_APPEND_ONLY`]. Returns an explanation if the leader `node` has changed or
+/// deleted an entry since its previous step.
+pub fn leader_append_only(ghost: &Ghost, servers: &dyn Servers, node: NodeId) -> Option<String> {
+    let state = leader_state(servers, node)?;
+    let (last, digest) = ghost.leader_log_end(node, state.term())?;
     let truncated = state.last_index() < last;
     let changed = state.log().digest_at(last).is_some_and(|now| now != digest);
     (truncated || changed).then(|| {
         let term = state.term();
-        format!("{at} leads term {term} and no longer holds the log up to {last} that it held")
+        format!("{node} leads term {term} and no longer holds the log up to {last} that it held")
     })
 }
 
-/// Checks [`LOG_MATCHING`]. Returns an explanation if the log of `at` has changed and does not
+/// Checks [`LOG_MATCHING`]. Returns an explanation if the log of `node` has changed and does not
 /// match another server's log.
-pub fn log_matching(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
-    let mine = servers.get(at).filter(|state| !ghost.is_log_unchanged(at, state))?;
-    for other in (0..servers.count()).map(NodeId).filter(|&other| other != at) {
+pub fn log_matching(ghost: &Ghost, servers: &dyn Servers, node: NodeId) -> Option<String> {
+    let mine = servers.get(node).filter(|state| !ghost.is_log_unchanged(node, state))?;
+    for other in (0..servers.count()).map(NodeId).filter(|&other| other != node) {
         let Some(theirs) = servers.get(other) else { continue };
         let Some((index, term)) = last_common_entry(mine, theirs) else { continue };
         if mine.log().digest_at(index) != theirs.log().digest_at(index) {
-            let mut why = format!(
-                "{at} and {other} both hold an entry {index} of term {term}, but their logs differ \
-                 there or before"
+            let mut explanation = format!(
+                "{node} and {other} both hold an entry {index} of term {term}, but their logs \
+                 differ there or before"
             );
             for (server, lost) in ghost.lost_disks().filter(|(_, lost)| lost.term >= term) {
-                why += &format!("; {server} has lost its disk in term {}", lost.term);
+                explanation += &format!("; {server} has lost its disk in term {}", lost.term);
             }
-            return Some(why);
+            return Some(explanation);
         }
     }
     None
 }
 
-/// Checks [`LEADER_COMPLETENESS`]. Returns an explanation if the leader `at` lacks an entry that
+/// Checks [`LEADER_COMPLETENESS`]. Returns an explanation if the leader `node` lacks an entry that
 /// was committed in an earlier term.
-pub fn leader_completeness(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
-    let state = leader_state(servers, at)?;
+pub fn leader_completeness(ghost: &Ghost, servers: &dyn Servers, node: NodeId) -> Option<String> {
+    let state = leader_state(servers, node)?;
     let term = state.term();
     let lacks = |index: Index| {
         index > state.last_index()
@@ -141,29 +145,31 @@ pub fn leader_completeness(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> 
                 state.log().digest_at(index).is_some_and(|mine| mine != digest)
             })
     };
+    // The last committed index decides. The search for the first only serves the explanation.
     let (last, _) = ghost.committed_before(term).filter(|&(last, _)| lacks(last))?;
-    let first = (ghost.window_start()..=last).find(|&index| lacks(index)).unwrap_or(last);
-    let commit_term = ghost.commit_term(first).unwrap_or_default();
-    let entry = describe_entry(ghost, servers, first);
-    let mut why = format!(
-        "{at} leads term {term} without entry {first}{entry}, committed in term {commit_term}"
+    let first_missing = (ghost.window_start()..=last).find(|&index| lacks(index)).unwrap_or(last);
+    let commit_term = ghost.commit_term(first_missing).unwrap_or_default();
+    let entry = describe_entry(ghost, servers, first_missing);
+    let mut explanation = format!(
+        "{node} leads term {term} without entry {first_missing}{entry}, \
+         committed in term {commit_term}"
     );
     let voter_with_lost_disk = ghost.lost_disks().find(|(voter, lost)| {
-        lost.last >= first && (*voter == at || ghost.voted(*voter, term, at))
+        lost.last >= first_missing && (*voter == node || ghost.voted(*voter, term, node))
     });
     if let Some((voter, _)) = voter_with_lost_disk {
-        why += &format!(": {voter} had stored it and lost its disk");
-        if voter != at {
-            why += &format!(", then voted for {at}");
+        explanation += &format!(": {voter} had stored it and lost its disk");
+        if voter != node {
+            explanation += &format!(", then voted for {node}");
         }
     }
-    Some(why)
+    Some(explanation)
 }
 
-/// Checks [`STATE_MACHINE_SAFETY`]. Returns an explanation if `at` has applied a different entry
+/// Checks [`STATE_MACHINE_SAFETY`]. Returns an explanation if `node` has applied a different entry
 /// than the one applied earlier at the same index.
-pub fn state_machine_safety(ghost: &Ghost, servers: &dyn Servers, at: NodeId) -> Option<String> {
-    let state = servers.get(at)?;
+pub fn state_machine_safety(ghost: &Ghost, servers: &dyn Servers, node: NodeId) -> Option<String> {
+    let state = servers.get(node)?;
     let agrees = |index: Index| match (ghost.committed_digest(index), state.log().digest_at(index))
     {
         (Some(theirs), Some(mine)) => theirs == mine,
@@ -175,24 +181,26 @@ pub fn state_machine_safety(ghost: &Ghost, servers: &dyn Servers, at: NodeId) ->
     }
     let index = (ghost.window_start()..=commit).find(|&index| !agrees(index)).unwrap_or(commit);
     let entry = describe_entry(ghost, servers, index);
-    let mut why = format!("{at} applies an entry {index} other than the one{entry} applied before");
+    let mut explanation =
+        format!("{node} applies an entry {index} other than the one{entry} applied before");
     for (server, lost) in ghost.lost_disks().filter(|(_, lost)| lost.last >= index) {
-        why += &format!("; {server} had stored that one in term {} and lost its disk", lost.term);
+        explanation +=
+            &format!("; {server} had stored that one in term {} and lost its disk", lost.term);
     }
-    Some(why)
+    Some(explanation)
 }
 
-fn leader_state(servers: &dyn Servers, at: NodeId) -> Option<&State> {
-    servers.get(at).filter(|state| state.role() == Role::Leader)
+fn leader_state(servers: &dyn Servers, node: NodeId) -> Option<&State> {
+    servers.get(node).filter(|state| state.role() == Role::Leader)
 }
 
 /// Returns the last index at which both logs have an entry of the same term, and that term.
 fn last_common_entry(a: &State, b: &State) -> Option<(Index, Term)> {
     let mut index = a.last_index().min(b.last_index());
     while index > 0 {
-        let (a, b) = (a.log().term_at(index)?, b.log().term_at(index)?);
-        if a == b {
-            return Some((index, a));
+        let (term_a, term_b) = (a.log().term_at(index)?, b.log().term_at(index)?);
+        if term_a == term_b {
+            return Some((index, term_a));
         }
         index -= 1;
     }
@@ -204,10 +212,12 @@ fn last_common_entry(a: &State, b: &State) -> Option<(Index, Term)> {
 fn describe_entry(ghost: &Ghost, servers: &dyn Servers, index: Index) -> String {
     let digest = ghost.committed_digest(index);
     (0..servers.count())
-        .filter_map(|at| servers.get(NodeId(at)))
+        .filter_map(|node| servers.get(NodeId(node)))
         .filter(|state| state.log().digest_at(index) == digest)
         .find_map(|state| state.log().entry(index)?.command)
-        .map_or_else(String::new, |c| format!(" ({} k{}={})", c.id, c.key, c.value))
+        .map_or_else(String::new, |command| {
+            format!(" ({} k{}={})", command.id, command.key, command.value)
+        })
 }
 
 #[cfg(test)]

@@ -1,4 +1,8 @@
-//! The leader's log replication (thesis 3.5, 3.6.2, 10.2.2) and reads (6.4).
+//! A Raft leader's log replication (Ongaro's thesis, 3.5, 3.6.2, 10.2.2) and reads (6.4).
+//!
+//! `matched`, `next` and `prev` are the paper's matchIndex, nextIndex and prevLogIndex. Every
+//! append carries a *round* number, which the reply echoes. A quorum of replies to a round shows
+//! that this server was still the leader when the round began.
 
 use super::message::Append;
 use super::{
@@ -31,7 +35,7 @@ impl Progress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct PendingWrite {
     index: Index,
-    via: NodeId,
+    reply_to: NodeId,
 }
 
 /// A read that waits for two conditions. A quorum must acknowledge a heartbeat round that started
@@ -42,7 +46,7 @@ pub(super) struct PendingRead {
     index: Index,
     key: Key,
     pub(super) id: OpId,
-    pub(super) via: NodeId,
+    pub(super) reply_to: NodeId,
 }
 
 impl<S: StateMachine> Raft<S> {
@@ -56,6 +60,7 @@ impl<S: StateMachine> Raft<S> {
         state.progress.clear();
         state.progress.resize(usize::from(self.servers), Progress::unknown(last));
         state.round = 0;
+        // Round 0 counts as confirmed, so that the first read starts round 1 at once.
         state.round_acks = NodeSet::first(usize::from(self.servers));
         state.term_start = last + 1;
         out.note(Note::BecameLeader { term: state.disk.term });
@@ -99,7 +104,7 @@ impl<S: StateMachine> Raft<S> {
     pub(super) fn propose_write(
         &self,
         state: &mut State<S>,
-        (via, command): (NodeId, S::Command),
+        (reply_to, command): (NodeId, S::Command),
         out: &mut RaftEffects<S>,
     ) {
         let index = state.disk.log.last_index() + 1;
@@ -107,7 +112,7 @@ impl<S: StateMachine> Raft<S> {
             state.pending_writes.last().is_none_or(|last| last.index < index),
             "in log order"
         );
-        state.pending_writes.push(PendingWrite { index, via });
+        state.pending_writes.push(PendingWrite { index, reply_to });
         self.propose(state, Some(command), out);
     }
 
@@ -154,13 +159,21 @@ impl<S: StateMachine> Raft<S> {
         let State { disk, progress, round, commit, .. } = state;
         let progress = &mut progress[to.index()];
         if progress.next <= disk.log.base() {
+            // The entries are compacted. If the follower rejects this probe, it gets the snapshot.
             progress.next = disk.snapshot.index + 1;
             progress.probing = true;
         }
-        let (term, prev, commit, round) = (disk.term, progress.next - 1, *commit, *round);
+        let prev = progress.next - 1;
         let prev_term = disk.log.term_at(prev).unwrap_or_default();
-        let entries = Entries::None;
-        out.send(to, Message::Append(Append { term, prev, prev_term, commit, round, entries }));
+        let append = Append {
+            term: disk.term,
+            prev,
+            prev_term,
+            commit: *commit,
+            round: *round,
+            entries: Entries::None,
+        };
+        out.send(to, Message::Append(append));
     }
 
     pub(super) fn handle_heartbeat_timeout(&self, state: &mut State<S>, out: &mut RaftEffects<S>) {
@@ -181,7 +194,8 @@ impl<S: StateMachine> Raft<S> {
     ) {
         debug_assert!(from != state.me && from.0 < self.servers, "{from} is not a follower");
         state.responders.insert(from);
-        if round == state.round && state.round_acks.insert(from) && !state.reads.is_empty() {
+        let is_new_ack = round == state.round && state.round_acks.insert(from);
+        if is_new_ack && !state.reads.is_empty() {
             self.serve_reads(state, out);
         }
     }
@@ -202,13 +216,14 @@ impl<S: StateMachine> Raft<S> {
         progress.next = progress.next.max(matched + 1);
         let was_probing = std::mem::take(&mut progress.probing);
         let has_unsent = progress.next <= state.disk.log.last_index();
-        let advanced = matched > progress.matched;
+        let match_advanced = matched > progress.matched;
         progress.matched = progress.matched.max(matched);
         debug_assert!(progress.matched < progress.next);
-        if advanced && self.advance_commit(state, matched, out) && !state.reads.is_empty() {
+        let commit_advanced = match_advanced && self.advance_commit(state, matched, out);
+        if commit_advanced && !state.reads.is_empty() {
             self.serve_reads(state, out);
         }
-        if has_unsent && (was_probing || advanced) {
+        if has_unsent && (was_probing || match_advanced) {
             self.send_entries(state, from, out);
         }
     }
@@ -223,7 +238,8 @@ impl<S: StateMachine> Raft<S> {
         out: &mut RaftEffects<S>,
     ) {
         let progress = &mut state.progress[from.index()];
-        let stale = prev < progress.matched || progress.probing && prev + 1 != progress.next;
+        // While probing, only the reply to the latest probe counts.
+        let stale = prev < progress.matched || (progress.probing && prev + 1 != progress.next);
         if stale {
             return;
         }
@@ -245,8 +261,9 @@ impl<S: StateMachine> Raft<S> {
     ) -> bool {
         let quorum_index = self.quorum_match_index(state, matched);
         let is_current_term = state.disk.log.term_at(quorum_index) == Some(state.disk.term);
-        if quorum_index <= state.commit || !is_current_term && !self.is_disabled(Mechanism::OwnTerm)
-        {
+        // An entry of an earlier term can still be overwritten, even if a quorum stores it.
+        let may_commit = is_current_term || self.is_disabled(Mechanism::OwnTerm);
+        if quorum_index <= state.commit || !may_commit {
             return false;
         }
         debug_assert!(
@@ -255,9 +272,9 @@ impl<S: StateMachine> Raft<S> {
         );
         out.note(Note::Committed { index: quorum_index });
         let written = state.pending_writes.partition_point(|write| write.index <= quorum_index);
-        for PendingWrite { index, via } in state.pending_writes.drain(..written) {
+        for PendingWrite { index, reply_to } in state.pending_writes.drain(..written) {
             if let Some(command) = state.disk.log.entry(index).and_then(|entry| entry.command) {
-                reply(out, via, command.id(), Outcome::Written);
+                reply(out, reply_to, command.id(), Outcome::Written);
             }
         }
         self.commit_to(state, quorum_index);
@@ -291,15 +308,16 @@ impl<S: StateMachine> Raft<S> {
     pub(super) fn start_read(
         &self,
         state: &mut State<S>,
-        (via, id, key): (NodeId, OpId, Key),
+        (reply_to, id, key): (NodeId, OpId, Key),
         out: &mut RaftEffects<S>,
     ) {
         debug_assert_eq!(state.role, Role::Leader, "only a leader reads");
         if self.is_disabled(Mechanism::ReadIndex) {
-            return reply(out, via, id, Outcome::Read(state.store.get(key), 1));
+            return reply(out, reply_to, id, Outcome::Read(state.store.get(key), 1));
         }
+        // A new leader's commit index may be behind until the first entry of its term commits.
         let index = state.commit.max(state.term_start);
-        state.reads.push(PendingRead { round: state.round + 1, index, key, id, via });
+        state.reads.push(PendingRead { round: state.round + 1, index, key, id, reply_to });
         if self.is_round_confirmed(state) {
             self.begin_round(state, out);
         }
@@ -315,6 +333,8 @@ impl<S: StateMachine> Raft<S> {
         state.round_acks = [state.me].into_iter().collect();
         debug_assert!(state.round_acks.contains(state.me), "a leader confirms itself");
         self.send_heartbeats(state, out);
+        // The leader alone may be a quorum. `serve_reads` then starts no further round, because no
+        // read waits for a round after this one.
         if self.is_round_confirmed(state) {
             self.serve_reads(state, out);
         }
@@ -329,7 +349,7 @@ impl<S: StateMachine> Raft<S> {
         reads.retain(|read| {
             let ready = read.round <= *round && read.index <= *commit;
             if ready {
-                reply(out, read.via, read.id, Outcome::Read(store.get(read.key), 1));
+                reply(out, read.reply_to, read.id, Outcome::Read(store.get(read.key), 1));
             }
             !ready
         });
@@ -342,13 +362,13 @@ impl<S: StateMachine> Raft<S> {
 /// Sends an outcome to the client, or to the home replica that forwarded its request.
 pub(super) fn reply<S: StateMachine>(
     out: &mut RaftEffects<S>,
-    via: NodeId,
+    reply_to: NodeId,
     id: OpId,
     outcome: Outcome,
 ) {
-    if via == id.client {
+    if reply_to == id.client {
         out.respond(id, outcome, ());
     } else {
-        out.send(via, Message::Relay(id, outcome));
+        out.send(reply_to, Message::Relay(id, outcome));
     }
 }

@@ -1,4 +1,5 @@
-//! The Raft log. It holds the entries after a base index, each with a cumulative checksum.
+//! The Raft log. It holds the entries after a *base* index, up to which it has been compacted. Each
+//! entry has a *digest*: a checksum of the whole log up to that entry.
 
 use super::{AdminRequest, Index, Members, Term};
 use crate::store::client::{Key, OpId, Value};
@@ -42,6 +43,7 @@ impl LogCommand for Command {
 
     fn digest_input(&self) -> [u64; 2] {
         let Self { id, key, value } = *self;
+        // The operation number takes bits 0 to 31, the key the next 8, and the client the next 8.
         let header = u64::from(id.client.0) << 40 | u64::from(key) << 32 | u64::from(id.number);
         [header + 1, u64::from(value)]
     }
@@ -74,6 +76,7 @@ impl<C> Entries<C> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Log<C = Command> {
     base: LogPosition,
+    /// `slots[i]` holds the entry with the index `base.index + 1 + i`.
     slots: Vec<Slot<C>>,
 }
 
@@ -220,11 +223,15 @@ impl<C: LogCommand> Log<C> {
 
 /// Returns the checksum that results from appending `entry` to a log with checksum `previous`.
 fn extend_digest<C: LogCommand>(previous: u64, entry: Entry<C>) -> u64 {
-    let mix =
-        |sum: u64, word: u64| (sum.rotate_left(23) ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15);
+    const MULTIPLIER: u64 = 0x9E37_79B9_7F4A_7C15; // 2^64 divided by the golden ratio.
+    const SALT: u64 = 0x5851_F42D_4C95_7F2D;
+    let mix = |sum: u64, word: u64| (sum.rotate_left(23) ^ word).wrapping_mul(MULTIPLIER);
     let change = u64::from(entry.change.map_or(0, AdminRequest::code));
-    let sum = mix(previous ^ 0x5851_F42D_4C95_7F2D, change << 32 | u64::from(entry.term));
-    let Some(command) = entry.command else { return sum ^ sum >> 32 };
-    let sum = command.digest_input().into_iter().fold(sum, mix);
-    sum ^ sum >> 32
+    let change_and_term = (change << 32) | u64::from(entry.term);
+    let mut sum = mix(previous ^ SALT, change_and_term);
+    if let Some(command) = entry.command {
+        sum = command.digest_input().into_iter().fold(sum, mix);
+    }
+    // Multiplication mixes only upwards, so the high half is folded into the low half.
+    sum ^ (sum >> 32)
 }

@@ -1,4 +1,4 @@
-//! The handling of client requests at a home replica.
+//! The handling of client requests at a home replica: the server that a client sends them to.
 
 use super::{Message, Note, Raft, RaftEffects, Role, State, StateMachine, leader};
 use crate::store::client::admission::{Admission, admit};
@@ -16,6 +16,7 @@ impl<S: StateMachine> Raft<S> {
         out: &mut RaftEffects<S>,
     ) {
         if let Op::Write(..) = op {
+            // The decision is stored, so that a duplicate of a refused write is never executed.
             match admit(&mut state.disk.admissions, id, state.leader.is_some()) {
                 Admission::Pass => {}
                 Admission::Refuse => return refuse(id, out),
@@ -47,14 +48,14 @@ impl<S: StateMachine> Raft<S> {
     fn execute(
         &self,
         state: &mut State<S>,
-        (via, id, op): (NodeId, OpId, Op),
+        (reply_to, id, op): (NodeId, OpId, Op),
         out: &mut RaftEffects<S>,
     ) {
         match op {
-            Op::Read(key) => self.start_read(state, (via, id, key), out),
+            Op::Read(key) => self.start_read(state, (reply_to, id, key), out),
             Op::Write(key, value) => match S::write(id, key, value) {
-                Some(command) => self.propose_write(state, (via, command), out),
-                None => leader::reply(out, via, id, Outcome::Refused),
+                Some(command) => self.propose_write(state, (reply_to, command), out),
+                None => leader::reply(out, reply_to, id, Outcome::Refused),
             },
         }
     }

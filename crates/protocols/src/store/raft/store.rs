@@ -44,6 +44,7 @@ struct Session {
     number: u32,
 }
 
+/// `apply` and `get` call the inherent methods of the same names below.
 impl StateMachine for Store {
     type Command = Command;
 

@@ -1,4 +1,12 @@
-//! The coordinator, which queries a read quorum and then stores a value at a write quorum.
+//! The coordinator of an ABD register operation, which has two phases.
+//!
+//! 1. The query phase collects a *copy* (a value and its version) from each server of a read
+//!    quorum.
+//! 2. The store phase sends one copy to a write quorum. A write sends its value with a higher
+//!    version. A read sends the copy that it will return, unless it may skip this write-back.
+//!
+//! The coordinator counts itself by calling its own reply handlers. `index` is an operation's
+//! position in the pending list, and f is the number of Byzantine servers that are tolerated.
 
 use super::{
     Abd, Note, PeerMessage, PendingOp, Phase, Session, StepContext, Version, VersionedValue,
@@ -76,11 +84,12 @@ impl StepContext<'_> {
         let index = self.state.pending.partition_point(|other| other.op.client < op.client);
         self.state.pending.insert(index, pending);
         debug_assert!(self.state.pending.is_sorted_by(|a, b| a.op.client < b.op.client));
-        let known = self.session(op).and_then(|session| session.copy);
+        let assigned = self.session(op).and_then(|session| session.copy);
         let local = self.state.versioned_value(key);
-        match (write, known) {
+        match (write, assigned) {
             (Some(_), Some(copy)) => self.start_store_phase(index, copy),
             (Some(value), None) if self.server.writer.is_some() => {
+                // A single writer needs no query, because its own copy is the newest.
                 self.start_store_phase(
                     index,
                     VersionedValue { version: self.next_version(key, 0), value },
@@ -94,7 +103,7 @@ impl StepContext<'_> {
     }
 
     /// Resends the current phase's request to the servers that have not replied, or to all other
-    /// servers if all have replied.
+    /// servers if all have replied. The latter happens if a read found no acceptable value.
     fn retransmit(&mut self, index: usize) {
         let PendingOp { op, key, phase, .. } = &self.state.pending[index];
         let peer = match phase {
@@ -143,9 +152,9 @@ impl StepContext<'_> {
         let PendingOp { op, key, write, phase } = &mut self.state.pending[index];
         debug_assert!(matches!(phase, Phase::Query(_)), "{op} stores once");
         *phase = Phase::Store(copy, NodeSet::default());
-        let (op, key, writes) = (*op, *key, write.is_some());
+        let (op, key, is_write) = (*op, *key, write.is_some());
         self.state.disk.store(key, copy);
-        if writes && let Some(session) = self.session(op) {
+        if is_write && let Some(session) = self.session(op) {
             session.copy = Some(copy);
         }
         self.send(PeerMessage::Store { op, key, copy }, self.others());

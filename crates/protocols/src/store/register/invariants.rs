@@ -1,4 +1,5 @@
-//! The invariants of an atomic register, as functions that check all servers together.
+//! The invariants of an atomic register, as functions that check all servers together. A *copy* is
+//! a value with its version.
 //!
 //! The disk of a server that is down is not visible, so such a server is assumed to satisfy them.
 
@@ -40,15 +41,17 @@ pub const ALL: [&Invariant; 3] = [&ONE_VALUE, &ANSWERS_ARE_STORED, &NOTHING_FORG
 /// Checks [`ONE_VALUE`]. Returns an explanation if two servers hold different values for one
 /// version.
 pub fn one_value(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
-    let all = (0..).map(NodeId).zip(servers).filter_map(|(at, state)| Some((at, (*state)?)));
-    let copies = all
-        .flat_map(|(at, state)| state.keys().map(move |key| (at, key, state.versioned_value(key))));
+    let all =
+        (0..).map(NodeId).zip(servers).filter_map(|(server, state)| Some((server, (*state)?)));
+    let copies = all.flat_map(|(server, state)| {
+        state.keys().map(move |key| (server, key, state.versioned_value(key)))
+    });
     let mut copies: Vec<_> = copies.collect();
-    machine::sort_by_key(&mut copies, |(at, key, copy)| (*key, *copy, *at));
+    machine::sort_by_key(&mut copies, |(server, key, copy)| (*key, *copy, *server));
     copies.windows(2).find_map(|pair| {
-        let [(a, key, one), (b, other_key, other)] = pair else { return None };
-        let differ = key == other_key && one.version == other.version && one.value != other.value;
-        differ.then(|| format!("{a} holds k{key} {one}, {b} holds {other}"))
+        let [(server, key, copy), (other_server, other_key, other)] = pair else { return None };
+        let differ = key == other_key && copy.version == other.version && copy.value != other.value;
+        differ.then(|| format!("{server} holds k{key} {copy}, {other_server} holds {other}"))
     })
 }
 
@@ -75,10 +78,11 @@ pub fn answers_are_stored(abd: &Abd, servers: &[Option<&State>]) -> Option<Strin
 
 /// Checks [`NOTHING_FORGED`]. Returns an explanation if the forged value was returned or stored.
 pub fn nothing_forged(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
-    let mut all = (0..).map(NodeId).zip(servers).filter_map(|(at, state)| Some((at, (*state)?)));
-    all.find_map(|(at, state)| {
+    let mut all =
+        (0..).map(NodeId).zip(servers).filter_map(|(server, state)| Some((server, (*state)?)));
+    all.find_map(|(server, state)| {
         let held = state.keys().any(|key| state.versioned_value(key) == FORGED);
         let returned = state.disk.sessions.iter().any(|session| session.copy == Some(FORGED));
-        (held || returned).then(|| format!("{at} believes {FORGED}"))
+        (held || returned).then(|| format!("{server} believes {FORGED}"))
     })
 }

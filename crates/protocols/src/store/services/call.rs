@@ -1,8 +1,13 @@
 //! The path of a request down the service graph, and of its response back up.
+//!
+//! 1. `on_request` draws which services are down for this request.
+//! 2. `enter` answers from a cache, or records the call as unanswered and enters the callees.
+//! 3. `execute` passes the call to a store, which may respond in a later step.
+//! 4. `reply` carries the response up from caller to caller, and fills the caches on the way.
 
 use super::{
     CallContext, Entry, FALLBACK_TIMEOUT, Flag, KEYS, Note, PeerMessage, Role, Service, Services,
-    Timer, Token, idempotency_key, is_read, operation_id,
+    StoreReplica, Timer, Token, idempotency_key, is_read, operation_id,
 };
 use crate::store::client::{
     Op, OpId, Outcome, Server, ServerEffects, ServerEvent, Session, StepContext, Value,
@@ -12,29 +17,57 @@ use crate::store::raft;
 use machine::{NodeId, Ratio, Time};
 use std::ops::RangeInclusive;
 
+/// The services that a call has passed through, as a stack of four-bit digits. The lowest digit is
+/// the current service. A digit is a service's index plus 1, so that 0 can mean the client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct CallPath(u64);
+
+impl CallPath {
+    const DIGIT_BITS: u32 = 4;
+    /// The path of a request at the first service.
+    const ENTRY: Self = Self(1);
+
+    fn child(self, service: u8) -> Self {
+        Self((self.0 << Self::DIGIT_BITS) | u64::from(service + 1))
+    }
+
+    fn parent(self) -> Self {
+        Self(self.0 >> Self::DIGIT_BITS)
+    }
+
+    fn last_digit(self) -> u8 {
+        (self.0 % (1 << Self::DIGIT_BITS)) as u8
+    }
+}
+
 /// A request at one service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Call {
-    /// The services on the call's path, numbered from 1, in four bits each. The lowest four bits
-    /// are the current service.
-    path: u64,
+    path: CallPath,
     op: Op,
+    /// The idempotency key, which also identifies the client. The register's key is `op.key()`.
     key: OpId,
     token: Token,
+    /// True if a service on the path has dropped the client's identity.
     anonymous: bool,
     /// The services that fail for this request, as bits.
     down: u16,
     /// The number of this service's downstream calls that have failed.
-    failed: u8,
+    failed_callees: u8,
 }
 
 impl Call {
     pub(super) fn service(&self) -> u8 {
-        (self.path & 15) as u8 - 1
+        self.path.last_digit() - 1
     }
 
+    /// Returns the calling service, or `None` for the client.
     pub(super) fn caller(&self) -> Option<u8> {
-        ((self.path >> 4 & 15) as u8).checked_sub(1)
+        self.path.parent().last_digit().checked_sub(1)
+    }
+
+    fn is_parent_of(&self, child: &Self) -> bool {
+        self.key.client == child.key.client && self.path == child.path.parent()
     }
 
     /// Returns the call's context as its caller sent it, or `None` if the caller no longer waits.
@@ -43,11 +76,8 @@ impl Call {
         let (key, anonymous) = if self.caller().is_none() {
             (idempotency_key(operation_id(self.key), 0), false)
         } else {
-            let parent = (self.key.client, self.path >> 4);
-            waiting
-                .iter()
-                .find(|other| (other.key.client, other.path) == parent)
-                .map(|other| (other.key, other.anonymous))?
+            let parent = waiting.iter().find(|other| other.is_parent_of(self))?;
+            (parent.key, parent.anonymous)
         };
         Some(CallContext {
             op: self.op,
@@ -78,6 +108,7 @@ impl Response {
         if let Outcome::Read(value, _) = self.outcome { Some(value) } else { None }
     }
 
+    /// Returns true if the response is at least as new as everything that `token` saw in its store.
     fn covers(&self, token: &Token) -> bool {
         let store = usize::from(self.store);
         self.token.0[store].position() >= token.0[store].position()
@@ -91,52 +122,62 @@ impl<'a> StepContext<'a, Services> {
 
     /// Removes and returns the first unanswered call that satisfies the predicate.
     fn take_call(&mut self, predicate: &dyn Fn(&Self, &Call) -> bool) -> Option<Call> {
-        let at = self.state.calls.iter().position(|call| predicate(self, call))?;
-        Some(self.state.calls.remove(at))
+        let index = self.state.calls.iter().position(|call| predicate(self, call))?;
+        Some(self.state.calls.remove(index))
     }
 
     /// Starts a request, and drops the earlier requests that its client has abandoned.
     pub(super) fn on_request(&mut self, id: OpId, op: Op, token: Token) {
-        debug_assert!(self.state.drawing.is_none(), "a random choice is still pending");
+        debug_assert!(self.state.awaiting_draw.is_none(), "a random choice is still pending");
         let is_later = |call: &Call| call.key.client == id.client && operation_id(call.key) > id;
         if self.state.calls.iter().any(is_later) {
             return;
         }
         while self.take_call(&|_, call| call.key.client == id.client).is_some() {}
         let key = idempotency_key(id, 0);
-        self.draw_availability(
-            Call { path: 1, op, key, token, anonymous: false, down: 0, failed: 0 },
-            0,
-        );
+        let call = Call {
+            path: CallPath::ENTRY,
+            op,
+            key,
+            token,
+            anonymous: false,
+            down: 0,
+            failed_callees: 0,
+        };
+        self.draw_availability(call, 0);
     }
 
     /// Decides at random whether the next fallible service is up. After the last such service, the
     /// request enters the graph.
     fn draw_availability(&mut self, call: Call, from: u8) {
         let graph = &self.server.graph;
-        let fallible = (from..graph.len() as u8).find(|at| graph[usize::from(*at)].up < Ratio::ONE);
+        let fallible =
+            (from..graph.len() as u8).find(|service| graph[usize::from(*service)].up < Ratio::ONE);
         let Some(service) = fallible else { return self.enter(call) };
-        self.state.drawing = Some((call, service));
+        self.state.awaiting_draw = Some((call, service));
         self.out.choose(Ratio::ONE.as_ppm());
     }
 
-    pub(super) fn on_availability_drawn(&mut self, pick: u32) {
-        debug_assert!(self.state.drawing.is_some(), "stores make no random choices");
-        let Some((mut call, service)) = self.state.drawing.take() else { return };
+    pub(super) fn on_availability_drawn(&mut self, draw: u32) {
+        debug_assert!(self.state.awaiting_draw.is_some(), "stores make no random choices");
+        let Some((mut call, service)) = self.state.awaiting_draw.take() else { return };
         let up = self.server.graph[usize::from(service)].up;
-        call.down |= u16::from(pick >= up.as_ppm()) << service;
+        if draw >= up.as_ppm() {
+            call.down |= 1 << service;
+        }
         self.draw_availability(call, service + 1);
     }
 
     fn enter(&mut self, mut call: Call) {
         let (index, service) = (call.service(), self.service(&call));
         debug_assert!(call.caller() < Some(index), "the graph has no cycle");
-        if call.down >> index & 1 == 1 {
+        if call.down & (1 << index) != 0 {
             self.out.note(Note::Failed(index));
             return self.reply(&call, call.failure());
         }
         if let Some(entry) = self.entry(&call) {
-            if !entry.expired && (!service.has(Flag::Token) || entry.response.covers(&call.token)) {
+            let is_new_enough = !service.has(Flag::Token) || entry.response.covers(&call.token);
+            if !entry.expired && is_new_enough {
                 self.out.note(Note::Hit(index));
                 return self.reply(&call, entry.response);
             }
@@ -156,7 +197,7 @@ impl<'a> StepContext<'a, Services> {
             return self.execute(store, &call);
         }
         for callee in service.callees(call.op.key()) {
-            self.enter(Call { path: call.path << 4 | u64::from(callee + 1), ..call });
+            self.enter(Call { path: call.path.child(*callee), ..call });
         }
     }
 
@@ -171,9 +212,9 @@ impl<'a> StepContext<'a, Services> {
         let generated_keys = &mut self.state.generated_keys;
         generated_keys.resize(generated_keys.len().max(id.client.index() + 1), 0);
         let last = &mut generated_keys[id.client.index()];
-        *last = (*last + 1)
-            .max(idempotency_key(id, 1).number)
-            .min(idempotency_key(id, KEYS - 1).number);
+        let lowest = idempotency_key(id, 1).number;
+        let highest = idempotency_key(id, KEYS - 1).number;
+        *last = (*last + 1).max(lowest).min(highest);
         let key = OpId { number: *last, ..id };
         debug_assert_eq!(operation_id(key), id, "a key names its operation");
         key
@@ -186,31 +227,43 @@ impl<'a> StepContext<'a, Services> {
             self.state.anonymous.get_or_insert(operation_id(call.key));
         }
         if self.service(call).has(Flag::Token) && !is_read(call.op) {
-            self.state.stores[index].1.merge(call.token.shared());
+            // The store's data now depends on everything that this writer has seen.
+            self.state.stores[index].causes.merge(call.token.shared());
         }
-        let waits = matches!(self.server.stores[index].level, Level::Causal | Level::Snapshot(_));
-        let seen = if waits { call.token.0[index] } else { SessionToken::default() };
-        self.step_store(store, ServerEvent::Request(call.key, call.op, seen));
+        let honors_token =
+            matches!(self.server.stores[index].level, Level::Causal | Level::Snapshot(_));
+        let store_token = if honors_token { call.token.0[index] } else { SessionToken::default() };
+        self.step_store(store, ServerEvent::Request(call.key, call.op, store_token));
     }
 
+    /// Passes an event to a store, and replies to the calls that the store has answered.
     pub(super) fn step_store(&mut self, store: u8, event: ServerEvent<Levels>) {
         let index = usize::from(store);
-        let (levels, (state, causes)) = (&self.server.stores[index], &mut self.state.stores[index]);
+        let levels = &self.server.stores[index];
+        let StoreReplica { state, causes } = &mut self.state.stores[index];
+        // An outcome from the leader has the leader's log position, which may be ahead of this one.
         let relayed = match event {
-            ServerEvent::Peer(_, levels::PeerMessage::Outcome(key, _, at)) => Some((key, at)),
+            ServerEvent::Peer(_, levels::PeerMessage::Outcome(key, _, position)) => {
+                Some((key, position))
+            }
             _ => None,
         };
         let mut adapter =
             EffectsAdapter { out: self.out, store, causes: *causes, responses: Vec::new() };
         levels.step(self.me, state, event, &mut adapter);
-        let (local_position, mut token) = (levels.position(state), *causes);
-        for (key, outcome, seen) in adapter.responses {
-            // Caches need the position even at levels whose clients do not.
-            let at = relayed
-                .filter(|relayed| relayed.0 == key)
-                .map_or(local_position, |relayed| relayed.1);
-            token.0[index] =
-                if seen == SessionToken::default() { SessionToken::at(at) } else { seen };
+        let local_position = levels.position(state);
+        let mut token = *causes;
+        for (key, outcome, store_token) in adapter.responses {
+            // At some levels the store returns an empty token, but caches still need the position.
+            let position = match relayed {
+                Some((relayed_key, leader_position)) if relayed_key == key => leader_position,
+                _ => local_position,
+            };
+            token.0[index] = if store_token == SessionToken::default() {
+                SessionToken::at(position)
+            } else {
+                store_token
+            };
             let is_answered = |context: &Self, call: &Call| {
                 call.key == key && context.service(call).role == Role::Store(store)
             };
@@ -225,9 +278,8 @@ impl<'a> StepContext<'a, Services> {
         if call.caller().is_none() {
             return self.out.respond(operation_id(call.key), response.outcome, response.token);
         }
-        let parent = (call.key.client, call.path >> 4);
-        let Some(mut caller) = self.take_call(&|_, other| (other.key.client, other.path) == parent)
-        else {
+        let Some(mut caller) = self.take_call(&|_, other| other.is_parent_of(call)) else {
+            // The caller has already replied, for example with another callee's response.
             return;
         };
         debug_assert_eq!(caller.op, call.op, "a client has one request at a time");
@@ -235,16 +287,18 @@ impl<'a> StepContext<'a, Services> {
             self.fill_cache(&caller, response);
             return self.reply(&caller, response);
         }
-        caller.failed += 1;
+        caller.failed_callees += 1;
         match self.service(&caller).callees(call.op.key()).len() {
             1 => self.fail(&caller, response),
-            callees if callees == usize::from(caller.failed) => {
+            callees if callees == usize::from(caller.failed_callees) => {
                 self.fail(&caller, caller.failure());
             }
+            // Another callee may still succeed.
             _ => self.state.calls.push(caller),
         }
     }
 
+    /// Returns the cached response that may replace a failure, even if it has expired.
     fn fallback(&self, call: &Call) -> Option<Response> {
         Some(self.entry(call).filter(|_| self.service(call).has(Flag::Fallback))?.response)
     }
@@ -272,7 +326,8 @@ impl<'a> StepContext<'a, Services> {
         let service = self.service(call);
         let Role::Cache(ttl) = service.role else { return };
         if let Op::Write(_, value) = call.op {
-            // An acknowledgement's position may be past a later write, so it cannot date the value.
+            // A cache that checks tokens needs a position at which the value was current. The
+            // acknowledgement's position may already be past a later write.
             if !self.server.writes_through || service.has(Flag::Token) {
                 return;
             }
@@ -286,7 +341,7 @@ impl<'a> StepContext<'a, Services> {
             Some(old) => *old = entry,
             None => self.state.entries.push(entry),
         }
-        self.out.set_timer(Timer::Expire(cache_key.0, cache_key.1), ttl..=ttl);
+        self.out.set_timer(Timer::Expire(call.service(), call.op.key()), ttl..=ttl);
     }
 }
 
@@ -304,8 +359,8 @@ impl ServerEffects<Levels> for EffectsAdapter<'_, '_> {
         self.out.send(to, PeerMessage { store: self.store, msg, causes: self.causes });
     }
 
-    fn respond(&mut self, id: OpId, outcome: Outcome, seen: SessionToken) {
-        self.responses.push((id, outcome, seen));
+    fn respond(&mut self, id: OpId, outcome: Outcome, store_token: SessionToken) {
+        self.responses.push((id, outcome, store_token));
     }
 
     fn set_timer(&mut self, timer: levels::Timer, after: RangeInclusive<Time>) {

@@ -1,4 +1,11 @@
 //! Clients, which submit whole transactions and read snapshots.
+//!
+//! A transaction that takes locks goes to its coordinator: the leader of its first key's shard. A
+//! *snapshot* is a read-only transaction. The client picks its timestamp and asks each shard
+//! itself.
+//!
+//! A transaction is requested as a `u32` *code* with one byte per operation, lowest byte first. The
+//! byte's low six bits are the key, and its high two bits are the kind of operation.
 
 use super::message::{
     Call, Decision, Message, OPS_MAX, Ops, Reads, Snapshot, Transaction, is_write,
@@ -6,6 +13,15 @@ use super::message::{
 use super::{Clocks, Note, Outcome, Timer, Timestamp, Transactions, TxnEffects};
 use crate::store::client::{Key, Op, OpId, Pace, QUEUE_MAX, Value};
 use machine::{Event, NodeId, Ratio, Time};
+
+const KEY_BITS: u8 = 6;
+const KEYS_MAX: u8 = 1 << KEY_BITS;
+
+// The kinds of operations in a code.
+const UNUSED: u8 = 0;
+const READ: u8 = 1;
+const WRITE: u8 = 2;
+const SNAPSHOT_READ: u8 = 3;
 
 /// The number and the behavior of the clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,10 +74,14 @@ impl Default for Workload {
 /// The state of a client. A client runs one transaction at a time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
+    /// The sequence number of the latest transaction.
     number: u32,
+    /// The presumed leader of each shard.
     leaders: Vec<NodeId>,
+    /// The latest hybrid logical clock that a message has carried.
     latest_received: Timestamp,
     pending: Option<PendingTransaction>,
+    /// The codes of the transactions that wait for the pending one to end.
     queue: Vec<u32>,
 }
 
@@ -71,10 +91,17 @@ struct PendingTransaction {
     txn: Transaction,
     code: u32,
     retries: u8,
-    /// For a snapshot, its timestamp and the end of its uncertainty interval.
-    at: Option<(Timestamp, Timestamp)>,
+    /// `None` for a transaction that takes locks.
+    snapshot: Option<SnapshotTime>,
     /// The results that the shards of a snapshot have returned.
     parts: Vec<(u8, Reads)>,
+}
+
+/// The timestamp at which a snapshot reads, and the end of its uncertainty interval.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct SnapshotTime {
+    at: Timestamp,
+    uncertain: Timestamp,
 }
 
 impl Client {
@@ -104,14 +131,14 @@ impl Transactions {
         }
     }
 
-    /// Sets the timer for the next transaction, adding the delay `from`.
-    fn schedule_next(&self, from: Time, out: &mut TxnEffects) {
+    /// Sets the timer for the next transaction, adding `delay` to the workload's usual wait.
+    fn schedule_next(&self, delay: Time, out: &mut TxnEffects) {
         let (min, max) = match &self.workload.pace {
             Pace::Closed { think } => (*think.start(), *think.end()),
             Pace::Rate { interval } => (*interval / 2, *interval + *interval / 2),
             Pace::Manual => return,
         };
-        out.set_timer(Timer::Next, from + min..=from + max);
+        out.set_timer(Timer::Next, delay + min..=delay + max);
     }
 
     pub(super) fn step_client(
@@ -130,7 +157,7 @@ impl Transactions {
                     out.choose(u32::MAX);
                 }
             }
-            Event::Chosen(pick) => self.submit(me, client, self.random_code(pick), out),
+            Event::Chosen(seed) => self.submit(me, client, self.random_code(seed), out),
             Event::Command(code) => self.submit(me, client, code, out),
             Event::Timeout(Timer::ClientTimeout) => self.on_timeout(me, client, out),
             Event::Message { msg: Message::Call { by, now, call }, .. } => {
@@ -141,33 +168,44 @@ impl Transactions {
         }
     }
 
-    /// Returns the code of a random transaction, in the format of [`Transactions::decode_ops`].
-    fn random_code(&self, pick: u32) -> u32 {
+    /// Returns the code of a random transaction.
+    fn random_code(&self, seed: u32) -> u32 {
+        // Hashing derives numbered draws from the seed. Draws 0 and 1 shape the transaction, and
+        // each operation takes the next two.
         let draw = |index: u32, bound: u32| {
-            (machine::hash_words(&[pick, index]) >> 32) as u32 % bound.max(1)
+            (machine::hash_words(&[seed, index]) >> 32) as u32 % bound.max(1)
         };
         let Workload { keys, ops, snapshots, .. } = self.workload;
         let snapshot = draw(0, Ratio::ONE.as_ppm()) < snapshots.as_ppm();
-        let op = |index: u32| {
-            let kind = if snapshot { 3 } else { 1 + draw(2 * index, 2) };
-            (kind << 6 | draw(2 * index + 1, u32::from(keys.min(64)))) << (8 * (index - 1))
+        let op_count = 1 + draw(1, u32::from(ops).min(OPS_MAX as u32));
+        let encode_op = |index: u32| {
+            let first_draw = 2 + 2 * index;
+            let kind =
+                if snapshot { SNAPSHOT_READ } else { [READ, WRITE][draw(first_draw, 2) as usize] };
+            let key = draw(first_draw + 1, u32::from(keys.min(KEYS_MAX)));
+            let byte = (u32::from(kind) << KEY_BITS) | key;
+            byte << (u8::BITS * index)
         };
-        (1..=1 + draw(1, u32::from(ops).min(OPS_MAX as u32))).map(op).sum()
+        (0..op_count).map(encode_op).sum()
     }
 
-    /// Decodes a transaction into its operations and a flag that is true for a snapshot. Each byte
-    /// is one operation. Its low six bits are the key, and its high two bits are 1 for a read, 2
-    /// for a write and 3 for a snapshot read.
+    /// Decodes a transaction into its operations and a flag that is true for a snapshot.
     fn decode_ops(&self, me: NodeId, number: u32, code: u32) -> (Ops, bool) {
         let client = u32::from(me.0 - self.servers());
-        let first = ((number - 1) * u32::from(self.workload.clients) + client) * OPS_MAX as u32 + 1;
-        let op = |(value, byte): (Value, u8)| match (byte >> 6, Key::from(byte & 63)) {
-            (0, _) => None,
-            (2, key) => Some(Op::Write(key, value)),
-            (_, key) => Some(Op::Read(key)),
+        // Each transaction of each client has its own block of values, so no value is written
+        // twice.
+        let block = (number - 1) * u32::from(self.workload.clients) + client;
+        let first_value = block * OPS_MAX as u32 + 1;
+        let decode_op = |(value, byte): (Value, u8)| {
+            let key: Key = byte % KEYS_MAX;
+            match byte >> KEY_BITS {
+                UNUSED => None,
+                WRITE => Some(Op::Write(key, value)),
+                _ => Some(Op::Read(key)),
+            }
         };
-        let ops: Ops = (first..).zip(code.to_le_bytes()).filter_map(op).collect();
-        let snapshot = code.to_le_bytes().iter().any(|byte| byte >> 6 == 3);
+        let ops: Ops = (first_value..).zip(code.to_le_bytes()).filter_map(decode_op).collect();
+        let snapshot = code.to_le_bytes().iter().any(|byte| byte >> KEY_BITS == SNAPSHOT_READ);
         (ops, snapshot && !ops.iter().any(|op| is_write(*op)))
     }
 
@@ -189,34 +227,35 @@ impl Transactions {
         (code, age, retries): (u32, Time, u8),
         out: &mut TxnEffects,
     ) {
-        let (ops, snapshot) = self.decode_ops(me, client.number + 1, code);
+        let (ops, is_snapshot) = self.decode_ops(me, client.number + 1, code);
         let Some(first) = ops.first() else { return };
         client.number += 1;
         let id = OpId { client: me, number: client.number };
         let txn = Transaction { age, id, coordinator: self.shard_of(*first), ops };
-        out.note(Note::Invoked { id, ops, snapshot });
-        let at = snapshot.then(|| self.snapshot_at(client, out));
-        client.pending = Some(PendingTransaction { txn, code, retries, at, parts: Vec::new() });
+        out.note(Note::Invoked { id, ops, snapshot: is_snapshot });
+        let snapshot = is_snapshot.then(|| self.snapshot_time(client, out));
+        client.pending =
+            Some(PendingTransaction { txn, code, retries, snapshot, parts: Vec::new() });
         self.send_pending(me, client, out);
     }
 
     /// Returns the timestamp of a new snapshot and the end of its uncertainty interval. A
     /// transaction that has already ended has a timestamp no later than that end, unless the
     /// snapshot is stale.
-    fn snapshot_at(&self, client: &Client, out: &TxnEffects) -> (Timestamp, Timestamp) {
+    fn snapshot_time(&self, client: &Client, out: &TxnEffects) -> SnapshotTime {
         let clock = out.clock();
-        if let Some(age) = self.workload.stale {
-            let at = Timestamp::at(clock.earliest().saturating_sub(age));
-            return (at, at);
+        if let Some(staleness) = self.workload.stale {
+            let at = Timestamp::at(clock.earliest().saturating_sub(staleness));
+            return SnapshotTime { at, uncertain: at };
         }
         let at = Timestamp::at(self.clocks.time(clock)).max(client.latest_received);
-        (at, self.clocks.uncertainty_limit(at, clock))
+        SnapshotTime { at, uncertain: self.clocks.uncertainty_limit(at, clock) }
     }
 
     /// Sends the pending transaction to its coordinator. For a snapshot, sends a read to each shard
     /// that has not replied.
     fn send_pending(&self, me: NodeId, client: &Client, out: &mut TxnEffects) {
-        let Some(PendingTransaction { txn, at, parts, retries, .. }) = &client.pending else {
+        let Some(PendingTransaction { txn, snapshot, parts, retries, .. }) = &client.pending else {
             return;
         };
         let timeout = self.workload.timeout;
@@ -226,13 +265,14 @@ impl Transactions {
             Clocks::TrueTime { .. } => Timestamp::ZERO,
         };
         let leader = |shard: u8| client.leaders[usize::from(shard)];
-        let Some((at, uncertain)) = *at else {
+        let Some(SnapshotTime { at, uncertain }) = *snapshot else {
             let call = Call::Begin(*txn);
             return out.send(leader(txn.coordinator), Message::Call { by: me, now, call });
         };
         let fresh = self.workload.stale.is_none();
         for shard in self.shards_of(&txn.ops) {
             if parts.iter().all(|(other, _)| *other != shard) {
+                // A stale read starts in the client's region, and each retry tries the next region.
                 let replica = self.server(shard, (self.region(me) + retries) % self.raft.servers);
                 let (id, ops) = (txn.id, self.part(*txn, shard).ops);
                 let call = Call::Read(Snapshot { id, ops, at, uncertain, fresh });
@@ -256,11 +296,12 @@ impl Transactions {
             return;
         };
         let Some(shard) = self.shard(by) else { return };
-        if pending.at.is_none() || self.workload.stale.is_none() {
+        // Only a leader replies, except to a stale snapshot.
+        if pending.snapshot.is_none() || self.workload.stale.is_none() {
             client.leaders[usize::from(shard)] = by;
         }
         match call {
-            Call::Values(_, at, reads) if pending.at.is_some_and(|(current, _)| current == at) => {
+            Call::Values(_, at, reads) if pending.snapshot.is_some_and(|time| time.at == at) => {
                 pending.parts.retain(|(other, _)| *other != shard);
                 pending.parts.push((shard, reads));
                 if pending.parts.len() == self.shards_of(&pending.txn.ops).count() {
@@ -268,8 +309,9 @@ impl Transactions {
                     self.finish(me, client, Outcome::Committed(at, reads), out);
                 }
             }
-            Call::Restart(_, at) if pending.at.is_some_and(|(current, _)| current < at) => {
-                pending.at = pending.at.map(|(_, uncertain)| (at, uncertain));
+            Call::Restart(_, at) if pending.snapshot.is_some_and(|time| time.at < at) => {
+                // The end of the uncertainty interval stays, which bounds the restarts.
+                pending.snapshot = pending.snapshot.map(|time| SnapshotTime { at, ..time });
                 pending.parts.clear();
                 out.note(Note::Restarted(id, at));
                 self.send_pending(me, client, out);
@@ -277,11 +319,12 @@ impl Transactions {
             Call::Ended(_, Decision::Aborted, _) => self.finish(me, client, Outcome::Aborted, out),
             Call::Ended(_, Decision::Committed(at), reads) => {
                 // The reads are missing if the coordinator that held them has failed.
-                let blind = pending.txn.ops.iter().all(|op| is_write(*op));
-                let reads = reads.or(blind.then(Reads::new));
+                let has_no_reads = pending.txn.ops.iter().all(|op| is_write(*op));
+                let reads = reads.or(has_no_reads.then(Reads::new));
                 let outcome = reads.map_or(Outcome::Unknown, |reads| Outcome::Committed(at, reads));
                 self.finish(me, client, outcome, out);
             }
+            // The snapshot has restarted since this reply was requested.
             _ => {}
         }
     }
@@ -306,6 +349,7 @@ impl Transactions {
         out.cancel_timer(Timer::ClientTimeout);
         out.note(Note::Returned(txn.id, outcome));
         if retry {
+            // The retry keeps its age, and with it its priority for locks.
             self.start_attempt(me, client, (code, txn.age, retries + 1), out);
         } else if !client.queue.is_empty() {
             let code = client.queue.remove(0);

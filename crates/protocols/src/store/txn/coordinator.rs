@@ -3,6 +3,9 @@
 //! The coordinator logs every decision, whether commit or abort, before it announces it. Later
 //! inquiries therefore get the same answer. A coordinator that is asked about an unknown
 //! transaction decides to abort it.
+//!
+//! A *part* is the share of a transaction on one shard. *Commit wait* holds back a commit until its
+//! timestamp has passed on every clock.
 
 use super::message::{Call, Decision, Reads, Transaction};
 use super::server::{LeaderState, Server};
@@ -20,11 +23,12 @@ pub struct Coordination {
     retries: u8,
 }
 
-/// A shard's vote: its prepare timestamp and its read results.
+/// A shard's vote to commit.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Vote {
     shard: u8,
-    cast: Option<(Timestamp, Reads)>,
+    /// The shard's prepare timestamp and read results, or `None` until it has voted.
+    prepared: Option<(Timestamp, Reads)>,
 }
 
 /// The coordinator's progress with a transaction.
@@ -55,7 +59,7 @@ impl Coordination {
 
     /// Returns the shards whose votes the coordinator still awaits.
     pub fn missing(&self) -> impl Iterator<Item = u8> + '_ {
-        let votes = self.votes.iter().filter(|vote| vote.cast.is_none());
+        let votes = self.votes.iter().filter(|vote| vote.prepared.is_none());
         votes.map(|vote| vote.shard).filter(|_| self.stage == Stage::Voting)
     }
 }
@@ -66,14 +70,14 @@ impl LeaderState {
     }
 
     /// Records a shard's vote, unless voting has ended.
-    pub(super) fn vote(&mut self, (shard, id): (u8, OpId), cast: (Timestamp, Reads)) {
+    pub(super) fn vote(&mut self, (shard, id): (u8, OpId), prepared: (Timestamp, Reads)) {
         let coordination =
             self.coordination(id).filter(|coordination| coordination.stage == Stage::Voting);
         let Some(coordination) = coordination else { return };
         let vote = coordination.votes.iter_mut().find(|vote| vote.shard == shard);
         debug_assert!(vote.is_some(), "{id} has no part in shard {shard}");
         if let Some(vote) = vote {
-            vote.cast = Some(cast);
+            vote.prepared = Some(prepared);
         }
     }
 }
@@ -86,6 +90,7 @@ impl Transactions {
             server.leader_state.coordinated.iter().find(|coordination| coordination.txn.id == id);
         if let Some(decision) = server.store().decision(id) {
             let reads = known.map(|coordination| self.reads(coordination));
+            // A retry must not reveal a commit before its commit wait has ended.
             if self.remaining_commit_wait(decision, out) == Time::ZERO {
                 let call = Call::Ended(id, decision, reads);
                 self.send_call(server, (server.me, id.client), call, out);
@@ -95,17 +100,19 @@ impl Transactions {
         if known.is_some() {
             return;
         }
+        // The client's finished transactions were kept only to resend their read results.
         let same_client = |coordination: &Coordination| coordination.txn.id.client == id.client;
         server.leader_state.coordinated.retain(|coordination| {
             coordination.stage != Stage::Announced || !same_client(coordination)
         });
-        let votes = self.shards_of(&txn.ops).map(|shard| Vote { shard, cast: None }).collect();
+        let votes = self.shards_of(&txn.ops).map(|shard| Vote { shard, prepared: None }).collect();
         server.leader_state.coordinated.push(Coordination {
             txn,
             votes,
             stage: Stage::Voting,
             retries: 0,
         });
+        // The coordinator's own part gets no `Prepare`. It votes when it has its locks.
         server.leader_state.locks.enqueue(self.part(txn, server.shard), false);
         self.send_prepares(server, server.leader_state.coordinated.len() - 1, out);
     }
@@ -125,14 +132,14 @@ impl Transactions {
 
     /// Resends `Prepare` for each transaction, or aborts the transaction after too many retries.
     pub(super) fn retry_prepares(&self, server: &mut Server, out: &mut TxnEffects) {
-        for at in 0..server.leader_state.coordinated.len() {
-            let coordination = &mut server.leader_state.coordinated[at];
+        for index in 0..server.leader_state.coordinated.len() {
+            let coordination = &mut server.leader_state.coordinated[index];
             coordination.retries = coordination.retries.saturating_add(1);
             if coordination.retries > self.retries {
                 let id = coordination.txn.id;
-                self.wound(server, id, out);
+                self.abort_undecided(server, id, out);
             } else {
-                self.send_prepares(server, at, out);
+                self.send_prepares(server, index, out);
             }
         }
     }
@@ -141,23 +148,25 @@ impl Transactions {
     pub(super) fn on_prepared(
         &self,
         server: &mut Server,
-        (by, id): (NodeId, OpId),
-        cast: (Timestamp, Reads),
+        (participant, id): (NodeId, OpId),
+        prepared: (Timestamp, Reads),
         out: &mut TxnEffects,
     ) {
-        let Some(shard) = self.shard(by) else { return };
+        let Some(shard) = self.shard(participant) else { return };
         match (server.store().decision(id), server.leader_state.coordination(id)) {
-            (None, Some(_)) => server.leader_state.vote((shard, id), cast),
+            (None, Some(_)) => server.leader_state.vote((shard, id), prepared),
+            // The transaction is unknown, for example because an earlier leader began it.
             (None, None) => self.log(server, Record::Abort(id), out),
             (Some(decision), _) if self.remaining_commit_wait(decision, out) == Time::ZERO => {
                 self.send_to_leader(server, shard, Call::Decided(id, decision), out);
             }
+            // The commit wait is still running. The participant will ask again.
             (Some(_), _) => {}
         }
     }
 
     /// Aborts a transaction that is not decided yet.
-    pub(super) fn wound(&self, server: &mut Server, id: OpId, out: &mut TxnEffects) {
+    pub(super) fn abort_undecided(&self, server: &mut Server, id: OpId, out: &mut TxnEffects) {
         let coordination = server
             .leader_state
             .coordination(id)
@@ -173,7 +182,7 @@ impl Transactions {
     pub(super) fn decide(&self, server: &mut Server, out: &mut TxnEffects) -> bool {
         let ready = |coordination: &Coordination| {
             coordination.stage == Stage::Voting
-                && coordination.votes.iter().all(|vote| vote.cast.is_some())
+                && coordination.votes.iter().all(|vote| vote.prepared.is_some())
         };
         let Some(coordination) =
             server.leader_state.coordinated.iter_mut().find(|coordination| ready(coordination))
@@ -181,12 +190,16 @@ impl Transactions {
             return false;
         };
         coordination.stage = Stage::Logging;
-        let prepared =
-            coordination.votes.iter().filter_map(|vote| Some(vote.cast.as_ref()?.0)).max();
+        let votes = coordination.votes.iter().filter_map(|vote| vote.prepared.as_ref());
+        let latest_prepare = votes.map(|(timestamp, _)| *timestamp).max();
         let txn = coordination.txn;
-        server.leader_state.last = server.leader_state.last.max(prepared.unwrap_or_default());
+        server.leader_state.last_timestamp =
+            server.leader_state.last_timestamp.max(latest_prepare.unwrap_or_default());
         let at = self.next_timestamp(server, out);
-        debug_assert!(Some(at) > prepared, "a transaction commits after all of its parts prepared");
+        debug_assert!(
+            Some(at) > latest_prepare,
+            "a transaction commits after all of its parts prepared"
+        );
         self.log(server, Record::Commit(self.part(txn, server.shard), at), out);
         true
     }
@@ -200,8 +213,8 @@ impl Transactions {
         out: &mut TxnEffects,
     ) -> bool {
         let mut announced = false;
-        for at in 0..server.leader_state.coordinated.len() {
-            let coordination = &server.leader_state.coordinated[at];
+        for index in 0..server.leader_state.coordinated.len() {
+            let coordination = &server.leader_state.coordinated[index];
             let (id, stage) = (coordination.txn.id, coordination.stage);
             let Some(decision) = server.store().decision(id).filter(|_| stage != Stage::Announced)
             else {
@@ -209,23 +222,29 @@ impl Transactions {
             };
             if stage != Stage::CommitWait {
                 out.note(Note::Decided(id, decision));
-                server.leader_state.coordinated[at].stage = Stage::CommitWait;
+                server.leader_state.coordinated[index].stage = Stage::CommitWait;
             }
             let remaining = self.remaining_commit_wait(decision, out);
             if remaining > Time::ZERO {
                 *wait = remaining.min(*wait);
                 continue;
             }
-            self.announce(server, at, decision, out);
+            self.announce(server, index, decision, out);
             announced = true;
         }
         announced
     }
 
-    fn announce(&self, server: &mut Server, at: usize, decision: Decision, out: &mut TxnEffects) {
-        let coordination = &mut server.leader_state.coordinated[at];
-        coordination.stage = Stage::Announced;
-        let (id, coordination) = (coordination.txn.id, &server.leader_state.coordinated[at]);
+    fn announce(
+        &self,
+        server: &mut Server,
+        index: usize,
+        decision: Decision,
+        out: &mut TxnEffects,
+    ) {
+        server.leader_state.coordinated[index].stage = Stage::Announced;
+        let coordination = &server.leader_state.coordinated[index];
+        let id = coordination.txn.id;
         let call = Call::Ended(id, decision, Some(self.reads(coordination)));
         self.send_call(server, (server.me, id.client), call, out);
         for vote in coordination.votes.iter().filter(|vote| vote.shard != server.shard) {
@@ -243,11 +262,11 @@ impl Transactions {
         }
     }
 
+    /// Returns the read results of all votes, in the order of the transaction's operations.
     fn reads(&self, coordination: &Coordination) -> Reads {
-        let parts = coordination
-            .votes
-            .iter()
-            .filter_map(|vote| Some((vote.shard, vote.cast.as_ref()?.1.clone())));
+        let parts = coordination.votes.iter().filter_map(|vote| {
+            vote.prepared.as_ref().map(|(_, reads)| (vote.shard, reads.clone()))
+        });
         self.merge_reads(&coordination.txn.ops, &parts.collect::<Vec<_>>())
     }
 }

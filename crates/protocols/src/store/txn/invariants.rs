@@ -39,7 +39,7 @@ pub const ALL: [&Invariant; 3] = [&ATOMIC_COMMIT, &EXCLUSION, &CLOSED_TIMESTAMP]
 /// a transaction.
 #[must_use]
 pub fn atomic_commit(server: &Server, others: &[&Server]) -> Option<String> {
-    // Older decisions were compared when they were recent.
+    // Checking only the highest ids bounds the cost of a step.
     let recent = server.store().decisions().iter().rev().take(RECENT);
     for (id, mine) in recent {
         for other in others {
@@ -77,15 +77,16 @@ pub fn exclusion(server: &Server, _: &[&Server]) -> Option<String> {
 pub fn closed_timestamp(server: &Server, others: &[&Server]) -> Option<String> {
     for other in others.iter().filter(|other| other.shard == server.shard && other.me != server.me)
     {
-        let open = server.store().prepared().iter().chain(other.store().prepared());
-        let open = open.map(|(_, stamp)| *stamp).min().unwrap_or(Timestamp::MAX);
+        // Versions from the earliest prepare timestamp on may have reached only one of the servers.
+        let prepared = server.store().prepared().iter().chain(other.store().prepared());
+        let first_prepare = prepared.map(|(_, stamp)| *stamp).min().unwrap_or(Timestamp::MAX);
         let closed = server.store().closed().min(other.store().closed());
         for key in 0..server.store().keys().max(other.store().keys()) {
-            let past = |replica: &Server| {
+            let final_version_count = |replica: &Server| {
                 let versions = replica.store().versions(key);
-                versions.partition_point(|(stamp, _)| *stamp <= closed && *stamp < open)
+                versions.partition_point(|(stamp, _)| *stamp <= closed && *stamp < first_prepare)
             };
-            if past(server) != past(other) {
+            if final_version_count(server) != final_version_count(other) {
                 return Some(format!(
                     "{} and {} differ in k{key} up to {closed}",
                     server.me, other.me
@@ -134,9 +135,14 @@ impl ExternalConsistency {
         if !snapshot {
             self.last = self.last.max(Some((at, id)));
         }
+        let (earlier_at, earlier) = before?;
         // A snapshot sees writes at its own timestamp.
-        let (last, first) = before.filter(|(last, _)| *last > at || !snapshot && *last == at)?;
-        Some(format!("{id} began after {first} had committed at {last}, and committed at {at}"))
+        let is_ordered = if snapshot { earlier_at <= at } else { earlier_at < at };
+        (!is_ordered).then(|| {
+            format!(
+                "{id} began after {earlier} had committed at {earlier_at}, and committed at {at}"
+            )
+        })
     }
 }
 

@@ -25,7 +25,8 @@ impl ShardLatency {
 pub fn quorum(to_others: &[Time]) -> Time {
     let mut others = to_others.to_vec();
     machine::sort(&mut others);
-    others.len().div_ceil(2).checked_sub(1).map_or(Time::ZERO, |nearest| others[nearest])
+    let replies_needed = others.len().div_ceil(2);
+    replies_needed.checked_sub(1).map_or(Time::ZERO, |slowest| others[slowest])
 }
 
 /// Returns the latency of a transaction that takes locks. `from_client` is the coordinator as seen

@@ -52,6 +52,7 @@ impl LockTable {
     /// Adds a lock request. `holds` is true for a part that the log shows as already prepared.
     pub(super) fn enqueue(&mut self, part: Transaction, holds: bool) {
         debug_assert!(!self.contains(part.id), "{} already has a lock request", part.id);
+        // Transactions compare by the time of their first attempt, and then by id.
         let index = self.requests.partition_point(|request| request.part < part);
         let request =
             LockRequest { part, holds, vote_sent: false, wounded: false, wound_sent: false };
@@ -68,23 +69,22 @@ impl LockTable {
     /// Grants locks to the oldest part that has no conflict, and returns that part. Wounds the
     /// younger holders that block an older request.
     pub(super) fn grant(&mut self) -> Option<Transaction> {
-        for at in 0..self.requests.len() {
-            let LockRequest { part, holds, .. } = self.requests[at];
+        for index in 0..self.requests.len() {
+            let LockRequest { part, holds, .. } = self.requests[index];
             if holds {
                 continue;
             }
-            let mut free = true;
+            let mut can_grant = true;
             for (other, request) in self.requests.iter_mut().enumerate() {
-                let older = other < at;
-                if other == at || !(older || request.holds) || !request.part.ops.conflict(&part.ops)
-                {
-                    continue;
+                let is_older = other < index;
+                let is_younger_holder = other > index && request.holds;
+                if (is_older || is_younger_holder) && request.part.ops.conflict(&part.ops) {
+                    can_grant = false;
+                    request.wounded |= is_younger_holder;
                 }
-                free = false;
-                request.wounded |= !older;
             }
-            if free {
-                self.requests[at].holds = true;
+            if can_grant {
+                self.requests[index].holds = true;
                 debug_assert!(self.exclusive(), "conflicting locks were granted");
                 return Some(part);
             }

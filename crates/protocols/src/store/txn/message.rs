@@ -13,6 +13,7 @@ pub const OPS_MAX: usize = 4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ops {
     len: u8,
+    /// The slots from `len` on hold a fixed filler, so the derived comparisons are correct.
     list: [Op; OPS_MAX],
 }
 

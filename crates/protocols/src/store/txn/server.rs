@@ -1,4 +1,10 @@
 //! A server of a shard, which replicates the log and has additional duties while it is the leader.
+//!
+//! A *part* is the share of a transaction on one shard. As a participant in two-phase commit, the
+//! leader locks a part's keys, logs it as prepared, votes, and logs the coordinator's decision. To
+//! *wound* a transaction is to have it aborted because an older one needs its locks.
+//!
+//! Most handlers only record their input. `progress` runs after every event and does the rest.
 
 use super::coordinator::Coordination;
 use super::locks::LockTable;
@@ -9,6 +15,9 @@ use crate::store::client::{self, OpId, Outcome, Server as _, ServerEvent};
 use crate::store::raft::{self, Raft, Term};
 use machine::{NodeId, Time};
 use std::ops::RangeInclusive;
+
+/// The term in the leader state of a server that does not lead. Raft's first term is 1.
+const NOT_LEADING: Term = 0;
 
 /// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -27,10 +36,10 @@ pub struct Server {
 /// A leader's volatile state. It is not logged, and is discarded when the leadership ends.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LeaderState {
-    /// The term of the leadership, or 0 if the server is not the leader.
+    /// The term of the leadership, or [`NOT_LEADING`].
     pub(super) term: Term,
     /// The latest timestamp that the leader has assigned.
-    pub(super) last: Timestamp,
+    pub(super) last_timestamp: Timestamp,
     pub(super) locks: LockTable,
     pub(super) coordinated: Vec<Coordination>,
 }
@@ -57,9 +66,15 @@ impl Server {
         raft: raft::State<Shard>,
         leaders: Vec<NodeId>,
     ) -> Self {
-        let (leader_state, snapshots, latest_received) =
-            (LeaderState::default(), Vec::new(), Timestamp::ZERO);
-        Self { me, shard, raft, leaders, leader_state, snapshots, latest_received }
+        Self {
+            me,
+            shard,
+            raft,
+            leaders,
+            leader_state: LeaderState::default(),
+            snapshots: Vec::new(),
+            latest_received: Timestamp::ZERO,
+        }
     }
 
     /// Returns the server's node id.
@@ -87,7 +102,11 @@ impl Server {
     /// Returns the leader state, if this server is the leader.
     #[must_use]
     pub fn leader_state(&self) -> Option<&LeaderState> {
-        Some(&self.leader_state).filter(|leader_state| leader_state.term > 0)
+        self.is_leading().then_some(&self.leader_state)
+    }
+
+    fn is_leading(&self) -> bool {
+        self.leader_state.term != NOT_LEADING
     }
 
     pub(super) fn observe_timestamp(&mut self, now: Timestamp) {
@@ -96,7 +115,7 @@ impl Server {
 
     /// Returns the latest timestamp that the server has seen.
     fn latest(&self) -> Timestamp {
-        self.leader_state.last.max(self.latest_received).max(self.store().newest())
+        self.leader_state.last_timestamp.max(self.latest_received).max(self.store().newest())
     }
 }
 
@@ -104,22 +123,22 @@ impl Server {
 /// 0, into those of the whole system.
 pub(super) struct GroupEffects<'a> {
     out: &'a mut TxnEffects,
-    first: u8,
+    first_server: u8,
 }
 
 impl<'a> GroupEffects<'a> {
     pub(super) fn new(config: &Transactions, me: NodeId, out: &'a mut TxnEffects) -> Self {
-        Self { out, first: me.0 - config.region(me) }
+        Self { out, first_server: me.0 - config.region(me) }
     }
 }
 
 impl client::ServerEffects<Raft<Shard>> for GroupEffects<'_> {
     fn send(&mut self, to: NodeId, peer: raft::Message<Shard>) {
-        self.out.send(NodeId(self.first + to.0), Message::Raft(peer));
+        self.out.send(NodeId(self.first_server + to.0), Message::Raft(peer));
     }
 
     fn respond(&mut self, id: OpId, _: Outcome, (): ()) {
-        debug_assert!(false, "{id} is no transaction");
+        debug_assert!(false, "Raft gets no client requests here, but responded to {id}");
     }
 
     fn set_timer(&mut self, timer: raft::Timer, after: RangeInclusive<Time>) {
@@ -146,21 +165,21 @@ impl Transactions {
         event: ServerEvent<Raft<Shard>>,
         out: &mut TxnEffects,
     ) {
-        let (mut group, local) =
-            (GroupEffects::new(self, server.me, out), NodeId(self.region(server.me)));
-        self.raft.step(local, &mut server.raft, event, &mut group);
+        let mut group = GroupEffects::new(self, server.me, out);
+        let id_in_group = NodeId(self.region(server.me));
+        self.raft.step(id_in_group, &mut server.raft, event, &mut group);
     }
 
     /// Appends a record to the leader's Raft log.
     pub(super) fn log(&self, server: &mut Server, record: Record, out: &mut TxnEffects) {
-        debug_assert!(server.leader_state.term > 0, "only a leader logs");
+        debug_assert!(server.is_leading(), "only a leader logs");
         self.raft.replicate(&mut server.raft, record, &mut GroupEffects::new(self, server.me, out));
     }
 
     /// Assigns a timestamp later than any that the leader has seen.
     pub(super) fn next_timestamp(&self, server: &mut Server, out: &TxnEffects) -> Timestamp {
-        server.leader_state.last = server.latest().next(self.clocks.time(out.clock()));
-        server.leader_state.last
+        server.leader_state.last_timestamp = server.latest().next(self.clocks.time(out.clock()));
+        server.leader_state.last_timestamp
     }
 
     /// Sends a call on behalf of `by`.
@@ -187,7 +206,9 @@ impl Transactions {
         self.send_call(server, (server.me, server.leaders[usize::from(shard)]), call, out);
     }
 
-    /// Handles a call from a client or from the leader of another shard.
+    /// Handles a call from a client or from the leader of another shard. `by` is the original
+    /// sender. It differs from `from` if a follower has forwarded the call, which happens at most
+    /// once.
     pub(super) fn on_call(
         &self,
         server: &mut Server,
@@ -196,7 +217,7 @@ impl Transactions {
         out: &mut TxnEffects,
     ) {
         let follower_may_serve = matches!(&call, Call::Read(snapshot) if !snapshot.fresh);
-        if server.leader_state.term == 0 && !follower_may_serve {
+        if !server.is_leading() && !follower_may_serve {
             let leader = server.raft.leader().map(|leader| self.server(server.shard, leader.0));
             if let Some(leader) = leader.filter(|leader| *leader != server.me && from == by) {
                 self.send_call(server, (by, leader), call, out);
@@ -212,7 +233,7 @@ impl Transactions {
             Call::Prepared { id, at, reads } => {
                 self.on_prepared(server, (by, id), (at, reads), out);
             }
-            Call::Wound(id) => self.wound(server, id, out),
+            Call::Wound(id) => self.abort_undecided(server, id, out),
             Call::Decided(id, decision) => self.on_decided(server, id, decision, out),
             Call::Read(snapshot) => self.on_read(server, snapshot, out),
             Call::Ended(..) | Call::Values(..) | Call::Restart(..) => {
@@ -224,8 +245,10 @@ impl Transactions {
     /// Takes every step that is now enabled.
     pub(super) fn progress(&self, server: &mut Server, out: &mut TxnEffects) {
         self.update_leadership(server, out);
+        // The steps below lower this to the shortest commit wait that holds back a reply.
         let mut wait = Time::MAX;
-        if server.leader_state.term > 0 {
+        if server.is_leading() {
+            // One step can enable another. `|` runs all of them in each round, until none acts.
             while self.release_decided(server)
                 | self.grant_locks(server, out)
                 | self.decide(server, out)
@@ -246,13 +269,14 @@ impl Transactions {
         // term.
         let ready =
             server.raft.is_leader() && server.raft.commit_index() >= server.raft.term_start();
-        let term = if ready { server.raft.term() } else { 0 };
+        let term = if ready { server.raft.term() } else { NOT_LEADING };
         if term == server.leader_state.term {
             return;
         }
         server.leader_state = LeaderState { term, ..LeaderState::default() };
+        // A fresh snapshot can be served only under the leadership that accepted it.
         server.snapshots.retain(|waiting| !waiting.snapshot.fresh);
-        if term == 0 {
+        if term == NOT_LEADING {
             out.cancel_timer(Timer::Retry);
             out.cancel_timer(Timer::Close);
             return;
@@ -279,6 +303,8 @@ impl Transactions {
     fn grant_locks(&self, server: &mut Server, out: &mut TxnEffects) -> bool {
         let Some(part) = server.leader_state.locks.grant() else { return false };
         if part.coordinator == server.shard {
+            // The part holds its locks, so it reads the latest versions. It has no prepare
+            // timestamp.
             let reads = server.store().read(&part.ops, Timestamp::MAX, self.lists);
             server.leader_state.vote((server.shard, part.id), (Timestamp::ZERO, reads));
         } else {
@@ -292,22 +318,22 @@ impl Transactions {
     /// reported a wound.
     fn notify_coordinators(&self, server: &mut Server, out: &mut TxnEffects) -> bool {
         let mut wounded_any = false;
-        for at in 0..server.leader_state.locks.requests().len() {
-            let request = server.leader_state.locks.requests()[at];
+        for index in 0..server.leader_state.locks.requests().len() {
+            let request = server.leader_state.locks.requests()[index];
             let (id, coordinator) = (request.part.id, request.part.coordinator);
             if request.wounded && !request.wound_sent {
-                server.leader_state.locks.requests_mut()[at].wound_sent = true;
+                server.leader_state.locks.requests_mut()[index].wound_sent = true;
                 wounded_any = true;
                 out.note(Note::Wounded(id));
                 if coordinator == server.shard {
-                    self.wound(server, id, out);
+                    self.abort_undecided(server, id, out);
                 } else {
                     self.send_to_leader(server, coordinator, Call::Wound(id), out);
                 }
             }
             let prepared = server.store().prepared().iter().find(|(part, _)| part.id == id);
             if let Some((part, prepared_at)) = prepared.copied().filter(|_| !request.vote_sent) {
-                server.leader_state.locks.requests_mut()[at].vote_sent = true;
+                server.leader_state.locks.requests_mut()[index].vote_sent = true;
                 let reads = server.store().read(&part.ops, Timestamp::MAX, self.lists);
                 out.note(Note::Prepared(id, prepared_at));
                 self.send_to_leader(
@@ -325,6 +351,7 @@ impl Transactions {
     fn on_prepare(&self, server: &mut Server, part: super::Transaction, out: &mut TxnEffects) {
         debug_assert!(part.coordinator != server.shard, "a coordinator never prepares its part");
         if server.store().decision(part.id).is_some() {
+            // A decided part cannot be prepared. A coordinator that has decided ignores the wound.
             self.send_to_leader(server, part.coordinator, Call::Wound(part.id), out);
         } else if !server.leader_state.locks.contains(part.id) {
             server.leader_state.locks.enqueue(part, false);
@@ -345,6 +372,7 @@ impl Transactions {
                 );
                 self.log(server, Record::Commit(part, at), out);
             }
+            // Only a prepared part can commit.
             (Decision::Committed(_), None) => {}
             (Decision::Aborted, _) => self.log(server, Record::Abort(id), out),
         }
@@ -364,6 +392,7 @@ impl Transactions {
             let leader = &mut server.leaders[usize::from(shard)];
             *leader = self.next_server(*leader);
         }
+        // With these flags cleared, `notify_coordinators` sends the messages again.
         for request in locks.requests_mut() {
             (request.vote_sent, request.wound_sent) = (false, false);
         }

@@ -1,4 +1,7 @@
 //! The replicated state of a shard: the versions of its keys and the status of its transactions.
+//!
+//! Every server of the shard builds this state by applying the [`Record`]s of its Raft log. A
+//! *part* is the share of a transaction on this shard.
 
 use super::Timestamp;
 use super::message::{Decision, Ops, Reads, Transaction, key};
@@ -42,7 +45,8 @@ impl LogCommand for Record {
 /// timestamp can be read and every retry gets the same answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Shard {
-    /// For each key, in order of their timestamps, the elements of a list or the values of a register.
+    /// For each key, in order of their timestamps, the elements of a list or the values of a
+    /// register.
     versions: Vec<Vec<(Timestamp, Value)>>,
     prepared: Vec<(Transaction, Timestamp)>,
     decisions: Vec<(OpId, Decision)>,
@@ -52,7 +56,7 @@ pub struct Shard {
 
 const _: () = assert!(
     size_of::<(OpId, Decision)>() == 32 && size_of::<(Timestamp, Value)>() == 24,
-    "update the sizes in the module docs"
+    "update the sizes in the docs of `txn`"
 );
 
 impl Shard {
@@ -150,6 +154,7 @@ impl Shard {
         debug_assert!(self.decision(id).is_some());
     }
 
+    /// Adds a version for each write in `ops`.
     fn install(&mut self, ops: &Ops, at: Timestamp) {
         for op in ops.iter() {
             let Op::Write(key, value) = *op else { continue };
@@ -175,6 +180,7 @@ impl StateMachine for Shard {
         match *record {
             Record::Close { at, .. } => self.closed = self.closed.max(at),
             Record::Prepare(part, at) if undecided => {
+                // A repeated record must not prepare the part twice.
                 if self.phase(part.id) == Phase::Working {
                     self.prepared.push((part, at));
                 }

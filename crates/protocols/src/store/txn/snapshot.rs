@@ -1,4 +1,7 @@
 //! Read-only transactions: each shard is read as of one timestamp, without locks.
+//!
+//! A leader *closes* a timestamp by logging that it will assign only later ones. A *fresh* snapshot
+//! is read at the leader. A stale one is read at any replica that has closed its timestamp.
 
 use super::message::{Call, Snapshot};
 use super::server::Server;
@@ -11,7 +14,8 @@ use machine::Time;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct PendingSnapshot {
     pub(super) snapshot: Snapshot,
-    /// On a leader, the index of the record that closes the snapshot's timestamp.
+    /// The log index that must be committed first. For a fresh snapshot, it is the index of the
+    /// record that closes its timestamp. A stale snapshot has 0.
     close_index: Index,
 }
 
@@ -36,10 +40,10 @@ impl Transactions {
     }
 
     fn close_up_to(&self, server: &mut Server, (by, at): (OpId, Timestamp), out: &mut TxnEffects) {
-        server.leader_state.last = server.leader_state.last.max(at);
+        server.leader_state.last_timestamp = server.leader_state.last_timestamp.max(at);
         self.log(server, Record::Close { by, at }, out);
         debug_assert!(
-            server.leader_state.last >= at,
+            server.leader_state.last_timestamp >= at,
             "later timestamps must exceed the closed one"
         );
     }
@@ -49,25 +53,28 @@ impl Transactions {
         out.set_timer(Timer::Close, self.close..=self.close);
         let at = Timestamp::at(out.clock().earliest());
         if at > server.store().closed() {
-            self.close_up_to(server, (OpId { client: server.me, number: 0 }, at), out);
+            // No client operation causes this record, so it gets a placeholder id.
+            let placeholder = OpId { client: server.me, number: 0 };
+            self.close_up_to(server, (placeholder, at), out);
         }
     }
 
-    /// Answers the snapshots that can be read now.
+    /// Answers the snapshots that can be read now. Lowers `wait` to the shortest commit wait that
+    /// holds back one of the others.
     pub(super) fn serve_snapshots(
         &self,
         server: &mut Server,
         wait: &mut Time,
         out: &mut TxnEffects,
     ) {
-        let mut at = 0;
-        while let Some(waiting) = server.snapshots.get(at).copied() {
+        let mut index = 0;
+        while let Some(waiting) = server.snapshots.get(index).copied() {
             match self.try_answer(server, waiting, wait, out) {
                 Some(call) => {
-                    server.snapshots.remove(at);
+                    server.snapshots.remove(index);
                     self.send_call(server, (server.me, waiting.snapshot.id.client), call, out);
                 }
-                None => at += 1,
+                None => index += 1,
             }
         }
     }
@@ -82,16 +89,19 @@ impl Transactions {
         wait: &mut Time,
         out: &TxnEffects,
     ) -> Option<Call> {
-        let (store, Snapshot { id, ops, at, uncertain, .. }) = (server.store(), pending.snapshot);
-        let conflicting = store.prepared().iter();
-        let mut conflicting =
-            conflicting.filter(|(part, stamp)| *stamp <= uncertain && part.ops.conflict(&ops));
-        let closed = server.raft.commit_index() >= pending.close_index && store.closed() >= at;
-        if !closed || conflicting.next().is_some() {
+        let store = server.store();
+        let Snapshot { id, ops, at, uncertain, .. } = pending.snapshot;
+        let is_closed = server.raft.commit_index() >= pending.close_index && store.closed() >= at;
+        // A prepared write may still commit by `uncertain`, the end of the uncertainty interval.
+        let mut prepared = store.prepared().iter();
+        if !is_closed
+            || prepared.any(|(part, stamp)| *stamp <= uncertain && part.ops.conflict(&ops))
+        {
             return None;
         }
         let latest = store.latest(&ops, uncertain);
         if latest > at {
+            // Clocks differ, so this version may have been written before the snapshot began.
             return Some(Call::Restart(id, latest));
         }
         let remaining = self.clocks.commit_wait(latest, out.clock());

@@ -1,4 +1,8 @@
 //! Ghost state: the history of a run that Raft's invariants need.
+//!
+//! Only the checker sees this state. After a server's step, the ghost first checks the server
+//! against the history, and then adds the server's leadership and commits to it. It keeps only a
+//! recent window of the history. A *digest* is a checksum of a log up to some index.
 
 use super::{ALL, Invariant, Violation};
 use crate::store::raft::{Index, Role, State, Term};
@@ -20,7 +24,7 @@ pub trait Servers {
     /// Returns the number of servers.
     fn count(&self) -> u8;
     /// Returns the state of a server, or `None` if it is down.
-    fn get(&self, at: NodeId) -> Option<&State>;
+    fn get(&self, node: NodeId) -> Option<&State>;
 }
 
 impl Servers for &[Option<&State>] {
@@ -28,8 +32,8 @@ impl Servers for &[Option<&State>] {
         self.len() as u8
     }
 
-    fn get(&self, at: NodeId) -> Option<&State> {
-        self.as_ref().get(at.index()).copied().flatten()
+    fn get(&self, node: NodeId) -> Option<&State> {
+        self.as_ref().get(node.index()).copied().flatten()
     }
 }
 
@@ -37,6 +41,7 @@ impl Servers for &[Option<&State>] {
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
     observed: Vec<ObservedServer>,
+    /// The first leader that was observed in each term, sorted by term.
     leaders: VecDeque<(Term, NodeId)>,
     votes: VecDeque<Vote>,
     /// The checksum of the log up to each committed index, from `start` on. It is `None` if the
@@ -50,12 +55,16 @@ pub struct Ghost {
 /// The state of a server when it was last observed.
 #[derive(Clone, Copy, Debug, Default)]
 struct ObservedServer {
+    /// The server's change counter, or `None` if the server was down or never observed.
     version: Option<u32>,
     term: Term,
     voted_for: Option<NodeId>,
     is_leader: bool,
+    /// The last index of the log.
     last: Index,
+    /// The digest at `last`.
     digest: u64,
+    /// The last index that compaction has removed.
     base: Index,
     lost: Option<LostDisk>,
 }
@@ -76,31 +85,35 @@ struct Vote {
 }
 
 impl Ghost {
-    /// Observes server `at` after it alone has taken a step, crashed or restarted. Returns all
+    /// Observes server `node` after it alone has taken a step, crashed or restarted. Returns all
     /// violated properties in the order of the thesis. The call returns immediately if no relevant
     /// state has changed.
-    pub fn observe_at(&mut self, at: NodeId, servers: &dyn Servers) -> Vec<Violation> {
-        if self.observed.len() <= at.index() {
-            self.observed.resize(at.index() + 1, ObservedServer::default());
+    pub fn observe_at(&mut self, node: NodeId, servers: &dyn Servers) -> Vec<Violation> {
+        if self.observed.len() <= node.index() {
+            self.observed.resize(node.index() + 1, ObservedServer::default());
         }
-        debug_assert!(at.0 < servers.count(), "{at} is not a server");
-        let observed = &mut self.observed[at.index()];
-        let Some(state) = servers.get(at) else {
-            (observed.version, observed.is_leader, observed.digest) = (None, false, 0);
+        debug_assert!(node.0 < servers.count(), "{node} is not a server");
+        let observed = &mut self.observed[node.index()];
+        let Some(state) = servers.get(node) else {
+            // The server is down. Its term, vote and last index are kept to detect a lost disk.
+            observed.version = None;
+            observed.is_leader = false;
+            observed.digest = 0;
             return Vec::new();
         };
         if observed.version == Some(state.version()) {
             return Vec::new();
         }
         observed.detect_lost_disk(state);
-        let voted = (observed.term, observed.voted_for) != (state.term(), state.voted_for());
-        (observed.version, observed.term, observed.voted_for) =
-            (Some(state.version()), state.term(), state.voted_for());
-        if voted {
-            self.record_vote(at, state);
+        let is_new_vote = (observed.term, observed.voted_for) != (state.term(), state.voted_for());
+        observed.version = Some(state.version());
+        observed.term = state.term();
+        observed.voted_for = state.voted_for();
+        if is_new_vote {
+            self.record_vote(node, state);
         }
-        let violations = self.check_invariants(at, servers);
-        self.record_state(at, state);
+        let violations = self.check_invariants(node, servers);
+        self.record_state(node, state);
         violations
     }
 
@@ -115,19 +128,19 @@ impl Ghost {
         debug_assert!(self.votes.len() <= VOTES_MAX);
     }
 
-    fn check_invariants(&self, at: NodeId, servers: &dyn Servers) -> Vec<Violation> {
+    fn check_invariants(&self, node: NodeId, servers: &dyn Servers) -> Vec<Violation> {
         let check = |invariant: &'static Invariant| {
-            let explanation = (invariant.check)(self, servers, at)?;
+            let explanation = (invariant.check)(self, servers, node)?;
             Some(Violation { invariant, explanation })
         };
         ALL.into_iter().filter_map(check).collect()
     }
 
-    fn record_state(&mut self, at: NodeId, state: &State) {
+    fn record_state(&mut self, node: NodeId, state: &State) {
         let is_leader = state.role() == Role::Leader;
         if is_leader && self.leader_of(state.term()).is_none() {
             let after = self.leaders.partition_point(|&(term, _)| term < state.term());
-            self.leaders.insert(after, (state.term(), at));
+            self.leaders.insert(after, (state.term(), node));
             if self.leaders.len() > TERMS_MAX {
                 self.leaders.pop_front();
             }
@@ -137,7 +150,7 @@ impl Ghost {
             );
         }
         self.record_commits(state);
-        let observed = &mut self.observed[at.index()];
+        let observed = &mut self.observed[node.index()];
         observed.is_leader = is_leader;
         observed.last = state.last_index();
         observed.digest = state.log().digest_at(observed.last).unwrap_or_default();
@@ -165,11 +178,13 @@ impl Ghost {
         }
     }
 
+    /// Drops the oldest digests: those that every server has compacted, and those over the limit.
+    /// The newest digest always stays.
     fn prune(&mut self) {
         let min_base = self.observed.iter().map(|observed| observed.base).min().unwrap_or_default();
         let obsolete = min_base.saturating_sub(self.start) as usize;
-        let excess = obsolete.max(self.digests.len().saturating_sub(ENTRIES_MAX));
-        let excess = excess.min(self.digests.len() - 1);
+        let over_limit = self.digests.len().saturating_sub(ENTRIES_MAX);
+        let excess = obsolete.max(over_limit).min(self.digests.len() - 1);
         self.digests.drain(..excess);
         self.start += excess as Index;
         debug_assert!((1..=ENTRIES_MAX).contains(&self.digests.len()));
@@ -187,21 +202,22 @@ impl Ghost {
     /// Returns the first server that was observed as the leader of `term`.
     pub(super) fn leader_of(&self, term: Term) -> Option<NodeId> {
         let found = self.leaders.binary_search_by_key(&term, |&(term, _)| term).ok()?;
-        Some(self.leaders[found].1)
+        let (_, leader) = self.leaders[found];
+        Some(leader)
     }
 
-    /// Returns the last index and checksum of the log of `at` at its previous observation, if it
+    /// Returns the last index and checksum of the log of `node` at its previous observation, if it
     /// was then the leader of `term`.
-    pub(super) fn leader_log_end(&self, at: NodeId, term: Term) -> Option<(Index, u64)> {
-        let observed = &self.observed[at.index()];
-        let led = self.leader_of(term) == Some(at);
+    pub(super) fn leader_log_end(&self, node: NodeId, term: Term) -> Option<(Index, u64)> {
+        let observed = &self.observed[node.index()];
+        let led = self.leader_of(term) == Some(node);
         (observed.is_leader && observed.term == term && led)
             .then_some((observed.last, observed.digest))
     }
 
-    /// Returns true if the log of `at` is unchanged since its previous observation.
-    pub(super) fn is_log_unchanged(&self, at: NodeId, state: &State) -> bool {
-        let observed = &self.observed[at.index()];
+    /// Returns true if the log of `node` is unchanged since its previous observation.
+    pub(super) fn is_log_unchanged(&self, node: NodeId, state: &State) -> bool {
+        let observed = &self.observed[node.index()];
         observed.last == state.last_index()
             && Some(observed.digest) == state.log().digest_at(observed.last)
     }
@@ -234,7 +250,8 @@ impl Ghost {
             .commit_terms
             .get(position + 1)
             .map_or(self.last_committed_index(), |&(_, first)| first - 1);
-        Some((end, self.commit_terms[position].0))
+        let (commit_term, _) = self.commit_terms[position];
+        Some((end, commit_term))
     }
 
     /// Returns the term in which an index was committed.
@@ -244,7 +261,9 @@ impl Ghost {
 
     /// Returns the servers that have lost a disk, each with a summary of that disk.
     pub(super) fn lost_disks(&self) -> impl Iterator<Item = (NodeId, LostDisk)> + '_ {
-        (0..).zip(&self.observed).filter_map(|(at, observed)| Some((NodeId(at), observed.lost?)))
+        (0..)
+            .zip(&self.observed)
+            .filter_map(|(node, observed)| Some((NodeId(node), observed.lost?)))
     }
 
     /// Returns true if the recorded votes include one by `voter` for `candidate` in `term`.
@@ -258,7 +277,7 @@ impl ObservedServer {
     /// can happen while the disk is intact.
     fn detect_lost_disk(&mut self, state: &State) {
         let vote_changed = state.term() == self.term && state.voted_for() != self.voted_for;
-        if state.term() < self.term || vote_changed && self.voted_for.is_some() {
+        if state.term() < self.term || (vote_changed && self.voted_for.is_some()) {
             // If a server loses its disk twice, the first disk may have held the longer log.
             let last = self.last.max(self.lost.map_or(0, |lost| lost.last));
             self.lost = Some(LostDisk { term: self.term, last });
