@@ -151,7 +151,7 @@ impl<M: Machine> Effects<M> {
     }
 
     /// Moves the effects of a nested machine to `out`, converting its messages, timers and notes to
-    /// the types of the outer machine.
+    /// the types of the outer machine. A note that converts to `None` is dropped.
     pub fn forward<P: Machine>(
         &mut self,
         out: &mut Effects<P>,

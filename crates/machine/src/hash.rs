@@ -58,6 +58,7 @@ pub fn stable_hash<T: Hash + ?Sized>(value: &T) -> u64 {
 /// uses the 8-byte lanes and the final mixing of xxHash64, and omits the loop for long inputs.
 #[must_use]
 pub fn hash_words(words: &[u32]) -> u64 {
+    // The primes, rotations and shifts are those of xxHash64.
     const P1: u64 = 0x9e37_79b1_85eb_ca87;
     const P2: u64 = 0xc2b2_ae3d_27d4_eb4f;
     const P3: u64 = 0x1656_67b1_9e37_79f9;

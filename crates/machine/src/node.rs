@@ -29,7 +29,7 @@ impl fmt::Display for NodeId {
     }
 }
 
-/// A set of processes.
+/// A set of processes. Bit `i` is set if process `i` is a member.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeSet(u128);
 
@@ -59,7 +59,8 @@ impl NodeSet {
         // Shift a 64-bit word: a 128-bit shift is a function call in wasm, and every message passes
         // through here.
         let word = if node.0 < 64 { self.0 } else { self.0 >> 64 } as u64;
-        word >> (node.0 & 63) & 1 == 1
+        let bit = node.0 % 64;
+        (word >> bit) & 1 == 1
     }
 
     /// Adds `node`. Returns true if it was not in the set.
@@ -103,9 +104,9 @@ impl NodeSet {
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
-            let at = rest.trailing_zeros();
-            rest &= rest.wrapping_sub(1);
-            (at < 128).then_some(NodeId(at as u8))
+            let lowest = rest.trailing_zeros();
+            rest &= rest.wrapping_sub(1); // Clears the lowest set bit.
+            (lowest < u128::BITS).then_some(NodeId(lowest as u8))
         })
     }
 }
@@ -113,8 +114,8 @@ impl NodeSet {
 /// Formats the set as ids separated by spaces: `A B C`.
 impl fmt::Display for NodeSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.iter().enumerate().try_for_each(|(at, node)| {
-            f.write_str(if at > 0 { " " } else { "" })?;
+        self.iter().enumerate().try_for_each(|(index, node)| {
+            f.write_str(if index > 0 { " " } else { "" })?;
             node.fmt(f)
         })
     }

@@ -24,16 +24,17 @@ fn sorted_indices(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec
     indices
 }
 
-/// Moves the element at `sources[i]` to position `i`, one cycle of the permutation at a time.
+/// Moves the element at `sources[i]` to position `i`, one cycle of the permutation at a time. A
+/// finished position is marked by `sources[i] == i`.
 fn rearrange<T>(list: &mut [T], mut sources: Vec<usize>) {
     for start in 0..list.len() {
-        let mut at = start;
-        while sources[at] != start && sources[at] != at {
-            let source = std::mem::replace(&mut sources[at], at);
-            list.swap(at, source);
-            at = source;
+        let mut index = start;
+        while sources[index] != start && sources[index] != index {
+            let source = std::mem::replace(&mut sources[index], index);
+            list.swap(index, source);
+            index = source;
         }
-        sources[at] = at;
+        sources[index] = index;
     }
 }
 
@@ -45,7 +46,8 @@ mod tests {
     #[test]
     fn the_result_is_that_of_the_standard_stable_sort() {
         for length in 0..100_u32 {
-            let list: Vec<_> = (0..length).map(|at| ((at + length) * 7919 % 31, at)).collect();
+            let list: Vec<_> =
+                (0..length).map(|index| ((index + length) * 7919 % 31, index)).collect();
             let [mut expected, mut by_key, mut whole] = [list.clone(), list.clone(), list];
             expected.sort_by_key(|(key, _)| *key);
             sort_by_key(&mut by_key, |(key, _)| *key);

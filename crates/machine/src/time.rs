@@ -111,7 +111,8 @@ impl From<Time> for u64 {
 /// Formats the time in seconds with up to six decimals and no trailing zeros: `12.48`.
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (whole, mut fraction, mut digits) = (self.0 / 1_000_000, self.0 % 1_000_000, 6);
+        let (whole, mut fraction) = (self.0 / 1_000_000, self.0 % 1_000_000);
+        let mut digits = 6;
         if fraction == 0 {
             return write!(f, "{whole}");
         }
@@ -184,8 +185,10 @@ impl Ratio {
     /// Returns this fraction of a duration, rounded down to microseconds.
     #[must_use]
     pub const fn of(self, time: Time) -> Time {
-        let (million, ppm) = (1_000_000, self.0 as u64);
-        Time(time.0 / million * ppm + time.0 % million * ppm / million)
+        const MILLION: u64 = 1_000_000;
+        let ppm = self.0 as u64;
+        // Computes `time * ppm / MILLION` in two parts, so that the product cannot overflow.
+        Time(time.0 / MILLION * ppm + time.0 % MILLION * ppm / MILLION)
     }
 }
 

@@ -42,15 +42,16 @@ impl LossModel {
     /// length below 2 gives [`LossModel::independent`].
     #[must_use]
     pub fn bursts(share: Ratio, length: u32) -> Self {
-        let (lost, all) = (u64::from(share.as_ppm()), u64::from(Ratio::ONE.as_ppm()));
-        if length < 2 || lost == 0 || lost == all {
+        let (lost_ppm, million) = (u64::from(share.as_ppm()), u64::from(Ratio::ONE.as_ppm()));
+        if length < 2 || lost_ppm == 0 || lost_ppm == million {
             return Self::independent(share);
         }
-        // In the long run: share = worsens / (worsens + recovers), with recovers = 1 / length.
-        let worsens = lost * all / ((all - lost) * u64::from(length));
+        // In the long run, share = good_to_bad / (good_to_bad + bad_to_good), and bad_to_good is
+        // 1 / length. This solves for good_to_bad, in parts per million.
+        let good_to_bad = lost_ppm * million / ((million - lost_ppm) * u64::from(length));
         Self {
-            good_to_bad: Ratio::ppm(worsens.min(all) as u32),
-            bad_to_good: Ratio::ppm((all / u64::from(length)) as u32),
+            good_to_bad: Ratio::ppm(good_to_bad.min(million) as u32),
+            bad_to_good: Ratio::ppm((million / u64::from(length)) as u32),
             good: Ratio::ZERO,
             bad: Ratio::ONE,
         }
@@ -88,7 +89,7 @@ pub(crate) struct LinkState {
     next_packet: u32,
     /// True if the loss model is in its bad state.
     in_bad_state: bool,
-    rng: Rng,
+    loss_rng: Rng,
     /// The generator for reordering. It is separate so that reordering does not change the losses.
     reorder_rng: Rng,
 }
@@ -96,10 +97,10 @@ pub(crate) struct LinkState {
 impl LinkState {
     /// Creates an idle link.
     pub fn new(seed: u64) -> Self {
-        // These generators are independent of the run's generator.
-        let rng = |salt: u64| Rng::new(seed ^ salt);
-        let (rng, reorder_rng) = (rng(0x6c69_6e6b_2062_6f64), rng(0x6265_6869_6e64_2069));
-        Self { busy_until: Time::ZERO, next_packet: 0, in_bad_state: false, rng, reorder_rng }
+        // The arbitrary salts separate these generators from each other and from that of the run.
+        let loss_rng = Rng::new(seed ^ 0x6c69_6e6b_2062_6f64);
+        let reorder_rng = Rng::new(seed ^ 0x6265_6869_6e64_2069);
+        Self { busy_until: Time::ZERO, next_packet: 0, in_bad_state: false, loss_rng, reorder_rng }
     }
 
     /// Accepts a packet at `now`. Returns the time until its last bit has left, including any
@@ -120,6 +121,7 @@ impl LinkState {
             "an unlimited link has a queue"
         );
         let bytes = u64::from(packet.bytes);
+        // The backlog and the capacity are compared as times. An idle link accepts any packet.
         if queue_delay > Time::ZERO
             && queue_delay + transmit_time(bytes) > transmit_time(bottleneck.queue)
         {
@@ -128,10 +130,12 @@ impl LinkState {
         let delay = queue_delay + transmit_time(bytes);
         self.busy_until = now + delay;
         debug_assert!(self.busy_until >= now, "a link is never free in the past");
+        let (reorder_probability, reorder_delay) = bottleneck.reordering;
+        // A lost packet takes a draw too, so that a loss does not shift the later draws.
         let reordered = !packet.is_lossless
-            && self.reorder_rng.bernoulli(bottleneck.reordering.0)
+            && self.reorder_rng.bernoulli(reorder_probability)
             && lost.is_none();
-        (if reordered { delay + bottleneck.reordering.1 } else { delay }, lost)
+        (if reordered { delay + reorder_delay } else { delay }, lost)
     }
 
     /// Numbers the next packet and advances the loss model. Returns the reason if the packet is
@@ -144,10 +148,10 @@ impl LinkState {
         } else {
             bottleneck.losses.good_to_bad
         };
-        self.in_bad_state ^= self.rng.bernoulli(transition);
+        self.in_bad_state ^= self.loss_rng.bernoulli(transition);
         let probability =
             if self.in_bad_state { bottleneck.losses.bad } else { bottleneck.losses.good };
-        let lost = self.rng.bernoulli(probability).then_some(LossReason::Random);
+        let lost = self.loss_rng.bernoulli(probability).then_some(LossReason::Random);
         if bottleneck.drops.contains(&number) { Some(LossReason::Dropped) } else { lost }
     }
 }

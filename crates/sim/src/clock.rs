@@ -23,12 +23,13 @@ impl Clock {
     /// Returns the reading at true time `now`. Readings are clamped at zero.
     #[must_use]
     pub fn read(&self, now: Time) -> ClockReading {
-        let mut time = now.as_us() as i64;
-        time += self.offset_us
-            + time / MILLION * i64::from(self.rate_ppm)
-            + time % MILLION * i64::from(self.rate_ppm) / MILLION;
-        for (at, by) in &self.steps {
-            time += if *at <= now { *by } else { 0 };
+        let true_us = now.as_us() as i64;
+        let rate_ppm = i64::from(self.rate_ppm);
+        // Computes `true_us * rate_ppm / MILLION` in two parts, to avoid an overflow.
+        let drift_us = true_us / MILLION * rate_ppm + true_us % MILLION * rate_ppm / MILLION;
+        let mut time = true_us + (self.offset_us + drift_us);
+        for (at, jump_us) in &self.steps {
+            time += if *at <= now { *jump_us } else { 0 };
         }
         ClockReading { time: Time::us(time.max(0) as u64), uncertainty: self.uncertainty }
     }
@@ -37,9 +38,9 @@ impl Clock {
     /// rounded up, so that a process that waits for one microsecond makes progress.
     #[must_use]
     pub fn wait(&self, span: Time) -> Time {
-        let ticks = MILLION + i64::from(self.rate_ppm);
-        debug_assert!(ticks > 0, "a clock runs forwards");
-        Time::us((span * MILLION as u64).as_us().div_ceil(ticks as u64))
+        let speed_ppm = MILLION + i64::from(self.rate_ppm);
+        debug_assert!(speed_ppm > 0, "a clock runs forwards");
+        Time::us((span * MILLION as u64).as_us().div_ceil(speed_ppm as u64))
     }
 }
 

@@ -1,4 +1,7 @@
-//! External interventions in a run, and their codes in links.
+//! External interventions in a run, and their text codes.
+//!
+//! The `ev` key of a shareable link lists them as `CODE@SECONDS`, separated by commas. For example,
+//! `xA@2.5,rA@4` crashes server A after 2.5 seconds and restarts it after 4.
 
 use crate::{BlockedLinks, MsgId};
 use machine::{NodeId, NodeSet, Time};
@@ -139,6 +142,9 @@ impl fmt::Display for CodeError {
 /// The maximum number of interventions in one link.
 pub const INPUTS_MAX: usize = 1_000;
 
+/// The speeds that a code may give to a clock, as percentages.
+const CLOCK_PERCENTS: std::ops::RangeInclusive<u16> = 10..=1_000;
+
 impl NodeNames {
     /// Returns the name of a process.
     #[must_use]
@@ -219,11 +225,13 @@ impl NodeNames {
             }
             'i' | 'g' => {
                 let (node, number) = rest.split_once('-').ok_or_else(invalid)?;
-                let (node, number) =
-                    (self.read_node(code, node)?, number.parse().map_err(|_| invalid())?);
+                let node = self.read_node(code, node)?;
+                let number: u32 = number.parse().map_err(|_| invalid())?;
                 match (kind, u16::try_from(number)) {
                     ('i', _) => Intervention::Command { node, code: number },
-                    (_, Ok(percent @ 10..=1_000)) => Intervention::ClockRate { node, percent },
+                    ('g', Ok(percent)) if CLOCK_PERCENTS.contains(&percent) => {
+                        Intervention::ClockRate { node, percent }
+                    }
                     _ => return Err(invalid()),
                 }
             }
@@ -266,6 +274,7 @@ impl NodeNames {
         Ok(Input { at, intervention: self.read(code)? })
     }
 
+    /// Parses one process name in `text`. Here and below, `code` is the whole code, for errors.
     fn read_node(self, code: &str, text: &str) -> Result<NodeId, CodeError> {
         match self.read_nodes(code, text)?.as_slice() {
             [node] => Ok(*node),
@@ -291,30 +300,32 @@ impl NodeNames {
         Ok(groups)
     }
 
-    /// Parses concatenated process names, such as `AB` or `A1c12`. Each name is a letter followed
-    /// by optional digits.
+    /// Parses concatenated process names, such as `AB` or `A1c12`. Servers are `A` to `Z`, then
+    /// `A1` to `Z1`, and so on. Clients count from `c1`.
     fn read_nodes(self, code: &str, text: &str) -> Result<Vec<NodeId>, CodeError> {
         let mut nodes = Vec::new();
         let mut chars = text.chars();
         while let Some(letter) = chars.next() {
             let tail = chars.as_str();
             chars = tail.trim_start_matches(|c: char| c.is_ascii_digit()).chars();
-            let digits = tail.len() - chars.as_str().len();
-            let number = || tail.get(..digits)?.parse::<u32>().ok();
+            let digit_count = tail.len() - chars.as_str().len();
+            let number = || tail.get(..digit_count)?.parse::<u32>().ok();
+            let alphabet_index = || letter as u32 - 'A' as u32;
+            // The index among the servers, or among the clients.
             let index = match letter {
-                'A'..='Z' if digits == 0 => Some(letter as u32 - 65),
-                'A'..='Z' => number().filter(|n| *n < 10).map(|n| letter as u32 - 65 + 26 * n),
+                'A'..='Z' if digit_count == 0 => Some(alphabet_index()),
+                'A'..='Z' => number().filter(|n| *n < 10).map(|n| alphabet_index() + 26 * n),
                 'c' => number().filter(|n| (1..256).contains(n)).map(|n| n - 1),
                 _ => None,
             };
             let index = index.ok_or_else(|| CodeError::Unreadable(code.to_owned()))?;
             let (first, limit) =
                 if letter == 'c' { (self.servers, self.nodes) } else { (0, self.servers) };
-            let index = index + u32::from(first);
-            if index >= u32::from(limit) {
+            let id = index + u32::from(first);
+            if id >= u32::from(limit) {
                 return Err(CodeError::NoSuchProcess(code.to_owned()));
             }
-            nodes.push(NodeId(index as u8));
+            nodes.push(NodeId(id as u8));
         }
         Ok(nodes)
     }
@@ -323,13 +334,8 @@ impl NodeNames {
 /// Parses seconds with at most six decimals, such as `12.48`.
 fn read_seconds(text: &str) -> Option<Time> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty()
-        || whole.len() > 6
-        || fraction.len() > 6
-        || !digits(whole)
-        || !digits(fraction)
-    {
+    let is_valid = |part: &str| part.len() <= 6 && part.bytes().all(|byte| byte.is_ascii_digit());
+    if whole.is_empty() || !is_valid(whole) || !is_valid(fraction) {
         return None;
     }
     let micros = format!("{fraction:0<6}").parse::<u64>().ok()?;

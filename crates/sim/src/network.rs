@@ -104,8 +104,9 @@ impl FaultWindow {
     #[must_use]
     pub fn is_active(&self, link: (NodeId, NodeId), now: Time) -> bool {
         let in_faulty_phase = self.flaps.is_none_or(|(period, fault_duration)| {
-            (now.saturating_sub(self.span.start).as_us() % period.as_us().max(1))
-                < fault_duration.as_us()
+            let elapsed = now.saturating_sub(self.span.start);
+            let phase_us = elapsed.as_us() % period.as_us().max(1);
+            phase_us < fault_duration.as_us()
         });
         in_faulty_phase && self.covers(link, now)
     }
@@ -160,7 +161,8 @@ impl Network {
         let delay = fault.unwrap_or_else(|| self.delay(from, to, nodes)).draw(rng);
         match &self.unstable {
             Some(unstable) if now < unstable.until => {
-                unstable.delay.draw(rng).min(unstable.until - now + delay)
+                let delay_if_held_until_stable = unstable.until - now + delay;
+                unstable.delay.draw(rng).min(delay_if_held_until_stable)
             }
             _ => delay,
         }
@@ -191,7 +193,8 @@ pub enum LossReason {
     Queue,
 }
 
-/// The set of blocked links. Each direction is blocked separately.
+/// The blocked links, as a set of unreachable receivers for each sender. Each direction is blocked
+/// separately.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BlockedLinks(Vec<NodeSet>);
 
@@ -244,11 +247,11 @@ impl BlockedLinks {
         }
     }
 
-    /// Returns the connected components of the processes in `of`, ordered by their first member.
+    /// Returns the connected components of the processes in `nodes`, ordered by their first member.
     /// Only links that work in both directions count.
     #[must_use]
-    pub fn components(&self, of: NodeSet) -> Vec<NodeSet> {
-        let mut unvisited = of;
+    pub fn components(&self, nodes: NodeSet) -> Vec<NodeSet> {
+        let mut unvisited = nodes;
         let mut components = Vec::new();
         while let Some(first) = unvisited.iter().next() {
             let mut component = NodeSet::from_iter([first]);

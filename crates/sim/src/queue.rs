@@ -2,6 +2,9 @@
 //!
 //! In measurements, a binary heap of 16-byte keys over a slab delivers about twice as many messages
 //! per second as an ordered map. The slab also lists the messages in flight for drawing.
+//!
+//! Removing or rescheduling a message leaves a stale entry in the heap. Its key no longer matches
+//! the message in its slot, so it is ignored when it is popped.
 
 use machine::{NodeId, Time};
 use std::cmp::Reverse;
@@ -45,33 +48,41 @@ pub(crate) enum QueueEntry {
 
 impl QueueEntry {
     const MESSAGE_LIMIT: u32 = 1 << 24;
+    // A packed entry has its variant in the top two bits. A timer has its node above its index.
+    const TAG_SHIFT: u32 = 30;
+    const TIMER_NODE_SHIFT: u32 = u16::BITS;
 
     fn pack(self) -> u32 {
-        match self {
-            Self::Message(slot) => slot,
-            Self::Timer(node, timer) => 1 << 30 | u32::from(node.0) << 16 | u32::from(timer),
-            Self::Crash => 2 << 30,
-            Self::Repair(node) => 3 << 30 | u32::from(node.0),
-        }
+        let (tag, payload) = match self {
+            Self::Message(slot) => (0, slot),
+            Self::Timer(node, timer) => {
+                (1, (u32::from(node.0) << Self::TIMER_NODE_SHIFT) | u32::from(timer))
+            }
+            Self::Crash => (2, 0),
+            Self::Repair(node) => (3, u32::from(node.0)),
+        };
+        (tag << Self::TAG_SHIFT) | payload
     }
 
     fn unpack(bits: u32) -> Self {
-        let node = |shift: u32| NodeId((bits >> shift) as u8);
-        match bits >> 30 {
+        // The narrowing casts drop the tag.
+        match bits >> Self::TAG_SHIFT {
             0 => Self::Message(bits),
-            1 => Self::Timer(node(16), bits as u16),
+            1 => Self::Timer(NodeId((bits >> Self::TIMER_NODE_SHIFT) as u8), bits as u16),
             2 => Self::Crash,
-            _ => Self::Repair(node(0)),
+            _ => Self::Repair(NodeId(bits as u8)),
         }
     }
 }
 
-/// The sort key of an event: its time, and a sequence number that breaks ties.
+/// The sort key of an event: its time, and a sequence number that breaks ties. A message's id is
+/// its sequence number.
 pub(crate) type QueueKey = (Time, u32);
 
 /// The priority queue of pending events.
 #[derive(Clone)]
 pub(crate) struct Queue<Msg> {
+    /// Each `u64` has the sequence number in its high half, and the packed entry in its low half.
     heap: BinaryHeap<Reverse<(Time, u64)>>,
     slab: Vec<Option<InFlightMessage<Msg>>>,
     free_slots: Vec<u32>,
@@ -94,7 +105,7 @@ impl<Msg> Queue<Msg> {
 
     /// Returns the time of the next entry, or `Time::MAX` if the queue is empty.
     pub(crate) fn next_time(&self) -> Time {
-        self.heap.peek().map_or(Time::MAX, |next| next.0.0)
+        self.heap.peek().map_or(Time::MAX, |Reverse((time, _))| *time)
     }
 
     /// Removes and returns the next entry.
@@ -141,8 +152,9 @@ impl<Msg> Queue<Msg> {
         due: impl FnOnce(&InFlightMessage<Msg>) -> Time,
     ) -> bool {
         let in_flight = self.in_flight();
-        let has_id =
-            |stored: &Option<InFlightMessage<Msg>>| stored.as_ref().is_some_and(|f| f.id == id);
+        let has_id = |stored: &Option<InFlightMessage<Msg>>| {
+            stored.as_ref().is_some_and(|flight| flight.id == id)
+        };
         let Some(slot) = self.slab.iter().position(has_id) else { return false };
         let Some(mut flight) = self.slab[slot].take() else { return false };
         flight.due = due(&flight);
@@ -159,8 +171,9 @@ impl<Msg> Queue<Msg> {
 
     /// Removes the message with this id.
     pub(crate) fn remove(&mut self, id: MsgId) -> Option<InFlightMessage<Msg>> {
-        let has_id =
-            |stored: &Option<InFlightMessage<Msg>>| stored.as_ref().is_some_and(|f| f.id == id);
+        let has_id = |stored: &Option<InFlightMessage<Msg>>| {
+            stored.as_ref().is_some_and(|flight| flight.id == id)
+        };
         let slot = self.slab.iter().position(has_id)?;
         self.free_slots.push(slot as u32);
         debug_assert!(self.free_slots.len() <= self.slab.len(), "no slot is free twice");

@@ -22,23 +22,26 @@ impl Rng {
         u64::from(self.0.next_u32()) << 32 | u64::from(self.0.next_u32())
     }
 
-    /// Draws a uniform integer below `of`, which must be at least 1. The method (Lemire 2019) needs
-    /// no division in the common case.
-    pub fn below(&mut self, of: u32) -> u32 {
-        debug_assert!(of > 0);
-        let mut wide = u64::from(self.0.next_u32()) * u64::from(of);
-        if (wide as u32) < of {
-            let reject_below = of.wrapping_neg() % of;
-            while (wide as u32) < reject_below {
-                wide = u64::from(self.0.next_u32()) * u64::from(of);
+    /// Draws a uniform integer below `bound`, which must be at least 1. The method (Lemire 2019)
+    /// needs no division in the common case.
+    pub fn below(&mut self, bound: u32) -> u32 {
+        debug_assert!(bound > 0);
+        // The high half of the product is the result. Rejecting the products whose low half is
+        // below 2^32 mod `bound` makes all results equally likely.
+        let mut product = u64::from(self.0.next_u32()) * u64::from(bound);
+        if (product as u32) < bound {
+            let reject_below = bound.wrapping_neg() % bound;
+            while (product as u32) < reject_below {
+                product = u64::from(self.0.next_u32()) * u64::from(bound);
             }
         }
-        (wide >> 32) as u32
+        (product >> 32) as u32
     }
 
     /// Draws a uniform time from an inclusive range. Returns the start if the range is empty.
     pub fn time(&mut self, range: &RangeInclusive<Time>) -> Time {
         let (start, end) = (range.start().as_us(), range.end().as_us());
+        // `width + 1` must fit in 32 bits, so a range is cut off after about 71 minutes.
         let width = end.saturating_sub(start).min(u64::from(u32::MAX) - 1) as u32;
         if width == 0 {
             return *range.start();
@@ -59,7 +62,8 @@ impl Rng {
 
     /// Draws a uniform number from (0, 1]. It is never 0, so its logarithm is finite.
     fn unit(&mut self) -> f64 {
-        let unit = (f64::from(self.0.next_u32()) + 1.0) / 4_294_967_296.0;
+        const TWO_TO_THE_32: f64 = 4_294_967_296.0;
+        let unit = (f64::from(self.0.next_u32()) + 1.0) / TWO_TO_THE_32;
         debug_assert!(unit > 0.0 && unit <= 1.0);
         unit
     }

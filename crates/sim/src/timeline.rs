@@ -2,6 +2,9 @@
 //!
 //! A timeline stores the inputs and a checkpoint every few thousand events. It reconstructs any
 //! state by replaying from the preceding checkpoint, so it stores nothing per event.
+//!
+//! Two worlds run the same setup. The *frontier* computes the run once and feeds the recorder. The
+//! *playhead* replays it for display, and feeds the *trail*: the messages of the last moments.
 
 use crate::{Input, Intervention, Observer, Setup, SimEvent, Trail, World};
 use machine::{Machine, Time};
@@ -65,9 +68,9 @@ pub struct Timeline<M: Machine, R: Recorder<M>> {
 }
 
 impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
-    /// Creates the timeline of `setup` until `end`, without computing any event. `trail` is the
-    /// duration of the trail behind the playhead.
-    pub fn new(setup: Setup<M>, end: Time, trail: Time, mut record: R) -> Self {
+    /// Creates the timeline of `setup` until `end`, without computing any event. `trail_span` is
+    /// the duration of the trail behind the playhead.
+    pub fn new(setup: Setup<M>, end: Time, trail_span: Time, mut record: R) -> Self {
         let position = record.position();
         let world = World::new(&setup, &mut record);
         let first = Checkpoint { world: World::new(&setup, &mut ()), position };
@@ -78,7 +81,7 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
             frontier: world.clone(),
             record,
             playhead: world,
-            trail: Trail::new(trail),
+            trail: Trail::new(trail_span),
             setup,
         }
     }
@@ -145,7 +148,7 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
             return;
         }
         let total_size: usize =
-            self.checkpoints.iter().map(|point| point.world.estimated_size()).sum();
+            self.checkpoints.iter().map(|checkpoint| checkpoint.world.estimated_size()).sum();
         // Over budget, drop every other checkpoint and double the interval to bound the memory.
         if total_size + self.frontier.estimated_size() > self.setup.limits.checkpoints {
             let mut even = false;
@@ -169,8 +172,8 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
     pub fn seek(&mut self, to: Time) {
         let to = to.min(self.computed());
         let trail_start = to.saturating_sub(self.trail.span());
-        let near = self.playhead.now() <= to && trail_start <= self.playhead.now();
-        if near {
+        let is_slightly_ahead = self.playhead.now() <= to && trail_start <= self.playhead.now();
+        if is_slightly_ahead {
             self.playhead.run(&self.setup, to, &mut self.trail);
         } else {
             self.seek_from_checkpoint(to);
@@ -183,11 +186,15 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
     pub fn seek_event(&mut self, event: u64) {
         let event = event.min(self.events());
         if self.playhead.events() > event {
-            let index = self.checkpoints.partition_point(|point| point.world.events() <= event);
+            // Finds the last checkpoint up to the event, and goes back further to fill the trail.
+            let count =
+                self.checkpoints.partition_point(|checkpoint| checkpoint.world.events() <= event);
             let trail_start =
-                self.checkpoints[index - 1].world.now().saturating_sub(self.trail.span());
-            let index = self.checkpoints.partition_point(|point| point.world.now() <= trail_start);
-            self.restore_checkpoint(index);
+                self.checkpoints[count - 1].world.now().saturating_sub(self.trail.span());
+            let count = self
+                .checkpoints
+                .partition_point(|checkpoint| checkpoint.world.now() <= trail_start);
+            self.restore_checkpoint(count);
         }
         while self.playhead.events() < event
             && self.playhead.next(&self.setup, self.frontier.now(), &mut self.trail)
@@ -209,30 +216,37 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
     /// Moves the playhead to just after the previous event that matches `filter`, or else to the
     /// start.
     pub fn step_back(&mut self, filter: fn(&SimEvent<'_, M>) -> bool) {
-        let mut before = self.playhead.events();
-        let points = self.checkpoints.partition_point(|point| point.world.events() < before);
-        for point in self.checkpoints[..points].iter().rev() {
-            let (mut world, mut last) = (point.world.clone(), None);
-            while world.events() + 1 < before {
+        // A run cannot be reversed. This replays the intervals between checkpoints, latest first,
+        // until one has a match. `search_end` is an exclusive bound on the event number.
+        let mut search_end = self.playhead.events();
+        let count =
+            self.checkpoints.partition_point(|checkpoint| checkpoint.world.events() < search_end);
+        for checkpoint in self.checkpoints[..count].iter().rev() {
+            let mut world = checkpoint.world.clone();
+            let mut last_match = None;
+            while world.events() + 1 < search_end {
                 let mut finder = EventFinder { filter, found: false, trail: None };
                 if !world.next(&self.setup, self.end, &mut finder) {
                     break;
                 }
-                last = if finder.found { Some(world.events()) } else { last };
+                if finder.found {
+                    last_match = Some(world.events());
+                }
             }
-            if let Some(last) = last {
-                return self.seek_event(last);
+            if let Some(last_match) = last_match {
+                return self.seek_event(last_match);
             }
-            before = point.world.events() + 1;
+            search_end = checkpoint.world.events() + 1;
         }
         self.seek_event(0);
         debug_assert_eq!(self.playhead.events(), 0);
     }
 
-    /// Moves the playhead to the last of the first `index` checkpoints, and clears the trail.
-    fn restore_checkpoint(&mut self, index: usize) {
-        debug_assert!(index <= self.checkpoints.len());
-        self.playhead.clone_from(&self.checkpoints[index.max(1) - 1].world);
+    /// Moves the playhead to the last of the first `count` checkpoints, or to the start if `count`
+    /// is 0, and clears the trail.
+    fn restore_checkpoint(&mut self, count: usize) {
+        debug_assert!(count <= self.checkpoints.len());
+        self.playhead.clone_from(&self.checkpoints[count.max(1) - 1].world);
         self.trail.clear();
     }
 
@@ -259,11 +273,14 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
     /// playhead, whichever is earlier. This replays at most one checkpoint interval.
     fn rerun_from(&mut self, at: Time) {
         let now = self.playhead.now().min(at);
-        let keep = self.checkpoints.partition_point(|point| point.world.now() < at).max(1);
+        let keep =
+            self.checkpoints.partition_point(|checkpoint| checkpoint.world.now() < at).max(1);
         self.checkpoints.truncate(keep);
         let last = &self.checkpoints[keep - 1];
         self.record.rewind_to(&last.position);
         if keep == 1 {
+            // The record is now back before the processes started, so their start is recorded
+            // again.
             self.checkpoints[0].world = World::new(&self.setup, &mut ());
             self.frontier = World::new(&self.setup, &mut self.record);
         } else {
@@ -284,7 +301,7 @@ impl<M: Machine, R: Recorder<M>> Timeline<M, R> {
     fn seek_from_checkpoint(&mut self, to: Time) {
         let trail_start = to.saturating_sub(self.trail.span());
         self.restore_checkpoint(
-            self.checkpoints.partition_point(|point| point.world.now() <= trail_start),
+            self.checkpoints.partition_point(|checkpoint| checkpoint.world.now() <= trail_start),
         );
         self.playhead.run(&self.setup, to, &mut self.trail);
     }

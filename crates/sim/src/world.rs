@@ -1,4 +1,8 @@
 //! The state of a simulation, and the event loop that advances it.
+//!
+//! [`World::next`] takes the earliest queue entry or intervention, advances virtual time to it,
+//! steps the process concerned and applies its effects. Cancelling an event leaves its entry in the
+//! queue. Such a *stale* entry is skipped later, and does not count as an event.
 
 mod interventions;
 
@@ -17,6 +21,7 @@ pub struct World<M: Machine> {
     events: u64,
     /// The last sequence number that was assigned to a message or a queue entry.
     sequence: u32,
+    /// A running hash of the time and sequence number of every event.
     digest: u64,
     rng: Rng,
     /// The state of each link in [`Setup::bottlenecks`].
@@ -28,6 +33,7 @@ pub struct World<M: Machine> {
     next_planned: usize,
     /// The index of the next intervention in [`Setup::inputs`].
     next_input: usize,
+    /// A buffer that all steps reuse. It is empty between steps.
     effects: Effects<M>,
 }
 
@@ -203,7 +209,8 @@ impl<M: Machine> World<M> {
 
     /// Estimates the memory that a clone takes, in messages.
     pub(crate) fn estimated_size(&self) -> usize {
-        self.queue.in_flight() + 16 * self.nodes.len()
+        const MESSAGES_PER_NODE: usize = 16;
+        self.queue.in_flight() + MESSAGES_PER_NODE * self.nodes.len()
     }
 
     /// Returns the number of messages in flight.
@@ -233,16 +240,16 @@ impl<M: Machine> World<M> {
     /// that have the same time.
     pub fn next(&mut self, setup: &Setup<M>, until: Time, observer: &mut dyn Observer<M>) -> bool {
         loop {
-            let (due, intervention_due) =
-                (self.queue.next_time(), self.next_intervention_time(setup));
+            let entry_due = self.queue.next_time();
+            let intervention_due = self.next_intervention_time(setup);
             if self.exhausted(setup) {
                 return false;
             }
-            if due.min(intervention_due) > until {
+            if entry_due.min(intervention_due) > until {
                 self.now = self.now.max(until);
                 return false;
             }
-            let happened = if due > intervention_due {
+            let happened = if entry_due > intervention_due {
                 self.apply_next_intervention(setup, intervention_due, observer);
                 true
             } else {
@@ -295,8 +302,9 @@ impl<M: Machine> World<M> {
     fn advance_to(&mut self, (time, sequence): QueueKey) {
         debug_assert!(time >= self.now, "time ran backwards");
         self.now = time;
-        self.digest = (self.digest.rotate_left(5) ^ time.as_us() ^ u64::from(sequence) << 40)
-            .wrapping_mul(0x517c_c1b7_2722_0a95);
+        // One round of FxHash. The shift puts the sequence number above the bits that times use.
+        let word = time.as_us() ^ (u64::from(sequence) << 40);
+        self.digest = (self.digest.rotate_left(5) ^ word).wrapping_mul(0x517c_c1b7_2722_0a95);
     }
 
     /// Delivers a message, defers it if the receiver is paused, or reports its loss.
@@ -339,7 +347,7 @@ impl<M: Machine> World<M> {
         let timer = self.nodes[node.index()].timers.iter().find(|timer| timer.name == name);
         observer.on_event(
             self.now,
-            &SimEvent::TimedOut(node, name, timer.map_or(self.now, |it| it.set_at)),
+            &SimEvent::TimedOut(node, name, timer.map_or(self.now, |timer| timer.set_at)),
         );
         self.step(setup, node, Event::Timeout(name), observer);
     }
@@ -390,6 +398,7 @@ impl<M: Machine> World<M> {
             match effect {
                 Effect::Send { to, msg } => self.send(setup, (me, to), msg, observer),
                 Effect::SetTimer(name, after) => {
+                    // The duration is on the process's clock. Its drift and speed give true time.
                     let span = self.rng.time(&after);
                     let wait = setup.clocks.get(me.index()).map_or(span, |clock| clock.wait(span));
                     let percent = u64::from(self.nodes[me.index()].clock_speed.percent);
@@ -432,16 +441,16 @@ impl<M: Machine> World<M> {
         let nodes = self.nodes.len();
         let delay = setup.network.draw((from, to), nodes, self.now, &mut self.rng);
         let loss_probability = setup.network.loss((from, to), self.now);
-        let lost = self.rng.bernoulli(loss_probability).then_some(LossReason::Random);
+        let random_loss = self.rng.bernoulli(loss_probability).then_some(LossReason::Random);
         let bottleneck = setup
             .bottlenecks
             .iter()
             .position(|bottleneck| (bottleneck.from, bottleneck.to) == (from, to));
-        let (link_delay, dropped) = bottleneck.map_or((Time::ZERO, None), |index| {
+        let (link_delay, bottleneck_loss) = bottleneck.map_or((Time::ZERO, None), |index| {
             self.bottlenecks[index].enqueue(&setup.bottlenecks[index], self.now, &msg)
         });
-        let loss =
-            self.blocked.is_blocked(from, to).then_some(LossReason::Cut).or(dropped).or(lost);
+        let cut = self.blocked.is_blocked(from, to).then_some(LossReason::Cut);
+        let loss = cut.or(bottleneck_loss).or(random_loss);
         let propagation = if loss.is_some() { Time::us(delay.as_us() / 2) } else { delay };
         let total_delay =
             if loss == Some(LossReason::Queue) { Time::ZERO } else { link_delay + propagation };
@@ -473,6 +482,7 @@ impl<M: Machine> World<M> {
         let key = (time, self.next_sequence());
         self.drop_deferred_timeout(node, name);
         let timers = &mut self.nodes[node.index()].timers;
+        // Queue entries refer to timers by index, so a slot is reused but never removed.
         let same = timers.iter().position(|timer| timer.name == name);
         let idle = || timers.iter().position(|timer| timer.due.is_none() && timer.queued.is_none());
         let index = same.or_else(idle).unwrap_or(timers.len());
@@ -482,6 +492,7 @@ impl<M: Machine> World<M> {
         let timer = &mut timers[index];
         (timer.name, timer.set_at) = (name, self.now);
         timer.due = Some(key);
+        // An earlier entry is enough, because `expire_timer` queues it again for the new deadline.
         if timer.queued.is_none_or(|queued| queued > key) {
             timer.queued = Some(key);
             self.queue.push(key, QueueEntry::Timer(node, index as u16));
@@ -541,6 +552,7 @@ impl<M: Machine> World<M> {
         at: Time,
         observer: &mut dyn Observer<M>,
     ) {
+        // An intervention is not queued, so it has no sequence number.
         self.advance_to((at.max(self.now), 0));
         let planned = setup.plan.get(self.next_planned).filter(|planned| planned.at == at);
         let links_changed = if let Some(planned) = planned {

@@ -14,6 +14,7 @@ impl<M: Machine> World<M> {
         intervention: &Intervention,
         observer: &mut dyn Observer<M>,
     ) -> bool {
+        // Each handler returns false if it had no effect.
         let applied = match intervention {
             Intervention::Crash(node) => self.crash(setup, *node, observer),
             Intervention::Restart { node, wiped } => self.restart(setup, *node, *wiped, observer),
@@ -75,14 +76,16 @@ impl<M: Machine> World<M> {
     /// Changes the speed of a process's clock, and rescales the remaining time of its running
     /// timers.
     fn set_clock_speed(&mut self, node: NodeId, percent: u16) -> bool {
-        let (now, process) = (self.now, &mut self.nodes[node.index()]);
+        let now = self.now;
+        let process = &mut self.nodes[node.index()];
         let old_percent = u64::from(process.clock_speed.percent);
         process.clock_speed =
             ClockSpeed { percent, since: now, elapsed: process.clock_speed.elapsed(now) };
         for index in 0..process.timers.len() {
             let timer = &self.nodes[node.index()].timers[index];
-            if let (name, Some((due, _))) = (timer.name, timer.due) {
-                self.set_timer(node, name, now + (due - now) * old_percent / u64::from(percent));
+            if let Some((due, _)) = timer.due {
+                let remaining = (due - now) * old_percent / u64::from(percent);
+                self.set_timer(node, timer.name, now + remaining);
             }
         }
         true
@@ -147,6 +150,7 @@ impl<M: Machine> World<M> {
     ) -> bool {
         let process = &mut self.nodes[node.index()];
         let ProcessState::Up(_) = &process.state else { return false };
+        // `Machine::crash` consumes the state, so an empty disk takes its place for a moment.
         let previous =
             std::mem::replace(&mut process.state, ProcessState::Down(M::Disk::default()));
         if let ProcessState::Up(state) = previous {
