@@ -52,7 +52,7 @@ impl Event {
     #[must_use]
     pub fn describe(&self, name: fn(NodeId) -> String) -> String {
         let node = name(self.node);
-        let what = match &self.kind {
+        let sentence = match &self.kind {
             EventKind::Result => {
                 return format!("{node} {}", self.result.as_deref().unwrap_or_default());
             }
@@ -67,11 +67,11 @@ impl Event {
             EventKind::Crash => format!("{node} crashes"),
             EventKind::Absence => format!("{node} was dead from the start"),
             EventKind::Recovery => format!("{node} comes back"),
-            EventKind::Other(words) => words.clone(),
+            EventKind::Other(description) => description.clone(),
         };
         match &self.result {
-            Some(result) => format!("{what}, and {result}"),
-            None => what,
+            Some(result) => format!("{sentence}, and {result}"),
+            None => sentence,
         }
     }
 }

@@ -3,7 +3,7 @@
 use crate::graph::Graph;
 use crate::model::{Model, Property, PropertyKind};
 use crate::path::{Schedule, StateSet};
-use crate::search::Search;
+use crate::search::{Search, Violations};
 use machine::Limit;
 
 /// The result of checking one property.
@@ -43,15 +43,16 @@ impl<M: Model> Search<M> {
     pub fn findings(&self) -> Vec<Finding> {
         let properties = self.model().properties().to_vec();
         let numbered = properties.into_iter().enumerate();
-        numbered.map(|(at, property)| self.finding(at, property)).collect()
+        numbered.map(|(index, property)| self.finding(index, property)).collect()
     }
 
-    fn finding(&self, at: usize, property: Property) -> Finding {
+    fn finding(&self, index: usize, property: Property) -> Finding {
         let graph = self.graph();
-        let holds = |state: u32| graph.holds(state) >> at & 1 == 1;
+        let holds = |state: u32| graph.holds(state) >> index & 1 == 1;
         let (witness, states) = match property.kind {
             PropertyKind::Always => {
-                (self.violations[at].0.map(|state| graph.path_to(state)), self.violations[at].1)
+                let Violations { first, count } = self.violations[index];
+                (first.map(|state| graph.path_to(state)), count)
             }
             PropertyKind::Possible => check_possible(graph, holds),
             PropertyKind::Eventually => check_eventually(graph, self.model().processes(), holds),
@@ -86,23 +87,24 @@ fn check_eventually(
     let is_dead_end =
         |state: u32| state < graph.expanded() && graph.actions(state).next().is_none();
     let cycles = crate::fairness::FairCycles::new(graph, processes, |state| !holds(state));
-    let bad = |state: u32| !holds(state) && (is_dead_end(state) || cycles.is_fair(state));
-    let Some(nearest) = shortest_path_avoiding(graph, &holds, &bad) else { return (None, 0) };
-    let doomed = graph.backward_through(bad, |state| !holds(state));
+    let is_stuck = |state: u32| !holds(state) && (is_dead_end(state) || cycles.is_fair(state));
+    let Some(nearest) = shortest_path_avoiding(graph, &holds, &is_stuck) else { return (None, 0) };
+    let doomed = graph.backward_through(is_stuck, |state| !holds(state));
     let count = (0..graph.states()).filter(|state| doomed.contains(*state)).count() as u32;
     let end = nearest.end();
     (Some(if is_dead_end(end) { nearest } else { cycles.lasso(nearest) }), count)
 }
 
-/// Returns a shortest path from an initial state to a `bad` state that avoids all states where the
+/// Returns a shortest path from an initial state to a stuck state that avoids all states where the
 /// property `holds`.
 fn shortest_path_avoiding(
     graph: &Graph,
     holds: &impl Fn(u32) -> bool,
-    bad: &impl Fn(u32) -> bool,
+    is_stuck: &impl Fn(u32) -> bool,
 ) -> Option<Schedule> {
     let starts = (0..graph.initial()).filter(|state| !holds(*state));
-    let paths = starts.filter_map(|start| graph.shortest_path(start, |state| !holds(state), bad));
+    let paths =
+        starts.filter_map(|start| graph.shortest_path(start, |state| !holds(state), is_stuck));
     paths.min_by_key(|path| path.steps.len())
 }
 
@@ -112,24 +114,24 @@ impl Graph {
         self.backward_through(goal, |_| true)
     }
 
-    /// Returns all states from which a `goal` state is reachable through `open` states only.
+    /// Returns all states from which a `goal` state is reachable through allowed states only.
     pub(crate) fn backward_through(
         &self,
         goal: impl Fn(u32) -> bool,
-        open: impl Fn(u32) -> bool,
+        is_allowed: impl Fn(u32) -> bool,
     ) -> StateSet {
         let mut reached = StateSet::new(self.states());
-        // Most edges lead to a state that was found later, so sweeping from the last state to the
-        // first converges in few passes and needs no reversed edges.
         for state in (0..self.states()).filter(|state| goal(*state)) {
             reached.insert(state);
         }
+        // Most edges lead to a state that was found later, so sweeping from the last state to the
+        // first converges in few passes and needs no reversed edges.
         let mut changed = true;
         while changed {
             changed = false;
             for state in (0..self.expanded()).rev() {
                 if !reached.contains(state)
-                    && open(state)
+                    && is_allowed(state)
                     && self.actions(state).any(|edge| reached.contains(edge.to))
                 {
                     reached.insert(state);

@@ -1,4 +1,10 @@
-//! The state graph that a search builds.
+//! The state graph that a breadth-first search builds.
+//!
+//! A state is *expanded* once its edges are known. A *level* consists of the states at one distance
+//! from the initial states. Edges are stored in flat lists, grouped by source state.
+//!
+//! A graph keeps either all edges or only *tree edges*, by which a state was first reached. Each
+//! tree edge adds one state, so tree edge `i` leads to state `initial + i`.
 
 use crate::model::{Actor, StateInfo};
 use crate::table::Table;
@@ -7,25 +13,28 @@ use crate::table::Table;
 /// discovery.
 #[derive(Clone, Default)]
 pub struct Graph {
+    /// The map from a configuration's fingerprint to its state number.
     table: Table,
-    /// The decided values of each state. `holds` has the properties that hold in each state, and a
-    /// flag for valid end states.
+    /// For each state, the bit set of decided values.
     decided: Vec<u8>,
+    /// For each state, the bit set of the properties that hold, and the flag [`MAY_END`].
     holds: Vec<u8>,
     /// The end of each expanded state's range of edges.
-    ends: Vec<u32>,
+    edge_ends: Vec<u32>,
     /// The target of each edge. The list is empty if only tree edges are kept, because their
     /// targets are consecutive states.
     targets: Vec<u32>,
+    /// The actor of each edge.
     by: Vec<Actor>,
-    /// The action index of each edge, if only tree edges are kept. `omitted` counts the other
-    /// edges.
+    /// The action index of each edge, if only tree edges are kept. Otherwise the list is empty.
     action_indices: Vec<u16>,
-    omitted: u64,
+    /// The number of edges that were dropped because they are not tree edges.
+    omitted_edges: u64,
     /// The state count, sampled every [`SAMPLE_INTERVAL`] expansions. See [`Graph::parent`].
     state_count_samples: Vec<u32>,
     /// The first state of each level.
     levels: Vec<u32>,
+    /// The number of initial states.
     initial: u32,
 }
 
@@ -33,7 +42,7 @@ pub struct Graph {
 const SAMPLE_INTERVAL: usize = 64;
 
 /// The bit in `holds` that marks a valid end state.
-const MAY_END: u8 = 128;
+const MAY_END: u8 = 1 << 7;
 
 /// An action and its target state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,13 +65,13 @@ impl Graph {
     /// Returns the number of edges found, which is the number of actions of all expanded states.
     #[must_use]
     pub fn edges(&self) -> u64 {
-        self.by.len() as u64 + self.omitted
+        self.by.len() as u64 + self.omitted_edges
     }
 
     /// Returns the number of expanded states. States are expanded in numerical order.
     #[must_use]
     pub fn expanded(&self) -> u32 {
-        self.ends.len() as u32
+        self.edge_ends.len() as u32
     }
 
     /// Returns true if every state has been expanded.
@@ -101,9 +110,9 @@ impl Graph {
         // States are numbered in order of discovery and expanded in that order, so the parent is
         // the first state with an edge to `state`. The sampled state counts narrow the scan to one
         // interval.
-        let before =
+        let scan_start =
             self.state_count_samples.partition_point(|count| *count <= state) * SAMPLE_INTERVAL;
-        let mut parents = before as u32..self.expanded();
+        let mut parents = scan_start as u32..self.expanded();
         let is_parent = |parent: &u32| self.actions(*parent).any(|edge| edge.to == state);
         if state < self.initial { None } else { parents.find(is_parent) }
     }
@@ -128,15 +137,16 @@ impl Graph {
 
     /// Iterates over the actions of `state` in order. An unexpanded state has none.
     pub fn actions(&self, state: u32) -> impl DoubleEndedIterator<Item = Edge> + '_ {
-        let range = self.range(state);
-        let first = range.start;
-        range.map(move |at| Edge {
+        let edge_range = self.edge_range(state);
+        let first = edge_range.start;
+        // Either `action_indices` or `targets` is empty, and the edge's position gives its value.
+        edge_range.map(move |edge| Edge {
             action: self
                 .action_indices
-                .get(at)
-                .map_or((at - first) as u32, |index| u32::from(*index)),
-            by: self.by[at],
-            to: self.targets.get(at).copied().unwrap_or(self.initial + at as u32),
+                .get(edge)
+                .map_or((edge - first) as u32, |index| u32::from(*index)),
+            by: self.by[edge],
+            to: self.targets.get(edge).copied().unwrap_or(self.initial + edge as u32),
         })
     }
 
@@ -150,12 +160,14 @@ impl Graph {
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.table.bytes()
-            + (self.ends.capacity() + self.targets.capacity() + self.state_count_samples.capacity())
-                * 4
+            + (self.edge_ends.capacity()
+                + self.targets.capacity()
+                + self.state_count_samples.capacity())
+                * size_of::<u32>()
             + self.decided.capacity()
             + self.holds.capacity()
             + self.by.capacity()
-            + self.action_indices.capacity() * 2
+            + self.action_indices.capacity() * size_of::<u16>()
     }
 
     /// Returns the state that has this fingerprint and satisfies `same`, or else a free slot for
@@ -182,7 +194,8 @@ impl Graph {
     /// number.
     pub(super) fn push_info(&mut self, info: StateInfo) -> u32 {
         push(&mut self.decided, info.decided);
-        push(&mut self.holds, info.holds & !MAY_END | if info.end { MAY_END } else { 0 });
+        let end_flag = if info.end { MAY_END } else { 0 };
+        push(&mut self.holds, (info.holds & !MAY_END) | end_flag);
         debug_assert!(
             self.holds.len() == self.decided.len() && self.holds.len() <= self.states() as usize
         );
@@ -198,21 +211,22 @@ impl Graph {
 
     /// Adds an edge if it is the first to its state, and only counts it otherwise.
     pub(super) fn add_tree_edge(&mut self, to: u32, by: Actor, action: usize) {
-        if to == self.initial + self.by.len() as u32 {
+        let next_tree_target = self.initial + self.by.len() as u32;
+        if to == next_tree_target {
             debug_assert!(action <= usize::from(u16::MAX), "actions are numbered in 16 bits");
             push(&mut self.by, by);
             push(&mut self.action_indices, action as u16);
         } else {
-            self.omitted += 1;
+            self.omitted_edges += 1;
         }
     }
 
     /// Ends the expansion of a state.
     pub(super) fn finish_expansion(&mut self) {
         debug_assert!(self.expanded() < self.states(), "only a discovered state can be expanded");
-        debug_assert!(self.ends.last().is_none_or(|end| *end as usize <= self.by.len()));
-        push(&mut self.ends, self.by.len() as u32);
-        if self.ends.len().is_multiple_of(SAMPLE_INTERVAL) {
+        debug_assert!(self.edge_ends.last().is_none_or(|end| *end as usize <= self.by.len()));
+        push(&mut self.edge_ends, self.by.len() as u32);
+        if self.edge_ends.len().is_multiple_of(SAMPLE_INTERVAL) {
             self.state_count_samples.push(self.states());
         }
     }
@@ -223,8 +237,9 @@ impl Graph {
         debug_assert!(self.levels.is_sorted(), "levels are in ascending order");
     }
 
-    fn range(&self, state: u32) -> std::ops::Range<usize> {
-        let end = |at: usize| self.ends.get(at).map_or(self.by.len(), |end| *end as usize);
+    fn edge_range(&self, state: u32) -> std::ops::Range<usize> {
+        let end =
+            |source: usize| self.edge_ends.get(source).map_or(self.by.len(), |end| *end as usize);
         let start = if state == 0 { 0 } else { end(state as usize - 1) };
         if state < self.expanded() { start..end(state as usize) } else { start..start }
     }

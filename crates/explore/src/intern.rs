@@ -21,7 +21,7 @@ impl<T: Eq + Hash> Interner<T> {
     /// Interns a value. Returns its number, and true if the value is new.
     pub fn number(&mut self, value: T) -> (u32, bool) {
         let hash = stable_hash(&value);
-        match self.table.find(hash, |at| self.values[at as usize] == value) {
+        match self.table.find(hash, |index| self.values[index as usize] == value) {
             Ok(number) => (number, false),
             Err(slot) => {
                 debug_assert_eq!(
@@ -37,7 +37,7 @@ impl<T: Eq + Hash> Interner<T> {
 
     /// Returns the number of a value that has been interned.
     pub fn get(&self, value: &T) -> Option<u32> {
-        self.table.find(stable_hash(value), |at| self.values[at as usize] == *value).ok()
+        self.table.find(stable_hash(value), |index| self.values[index as usize] == *value).ok()
     }
 
     /// Returns the value with this number.
@@ -46,7 +46,8 @@ impl<T: Eq + Hash> Interner<T> {
     }
 }
 
-/// A cache of results with 64-bit keys.
+/// A cache of results with 64-bit keys. It stores no keys: [`mix`] is a bijection, so equal hashes
+/// imply equal keys.
 #[derive(Clone)]
 pub struct Memo<T> {
     table: Table,
@@ -62,7 +63,7 @@ impl<T> Default for Memo<T> {
 impl<T: Copy> Memo<T> {
     pub fn get(&self, key: u64) -> Option<T> {
         let found = self.table.find(mix(key), |_| true);
-        found.ok().map(|at| self.results[at as usize])
+        found.ok().map(|index| self.results[index as usize])
     }
 
     pub fn insert(&mut self, key: u64, result: T) {

@@ -38,7 +38,7 @@ pub trait Model {
     /// results that hold before the first action.
     fn trace(&mut self, state: &[u32], actions: &[u32]) -> Vec<Event> {
         let (mut state, mut out) = (state.to_vec(), Successors::default());
-        let event = |&action: &u32| {
+        let take_action = |&action: &u32| {
             let kind = EventKind::Other(self.describe(&state, action));
             out.clear();
             self.expand(&state, &mut out);
@@ -46,19 +46,21 @@ pub trait Model {
             state = out.state(action as usize).to_vec();
             Event { node, kind, result: None }
         };
-        actions.iter().map(event).collect()
+        actions.iter().map(take_action).collect()
     }
 
-    /// Returns the status of `event` after `taken` has happened first. Both are actions of `state`.
-    fn action_status(&mut self, _state: &[u32], _taken: u32, _event: u32) -> ActionStatus {
+    /// Returns the status of the action `pending` if the action `taken` happens first. Both are
+    /// indices among the actions of `state`.
+    fn action_status(&mut self, _state: &[u32], _taken: u32, _pending: u32) -> ActionStatus {
         ActionStatus::Unknown
     }
 }
 
 /// A model that several threads can expand at once from its cache.
 ///
-/// The search calls [`Model::inspect`] several expansions late, so that method must not affect the
-/// encoding of later configurations.
+/// The parallel search inspects a configuration only after it has expanded several others. To get
+/// the results of the sequential search, [`Model::inspect`] must therefore not change how later
+/// configurations are encoded, for example by interning a value.
 pub trait SharedModel: Model + Send + Sync {
     /// Pushes exactly the successors that [`Model::expand`] would push. Returns `None` if a step is
     /// not cached yet, and the caller then ignores everything that was pushed.
@@ -120,8 +122,8 @@ impl<M: Model + ?Sized> Model for Box<M> {
         (**self).trace(state, actions)
     }
 
-    fn action_status(&mut self, state: &[u32], taken: u32, event: u32) -> ActionStatus {
-        (**self).action_status(state, taken, event)
+    fn action_status(&mut self, state: &[u32], taken: u32, pending: u32) -> ActionStatus {
+        (**self).action_status(state, taken, pending)
     }
 }
 
@@ -157,16 +159,27 @@ pub enum PropertyKind {
     Eventually,
 }
 
-/// The actor of an action: a process or the environment. The same byte also records the round
-/// shift, and marks alternative outcomes of a random choice.
+/// The label of an action, packed into one byte because the graph stores one per edge.
+///
+/// | Bits | Content |
+/// |---|---|
+/// | 0 to 4 | The acting process, or 31 for the environment |
+/// | 5 and 6 | The number of rounds that [`Actor::shifted`] records |
+/// | 7 | The flag that [`Actor::alternative`] sets |
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Actor(pub(super) u8);
 
 impl Actor {
     /// The environment, which causes crashes, message loss and the adversary's moves.
-    pub const ENVIRONMENT: Self = Self(31);
+    pub const ENVIRONMENT: Self = Self(Self::PROCESSES_MAX);
     /// The maximum number of processes that this type can distinguish.
     pub const PROCESSES_MAX: u8 = 31;
+    /// The greatest number of rounds that [`Actor::shifted`] can record.
+    pub(crate) const ROUNDS_MAX: u32 = 0b11;
+
+    const PROCESS_MASK: u8 = 0b1_1111;
+    const ROUNDS_OFFSET: u8 = 5;
+    const ALTERNATIVE_FLAG: u8 = 1 << 7;
 
     /// Returns the actor for a process.
     #[must_use]
@@ -179,33 +192,33 @@ impl Actor {
     /// such outcomes, and the scheduler has no influence on it.
     #[must_use]
     pub fn alternative(self) -> Self {
-        Self(self.0 | 128)
+        Self(self.0 | Self::ALTERNATIVE_FLAG)
     }
 
-    /// Records that the successor was shifted back by `rounds` rounds, at most three, to make it
-    /// canonical.
+    /// Records that `rounds`, at most three, was subtracted from every round number in the
+    /// successor. This *shift* keeps the graph finite for a protocol with unbounded rounds.
     #[must_use]
     pub fn shifted(self, rounds: u32) -> Self {
-        debug_assert!(rounds <= 3);
-        Self(self.0 | (rounds as u8) << 5)
+        debug_assert!(rounds <= Self::ROUNDS_MAX);
+        Self(self.0 | (rounds as u8) << Self::ROUNDS_OFFSET)
     }
 
     /// Returns the acting process, or `None` for the environment.
     #[must_use]
     pub fn acting_process(self) -> Option<u8> {
-        Some(self.0 & 31).filter(|process| *process < Self::PROCESSES_MAX)
+        Some(self.0 & Self::PROCESS_MASK).filter(|process| *process < Self::PROCESSES_MAX)
     }
 
     /// Returns true if the action is another outcome of the preceding action.
     #[must_use]
     pub fn is_outcome(self) -> bool {
-        self.0 & 128 != 0
+        self.0 & Self::ALTERNATIVE_FLAG != 0
     }
 
     /// Returns the number of rounds by which the successor was shifted back.
     #[must_use]
     pub fn rounds(self) -> u32 {
-        u32::from(self.0 >> 5 & 3)
+        u32::from(self.0 >> Self::ROUNDS_OFFSET) & Self::ROUNDS_MAX
     }
 }
 
@@ -213,17 +226,18 @@ impl Actor {
 #[derive(Clone, Debug, Default)]
 pub struct Successors {
     words: Vec<u32>,
+    /// The offset in `words` at which each configuration ends.
     ends: Vec<u32>,
-    by: Vec<Actor>,
+    actors: Vec<Actor>,
 }
 
 impl Successors {
     /// Adds a configuration.
-    pub fn push(&mut self, state: &[u32], by: Actor) {
+    pub fn push(&mut self, state: &[u32], actor: Actor) {
         self.words.extend_from_slice(state);
         self.ends.push(self.words.len() as u32);
-        self.by.push(by);
-        debug_assert_eq!(self.by.len(), self.ends.len(), "one actor per successor");
+        self.actors.push(actor);
+        debug_assert_eq!(self.actors.len(), self.ends.len(), "one actor per successor");
     }
 
     /// Returns the number of configurations.
@@ -254,20 +268,20 @@ impl Successors {
     /// Returns the actor that produced the configuration at `index`.
     #[must_use]
     pub fn actor(&self, index: usize) -> Actor {
-        self.by[index]
+        self.actors[index]
     }
 
     /// Returns the memory used, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        (self.words.capacity() + self.ends.capacity()) * 4 + self.by.capacity()
+        (self.words.capacity() + self.ends.capacity()) * size_of::<u32>() + self.actors.capacity()
     }
 
     /// Keeps the first `len` configurations.
     pub(super) fn truncate(&mut self, len: usize) {
         debug_assert!(len <= self.len());
         self.ends.truncate(len);
-        self.by.truncate(len);
+        self.actors.truncate(len);
         self.words.truncate(self.ends.last().map_or(0, |end| *end as usize));
     }
 
@@ -275,6 +289,6 @@ impl Successors {
     pub fn clear(&mut self) {
         self.words.clear();
         self.ends.clear();
-        self.by.clear();
+        self.actors.clear();
     }
 }

@@ -67,53 +67,53 @@ impl Graph {
         schedule
     }
 
-    /// Returns a shortest path from `from` to a `goal` state through `open` states.
+    /// Returns a shortest path from `from` to a `goal` state through allowed states.
     ///
     /// The path is empty if `from` is a goal.
     pub fn shortest_path(
         &self,
         from: u32,
-        open: impl Fn(u32) -> bool,
+        is_allowed: impl Fn(u32) -> bool,
         goal: impl Fn(u32) -> bool,
     ) -> Option<Schedule> {
         if goal(from) {
             return Some(Schedule { start: from, ..Schedule::default() });
         }
-        self.shortest_path_to_edge(from, open, |_, edge| goal(edge.to))
+        self.shortest_path_to_edge(from, is_allowed, |_, edge| goal(edge.to))
     }
 
-    /// Returns a shortest path from `from` that passes through `open` states and ends with an edge
-    /// that satisfies `last`.
+    /// Returns a shortest path from `from` that passes through allowed states and ends with a goal
+    /// edge. `is_goal_edge` receives an edge and its source state.
     pub fn shortest_path_to_edge(
         &self,
         from: u32,
-        open: impl Fn(u32) -> bool,
-        last: impl Fn(u32, Edge) -> bool,
+        is_allowed: impl Fn(u32) -> bool,
+        is_goal_edge: impl Fn(u32, Edge) -> bool,
     ) -> Option<Schedule> {
         // The breadth-first queue. Each entry has a state, the index of its predecessor and the
-        // step from that predecessor.
+        // step from that predecessor. Only the first entry has no step.
         let mut reached: Vec<(u32, usize, Option<Step>)> = vec![(from, 0, None)];
         let mut seen = StateSet::new(self.states());
         seen.insert(from);
-        let mut at = 0;
-        while at < reached.len() {
-            let state = reached[at].0;
+        let mut head = 0;
+        while head < reached.len() {
+            let (state, ..) = reached[head];
             for edge in self.actions(state) {
-                if last(state, edge) {
+                if is_goal_edge(state, edge) {
                     let mut steps = vec![edge.into()];
-                    let mut back = at;
-                    while let (_, before, Some(step)) = reached[back] {
+                    let mut index = head;
+                    while let (_, predecessor, Some(step)) = reached[index] {
                         steps.push(step);
-                        back = before;
+                        index = predecessor;
                     }
                     steps.reverse();
                     return Some(Schedule { start: from, steps, cycle: None });
                 }
-                if open(edge.to) && seen.insert(edge.to) {
-                    reached.push((edge.to, at, Some(edge.into())));
+                if is_allowed(edge.to) && seen.insert(edge.to) {
+                    reached.push((edge.to, head, Some(edge.into())));
                 }
             }
-            at += 1;
+            head += 1;
         }
         None
     }
@@ -124,7 +124,7 @@ impl Graph {
     pub fn executions(&self, mask: u8) -> Option<Executions> {
         let order = self.topological_order()?;
         let mut path_counts = vec![0u128; self.states() as usize];
-        let mut found = Executions { all: 0, violating: 0 };
+        let mut executions = Executions { all: 0, violating: 0 };
         path_counts[..self.initial() as usize].fill(1);
         for state in order {
             let paths = path_counts[state as usize];
@@ -134,11 +134,11 @@ impl Graph {
                 path_counts[edge.to as usize] += paths;
             }
             if is_terminal {
-                found.all += paths;
-                found.violating += if self.holds(state) & mask == mask { 0 } else { paths };
+                executions.all += paths;
+                executions.violating += if self.holds(state) & mask == mask { 0 } else { paths };
             }
         }
-        Some(found)
+        Some(executions)
     }
 
     /// Returns all states in topological order, or `None` if the graph has a cycle or is
@@ -150,16 +150,16 @@ impl Graph {
         }
         let sources = (0..self.states()).filter(|state| in_degrees[*state as usize] == 0);
         let mut order: Vec<u32> = sources.collect();
-        let mut at = 0;
-        while at < order.len() {
-            for edge in self.actions(order[at]) {
+        let mut head = 0;
+        while head < order.len() {
+            for edge in self.actions(order[head]) {
                 let in_degree = &mut in_degrees[edge.to as usize];
                 *in_degree -= 1;
                 if *in_degree == 0 {
                     order.push(edge.to);
                 }
             }
-            at += 1;
+            head += 1;
         }
         (order.len() == self.states() as usize && self.is_complete()).then_some(order)
     }

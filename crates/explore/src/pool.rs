@@ -4,13 +4,15 @@
 //! They read every message and may send any process any message that they can sign, as in L.
 //! Lamport, "Byzantizing Paxos by refinement" (DISC 2011).
 //!
-//! A configuration has one word per process. The word identifies the process's state and all
-//! messages that it has sent.
+//! A configuration has one 32-bit *word* per process: the interned number of the process's state
+//! and of all messages that it has sent. *Evidence* is a message with an honest signature, which
+//! Byzantine processes can reuse in certificates.
 //!
 //! A step that neither sends nor decides is invisible to other processes, and its message stays in
 //! the pool. The step can therefore be postponed until just before the next visible step of its
-//! process (R. J. Lipton, "Reduction", CACM 18(12), 1975). After an invisible step, only the same
-//! process moves. The reduced model reaches the same decisions in the same minimal number of steps.
+//! process (R. J. Lipton, "Reduction", CACM 18(12), 1975). After an invisible step, the process is
+//! *mid-step*, and no other process moves. The reduced model reaches the same decisions in the same
+//! minimal number of steps.
 
 mod message_set;
 mod orbits;
@@ -108,7 +110,9 @@ pub struct ByzantinePool<R: PoolRules> {
     nodes: usize,
     faulty: usize,
     orbits: Orbits,
+    /// The local state that each word stands for.
     locals: Interner<LocalState<R::State, R::Msg>>,
+    /// The cached steps and properties of each word.
     info: Vec<LocalInfo>,
     /// Messages with their senders.
     messages: Interner<(NodeId, R::Msg)>,
@@ -159,8 +163,9 @@ impl<R: PoolRules> ByzantinePool<R> {
         &self.info[word as usize]
     }
 
+    /// Returns the key of a configuration in `byzantine_sets`.
     fn evidence_key(&self, words: &[u32]) -> u64 {
-        words.iter().fold(0, |all, word| all ^ self.info(*word).signed)
+        words.iter().fold(0, |key, word| key ^ self.info(*word).evidence_hash)
     }
 
     /// Returns the set of all messages that a process can receive.
@@ -196,7 +201,8 @@ impl<R: PoolRules> ByzantinePool<R> {
             .byzantine_sets
             .get(self.evidence_key(words))
             .ok_or(CacheMiss::ByzantineMessages)?;
-        for node in mid_step_node.map_or(0..words.len(), |node| node..node + 1) {
+        let movable_nodes = mid_step_node.map_or(0..words.len(), |node| node..node + 1);
+        for node in movable_nodes {
             let (word, info) = (words[node], self.info(words[node]));
             if info.is_byzantine {
                 continue;
@@ -205,15 +211,16 @@ impl<R: PoolRules> ByzantinePool<R> {
             if !info.tried.is_superset(&inbox) {
                 return Err(CacheMiss::Transitions { node, byzantine_set });
             }
-            let mut last = word;
+            // Transitions are sorted by target, so those with the same effect are adjacent.
+            let mut previous_target = word;
             for step in &info.transitions {
-                if step.to != last && inbox.contains(step.message_id) {
+                if step.to != previous_target && inbox.contains(step.message_id) {
                     visitor(node, Some(step.message_id), step.to);
-                    last = step.to;
+                    previous_target = step.to;
                 }
             }
             if info.may_time_out {
-                visitor(node, None, info.timed_out.ok_or(CacheMiss::Timeout { word })?);
+                visitor(node, None, info.after_timeout.ok_or(CacheMiss::Timeout { word })?);
             }
         }
         Ok(())
@@ -222,6 +229,7 @@ impl<R: PoolRules> ByzantinePool<R> {
     /// Computes and caches all steps that are enabled in a configuration.
     fn prepare(&mut self, words: &[u32]) {
         debug_assert_eq!(words.len(), self.nodes, "one word per process");
+        // Each pass fills one gap in the cache.
         while let Err(missing) = self.visit(words, |_, _, _| ()) {
             match missing {
                 CacheMiss::ByzantineMessages => self.compute_byzantine_messages(words),
@@ -233,12 +241,14 @@ impl<R: PoolRules> ByzantinePool<R> {
         }
     }
 
+    /// Lists the actions of a configuration, in the form that [`Self::visit`] reports.
     fn actions(&mut self, words: &[u32]) -> Vec<(usize, Option<u32>, u32)> {
         self.prepare(words);
-        let mut all = Vec::new();
-        let visited = self.visit(words, |node, message_id, to| all.push((node, message_id, to)));
+        let mut actions = Vec::new();
+        let visited =
+            self.visit(words, |node, message_id, to| actions.push((node, message_id, to)));
         debug_assert!(visited.is_ok(), "all steps are cached");
-        all
+        actions
     }
 
     /// Returns true if all honest processes have decided, or if a timeout or an honest message can
@@ -248,27 +258,31 @@ impl<R: PoolRules> ByzantinePool<R> {
         let is_unread = |from: NodeId, (to, msg): &(NodeId, R::Msg)| {
             self.step(local(&words[to.index()]), Some(&(from, msg.clone()))).is_some()
         };
-        let all = || words.iter().map(|word| self.info(*word));
-        all().all(|info| info.is_byzantine || info.decided != 0)
-            || all().any(|info| info.may_time_out)
-            || words.iter().map(local).any(|by| by.sent.iter().any(|sent| is_unread(by.node, sent)))
+        let has_unread_message =
+            |sender: &LocalState<_, _>| sender.sent.iter().any(|sent| is_unread(sender.node, sent));
+        let infos = || words.iter().map(|word| self.info(*word));
+        infos().all(|info| info.is_byzantine || info.decided != 0)
+            || infos().any(|info| info.may_time_out)
+            || words.iter().map(local).any(has_unread_message)
     }
 
     /// Returns the event of an action and the resulting configuration. `history` holds the initial
     /// configuration and the configuration after each earlier event.
     fn event(&mut self, history: &[Vec<u32>], action: u32) -> (Event, Vec<u32>) {
         let mut words = history[history.len() - 1].clone();
-        let (at, message_id, to) = self.actions(&words)[action as usize];
-        let node = NodeId(at as u8);
+        let (index, message_id, next_word) = self.actions(&words)[action as usize];
+        let node = NodeId(index as u8);
         let kind = if let Some(message_id) = message_id {
             let (from, msg) = self.messages.value(message_id);
-            let sent = |words: &Vec<u32>| &self.locals.value(words[from.index()]).sent;
-            let sent = history.iter().position(|words| sent(words).contains(&(node, msg.clone())));
+            let outbox = |words: &Vec<u32>| &self.locals.value(words[from.index()]).sent;
+            let sent =
+                history.iter().position(|words| outbox(words).contains(&(node, msg.clone())));
             debug_assert_eq!(
                 sent.is_none(),
                 self.byzantine_nodes(&words).contains(*from),
                 "honest messages cannot be forged"
             );
+            // A Byzantine message is shown as sent just before it arrives.
             let sent = sent.unwrap_or(history.len() - 1);
             EventKind::Arrival(
                 MessageInfo { from: *from, sent, payload: R::describe_message(msg) },
@@ -277,10 +291,11 @@ impl<R: PoolRules> ByzantinePool<R> {
         } else {
             EventKind::Timeout("the timer of", "runs out".to_owned())
         };
-        let [old_decision, new_decision] = [words[at], to].map(|word| self.visible(word).0);
+        let [old_decision, new_decision] =
+            [words[index], next_word].map(|word| self.visible(word).0);
         let result =
             new_decision.filter(|_| old_decision.is_none()).map(|value| format!("decides {value}"));
-        words[at] = to;
+        words[index] = next_word;
         (Event { node, kind, result }, words)
     }
 }
@@ -296,9 +311,9 @@ impl<R: PoolRules> Model for ByzantinePool<R> {
     }
 
     fn expand(&mut self, words: &[u32], out: &mut Successors) {
-        let before = out.len();
+        let len_before = out.len();
         while self.expand_cached(words, out).is_none() {
-            out.truncate(before);
+            out.truncate(len_before);
             self.prepare(words);
         }
     }
@@ -306,7 +321,8 @@ impl<R: PoolRules> Model for ByzantinePool<R> {
     fn inspect(&mut self, words: &[u32]) -> StateInfo {
         let decided = words.iter().fold(0, |all, word| all | self.info(*word).decided);
         let is_total = R::TOTALITY && (decided == 0 || self.may_be_total(words));
-        let holds = u8::from(decided.count_ones() < 2) | u8::from(is_total) << 1;
+        let has_agreement = decided.count_ones() < 2;
+        let holds = u8::from(has_agreement) | u8::from(is_total) << 1;
         StateInfo { decided, holds, end: true }
     }
 
@@ -315,11 +331,12 @@ impl<R: PoolRules> Model for ByzantinePool<R> {
     }
 
     fn properties(&self) -> &[Property] {
-        &PROPERTIES[..=usize::from(R::TOTALITY)]
+        if R::TOTALITY { &PROPERTIES } else { &PROPERTIES[..1] }
     }
 
     fn describe(&mut self, words: &[u32], action: u32) -> String {
-        self.event(&[words.to_vec()], action).0.describe(|node| node.to_string())
+        let (event, _) = self.event(&[words.to_vec()], action);
+        event.describe(|node| node.to_string())
     }
 
     fn trace(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
@@ -343,6 +360,7 @@ impl<R: PoolRules> SharedModel for ByzantinePool<R> {
     }
 
     fn byzantine_nodes(&self, words: &[u32]) -> NodeSet {
+        // Every local state stores the same set.
         self.locals.value(words[0]).byzantine
     }
 }

@@ -22,6 +22,7 @@ impl<M: Machine> Process<M> {
     }
 }
 
+// Deriving these traits would require `M` itself to implement them.
 impl<M: Machine> Clone for Process<M> {
     fn clone(&self) -> Self {
         match self {
@@ -34,7 +35,7 @@ impl<M: Machine> Clone for Process<M> {
 impl<M: Machine> PartialEq for Process<M> {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::Up(a, at), Self::Up(b, bt)) => a == b && at == bt,
+            (Self::Up(a, a_timers), Self::Up(b, b_timers)) => a == b && a_timers == b_timers,
             (Self::Down(a), Self::Down(b)) => a == b,
             _ => false,
         }

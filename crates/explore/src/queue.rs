@@ -16,10 +16,16 @@ pub struct Queue {
 /// The size of a chunk in bytes. A chunk is larger only if a single list needs more.
 const CHUNK: usize = 1 << 16;
 
+/// The number of a word's bits that each byte of its varint carries.
+const PAYLOAD_BITS: u32 = 7;
+const VARINT_BYTES_MAX: usize = 5;
+
 impl Queue {
     /// Appends a list.
     pub fn push(&mut self, words: &[u32]) {
-        let max_bytes = 5 * words.len() + 8;
+        // The extra bytes cover the list's length, and the whole `u64` that `write` appends before
+        // it truncates.
+        let max_bytes = VARINT_BYTES_MAX * words.len() + size_of::<u64>();
         let fits = |chunk: &Vec<u8>| chunk.capacity() - chunk.len() >= max_bytes;
         if !self.chunks.back().is_some_and(fits) {
             let chunk = self.spare.take().filter(fits);
@@ -53,22 +59,25 @@ impl Queue {
     }
 }
 
-/// Appends a word as a prefix varint. The lowest set bit gives the length in bytes, so neither the
-/// writer nor the reader branches on the length.
+/// Appends a word as a prefix varint. From the lowest bit, a varint of N bytes has N - 1 zeros, a
+/// one, and then the word. Neither the writer nor the reader branches on the length.
 fn write(chunk: &mut Vec<u8>, word: u32) {
-    let bytes = (word | 1).ilog2() as usize / 7 + 1;
+    let bytes = ((word | 1).ilog2() / PAYLOAD_BITS) as usize + 1;
     let end = chunk.len() + bytes;
-    chunk.extend_from_slice(&((u64::from(word) << 1 | 1) << (bytes - 1)).to_le_bytes());
+    let varint = (u64::from(word) << 1 | 1) << (bytes - 1);
+    chunk.extend_from_slice(&varint.to_le_bytes());
     chunk.truncate(end);
 }
 
-fn read(chunk: &[u8], at: &mut usize) -> u32 {
-    let rest = &chunk[*at..];
-    let last = || rest.iter().rfold(0, |all, byte| all << 8 | u64::from(*byte));
-    let bits = rest.first_chunk().map_or_else(last, |bytes| u64::from_le_bytes(*bytes));
+/// Reads the varint at `position`, and advances past it.
+fn read(chunk: &[u8], position: &mut usize) -> u32 {
+    let rest = &chunk[*position..];
+    let read_short_tail = || rest.iter().rfold(0, |all, byte| all << 8 | u64::from(*byte));
+    let bits = rest.first_chunk().map_or_else(read_short_tail, |bytes| u64::from_le_bytes(*bytes));
     let bytes = bits.trailing_zeros() + 1;
-    *at += bytes as usize;
-    (bits >> bytes & ((1 << (7 * bytes)) - 1)) as u32
+    *position += bytes as usize;
+    let word_mask = (1 << (PAYLOAD_BITS * bytes)) - 1;
+    (bits >> bytes & word_mask) as u32
 }
 
 #[cfg(test)]
@@ -77,13 +86,13 @@ mod tests {
 
     #[test]
     fn queue_preserves_order_and_releases_memory() {
-        let lists = |at: u32| -> Vec<u32> {
-            (0..at % 40).map(|word| word.wrapping_pow(at % 6).wrapping_mul(at)).collect()
+        let lists = |index: u32| -> Vec<u32> {
+            (0..index % 40).map(|word| word.wrapping_pow(index % 6).wrapping_mul(index)).collect()
         };
         let (mut queue, mut words, mut next) = (Queue::default(), Vec::new(), 0);
-        for at in 0..20_000 {
-            queue.push(&lists(at));
-            if at % 7 > 2 {
+        for index in 0..20_000 {
+            queue.push(&lists(index));
+            if index % 7 > 2 {
                 assert!(queue.pop(&mut words));
                 assert_eq!(words, lists(next));
                 next += 1;

@@ -1,4 +1,8 @@
 //! The breadth-first search.
+//!
+//! A *configuration* is the list of 32-bit words that the model works with. A *state* is the number
+//! that the search gives to a distinct configuration. *Expanding* a state adds its successors to
+//! the graph.
 
 pub(super) mod parallel;
 mod state;
@@ -35,38 +39,48 @@ impl Limits {
     }
 }
 
-/// A breadth-first search that runs in slices.
+/// The states that violate one invariant.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Violations {
+    pub first: Option<u32>,
+    pub count: u32,
+}
+
+/// A breadth-first search that the caller advances in slices, by calling [`Search::work`].
 #[derive(Clone)]
 pub struct Search<M> {
     model: M,
     found: SearchState,
     starts: Vec<u32>,
-    /// The configuration that is being expanded. `next` holds its successors.
+    /// A reused buffer for the configuration that is being expanded.
     words: Vec<u32>,
-    next: Candidates,
-    /// For each invariant, the first violating state and the number of violating states.
-    pub(super) violations: [(Option<u32>, u32); 8],
+    /// A reused buffer for its successors.
+    candidates: Candidates,
+    /// One entry for each bit of [`crate::StateInfo::holds`].
+    pub(super) violations: [Violations; 8],
 }
 
 impl<M: Model> Search<M> {
     /// Creates a search and adds the model's initial configurations to the graph.
     pub fn new(mut model: M, limits: Limits) -> Self {
-        let (mut found, mut next) =
-            (SearchState { limits, ..SearchState::default() }, Candidates::default());
-        model.initial(&mut next.out);
-        next.hash();
+        let mut found = SearchState { limits, ..SearchState::default() };
+        let mut candidates = Candidates::default();
+        model.initial(&mut candidates.out);
+        candidates.hash();
+        // Level 0 holds the initial states, and level 1 will hold their successors.
         found.graph.start_level();
-        let starts = (0..next.out.len()).map(|at| found.intern(&mut next, at)).collect();
+        let starts =
+            (0..candidates.out.len()).map(|index| found.intern(&mut candidates, index)).collect();
         found.graph.start_level();
         let mut search = Self {
             model,
             found,
             starts,
             words: Vec::new(),
-            next: Candidates::default(),
-            violations: [(None, 0); 8],
+            candidates: Candidates::default(),
+            violations: Default::default(),
         };
-        search.inspect_new_states(&next);
+        search.inspect_new_states(&candidates);
         search
     }
 
@@ -76,7 +90,7 @@ impl<M: Model> Search<M> {
     #[must_use]
     pub fn tree_only(mut self) -> Self {
         debug_assert_eq!(self.found.graph.expanded(), 0, "no edge was kept yet");
-        self.found.is_tree =
+        self.found.tree_edges_only =
             self.model.properties().iter().all(|property| property.kind == PropertyKind::Always);
         self
     }
@@ -106,7 +120,8 @@ impl<M: Model> Search<M> {
     /// Runs the search until it is complete or the budget is spent.
     #[must_use]
     pub fn run_to_end(mut self) -> Self {
-        while self.work(1 << 16) == Progress::Working {}
+        const STATES_PER_SLICE: u32 = 1 << 16;
+        while self.work(STATES_PER_SLICE) == Progress::Working {}
         self
     }
 
@@ -137,10 +152,12 @@ impl<M: Model> Search<M> {
     /// Returns the reason why the graph is incomplete, or `None` if it is complete.
     #[must_use]
     pub fn limit(&self) -> Option<Limit> {
-        match () {
-            () if self.found.graph.is_complete() => None,
-            () if self.found.is_over_budget() => Some(Limit::Memory),
-            () => Some(Limit::Slice),
+        if self.found.graph.is_complete() {
+            None
+        } else if self.found.is_over_budget() {
+            Some(Limit::Memory)
+        } else {
+            Some(Limit::Slice)
         }
     }
 
@@ -166,14 +183,15 @@ impl<M: Model> Search<M> {
     /// Returns the peak memory use so far, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        self.found.bytes_max.max(self.found.bytes())
+        self.found.peak_bytes.max(self.found.bytes())
     }
 
     /// Returns the encoded configuration of a state.
     pub fn state(&mut self, state: u32) -> Vec<u32> {
         if self.found.limits.keep_states {
-            return self.found.kept.state(state as usize).to_vec();
+            return self.found.configurations.state(state as usize).to_vec();
         }
+        // Only a fingerprint was stored. Walk up to an initial state, and replay the path from it.
         let mut path = vec![state];
         while let Some(parent) = self.found.graph.parent(path[path.len() - 1]) {
             path.push(parent);
@@ -181,8 +199,8 @@ impl<M: Model> Search<M> {
         let start = path.pop().expect("the state itself, or an ancestor");
         let mut out = Successors::default();
         self.model.initial(&mut out);
-        let first = self.starts.iter().position(|state| *state == start);
-        let mut words = out.state(first.expect("an initial state")).to_vec();
+        let start_index = self.starts.iter().position(|state| *state == start);
+        let mut words = out.state(start_index.expect("an initial state")).to_vec();
         let mut from = start;
         while let Some(to) = path.pop() {
             let edge = self
@@ -213,38 +231,39 @@ impl<M: Model> Search<M> {
     }
 
     fn expand(&mut self, state: u32) {
-        let mut next = std::mem::take(&mut self.next);
-        next.clear();
+        let mut candidates = std::mem::take(&mut self.candidates);
+        candidates.clear();
         if self.found.limits.keep_states {
-            self.model.expand(self.found.kept.state(state as usize), &mut next.out);
+            self.model.expand(self.found.configurations.state(state as usize), &mut candidates.out);
         } else {
             let was_queued = self.found.unexpanded.pop(&mut self.words);
             debug_assert!(was_queued, "every unexpanded state is queued");
-            self.model.expand(&self.words, &mut next.out);
+            self.model.expand(&self.words, &mut candidates.out);
         }
-        next.hash();
-        let all = 0..next.out.len();
-        self.found.record(&mut next, all);
-        self.inspect_new_states(&next);
-        self.next = next;
+        candidates.hash();
+        let all = 0..candidates.out.len();
+        self.found.record(&mut candidates, all);
+        self.inspect_new_states(&candidates);
+        self.candidates = candidates;
     }
 
     /// Evaluates the properties in the candidates that are new states, and records violated
     /// invariants.
-    fn inspect_new_states(&mut self, all: &Candidates) {
+    fn inspect_new_states(&mut self, candidates: &Candidates) {
         let kinds = self.model.properties().iter().map(|property| property.kind);
-        let invariants =
+        let invariant_mask =
             kinds.rfold(0, |bits, kind| bits << 1 | u8::from(kind == PropertyKind::Always));
-        for &at in &all.new_indices {
-            let info = self.model.inspect(all.out.state(at));
+        for &index in &candidates.new_indices {
+            let info = self.model.inspect(candidates.out.state(index));
             let number = self.found.graph.push_info(info);
             debug_assert_eq!(self.found.graph.decided(number), info.decided);
-            let mut violated = invariants & !info.holds;
+            let mut violated = invariant_mask & !info.holds;
             while violated != 0 {
-                let (first, count) = &mut self.violations[violated.trailing_zeros() as usize];
+                let property = violated.trailing_zeros() as usize;
+                let Violations { first, count } = &mut self.violations[property];
                 first.get_or_insert(number);
                 *count += 1;
-                violated &= violated - 1;
+                violated &= violated - 1; // Clears the lowest set bit.
             }
         }
     }

@@ -19,8 +19,9 @@ pub trait Symmetric: SharedModel {
 pub struct SymmetryReduced<M>(pub M);
 
 impl<M: Symmetric> SymmetryReduced<M> {
+    /// Makes the configurations from index `first` on canonical.
     fn reduce(&self, out: &mut Successors, first: usize) {
-        (first..out.len()).for_each(|at| self.0.canonical(out.state_mut(at)));
+        (first..out.len()).for_each(|index| self.0.canonical(out.state_mut(index)));
     }
 
     fn successors(&mut self, state: &[u32]) -> Successors {
@@ -66,24 +67,27 @@ impl<M: Symmetric> Model for SymmetryReduced<M> {
 
     /// Returns the corresponding run of the full model, in which every process keeps its name.
     fn trace(&mut self, start: &[u32], actions: &[u32]) -> Vec<Event> {
-        let (mut canonical, mut real, mut taken) = (start.to_vec(), start.to_vec(), Vec::new());
+        let (mut canonical, mut real, mut real_actions) =
+            (start.to_vec(), start.to_vec(), Vec::new());
+        // Follow both runs in step. Renaming reorders the actions, so look for the real action
+        // whose successor has the same canonical form.
         for &action in actions {
             canonical = self.successors(&canonical).state(action as usize).to_vec();
             self.0.canonical(&mut canonical);
             let next = self.successors(&real);
             let mut reduced = next.clone();
             self.reduce(&mut reduced, 0);
-            let same = (0..next.len()).find(|at| reduced.state(*at) == canonical);
-            let same = same.expect("a renamed configuration has the renamed actions");
-            real = next.state(same).to_vec();
+            let real_action = (0..next.len()).find(|index| reduced.state(*index) == canonical);
+            let real_action = real_action.expect("a renamed configuration has the renamed actions");
+            real = next.state(real_action).to_vec();
             debug_assert_eq!(
                 self.inspect(&real),
                 self.inspect(&canonical),
                 "no property reads names"
             );
-            taken.push(same as u32);
+            real_actions.push(real_action as u32);
         }
-        self.0.trace(start, &taken)
+        self.0.trace(start, &real_actions)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Turns a machine into a model.
+//! Turns a machine (the state machine that one process runs) into a model of a whole system.
 
 mod actions;
 mod cached;
@@ -15,10 +15,15 @@ use steps::{Envelope, RawAction, StepCache};
 
 /// A model of processes that all run one machine and whose messages arrive in any order.
 ///
-/// A configuration has one word that counts the faults so far, one word per process, and one word
-/// per message in flight, sorted. The process and message words are the numbers of interned values,
-/// and each step of a process is computed only once. A large process state therefore costs little
-/// more to search than a small one.
+/// A configuration is a list of 32-bit words:
+///
+/// - `words[0]` counts the crashes and message losses so far.
+/// - `words[1..=nodes]` are the processes.
+/// - `words[1 + nodes..]` are the messages in flight, sorted.
+///
+/// The process and message words are the numbers of interned values, and each step of a process is
+/// computed only once. A large process state therefore costs little more to search than a small
+/// one.
 #[derive(Clone)]
 pub struct System<M: Machine, V> {
     steps: StepCache<M, V>,
@@ -27,7 +32,9 @@ pub struct System<M: Machine, V> {
     stop_when_decided: bool,
     /// The actions of the configuration that was expanded last.
     actions: Vec<RawAction>,
+    /// A reused buffer for the successor that is being built.
     scratch: Vec<u32>,
+    /// A reused buffer for the messages that one step sends.
     sent: Vec<u32>,
 }
 
@@ -157,6 +164,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
 
     /// Returns the action with index `action` of a configuration.
     pub fn action(&mut self, words: &[u32], action: u32) -> Action<M> {
+        // Expanding fills `self.actions`.
         let mut out = Successors::default();
         self.expand(words, &mut out);
         debug_assert_eq!(self.actions.len(), out.len(), "each action has a successor");
@@ -193,10 +201,10 @@ impl<M: Machine, V: View<M>> System<M, V> {
         next[1 + node.index()] = process;
         // Drop the messages that can no longer be read. Only the acting process has changed state,
         // so messages to other processes need no new check.
-        for (at, message) in words[1 + nodes..].iter().enumerate() {
+        for (index, message) in words[1 + nodes..].iter().enumerate() {
             let is_for_other_process = self.steps.receiver(*message) != node;
             let processes = &next[1..=nodes];
-            if Some(at) != consumed
+            if Some(index) != consumed
                 && (is_for_other_process || self.steps.is_readable(*message, processes))
             {
                 next.push(*message);
@@ -207,6 +215,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
                 next.push(*message);
             }
         }
+        // Lower all round numbers, so that configurations that differ only by an offset are merged.
         let rounds = self.steps.excess_rounds(&next[1..=nodes]);
         if rounds > 0 {
             let (processes, messages) = next[1..].split_at_mut(nodes);
@@ -216,6 +225,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
             next[1..=nodes].iter().all(|process| self.steps.round(*process) > 0),
             "rounds begin at 1"
         );
+        // Bound the backlog of a process that has fallen many rounds behind.
         if self.steps.is_compactable(&next[1 + nodes..]) {
             let mut messages = next.split_off(1 + nodes);
             self.steps.compact(&mut next[1..], &mut messages);
@@ -223,13 +233,14 @@ impl<M: Machine, V: View<M>> System<M, V> {
         }
         next[1 + nodes..].sort_unstable();
         debug_assert!(next.len() > nodes && next[0] == fault_counts);
-        out.push(next, by.shifted(rounds.min(3)));
+        out.push(next, by.shifted(rounds.min(Actor::ROUNDS_MAX)));
     }
 }
 
 /// The change that one action makes to a configuration.
 #[derive(Clone, Copy)]
 struct Change<'a> {
+    /// The configuration before the action.
     words: &'a [u32],
     /// The first word of the successor, which counts crashes and losses.
     fault_counts: u32,
@@ -292,7 +303,7 @@ impl<M: Machine, V: View<M>> Model for System<M, V> {
         self.trace_events(state, actions)
     }
 
-    fn action_status(&mut self, words: &[u32], taken: u32, event: u32) -> ActionStatus {
-        self.delivery_status(words, taken, event)
+    fn action_status(&mut self, words: &[u32], taken: u32, pending: u32) -> ActionStatus {
+        self.delivery_status(words, taken, pending)
     }
 }

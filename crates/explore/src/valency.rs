@@ -87,22 +87,26 @@ pub struct Counts {
 /// The valency of every state of a graph.
 #[derive(Clone)]
 pub struct Valencies {
-    /// For each state, the reachable values as bits 0 and 1, and the flag [`INCOMPLETE`].
+    /// For each state, the flags [`ZERO`] and [`ONE`] of the reachable values, and [`INCOMPLETE`].
     reach: Vec<u8>,
     counts: Counts,
 }
 
+const ZERO: u8 = 1 << 0;
+const ONE: u8 = 1 << 1;
+const BOTH: u8 = ZERO | ONE;
 /// The flag for a state that can reach an unexpanded state, from which any value may be reachable.
-const INCOMPLETE: u8 = 4;
+const INCOMPLETE: u8 = 1 << 2;
 
 impl Valencies {
     /// Computes the valencies of a graph by propagating its decisions backward.
     #[must_use]
     pub fn of(graph: &Graph) -> Self {
-        let own = |state: u32| {
-            graph.decided(state) & 3 | if state >= graph.expanded() { INCOMPLETE } else { 0 }
+        let own_flags = |state: u32| {
+            let incomplete = if state >= graph.expanded() { INCOMPLETE } else { 0 };
+            (graph.decided(state) & BOTH) | incomplete
         };
-        let mut reach: Vec<u8> = (0..graph.states()).map(own).collect();
+        let mut reach: Vec<u8> = (0..graph.states()).map(own_flags).collect();
         // Most edges lead to a state that was found later, so sweeping from the last state to the
         // first converges in few passes and needs no reversed edges.
         let mut changed = true;
@@ -118,7 +122,7 @@ impl Valencies {
         }
         let mut counts = Counts::default();
         for reached in &reach {
-            *counts.of(valency(*reached)) += 1;
+            *counts.count_mut(valency(*reached)) += 1;
         }
         Self { reach, counts }
     }
@@ -144,7 +148,7 @@ impl Valencies {
     /// Returns the bit set of the decisions that the search has found to be reachable from `state`.
     #[must_use]
     pub fn reachable(&self, state: u32) -> u8 {
-        self.reach[state as usize] & 3
+        self.reach[state as usize] & BOTH
     }
 
     /// Returns a shortest schedule from `state` to a state where `value` is decided.
@@ -161,22 +165,24 @@ impl Valencies {
     /// stays bivalent throughout.
     #[must_use]
     pub fn bivalent_move(&self, graph: &Graph, state: u32, process: u8) -> Option<Schedule> {
-        let moves = |_: u32, edge: Edge| {
+        let is_bivalent_move = |_: u32, edge: Edge| {
             edge.by.acting_process() == Some(process) && self.is_bivalent(edge.to)
         };
-        graph.shortest_path_to_edge(state, |state| self.is_bivalent(state), moves)
+        graph.shortest_path_to_edge(state, |state| self.is_bivalent(state), is_bivalent_move)
     }
 
     /// Returns an infinite run from `state` that stays bivalent and in which every process moves
     /// infinitely often. The run is a shortest path to a cycle, followed by the cycle.
     ///
-    /// A process that moves infinitely often reads one message of each phase. The other messages of
-    /// that phase can then arrive without effect, so no message is delayed forever.
+    /// FLP also requires that every message arrives. In a protocol of phases, such as Ben-Or's, a
+    /// process that keeps moving leaves every phase. The unread messages of that phase can then
+    /// arrive without effect, so no message is delayed forever.
     #[must_use]
     pub fn bivalent_lasso(&self, graph: &Graph, state: u32, processes: u8) -> Option<Schedule> {
         let cycles = FairCycles::new(graph, processes, |state| self.is_bivalent(state));
-        let all = (1u32 << processes) - 1;
-        let goal = |state: u32| cycles.movers(state).is_some_and(|movers| movers & all == all);
+        let everyone = (1u32 << processes) - 1;
+        let goal =
+            |state: u32| cycles.movers(state).is_some_and(|movers| movers & everyone == everyone);
         let path = graph.shortest_path(state, |state| self.is_bivalent(state), goal)?;
         self.is_bivalent(state).then(|| cycles.lasso(path))
     }
@@ -191,15 +197,15 @@ impl Valencies {
     #[must_use]
     pub fn count_fair_cycle_states(&self, graph: &Graph, processes: u8) -> u32 {
         let cycles = FairCycles::new(graph, processes, |state| self.is_bivalent(state));
-        let all = (1u32 << processes) - 1;
+        let everyone = (1u32 << processes) - 1;
         let is_on_fair_cycle =
-            |state: &u32| cycles.movers(*state).is_some_and(|movers| movers & all == all);
+            |state: &u32| cycles.movers(*state).is_some_and(|movers| movers & everyone == everyone);
         (0..graph.states()).filter(is_on_fair_cycle).count() as u32
     }
 }
 
 impl Counts {
-    fn of(&mut self, valency: Valency) -> &mut u32 {
+    fn count_mut(&mut self, valency: Valency) -> &mut u32 {
         match valency {
             Valency::Zero => &mut self.zero,
             Valency::One => &mut self.one,
@@ -211,11 +217,11 @@ impl Counts {
 }
 
 fn valency(reached: u8) -> Valency {
-    match reached {
-        3 | 7 => Valency::Bivalent,
-        INCOMPLETE.. => Valency::Unknown,
-        2 => Valency::One,
-        1 => Valency::Zero,
-        0 => Valency::Undecidable,
+    match reached & BOTH {
+        BOTH => Valency::Bivalent,
+        _ if reached & INCOMPLETE != 0 => Valency::Unknown,
+        ONE => Valency::One,
+        ZERO => Valency::Zero,
+        _ => Valency::Undecidable,
     }
 }

@@ -1,4 +1,7 @@
 //! The protocol-specific knowledge that the model checker needs about a machine.
+//!
+//! A *configuration* is the state of all processes plus the messages in flight. *Shifting* it back
+//! subtracts the same amount from all its round numbers, which keeps the state space finite.
 
 use crate::model::Property;
 use crate::process::Process;
@@ -56,8 +59,8 @@ pub trait View<M: Machine> {
     /// Shifts a message back by `rounds` rounds.
     fn shift(&self, _msg: &mut M::Msg, _rounds: u32) {}
 
-    /// Returns the round of a message and its slot within that round. This keeps the state space
-    /// finite for a machine in which one process can fall behind by any number of rounds.
+    /// Returns the round of a message and its slot within that round, such as its phase. This keeps
+    /// the state space finite if one process can fall behind by any number of rounds.
     ///
     /// Two conditions must hold. A lagging receiver must depend only on the payloads in each slot,
     /// not on their senders. A repeated round must have no further effect from its third repetition

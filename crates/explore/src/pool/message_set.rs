@@ -19,10 +19,11 @@ impl MessageSet {
 
     #[inline]
     pub fn is_superset(&self, other: &Self) -> bool {
-        let missing_bits = |all: u64, at| all | other.word(at) & !self.word(at);
-        (0..INLINE_WORDS).fold(0, missing_bits)
-            | (INLINE_WORDS..INLINE_WORDS + other.overflow.len()).fold(0, missing_bits)
-            == 0
+        let missing_bits = |all: u64, index| all | other.word(index) & !self.word(index);
+        let missing_inline = (0..INLINE_WORDS).fold(0, missing_bits);
+        let missing_overflow =
+            (INLINE_WORDS..INLINE_WORDS + other.overflow.len()).fold(0, missing_bits);
+        missing_inline | missing_overflow == 0
     }
 
     pub fn insert(&mut self, message_id: u32) {
@@ -36,37 +37,44 @@ impl MessageSet {
 
     #[inline]
     pub fn union<'a>(sets: impl Iterator<Item = &'a Self> + Clone) -> Self {
-        let (inline, overflow) =
-            sets.clone().fold(([0; INLINE_WORDS], 0), |(inline, overflow), set| {
+        let (inline, overflow_len) =
+            sets.clone().fold(([0; INLINE_WORDS], 0), |(inline, overflow_len), set| {
                 (
-                    std::array::from_fn(|at| inline[at] | set.inline[at]),
-                    set.overflow.len().max(overflow),
+                    std::array::from_fn(|index| inline[index] | set.inline[index]),
+                    set.overflow.len().max(overflow_len),
                 )
             });
-        let word = move |at| sets.clone().fold(0, |all, set| all | set.word(INLINE_WORDS + at));
+        let word =
+            move |index| sets.clone().fold(0, |all, set| all | set.word(INLINE_WORDS + index));
         Self {
             inline,
-            overflow: if overflow == 0 { Vec::new() } else { (0..overflow).map(word).collect() },
+            overflow: if overflow_len == 0 {
+                Vec::new()
+            } else {
+                (0..overflow_len).map(word).collect()
+            },
         }
     }
 
     /// Returns the first message of this set that is not in `other`.
     pub fn first_not_in(&self, other: &Self) -> Option<u32> {
-        (0..INLINE_WORDS + self.overflow.len()).find_map(|at| {
-            let new = self.word(at) & !other.word(at);
-            (new != 0).then(|| at as u32 * 64 + new.trailing_zeros())
+        (0..INLINE_WORDS + self.overflow.len()).find_map(|index| {
+            let new = self.word(index) & !other.word(index);
+            (new != 0).then(|| index as u32 * 64 + new.trailing_zeros())
         })
     }
 
     #[inline]
-    fn word(&self, at: usize) -> u64 {
-        *self.inline.get(at).or_else(|| self.overflow.get(at - INLINE_WORDS)).unwrap_or(&0)
+    fn word(&self, index: usize) -> u64 {
+        *self.inline.get(index).or_else(|| self.overflow.get(index - INLINE_WORDS)).unwrap_or(&0)
     }
 
-    fn word_mut(&mut self, at: usize) -> &mut u64 {
-        let Some(overflow) = at.checked_sub(INLINE_WORDS) else { return &mut self.inline[at] };
-        self.overflow.resize(self.overflow.len().max(overflow + 1), 0);
-        &mut self.overflow[overflow]
+    fn word_mut(&mut self, index: usize) -> &mut u64 {
+        let Some(overflow_index) = index.checked_sub(INLINE_WORDS) else {
+            return &mut self.inline[index];
+        };
+        self.overflow.resize(self.overflow.len().max(overflow_index + 1), 0);
+        &mut self.overflow[overflow_index]
     }
 }
 
@@ -78,12 +86,12 @@ mod tests {
     fn inline_and_overflow_messages_behave_the_same() {
         let mut all = MessageSet::default();
         for message_id in [0, 383, 384, 5_000, 700] {
-            let mut one = MessageSet::default();
-            one.insert(message_id);
-            assert!(!all.is_superset(&one) && !all.contains(message_id));
-            assert_eq!(one.first_not_in(&all), Some(message_id));
-            all = MessageSet::union([&all, &one].into_iter());
-            assert!(all.is_superset(&one) && all.contains(message_id));
+            let mut singleton = MessageSet::default();
+            singleton.insert(message_id);
+            assert!(!all.is_superset(&singleton) && !all.contains(message_id));
+            assert_eq!(singleton.first_not_in(&all), Some(message_id));
+            all = MessageSet::union([&all, &singleton].into_iter());
+            assert!(all.is_superset(&singleton) && all.contains(message_id));
         }
     }
 }

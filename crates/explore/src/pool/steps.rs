@@ -1,4 +1,8 @@
 //! Computes the steps of one process by running the machine, and caches them.
+//!
+//! A *word* is the interned number of a [`LocalState`]. *Evidence* is a signed message that
+//! Byzantine processes can reuse. A step is *invisible* if it neither sends a new message nor
+//! decides.
 
 use super::{ByzantinePool, MessageSet, NODES_MAX, PoolRules};
 use crate::model::SharedModel;
@@ -25,18 +29,18 @@ pub struct LocalInfo {
     pub is_byzantine: bool,
     pub is_mid_step: bool,
     pub may_time_out: bool,
-    /// The decided value, as a bit.
+    /// `1 << value` for the decided value, or 0 if the process is undecided.
     pub decided: u8,
     /// A fingerprint of the process's id, its honesty and its evidence.
-    pub signed: u64,
-    /// The set of messages that the process has sent to each receiver.
+    pub evidence_hash: u64,
+    /// For each receiver, the interned set of messages that the process has sent to it.
     pub message_sets: [u32; NODES_MAX],
-    /// The messages whose effect has been computed. `transitions` lists those that change the
-    /// state, sorted.
+    /// The messages whose effect has been computed.
     pub tried: MessageSet,
+    /// The tried messages that change the state, sorted.
     pub transitions: Vec<Transition>,
     /// The word after a timeout, once it has been computed.
-    pub timed_out: Option<u32>,
+    pub after_timeout: Option<u32>,
 }
 
 /// A delivery that changes the state of a process.
@@ -53,8 +57,8 @@ pub struct Transition {
 type LocalStateOf<R> = LocalState<<R as PoolRules>::State, <R as PoolRules>::Msg>;
 
 /// Inserts a value into a sorted set. Returns true if the value is new.
-fn insert<T: Ord>(set: &mut Vec<T>, value: T) -> bool {
-    set.binary_search(&value).map_err(|at| set.insert(at, value)).is_err()
+fn insert_sorted<T: Ord>(set: &mut Vec<T>, value: T) -> bool {
+    set.binary_search(&value).map_err(|index| set.insert(index, value)).is_err()
 }
 
 impl<R: PoolRules> ByzantinePool<R> {
@@ -83,34 +87,39 @@ impl<R: PoolRules> ByzantinePool<R> {
         self.message_sets.number(message_set).0
     }
 
+    /// Caches the messages that the Byzantine processes can send in a configuration.
     pub(super) fn compute_byzantine_messages(&mut self, words: &[u32]) {
-        let all = words.iter().map(|word| self.locals.value(*word));
-        let signed: Vec<_> =
-            all.flat_map(|it| it.signed.iter().map(|msg| (it.node, msg.clone()))).collect();
+        let locals = words.iter().map(|word| self.locals.value(*word));
+        let signed: Vec<_> = locals
+            .flat_map(|local| local.signed.iter().map(|msg| (local.node, msg.clone())))
+            .collect();
         let byzantine = self.byzantine_nodes(words);
-        debug_assert!(signed.iter().all(|(by, _)| !byzantine.contains(*by)));
+        debug_assert!(signed.iter().all(|(sender, _)| !byzantine.contains(*sender)));
         let payloads = self.rules.byzantine_messages(byzantine, &signed);
         let message_set = self.intern_message_set(
-            byzantine.iter().flat_map(|by| payloads.iter().map(move |msg| (by, msg.clone()))),
+            byzantine
+                .iter()
+                .flat_map(|sender| payloads.iter().map(move |msg| (sender, msg.clone()))),
         );
         self.byzantine_sets.insert(self.evidence_key(words), message_set);
     }
 
     pub(super) fn compute_timeout(&mut self, word: u32) {
-        debug_assert!(self.info(word).timed_out.is_none(), "a timeout is computed only once");
+        debug_assert!(self.info(word).after_timeout.is_none(), "a timeout is computed only once");
         let next = self.step(self.locals.value(word), None);
-        self.info[word as usize].timed_out =
+        self.info[word as usize].after_timeout =
             Some(next.map_or(word, |next| self.intern_local(next)));
     }
 
+    /// Caches the effect on `word` of each message in the set that has not been tried yet.
     pub(super) fn compute_transitions(&mut self, word: u32, message_set: &MessageSet) {
         while let Some(message_id) = message_set.first_not_in(&self.info(word).tried) {
             self.info[word as usize].tried.insert(message_id);
-            let message = self.messages.value(message_id);
+            let message @ (sender, _) = self.messages.value(message_id);
             let Some(next) = self.step(self.locals.value(word), Some(message)) else { continue };
-            let is_from_byzantine = next.byzantine.contains(message.0);
+            let is_from_byzantine = next.byzantine.contains(*sender);
             let to = self.intern_local(next);
-            insert(
+            insert_sorted(
                 &mut self.info[word as usize].transitions,
                 Transition { to, is_from_byzantine, message_id },
             );
@@ -142,27 +151,31 @@ impl<R: PoolRules> ByzantinePool<R> {
         }
         let (sent, signed) = (before.sent.clone(), before.signed.clone());
         let mut local = LocalState { state: Some(next), sent, signed, ..*before };
-        local.has_timer &= message.is_some();
-        let sends = self.apply_effects(&mut local, out);
+        let is_timeout = message.is_none();
+        local.has_timer &= !is_timeout;
+        let sends_new = self.apply_effects(&mut local, out);
         let (old_decision, new_decision) = (R::decided(state), R::decided(local.state.as_ref()?));
         debug_assert!(
             old_decision.is_none() || old_decision == new_decision,
             "a decision is final"
         );
-        let is_mid_step = !R::TOTALITY && !sends && old_decision == new_decision;
+        // Totality depends on invisible steps, so its check gives them no special treatment.
+        let is_mid_step = !R::TOTALITY && !sends_new && old_decision == new_decision;
         (local != *before).then_some(LocalState { is_mid_step, ..local })
     }
 
     /// Applies the effects of a step. Returns true if the step sends a new message.
     fn apply_effects(&self, local: &mut LocalStateOf<R>, mut out: Effects<R::Machine>) -> bool {
-        let mut sends = false;
+        let mut sends_new = false;
         for effect in out.drain() {
             debug_assert!(!matches!(effect, Effect::Choose { .. }), "the machine is deterministic");
             match effect {
                 Effect::Send { to, msg } if !self.rules.is_redundant(local.node, &msg) => {
-                    sends |= self.rules.is_evidence(local.node, &msg)
-                        && insert(&mut local.signed, msg.clone());
-                    sends |= !local.byzantine.contains(to) && insert(&mut local.sent, (to, msg));
+                    sends_new |= self.rules.is_evidence(local.node, &msg)
+                        && insert_sorted(&mut local.signed, msg.clone());
+                    // Byzantine processes run no machine, so messages to them are never delivered.
+                    sends_new |=
+                        !local.byzantine.contains(to) && insert_sorted(&mut local.sent, (to, msg));
                 }
                 Effect::SetTimer(..) => local.has_timer = true,
                 Effect::CancelTimer(()) => local.has_timer = false,
@@ -170,7 +183,7 @@ impl<R: PoolRules> ByzantinePool<R> {
             }
         }
         local.state.iter_mut().for_each(|state| self.rules.prune(state));
-        sends
+        sends_new
     }
 
     /// Interns a local state and returns its word. All its renamings are interned with it, so that
@@ -179,13 +192,17 @@ impl<R: PoolRules> ByzantinePool<R> {
         let (word, is_new) = self.locals.number(local);
         if is_new {
             let local = self.locals.value(word).clone();
+            // Renaming 0 is the identity, whose image is `word`.
             let renamed =
                 self.orbits.renamings[1..].iter().map(|names| Self::rename(local.clone(), names));
-            let orbit: Vec<u32> =
-                [word].into_iter().chain(renamed.map(|it| self.locals.number(it).0)).collect();
+            let orbit: Vec<u32> = [word]
+                .into_iter()
+                .chain(renamed.map(|image| self.locals.number(image).0))
+                .collect();
             self.orbits.add(&orbit);
             for word in orbit {
                 debug_assert!(word as usize <= self.info.len(), "words are numbered consecutively");
+                // A word can occur several times in its orbit.
                 if word as usize == self.info.len() {
                     self.push_info(&self.locals.value(word).clone());
                 }
@@ -207,13 +224,14 @@ impl<R: PoolRules> ByzantinePool<R> {
         self.info.push(LocalInfo {
             is_byzantine: state.is_none(),
             is_mid_step: local.is_mid_step,
-            may_time_out: local.has_timer && state.is_some_and(|it| self.rules.may_time_out(it)),
+            may_time_out: local.has_timer
+                && state.is_some_and(|state| self.rules.may_time_out(state)),
             decided: state.and_then(R::decided).map_or(0, |value| 1 << value),
-            signed: machine::stable_hash(&(local.node, state.is_none(), &local.signed)),
+            evidence_hash: machine::stable_hash(&(local.node, state.is_none(), &local.signed)),
             message_sets,
             tried: MessageSet::default(),
             transitions: Vec::new(),
-            timed_out: None,
+            after_timeout: None,
         });
     }
 
@@ -223,11 +241,11 @@ impl<R: PoolRules> ByzantinePool<R> {
         local.state.iter_mut().for_each(|state| R::rename(state, names));
         for (to, mut msg) in std::mem::take(&mut local.sent) {
             R::rename_message(&mut msg, names);
-            insert(&mut local.sent, (names[to.index()], msg));
+            insert_sorted(&mut local.sent, (names[to.index()], msg));
         }
         for mut msg in std::mem::take(&mut local.signed) {
             R::rename_message(&mut msg, names);
-            insert(&mut local.signed, msg);
+            insert_sorted(&mut local.signed, msg);
         }
         local
     }

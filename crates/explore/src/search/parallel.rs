@@ -1,9 +1,14 @@
 //! The parallel search, on threads that the caller supplies.
 //!
-//! The frontier passes through a pipeline in batches. One job numbers the successors of a batch in
-//! the order of the sequential search. Meanwhile, another job computes the uncached steps of the
-//! next batch, and then lets all free threads expand the batch after that. Counts, counterexamples
-//! and the point at which the budget ends the search do not depend on the number of threads.
+//! Unexpanded states pass through a pipeline in batches. Each batch goes through three stages:
+//!
+//! 1. All free threads expand its states from the model's cache, which they only read.
+//! 2. One thread expands the states that missed the cache, which needs the model mutably.
+//! 3. One thread records the successors in the order of the sequential search, and refills the
+//!    batch. This needs no model, so it runs while two other batches are in stages 1 and 2.
+//!
+//! Counts, counterexamples and the point at which the budget ends the search do not depend on the
+//! number of threads.
 
 use super::Search;
 use super::state::{Candidates, SearchState};
@@ -19,8 +24,8 @@ pub type Job<'a> = Box<dyn FnOnce() + Send + 'a>;
 /// call the function again.
 pub type Threads<'a> = &'a (dyn Fn(Vec<Job<'_>>) + Sync);
 
-/// The size of a job, and below it the size of a batch. Smaller values do not repay the cost of
-/// waking threads, and larger values overflow the CPU caches.
+// Smaller jobs and batches do not repay the cost of waking threads, and larger ones overflow the
+// CPU caches.
 const STATES_PER_JOB: u32 = 256;
 const JOBS_PER_BATCH: usize = 12;
 
@@ -35,13 +40,14 @@ struct Chunk {
     /// For each state, the range of its successors, or `None` if the model must first compute a
     /// step.
     ranges: Vec<Option<Range<usize>>>,
-    next: Candidates,
+    candidates: Candidates,
 }
 
 impl<M: SharedModel> Search<M> {
     /// Does the same as [`Search::work`] on several threads.
     pub fn work_on(&mut self, mut states: u32, threads: Threads<'_>) -> Progress {
         if self.found.limits.keep_states {
+            // Batches are filled from the queue, which this mode does not use.
             return self.work(states);
         }
         let mut batches: [Batch; 3] = Default::default();
@@ -53,15 +59,16 @@ impl<M: SharedModel> Search<M> {
             }
         }
         let buffers: usize = batches.iter().flat_map(|batch| batch.iter()).map(Chunk::bytes).sum();
-        self.found.bytes_max = self.found.bytes_max.max(self.found.bytes() + buffers);
+        self.found.peak_bytes = self.found.peak_bytes.max(self.found.bytes() + buffers);
+        // This expands nothing, and only reports the progress.
         self.work(0)
     }
 
     /// Advances each batch by one pipeline stage. The batch whose successors are recorded is then
     /// refilled. `states` is the number of states that may still be taken from the queue.
     fn advance(&mut self, batches: &mut [Batch; 3], states: &mut u32, threads: Threads<'_>) {
-        let ([expanded, partly_expanded, filled], model, found) =
-            (batches, &mut self.model, &mut self.found);
+        let [expanded, partly_expanded, filled] = batches;
+        let Self { model, found, .. } = self;
         let record_and_refill = || {
             expanded.iter_mut().for_each(|chunk| chunk.record(found));
             for chunk in expanded.iter_mut() {
@@ -79,7 +86,8 @@ impl<M: SharedModel> Search<M> {
             );
         };
         threads(vec![Box::new(record_and_refill), Box::new(expand)]);
-        expanded.iter().for_each(|chunk| self.inspect_new_states(&chunk.next));
+        // Refilling replaced only `states`, so the recorded candidates are still there.
+        expanded.iter().for_each(|chunk| self.inspect_new_states(&chunk.candidates));
     }
 }
 
@@ -89,6 +97,7 @@ impl Chunk {
         let mut words = Vec::new();
         self.states.clear();
         while self.states.len() < limit as usize && unexpanded.pop(&mut words) {
+            // The actor is a placeholder that is never read.
             self.states.push(&words, Actor::ENVIRONMENT);
         }
         self.states.len() as u32
@@ -96,39 +105,42 @@ impl Chunk {
 
     fn expand_from_cache(&mut self, model: &impl SharedModel) {
         self.ranges.clear();
-        self.next.clear();
-        for at in 0..self.states.len() {
-            let first = self.next.out.len();
-            let cached = model.expand_cached(self.states.state(at), &mut self.next.out);
-            self.ranges.push(cached.map(|()| first..self.next.out.len()));
+        self.candidates.clear();
+        for index in 0..self.states.len() {
+            let first = self.candidates.out.len();
+            let cached = model.expand_cached(self.states.state(index), &mut self.candidates.out);
+            self.ranges.push(cached.map(|()| first..self.candidates.out.len()));
         }
-        self.next.hash();
+        self.candidates.hash();
     }
 
     /// Expands the states whose steps were not all cached.
     fn expand_uncached(&mut self, model: &mut impl SharedModel) {
         assert_eq!(self.ranges.len(), self.states.len(), "every job was run");
-        for (at, range) in self.ranges.iter_mut().enumerate().filter(|(_, it)| it.is_none()) {
-            let first = self.next.out.len();
-            model.expand(self.states.state(at), &mut self.next.out);
-            *range = Some(first..self.next.out.len());
+        for (index, range) in
+            self.ranges.iter_mut().enumerate().filter(|(_, range)| range.is_none())
+        {
+            let first = self.candidates.out.len();
+            model.expand(self.states.state(index), &mut self.candidates.out);
+            *range = Some(first..self.candidates.out.len());
         }
-        self.next.hash();
+        self.candidates.hash();
     }
 
     fn record(&mut self, found: &mut SearchState) {
         debug_assert!(self.ranges.iter().all(Option::is_some), "every state was expanded");
         for range in self.ranges.iter().flatten() {
             if !found.is_over_budget() {
-                found.record(&mut self.next, range.clone());
+                found.record(&mut self.candidates, range.clone());
             }
         }
     }
 
     fn bytes(&self) -> usize {
-        let words = self.next.hashes.capacity()
-            + self.next.new_indices.capacity()
+        // These are 8-byte machine words. An optional range takes three.
+        let words = self.candidates.hashes.capacity()
+            + self.candidates.new_indices.capacity()
             + self.ranges.capacity() * 3;
-        self.states.bytes() + self.next.out.bytes() + words * 8
+        self.states.bytes() + self.candidates.out.bytes() + words * 8
     }
 }

@@ -1,6 +1,10 @@
-//! Enumerates the actions of a configuration.
+//! Enumerates the actions of a configuration: deliveries, timeouts, crashes and losses.
+//!
+//! In a configuration, `words[0]` counts the faults so far. One word per process follows, and then
+//! the sorted messages in flight. A step has several *outcomes* if it makes random choices. Each
+//! action adds its successor to `out` and itself to `self.actions`, in the same order.
 
-use super::steps::{CachedStep, ProcessKey, RawAction};
+use super::steps::{CachedStep, ProcessKey, RawAction, WordKind};
 use super::{Change, System};
 use crate::model::{ActionStatus, Actor, Model, Successors};
 use crate::view::{Disposition, View};
@@ -8,6 +12,7 @@ use machine::{Machine, NodeId, NodeSet};
 
 /// The bit offset of the loss count in a configuration's first word. The lower bits count crashes.
 pub(super) const LOSS_COUNT_SHIFT: u32 = 8;
+pub(super) const CRASH_COUNT_MASK: u32 = (1 << LOSS_COUNT_SHIFT) - 1;
 
 impl<M: Machine, V: View<M>> System<M, V> {
     /// Returns the bit set of decided values.
@@ -21,6 +26,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
         let process_key = |node: usize| ProcessKey { node: NodeId(node as u8), machine };
         let boots = (0..self.nodes).map(|node| self.steps.boot(process_key(node)));
         let boots: Vec<CachedStep> = boots.collect();
+        // Each combination has the words so far, starting with zero faults, and the sent messages.
         let mut combinations: Vec<(Vec<u32>, Vec<u32>)> = vec![(vec![0], Vec::new())];
         for boot in boots {
             let mut next = Vec::new();
@@ -35,6 +41,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
         }
         debug_assert!(combinations.iter().all(|(words, _)| words.len() == 1 + self.nodes));
         for (words, sent) in combinations {
+            // This change leaves process 0 as it is, and only adds the messages.
             let node = NodeId(0);
             let (fault_counts, process) = (0, words[1]);
             let by = Actor::ENVIRONMENT;
@@ -54,10 +61,10 @@ impl<M: Machine, V: View<M>> System<M, V> {
     }
 
     pub(super) fn deliveries(&mut self, words: &[u32], out: &mut Successors) {
-        let first = 1 + self.nodes;
-        for at in 0..words.len() - first {
-            let message = words[first + at];
-            if at > 0 && words[first + at - 1] == message {
+        let first_message = 1 + self.nodes;
+        for index in 0..words.len() - first_message {
+            let message = words[first_message + index];
+            if index > 0 && words[first_message + index - 1] == message {
                 continue; // Duplicate messages give the same action.
             }
             let to = self.steps.receiver(message);
@@ -65,7 +72,7 @@ impl<M: Machine, V: View<M>> System<M, V> {
             let cached = self.steps.deliver(words[1 + to.index()], message);
             if cached.disposition == Disposition::Now {
                 let raw = |outcome| RawAction::Deliver { message, outcome };
-                self.outcomes(words, out, (to, cached, Some(at)), raw);
+                self.outcomes(words, out, (to, cached, Some(index)), raw);
             }
         }
     }
@@ -91,6 +98,8 @@ impl<M: Machine, V: View<M>> System<M, V> {
         state.is_some_and(|state| self.view().may_time_out(NodeId(node as u8), state, timer, &all))
     }
 
+    /// Pushes the restart of each crashed process and the crash of each running one, as far as the
+    /// allowed faults permit.
     pub(super) fn crashes(&mut self, words: &[u32], out: &mut Successors) {
         for node in self.faults.among.intersection(NodeSet::first(self.nodes)).iter() {
             let process = words[1 + node.index()];
@@ -100,43 +109,28 @@ impl<M: Machine, V: View<M>> System<M, V> {
                     let raw = |outcome| RawAction::Recover { node, outcome };
                     self.outcomes(words, out, (node, cached, None), raw);
                 }
-            } else if words[0] & 255 < u32::from(self.faults.crashes) {
+            } else if words[0] & CRASH_COUNT_MASK < u32::from(self.faults.crashes) {
                 let boot_messages = self
                     .steps
                     .undelivered_boot_messages(process, &words[1 + self.nodes..])
                     .map(<[u32]>::to_vec);
                 let process = self.steps.crash(process);
-                debug_assert!(words[0] & 255 < 255, "crashes are counted in eight bits");
+                debug_assert!(
+                    words[0] & CRASH_COUNT_MASK < CRASH_COUNT_MASK,
+                    "crashes are counted in eight bits"
+                );
                 let (fault_counts, by) = (words[0] + 1, Actor::ENVIRONMENT);
                 self.actions.push(RawAction::Crash { node });
-                self.push(
-                    out,
-                    Change { words, fault_counts, node, process, consumed: None, sent: &[], by },
-                );
+                let crash =
+                    Change { words, fault_counts, node, process, consumed: None, sent: &[], by };
+                self.push(out, crash);
+                // A process that nobody has heard from may also have been down from the start.
                 if let Some(sent) = boot_messages.filter(|sent| !sent.is_empty()) {
-                    let mut words = words.to_vec();
-                    words.retain({
-                        let mut at = 0;
-                        let first = self.nodes;
-                        move |word| {
-                            at += 1;
-                            at <= first + 1 || !sent.contains(word)
-                        }
-                    });
-                    let words = words.as_slice();
+                    let (front, messages) = words.split_at(1 + self.nodes);
+                    let others = messages.iter().filter(|message| !sent.contains(message));
+                    let words: Vec<u32> = front.iter().chain(others).copied().collect();
                     self.actions.push(RawAction::Absent { node });
-                    self.push(
-                        out,
-                        Change {
-                            words,
-                            fault_counts,
-                            node,
-                            process,
-                            consumed: None,
-                            sent: &[],
-                            by,
-                        },
-                    );
+                    self.push(out, Change { words: &words, ..crash });
                 }
             }
         }
@@ -146,34 +140,34 @@ impl<M: Machine, V: View<M>> System<M, V> {
         if words[0] >> LOSS_COUNT_SHIFT >= u32::from(self.faults.losses) {
             return;
         }
-        let first = 1 + self.nodes;
-        for at in 0..words.len() - first {
-            let message = words[first + at];
-            if at > 0 && words[first + at - 1] == message {
+        let first_message = 1 + self.nodes;
+        for index in 0..words.len() - first_message {
+            let message = words[first_message + index];
+            if index > 0 && words[first_message + index - 1] == message {
                 continue;
             }
             let node = self.steps.receiver(message);
             debug_assert!(node.index() < self.nodes, "{node} is not in the system");
-            let (fault_counts, process) =
-                (words[0] + (1 << LOSS_COUNT_SHIFT), words[1 + node.index()]);
+            let fault_counts = words[0] + (1 << LOSS_COUNT_SHIFT);
+            let process = words[1 + node.index()];
             let by = Actor::ENVIRONMENT;
             self.actions.push(RawAction::Lose { message });
             self.push(
                 out,
-                Change { words, fault_counts, node, process, consumed: Some(at), sent: &[], by },
+                Change { words, fault_counts, node, process, consumed: Some(index), sent: &[], by },
             );
         }
     }
 
-    /// Pushes one successor for each outcome of a step.
+    /// Pushes one successor for each outcome of a step. `consumed` is the index of the delivered
+    /// message, and `raw` builds the action from the index of an outcome.
     fn outcomes(
         &mut self,
         words: &[u32],
         out: &mut Successors,
-        step: (NodeId, CachedStep, Option<usize>),
+        (node, cached, consumed): (NodeId, CachedStep, Option<usize>),
         raw: impl Fn(u32) -> RawAction,
     ) {
-        let (node, cached, consumed) = step;
         for index in 0.. {
             let Some(outcome) = self.steps.outcome(cached, index) else { break };
             let by = Actor::process(node.0);
@@ -191,34 +185,35 @@ impl<M: Machine, V: View<M>> System<M, V> {
         }
     }
 
-    /// Returns the status of the delivery `event` after the action `taken` has happened first.
+    /// Returns the status of the delivery `pending` if the action `taken` happens first. Both are
+    /// indices among the actions of `words`.
     pub(super) fn delivery_status(
         &mut self,
         words: &[u32],
         taken: u32,
-        event: u32,
+        pending: u32,
     ) -> ActionStatus {
         let mut out = Successors::default();
         self.expand(words, &mut out);
-        let RawAction::Deliver { message, .. } = self.actions[event as usize] else {
+        let RawAction::Deliver { message, .. } = self.actions[pending as usize] else {
             return ActionStatus::Unknown;
         };
-        if let RawAction::Deliver { message: taken, .. } = self.actions[taken as usize]
-            && taken == message
+        if let RawAction::Deliver { message: delivered, .. } = self.actions[taken as usize]
+            && delivered == message
         {
             return ActionStatus::Unknown;
         }
+        // The successor's round numbers may have been lowered, which renumbers the message.
         let rounds = out.actor(taken as usize).rounds();
-        let mut shifted = [message];
-        self.steps.shift(&mut [], &mut shifted, rounds);
+        let shifted = self.steps.shifted(message, WordKind::Message, rounds);
         let next = out.state(taken as usize).to_vec();
-        if !next[1 + self.nodes..].contains(&shifted[0]) {
+        if !next[1 + self.nodes..].contains(&shifted) {
             return ActionStatus::Void;
         }
         out.clear();
         self.expand(&next, &mut out);
         let is_same_delivery =
-            |raw: &RawAction| *raw == RawAction::Deliver { message: shifted[0], outcome: 0 };
+            |raw: &RawAction| *raw == RawAction::Deliver { message: shifted, outcome: 0 };
         match self.actions.iter().position(is_same_delivery) {
             Some(action) => ActionStatus::Pending(action as u32),
             None => ActionStatus::Unknown,

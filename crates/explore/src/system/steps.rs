@@ -1,4 +1,9 @@
 //! Computes each step of a process once and caches it.
+//!
+//! Process states, messages and timers are interned, so a `u32` named `process`, `message` or
+//! `timer` is the number of such a value. A *step* is a process's reaction to one event. It has one
+//! *outcome* for each result of its random choices. A *shift* subtracts the same amount from all
+//! round numbers, which keeps the state space finite.
 
 mod lookup;
 
@@ -11,6 +16,7 @@ use std::ops::Range;
 /// The interned processes, messages and timers, and the steps computed so far.
 #[derive(Clone)]
 pub struct StepCache<M: Machine, V> {
+    /// The same protocol with different inputs.
     machines: Vec<M>,
     view: V,
     processes: Interner<(ProcessKey, Process<M>)>,
@@ -18,15 +24,17 @@ pub struct StepCache<M: Machine, V> {
     envelopes: Interner<Envelope<M::Msg>>,
     addresses: Vec<Address>,
     timers: Interner<M::Timer>,
+    /// The first step of each [`ProcessKey`].
     boots: Memo<CachedStep>,
     cached_steps: Vec<CachedStep>,
-    /// One row per process, indexed by event code. An entry is twice the index of the cached step,
-    /// plus one if the event's disposition is [`Disposition::Never`]. It is [`UNKNOWN`] if the step
-    /// is not cached. A search reads this table for every message of every configuration that it
-    /// generates.
-    rows: Vec<Vec<u32>>,
+    /// One row per process state, indexed by [`Self::column`]. A search reads this table for every
+    /// message of every configuration that it generates.
+    rows: Vec<Vec<RowEntry>>,
+    /// The results of [`Self::shifted`].
     shifted: Memo<u32>,
+    /// The outcomes of all steps. Each [`CachedStep`] owns a range.
     outcomes: Vec<Outcome>,
+    /// The messages of all outcomes. Each [`Outcome`] owns a range.
     sent: Vec<u32>,
     may_recover: bool,
 }
@@ -52,7 +60,7 @@ pub struct ProcessInfo {
     /// The process's round, which limits the shift of the configuration, or [`NO_ROUND`] for no
     /// limit.
     round: u32,
-    /// The decided value, as a bit.
+    /// `1 << value` for the decided value, or 0 if the process is undecided.
     pub decided: u8,
     pub may_end: bool,
     pub is_up: bool,
@@ -61,8 +69,37 @@ pub struct ProcessInfo {
 
 pub const NO_ROUND: u32 = u32::MAX;
 
+/// The kind of interned value that a word of a configuration identifies.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum WordKind {
+    Process,
+    Message,
+}
+
+/// An index into `cached_steps`, shifted left by one bit. The lowest bit is set for
+/// [`Disposition::Never`], so that the most frequent query need not load the step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct RowEntry(u32);
+
 /// The entry of an event whose step has not been computed.
-const UNKNOWN: u32 = u32::MAX;
+const UNCACHED: RowEntry = RowEntry(u32::MAX);
+
+impl RowEntry {
+    #[inline]
+    fn new(step_index: usize, disposition: Disposition) -> Self {
+        Self((step_index as u32) << 1 | u32::from(disposition == Disposition::Never))
+    }
+
+    #[inline]
+    fn step_index(self) -> usize {
+        (self.0 >> 1) as usize
+    }
+
+    #[inline]
+    fn is_readable(self) -> bool {
+        self.0 & 1 == 0
+    }
+}
 
 /// The most frequently read properties of a message.
 #[derive(Clone, Copy)]
@@ -71,7 +108,7 @@ struct Address {
     /// True if the view assigns the message a slot.
     has_slot: bool,
     /// The index of the message among all messages to the same receiver.
-    number: u32,
+    inbox_index: u32,
 }
 
 /// The cached effect of an event on a process: a disposition and a range of outcomes.
@@ -112,8 +149,10 @@ pub enum StepKey {
 
 /// A step whose random choices have not all been made yet.
 struct PartialStep<M: Machine> {
-    process: (M::State, Vec<M::Timer>),
+    state: M::State,
+    timers: Vec<M::Timer>,
     sent: Vec<u32>,
+    /// The number of options of each pending choice.
     choices: Vec<u32>,
 }
 
@@ -217,8 +256,8 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
     }
 
     pub fn outcome(&self, cached: CachedStep, index: u32) -> Option<Outcome> {
-        let at = cached.first + index;
-        (at < cached.end).then(|| self.outcomes[at as usize])
+        let position = cached.first + index;
+        (position < cached.end).then(|| self.outcomes[position as usize])
     }
 
     /// Returns the messages that an outcome sends.
@@ -229,23 +268,24 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
     /// Returns true if the receiver can still read the message.
     pub fn is_readable(&mut self, message: u32, processes: &[u32]) -> bool {
         let to = processes[self.receiver(message).index()];
-        let cached = self.row_entry(to, self.code(StepKey::Deliver(message)));
-        if cached == UNKNOWN {
+        let entry = self.row_entry(to, self.column(StepKey::Deliver(message)));
+        if entry == UNCACHED {
             return self.deliver(to, message).disposition != Disposition::Never;
         }
-        cached & 1 == 0
+        entry.is_readable()
     }
 
-    /// Returns the number of rounds by which to shift back a configuration with these processes.
+    /// Returns the number of rounds by which to shift back a configuration with these processes:
+    /// as many whole periods of the protocol as leave every process in round 1 or later.
     pub fn excess_rounds(&self, processes: &[u32]) -> u32 {
         let period = self.view.period();
         if period == 0 {
-            return 0;
+            return 0; // The protocol's behaviour never repeats.
         }
-        let first = processes.iter().map(|at| self.info[*at as usize].round).min();
-        match first {
+        let lowest_round = processes.iter().map(|process| self.info[*process as usize].round).min();
+        match lowest_round {
             None | Some(NO_ROUND) => 0,
-            Some(first) => (first - 1) / period * period,
+            Some(lowest_round) => (lowest_round - 1) / period * period,
         }
     }
 
@@ -254,7 +294,8 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
         self.info[process as usize].round
     }
 
-    /// Returns true if these messages have slots, which allows compaction.
+    /// Returns true if the view assigns slots ([`View::message_slot`]), judging by the first
+    /// message. The backlog of a lagging process can then be compacted.
     pub fn is_compactable(&self, messages: &[u32]) -> bool {
         messages.first().is_some_and(|message| self.addresses[*message as usize].has_slot)
     }
@@ -262,31 +303,32 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
     /// Interns an envelope and returns its number.
     pub fn intern_envelope(&mut self, envelope: Envelope<M::Msg>) -> u32 {
         let (to, has_slot) = (envelope.to, self.view.message_slot(&envelope.msg).is_some());
-        let (at, is_new) = self.envelopes.number(envelope);
+        let (message, is_new) = self.envelopes.number(envelope);
         if is_new {
-            let number = self.addresses.iter().filter(|other| other.to == to).count() as u32;
-            self.addresses.push(Address { to, has_slot, number });
-            debug_assert_eq!(at as usize + 1, self.addresses.len());
+            let inbox_index = self.addresses.iter().filter(|other| other.to == to).count() as u32;
+            self.addresses.push(Address { to, has_slot, inbox_index });
+            debug_assert_eq!(message as usize + 1, self.addresses.len());
         }
-        at
+        message
     }
 
     /// Shifts processes and messages back by `rounds` rounds.
     pub fn shift(&mut self, processes: &mut [u32], messages: &mut [u32], rounds: u32) {
         for process in processes {
-            *process = self.shifted(*process, true, rounds);
+            *process = self.shifted(*process, WordKind::Process, rounds);
         }
         for message in messages {
-            *message = self.shifted(*message, false, rounds);
+            *message = self.shifted(*message, WordKind::Message, rounds);
         }
     }
 
-    pub fn shifted(&mut self, number: u32, is_process: bool, rounds: u32) -> u32 {
-        let key = lookup::shift_key(number, is_process, rounds);
+    /// Returns the number of a process or message after it is shifted back by `rounds` rounds.
+    pub fn shifted(&mut self, number: u32, kind: WordKind, rounds: u32) -> u32 {
+        let key = lookup::shift_key(number, kind, rounds);
         if let Some(cached) = self.shifted.get(key) {
             return cached;
         }
-        let result = if is_process {
+        let result = if kind == WordKind::Process {
             let (process_key, mut process) = self.processes.value(number).clone();
             if let Process::Up(state, _) = &mut process {
                 self.view.canonical(state, rounds);
@@ -302,40 +344,42 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
     }
 
     fn get_or_compute(&mut self, process: u32, step_key: StepKey) -> CachedStep {
-        let code = self.code(step_key);
-        let cached = self.row_entry(process, code);
-        if cached != UNKNOWN {
-            return self.cached_steps[(cached >> 1) as usize];
+        let column = self.column(step_key);
+        let entry = self.row_entry(process, column);
+        if entry != UNCACHED {
+            return self.cached_steps[entry.step_index()];
         }
         let cached = self.compute_step(process, step_key);
         let row = &mut self.rows[process as usize];
-        row.resize(row.len().max(code + 1), UNKNOWN);
-        debug_assert_eq!(row[code], UNKNOWN, "a step is computed only once");
-        row[code] = (self.cached_steps.len() as u32) << 1
-            | u32::from(cached.disposition == Disposition::Never);
+        row.resize(row.len().max(column + 1), UNCACHED);
+        debug_assert_eq!(row[column], UNCACHED, "a step is computed only once");
+        row[column] = RowEntry::new(self.cached_steps.len(), cached.disposition);
         self.cached_steps.push(cached);
         cached
     }
 
-    /// Returns the index of an event in a process's row.
-    fn code(&self, step_key: StepKey) -> usize {
+    /// Returns the index of an event in a process's row. Timeouts take the odd columns and
+    /// deliveries the even ones, because the number of neither is known in advance.
+    fn column(&self, step_key: StepKey) -> usize {
         match step_key {
             // These two can share an index: only a running process crashes, and only a crashed
             // process boots.
             StepKey::Boot | StepKey::Crash => 0,
             StepKey::Timeout(timer) => 2 * timer as usize + 1,
-            StepKey::Deliver(message) => 2 * self.addresses[message as usize].number as usize + 2,
+            StepKey::Deliver(message) => {
+                2 * self.addresses[message as usize].inbox_index as usize + 2
+            }
         }
     }
 
-    fn row_entry(&self, process: u32, code: usize) -> u32 {
-        self.rows[process as usize].get(code).copied().unwrap_or(UNKNOWN)
+    fn row_entry(&self, process: u32, column: usize) -> RowEntry {
+        self.rows[process as usize].get(column).copied().unwrap_or(UNCACHED)
     }
 
     fn compute_step(&mut self, number: u32, step_key: StepKey) -> CachedStep {
         let (process_key, process) = self.processes.value(number).clone();
         let mut disposition = Disposition::Now;
-        let range = match (process, step_key) {
+        let outcomes = match (process, step_key) {
             (Process::Up(state, timers), StepKey::Deliver(message)) => {
                 let Envelope { from, msg, .. } = self.envelopes.value(message).clone();
                 disposition = self.view.disposition(process_key.node, &state, from, &msg);
@@ -361,12 +405,13 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
                 disposition = Disposition::Later;
                 0..0
             }
+            // A message to a process that stays down, or an event that cannot occur in this state.
             _ => {
                 disposition = Disposition::Never;
                 0..0
             }
         };
-        CachedStep { disposition, first: range.start, end: range.end }
+        CachedStep { disposition, first: outcomes.start, end: outcomes.end }
     }
 
     fn machine(&self, process_key: ProcessKey) -> &M {
@@ -396,30 +441,34 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
     fn enumerate_outcomes(
         &mut self,
         process_key: ProcessKey,
-        process: (M::State, Vec<M::Timer>),
+        (state, timers): (M::State, Vec<M::Timer>),
         mut effects: Effects<M>,
     ) -> Range<u32> {
         let first = self.outcomes.len() as u32;
-        let mut partial = PartialStep { process, sent: Vec::new(), choices: Vec::new() };
+        let mut partial = PartialStep { state, timers, sent: Vec::new(), choices: Vec::new() };
         self.apply_effects(process_key.node, &mut partial, &mut effects);
         // Depth-first search. Choices are pushed in reverse, so that outcome 0 is popped first.
         let mut stack = vec![partial];
         while let Some(mut partial) = stack.pop() {
             if partial.choices.is_empty() {
-                let (state, timers) = partial.process;
-                let number = self.intern_process(process_key, Process::Up(state, timers));
+                let process = Process::Up(partial.state, partial.timers);
+                let number = self.intern_process(process_key, process);
                 self.record_outcome(number, &partial.sent);
                 continue;
             }
-            let of = partial.choices.remove(0);
+            let options = partial.choices.remove(0);
             let rest = std::mem::take(&mut partial.choices);
-            for chosen in (0..of).rev() {
-                let (process, sent) = (partial.process.clone(), partial.sent.clone());
-                let mut next = PartialStep { process, sent, choices: Vec::new() };
+            for chosen in (0..options).rev() {
+                let mut next = PartialStep {
+                    state: partial.state.clone(),
+                    timers: partial.timers.clone(),
+                    sent: partial.sent.clone(),
+                    choices: Vec::new(),
+                };
                 let event = Event::Chosen(chosen);
                 self.machine(process_key).step(
                     process_key.node,
-                    &mut next.process.0,
+                    &mut next.state,
                     event,
                     &mut effects,
                 );
@@ -440,7 +489,7 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
         partial: &mut PartialStep<M>,
         effects: &mut Effects<M>,
     ) {
-        let timers = &mut partial.process.1;
+        let timers = &mut partial.timers;
         for effect in effects.drain() {
             match effect {
                 Effect::Send { to, msg } => {
@@ -448,8 +497,8 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
                     partial.sent.push(self.intern_envelope(envelope));
                 }
                 Effect::SetTimer(timer, _) => {
-                    if let Err(at) = timers.binary_search(&timer) {
-                        timers.insert(at, timer);
+                    if let Err(position) = timers.binary_search(&timer) {
+                        timers.insert(position, timer);
                         debug_assert!(
                             timers.is_sorted(),
                             "timers stay sorted, so equal states compare equal"
@@ -475,6 +524,7 @@ impl<M: Machine, V: View<M>> StepCache<M, V> {
 
     fn intern_process(&mut self, mut process_key: ProcessKey, mut process: Process<M>) -> u32 {
         if !self.view.steps_read_inputs() {
+            // All machines then take the same steps, so equal states can share one number.
             process_key.machine = 0;
         }
         if let Process::Up(state, _) = &mut process {

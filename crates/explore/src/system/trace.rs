@@ -1,4 +1,8 @@
 //! Converts a run of a system into a list of events.
+//!
+//! A configuration (`words`) has one word of fault counts, one word per process, and then the
+//! messages in flight. It stores no send times, so this module follows each message from one
+//! configuration to the next.
 
 use super::steps::{Envelope, RawAction};
 use super::{Action, System};
@@ -18,12 +22,15 @@ impl<M: Machine, V: View<M>> System<M, V> {
         let mut events: Vec<Event> = nodes.filter_map(initial_result).collect();
         let mut words = start.to_vec();
         // The send time of each message in flight, counted in events.
-        let mut sent = vec![0; words.len() - 1 - self.nodes];
+        let mut send_times = vec![0; words.len() - 1 - self.nodes];
         for &action in actions {
-            let mut event = self.event(&words, action, &sent);
+            let mut event = self.event(&words, action, &send_times);
             let (next, old_indices) = self.successor(&words, action);
             let now = events.len() + 1;
-            sent = old_indices.into_iter().map(|at| at.map_or(now, |at| sent[at])).collect();
+            send_times = old_indices
+                .into_iter()
+                .map(|index| index.map_or(now, |index| send_times[index]))
+                .collect();
             let [old_result, new_result] =
                 [&words, &next].map(|words| self.result(words, event.node));
             event.result = if new_result == old_result { None } else { new_result };
@@ -33,15 +40,17 @@ impl<M: Machine, V: View<M>> System<M, V> {
         events
     }
 
-    /// Returns the event of one action. `sent` has the send time of each message in flight, counted
-    /// in events.
-    pub(super) fn event(&mut self, words: &[u32], action: u32, sent: &[usize]) -> Event {
+    /// Returns the event of one action. `send_times` has the send time of each message in flight,
+    /// counted in events.
+    pub(super) fn event(&mut self, words: &[u32], action: u32, send_times: &[usize]) -> Event {
         let resolved = self.action(words, action);
-        let (raw, next) = (self.actions[action as usize], self.actions.get(action as usize + 1));
+        let raw = self.actions[action as usize];
+        // The outcomes of one random choice are consecutive actions, numbered from 0.
+        let next = self.actions.get(action as usize + 1);
         let has_more_outcomes = matches!(next, Some(RawAction::Deliver { outcome: 1.., .. }));
         let index = self.message_index(words, raw);
         let message_info = |from, msg| {
-            let sent = index.and_then(|at| sent.get(at)).copied().unwrap_or_default();
+            let sent = index.and_then(|index| send_times.get(index)).copied().unwrap_or_default();
             MessageInfo { from, sent, payload: self.view().describe_message(&msg) }
         };
         let (node, kind) = match resolved {
@@ -80,12 +89,14 @@ impl<M: Machine, V: View<M>> System<M, V> {
         let mut out = Successors::default();
         self.expand(words, &mut out);
         let (next, by) = (out.state(action as usize).to_vec(), out.actor(action as usize));
-        let taken = self.message_index(words, self.actions[action as usize]);
-        let mut before = words[1 + self.nodes..].to_vec();
+        let consumed = self.message_index(words, self.actions[action as usize]);
+        let mut old_messages = words[1 + self.nodes..].to_vec();
+        // Lower the old messages' round numbers as in the successor, so that they compare equal.
         if by.rounds() > 0 {
-            self.steps.shift(&mut [], &mut before, by.rounds());
+            self.steps.shift(&mut [], &mut old_messages, by.rounds());
         }
-        let mut unmatched: Vec<usize> = (0..before.len()).filter(|at| Some(*at) != taken).collect();
+        let mut unmatched: Vec<usize> =
+            (0..old_messages.len()).filter(|index| Some(*index) != consumed).collect();
         let endpoints = |message: u32| {
             let Envelope { from, to, .. } = self.steps.envelope(message);
             (*from, *to)
@@ -93,13 +104,15 @@ impl<M: Machine, V: View<M>> System<M, V> {
         let old_indices = next[1 + self.nodes..].iter().map(|&message| {
             // Compaction may have swapped payloads, so a message can also be matched by its sender
             // and receiver. This excludes messages from the acting process, which may be new.
-            let is_from_actor = by.acting_process() == Some(endpoints(message).0.0);
-            let same = |at: &usize| before[*at] == message;
-            let has_same_endpoints =
-                |at: &usize| !is_from_actor && endpoints(before[*at]) == endpoints(message);
+            let (sender, _) = endpoints(message);
+            let is_from_actor = by.acting_process() == Some(sender.0);
+            let is_identical = |index: &usize| old_messages[*index] == message;
+            let has_same_endpoints = |index: &usize| {
+                !is_from_actor && endpoints(old_messages[*index]) == endpoints(message)
+            };
             let found = unmatched
                 .iter()
-                .position(same)
+                .position(is_identical)
                 .or_else(|| unmatched.iter().position(has_same_endpoints));
             found.map(|found| unmatched.remove(found))
         });

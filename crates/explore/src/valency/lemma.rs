@@ -13,10 +13,20 @@ pub struct BivalentExtension {
     pub late: bool,
 }
 
+/// A state that the breadth-first search has reached while it postpones the event.
+#[derive(Clone, Copy)]
+struct Visit {
+    state: u32,
+    /// The index of the event among the actions of `state`.
+    event: u32,
+    /// The index of the preceding visit and the step from there. The first visit has none.
+    parent: Option<(usize, Step)>,
+}
+
 impl Valencies {
     /// Returns a shortest schedule from a bivalent `state` that ends with `event` and leads to a
-    /// bivalent state. `event` must be enabled in `state`. Lemma 3 states that such a schedule
-    /// exists.
+    /// bivalent state. The event, in the paper's term, is a delivery, given by its index among the
+    /// actions of `state`. Lemma 3 states that such a schedule exists.
     ///
     /// If the event alone preserves bivalence, it is the whole schedule. Otherwise other messages
     /// must be delivered first. A schedule in which the event's message is still read is preferred
@@ -27,17 +37,15 @@ impl Valencies {
         state: u32,
         event: u32,
     ) -> Option<BivalentExtension> {
-        // The states reached without the event. Each entry has the state, the event's action index
-        // in that state, the index of the predecessor and the step from that predecessor.
-        let mut reached: Vec<(u32, u32, usize, Option<Step>)> = vec![(state, event, 0, None)];
-        let mut late = None;
-        let mut at = 0;
-        while at < reached.len() {
-            let (from, event, _, _) = reached[at];
+        let mut reached = vec![Visit { state, event, parent: None }];
+        let mut late_schedule = None;
+        let mut head = 0;
+        while head < reached.len() {
+            let Visit { state: from, event, .. } = reached[head];
             let step = search.graph().action(from, event)?;
             if self.is_bivalent(step.to) {
                 return Some(BivalentExtension {
-                    schedule: reconstruct_path(state, &reached, at, step.into()),
+                    schedule: reconstruct_path(state, &reached, head, step.into()),
                     late: false,
                 });
             }
@@ -46,33 +54,31 @@ impl Valencies {
             for edge in others.into_iter().filter(|edge| edge.action != event) {
                 match search.model_mut().action_status(&words, edge.action, event) {
                     ActionStatus::Pending(event) => {
-                        if !reached.iter().any(|entry| (entry.0, entry.1) == (edge.to, event)) {
-                            reached.push((edge.to, event, at, Some(edge.into())));
+                        if !reached
+                            .iter()
+                            .any(|visit| visit.state == edge.to && visit.event == event)
+                        {
+                            let parent = Some((head, edge.into()));
+                            reached.push(Visit { state: edge.to, event, parent });
                         }
                     }
-                    ActionStatus::Void if late.is_none() && self.is_bivalent(edge.to) => {
-                        late = Some(reconstruct_path(state, &reached, at, edge.into()));
+                    ActionStatus::Void if late_schedule.is_none() && self.is_bivalent(edge.to) => {
+                        late_schedule = Some(reconstruct_path(state, &reached, head, edge.into()));
                     }
                     ActionStatus::Void | ActionStatus::Unknown => {}
                 }
             }
-            at += 1;
+            head += 1;
         }
-        late.map(|schedule| BivalentExtension { schedule, late: true })
+        late_schedule.map(|schedule| BivalentExtension { schedule, late: true })
     }
 }
 
-fn reconstruct_path(
-    start: u32,
-    reached: &[(u32, u32, usize, Option<Step>)],
-    at: usize,
-    last: Step,
-) -> Schedule {
+fn reconstruct_path(start: u32, reached: &[Visit], mut index: usize, last: Step) -> Schedule {
     let mut steps = vec![last];
-    let mut back = at;
-    while let (_, _, before, Some(step)) = reached[back] {
+    while let Some((parent, step)) = reached[index].parent {
         steps.push(step);
-        back = before;
+        index = parent;
     }
     steps.reverse();
     Schedule { start, steps, cycle: None }

@@ -59,8 +59,9 @@ impl Graph {
     /// when N rounds have ended. A run in which a round never ends counts as undecided. Returns
     /// `None` if the graph is incomplete.
     ///
-    /// Rounds are counted by the shifts of configurations. `ended` gives the number of further
-    /// rounds that have ended in a state.
+    /// States store only relative round numbers, and [`crate::Actor::rounds`] gives the number of
+    /// rounds that an edge subtracts. `ended` gives the number of rounds that have ended in a state
+    /// but have not been subtracted yet.
     #[must_use]
     pub fn undecided_after_rounds(
         &self,
@@ -68,29 +69,30 @@ impl Graph {
         scheduler: Scheduler,
         ended: impl Fn(u32) -> u32,
     ) -> Option<Vec<f64>> {
-        let mut after = vec![self.undecided(scheduler)?.probabilities];
-        for left in 1..=rounds {
+        // Value iteration, with one table of all states for each number of remaining rounds.
+        let mut by_rounds_left = vec![self.undecided(scheduler)?.probabilities];
+        for rounds_left in 1..=rounds {
             // Iterate down from the previous result, which is an upper bound: more rounds can only
             // lower the probability.
-            let mut probabilities = after[left as usize - 1].clone();
+            let mut probabilities = by_rounds_left[rounds_left as usize - 1].clone();
             let mut change = 1.0;
             while change > TOLERANCE {
                 change = 0.0;
-                for state in (0..self.states()).rev().filter(|state| ended(*state) < left) {
-                    let before = self.undecided_before(state, scheduler, |edge| {
-                        let table = match left.checked_sub(edge.by.rounds()) {
-                            Some(same) if same == left => &probabilities,
-                            table => &after[table.unwrap_or(0) as usize],
+                for state in (0..self.states()).rev().filter(|state| ended(*state) < rounds_left) {
+                    let updated = self.undecided_before(state, scheduler, |edge| {
+                        let table = match edge.by.rounds() {
+                            0 => &probabilities,
+                            passed => &by_rounds_left[rounds_left.saturating_sub(passed) as usize],
                         };
                         table[edge.to as usize]
                     });
-                    change = f64::max(change, probabilities[state as usize] - before);
-                    probabilities[state as usize] = before;
+                    change = f64::max(change, probabilities[state as usize] - updated);
+                    probabilities[state as usize] = updated;
                 }
             }
-            after.push(probabilities);
+            by_rounds_left.push(probabilities);
         }
-        Some(after.iter().map(|probabilities| probabilities[state as usize]).collect())
+        Some(by_rounds_left.iter().map(|probabilities| probabilities[state as usize]).collect())
     }
 
     /// Returns the probability of staying undecided from `state`, given the probability `after`
@@ -104,8 +106,9 @@ impl Graph {
         if self.decided(state) != 0 {
             return 0.0;
         }
-        let (mut best, mut sum, mut actions) = (0.0f64, 0.0, 0u32);
+        let (mut highest, mut sum, mut actions) = (0.0f64, 0.0, 0u32);
         let mut edges = self.actions(state).peekable();
+        // The scheduler picks an action. Its equally likely outcomes are consecutive edges.
         while let Some(first) = edges.next() {
             let (mut total, mut outcomes) = (after(&first), 1u32);
             while let Some(other) = edges.next_if(|edge| edge.by.is_outcome()) {
@@ -113,14 +116,14 @@ impl Graph {
                 outcomes += 1;
             }
             let mean = total / f64::from(outcomes);
-            best = best.max(mean);
+            highest = highest.max(mean);
             sum += mean;
             actions += 1;
         }
         match (actions, scheduler) {
             (0, _) => 1.0, // A state without actions stays undecided.
             (_, Scheduler::Random) => sum / f64::from(actions),
-            (_, Scheduler::Adversary) => best,
+            (_, Scheduler::Adversary) => highest,
         }
     }
 }
