@@ -3,7 +3,7 @@
 //! A configuration consists of each process's phase and value, and of the messages that can still
 //! be read. Round numbers are relative to the slowest process. Few configurations are then
 //! reachable: two processes that hear from each other decide within two rounds, so no process gets
-//! far ahead.
+//! far ahead. Some coins are an exception, which `message_slot` handles.
 
 use crate::{consensus, input_vectors};
 use explore::{Disposition, Process, Property, System, View};
@@ -36,6 +36,7 @@ impl View<BenOr> for BenOrView {
     }
 
     fn disposition(&self, me: NodeId, state: &State, _from: NodeId, msg: &Msg) -> Disposition {
+        // The dealer of the common coin counts requests for every round that it has not revealed.
         if Some(me) == self.machine.dealer() {
             return if msg.round < state.round { Disposition::Never } else { Disposition::Now };
         }
@@ -56,6 +57,7 @@ impl View<BenOr> for BenOrView {
     }
 
     fn canonical(&self, state: &mut State, rounds: u32) {
+        // Rounds never drop below 1. A stopped process is already there.
         state.round -= rounds.min(state.round - 1);
         for (round, _) in &mut state.coin_requests {
             *round -= rounds;
@@ -78,11 +80,11 @@ impl View<BenOr> for BenOrView {
     /// behind.
     ///
     /// With these coins, two processes can run forever while the third takes no step. They keep
-    /// different values, neither proposes a value, and the coin leaves their values unchanged. In
-    /// each such round, the third process will read one report of 0, one report of 1 and no
-    /// proposal. Its value then stays or becomes the coin's result. After two such rounds, another
-    /// reaches no new state, because a map on two values that does not swap them is idempotent from
-    /// its second power on.
+    /// different values, neither proposes a value, and the coin leaves their values unchanged.
+    ///
+    /// The search may shorten the third process's backlog of such rounds. In each of them, it will
+    /// read one report of 0, one report of 1 and no proposal, so it keeps its value or takes the
+    /// coin's. A round never swaps 0 and 1, so after two such rounds another reaches no new state.
     fn message_slot(&self, msg: &Msg) -> Option<(u32, u32)> {
         let unbounded = matches!(self.machine.coin, Coin::Own | Coin::Pid | Coin::Local);
         let (round, phase) = stage(msg);

@@ -2,12 +2,12 @@
 //! sender's messages and of the messages that they cause.
 
 use crate::keys::{BroadcastParams, QuorumSize};
-use crate::model::{Inputs, Model};
+use crate::model::{BOTH_VALUES, Inputs, Model};
 use explore::{Disposition, Process, Property, PropertyKind, System, View};
 use machine::{NodeId, NodeSet};
 use protocols::byzantine::reliable_broadcast::{Message, ReliableBroadcast, State};
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
-use protocols::consensus::{Bit, Consensus};
+use protocols::consensus::Consensus;
 
 /// The properties, in the order of their bits.
 static PROPERTIES: [Property; 2] = [
@@ -57,7 +57,8 @@ impl View<ByzantineSystem<ReliableBroadcast>> for BroadcastView {
         };
         let count = honest.iter().filter(delivered).count();
         let is_total = count == 0 || count == honest.len();
-        u8::from(decided != 3) | u8::from(is_total) << 1
+        let has_agreement = decided != BOTH_VALUES;
+        u8::from(has_agreement) | u8::from(is_total) << 1
     }
 
     fn describe_message(&self, msg: &Message) -> String {
@@ -69,9 +70,10 @@ impl View<ByzantineSystem<ReliableBroadcast>> for BroadcastView {
 /// and the last process is also Byzantine if `f` is 2.
 pub fn model(params: &BroadcastParams) -> Model {
     let nodes = params.processes as usize;
-    // Only the sender has an input. If the sender is Byzantine, either value is a valid delivery.
+    // Only the sender's input is broadcast. The validity check allows any value in `inputs`, so a
+    // second input of 0 makes both values valid if the sender is Byzantine.
     let mut inputs = vec![1; nodes];
-    inputs[1] = Bit::from(params.byzantine == 0);
+    inputs[1] = if params.byzantine > 0 { 0 } else { 1 };
     let honest = ReliableBroadcast::new(inputs.clone());
     let quorum = honest.quorum - usize::from(params.votes == QuorumSize::Small);
     let last = NodeId(nodes as u8 - 1);

@@ -48,6 +48,7 @@ pub fn bracha(params: &BrachaParams) -> Model {
     model(rules, [params.processes, params.byzantine], params.symmetry, BROADCAST_SCOPE)
 }
 
+/// Returns the inputs: 1 for the first process and 0 for all others.
 fn inputs(processes: u64) -> Vec<Bit> {
     (0..processes).map(|node| Bit::from(node == 0)).collect()
 }
@@ -62,8 +63,8 @@ fn model(
     rules: impl PoolRules + 'static,
     [n, f]: [u64; 2],
     symmetry: Symmetry,
-    leaves_out: &str,
+    omissions: &str,
 ) -> Model {
     let search = reduced(ByzantinePool::new(rules, n as usize, f as usize), symmetry);
-    Model { search, inputs: Inputs::default(), valency: false, omissions: leaves_out.to_owned() }
+    Model { search, inputs: Inputs::default(), valency: false, omissions: omissions.to_owned() }
 }

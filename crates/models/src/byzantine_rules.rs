@@ -5,6 +5,9 @@
 //! matching votes that honest processes have sent, plus the votes of all Byzantine processes, form
 //! a quorum. All other messages are offered even if they are invalid, so the protocol must reject
 //! them.
+//!
+//! The search covers at most views 0 and 1, and process `v` leads view `v`. Throughout, `signed`
+//! lists the *evidence*: the honest messages whose signatures can be reused, with their senders.
 
 use explore::PoolRules;
 use machine::{NodeId, NodeSet};
@@ -20,6 +23,7 @@ pub struct BoundedRules<M> {
     /// The protocol that honest processes run.
     pub machine: M,
     /// The last view to search: 0 or 1.
+    // RENAME last last_view
     pub last: u32,
 }
 
@@ -32,7 +36,8 @@ fn signers<T>(
     signed: &[(NodeId, T)],
     predicate: impl Fn(&T) -> bool,
 ) -> NodeSet {
-    byzantine.union(signed.iter().filter(|(_, msg)| predicate(msg)).map(|(by, _)| *by).collect())
+    byzantine
+        .union(signed.iter().filter(|(_, msg)| predicate(msg)).map(|(sender, _)| *sender).collect())
 }
 
 impl BoundedRules<Pbft> {
@@ -44,13 +49,14 @@ impl BoundedRules<Pbft> {
         signed: &[(NodeId, pbft::Message)],
     ) -> Vec<Option<PreparedCertificate>> {
         use pbft::Message::{PrePrepare, Prepare};
-        let proved = VALUES.into_iter().filter(|&value| {
-            let by = signers(byzantine, signed, |msg| {
+        let provable = VALUES.into_iter().filter(|&value| {
+            let voters = signers(byzantine, signed, |msg| {
                 [PrePrepare(value), Prepare(0, value)].contains(msg)
             });
-            by.contains(NodeId(0)) && by.len() >= self.machine.quorum
+            // A certificate must include the leader's pre-prepare.
+            voters.contains(NodeId(0)) && voters.len() >= self.machine.quorum
         });
-        [None].into_iter().chain(proved.map(|value| Some((0, value)))).collect()
+        [None].into_iter().chain(provable.map(|value| Some((0, value)))).collect()
     }
 
     /// Returns every set of view-change messages that Byzantine processes can present, with at most
@@ -60,8 +66,8 @@ impl BoundedRules<Pbft> {
         byzantine: NodeSet,
         signed: &[(NodeId, pbft::Message)],
     ) -> Vec<Vec<ViewChangeVote>> {
-        let honest = signed.iter().filter_map(|(by, msg)| match msg {
-            pbft::Message::ViewChange(_, prepared) => Some((*by, *prepared)),
+        let honest = signed.iter().filter_map(|(sender, msg)| match msg {
+            pbft::Message::ViewChange(_, prepared) => Some((*sender, *prepared)),
             _ => None,
         });
         let prepared_certificates = self.prepared_certificates(byzantine, signed);
@@ -69,8 +75,9 @@ impl BoundedRules<Pbft> {
             .iter()
             .flat_map(|node| prepared_certificates.iter().map(move |prepared| (node, *prepared)));
         let mut sets: Vec<Vec<ViewChangeVote>> = vec![Vec::new()];
-        for change in honest.chain(from_byzantine) {
-            let extensible = sets.iter().filter(|set| set.iter().all(|(by, _)| *by != change.0));
+        for change @ (requester, _) in honest.chain(from_byzantine) {
+            let extensible =
+                sets.iter().filter(|set| set.iter().all(|(sender, _)| *sender != requester));
             let larger: Vec<_> = extensible.map(|set| [&set[..], &[change]].concat()).collect();
             sets.extend(larger);
         }
@@ -87,6 +94,7 @@ impl PoolRules for BoundedRules<Pbft> {
         &self.machine
     }
 
+    /// Counts the leaders, one per view. The other processes are interchangeable.
     fn roles(&self) -> usize {
         self.last as usize + 1
     }
@@ -102,15 +110,15 @@ impl PoolRules for BoundedRules<Pbft> {
         signed: &[(NodeId, Self::Msg)],
     ) -> Vec<Self::Msg> {
         use pbft::Message::{Commit, Decided, NewView, PrePrepare, Prepare, ViewChange};
-        let mut all = Vec::new();
+        let mut messages = Vec::new();
         for value in VALUES {
-            all.extend([PrePrepare(value), Decided(value)]);
-            all.extend(
+            messages.extend([PrePrepare(value), Decided(value)]);
+            messages.extend(
                 (0..=self.last).flat_map(|view| [Prepare(view, value), Commit(view, value)]),
             );
         }
         if self.last > 0 {
-            all.extend(
+            messages.extend(
                 self.prepared_certificates(byzantine, signed)
                     .into_iter()
                     .map(|prepared| ViewChange(1, prepared)),
@@ -119,10 +127,10 @@ impl PoolRules for BoundedRules<Pbft> {
         // A new-view message needs the signature of the view's leader.
         if self.last > 0 && byzantine.contains(NodeId(1)) {
             for proof in self.view_change_sets(byzantine, signed) {
-                all.extend(VALUES.map(|value| NewView(1, value, proof.clone())));
+                messages.extend(VALUES.map(|value| NewView(1, value, proof.clone())));
             }
         }
-        all
+        messages
     }
 
     fn is_relevant(
@@ -156,8 +164,8 @@ impl PoolRules for BoundedRules<Pbft> {
 
     fn describe_message(msg: &Self::Msg) -> String {
         use pbft::Message::{Commit, NewView, Prepare, ViewChange};
-        let describe_prepared = |it: &Option<PreparedCertificate>| {
-            it.map_or("nothing".to_owned(), |it| it.1.to_string())
+        let describe_prepared = |prepared: &Option<PreparedCertificate>| {
+            prepared.map_or("nothing".to_owned(), |(_, value)| value.to_string())
         };
         match msg {
             Prepare(view, _) | Commit(view, _) => format!("{msg} in view {view}"),
@@ -167,7 +175,7 @@ impl PoolRules for BoundedRules<Pbft> {
             NewView(_, value, changes) => {
                 let changes = changes
                     .iter()
-                    .map(|(by, prepared)| format!("{by}: {}", describe_prepared(prepared)));
+                    .map(|(sender, prepared)| format!("{sender}: {}", describe_prepared(prepared)));
                 format!("new-view {value} ({})", changes.collect::<Vec<_>>().join(", "))
             }
             _ => msg.to_string(),
@@ -193,6 +201,7 @@ impl PoolRules for BoundedRules<HotStuff> {
         &self.machine
     }
 
+    /// Counts the leaders, one per view. The other processes are interchangeable.
     fn roles(&self) -> usize {
         self.last as usize + 1
     }
@@ -200,7 +209,8 @@ impl PoolRules for BoundedRules<HotStuff> {
     /// Treats a forwarded certificate as redundant. Either the leader of its view has already sent
     /// it to all processes, or the Byzantine processes created it.
     fn is_redundant(&self, from: NodeId, msg: &Self::Msg) -> bool {
-        matches!(msg, hotstuff::Message::Certified(it) if it.view != u32::from(from.0))
+        let is_leader_of = |view| view == u32::from(from.0);
+        matches!(msg, hotstuff::Message::Certified(qc) if !is_leader_of(qc.view))
     }
 
     fn is_evidence(&self, from: NodeId, msg: &Self::Msg) -> bool {
@@ -216,21 +226,22 @@ impl PoolRules for BoundedRules<HotStuff> {
         signed: &[(NodeId, Self::Msg)],
     ) -> Vec<Self::Msg> {
         use hotstuff::Message::{Certified, NewView, Propose, Vote};
-        let vote = |it: Certificate| Vote(it.view, it.phase, it.value);
-        let available = self.ballots().filter(|&it| {
-            signed.iter().any(|(_, msg)| *msg == Certified(it))
-                || signers(byzantine, signed, |msg| *msg == vote(it)).len() >= self.machine.quorum
+        let vote = |qc: Certificate| Vote(qc.view, qc.phase, qc.value);
+        // A quorum certificate can be copied from an honest leader or assembled from votes.
+        let available = self.ballots().filter(|&qc| {
+            signed.iter().any(|(_, msg)| *msg == Certified(qc))
+                || signers(byzantine, signed, |msg| *msg == vote(qc)).len() >= self.machine.quorum
         });
-        let mut all: Vec<_> = self.ballots().map(vote).collect();
+        let mut messages: Vec<_> = self.ballots().map(vote).collect();
         for justify in [None].into_iter().chain(available.map(Some)) {
-            all.extend(justify.map(Certified));
-            all.extend((1..=self.last).map(|view| NewView(view, justify)));
+            messages.extend(justify.map(Certified));
+            messages.extend((1..=self.last).map(|view| NewView(view, justify)));
             // A proposal needs the signature of the view's leader.
             for view in (0..=self.last).filter(|view| byzantine.contains(NodeId(*view as u8))) {
-                all.extend(VALUES.map(|value| Propose(view, value, justify)));
+                messages.extend(VALUES.map(|value| Propose(view, value, justify)));
             }
         }
-        all
+        messages
     }
 
     fn is_relevant(
@@ -260,16 +271,17 @@ impl PoolRules for BoundedRules<HotStuff> {
 
     fn describe_message(msg: &Self::Msg) -> String {
         use hotstuff::Message::{Certified, NewView, Propose, Vote};
-        let certificate = |it: Certificate| format!("{} in view {}", Certified(it), it.view);
-        let with = |it: Option<_>| it.map_or(String::new(), |it| format!(" ({})", certificate(it)));
+        let certificate = |qc: Certificate| format!("{} in view {}", Certified(qc), qc.view);
+        let attachment =
+            |qc: Option<_>| qc.map_or(String::new(), |qc| format!(" ({})", certificate(qc)));
         match *msg {
-            NewView(_, highest) => format!("new-view{}", with(highest)),
-            Propose(view, _, justify) => format!("{msg} in view {view}{}", with(justify)),
+            NewView(_, highest) => format!("new-view{}", attachment(highest)),
+            Propose(view, _, justify) => format!("{msg} in view {view}{}", attachment(justify)),
             Vote(view, phase, value) => {
                 let phase = ["prepare", "pre-commit", "commit"][phase as usize];
                 format!("{phase} {value} in view {view}")
             }
-            Certified(it) => certificate(it),
+            Certified(qc) => certificate(qc),
         }
     }
 }
@@ -289,6 +301,7 @@ impl PoolRules for BrachaRules {
         &self.0
     }
 
+    /// Counts the sender. The other processes are interchangeable.
     fn roles(&self) -> usize {
         1
     }
@@ -308,7 +321,8 @@ impl PoolRules for BrachaRules {
         msg: &Self::Msg,
         byzantine_count: Option<usize>,
     ) -> bool {
-        // Byzantine processes can vote at any time, so it suffices to deliver their votes last.
+        // Byzantine processes can vote at any time, so it suffices to deliver their votes last,
+        // when they are enough to reach the threshold.
         state.should_deliver(*msg)
             && byzantine_count.is_none_or(|count| self.0.votes_needed(state, *msg) <= count)
     }

@@ -1,6 +1,9 @@
 //! The catalogue of models, and the parser for model specifications such as `paxos n=3`.
+//!
+//! A *key* is a parameter of a model, such as `n`. A [`Spec`] describes one key. Every value is
+//! stored as a `u64`, which for a choice is the index of the option.
 
-use crate::consensus::{ConsensusView, model};
+use crate::consensus::{AGREEMENT_ONLY, ConsensusView, PROPERTIES, model};
 use crate::enumeration::ExecutionCounter;
 use crate::exploration::Exploration;
 use crate::keys::{
@@ -37,7 +40,9 @@ pub struct Entry {
 }
 
 enum ModelKind {
+    /// A state graph to search.
     Search(Model),
+    /// A synchronous protocol, whose executions are enumerated.
     Count(Box<dyn ExecutionCounter>),
 }
 
@@ -60,7 +65,7 @@ pub enum SpecError {
 #[must_use]
 pub fn allowed_values(spec: &Spec) -> String {
     match option_ids(spec) {
-        Some(words) => words.join("|"),
+        Some(ids) => ids.join("|"),
         None => format!("{}..{}", spec.text(spec.min), spec.text(spec.max)),
     }
 }
@@ -96,27 +101,27 @@ impl fmt::Display for SpecError {
 
 impl std::error::Error for SpecError {}
 
-/// Starts an exploration of the model that `spec` describes in the form `NAME key=value ...`.
+/// Starts an exploration of the model that `text` describes in the form `NAME key=value ...`.
 /// `budget` limits the number of states, or of executions for a synchronous protocol.
 ///
 /// # Errors
 /// Fails if the model or a key is unknown, a key is repeated, or the values are not valid.
-pub fn start(spec: &str, budget: u32) -> Result<Exploration, SpecError> {
-    let mut words = spec.split_whitespace();
-    let name = words.next().unwrap_or_default();
+pub fn start(text: &str, budget: u32) -> Result<Exploration, SpecError> {
+    let mut tokens = text.split_whitespace();
+    let name = tokens.next().unwrap_or_default();
     let entry = MODELS.iter().find(|entry| entry.name == name);
     let entry = entry.ok_or_else(|| SpecError::Model(name.to_owned()))?;
     let mut values: Vec<u64> = entry.specs.iter().map(|spec| spec.default).collect();
     let mut seen_keys = Vec::new();
-    for word in words {
-        let (name, value) = word.split_once('=').unwrap_or((word, ""));
-        let at = entry.specs.iter().position(|spec| spec.id == name);
-        let at = at.ok_or_else(|| SpecError::Key(entry.name, name.to_owned()))?;
-        if seen_keys.contains(&at) {
-            return Err(SpecError::Duplicate(entry.name, entry.specs[at].id));
+    for token in tokens {
+        let (key, value) = token.split_once('=').unwrap_or((token, ""));
+        let index = entry.specs.iter().position(|spec| spec.id == key);
+        let index = index.ok_or_else(|| SpecError::Key(entry.name, key.to_owned()))?;
+        if seen_keys.contains(&index) {
+            return Err(SpecError::Duplicate(entry.name, entry.specs[index].id));
         }
-        seen_keys.push(at);
-        values[at] = parse_value(entry.name, &entry.specs[at], value)?;
+        seen_keys.push(index);
+        values[index] = parse_value(entry.name, &entry.specs[index], value)?;
     }
     let kind = (entry.make)(&values).map_err(|reason| SpecError::Conflict(entry.name, reason))?;
     let pairs = entry.specs.iter().zip(&values);
@@ -124,7 +129,7 @@ pub fn start(spec: &str, budget: u32) -> Result<Exploration, SpecError> {
     let full_spec = entry.name.to_owned() + &full_spec.collect::<String>();
     Ok(match kind {
         ModelKind::Search(model) => Exploration::search(full_spec, budget, model),
-        ModelKind::Count(count) => Exploration::count(full_spec, budget, count),
+        ModelKind::Count(counter) => Exploration::count(full_spec, budget, counter),
     })
 }
 
@@ -173,7 +178,7 @@ pub fn catalogue() -> Vec<ListedModel> {
 fn parse_value(model: &'static str, spec: &'static Spec, input: &str) -> Result<u64, SpecError> {
     match spec.parse(input, spec.default) {
         (value, None) => Ok(value),
-        (_, Some(_)) => Err(SpecError::Value(model, spec, input.to_owned())),
+        (_, Some(_warning)) => Err(SpecError::Value(model, spec, input.to_owned())),
     }
 }
 
@@ -428,9 +433,10 @@ fn naive(rule: Rule, params: &NaiveParams) -> Result<ModelKind, &'static str> {
     let ignores_messages = |state: &<NaiveConsensus as machine::Machine>::State| {
         NaiveConsensus::decision(state).is_some()
     };
-    let view = ConsensusView { ignores_messages, reads_input: false, property_count: 3 };
+    let property_count = PROPERTIES.len();
+    let view = ConsensusView { ignores_messages, reads_input: false, property_count };
     let faults = faults(params.processes, 1, params.crash);
-    Ok(ModelKind::Search(model(starts.collect(), view, faults, false)))
+    Ok(ModelKind::Search(model(starts.collect(), view, faults)))
 }
 
 fn paxos(params: &PaxosParams) -> Result<ModelKind, &'static str> {
@@ -440,37 +446,43 @@ fn paxos(params: &PaxosParams) -> Result<ModelKind, &'static str> {
     if params.promises.max(params.votes) > params.processes {
         return Err("q1 and q2 must be at most n");
     }
-    let quorum = |size: u64| if size == 0 { params.processes / 2 + 1 } else { size } as u8;
+    // The keys q1 and q2 use 0 to ask for a majority.
+    let majority = params.processes / 2 + 1;
+    let quorum = |size: u64| if size == 0 { majority } else { size } as u8;
     let quorums = [params.promises, params.votes].map(quorum);
-    let (n, count) = (params.processes as usize, params.proposers as usize);
-    let starts = input_vectors(count as u8).into_iter().map(|mut inputs| {
+    let (n, proposer_count) = (params.processes as usize, params.proposers as usize);
+    let starts = input_vectors(proposer_count as u8).into_iter().map(|mut inputs| {
         // Processes that do not propose still need an input, so they get the first proposer's.
         let first = inputs[0];
         inputs.resize(n, first);
-        let proposers = Proposers::Any(NodeSet::first(count));
+        let proposers = Proposers::Any(NodeSet::first(proposer_count));
         let ballots_max = params.ballots as u32;
         Paxos { proposers, ballots_max, nacks: false, quorums, ..Paxos::new(inputs) }
     });
     // With a bounded number of ballots a run may end undecided, so only agreement is checked.
-    let view = ConsensusView { ignores_messages: |_| false, reads_input: true, property_count: 1 };
+    let view = ConsensusView {
+        ignores_messages: |_| false,
+        reads_input: true,
+        property_count: AGREEMENT_ONLY,
+    };
     let faults = faults(params.processes, (params.processes - 1) / 2, params.crash);
     let omissions = format!(
         "The search does not cover runs in which a proposer exceeds ballots={}.",
         params.ballots
     );
-    Ok(ModelKind::Search(Model { omissions, ..model(starts.collect(), view, faults, false) }))
+    Ok(ModelKind::Search(Model { omissions, ..model(starts.collect(), view, faults) }))
 }
 
 fn chandra_toueg_model(params: &ChandraTouegParams) -> Result<ModelKind, &'static str> {
-    let (n, unrest) = (params.processes, params.unrest as u32);
+    let (n, unstable_rounds) = (params.processes, params.unstable_rounds as u32);
     let vectors = input_vectors(n as u8);
     let starts = vectors.iter().cloned().map(chandra_toueg::AdversarialChandraToueg::new);
-    let system = chandra_toueg::system(starts.collect(), unrest);
+    let system = chandra_toueg::system(starts.collect(), unstable_rounds);
     let search = Box::new(system.with_faults(faults(n, (n - 1) / 2, params.crash)));
     let omissions = format!(
         "From round {} on, only crashed processes are suspected. A detector of this class may \
          make mistakes for any finite time, but the search does not cover later mistakes.",
-        unrest + 1
+        unstable_rounds + 1
     );
     let inputs = Inputs::of(&vectors);
     Ok(ModelKind::Search(Model { search, inputs, valency: true, omissions }))

@@ -29,7 +29,7 @@ impl AdversarialChandraToueg {
         Self(ChandraToueg { inputs, detector: Detector::Commanded })
     }
 
-    /// Runs one step of the protocol. The timer runs while there is a coordinator to suspect.
+    /// Runs one step of the wrapped protocol.
     fn step_inner(
         &self,
         me: NodeId,
@@ -43,6 +43,8 @@ impl AdversarialChandraToueg {
     }
 }
 
+/// Forwards the wrapped protocol's effects, and keeps the timer set while there is a coordinator to
+/// suspect. The search ignores the timer's duration.
 fn forward_effects(
     state: &State,
     mut effects: Effects<ChandraToueg>,
@@ -140,7 +142,8 @@ impl View<AdversarialChandraToueg> for ChandraTouegView {
         all: &[&Process<AdversarialChandraToueg>],
     ) -> bool {
         let coordinator = self.machine.0.coordinator(state.round());
-        state.round() <= self.last_unstable_round || all[coordinator.index()].state().is_none()
+        let coordinator_has_crashed = all[coordinator.index()].state().is_none();
+        state.round() <= self.last_unstable_round || coordinator_has_crashed
     }
 
     /// Postpones a message that arrives early. Handling buffered messages as a batch reaches no

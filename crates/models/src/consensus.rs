@@ -1,6 +1,6 @@
 //! The properties and the default view that the consensus models share.
 
-use crate::model::{Inputs, Model};
+use crate::model::{BOTH_VALUES, Inputs, Model};
 use explore::{Disposition, Faults, Process, Property, PropertyKind, System, View};
 use machine::NodeId;
 use protocols::consensus::{Bit, Consensus};
@@ -13,11 +13,16 @@ pub static PROPERTIES: [Property; 3] = [
     Property { name: "every fair run decides", kind: PropertyKind::Eventually },
 ];
 
+/// The value of [`ConsensusView::property_count`] that leaves out both forms of termination.
+pub(super) const AGREEMENT_ONLY: usize = 1;
+
 /// Returns the bit mask of [`PROPERTIES`] that a state satisfies. `decided` is the mask of decided
 /// values, and `is_end` is true for a valid final state.
 #[must_use]
 pub fn holds(decided: u8, is_end: bool) -> u8 {
-    u8::from(decided != 0b11) | if is_end { 0b110 } else { 0 }
+    const TERMINATION_BITS: u8 = 0b110;
+    let has_agreement = decided != BOTH_VALUES;
+    u8::from(has_agreement) | if is_end { TERMINATION_BITS } else { 0 }
 }
 
 /// The default view of a consensus protocol. Every message can be delivered until its receiver
@@ -56,7 +61,7 @@ where
     }
 
     fn may_end(&self, _me: NodeId, state: &M::State) -> bool {
-        self.property_count == 1 || M::decision(state).is_some()
+        self.property_count == AGREEMENT_ONLY || M::decision(state).is_some()
     }
 
     fn properties(&self) -> &[Property] {
@@ -72,13 +77,11 @@ where
     }
 }
 
-/// Builds a model with one initial state for each machine in `starts`. With `until_decided`, a run
-/// ends at the first decision.
+/// Builds a model with one initial state for each machine in `starts`.
 pub fn model<M: Consensus + 'static>(
     starts: Vec<M>,
     view: ConsensusView<M>,
     faults: Faults,
-    until_decided: bool,
 ) -> Model
 where
     System<M, ConsensusView<M>>: Send + Sync,
@@ -86,10 +89,7 @@ where
 {
     let inputs: Vec<Vec<Bit>> = starts.iter().map(|start| start.inputs().to_vec()).collect();
     let nodes = inputs[0].len();
-    let mut system = System::new(starts, nodes, view).with_faults(faults);
-    if until_decided {
-        system = system.until_decided();
-    }
+    let system = System::new(starts, nodes, view).with_faults(faults);
     Model {
         search: Box::new(system),
         inputs: Inputs::of(&inputs),

@@ -32,10 +32,13 @@ impl View<StateBasedCrdt> for ConvergenceView {
         let replicas: Vec<_> =
             states.map(|state| (&state.replica.seen, &state.replica.data)).collect();
         if find_divergence(&replicas).is_none() {
+            // Equal states give equal reads, so both properties hold.
             return 0b11;
         }
-        let read: Vec<_> = replicas.iter().map(|(seen, data)| (seen, data.to_string())).collect();
-        u8::from(find_divergence(&read).is_none())
+        // The metadata differs, so only the first property can hold.
+        let read_values: Vec<_> =
+            replicas.iter().map(|(seen, data)| (seen, data.to_string())).collect();
+        u8::from(find_divergence(&read_values).is_none())
     }
 
     fn describe_message(&self, msg: &Message) -> String {
@@ -63,9 +66,9 @@ pub fn model(params: &CrdtParams) -> Model {
         round: Time::s(1),
         rounds: params.rounds as u32,
     };
-    let leaves_out = "Each replica has a fixed list of updates. A lost message is modelled as a \
+    let omissions = "Each replica has a fixed list of updates. A lost message is modelled as a \
                       message that has not arrived yet. Rounds after the last update resend the \
                       same updates.";
     let search = Box::new(System::new(vec![machine], nodes, ConvergenceView));
-    Model { search, inputs: Inputs::default(), valency: false, omissions: leaves_out.to_owned() }
+    Model { search, inputs: Inputs::default(), valency: false, omissions: omissions.to_owned() }
 }

@@ -41,23 +41,24 @@ pub struct WorkStatus {
 
 /// An exploration in progress. [`start`](crate::start) creates one.
 pub struct Exploration {
+    /// The model's name and the values of all its keys.
     spec: String,
+    /// The maximum number of states or executions.
     budget: u32,
     kind: ExplorationKind,
-    name: NodeNamer,
+    node_name: NodeNamer,
 }
 
 enum ExplorationKind {
+    /// A search of a state graph. The other fields are those of its [`Model`].
     Search {
         search: Box<Search<Box<dyn SharedModel>>>,
         inputs: Inputs,
         valency: bool,
         omissions: String,
     },
-    Count {
-        count: Box<dyn ExecutionCounter>,
-        is_done: bool,
-    },
+    /// An enumeration of a synchronous protocol's executions.
+    Count { counter: Box<dyn ExecutionCounter>, is_done: bool },
 }
 
 impl Exploration {
@@ -65,35 +66,36 @@ impl Exploration {
         let limits = Limits { states: budget, keep_states: false };
         let Model { search, inputs, valency, omissions } = model;
         let search = Search::new(search, limits);
+        // Valencies need every edge. Otherwise the first edge to each state may be enough.
         let search = Box::new(if valency { search } else { search.tree_only() });
         let kind = ExplorationKind::Search { search, inputs, valency, omissions };
-        Self { spec, budget, kind, name: default_node_name }
+        Self { spec, budget, kind, node_name: default_node_name }
     }
 
-    pub(super) fn count(spec: String, budget: u32, count: Box<dyn ExecutionCounter>) -> Self {
+    pub(super) fn count(spec: String, budget: u32, counter: Box<dyn ExecutionCounter>) -> Self {
         Self {
             spec,
             budget,
-            kind: ExplorationKind::Count { count, is_done: false },
-            name: default_node_name,
+            kind: ExplorationKind::Count { counter, is_done: false },
+            node_name: default_node_name,
         }
     }
 
     /// Sets the function that names processes in counterexamples, so that the names match a
     /// diagram's. The default names are A, B, C and so on.
     #[must_use]
-    pub fn with_node_names(self, name: NodeNamer) -> Self {
-        Self { name, ..self }
+    pub fn with_node_names(self, node_name: NodeNamer) -> Self {
+        Self { node_name, ..self }
     }
 
     /// Expands up to `steps` states, or checks up to `steps` executions.
     pub fn work(&mut self, steps: u32) -> Progress {
         match &mut self.kind {
             ExplorationKind::Search { search, .. } => search.work(steps),
-            ExplorationKind::Count { count, is_done } => {
-                let remaining = u64::from(self.budget).saturating_sub(count.counts().executions);
-                *is_done = count.advance(remaining.min(u64::from(steps)));
-                let is_over_budget = count.counts().executions >= u64::from(self.budget);
+            ExplorationKind::Count { counter, is_done } => {
+                let remaining = u64::from(self.budget).saturating_sub(counter.counts().executions);
+                *is_done = counter.advance(remaining.min(u64::from(steps)));
+                let is_over_budget = counter.counts().executions >= u64::from(self.budget);
                 if *is_done || is_over_budget { Progress::Done } else { Progress::Working }
             }
         }
@@ -120,8 +122,8 @@ impl Exploration {
                 executions: 0,
                 bytes: search.bytes(),
             },
-            ExplorationKind::Count { count, .. } => ExplorationStats {
-                executions: count.counts().executions,
+            ExplorationKind::Count { counter, .. } => ExplorationStats {
+                executions: counter.counts().executions,
                 ..ExplorationStats::default()
             },
         }
@@ -132,10 +134,10 @@ impl Exploration {
     pub fn report(&mut self) -> Report {
         let mut report = match &mut self.kind {
             ExplorationKind::Search { search, inputs, valency, .. } => {
-                search_report(search, (inputs, self.name), *valency)
+                search_report(search, (inputs, self.node_name), *valency)
             }
-            ExplorationKind::Count { count, is_done } => {
-                Report::of_enumeration(&**count, *is_done, self.name)
+            ExplorationKind::Count { counter, is_done } => {
+                Report::of_enumeration(&**counter, *is_done, self.node_name)
             }
         };
         report.model.clone_from(&self.spec);

@@ -1,4 +1,8 @@
 //! The keys of each model: its parameters, with their ranges and defaults.
+//!
+//! A line of `params!` reads `"key" field: Kind = default, in range`, and the argument of `Count`
+//! is its unit. A line of `choice!` reads `Variant "id" => "label"`. Users type the keys and ids,
+//! and the doc comment of a key is its help text.
 
 use crate::CrdtType;
 use params::{choice, params};
@@ -96,7 +100,7 @@ params! {
         /// number of processes
         "n" processes: Count("") = 3, in 2..=5;
         /// number of initial rounds in which any process may be suspected
-        "unrest" unrest: Count("") = 1, in 0..=6;
+        "unrest" unstable_rounds: Count("") = 1, in 0..=6;
         /// allow a minority of the processes to crash
         "crash" crash: Choice(CrashMode) = CrashMode::No;
     }
@@ -160,7 +164,7 @@ impl ReadGuarantee {
     /// Returns true if this guarantee makes a completed operation constrain later reads. `wrote` is
     /// true for a write and false for a read.
     #[must_use]
-    pub fn counts(self, wrote: bool) -> bool {
+    pub fn constrains_later_reads(self, wrote: bool) -> bool {
         match self {
             Self::Linearizable | Self::Causal => true,
             Self::OwnWrites => wrote,
@@ -205,9 +209,9 @@ params! {
         /// consistency level at which the store serves reads
         "level" level: Choice(ReadLevel) = ReadLevel::ReadIndex;
         /// servers that must store a write before it is acknowledged
-        "ack" acknowledges: Choice(AckMode) = AckMode::Majority;
+        "ack" ack: Choice(AckMode) = AckMode::Majority;
         /// guarantee to check; all but linearizable apply to a client that changes servers
-        "asks" promise: Choice(ReadGuarantee) = ReadGuarantee::Linearizable;
+        "asks" guarantee: Choice(ReadGuarantee) = ReadGuarantee::Linearizable;
         /// number of clients that each read once while the first client writes
         "readers" readers: Count("") = 1, in 1..=2;
     }
@@ -247,7 +251,7 @@ params! {
         /// number of writes by each of the two clients
         "writes" writes: Count("") = 1, in 1..=2;
         /// fault that may occur once; clients then retry
-        "trouble" trouble: Choice(FaultKind) = FaultKind::None;
+        "trouble" fault: Choice(FaultKind) = FaultKind::None;
     }
 }
 
@@ -271,7 +275,7 @@ params! {
     /// The keys of transactions over two shards.
     pub struct TxnParams {
         /// workload of the two transactions, which use one key on each shard
-        "do" meeting: Choice(TxnWorkload) = TxnWorkload::Skew;
+        "do" workload: Choice(TxnWorkload) = TxnWorkload::Skew;
     }
 }
 

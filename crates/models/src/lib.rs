@@ -57,6 +57,7 @@ use protocols::consensus::Bit;
 /// Returns every vector of `n` input bits, in ascending order as binary numbers.
 #[must_use]
 pub fn input_vectors(n: u8) -> Vec<Vec<Bit>> {
-    let digits = |at: u32| (0..n).rev().map(move |digit| (at >> digit & 1) as Bit).collect();
+    let digits =
+        |number: u32| (0..n).rev().map(move |digit| (number >> digit & 1) as Bit).collect();
     (0..1 << n).map(digits).collect()
 }

@@ -5,6 +5,9 @@ use explore::{Faults, SharedModel, Symmetric, SymmetryReduced};
 use machine::NodeSet;
 use protocols::consensus::Bit;
 
+/// The bit set that contains the decision values 0 and 1.
+pub(super) const BOTH_VALUES: u8 = 0b11;
+
 /// A transition system to search, with the details that its report needs.
 pub struct Model {
     /// The transition system.

@@ -10,6 +10,8 @@ use protocols::store::client::{self, Pace, System, Workload};
 use protocols::store::pnuts::{Disk, Pnuts, ReadMode};
 
 const SERVERS: u8 = 3;
+/// The key of the only record.
+const KEY: client::Key = 0;
 
 static PROPERTIES: [Property; 2] = [
     Property { name: "one master", kind: PropertyKind::Always },
@@ -51,14 +53,15 @@ impl View<PnutsSystem> for PnutsView {
     }
 
     fn holds(&self, _: u8, _: bool, processes: &[&Process<PnutsSystem>]) -> u8 {
-        let disks = (0..).map(NodeId).zip(processes).filter_map(|(at, process)| match process {
-            Process::Up(Server(state), _) => Some((at, state.disk())),
-            Process::Down(client::ProcessDisk::Server(disk)) => Some((at, disk)),
+        let disks = (0..).map(NodeId).zip(processes).filter_map(|(node, process)| match process {
+            Process::Up(Server(state), _) => Some((node, state.disk())),
+            Process::Down(client::ProcessDisk::Server(disk)) => Some((node, disk)),
             _ => None,
         });
         let disks = disks.collect::<Vec<_>>();
-        let one_master = Pnuts::masters(SERVERS, 0, disks.iter().copied()).len() <= 1;
-        let replicas = || disks.iter().filter_map(|(_, disk): &(NodeId, &Disk)| disk.record(0));
+        let one_master = Pnuts::masters(SERVERS, KEY, disks.iter().copied()).len() <= 1;
+        let replicas = || disks.iter().filter_map(|(_, disk): &(NodeId, &Disk)| disk.record(KEY));
+        // Replicas with the same version must be identical.
         let one_timeline = replicas().all(|replica| {
             replicas().all(|other| replica.version != other.version || replica == other)
         });
@@ -84,14 +87,14 @@ pub fn model(params: &PnutsParams) -> Model {
     };
     let nodes = workload.processes();
     let among = NodeSet::first(SERVERS.into());
-    let faults = match params.trouble {
+    let faults = match params.fault {
         FaultKind::None => Faults::default(),
         FaultKind::Crash => Faults { among, crashes: 1, recover: true, losses: 0 },
         FaultKind::Loss => Faults { losses: 1, ..Faults::default() },
     };
     let view = PnutsView {
         writes_per_client: params.writes as u32,
-        retries: params.trouble != FaultKind::None,
+        retries: params.fault != FaultKind::None,
     };
     let system =
         TransitionSystem::new(vec![System { server, workload }], nodes, view).with_faults(faults);

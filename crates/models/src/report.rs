@@ -1,7 +1,7 @@
 //! The report of an exploration, and its JSON form.
 
 use crate::enumeration::ExecutionCounter;
-use crate::model::Inputs;
+use crate::model::{BOTH_VALUES, Inputs};
 use crate::witness::{NodeNamer, Witness};
 use explore::valency::{Counts, Valencies, Valency};
 use explore::{Outcome, Search};
@@ -84,22 +84,22 @@ impl Report {
     }
 
     pub(super) fn of_enumeration(
-        count: &dyn ExecutionCounter,
+        counter: &dyn ExecutionCounter,
         is_done: bool,
         name: NodeNamer,
     ) -> Self {
-        let counts = count.counts();
+        let counts = counter.counts();
         let mut report = Self {
             executions: Some((counts.executions, counts.violating)),
             is_incomplete: !is_done,
             ..Self::default()
         };
-        for (property, violation, times) in [
+        for (property, violation, count) in [
             ("agreement", SafetyViolation::Agreement, counts.disagreements),
             ("validity", SafetyViolation::Validity, counts.invalid),
         ] {
-            match count.first_violation(violation, name) {
-                Some(run) => report.violations.push(Violation::new(property, times, run)),
+            match counter.first_violation(violation, name) {
+                Some(run) => report.violations.push(Violation::new(property, count, run)),
                 None => report.unviolated.push(property.to_owned()),
             }
         }
@@ -108,7 +108,7 @@ impl Report {
 
     /// Adds the notes on coin flips and on an incomplete search.
     pub(super) fn conclude(&mut self, budget: u32) {
-        let others = self.unviolated.join(", ");
+        let unviolated = self.unviolated.join(", ");
         if self.violations.iter().any(|violation| violation.run.cycle_has_random_choice()) {
             let line = "The infinite run needs exactly these coin flips forever, so by itself it \
                         has probability 0. A scheduler that sees a coin early may still force \
@@ -131,10 +131,10 @@ impl Report {
             "The search {ended}. The violations and bivalent states found so far are certain. \
              Nothing is known about the part that was not searched."
         ));
-        if !others.is_empty() {
+        if !unviolated.is_empty() {
             self.conclusions.push(format!(
                 "These properties are unknown, because the part that was not searched could \
-                 violate them: {others}."
+                 violate them: {unviolated}."
             ));
         }
         if let Some(counts) = self.valency {
@@ -147,6 +147,8 @@ impl Report {
     }
 }
 
+/// Builds the report of a state-graph search. `naming` supplies the labels of the inputs and the
+/// names of the processes for counterexamples.
 pub(super) fn search_report(
     search: &mut BoxedSearch,
     naming: (&Inputs, NodeNamer),
@@ -175,10 +177,11 @@ pub(super) fn search_report(
         let valencies = Valencies::of(search.graph());
         let graph = search.graph();
         report.valency = Some(valencies.counts());
-        report.decided = (0..graph.states()).filter(|at| graph.decided(*at) != 0).count() as u32;
+        report.decided =
+            (0..graph.states()).filter(|state| graph.decided(*state) != 0).count() as u32;
         let labels = inputs.labels.iter().zip(0..graph.initial());
         report.initial =
-            labels.map(|(label, at)| (label.clone(), valencies.of_state(at))).collect();
+            labels.map(|(label, state)| (label.clone(), valencies.of_state(state))).collect();
         check_validity(search, &valencies, naming, &mut report);
     }
     report
@@ -192,23 +195,27 @@ fn check_validity(
     report: &mut Report,
 ) {
     let (inputs, _) = naming;
-    if inputs.allowed.iter().all(|allowed| *allowed == 3) {
+    // If every start allows both values, no decision can be invalid.
+    if inputs.allowed.iter().all(|allowed| *allowed == BOTH_VALUES) {
         return;
     }
     let graph = search.graph();
-    let invalid = |(state, allowed): (&u32, &u8)| {
-        let invalid = valencies.reachable(*state) & !allowed;
-        (invalid != 0).then(|| (*state, invalid.trailing_zeros() as u8))
+    // Pairs an initial state with a forbidden value that can be decided from it.
+    let invalid_decision = |(state, allowed): (&u32, &u8)| {
+        let forbidden_bits = valencies.reachable(*state) & !allowed;
+        (forbidden_bits != 0).then(|| (*state, forbidden_bits.trailing_zeros() as u8))
     };
     let starts = search.starts().iter().zip(&inputs.allowed);
-    let found: Vec<(u32, u8)> = starts.filter_map(invalid).collect();
+    let invalid_starts: Vec<(u32, u8)> = starts.filter_map(invalid_decision).collect();
     let name = "validity";
-    let paths = found.iter().filter_map(|(at, value)| valencies.to_decision(graph, *at, *value));
+    let paths = invalid_starts
+        .iter()
+        .filter_map(|(state, value)| valencies.to_decision(graph, *state, *value));
     let Some(path) = paths.min_by_key(|path| path.steps.len()) else {
         return report.unviolated.push(name.to_owned());
     };
     let run = Witness::of_schedule(search, &path, naming);
-    report.violations.push(Violation::new(name, found.len() as u64, run));
+    report.violations.push(Violation::new(name, invalid_starts.len() as u64, run));
 }
 
 /// The JSON form of a report, which pages receive and `bivalent explore --json` prints.
@@ -273,6 +280,6 @@ impl Report {
     }
 }
 
-fn as_object<S: Serializer>(pairs: &[(String, Valency)], to: S) -> Result<S::Ok, S::Error> {
-    to.collect_map(pairs.iter().map(|(label, valency)| (label, valency)))
+fn as_object<S: Serializer>(pairs: &[(String, Valency)], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(pairs.iter().map(|(label, valency)| (label, valency)))
 }

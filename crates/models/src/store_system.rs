@@ -22,6 +22,9 @@ use std::ops::RangeInclusive;
 /// The value that the writer writes. The register initially holds 0.
 const NEW_VALUE: Value = 1;
 
+/// The node whose client writes.
+const WRITER: NodeId = NodeId(0);
+
 /// A store and its clients. The first server's client writes, and the next `readers` clients read.
 #[derive(Clone)]
 pub struct StoreSystem<S> {
@@ -32,12 +35,12 @@ pub struct StoreSystem<S> {
     /// The number of clients that read.
     pub readers: u8,
     /// The servers whose timers can fire.
-    pub timed: NodeSet,
+    pub timers_enabled: NodeSet,
     /// The guarantee that reads are checked against.
     pub guarantee: ReadGuarantee,
     /// The node id of the first client, for a store that distinguishes clients from servers by id.
     /// With 0, each client has the id of its server.
-    pub clients_from: u8,
+    pub first_client_id: u8,
 }
 
 /// The model checker's view of a store: ignored messages, enabled timers and properties.
@@ -46,8 +49,8 @@ pub struct StoreView<S: Server> {
     pub ignores: fn(&S::State, &S::Peer) -> bool,
     /// A predicate that is true if the server's client may start, or its timer may fire, now.
     pub may_fire: fn(NodeId, &S::State, Timer<S::Timer>) -> bool,
-    /// The number of readers that must have a result for a run to end. With 0, runs continue.
-    pub until_read: u8,
+    /// A run ends once this many readers have a result. With `None`, it continues.
+    pub readers_to_await: Option<u8>,
     /// The read guarantee, followed by the store's invariants in the order of their bits.
     pub properties: Vec<Property>,
     /// A function that returns a bit mask of the invariants that hold for the given servers.
@@ -59,7 +62,7 @@ impl<S: Server> StoreView<S> {
     #[must_use]
     pub fn new(guarantee: ReadGuarantee, ignores: fn(&S::State, &S::Peer) -> bool) -> Self {
         let properties = vec![Property { name: guarantee.label(), kind: PropertyKind::Always }];
-        Self { ignores, may_fire: |_, _, _| true, until_read: 0, properties, holds: |_| 0 }
+        Self { ignores, may_fire: |_, _, _| true, readers_to_await: None, properties, holds: |_| 0 }
     }
 
     /// Adds the named invariants. `holds` returns one bit for each name, in the same order.
@@ -126,13 +129,16 @@ pub enum Timer<T> {
 }
 
 impl<S: Server> StoreSystem<S> {
+    /// Returns the operation of a node's client, if it has one. All operations use key 0.
     fn op(&self, me: NodeId) -> Option<Op> {
-        match me.0 {
-            0 => Some(Op::Write(0, NEW_VALUE)),
+        match me {
+            WRITER => Some(Op::Write(0, NEW_VALUE)),
             _ => (me.0 <= self.readers).then_some(Op::Read(0)),
         }
     }
 
+    /// Runs one step of the server. If that ends the local client's operation, records the result
+    /// and notifies the other clients.
     fn serve(
         &self,
         me: NodeId,
@@ -140,7 +146,8 @@ impl<S: Server> StoreSystem<S> {
         event: ServerEvent<S>,
         out: &mut Effects<Self>,
     ) {
-        let mut adapter = EffectsAdapter { out, timed: self.timed.contains(me), outcome: None };
+        let mut adapter =
+            EffectsAdapter { out, timers_enabled: self.timers_enabled.contains(me), outcome: None };
         self.store.step(me, server, event, &mut adapter);
         let (result, session) = match adapter.outcome {
             Some((Outcome::Read(value, _), session)) => (value, session),
@@ -150,14 +157,14 @@ impl<S: Server> StoreSystem<S> {
         debug_assert!(client.result.is_none(), "a client is answered once");
         client.result = Some(result);
         client.session.merge(session);
-        if !self.guarantee.counts(me.0 == 0) {
+        if !self.guarantee.constrains_later_reads(me == WRITER) {
             return;
         }
-        let carried =
-            Some(&client.session).filter(|_| self.guarantee != ReadGuarantee::Linearizable);
+        // Linearizability must hold between independent clients, which share no session token.
+        let token = Some(&client.session).filter(|_| self.guarantee != ReadGuarantee::Linearizable);
         let others = NodeSet::first(self.servers.into()).iter().filter(|&other| other != me);
         for other in others {
-            out.send(other, Message::Notice(result, carried.cloned().unwrap_or_default()));
+            out.send(other, Message::Notice(result, token.cloned().unwrap_or_default()));
         }
     }
 }
@@ -165,7 +172,7 @@ impl<S: Server> StoreSystem<S> {
 /// An adapter that forwards a server's effects and keeps its response for the local client.
 struct EffectsAdapter<'a, S: Server> {
     out: &'a mut Effects<StoreSystem<S>>,
-    timed: bool,
+    timers_enabled: bool,
     outcome: Option<(Outcome, S::Session)>,
 }
 
@@ -179,7 +186,7 @@ impl<S: Server> ServerEffects<S> for EffectsAdapter<'_, S> {
     }
 
     fn set_timer(&mut self, timer: S::Timer, after: RangeInclusive<Time>) {
-        if self.timed {
+        if self.timers_enabled {
             self.out.set_timer(Timer::Server(timer), after);
         }
     }
@@ -208,8 +215,9 @@ impl<S: Server> Machine for StoreSystem<S> {
             out.set_timer(Timer::Invoke, Time::ZERO..=Time::ZERO);
         }
         let client = Client { started: client.started || self.op(me).is_none(), ..client };
-        let timed = self.timed.contains(me);
-        let server = self.store.boot(me, disk, &mut EffectsAdapter { out, timed, outcome: None });
+        let timers_enabled = self.timers_enabled.contains(me);
+        let server =
+            self.store.boot(me, disk, &mut EffectsAdapter { out, timers_enabled, outcome: None });
         NodeState { server, client }
     }
 
@@ -224,13 +232,14 @@ impl<S: Server> Machine for StoreSystem<S> {
             Event::Message { from, msg: Message::Peer(peer) } => ServerEvent::Peer(from, peer),
             Event::Message { msg: Message::Notice(value, session), .. } => {
                 state.client.session.merge(session);
-                return state.client.notified = state.client.notified.max(value);
+                state.client.notified = state.client.notified.max(value);
+                return;
             }
             Event::Timeout(Timer::Server(timer)) => ServerEvent::Timeout(timer),
             Event::Timeout(Timer::Invoke) => {
                 let Some(op) = self.op(me) else { return };
                 state.client.started = true;
-                let id = OpId { client: NodeId(self.clients_from + me.0), number: 1 };
+                let id = OpId { client: NodeId(self.first_client_id + me.0), number: 1 };
                 ServerEvent::Request(id, op, state.client.session.clone())
             }
             Event::Chosen(pick) => ServerEvent::Chosen(pick),
@@ -261,7 +270,8 @@ where
     ) -> Disposition {
         let ignored = match msg {
             Message::Peer(peer) => (self.ignores)(&state.server, peer),
-            // A notice of the old value does not constrain the read.
+            // A notice constrains only an operation that starts later, and only if its value is
+            // new.
             Message::Notice(value, _) => state.client.started || *value <= state.client.notified,
         };
         if ignored { Disposition::Never } else { Disposition::Now }
@@ -281,7 +291,9 @@ where
         let answered = |process: &&Process<StoreSystem<S>>| {
             process.state().is_some_and(|state| state.client.result.is_some())
         };
-        self.until_read > 0 && processes[1..=usize::from(self.until_read)].iter().all(answered)
+        // The readers follow the writer, which is process 0.
+        self.readers_to_await
+            .is_some_and(|readers| processes[1..=usize::from(readers)].iter().all(answered))
     }
 
     /// Allows a run to end in any state, because a client waits forever if its server or a quorum
@@ -303,6 +315,7 @@ where
             clients.any(|client| client.result.is_some_and(|result| result < client.notified));
         let servers = processes.iter().map(|process| process.state().map(|state| &state.server));
         let servers: Vec<Option<&S::State>> = servers.collect();
+        // Bit 0 is the read guarantee, and the store's invariants follow.
         u8::from(!has_stale_read) | (self.holds)(&servers) << 1
     }
 
@@ -315,7 +328,7 @@ where
 
     fn describe_timeout(&self, node: NodeId, timer: &Timer<S::Timer>) -> (&'static str, String) {
         match timer {
-            Timer::Invoke if node.0 == 0 => ("the client of", format!("writes {NEW_VALUE}")),
+            Timer::Invoke if node == WRITER => ("the client of", format!("writes {NEW_VALUE}")),
             Timer::Invoke => ("the client of", "reads".to_owned()),
             Timer::Server(_) => ("a timer of", "runs out".to_owned()),
         }

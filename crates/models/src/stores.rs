@@ -39,15 +39,16 @@ pub fn register(params: &RegisterParams) -> Result<Model, &'static str> {
     };
     let guarantee = ReadGuarantee::Linearizable;
     let view = StoreView::new(guarantee, protocols::store::register::State::ignores);
-    let faults = faults(n, n - params.reads.max(params.writes), params.crash);
+    let tolerated_crashes = n - params.reads.max(params.writes);
+    let faults = faults(n, tolerated_crashes, params.crash);
     let (servers, readers) = (n as u8, params.readers as u8);
     let store = StoreSystem {
         store: abd,
         servers,
         readers,
-        timed: NodeSet::default(),
+        timers_enabled: NodeSet::default(),
         guarantee,
-        clients_from: 0,
+        first_client_id: 0,
     };
     Ok(store.model(view, faults, ""))
 }
@@ -67,29 +68,33 @@ pub fn epaxos(params: &EPaxosParams) -> Result<Model, &'static str> {
     // The names are in the order of `epaxos::invariants::ALL`.
     let invariants = ["agreement", "visibility"];
     let view = StoreView::new(guarantee, epaxos::State::ignores).with(&invariants, |servers| {
-        let holds = epaxos::invariants::ALL.map(|rule| (rule.check)(servers).is_none());
-        u8::from(holds[0]) | u8::from(holds[1]) << 1
+        let [agreement, visibility] =
+            epaxos::invariants::ALL.map(|rule| (rule.check)(servers).is_none());
+        u8::from(agreement) | u8::from(visibility) << 1
     });
     let recoveries_max = params.recoveries as u32;
     let store = EPaxos { recoveries_max, retries: false, ..EPaxos::new(n as u8) };
-    // The last servers recover commands, because they coordinate the fewest.
-    let timed = NodeSet::first(n as usize).minus(NodeSet::first((n - params.recoverers) as usize));
+    // A timeout starts a recovery. The last servers get the timers, because the clients use the
+    // first servers.
+    let timers_enabled =
+        NodeSet::first(n as usize).minus(NodeSet::first((n - params.recoverers) as usize));
     let faults = faults(n, (n - 1) / 2, params.crash);
     let store = StoreSystem {
         store,
         servers: n as u8,
         readers: params.readers as u8,
-        timed,
+        timers_enabled,
         guarantee,
-        clients_from: 0,
+        first_client_id: 0,
     };
-    let leaves_out = " It does not cover runs with more recoveries.";
-    Ok(store.model(view, faults, leaves_out))
+    let omissions = " It does not cover runs with more recoveries.";
+    Ok(store.model(view, faults, omissions))
 }
 
 /// Builds the model of a leader-based replicated log that serves reads at a consistency level.
 pub fn levels(params: &LevelsParams) -> Result<Model, &'static str> {
-    if params.promise == ReadGuarantee::MonotonicReads && params.readers < 2 {
+    const SERVERS: u8 = 3;
+    if params.guarantee == ReadGuarantee::MonotonicReads && params.readers < 2 {
         return Err("monotonic reads need two readers; add readers=2");
     }
     let (level, needs_leader) = match params.level {
@@ -101,34 +106,38 @@ pub fn levels(params: &LevelsParams) -> Result<Model, &'static str> {
         ReadLevel::ReadIndex => (Level::ReadIndex, true),
         ReadLevel::Log => (Level::Log, true),
     };
-    let mut store = Levels::new(3, Time::ms(100), level);
+    let mut store = Levels::new(SERVERS, Time::ms(100), level);
     store.raft.pre_vote = false;
-    store.write_concern = match params.acknowledges {
+    store.write_concern = match params.ack {
         AckMode::Majority => WriteConcern::ByMajority,
         AckMode::Leader => WriteConcern::ByLeader,
     };
     let names = ["election safety", "log matching", "state machine safety"];
-    let mut view = StoreView::new(params.promise, levels::State::ignores).with(&names, raft_holds);
-    view.until_read = params.readers as u8;
+    let mut view =
+        StoreView::new(params.guarantee, levels::State::ignores).with(&names, raft_holds);
+    view.readers_to_await = Some(params.readers as u8);
+    // A client starts once its server is the leader or, at the weaker levels, knows a leader.
     view.may_fire = if needs_leader {
         |me, server, timer| may_fire(me, server, timer, server.raft().is_leader())
     } else {
         |me, server, timer| may_fire(me, server, timer, server.raft().leader().is_some())
     };
-    let (readers, timed) = (params.readers as u8, NodeSet::first(2));
+    let readers = params.readers as u8;
+    // Only A and B can start elections.
+    let timers_enabled = NodeSet::first(2);
     let store = StoreSystem {
         store,
-        servers: 3,
+        servers: SERVERS,
         readers,
-        timed,
-        guarantee: params.promise,
-        clients_from: 3,
+        timers_enabled,
+        guarantee: params.guarantee,
+        first_client_id: SERVERS,
     };
-    let leaves_out = " B is the first leader, and A may succeed it. No heartbeats are sent, and a \
+    let omissions = " B is the first leader, and A may succeed it. No heartbeats are sent, and a \
                       run ends with the last read. A client that needs the leader asks any server \
                       that believes it is the leader. Levels that depend on clocks are not \
                       searched.";
-    Ok(store.model(view, Faults::default(), leaves_out))
+    Ok(store.model(view, Faults::default(), omissions))
 }
 
 /// Returns true if a timer may fire. Two elections are allowed, because a stale leader requires two
@@ -142,7 +151,10 @@ fn may_fire(
     match timer {
         Timer::Invoke => may_invoke,
         Timer::Server(levels::Timer::Raft(raft::Timer::Election)) => {
-            server.raft().term() + u32::from(me.0) == 1
+            // B runs for term 1, and then A for term 2.
+            const A: NodeId = NodeId(0);
+            const B: NodeId = NodeId(1);
+            matches!((me, server.raft().term()), (B, 0) | (A, 1))
         }
         Timer::Server(_) => false,
     }
@@ -152,9 +164,11 @@ fn may_fire(
 /// state.
 fn raft_holds(servers: &[Option<&levels::State>]) -> u8 {
     let rafts: Vec<_> = servers.iter().map(|server| Some(server.as_ref()?.raft())).collect();
-    let (all, mut ghost) = (rafts.as_slice(), Ghost::default());
+    let all = rafts.as_slice();
+    // `Ghost` is Raft's invariant checker. A new one has no history, so it sees only this state.
+    let mut ghost = Ghost::default();
     let nodes = (0..all.count()).map(NodeId);
-    let violations: Vec<_> = nodes.flat_map(|at| ghost.observe_at(at, &all)).collect();
+    let violations: Vec<_> = nodes.flat_map(|node| ghost.observe_at(node, &all)).collect();
     let properties = (0..).zip([ELECTION_SAFETY, LOG_MATCHING, STATE_MACHINE_SAFETY]);
     let holds = |id: &str| violations.iter().all(|violation| violation.invariant.id != id);
     properties.map(|(bit, property)| u8::from(holds(property.id)) << bit).sum()

@@ -13,6 +13,9 @@ use protocols::consensus::rounds::census::{Census, Fault};
 use protocols::consensus::{Bit, SafetyViolation};
 use std::fmt::Display;
 
+/// The number of inputs of a broadcast, in which only the sender has one.
+const BROADCAST_INPUTS: usize = 1;
+
 /// Enumerates the executions of FloodSet for all inputs and every pattern of at most `f` crashes.
 pub fn flood_set(n: u32, f: u32, rounds: u32) -> Box<dyn ExecutionCounter> {
     let make_protocol = move |inputs| FloodSet { inputs, rounds };
@@ -36,7 +39,7 @@ pub fn oral_messages(n: u32, f: u32, rounds: u32) -> Box<dyn ExecutionCounter> {
     let processes = n as usize;
     let make_protocol =
         move |order: Vec<Bit>| OralMessages { order: [order[0]], processes, rounds };
-    Box::new(Census::new(1, Fault::Byzantine, f, make_protocol))
+    Box::new(Census::new(BROADCAST_INPUTS, Fault::Byzantine, f, make_protocol))
 }
 
 /// Enumerates the executions of Dolev-Strong broadcast for both values and all messages that `f`
@@ -44,7 +47,7 @@ pub fn oral_messages(n: u32, f: u32, rounds: u32) -> Box<dyn ExecutionCounter> {
 pub fn dolev_strong(n: u32, f: u32, rounds: u32) -> Box<dyn ExecutionCounter> {
     let processes = n as usize;
     let make_protocol = move |value: Vec<Bit>| DolevStrong { value: [value[0]], processes, rounds };
-    Box::new(Census::new(1, Fault::Byzantine, f, make_protocol))
+    Box::new(Census::new(BROADCAST_INPUTS, Fault::Byzantine, f, make_protocol))
 }
 
 /// Enumerates the executions of phase king for all inputs and every behaviour of `f` Byzantine
@@ -60,6 +63,7 @@ where
     P::Msg: Display,
 {
     fn advance(&mut self, limit: u64) -> bool {
+        // This calls the inherent method of `Census`, which takes precedence.
         Self::advance(self, limit)
     }
 

@@ -25,6 +25,14 @@ const SHARDS: u8 = 2;
 /// The maximum number of times that a process resends unanswered messages after a crash.
 const RESENDS_MAX: u8 = 2;
 
+// A transaction's code has one byte per operation: one of these kinds, combined with the key.
+const READ: u8 = 0x40;
+const WRITE: u8 = 0x80;
+const SNAPSHOT_READ: u8 = 0xc0;
+/// The code of a client that stays idle.
+const NO_TRANSACTION: u32 = 0;
+
+/// The properties, in the order of their bits.
 static PROPERTIES: [Property; 4] = [
     Property { name: "serializable", kind: PropertyKind::Always },
     Property { name: "atomic commit", kind: PropertyKind::Always },
@@ -36,7 +44,7 @@ static PROPERTIES: [Property; 4] = [
 #[derive(Clone)]
 struct OneShotTransactions {
     protocol: Transactions,
-    /// Each client's transaction, encoded as a command for [`Transactions`]; 0 for none.
+    /// Each client's transaction, encoded as a command for [`Transactions`].
     codes: [u32; 2],
 }
 
@@ -70,6 +78,7 @@ impl OneShotTransactions {
         self.codes[usize::from(client.0 - SHARDS)]
     }
 
+    /// Forwards messages and timers unchanged. Notes are recorded in `last` and then dropped.
     fn forward_effects(
         last: &mut LastTransaction,
         mut inner: Effects<Transactions>,
@@ -97,7 +106,8 @@ impl Machine for OneShotTransactions {
         if self.protocol.shard(me).is_some() {
             let election = Event::Timeout(Timer::Raft(raft::Timer::Election));
             self.protocol.step(me, &mut process, election, &mut inner);
-        } else if last.0.is_none() && self.code(me) > 0 {
+        } else if last.0.is_none() && self.code(me) != NO_TRANSACTION {
+            // The search may fire this timer at any time, which starts the transaction.
             out.set_timer(Timer::Next, Time::ZERO..=Time::ZERO);
         }
         Self::forward_effects(&mut last, inner, out);
@@ -109,6 +119,7 @@ impl Machine for OneShotTransactions {
             Event::Message { from, msg } => Event::Message { from, msg },
             Event::Timeout(Timer::Next) => Event::Command(self.code(me)),
             Event::Timeout(timer) => {
+                // `may_time_out` allows no other timers than those that resend.
                 state.resends += 1;
                 Event::Timeout(timer)
             }
@@ -146,6 +157,7 @@ impl View<OneShotTransactions> for TransactionsView {
     ) -> bool {
         match timer {
             Timer::Next => true,
+            // No message is lost, so resending is explored only after a crash.
             Timer::ClientTimeout | Timer::Retry => {
                 state.resends < RESENDS_MAX && all.iter().any(Self::has_restarted)
             }
@@ -196,7 +208,8 @@ impl View<OneShotTransactions> for TransactionsView {
     }
 
     fn result(&self, _: NodeId, state: &State) -> Option<String> {
-        match state.last.0.as_ref()?.1.as_ref()? {
+        let (_, outcome) = state.last.0.as_ref()?;
+        match outcome.as_ref()? {
             Outcome::Committed(_, reads) if reads.is_empty() => Some("has committed".to_owned()),
             Outcome::Committed(_, reads) => Some(format!("has committed, and read {reads:?}")),
             Outcome::Aborted => Some("was aborted".to_owned()),
@@ -208,6 +221,7 @@ impl View<OneShotTransactions> for TransactionsView {
 /// Returns true if some serial order explains the clients' transactions and their reads.
 fn is_serializable<'a>(clients: impl Iterator<Item = &'a LastTransaction>) -> bool {
     let mut history = History::default();
+    // Serializability ignores real time, so all events can be at time zero.
     for (process, (ops, outcome)) in (0..).zip(clients.filter_map(|last| last.0.as_ref())) {
         let op = history.invoke(Time::ZERO, process, 0, steps(ops, &[]));
         match outcome {
@@ -235,18 +249,20 @@ fn steps(ops: &Ops, reads: &[Vec<u32>]) -> Vec<Step> {
 pub fn model(params: &TxnParams) -> Model {
     let mut protocol = Transactions::new(SHARDS, 1, Time::ms(100));
     protocol.clocks = Clocks::Hybrid;
-    (protocol.workload.clients, protocol.workload.pace, protocol.workload.attempts) =
-        (2, Pace::Manual, 3);
-    // Each byte is one operation: the key plus 0x40 for a read, 0x80 for a write or 0xc0 for a
-    // snapshot read.
-    let codes = match params.meeting {
-        TxnWorkload::Writes => [0x8180, 0x8081],
-        TxnWorkload::Reads => [0x8180, 0x4041],
-        TxnWorkload::Snapshot => [0x8180, 0xc0c1],
-        TxnWorkload::Skew => [0x8140, 0x8041],
-        TxnWorkload::Crash => [0x8180, 0],
+    protocol.workload.clients = 2;
+    protocol.workload.pace = Pace::Manual;
+    protocol.workload.attempts = 3;
+    let (x, y) = (0, 1); // The two keys.
+    let encode = |first: u8, second: u8| u32::from_le_bytes([first, second, 0, 0]);
+    let write_both = encode(WRITE | x, WRITE | y);
+    let codes = match params.workload {
+        TxnWorkload::Writes => [write_both, encode(WRITE | y, WRITE | x)],
+        TxnWorkload::Reads => [write_both, encode(READ | y, READ | x)],
+        TxnWorkload::Snapshot => [write_both, encode(SNAPSHOT_READ | y, SNAPSHOT_READ | x)],
+        TxnWorkload::Skew => [encode(READ | x, WRITE | y), encode(READ | y, WRITE | x)],
+        TxnWorkload::Crash => [write_both, NO_TRANSACTION],
     };
-    let crashes = u8::from(params.meeting == TxnWorkload::Crash);
+    let crashes = u8::from(params.workload == TxnWorkload::Crash);
     let faults = Faults { among: NodeSet::first(1), crashes, recover: true, losses: 0 };
     let nodes = protocol.processes();
     let system =

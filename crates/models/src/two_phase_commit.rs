@@ -2,7 +2,7 @@
 //! form a set that only grows.
 
 use crate::keys::Symmetry;
-use crate::model::{Inputs, Model, reduced};
+use crate::model::{BOTH_VALUES, Inputs, Model, reduced};
 use explore::{Actor, Property, PropertyKind, SharedModel, StateInfo, Successors, Symmetric};
 use protocols::consensus::two_phase_commit::Phase;
 use protocols::consensus::two_phase_commit::spec::{Action, State};
@@ -29,34 +29,39 @@ pub(super) fn model(managers: u32, symmetry: Symmetry) -> Model {
         8 => reduced(Spec::<8>, symmetry),
         _ => reduced(Spec::<9>, symmetry),
     };
-    let inputs = Inputs { labels: vec!["working".to_owned()], allowed: vec![3] };
+    let inputs = Inputs { labels: vec!["working".to_owned()], allowed: vec![BOTH_VALUES] };
     Model { search, inputs, valency: true, omissions: String::new() }
 }
+
+const PHASE_BITS: usize = 2;
+const PHASE_MASK: u32 = (1 << PHASE_BITS) - 1;
 
 /// Encodes a state in two words. The first has two bits for the phase of each resource manager,
 /// then two for the transaction manager. The second has one bit for each manager known to be
 /// prepared, one for each `Prepared` message sent, and one each for `Commit` and `Abort`.
 fn encode<const N: usize>(state: &State<N>) -> [u32; 2] {
-    let bits = |list: &[bool; N]| (0..N).fold(0, |all, at| all | u32::from(list[at]) << at);
+    let bits =
+        |list: &[bool; N]| (0..N).fold(0, |all, index| all | u32::from(list[index]) << index);
     let phases = state.resources.iter().chain([&state.manager]).zip(0..);
-    let phases = phases.fold(0, |all, (phase, at)| all | (*phase as u32) << (2 * at));
+    let phases = phases
+        .fold(0, |all, (phase, index): (_, usize)| all | (*phase as u32) << (PHASE_BITS * index));
     let messages = u32::from(state.commit) | u32::from(state.abort) << 1;
     [phases, bits(&state.known) | bits(&state.prepared) << N | messages << (2 * N)]
 }
 
 fn decode<const N: usize>(words: &[u32]) -> State<N> {
-    let phase = |at: usize| match words[0] >> (2 * at) & 3 {
+    let phase = |index: usize| match words[0] >> (PHASE_BITS * index) & PHASE_MASK {
         0 => Phase::Working,
         1 => Phase::Prepared,
         2 => Phase::Committed,
         _ => Phase::Aborted,
     };
-    let bit = |at: usize| words[1] >> at & 1 == 1;
+    let bit = |index: usize| words[1] >> index & 1 == 1;
     State {
         resources: std::array::from_fn(phase),
         manager: phase(N),
         known: std::array::from_fn(bit),
-        prepared: std::array::from_fn(|at| bit(N + at)),
+        prepared: std::array::from_fn(|index| bit(N + index)),
         commit: bit(2 * N),
         abort: bit(2 * N + 1),
     }
@@ -68,12 +73,14 @@ impl<const N: usize> explore::Model for Spec<N> {
     }
 
     fn expand(&mut self, words: &[u32], out: &mut Successors) {
+        // This model has no cache, so the call always succeeds.
         self.expand_cached(words, out);
     }
 
     fn inspect(&mut self, words: &[u32]) -> StateInfo {
         let state = decode::<N>(words);
         let has = |phase| state.resources.contains(&phase);
+        // Abort counts as the decision 0, and commit as 1.
         let decided = u8::from(has(Phase::Aborted)) | u8::from(has(Phase::Committed)) << 1;
         StateInfo { decided, holds: u8::from(state.consistent()), end: true }
     }
@@ -96,11 +103,12 @@ impl<const N: usize> explore::Model for Spec<N> {
 impl<const N: usize> Symmetric for Spec<N> {
     fn canonical(&self, words: &mut [u32]) {
         let mut state = decode::<N>(words);
-        let mut all: [_; N] =
-            std::array::from_fn(|at| (state.resources[at], state.known[at], state.prepared[at]));
-        all.sort_by_key(|&(phase, known, prepared)| (phase as u8, known, prepared));
-        for (at, one) in all.into_iter().enumerate() {
-            (state.resources[at], state.known[at], state.prepared[at]) = one;
+        let mut managers: [_; N] = std::array::from_fn(|index| {
+            (state.resources[index], state.known[index], state.prepared[index])
+        });
+        managers.sort_by_key(|&(phase, known, prepared)| (phase as u8, known, prepared));
+        for (index, manager) in managers.into_iter().enumerate() {
+            (state.resources[index], state.known[index], state.prepared[index]) = manager;
         }
         words.copy_from_slice(&encode(&state));
     }
@@ -110,12 +118,13 @@ impl<const N: usize> SharedModel for Spec<N> {
     fn expand_cached(&self, words: &[u32], out: &mut Successors) -> Option<()> {
         let state = decode::<N>(words);
         for action in state.actions() {
+            // Process 0 is the transaction manager, and the resource managers follow.
             let process = match action {
                 Action::TmCommit | Action::TmAbort | Action::TmRcvPrepared(_) => 0,
-                Action::RmPrepare(at)
-                | Action::RmChooseToAbort(at)
-                | Action::RmRcvCommitMsg(at)
-                | Action::RmRcvAbortMsg(at) => at as u8 + 1,
+                Action::RmPrepare(index)
+                | Action::RmChooseToAbort(index)
+                | Action::RmRcvCommitMsg(index)
+                | Action::RmRcvAbortMsg(index) => index as u8 + 1,
             };
             out.push(&encode(&state.after(action)), Actor::process(process));
         }

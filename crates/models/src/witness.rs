@@ -36,11 +36,11 @@ impl Witness {
         (inputs, name): (&Inputs, NodeNamer),
     ) -> Self {
         let start = search.starts().iter().position(|state| *state == path.start);
-        let inputs = start.and_then(|at| inputs.labels.get(at)).cloned().unwrap_or_default();
+        let inputs = start.and_then(|index| inputs.labels.get(index)).cloned().unwrap_or_default();
         let state = search.state(path.start);
         let faulty = search.model().byzantine_nodes(&state);
         let byzantine: Vec<String> = faulty.iter().map(name).collect();
-        let first = match &*inputs {
+        let first_line = match &*inputs {
             "" if byzantine.len() > 1 => format!("{} are Byzantine.", byzantine.join(", ")),
             "" if byzantine.len() == 1 => format!("{} is Byzantine.", byzantine[0]),
             "" => "Initial state.".to_owned(),
@@ -48,12 +48,14 @@ impl Witness {
         };
         let actions: Vec<u32> = path.steps.iter().map(|step| step.action).collect();
         let events = search.model_mut().trace(&state, &actions);
-        let before = events.len() - actions.len();
+        // The trace starts with results that precede any action. They and the first line move the
+        // start of the cycle down.
+        let initial_results = events.len() - actions.len();
         let lines = events.iter().map(|event| event.describe(name));
         Self {
             names: (0..search.model().processes()).map(|node| name(NodeId(node))).collect(),
-            lines: [first].into_iter().chain(lines).collect(),
-            cycle: path.cycle.map(|at| at + before + 1),
+            lines: [first_line].into_iter().chain(lines).collect(),
+            cycle: path.cycle.map(|index| index + initial_results + 1),
             events: (1..).zip(events).collect(),
             faulty,
             inputs,
@@ -73,19 +75,20 @@ impl Witness {
         let states = census.replay(execution, &mut |(from, to, msg)| {
             let round = msg.round() as usize;
             let message = MessageInfo { from: *from, sent: round - 1, payload: msg.to_string() };
-            let what = EventKind::Arrival(message, None);
-            events.push((round, Event { node: *to, kind: what, result: None }));
+            let kind = EventKind::Arrival(message, None);
+            events.push((round, Event { node: *to, kind, result: None }));
         });
         // A process that has not crashed ends one round beyond the last.
-        let last = states.iter().map(|state| state.round() as usize - 1).max().unwrap_or_default();
+        let last_round =
+            states.iter().map(|state| state.round() as usize - 1).max().unwrap_or_default();
         for (node, state) in (0..).map(NodeId).zip(&states) {
+            let completed_rounds = state.round() as usize - 1;
             if state.crashed() {
-                let what = EventKind::Crash;
-                events.push((state.round() as usize - 1, Event { node, kind: what, result: None }));
+                events
+                    .push((completed_rounds, Event { node, kind: EventKind::Crash, result: None }));
             } else if let Some(value) = Rounds::<P>::decision(state) {
                 let result = Some(format!("decides {value}"));
-                let round = state.round() as usize - 1;
-                events.push((round, Event { node, kind: EventKind::Result, result }));
+                events.push((completed_rounds, Event { node, kind: EventKind::Result, result }));
             }
         }
         let inputs: String = execution.inputs.iter().map(|bit| char::from(b'0' + bit)).collect();
@@ -96,7 +99,8 @@ impl Witness {
             events,
             ..Self::default()
         };
-        witness.lines = witness.describe_rounds(last, matches!(execution.faults, Faults::Crash(_)));
+        witness.lines =
+            witness.describe_rounds(last_round, matches!(execution.faults, Faults::Crash(_)));
         witness
     }
 
@@ -110,10 +114,10 @@ impl Witness {
 
     /// Describes the rounds as text: the messages that faulty processes send, and the final
     /// decisions.
-    fn describe_rounds(&self, last: usize, crash: bool) -> Vec<String> {
+    fn describe_rounds(&self, last_round: usize, are_crash_faults: bool) -> Vec<String> {
         let name = |node: NodeId| &*self.names[node.index()];
         let faulty: Vec<&str> = self.faulty.iter().map(name).collect();
-        let fault_text = match (faulty.len(), crash) {
+        let fault_text = match (faulty.len(), are_crash_faults) {
             (0, _) => "No process is faulty.".to_owned(),
             (1, true) => format!("{} crashes.", faulty[0]),
             (_, true) => format!("{} crash.", faulty.join(", ")),
@@ -121,15 +125,15 @@ impl Witness {
             (_, false) => format!("{} are Byzantine.", faulty.join(", ")),
         };
         let mut lines = vec![format!("The inputs are {}. {fault_text}", self.inputs)];
-        for round in 1..=last {
+        for round in 1..=last_round {
             let sends = self.faulty.iter().map(|from| self.describe_sends(round, from));
             let sends: Vec<String> = sends.collect();
-            let all = if sends.is_empty() {
+            let summary = if sends.is_empty() {
                 "every message arrives".to_owned()
             } else {
                 sends.join("; ")
             };
-            lines.push(format!("Round {round}: {all}."));
+            lines.push(format!("Round {round}: {summary}."));
         }
         let results = self.events.iter().filter_map(|(_, event)| {
             Some(format!("{} {}", name(event.node), event.result.as_ref()?))
@@ -143,10 +147,10 @@ impl Witness {
 
     /// Describes the messages of one sender in a round: `D sends 0 to A, 1 to B, nothing to C`.
     fn describe_sends(&self, round: usize, from: NodeId) -> String {
-        let to = |to: NodeId| {
-            let payload = self.events.iter().find_map(|(at, event)| match &event.kind {
+        let describe_payload = |to: NodeId| {
+            let payload = self.events.iter().find_map(|(event_round, event)| match &event.kind {
                 EventKind::Arrival(message, _)
-                    if (*at, event.node, message.from) == (round, to, from) =>
+                    if (*event_round, event.node, message.from) == (round, to, from) =>
                 {
                     Some(&*message.payload)
                 }
@@ -155,7 +159,7 @@ impl Witness {
             format!("{} to {}", payload.unwrap_or("nothing"), self.names[to.index()])
         };
         let others = NodeSet::first(self.names.len()).iter().filter(|to| *to != from);
-        let sent: Vec<String> = others.map(to).collect();
+        let sent: Vec<String> = others.map(describe_payload).collect();
         format!("{} sends {}", self.names[from.index()], sent.join(", "))
     }
 }
