@@ -117,8 +117,8 @@ impl<M: ByzantineProtocol> ByzantineSystem<M> {
             match effect {
                 Effect::Send { to, msg } if is_byzantine => self.send_byzantine(to, &msg, out),
                 Effect::Send { to, msg } => out.send(to, msg),
-                Effect::SetTimer(name, after) => out.set_timer(name, after),
-                Effect::CancelTimer(name) => out.cancel_timer(name),
+                Effect::SetTimer(timer, after) => out.set_timer(timer, after),
+                Effect::CancelTimer(timer) => out.cancel_timer(timer),
                 Effect::Choose { of } => out.choose(of),
                 // The decision of a Byzantine node does not count.
                 Effect::Note(Note::Decided(_)) if is_byzantine => {}
@@ -129,20 +129,23 @@ impl<M: ByzantineProtocol> ByzantineSystem<M> {
 
     /// Sends the messages, if any, that the strategy substitutes for the honest message `msg`.
     fn send_byzantine(&self, to: NodeId, msg: &M::Msg, out: &mut Effects<Self>) {
-        // The value that an equivocating node presents to this receiver.
-        let shown = Bit::from(2 * to.index() < self.machine.inputs().len());
+        // An equivocating node presents 1 to the first half of the processes and 0 to the rest.
+        let is_in_first_half = 2 * to.index() < self.machine.inputs().len();
+        let presented = Bit::from(is_in_first_half);
         match (self.strategy, M::claim(msg)) {
             (ByzantineStrategy::Silence, _) => {}
             (ByzantineStrategy::Denial, _) => out.send(to, M::without_evidence(msg)),
             (ByzantineStrategy::Equivocation, MessageClaim::Proposal(_)) => {
-                out.send(to, M::with_value(msg, shown));
+                out.send(to, M::with_value(msg, presented));
             }
             (ByzantineStrategy::Equivocation, MessageClaim::Vote(_)) => {
-                for value in [shown, 1 - shown] {
+                for value in [presented, 1 - presented] {
                     out.send(to, M::with_value(msg, value));
                 }
             }
-            (ByzantineStrategy::Equivocation, MessageClaim::Proof(value)) if value != shown => {}
+            // A certificate cannot be forged, so one for the other value is withheld.
+            (ByzantineStrategy::Equivocation, MessageClaim::Proof(value)) if value != presented => {
+            }
             (ByzantineStrategy::DoubleVotes, MessageClaim::Vote(value)) => {
                 for value in [value, value, Bit::from(value == 0)] {
                     out.send(to, M::with_value(msg, value));
@@ -176,6 +179,7 @@ impl<M: ByzantineProtocol> Machine for ByzantineSystem<M> {
     }
 
     fn step(&self, me: NodeId, state: &mut M::State, event: Event<Self>, out: &mut Effects<Self>) {
+        // This only converts `Event<Self>` to `Event<M>`.
         let event = match event {
             Event::Message { from, msg } => Event::Message { from, msg },
             Event::Timeout(timer) => Event::Timeout(timer),
@@ -202,7 +206,7 @@ impl<M: ByzantineProtocol> Consensus for ByzantineSystem<M> {
     }
 }
 
-/// The set of voters for each key. A process counts at most once per key.
+/// The set of voters for each key, sorted by key. A process counts at most once per key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Votes<K>(Vec<(K, NodeSet)>);
 
@@ -215,15 +219,15 @@ impl<K> Default for Votes<K> {
 impl<K: Copy + Ord> Votes<K> {
     /// Records a vote, and returns true if it is new.
     pub fn add(&mut self, key: K, voter: NodeId) -> bool {
-        let at = match self.0.binary_search_by_key(&key, |(existing, _)| *existing) {
-            Ok(at) => at,
-            Err(at) => {
-                self.0.insert(at, (key, NodeSet::default()));
-                at
+        let index = match self.0.binary_search_by_key(&key, |(existing, _)| *existing) {
+            Ok(index) => index,
+            Err(index) => {
+                self.0.insert(index, (key, NodeSet::default()));
+                index
             }
         };
         debug_assert!(self.0.is_sorted_by(|a, b| a.0 < b.0), "each key has one entry");
-        self.0[at].1.insert(voter)
+        self.0[index].1.insert(voter)
     }
 
     /// Keeps only the votes whose key satisfies the predicate.
@@ -254,12 +258,17 @@ impl<K: Copy + Ord> Votes<K> {
     #[must_use]
     pub fn of(&self, key: K) -> NodeSet {
         let found = self.0.binary_search_by_key(&key, |(existing, _)| *existing);
-        found.map_or(NodeSet::default(), |at| self.0[at].1)
+        found.map_or(NodeSet::default(), |index| self.0[index].1)
     }
 }
 
 /// Sends a message to every other process.
-pub(crate) fn tell_all<M: Consensus>(machine: &M, me: NodeId, msg: &M::Msg, out: &mut Effects<M>) {
+pub(crate) fn send_to_others<M: Consensus>(
+    machine: &M,
+    me: NodeId,
+    msg: &M::Msg,
+    out: &mut Effects<M>,
+) {
     let all = NodeSet::first(machine.inputs().len()).without(me);
     all.iter().for_each(|to| out.send(to, msg.clone()));
 }

@@ -13,6 +13,9 @@
 //! - [`operations`]: operation-based replication of the same types.
 //! - [`list`]: a replicated list, following Roh et al. (2011).
 //! - [`escrow`]: a bank balance, whose invariant no merge can preserve.
+//!
+//! To share the consensus protocols' driver, a replica implements [`Consensus`]. It "decides 1"
+//! once it has all updates, and reports each of its own updates as a round.
 
 pub mod escrow;
 
@@ -54,7 +57,7 @@ pub trait Join {
 pub struct Counts(Vec<u32>);
 
 impl Counts {
-    /// Adds `more` to the counter of a process.
+    /// Adds `amount` to the counter of a process.
     pub fn add(&mut self, node: NodeId, amount: u32) {
         if self.0.len() <= node.index() {
             self.0.resize(node.index() + 1, 0);
@@ -113,8 +116,8 @@ pub enum CrdtValue {
 /// Inserts the missing elements of `theirs` into the sorted list `mine`.
 fn union_sorted<T: Clone + Ord>(mine: &mut Vec<T>, theirs: &[T]) {
     for element in theirs {
-        if let Err(at) = mine.binary_search(element) {
-            mine.insert(at, element.clone());
+        if let Err(index) = mine.binary_search(element) {
+            mine.insert(index, element.clone());
         }
     }
 }
@@ -142,7 +145,7 @@ impl Join for CrdtValue {
                 added.retain(|(_, tag)| removed.binary_search(tag).is_err());
             }
             (Self::List(mine), Self::List(theirs)) => mine.join(theirs),
-            _ => debug_assert!(false, "all have the same type"),
+            _ => debug_assert!(false, "all replicas hold the same data type"),
         }
     }
 }
@@ -166,6 +169,7 @@ impl CrdtValue {
             (mine @ (Self::Register(..) | Self::Siblings(..)), theirs) => *mine = theirs.clone(),
             (Self::Set(added, _), Self::Set(their_added, _)) => union_sorted(added, their_added),
             (Self::List(mine), Self::List(theirs)) => mine.merge_by_position(theirs),
+            // All replicas hold the same data type.
             _ => {}
         }
     }
@@ -246,6 +250,7 @@ impl Machine for StateBasedCrdt {
             }
             Event::Timeout(()) => self.start_round(me, state, out),
             Event::Chosen(pick) => {
+                // `pick` indexes the other processes, so it skips this one.
                 let other = NodeId(pick as u8 + u8::from(pick >= u32::from(me.0)));
                 out.send(other, state.replica.clone());
             }
@@ -278,13 +283,15 @@ impl Display for CrdtValue {
             }
             Self::Register(_, _, value) => write!(f, "{value}"),
             Self::Tally(added) => added.sum().fmt(f),
-            Self::Siblings(values, _) => values.iter().enumerate().try_for_each(|(at, element)| {
-                write!(f, "{}{}", if at > 0 { "|" } else { "" }, char::from(b'a' + element.0))
-            }),
+            Self::Siblings(values, _) => {
+                values.iter().enumerate().try_for_each(|(index, (letter, _))| {
+                    write!(f, "{}{}", if index > 0 { "|" } else { "" }, char::from(b'a' + letter))
+                })
+            }
             Self::List(list) => list.fmt(f),
             Self::Set(added, _) => {
                 let mut elements: Vec<char> =
-                    added.iter().map(|element| char::from(b'a' + element.0)).collect();
+                    added.iter().map(|(letter, _)| char::from(b'a' + letter)).collect();
                 elements.dedup();
                 let elements: Vec<String> = elements.iter().map(char::to_string).collect();
                 write!(f, "{{{}}}", elements.join(" "))

@@ -46,7 +46,7 @@ pub enum Detector {
 pub enum Timer {
     /// The timer for sending the next heartbeat.
     Heartbeat,
-    /// The timeout for this process's heartbeat.
+    /// The timeout for a heartbeat from the given process.
     Timeout(NodeId),
 }
 
@@ -69,6 +69,9 @@ pub struct Suspicions {
     false_suspicions: Vec<u32>,
 }
 
+/// The lowest bit of a command, set for trust and clear for suspicion. The node id is above it.
+const TRUST_BIT: u32 = 1;
+
 /// Returns the command that makes a process suspect `node`.
 #[must_use]
 pub fn suspect(node: NodeId) -> u32 {
@@ -78,7 +81,7 @@ pub fn suspect(node: NodeId) -> u32 {
 /// Returns the command that makes a process trust `node`.
 #[must_use]
 pub fn trust(node: NodeId) -> u32 {
-    suspect(node) | 1
+    suspect(node) | TRUST_BIT
 }
 
 impl Suspicions {
@@ -185,11 +188,12 @@ impl Detector {
         out: &mut Effects<M>,
     ) -> bool {
         let Some(node) = u8::try_from(code >> 1).ok().map(NodeId) else { return false };
-        let (trusted, trusts) = (!suspicions.suspected.contains(node), code & 1 == 1);
-        if node == me || node.index() >= host.processes() || trusted == trusts {
+        let is_trusted = !suspicions.suspected.contains(node);
+        let should_trust = code & TRUST_BIT != 0;
+        if node == me || node.index() >= host.processes() || is_trusted == should_trust {
             return false;
         }
-        if trusts {
+        if should_trust {
             suspicions.suspected.remove(node);
             out.note(SuspicionChange::Trusts(node).into());
             self.restart_timeout(suspicions, node, out);

@@ -43,13 +43,14 @@ pub(crate) fn conflict<S: Display>(
     honest: HonestStates<'_, S>,
     conflicts: impl Fn(&S, &S) -> bool,
 ) -> Option<String> {
-    honest.iter().find_map(|(a, one)| {
-        let (b, other) = honest.iter().find(|(_, other)| conflicts(one, other))?;
-        Some(format!("{a} ({one}) against {b} ({other})"))
+    honest.iter().find_map(|(a, a_state)| {
+        let (b, b_state) = honest.iter().find(|(_, b_state)| conflicts(a_state, b_state))?;
+        Some(format!("{a} ({a_state}) against {b} ({b_state})"))
     })
 }
 
 /// Returns true if both entries exist, have the same key and have different values.
-pub(crate) fn differ<K: Eq, V: Eq>(one: Option<(K, V)>, other: Option<(K, V)>) -> bool {
-    one.zip(other).is_some_and(|(one, other)| one.0 == other.0 && one.1 != other.1)
+pub(crate) fn differ<K: Eq, V: Eq>(a: Option<(K, V)>, b: Option<(K, V)>) -> bool {
+    a.zip(b)
+        .is_some_and(|((a_key, a_value), (b_key, b_value))| a_key == b_key && a_value != b_value)
 }

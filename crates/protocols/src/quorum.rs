@@ -48,10 +48,10 @@ impl QuorumPair {
 }
 
 impl QuorumSystem {
-    /// Returns the system whose quorums are any `least` of the first `nodes` nodes.
+    /// Returns the system whose quorums are any `threshold` of the first `nodes` nodes.
     #[must_use]
-    pub fn at_least(least: u8, nodes: u8) -> Self {
-        Self::votes(u32::from(least), &vec![1; usize::from(nodes)])
+    pub fn at_least(threshold: u8, nodes: u8) -> Self {
+        Self::votes(u32::from(threshold), &vec![1; usize::from(nodes)])
     }
 
     /// Returns the system whose quorums are more than half of the first `nodes` nodes.
@@ -61,11 +61,11 @@ impl QuorumSystem {
     }
 
     /// Returns the weighted voting system in which node `i` has `votes[i]` votes and a quorum needs
-    /// at least `least` votes. [Gifford 1979]
+    /// at least `threshold` votes. [Gifford 1979]
     #[must_use]
-    pub fn votes(least: u32, votes: &[u32]) -> Self {
-        let node = |(at, votes): (usize, &u32)| (*votes, Gate::Node(NodeId(at as u8)));
-        Self(gate(least, votes.iter().enumerate().filter(|(_, votes)| **votes > 0).map(node)))
+    pub fn votes(threshold: u32, votes: &[u32]) -> Self {
+        let node = |(index, votes): (usize, &u32)| (*votes, Gate::Node(NodeId(index as u8)));
+        Self(gate(threshold, votes.iter().enumerate().filter(|(_, votes)| **votes > 0).map(node)))
     }
 
     /// Returns the grid system, in which a quorum is a whole row and a whole column. Nodes fill the
@@ -82,9 +82,10 @@ impl QuorumSystem {
     /// majority of the nodes in each of a majority of the groups. [Kumar 1991]
     #[must_use]
     pub fn hierarchy(groups: u8, size: u8) -> Self {
-        let member = |group: u8, at: u8| (1, Gate::Node(NodeId(group * size + at)));
-        let group = |group| gate(u32::from(size / 2 + 1), (0..size).map(|at| member(group, at)));
-        Self(gate(u32::from(groups / 2 + 1), (0..groups).map(|at| (1, group(at)))))
+        let member = |group: u8, index: u8| (1, Gate::Node(NodeId(group * size + index)));
+        let group =
+            |group| gate(u32::from(size / 2 + 1), (0..size).map(|index| member(group, index)));
+        Self(gate(u32::from(groups / 2 + 1), (0..groups).map(|index| (1, group(index)))))
     }
 
     /// Returns the dissemination system for signed values, with at most `faulty` Byzantine nodes.
@@ -92,14 +93,16 @@ impl QuorumSystem {
     /// [Malkhi 1998, dissemination]
     #[must_use]
     pub fn dissemination(nodes: u8, faulty: u8) -> Self {
+        // Two quorums of size q share 2q - n nodes, so q is (n + f + 1) / 2, rounded up.
         Self::at_least((nodes + faulty + 2) / 2, nodes)
     }
 
-    /// Returns the masking system for unsigned values, with at most `faulty` Byzantine nodes. In the
-    /// intersection of any two quorums, correct nodes outnumber Byzantine nodes. It requires
+    /// Returns the masking system for unsigned values, with at most `faulty` Byzantine nodes. In
+    /// the intersection of any two quorums, correct nodes outnumber Byzantine nodes. It requires
     /// `nodes > 4 * faulty`. [Malkhi 1998, masking]
     #[must_use]
     pub fn masking(nodes: u8, faulty: u8) -> Self {
+        // The intersection needs 2f + 1 nodes, so the size is (n + 2f + 1) / 2, rounded up.
         Self::at_least((nodes + 2 * faulty + 2) / 2, nodes)
     }
 
@@ -141,12 +144,12 @@ impl QuorumSystem {
     }
 }
 
-fn gate(least: u32, inputs: impl IntoIterator<Item = (u32, Gate)>) -> Gate {
+fn gate(threshold: u32, inputs: impl IntoIterator<Item = (u32, Gate)>) -> Gate {
     let inputs: Vec<_> = inputs.into_iter().collect();
-    debug_assert!(least >= 1, "the empty set would be a quorum");
+    debug_assert!(threshold >= 1, "the empty set would be a quorum");
     debug_assert!(inputs.iter().all(|(votes, _)| *votes >= 1), "a node without a vote");
-    debug_assert!(total_votes(&inputs) >= least, "no quorum at all");
-    Gate::Votes(least, inputs)
+    debug_assert!(total_votes(&inputs) >= threshold, "no quorum at all");
+    Gate::Votes(threshold, inputs)
 }
 
 fn all(inputs: impl IntoIterator<Item = Gate>) -> Gate {
@@ -166,9 +169,9 @@ impl Gate {
     fn holds(&self, nodes: NodeSet) -> bool {
         match self {
             Self::Node(node) => nodes.contains(*node),
-            Self::Votes(least, inputs) => {
+            Self::Votes(threshold, inputs) => {
                 let satisfied = inputs.iter().filter(|(_, gate)| gate.holds(nodes));
-                satisfied.map(|(votes, _)| votes).sum::<u32>() >= *least
+                satisfied.map(|(votes, _)| votes).sum::<u32>() >= *threshold
             }
         }
     }
@@ -187,19 +190,20 @@ impl Gate {
     fn dual(&self) -> Self {
         match self {
             Self::Node(_) => self.clone(),
-            Self::Votes(least, inputs) => {
+            Self::Votes(threshold, inputs) => {
                 let duals = inputs.iter().map(|(votes, gate)| (*votes, gate.dual()));
-                gate(total_votes(inputs) + 1 - least, duals)
+                gate(total_votes(inputs) + 1 - threshold, duals)
             }
         }
     }
 
+    /// Returns the minimal quorums, or `None` if there are too many. Each is built from a
+    /// *coalition*, a set of inputs that reaches the threshold, with one quorum of each input.
     fn minimal(&self) -> Option<Vec<NodeSet>> {
-        let inputs = match self {
+        let (threshold, inputs) = match self {
             Self::Node(_) => return Some(vec![self.nodes()]),
-            Self::Votes(_, inputs) => inputs,
+            Self::Votes(threshold, inputs) => (threshold, inputs),
         };
-        let Self::Votes(least, _) = self else { return None };
         let mut input_quorums = Vec::with_capacity(inputs.len());
         for (votes, gate) in inputs {
             input_quorums.push((*votes, gate.minimal()?));
@@ -208,30 +212,28 @@ impl Gate {
         // every member is needed.
         machine::sort_by_key(&mut input_quorums, |(votes, _)| u32::MAX - votes);
         let mut found = Vec::new();
-        coalitions(&input_quorums, *least, NodeSet::default(), &mut found);
+        coalitions(&input_quorums, *threshold, NodeSet::default(), &mut found);
         if found.len() > LISTED_MAX {
             return None;
         }
         machine::sort_by_key(&mut found, |set| (set.len(), *set));
         let total_input_nodes = inputs.iter().map(|(_, gate)| gate.nodes().len()).sum::<usize>();
-        Some(if total_input_nodes == self.nodes().len() {
-            found
-        } else {
-            without_supersets(&found)
-        })
+        // Only inputs that share nodes can make one result contain another.
+        let inputs_are_disjoint = total_input_nodes == self.nodes().len();
+        Some(if inputs_are_disjoint { found } else { without_supersets(&found) })
     }
 }
 
-/// Appends every minimal coalition of inputs that reaches `least` votes. Stops once `found` exceeds
-/// [`LISTED_MAX`].
+/// Appends the nodes of every minimal coalition that adds `missing_votes` to the nodes `chosen` so
+/// far. Each input has its weight and its quorums. Stops once `found` exceeds [`LISTED_MAX`].
 fn coalitions(
     input_quorums: &[(u32, Vec<NodeSet>)],
-    least: u32,
+    missing_votes: u32,
     chosen: NodeSet,
     found: &mut Vec<NodeSet>,
 ) {
-    for (at, (votes, sets)) in input_quorums.iter().enumerate() {
-        if input_quorums[at..].iter().map(|(votes, _)| votes).sum::<u32>() < least {
+    for (index, (votes, sets)) in input_quorums.iter().enumerate() {
+        if input_quorums[index..].iter().map(|(votes, _)| votes).sum::<u32>() < missing_votes {
             return;
         }
         for &set in sets {
@@ -239,10 +241,10 @@ fn coalitions(
                 return;
             }
             let chosen = chosen.union(set);
-            if *votes >= least {
+            if *votes >= missing_votes {
                 found.push(chosen);
             } else {
-                coalitions(&input_quorums[at + 1..], least - votes, chosen, found);
+                coalitions(&input_quorums[index + 1..], missing_votes - votes, chosen, found);
             }
         }
     }

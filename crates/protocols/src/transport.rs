@@ -45,10 +45,12 @@ pub struct TransportConfig {
     pub streams: u32,
     /// The size of a frame in bytes, including its header, at least 1. The last frame may be
     /// shorter.
+    // RENAME frame frame_size
     pub frame: u32,
     /// The total amount of data, in full packets.
     pub packets: u32,
     /// The data bytes in a full packet: TCP's SMSS, or the payload capacity of a datagram.
+    // RENAME bytes packet_size
     pub bytes: u32,
     /// True if header blocks refer to a dynamic table (QPACK, RFC 9204). This affects only QUIC.
     /// Each stream has one header block, at the start of its first frame, which refers to the
@@ -153,22 +155,28 @@ impl TransportConfig {
         bytes.start / self.bytes..bytes.end.div_ceil(self.bytes)
     }
 
-    /// Maps an offset within an ordered sequence to its frame and its byte position in the
-    /// workload. The sequence is the one that starts with frame `sequence`. `sequences` is 1 for
-    /// TCP's single byte stream, and the number of streams for QUIC.
+    /// Maps an offset within a sequence to its frame and its byte position in the workload.
+    ///
+    /// A *sequence* is data that must be read in order: TCP has one, and QUIC has one per stream.
+    /// Frames are dealt to the `sequences` in turn, and `sequence` is the index of one of them.
     #[must_use]
     pub fn locate(&self, (sequence, sequences): (u32, u32), offset: u32) -> (u32, u32) {
-        let frame = offset / self.frame * sequences + sequence;
+        let earlier_turns = offset / self.frame;
+        let frame = earlier_turns * sequences + sequence;
         (frame, frame * self.frame + offset % self.frame)
     }
 
     /// Returns an ideal sender's packets for one time slot: the new packet, and the packet to
     /// retransmit if it is unacknowledged. Returns `None` when the sender has finished.
     #[must_use]
-    pub fn ideal_turn(&self, slot: u32, later: u32) -> Option<(Option<u32>, Option<u32>)> {
+    pub fn ideal_turn(
+        &self,
+        slot: u32,
+        retransmit_slots: u32,
+    ) -> Option<(Option<u32>, Option<u32>)> {
         let exists = |packet: &u32| *packet < self.packets;
-        let retransmit = slot.checked_sub(later);
-        (slot < self.packets + later)
+        let retransmit = slot.checked_sub(retransmit_slots);
+        (slot < self.packets + retransmit_slots)
             .then(|| (Some(slot).filter(exists), retransmit.filter(exists)))
     }
 }
@@ -212,22 +220,24 @@ impl ReceiveBuffer {
             // RFC 9204, sec. 2.2.1: a stream is blocked until all table entries that its header
             // block refers to have arrived. Stream i inserts entry i with its first byte.
             let has_entry = |stream: u32| self.arrived.contains(config.frame(stream).start);
-            if config.qpack && sequences > 1 && !(0..sequence).all(has_entry) {
+            let uses_qpack = config.qpack && sequences > 1;
+            if uses_qpack && !(0..sequence).all(has_entry) {
                 continue;
             }
+            // Read frame by frame, up to the sequence's first missing byte.
             loop {
                 let (frame, byte) = config.locate((sequence, sequences), *read);
-                let end = config.frame(frame).end;
+                let frame_end = config.frame(frame).end;
                 let Some(arrived_end) = self.arrived.range_end(byte) else { break };
-                *read += arrived_end.min(end) - byte;
-                if arrived_end < end {
+                *read += arrived_end.min(frame_end) - byte;
+                if arrived_end < frame_end {
                     break;
                 }
                 deliver(frame);
             }
         }
-        let read = self.read.iter().sum::<u32>();
-        debug_assert!(read <= self.arrived.count(), "no more is read than has arrived");
+        let total_read = self.read.iter().sum::<u32>();
+        debug_assert!(total_read <= self.arrived.count(), "no more is read than has arrived");
     }
 
     /// Returns the number of bytes that the application has read from each sequence.

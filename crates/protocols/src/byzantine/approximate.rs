@@ -13,7 +13,7 @@
 //! Deviation from the paper: the number of rounds is fixed in advance from the largest possible
 //! initial spread.
 
-use crate::byzantine::{ByzantineProtocol, MessageClaim, tell_all};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, send_to_others};
 use crate::consensus::{Bit, Consensus, Note};
 use crate::invariant::{Invariant, Invariants, StateInvariant};
 use machine::{Effects, Event, Machine, NodeId};
@@ -25,6 +25,9 @@ pub const INPUT_MAX: u32 = 10_000;
 pub const EPSILON: u32 = 100;
 /// The number of halvings that reduce a spread of [`INPUT_MAX`] to less than [`EPSILON`].
 const ROUNDS: u32 = (INPUT_MAX / EPSILON).ilog2() + 1;
+
+/// The placeholder decision that reports a final value, since [`Consensus`] decides only bits.
+const FINISHED: Bit = 1;
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -104,7 +107,7 @@ impl ApproximateAgreement {
             state.now = Message { round: round + 1, value: self.trimmed_mean(values) };
             state.received.retain(|(_, msg)| msg.round > round);
             if state.is_done() {
-                return out.note(Note::Decided(1));
+                return out.note(Note::Decided(FINISHED));
             }
             self.start_round(me, state, out);
         }
@@ -112,7 +115,7 @@ impl ApproximateAgreement {
 
     fn start_round(&self, me: NodeId, state: &State, out: &mut Effects<Self>) {
         out.note(Note::EnteredRound(state.now.round));
-        tell_all(self, me, &state.now, out);
+        send_to_others(self, me, &state.now, out);
     }
 }
 
@@ -149,8 +152,10 @@ impl Machine for ApproximateAgreement {
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         let Event::Message { from, msg } = event else { return };
-        let is_duplicate =
-            state.received.iter().any(|entry| (entry.0, entry.1.round) == (from, msg.round));
+        let is_duplicate = state
+            .received
+            .iter()
+            .any(|(sender, earlier)| *sender == from && earlier.round == msg.round);
         if msg.round >= state.now.round && !is_duplicate {
             state.received.push((from, msg));
             self.advance(me, state, out);
@@ -169,11 +174,12 @@ impl Consensus for ApproximateAgreement {
     }
 
     fn decision(state: &State) -> Option<Bit> {
-        state.is_done().then_some(1)
+        state.is_done().then_some(FINISHED)
     }
 }
 
 impl ByzantineProtocol for ApproximateAgreement {
+    /// Treats every message as a proposal, which may differ per receiver. The bit is not read.
     fn claim(_: &Message) -> MessageClaim {
         MessageClaim::Proposal(0)
     }

@@ -22,7 +22,9 @@
 //! Deviation from the paper, whose processes run forever: a process stops after a later round whose
 //! coin matches its decision. By then, all honest processes have decided.
 
-use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, max_faulty, quorum, tell_all};
+use crate::byzantine::{
+    ByzantineProtocol, MessageClaim, Votes, max_faulty, quorum, send_to_others,
+};
 use crate::consensus::{Bit, Consensus, Note};
 use crate::invariant::{Invariant, Invariants, StateInvariant, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
@@ -41,6 +43,7 @@ pub struct CommonCoin {
     /// The coin values of 64 rounds, one bit each. The sequence then repeats.
     pub coins: u64,
     /// True if processes confirm their candidates before they release their shares of the coin.
+    // RENAME bound confirms_candidates
     pub bound: bool,
 }
 
@@ -78,7 +81,13 @@ pub struct State {
     announced: Option<[bool; 2]>,
     decided: Option<Bit>,
     stopped: bool,
+    /// The senders of each message, including this process for the messages that it has sent.
     votes: Votes<Message>,
+}
+
+/// Returns the only member of a set of values, or `None` if it has both or neither.
+fn sole_value([has_zero, has_one]: [bool; 2]) -> Option<Bit> {
+    (has_zero != has_one).then_some(Bit::from(has_one))
 }
 
 impl CommonCoin {
@@ -92,7 +101,7 @@ impl CommonCoin {
     /// Returns the value of a round's coin.
     #[must_use]
     pub fn coin(&self, round: u32) -> Bit {
-        (self.coins >> (round % 64) & 1) as Bit
+        (self.coins >> (round % u64::BITS) & 1) as Bit
     }
 
     /// Returns the indices of the in-flight messages that the adversary delays. The attack assumes
@@ -104,8 +113,8 @@ impl CommonCoin {
         in_flight: &[(NodeId, Message)],
     ) -> Vec<usize> {
         debug_assert_eq!(states.len(), 4);
-        let is_withheld = |at: &usize| {
-            let (to, msg) = in_flight[*at];
+        let is_withheld = |index: &usize| {
+            let (to, msg) = in_flight[*index];
             // Together with the Byzantine node's share, one honest share reveals the coin.
             let share = Message { payload: Payload::Share, ..msg };
             let is_revealed = states[1..]
@@ -119,21 +128,26 @@ impl CommonCoin {
         if withheld.len() < in_flight.len() { withheld } else { Vec::new() }
     }
 
-    /// Returns true if delivering the message would spoil the attack. B and C must announce
-    /// different values, so that they adopt the coin's value. D must receive only the value that
-    /// the coin does not show.
+    /// Returns true if delivering the message would spoil the attack. `coin` is `None` while the
+    /// coin is secret. Processes 1 and 2 must announce different values, so that they adopt the
+    /// coin's value. The slow process must receive only the other value, so the estimates stay
+    /// split.
     fn spoils_attack(state: &State, msg: Message, coin: Option<Bit>) -> bool {
-        if state.me == NodeId(0) || msg.round < state.round {
+        const BYZANTINE: NodeId = NodeId(0);
+        const SLOW: NodeId = NodeId(3);
+        if state.me == BYZANTINE || msg.round < state.round {
             return false;
         }
-        let early = msg.round > state.round;
-        if state.me == NodeId(3) {
+        let is_early = msg.round > state.round;
+        if state.me == SLOW {
             let votes_for = |coin| Self::claim(&msg) == MessageClaim::Vote(coin);
-            return early || state.announced.is_none() && coin.is_none_or(votes_for);
+            let may_match_coin = coin.is_none_or(votes_for);
+            return is_early || (state.announced.is_none() && may_match_coin);
         }
-        let side = state.me.0 % 2;
-        let has_announced = Self::senders(state, Payload::Candidate(side)).contains(state.me);
-        msg.payload == Payload::Estimate(1 - side) && (early || !has_announced)
+        let value_to_announce = state.me.0 % 2;
+        let has_announced =
+            Self::senders(state, Payload::Candidate(value_to_announce)).contains(state.me);
+        msg.payload == Payload::Estimate(1 - value_to_announce) && (is_early || !has_announced)
     }
 
     fn start_round(&self, state: &mut State, out: &mut Effects<Self>) {
@@ -149,7 +163,7 @@ impl CommonCoin {
 
     fn broadcast_once(&self, state: &mut State, msg: Message, out: &mut Effects<Self>) {
         if state.votes.add(msg, state.me) {
-            tell_all(self, state.me, &msg, out);
+            send_to_others(self, state.me, &msg, out);
         }
     }
 
@@ -178,6 +192,7 @@ impl CommonCoin {
         let Some(announced) = state.announced else {
             return self.announce(state, candidates, out);
         };
+        // Without the confirmation step, `announce` has already released the share.
         if !Self::senders(state, Payload::Share).contains(state.me) {
             return self.confirm(state, candidates, out);
         }
@@ -194,12 +209,13 @@ impl CommonCoin {
         debug_assert!(state.announced.is_none());
         let announcers = |value: Bit| Self::senders(state, Payload::Candidate(value));
         let has_announced = announcers(0).union(announcers(1)).contains(state.me);
-        if let (false, Some(first)) =
-            (has_announced, candidates.iter().position(|is_candidate| *is_candidate))
+        if !has_announced
+            && let Some(first) = candidates.iter().position(|is_candidate| *is_candidate)
         {
             self.broadcast_in_round(state, Payload::Candidate(first as Bit), out);
             return true;
         }
+        // An announcement counts only if this process also knows its value to be a candidate.
         let supporters = [0, 1].map(|value: Bit| {
             if candidates[usize::from(value)] { announcers(value) } else { NodeSet::default() }
         });
@@ -207,7 +223,7 @@ impl CommonCoin {
         if enough {
             let announced = supporters.map(|nodes| !nodes.is_empty());
             state.announced = Some(announced);
-            let sole = (announced[0] != announced[1]).then_some(Bit::from(announced[1]));
+            let sole = sole_value(announced);
             self.broadcast_in_round(
                 state,
                 if self.bound { Payload::Confirm(sole) } else { Payload::Share },
@@ -221,6 +237,7 @@ impl CommonCoin {
     /// Returns true if it did.
     fn confirm(&self, state: &mut State, candidates: [bool; 2], out: &mut Effects<Self>) -> bool {
         debug_assert!(self.bound && state.announced.is_some());
+        // A confirmation counts only if this process knows all its values to be candidates.
         let confirmers = |value, is_valid: bool| {
             if is_valid {
                 Self::senders(state, Payload::Confirm(value))
@@ -229,13 +246,11 @@ impl CommonCoin {
             }
         };
         let both = confirmers(None, candidates[0] && candidates[1]);
-        let (zero, one) = (
-            confirmers(Some(0), candidates[0]).union(both),
-            confirmers(Some(1), candidates[1]).union(both),
-        );
-        let enough = zero.union(one).len() >= self.inputs.len() - self.tolerated;
+        let for_zero = confirmers(Some(0), candidates[0]).union(both);
+        let for_one = confirmers(Some(1), candidates[1]).union(both);
+        let enough = for_zero.union(for_one).len() >= self.inputs.len() - self.tolerated;
         if enough {
-            state.announced = Some([!zero.is_empty(), !one.is_empty()]);
+            state.announced = Some([!for_zero.is_empty(), !for_one.is_empty()]);
             self.broadcast_in_round(state, Payload::Share, out);
         }
         enough
@@ -245,19 +260,24 @@ impl CommonCoin {
     fn finish_round(&self, state: &mut State, announced: [bool; 2], out: &mut Effects<Self>) {
         let coin = self.coin(state.round);
         out.note(Note::Flipped(coin));
-        let before = state.decided;
+        let earlier_decision = state.decided;
         state.estimate = match announced {
             [true, true] => coin,
-            [zero, _] => Bit::from(!zero),
+            [true, false] => 0,
+            [false, _] => 1,
         };
         out.note(Note::Adopted(state.estimate));
-        let is_sole = announced[0] != announced[1];
-        if is_sole && state.estimate == coin && before.is_none() {
+        // Every other honest process adopts either the same sole candidate or the coin. If the two
+        // are equal, all estimates agree from now on.
+        if sole_value(announced) == Some(coin) && earlier_decision.is_none() {
             state.decided = Some(coin);
             out.note(Note::Decided(coin));
         }
-        debug_assert!(before.is_none() || state.decided == before, "a decision is final");
-        state.stopped = before == Some(coin);
+        debug_assert!(
+            earlier_decision.is_none() || state.decided == earlier_decision,
+            "a decision is final"
+        );
+        state.stopped = earlier_decision == Some(coin);
         state.round += 1;
         if !state.stopped {
             self.start_round(state, out);
@@ -271,12 +291,7 @@ impl Invariants for CommonCoin {
         name: "Unique candidate",
         statement: "In a round, at most one value is the only candidate that somebody hears.",
         check: |_, all| {
-            let sole_candidate = |state: &State| {
-                Some((
-                    state.round,
-                    state.announced.filter(|announced| announced[0] != announced[1])?,
-                ))
-            };
+            let sole_candidate = |state: &State| Some((state.round, sole_value(state.announced?)?));
             conflict(all, |a, b| differ(sole_candidate(a), sole_candidate(b)))
         },
     }];
@@ -291,9 +306,15 @@ impl Machine for CommonCoin {
 
     fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
         disk.unwrap_or_else(|| {
-            let (estimate, votes) = (self.inputs[me.index()], Votes::default());
-            let (announced, decided, stopped) = (None, None, false);
-            let mut state = State { me, round: 1, estimate, announced, decided, stopped, votes };
+            let mut state = State {
+                me,
+                round: 1,
+                estimate: self.inputs[me.index()],
+                announced: None,
+                decided: None,
+                stopped: false,
+                votes: Votes::default(),
+            };
             self.start_round(&mut state, out);
             state
         })

@@ -25,7 +25,7 @@ pub const SENDER: NodeId = NodeId(0);
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DolevStrong {
-    /// The sender's value.
+    /// The sender's value, as an array so that it can serve as the list of inputs.
     pub value: [Bit; 1],
     /// The number of processes, including the sender.
     pub processes: usize,
@@ -94,8 +94,8 @@ impl Chains {
 
 impl Display for Chains {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        for (at, chain) in self.0.iter().enumerate() {
-            write!(f, "{}{chain}", if at == 0 { "" } else { " " })?;
+        for (index, chain) in self.0.iter().enumerate() {
+            write!(f, "{}{chain}", if index == 0 { "" } else { " " })?;
         }
         Ok(())
     }
@@ -206,11 +206,12 @@ impl SynchronousProtocol for DolevStrong {
 
     fn byzantine_message(&self, state: &State, route: Route, pick: u32) -> Option<Chains> {
         let (zeros, ones) = (self.signable(state, route, 0), self.signable(state, route, 1));
-        let (zero, one) = (pick % (zeros.len() as u32 + 1), pick / (zeros.len() as u32 + 1));
-        // Choice 0 sends nothing.
-        let nth =
-            |chains: Vec<Chain>, pick: u32| chains.into_iter().nth((pick as usize).wrapping_sub(1));
-        let chains: Vec<Chain> = nth(zeros, zero).into_iter().chain(nth(ones, one)).collect();
+        // `pick` has one digit for each value. Digit 0 sends nothing, and digit i the i-th chain.
+        let base = zeros.len() as u32 + 1;
+        let select =
+            |chains: Vec<Chain>, digit: u32| chains.into_iter().nth(digit.checked_sub(1)? as usize);
+        let chains: Vec<Chain> =
+            select(zeros, pick % base).into_iter().chain(select(ones, pick / base)).collect();
         (!chains.is_empty()).then_some(Chains(chains))
     }
 }

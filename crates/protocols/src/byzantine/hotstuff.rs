@@ -24,7 +24,9 @@
 
 mod reduce;
 
-use crate::byzantine::{ByzantineProtocol, DOUBLINGS_MAX, MessageClaim, Votes, quorum, tell_all};
+use crate::byzantine::{
+    ByzantineProtocol, DOUBLINGS_MAX, MessageClaim, Votes, quorum, send_to_others,
+};
 use crate::consensus::{Bit, Consensus, Note};
 use crate::invariant::{Invariant, Invariants, StateInvariant, conflict, differ};
 use machine::{Effects, Event, Machine, NodeId, Time};
@@ -65,7 +67,8 @@ impl Phase {
     }
 }
 
-/// A quorum certificate: the votes of a quorum in one phase, combined into one signature.
+/// A quorum certificate (QC): the votes of a quorum in one phase, combined into one signature.
+/// Certificates are ordered by view and then by phase, so the greater one is the later one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Certificate {
     /// The view of the votes.
@@ -97,10 +100,11 @@ pub struct State {
     view: View,
     /// The last phase of this view in which the process has voted.
     voted: Option<Phase>,
-    /// The latest certificate that the process has seen.
+    /// The latest certificate that the process has seen (in the role of the paper's `prepareQC`).
     prepared: Option<Certificate>,
     /// The latest pre-commit certificate that the process has seen (the paper's `lockedQC`).
     locked: Option<Certificate>,
+    /// The commit certificate on which the process has decided.
     decided: Option<Certificate>,
     /// The votes received as a leader.
     votes: Votes<(View, Phase, Bit)>,
@@ -130,10 +134,11 @@ impl HotStuff {
 
     /// Returns the view whose leader counts the votes cast in `view`.
     fn tally_view(&self, view: View) -> View {
-        view + View::from(self.chained)
+        if self.chained { view + 1 } else { view }
     }
 
-    /// Returns the voting phase that a proposal with the certificate `justify` starts.
+    /// Returns the voting phase that a proposal with the certificate `justify` starts. A chain
+    /// advances only through consecutive views, and starts again after a gap.
     fn proposal_phase(&self, view: View, justify: Option<Certificate>) -> Phase {
         match justify {
             Some(justify) if self.chained && justify.view + 1 == view => justify.phase.next(),
@@ -150,7 +155,9 @@ impl HotStuff {
                 if view >= state.view && from == self.leader(view) && extends {
                     self.enter_view(state, view, out);
                     self.vote_if_safe(state, value, justify, out);
-                    justify.into_iter().for_each(|justify| self.record_certificate(state, justify));
+                    if let Some(justify) = justify {
+                        self.record_certificate(state, justify);
+                    }
                 }
             }
             Message::Vote(view, phase, value) => {
@@ -161,7 +168,8 @@ impl HotStuff {
             // Any process may forward a commit certificate. Other certificates start the next
             // phase, so they count only in the basic protocol and from the view's leader.
             Message::Certified(qc) => {
-                if qc.phase == Phase::Commit || !self.chained && from == self.leader(qc.view) {
+                let starts_next_phase = !self.chained && from == self.leader(qc.view);
+                if qc.phase == Phase::Commit || starts_next_phase {
                     self.on_certificate(state, qc, out);
                 }
             }
@@ -180,7 +188,9 @@ impl HotStuff {
             return out.send(from, Message::Certified(decided));
         }
         state.new_views.add(view, from);
-        high_qc.into_iter().for_each(|high_qc| self.record_certificate(state, high_qc));
+        if let Some(high_qc) = high_qc {
+            self.record_certificate(state, high_qc);
+        }
         let mut senders = state.new_views.of(view);
         senders.insert(state.me);
         let has_quorum = senders.len() >= self.quorum;
@@ -192,7 +202,7 @@ impl HotStuff {
 
     /// Returns true if a view that this process leads has already started or is over.
     fn has_started(state: &State, view: View) -> bool {
-        view < state.view || view == state.view && state.voted.is_some()
+        view < state.view || (view == state.view && state.voted.is_some())
     }
 
     /// Proposes the value of the latest certificate, which may have been decided, or else the
@@ -201,7 +211,7 @@ impl HotStuff {
         let (me, view) = (state.me, state.view);
         let justify = state.prepared;
         let value = justify.map_or(self.inputs[me.index()], |justify| justify.value);
-        tell_all(self, me, &Message::Propose(view, value, justify), out);
+        send_to_others(self, me, &Message::Propose(view, value, justify), out);
         self.vote_if_safe(state, value, justify, out);
     }
 
@@ -213,8 +223,11 @@ impl HotStuff {
         justify: Option<Certificate>,
         out: &mut Effects<Self>,
     ) {
-        let later = |lock: Certificate| justify.is_some_and(|justify| justify.view > lock.view);
-        let safe = state.locked.is_none_or(|lock| lock.value == value || later(lock));
+        // Safety rule: a decision needs a locked quorum, which then blocks every other value.
+        // Liveness rule: a later certificate for another value shows that this lock led to no
+        // decision.
+        let overrides = |lock: Certificate| justify.is_some_and(|justify| justify.view > lock.view);
+        let safe = state.locked.is_none_or(|lock| lock.value == value || overrides(lock));
         if safe && state.voted.is_none() {
             out.note(Note::Adopted(value));
             self.vote(state, self.proposal_phase(state.view, justify), value, out);
@@ -248,11 +261,12 @@ impl HotStuff {
         if state.signs_all && state.me == self.leader(qc.view) {
             voters.insert(state.me);
         }
+        // Only the vote that completes the quorum forms the certificate.
         if !is_new || voters.len() != self.quorum {
             return;
         }
         if !self.chained || qc.phase == Phase::Commit {
-            tell_all(self, state.me, &Message::Certified(qc), out);
+            send_to_others(self, state.me, &Message::Certified(qc), out);
             return self.on_certificate(state, qc, out);
         }
         self.record_certificate(state, qc);
@@ -261,7 +275,7 @@ impl HotStuff {
             self.propose(state, out);
         } else if state.signs_all {
             // An equivocating leader extends both branches.
-            tell_all(self, state.me, &Message::Propose(qc.view + 1, qc.value, Some(qc)), out);
+            send_to_others(self, state.me, &Message::Propose(qc.view + 1, qc.value, Some(qc)), out);
         }
     }
 
@@ -321,8 +335,8 @@ impl HotStuff {
     /// Restarts the view timer, unless the process has decided.
     fn set_view_timer(&self, state: &State, out: &mut Effects<Self>) {
         if state.decided.is_none() {
-            let timeout =
-                self.view_timeout * (1 << (state.view / self.views_per_leader).min(DOUBLINGS_MAX));
+            let earlier_leaders = state.view / self.views_per_leader;
+            let timeout = self.view_timeout * (1 << earlier_leaders.min(DOUBLINGS_MAX));
             out.set_timer((), timeout..=timeout);
         }
     }
@@ -339,7 +353,7 @@ impl Invariants for HotStuff {
                     .map(|qc| qc.map(|qc| (qc.view, qc.value)))
             };
             conflict(all, |a, b| {
-                certified(a).iter().any(|one| certified(b).iter().any(|other| differ(*one, *other)))
+                certified(a).iter().any(|of_a| certified(b).iter().any(|of_b| differ(*of_a, *of_b)))
             })
         },
     }];

@@ -28,7 +28,32 @@ use std::collections::BTreeMap;
 use std::fmt::{Display, Formatter, Result};
 
 /// The value that a process sends in the third step if it has marked no value.
-const NONE: Bit = 2;
+const UNMARKED: Bit = 2;
+
+const STEPS_PER_ROUND: u32 = 3;
+
+/// The steps of a round, named after the value that a process sends in them.
+enum StepKind {
+    /// Step 1: its input, or the value from the previous round.
+    Estimate,
+    /// Step 2: the majority of the estimates that it received.
+    Majority,
+    /// Step 3: the value that it has marked, or [`UNMARKED`].
+    Mark,
+}
+
+fn step_kind(step: u32) -> StepKind {
+    match step % STEPS_PER_ROUND {
+        0 => StepKind::Estimate,
+        1 => StepKind::Majority,
+        _ => StepKind::Mark,
+    }
+}
+
+/// Returns the round of a step. Steps are counted from 0, and rounds from 1.
+fn round_of(step: u32) -> u32 {
+    step / STEPS_PER_ROUND + 1
+}
 
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,12 +68,13 @@ pub struct Message {
     /// The step number, starting at 0, with three steps per round.
     pub step: u32,
     /// The process that started the broadcast.
+    // RENAME of origin
     pub of: NodeId,
     /// The reliable broadcast message.
     pub payload: reliable::Message,
 }
 
-/// A step number and the value sent in that step, which may be [`NONE`].
+/// A step number and the value sent in that step, which may be [`UNMARKED`].
 type StepValue = (u32, Bit);
 
 /// The state of one process.
@@ -59,6 +85,7 @@ pub struct State {
     awaits_coin: bool,
     stopped: bool,
     decided: Option<Bit>,
+    /// One reliable broadcast instance for each step and origin.
     broadcasts: BTreeMap<(u32, NodeId), reliable::State>,
     /// Delivered values that have not been validated yet.
     unvalidated: Vec<(StepValue, NodeId)>,
@@ -66,9 +93,9 @@ pub struct State {
 }
 
 impl State {
-    /// Returns the numbers of validated messages for 0, 1 and [`NONE`] in a step.
+    /// Returns the numbers of validated messages for 0, 1 and [`UNMARKED`] in a step.
     fn counts(&self, step: u32) -> [usize; 3] {
-        [0, 1, NONE].map(|value| self.validated.of((step, value)).len())
+        [0, 1, UNMARKED].map(|value| self.validated.of((step, value)).len())
     }
 }
 
@@ -91,39 +118,45 @@ impl LocalCoin {
     /// Returns true if an honest process could send this value after receiving some n - f of the
     /// previous step's validated messages.
     fn is_valid(&self, state: &State, (step, value): StepValue) -> bool {
-        let Some(previous) = step.checked_sub(1) else { return value != NONE };
-        let counts @ [zeros, ones, none] = state.counts(previous);
+        let Some(previous) = step.checked_sub(1) else { return value != UNMARKED };
+        let counts @ [zeros, ones, unmarked] = state.counts(previous);
         let needed = self.values_needed();
         // Tests for n - f messages among which neither value occurs more than `limit` times.
         let possible_with_at_most =
-            |limit: usize| zeros.min(limit) + ones.min(limit) + none >= needed;
-        let (half, faulty) = (self.inputs().len() / 2, self.tolerated());
+            |limit: usize| zeros.min(limit) + ones.min(limit) + unmarked >= needed;
+        let half = self.inputs().len() / 2;
+        let faulty = self.tolerated();
         let count = counts[usize::from(value)];
-        possible_with_at_most(needed)
-            && match (step % 3, value) {
-                // A tie yields 0.
-                (1, 0) => 2 * count >= needed,
-                (1, 1) => 2 * count > needed,
-                (2, NONE) => possible_with_at_most(half),
-                (2, _) => count > half,
-                (0, 0 | 1) => count > faulty || possible_with_at_most(faulty),
-                _ => false,
-            }
+        if zeros + ones + unmarked < needed {
+            return false;
+        }
+        match (step_kind(step), value) {
+            // A tie yields 0.
+            (StepKind::Majority, 0) => 2 * count >= needed,
+            (StepKind::Majority, 1) => 2 * count > needed,
+            (StepKind::Mark, UNMARKED) => possible_with_at_most(half),
+            (StepKind::Mark, _) => count > half,
+            // The sender has adopted a marked value, or has seen so few marks that it flipped.
+            (StepKind::Estimate, 0 | 1) => count > faulty || possible_with_at_most(faulty),
+            (StepKind::Estimate | StepKind::Majority, _) => false,
+        }
     }
 
     /// Finishes the current step if n - f values are validated. Returns true if it did.
     fn try_advance(&self, state: &mut State, out: &mut Effects<Self>) -> bool {
-        let counts @ [zeros, ones, none] = state.counts(state.step);
-        if state.awaits_coin || state.stopped || zeros + ones + none < self.values_needed() {
+        let counts @ [zeros, ones, unmarked] = state.counts(state.step);
+        if state.awaits_coin || state.stopped || zeros + ones + unmarked < self.values_needed() {
             return false;
         }
         let majority = Bit::from(ones > zeros);
         let count = counts[usize::from(majority)];
         let marks = 2 * count > self.inputs().len();
-        match state.step % 3 {
-            0 => self.start_next_step(state, majority, out),
-            1 => self.start_next_step(state, if marks { majority } else { NONE }, out),
-            _ => self.finish_round(state, (majority, count), out),
+        match step_kind(state.step) {
+            StepKind::Estimate => self.start_next_step(state, majority, out),
+            StepKind::Majority => {
+                self.start_next_step(state, if marks { majority } else { UNMARKED }, out);
+            }
+            StepKind::Mark => self.finish_round(state, (majority, count), out),
         }
         true
     }
@@ -144,6 +177,7 @@ impl LocalCoin {
         if state.stopped {
             return;
         }
+        // Any other process misses at most f of these marks, so it adopts the same value.
         if count > 2 * faulty {
             state.decided = Some(value);
             out.note(Note::Decided(value));
@@ -158,7 +192,7 @@ impl LocalCoin {
 
     fn start_next_round(&self, state: &mut State, value: Bit, out: &mut Effects<Self>) {
         out.note(Note::Adopted(value));
-        out.note(Note::EnteredRound(state.step / 3 + 2));
+        out.note(Note::EnteredRound(round_of(state.step) + 1));
         self.start_next_step(state, value, out);
     }
 
@@ -183,28 +217,32 @@ impl LocalCoin {
     fn run_broadcast(
         &self,
         state: &mut State,
-        (step, of): (u32, NodeId),
+        (step, origin): (u32, NodeId),
         action: &dyn Fn(&mut reliable::State, &mut Effects<ReliableBroadcast>),
         out: &mut Effects<Self>,
     ) {
         let me = state.me;
-        let new = || reliable::State::new(me, of);
-        let inner = state.broadcasts.entry((step, of)).or_insert_with(new);
+        let new = || reliable::State::new(me, origin);
+        let inner = state.broadcasts.entry((step, origin)).or_insert_with(new);
         let mut effects = Effects::default();
         action(inner, &mut effects);
         inner.prune();
         for effect in effects.drain() {
             match effect {
-                Effect::Send { to, msg: payload } => out.send(to, Message { step, of, payload }),
-                Effect::Note(Note::Decided(value)) => state.unvalidated.push(((step, value), of)),
+                Effect::Send { to, msg: payload } => {
+                    out.send(to, Message { step, of: origin, payload });
+                }
+                Effect::Note(Note::Decided(value)) => {
+                    state.unvalidated.push(((step, value), origin));
+                }
                 _ => {}
             }
         }
         // Each validated value may make further values valid.
-        while let Some(at) =
-            state.unvalidated.iter().position(|entry| self.is_valid(state, entry.0))
+        while let Some(index) =
+            state.unvalidated.iter().position(|(step_value, _)| self.is_valid(state, *step_value))
         {
-            let (step_value, sender) = state.unvalidated.swap_remove(at);
+            let (step_value, sender) = state.unvalidated.swap_remove(index);
             state.validated.add(step_value, sender);
         }
     }
@@ -215,6 +253,7 @@ impl LocalCoin {
     #[must_use]
     pub fn expected_rounds(n: usize) -> f64 {
         let needed = n - max_faulty(n);
+        // Count the outcomes of n coins. `combinations` is the binomial coefficient C(n, ones).
         let (mut combinations, mut total, mut deciding) = (1.0, 0.0, 0.0);
         for ones in 0..=n {
             let can_split = 2 * ones > needed && 2 * (n - ones) >= needed;
@@ -222,6 +261,7 @@ impl LocalCoin {
             deciding += if can_split { 0.0 } else { combinations };
             combinations *= (n - ones) as f64 / (ones + 1) as f64;
         }
+        // The first round is always split, and the number of further rounds is geometric.
         1.0 + total / deciding
     }
 
@@ -231,29 +271,33 @@ impl LocalCoin {
     /// all processes.
     #[must_use]
     pub fn withheld_messages(&self, sent: &[(NodeId, Message)]) -> Vec<usize> {
-        let ready = |(at, (to, msg)): (usize, &(NodeId, Message))| match msg.payload {
-            reliable::Message::Ready(value) => Some((at, *to, msg.of, (msg.step, value))),
+        // Delaying the `ready` messages of a broadcast keeps the receiver from delivering it.
+        let as_ready = |(index, (to, msg)): (usize, &(NodeId, Message))| match msg.payload {
+            reliable::Message::Ready(value) => Some((index, *to, msg.of, (msg.step, value))),
             _ => None,
         };
-        let ready: Vec<_> = sent.iter().enumerate().filter_map(ready).collect();
+        let ready: Vec<_> = sent.iter().enumerate().filter_map(as_ready).collect();
         let values: BTreeMap<NodeId, StepValue> =
-            ready.iter().map(|&(_, _, of, value)| (of, value)).collect();
+            ready.iter().map(|&(_, _, origin, value)| (origin, value)).collect();
         let origins = |step_value: StepValue| {
-            values.iter().filter(move |entry| *entry.1 == step_value).map(|entry| *entry.0)
+            values.iter().filter(move |(_, value)| **value == step_value).map(|(origin, _)| *origin)
         };
-        let is_withheld = |to: NodeId, of: NodeId, (step, value): StepValue| {
-            let unwanted = match step % 3 {
-                0 => to.0 % 2,
-                1 => Bit::from(origins((step, 1)).count() > origins((step, 0)).count()),
-                _ => return false,
+        let is_withheld = |to: NodeId, origin: NodeId, (step, value): StepValue| {
+            let unwanted = match step_kind(step) {
+                StepKind::Estimate => to.0 % 2,
+                StepKind::Majority => {
+                    Bit::from(origins((step, 1)).count() > origins((step, 0)).count())
+                }
+                StepKind::Mark => return false,
             };
+            // The receiver waits for n - f values, so only f can be hidden from it.
             value == unwanted
-                && origins((step, value)).take(self.tolerated()).any(|origin| origin == of)
+                && origins((step, value)).take(self.tolerated()).any(|hidden| hidden == origin)
         };
         ready
             .iter()
-            .filter(|&&(_, to, of, value)| is_withheld(to, of, value))
-            .map(|&(at, ..)| at)
+            .filter(|&&(_, to, origin, value)| is_withheld(to, origin, value))
+            .map(|&(index, ..)| index)
             .collect()
     }
 }
@@ -266,6 +310,8 @@ impl Invariants for LocalCoin {
         check: |_, all| {
             conflict(all, |a, b| {
                 a.validated.keys().any(|(step, value)| {
+                    // `conflict` tries both orders, so checking the cyclically next of the three
+                    // values covers every pair.
                     let others = b.validated.of((step, (value + 1) % 3));
                     a.validated.of((step, value)).iter().any(|sender| others.contains(sender))
                 })
@@ -283,18 +329,15 @@ impl Machine for LocalCoin {
 
     fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
         disk.unwrap_or_else(|| {
-            let (broadcasts, unvalidated, validated) =
-                (BTreeMap::new(), Vec::new(), Votes::default());
-            let (step, awaits_coin, stopped, decided) = (0, false, false, None);
             let mut state = State {
                 me,
-                step,
-                awaits_coin,
-                stopped,
-                decided,
-                broadcasts,
-                unvalidated,
-                validated,
+                step: 0,
+                awaits_coin: false,
+                stopped: false,
+                decided: None,
+                broadcasts: BTreeMap::new(),
+                unvalidated: Vec::new(),
+                validated: Votes::default(),
             };
             out.note(Note::EnteredRound(1));
             self.broadcast_value(&mut state, self.inputs()[me.index()], out);
@@ -304,12 +347,12 @@ impl Machine for LocalCoin {
 
     fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Message { from, msg: Message { step, of, payload } } => {
+            Event::Message { from, msg: Message { step, of: origin, payload } } => {
                 let me = state.me;
                 let action = |inner: &mut reliable::State, out: &mut _| {
                     self.broadcast.step(me, inner, Event::Message { from, msg: payload }, out);
                 };
-                self.run_broadcast(state, (step, of), &action, out);
+                self.run_broadcast(state, (step, origin), &action, out);
             }
             Event::Chosen(value) => {
                 let value = value as Bit;
@@ -362,14 +405,19 @@ impl Display for Message {
             reliable::Message::Echo(value) => ("echo ", value),
             reliable::Message::Ready(value) => ("ready ", value),
         };
-        write!(f, "{}: {part}{}", self.of, bit_symbol(Some(value).filter(|value| *value != NONE)))
+        write!(
+            f,
+            "{}: {part}{}",
+            self.of,
+            bit_symbol(Some(value).filter(|value| *value != UNMARKED))
+        )
     }
 }
 
 /// `round 2, step 1`, then `, decided 1`.
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        write!(f, "round {}, step {}", self.step / 3 + 1, self.step % 3 + 1)?;
+        write!(f, "round {}, step {}", round_of(self.step), self.step % STEPS_PER_ROUND + 1)?;
         self.decided.map_or(Ok(()), |value| write!(f, ", decided {value}"))
     }
 }

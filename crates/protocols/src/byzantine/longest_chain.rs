@@ -9,7 +9,7 @@
 //! or 1) in its first block and the number of blocks that attackers found. The attackers act as a
 //! single miner. See [`Attack`].
 
-use crate::byzantine::tell_all;
+use crate::byzantine::send_to_others;
 use crate::consensus::{Bit, Consensus, Note};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::fmt::{Display, Formatter, Result};
@@ -77,15 +77,20 @@ fn exponential(mean: Time, draw: u32) -> Time {
     debug_assert!(draw < 1 << BITS);
     let tail: u32 = (1 << BITS) - draw;
     let exponent = tail.ilog2();
-    // The mantissa lies in [1, 2) and has 30 fractional bits. Squaring it doubles its logarithm, so
-    // the next bit of the logarithm is 1 if the square reaches 2.
-    let (mut log2, mut mantissa) = (u64::from(exponent), u64::from(tail) << (30 - exponent));
+    // The mantissa lies in [1, 2). Squaring it doubles its logarithm, so the next bit of the
+    // logarithm is 1 if the square reaches 2.
+    const FRACTION_BITS: u32 = 30;
+    let mut mantissa = u64::from(tail) << (FRACTION_BITS - exponent);
+    let mut log2 = u64::from(exponent);
     for _ in 0..BITS {
-        mantissa = (mantissa * mantissa) >> 30;
-        let bit = mantissa >> 31;
-        (log2, mantissa) = (log2 << 1 | bit, mantissa >> bit);
+        mantissa = (mantissa * mantissa) >> FRACTION_BITS;
+        let bit = mantissa >> (FRACTION_BITS + 1);
+        log2 = log2 << 1 | bit;
+        mantissa >>= bit;
     }
-    let factor = (((u64::from(BITS) << BITS) - log2) * LN_2) >> BITS;
+    // 1 - u = tail / 2^BITS, so -log2(1 - u) = BITS - log2(tail).
+    let negated_log2 = (u64::from(BITS) << BITS) - log2;
+    let factor = (negated_log2 * LN_2) >> BITS;
     Time::us((mean.as_us() * factor) >> BITS)
 }
 
@@ -107,7 +112,7 @@ impl LongestChain {
             state.mining_chain.length >= state.chain.length,
             "a shorter chain is never published"
         );
-        tell_all(self, me, &state.mining_chain, out);
+        send_to_others(self, me, &state.mining_chain, out);
         self.adopt_chain(me, state, state.mining_chain, out);
     }
 
@@ -146,12 +151,16 @@ impl LongestChain {
         let (public, own) = (state.chain.length, state.mining_chain.length);
         match self.attack {
             Attack::Withhold if state.is_withholding && public >= self.depth && own > public => {
-                (state.mining_chain.value, state.is_withholding) = (1 - state.chain.value, false);
+                // Nobody has seen the secret chain, so its conflicting value can be filled in now.
+                state.mining_chain.value = 1 - state.chain.value;
+                state.is_withholding = false;
                 self.publish(me, state, out);
             }
-            // This block has broken a tie.
+            // A selfish miner mines in public only during a tie, which this block has broken.
             Attack::Selfish if !state.is_withholding => state.is_withholding = true,
+            // The honest chain is ahead, so give up the secret one.
             Attack::Selfish if own < public => state.mining_chain = state.chain,
+            // The lead has shrunk to one block, which wins, or to a tie, which starts a race.
             Attack::Selfish if by_honest_miner && own <= public + 1 => {
                 state.is_withholding = own > public;
                 self.publish(me, state, out);
@@ -175,16 +184,19 @@ impl Machine for LongestChain {
     fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
         let is_withholding = self.leads_attack(me);
         if is_withholding || !self.attackers.contains(me) {
+            // This draws the time until the first block. The result arrives as `Event::Chosen`.
             out.choose(1 << BITS);
         }
-        let length = u32::from(is_withholding && self.attack == Attack::Withhold);
+        let has_premined_block = is_withholding && self.attack == Attack::Withhold;
+        let length = u32::from(has_premined_block);
         let mining_chain = Chain { length, value: 0, by_attackers: length };
         disk.unwrap_or(State { mining_chain, is_withholding, ..State::default() })
     }
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
-        let (attacks, by_honest_miner) =
-            (self.leads_attack(me), matches!(event, Event::Message { .. }));
+        let attacks = self.leads_attack(me);
+        // Only one attacker mines, so every chain that it receives is from an honest miner.
+        let by_honest_miner = matches!(event, Event::Message { .. });
         match event {
             Event::Message { msg, .. } if msg.length > state.chain.length => {
                 self.adopt_chain(me, state, msg, out);
@@ -194,8 +206,8 @@ impl Machine for LongestChain {
                 out.choose(1 << BITS);
             }
             Event::Chosen(draw) => {
-                let wait =
-                    exponential(if attacks { self.intervals.1 } else { self.intervals.0 }, draw);
+                let (honest_mean, attacker_mean) = self.intervals;
+                let wait = exponential(if attacks { attacker_mean } else { honest_mean }, draw);
                 return out.set_timer((), wait..=wait);
             }
             Event::Message { .. } | Event::Command(_) => return,

@@ -23,10 +23,13 @@ use std::fmt::{Display, Formatter, Result};
 /// The commander.
 pub const COMMANDER: NodeId = NodeId(0);
 
+/// The default order, which replaces a missing message.
+const RETREAT: Bit = 0;
+
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OralMessages {
-    /// The commander's order.
+    /// The commander's order, as an array so that it can serve as the list of inputs.
     pub order: [Bit; 1],
     /// The number of processes, including the commander.
     pub processes: usize,
@@ -63,9 +66,9 @@ pub struct Claims(Vec<(Path, Bit)>);
 /// `1` from the commander, `A:1` and `AB:1 AC:0` from lieutenants.
 impl Display for Claims {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        for (at, (path, value)) in self.0.iter().enumerate() {
-            let (gap, colon) =
-                (if at == 0 { "" } else { " " }, if path.0.is_empty() { "" } else { ":" });
+        for (index, (path, value)) in self.0.iter().enumerate() {
+            let gap = if index == 0 { "" } else { " " };
+            let colon = if path.0.is_empty() { "" } else { ":" };
             write!(f, "{gap}{path}{colon}{value}")?;
         }
         Ok(())
@@ -88,7 +91,7 @@ impl OralMessages {
     /// that is the value received. In OM(m), it is the majority of that value and of the results of
     /// OM(m - 1) for every other lieutenant.
     fn resolve(&self, me: NodeId, tree: &Tree, path: &Path) -> Bit {
-        let received = tree.0.get(path).copied().unwrap_or(0);
+        let received = tree.0.get(path).copied().unwrap_or(RETREAT);
         if path.0.len() == self.rounds as usize {
             return received;
         }
@@ -129,6 +132,7 @@ impl SynchronousProtocol for OralMessages {
         Tree(root.into_iter().collect())
     }
 
+    /// Relays the values of the previous round, except those that passed through the receiver.
     fn send(&self, state: &Tree, route: Route) -> Option<Claims> {
         let claims = state.0.iter().filter(|(path, _)| {
             path.0.len() + 1 == route.round as usize && !path.contains(route.to)
@@ -137,6 +141,7 @@ impl SynchronousProtocol for OralMessages {
         (!claims.is_empty()).then_some(Claims(claims))
     }
 
+    /// Adds one level to the tree, with a value for every claim that should have arrived.
     fn receive(&self, me: NodeId, state: &mut Tree, round: u32, inbox: Inbox<'_, Self>) {
         if me == COMMANDER {
             return;
@@ -145,7 +150,7 @@ impl SynchronousProtocol for OralMessages {
         let mut record = |path: &Path, from| {
             let claims = inbox.from(from).map_or(&[][..], |claims| &claims.0);
             let claim = claims.iter().find(|(claimed, _)| claimed == path);
-            received.push((path.via(from), claim.map_or(0, |(_, value)| *value)));
+            received.push((path.via(from), claim.map_or(RETREAT, |(_, value)| *value)));
         };
         if round == 1 {
             record(&Path::default(), COMMANDER);
@@ -179,8 +184,9 @@ impl SynchronousProtocol for OralMessages {
 
     fn byzantine_message(&self, state: &Tree, route: Route, pick: u32) -> Option<Claims> {
         let mut claims = self.send(state, route)?;
-        for (at, (_, value)) in claims.0.iter_mut().enumerate() {
-            *value = (pick >> (at % INDEPENDENT_CLAIMS_MAX) & 1) as Bit;
+        // Each bit of `pick` is the value of one claim.
+        for (index, (_, value)) in claims.0.iter_mut().enumerate() {
+            *value = (pick >> (index % INDEPENDENT_CLAIMS_MAX) & 1) as Bit;
         }
         Some(claims)
     }

@@ -22,7 +22,7 @@ pub mod log;
 mod reduce;
 
 use crate::byzantine::{
-    ByzantineProtocol, DOUBLINGS_MAX, MessageClaim, Votes, max_faulty, quorum, tell_all,
+    ByzantineProtocol, DOUBLINGS_MAX, MessageClaim, Votes, max_faulty, quorum, send_to_others,
 };
 use crate::consensus::{Bit, Consensus, Note};
 use crate::invariant::{Invariant, Invariants, StateInvariant, conflict, differ};
@@ -92,20 +92,34 @@ enum Kind {
     Decided,
 }
 
+/// Returns the key under which reports of a decision are counted. They belong to no view, so all
+/// use view 0.
+fn decision_key(value: Bit) -> (View, Kind, Bit) {
+    (0, Kind::Decided, value)
+}
+
 /// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     me: NodeId,
     view: View,
     /// True if the process has requested this view and the leader has not started it yet.
-    changing: bool,
+    awaits_new_view: bool,
     /// The value accepted in this view.
     accepted: Option<Bit>,
+    /// The latest prepared certificate, which survives view changes.
     prepared: Option<PreparedCertificate>,
     decided: Option<Bit>,
     votes: Votes<(View, Kind, Bit)>,
     /// The view-change requests received, sorted by view.
     view_changes: Vec<(View, ViewChangeVote)>,
+}
+
+impl State {
+    /// Returns true if the process has not seen the start of this view or of a later one.
+    fn awaits_view(&self, view: View) -> bool {
+        view > self.view || (view == self.view && self.awaits_new_view)
+    }
 }
 
 impl Pbft {
@@ -127,7 +141,7 @@ impl Pbft {
 
     fn timer_may_run(&self, state: &State) -> bool {
         let requests = state.view_changes.iter().map(|(view, (sender, _))| (*view, *sender));
-        !state.changing || self.may_start_timer(state.view, requests)
+        !state.awaits_new_view || self.may_start_timer(state.view, requests)
     }
 
     fn leader(&self, view: View) -> NodeId {
@@ -154,17 +168,17 @@ impl Pbft {
                 self.on_view_change(state, view, (from, prepared), out);
             }
             Message::NewView(view, value, view_changes) => {
-                let is_new = view > state.view || view == state.view && state.changing;
-                if is_new
+                if state.awaits_view(view)
                     && from == self.leader(view)
                     && self.is_valid_new_view(value, &view_changes)
                 {
-                    self.enter_view(state, view, false, out);
+                    state.awaits_new_view = false;
+                    self.enter_view(state, view, out);
                     self.accept_proposal(state, value, out);
                 }
             }
             Message::Decided(value) => {
-                let key = (0, Kind::Decided, value);
+                let key = decision_key(value);
                 state.votes.add(key, from);
                 // At least one of f + 1 senders is honest.
                 if state.votes.of(key).len() > self.tolerated {
@@ -176,7 +190,7 @@ impl Pbft {
 
     /// Accepts the leader's first proposal in this view and broadcasts `prepare`.
     fn accept_proposal(&self, state: &mut State, value: Bit, out: &mut Effects<Self>) {
-        if state.accepted.is_some() || state.changing {
+        if state.accepted.is_some() || state.awaits_new_view {
             return;
         }
         let (me, view, leader) = (state.me, state.view, self.leader(state.view));
@@ -185,7 +199,7 @@ impl Pbft {
         // The proposal counts as the leader's prepare vote.
         state.votes.add((view, Kind::Prepare, value), leader);
         if me != leader {
-            tell_all(self, me, &Message::Prepare(view, value), out);
+            send_to_others(self, me, &Message::Prepare(view, value), out);
         }
         self.on_vote(state, (view, Kind::Prepare, value), me, out);
     }
@@ -208,7 +222,7 @@ impl Pbft {
             debug_assert!(state.prepared.is_none_or(|(before, _)| before < view), "views increase");
             state.prepared = prepared;
             state.votes.add((view, Kind::Commit, value), me);
-            tell_all(self, me, &Message::Commit(view, value), out);
+            send_to_others(self, me, &Message::Commit(view, value), out);
         }
         if state.prepared == prepared && count(state, Kind::Commit) >= self.quorum {
             self.decide(state, value, out);
@@ -221,6 +235,8 @@ impl Pbft {
             out.cancel_timer(());
             out.note(Note::Decided(value));
             if self.timer == ViewTimer::AfterQuorum {
+                // A process that waits for a quorum of requests has no timer and will not ask
+                // again.
                 let waiting: NodeSet =
                     state.view_changes.iter().map(|(_, (sender, _))| *sender).collect();
                 for to in waiting.without(state.me).iter() {
@@ -234,15 +250,17 @@ impl Pbft {
     /// one.
     fn start_view_change(&self, state: &mut State, view: View, out: &mut Effects<Self>) {
         debug_assert!(view > state.view, "views increase");
-        self.enter_view(state, view, true, out);
+        state.awaits_new_view = true;
+        self.enter_view(state, view, out);
         let (me, prepared) = (state.me, state.prepared);
-        tell_all(self, me, &Message::ViewChange(view, prepared), out);
+        send_to_others(self, me, &Message::ViewChange(view, prepared), out);
         self.on_view_change(state, view, (me, prepared), out);
     }
 
-    fn enter_view(&self, state: &mut State, view: View, changing: bool, out: &mut Effects<Self>) {
+    fn enter_view(&self, state: &mut State, view: View, out: &mut Effects<Self>) {
         debug_assert!(view >= state.view, "views never decrease");
-        (state.view, state.changing, state.accepted) = (view, changing, None);
+        state.view = view;
+        state.accepted = None;
         out.note(Note::EnteredRound(view));
         self.reset_timer(state, out);
     }
@@ -266,14 +284,16 @@ impl Pbft {
         change: ViewChangeVote,
         out: &mut Effects<Self>,
     ) {
+        let (requester, _) = change;
         let is_duplicate = |(requested, (sender, _)): &(View, ViewChangeVote)| {
-            (*requested, *sender) == (view, change.0)
+            *requested == view && *sender == requester
         };
         let timer_was_allowed = self.timer_may_run(state);
         if !state.view_changes.iter().any(is_duplicate) {
-            let at = state.view_changes.partition_point(|other| *other < (view, change));
-            state.view_changes.insert(at, (view, change));
+            let index = state.view_changes.partition_point(|other| *other < (view, change));
+            state.view_changes.insert(index, (view, change));
         }
+        // This request may complete the quorum that starts the timer. A running timer is kept.
         if !timer_was_allowed {
             self.reset_timer(state, out);
         }
@@ -281,6 +301,8 @@ impl Pbft {
         let later = state.view_changes.iter().filter(|(requested, _)| *requested > state.view);
         let senders: NodeSet = later.clone().map(|(_, (sender, _))| *sender).collect();
         if senders.len() > self.tolerated {
+            // One of the f + 1 senders is honest. The call re-enters this function with a higher
+            // view and fewer later requests, so the recursion ends.
             let next = later.map(|(requested, _)| *requested).min().unwrap_or(view);
             return self.start_view_change(state, next, out);
         }
@@ -292,13 +314,13 @@ impl Pbft {
         let (me, view) = (state.me, state.view);
         let requests = state.view_changes.iter().filter(|(requested, _)| *requested == view);
         let requests: Vec<ViewChangeVote> = requests.map(|(_, change)| *change).collect();
-        if self.leader(view) != me || !state.changing || requests.len() < self.quorum {
+        if self.leader(view) != me || !state.awaits_new_view || requests.len() < self.quorum {
             return;
         }
         let input = self.inputs[me.index()];
         let value = last_prepared(&requests).unwrap_or(input);
-        tell_all(self, me, &Message::NewView(view, value, requests), out);
-        state.changing = false;
+        send_to_others(self, me, &Message::NewView(view, value, requests), out);
+        state.awaits_new_view = false;
         self.accept_proposal(state, value, out);
     }
 
@@ -310,6 +332,9 @@ impl Pbft {
 }
 
 /// Returns the value of the latest prepared certificate among the requests.
+///
+/// Proposing it keeps a view change safe. A decided value was prepared by a quorum, which shares an
+/// honest process with every quorum of requests.
 fn last_prepared(view_changes: &[ViewChangeVote]) -> Option<Bit> {
     view_changes.iter().filter_map(|(_, prepared)| *prepared).max().map(|(_, value)| value)
 }
@@ -338,7 +363,7 @@ impl Machine for Pbft {
         let mut state = State {
             me,
             view: 0,
-            changing: false,
+            awaits_new_view: false,
             accepted: None,
             prepared: None,
             decided: None,
@@ -348,7 +373,7 @@ impl Machine for Pbft {
         self.reset_timer(&state, out);
         if me == self.leader(0) {
             let value = self.inputs[me.index()];
-            tell_all(self, me, &Message::PrePrepare(value), out);
+            send_to_others(self, me, &Message::PrePrepare(value), out);
             self.accept_proposal(&mut state, value, out);
         }
         state
@@ -427,7 +452,7 @@ impl ByzantineProtocol for Pbft {
     }
 }
 
-/// `pre-prepare 1`, `prepare 1 in 0`, `new view 1: 0`.
+/// `pre-prepare 1`, `prepare 1`, `view 1!` for a view change, `view 1: 0` for a new view.
 impl Display for Message {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
@@ -446,7 +471,7 @@ impl Display for Message {
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         write!(f, "view {}", self.view)?;
-        if self.changing {
+        if self.awaits_new_view {
             f.write_str(", waits for its leader")?;
         }
         if let Some(value) = self.accepted {

@@ -51,7 +51,7 @@ impl Display for Message {
 pub struct State {
     /// The preferred value. After a phase's first round, it is the majority value.
     preference: Bit,
-    /// The number of votes for that value in this phase.
+    /// The number of votes for that value in this phase, or 0 before the vote.
     votes: u32,
 }
 
@@ -108,7 +108,8 @@ impl SynchronousProtocol for PhaseKing {
         let n = self.inputs.len() as u32;
         if is_voting_round(round) {
             let voted_one = |from| {
-                from == me && state.preference == 1 || inbox.from(from) == Some(&Message::Vote(1))
+                let is_own_vote = from == me && state.preference == 1;
+                is_own_vote || inbox.from(from) == Some(&Message::Vote(1))
             };
             let ones =
                 NodeSet::first(self.inputs.len()).iter().filter(|&from| voted_one(from)).count();
@@ -122,6 +123,7 @@ impl SynchronousProtocol for PhaseKing {
             return;
         }
         let king = self.king(round);
+        // More than n/2 + f votes include an honest majority, which the king has counted too.
         let is_close = 2 * state.votes <= n + 2 * self.f;
         if is_close && king != me {
             state.preference = Bit::from(inbox.from(king) == Some(&Message::King(1)));

@@ -13,11 +13,14 @@
 //! coin selects the low threshold again, by which time all honest processes have decided.
 
 use crate::byzantine::common_coin::{CommonCoin, Message, Payload};
-use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, tell_all};
+use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, send_to_others};
 use crate::consensus::{Bit, Consensus, Note};
 use crate::invariant::{Invariant, Invariants, StateInvariant, conflict};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use std::fmt::{Display, Formatter, Result};
+
+/// The value that a process adopts if it misses the threshold.
+const DEFAULT_VALUE: Bit = 0;
 
 /// Returns the number of Byzantine nodes that `n` processes tolerate: fewer than a tenth.
 #[must_use]
@@ -41,13 +44,14 @@ pub struct State {
     round: u32,
     value: Bit,
     /// The number of votes for this round's most frequent value, set once the poll is complete.
-    count: Option<u8>,
+    majority_count: Option<u8>,
     decided: Option<Bit>,
     stopped: bool,
     votes: Votes<Message>,
 }
 
 impl State {
+    /// Returns the processes that have voted for 0 and for 1 in a round.
     fn voters(&self, round: u32) -> [NodeSet; 2] {
         [0, 1].map(|value| self.votes.of(Message { round, payload: Payload::Estimate(value) }))
     }
@@ -56,7 +60,7 @@ impl State {
 impl Rabin {
     fn start_round(&self, state: &mut State, out: &mut Effects<Self>) {
         debug_assert!(!state.stopped);
-        (state.round, state.count) = (state.round + 1, None);
+        (state.round, state.majority_count) = (state.round + 1, None);
         out.note(Note::EnteredRound(state.round));
         self.broadcast(state, Payload::Estimate(state.value), out);
     }
@@ -65,7 +69,7 @@ impl Rabin {
         let msg = Message { round: state.round, payload };
         let is_new = state.votes.add(msg, state.me);
         debug_assert!(is_new, "a process votes once");
-        tell_all(self, state.me, &msg, out);
+        send_to_others(self, state.me, &msg, out);
     }
 
     /// Completes the poll once n - t values have arrived. Returns true if it did.
@@ -73,9 +77,10 @@ impl Rabin {
         let n = self.inputs.len();
         let [zeros, ones] = state.voters(state.round).map(NodeSet::len);
         debug_assert!(zeros + ones <= n, "each process counts once");
-        let complete = state.count.is_none() && zeros + ones >= n - max_faulty(n);
+        let complete = state.majority_count.is_none() && zeros + ones >= n - max_faulty(n);
         if complete {
-            (state.value, state.count) = (Bit::from(ones > zeros), Some(ones.max(zeros) as u8));
+            state.value = Bit::from(ones > zeros);
+            state.majority_count = Some(ones.max(zeros) as u8);
             self.broadcast(state, Payload::Share, out);
         }
         complete
@@ -86,18 +91,24 @@ impl Rabin {
     fn lottery(&self, state: &mut State, out: &mut Effects<Self>) -> bool {
         let n = self.inputs.len();
         let shares = state.votes.of(Message { round: state.round, payload: Payload::Share }).len();
-        let Some(count) = state.count.filter(|_| shares > max_faulty(n)) else { return false };
-        let (count, coin) = (usize::from(count), (self.coins >> (state.round % 64) & 1) as Bit);
-        let (meets_low, meets_high) = (2 * count >= n, count >= n - 2 * max_faulty(n));
+        let Some(majority_count) = state.majority_count.filter(|_| shares > max_faulty(n)) else {
+            return false;
+        };
+        let majority_count = usize::from(majority_count);
+        let coin = (self.coins >> (state.round % u64::BITS) & 1) as Bit;
+        let selects_low = coin == 0;
+        let meets_low = 2 * majority_count >= n;
+        let meets_high = majority_count >= n - 2 * max_faulty(n);
         debug_assert!(meets_low || !meets_high);
-        if ![meets_low, meets_high][usize::from(coin)] {
-            state.value = 0;
+        let keeps_value = if selects_low { meets_low } else { meets_high };
+        if !keeps_value {
+            state.value = DEFAULT_VALUE;
         }
         out.note(Note::Flipped(coin));
         out.note(Note::Adopted(state.value));
-        state.stopped = coin == 0 && state.decided.is_some();
+        state.stopped = selects_low && state.decided.is_some();
         if !state.stopped {
-            if coin == 0 && meets_high {
+            if selects_low && meets_high {
                 state.decided = Some(state.value);
                 out.note(Note::Decided(state.value));
             }
@@ -138,6 +149,7 @@ impl Machine for Rabin {
     fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         let Event::Message { from, msg } = event else { return };
         let [zeros, ones] = state.voters(msg.round);
+        // Only a sender's first vote in a round counts.
         if msg.payload == Payload::Share || !zeros.union(ones).contains(from) {
             state.votes.add(msg, from);
         }

@@ -9,7 +9,9 @@
 //! The protocol has no timeouts, so it works under any message delay. A Byzantine sender can
 //! prevent all honest processes from delivering, but it cannot make only some of them deliver.
 
-use crate::byzantine::{ByzantineProtocol, MessageClaim, Votes, max_faulty, quorum, tell_all};
+use crate::byzantine::{
+    ByzantineProtocol, MessageClaim, Votes, max_faulty, quorum, send_to_others,
+};
 use crate::consensus::{Bit, Consensus, Note};
 use crate::invariant::{Invariant, Invariants, StateInvariant, conflict};
 use machine::{Effects, Event, Machine, NodeId};
@@ -57,7 +59,8 @@ impl State {
         Self { me, sender, echoed: None, ready: None, delivered: None, votes: Votes::default() }
     }
 
-    /// Returns true if the message can still affect this process.
+    /// Returns true if the message can still affect this process. The model checker drops all other
+    /// messages.
     #[must_use]
     pub fn should_deliver(&self, msg: Message) -> bool {
         match msg {
@@ -77,7 +80,10 @@ impl State {
     /// Discards the votes that no later step reads.
     pub fn prune(&mut self) {
         let (ready, delivered) = (self.ready.is_some(), self.delivered.is_some());
-        self.votes.retain(|msg| !(delivered || ready && matches!(msg, Message::Echo(_))));
+        self.votes.retain(|msg| match msg {
+            Message::Echo(_) => !ready && !delivered,
+            Message::Initial(_) | Message::Ready(_) => !delivered,
+        });
     }
 }
 
@@ -104,7 +110,7 @@ impl ReliableBroadcast {
     /// Starts the broadcast of a value. Only the sender may call this.
     pub fn begin(&self, state: &mut State, value: Bit, out: &mut Effects<Self>) {
         debug_assert_eq!(state.me, state.sender);
-        tell_all(self, state.me, &Message::Initial(value), out);
+        send_to_others(self, state.me, &Message::Initial(value), out);
         self.echo(state, value, out);
     }
 
@@ -118,7 +124,7 @@ impl ReliableBroadcast {
     }
 
     fn broadcast_vote(&self, state: &mut State, msg: Message, out: &mut Effects<Self>) {
-        tell_all(self, state.me, &msg, out);
+        send_to_others(self, state.me, &msg, out);
         self.on_vote(state, state.me, msg, out);
     }
 
@@ -127,13 +133,16 @@ impl ReliableBroadcast {
         state.votes.add(msg, from);
         debug_assert!(state.votes.of(msg).contains(from));
         let echoes = state.votes.of(Message::Echo(value)).len();
-        let ready = state.votes.of(Message::Ready(value)).len();
+        let readies = state.votes.of(Message::Ready(value)).len();
         let faulty = self.tolerated;
-        if state.ready.is_none() && (echoes >= self.quorum || ready > faulty) {
+        // Only one value can have a quorum of echoes, and f + 1 readies include an honest one.
+        if state.ready.is_none() && (echoes >= self.quorum || readies > faulty) {
             state.ready = Some(value);
+            // This calls `on_vote` again with the process's own vote, which reaches the test below.
             return self.broadcast_vote(state, Message::Ready(value), out);
         }
-        if state.delivered.is_none() && ready > 2 * faulty {
+        // More than f of these are honest, so every honest process will become ready too.
+        if state.delivered.is_none() && readies > 2 * faulty {
             state.delivered = Some(value);
             out.note(Note::Decided(value));
         }

@@ -94,6 +94,9 @@ pub enum Phase {
     Stop,
 }
 
+/// The index in [`State::counts`] of the proposals without a value.
+const NO_VALUE: usize = 2;
+
 /// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
@@ -154,15 +157,12 @@ impl BenOr {
     fn has_dealer(&self) -> bool {
         matches!(self.coin, Coin::Common | Coin::CommonEarly)
     }
-
-    fn quorum(&self) -> u8 {
-        self.n() - self.f
-    }
 }
 
 /// Returns the round and phase to which a message belongs. A process that has passed this phase
 /// ignores the message.
 #[must_use]
+// RENAME stage round_and_phase
 pub fn stage(msg: &Msg) -> (u32, Phase) {
     let phase = match msg.payload {
         Payload::Report(_) => Phase::Report,
@@ -183,6 +183,7 @@ impl Machine for BenOr {
         let mut state = State {
             round: 1,
             phase: if crashed.0 { Phase::Stop } else { Phase::Report },
+            // The dealer has no input.
             value: self.inputs.get(me.index()).copied().unwrap_or(0),
             counts: [0; 3],
             decided: None,
@@ -201,6 +202,7 @@ impl Machine for BenOr {
                 self.on_coin_request(state, msg, out);
             }
             Event::Message { msg, .. } => self.receive(me, state, msg, out),
+            // `Chosen` is the result of a coin flip that `out.choose(2)` requested.
             Event::Chosen(bit) if Some(me) == self.dealer() => {
                 let msg = Msg { round: state.round, payload: Payload::Coin(bit as Bit) };
                 self.broadcast(me, msg, out);
@@ -224,8 +226,8 @@ impl BenOr {
     fn receive(&self, me: NodeId, state: &mut State, msg: Msg, out: &mut Effects<Self>) {
         let current = (state.round, state.phase);
         if stage(&msg) > current && state.phase != Phase::Stop {
-            let at = state.buffered.partition_point(|early| *early <= msg);
-            state.buffered.insert(at, msg);
+            let index = state.buffered.partition_point(|early| *early <= msg);
+            state.buffered.insert(index, msg);
             debug_assert!(state.buffered.is_sorted());
         }
         if stage(&msg) != current {
@@ -235,13 +237,13 @@ impl BenOr {
             Payload::Report(value) | Payload::Proposal(Some(value)) => {
                 state.counts[usize::from(value)] += 1;
             }
-            Payload::Proposal(None) => state.counts[2] += 1,
+            Payload::Proposal(None) => state.counts[NO_VALUE] += 1,
             Payload::CoinRequest => {}
             Payload::Coin(value) => return self.adopt_coin(me, state, value, out),
         }
         debug_assert!(
             state.counts.iter().sum::<u8>() <= self.quorum,
-            "a phase counts at most `wait` messages"
+            "a phase counts at most `quorum` messages"
         );
         if state.counts.iter().sum::<u8>() == self.quorum {
             match state.phase {
@@ -268,11 +270,11 @@ impl BenOr {
     /// Phase 2: proposes the value that more than half of all processes reported, if any.
     fn propose(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         let majority =
-            [0, 1].into_iter().find(|v: &Bit| 2 * state.counts[usize::from(*v)] > self.n());
+            [0, 1].into_iter().find(|value: &Bit| 2 * state.counts[usize::from(*value)] > self.n());
         self.broadcast(me, Msg { round: state.round, payload: Payload::Proposal(majority) }, out);
         state.phase = Phase::Propose;
         state.counts = [0; 3];
-        state.counts[majority.map_or(2, usize::from)] = 1;
+        state.counts[majority.map_or(NO_VALUE, usize::from)] = 1;
         self.replay_buffered(me, state, out);
     }
 
@@ -281,17 +283,21 @@ impl BenOr {
         if let (Coin::Common, Some(dealer)) = (self.coin, self.dealer()) {
             out.send(dealer, Msg { round: state.round, payload: Payload::CoinRequest });
         }
+        // The process decided in the previous round, and has now served its extra round.
         if state.decided.is_some() {
             state.phase = Phase::Stop;
             state.counts = [0; 3];
             state.buffered.clear();
             return;
         }
-        let heard = std::mem::take(&mut state.counts);
-        debug_assert!(heard[0] == 0 || heard[1] == 0, "two values were proposed in one round");
-        let proposed = [0, 1].into_iter().find(|v: &Bit| heard[usize::from(*v)] > 0);
+        let proposals = std::mem::take(&mut state.counts);
+        debug_assert!(
+            proposals[0] == 0 || proposals[1] == 0,
+            "two values were proposed in one round"
+        );
+        let proposed = [0, 1].into_iter().find(|value: &Bit| proposals[usize::from(*value)] > 0);
         let Some(value) = proposed else { return self.flip_coin(me, state, out) };
-        if heard[usize::from(value)] > self.f {
+        if proposals[usize::from(value)] > self.f {
             state.decided = Some(value);
             out.note(Note::Decided(value));
         }
@@ -335,9 +341,9 @@ impl BenOr {
         state.buffered.retain(|msg| stage(msg) >= current);
         // A message may end the phase. The next phase then replays the remaining messages itself.
         while current == (state.round, state.phase)
-            && let Some(at) = state.buffered.iter().position(|msg| stage(msg) == current)
+            && let Some(index) = state.buffered.iter().position(|msg| stage(msg) == current)
         {
-            let msg = state.buffered.remove(at);
+            let msg = state.buffered.remove(index);
             self.receive(me, state, msg, out);
         }
     }
@@ -348,8 +354,8 @@ impl BenOr {
             return;
         }
         match state.coin_requests.binary_search_by_key(&msg.round, |(round, _)| *round) {
-            Ok(at) => state.coin_requests[at].1 += 1,
-            Err(at) => state.coin_requests.insert(at, (msg.round, 1)),
+            Ok(index) => state.coin_requests[index].1 += 1,
+            Err(index) => state.coin_requests.insert(index, (msg.round, 1)),
         }
         debug_assert!(
             state.coin_requests.is_sorted_by(|a, b| a.0 < b.0),
@@ -361,12 +367,11 @@ impl BenOr {
     /// Flips the dealer's coin once enough processes have requested it. Coins are revealed in round
     /// order.
     fn reveal_coin(&self, state: &mut State, out: &mut Effects<Self>) {
-        let needed = if self.coin == Coin::CommonEarly { 1 } else { self.quorum() };
+        let needed = if self.coin == Coin::CommonEarly { 1 } else { self.n() - self.f };
         state.coin_requests.retain(|(round, _)| *round >= state.round);
-        if state
-            .coin_requests
-            .first()
-            .is_some_and(|(round, count)| *round == state.round && *count >= needed)
+        if let Some(&(round, count)) = state.coin_requests.first()
+            && round == state.round
+            && count >= needed
         {
             out.choose(2);
         }

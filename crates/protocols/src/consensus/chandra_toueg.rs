@@ -6,6 +6,11 @@
 //! any output of the detector. It terminates once some correct process is no longer suspected by
 //! any process and takes its turn as coordinator.
 //!
+//! A round has four phases. (1) Every process sends its estimate to the coordinator. (2) The
+//! coordinator proposes the most recently adopted estimate among those of a majority. (3) Every
+//! process adopts and acks the proposal, or suspects the coordinator and sends a nack. (4) The
+//! coordinator decides if a majority has acked.
+//!
 //! A message from a process to itself arrives immediately, and a process never suspects itself. If
 //! several estimates share the latest timestamp, the coordinator takes the one from the process
 //! with the lowest id.
@@ -115,8 +120,8 @@ impl<T: Copy> MessagesByRound<T> {
         match self.0.binary_search_by_key(&(round, sender), |&(entry_round, sender, _)| {
             (entry_round, sender)
         }) {
-            Ok(at) => self.0[at].2 = value,
-            Err(at) => self.0.insert(at, (round, sender, value)),
+            Ok(index) => self.0[index] = (round, sender, value),
+            Err(index) => self.0.insert(index, (round, sender, value)),
         }
         debug_assert!(
             self.0.is_sorted_by(|a, b| (a.0, a.1) < (b.0, b.1)),
@@ -167,17 +172,17 @@ impl State {
     /// later phase.
     #[must_use]
     pub fn compare_stage(&self, msg: &Message) -> Ordering {
-        let stage = match msg {
+        let round_and_phase = match msg {
             _ if self.decided.is_some() || self.crashed.0 => return Ordering::Less,
             Message::Estimate(round, ..) => (*round, Phase::Estimates),
             Message::Propose(round, _) => (*round, Phase::Proposal),
             Message::Ack(round) | Message::Nack(round) => (*round, Phase::Answers),
             Message::Decide(_) | Message::Alive => return Ordering::Equal,
         };
-        stage.cmp(&(self.round, self.phase))
+        round_and_phase.cmp(&(self.round, self.phase))
     }
 
-    /// Discards state that no later step reads.
+    /// Discards state that no later step reads, so that the model checker merges more states.
     pub fn prune(&mut self) {
         if self.phase != Phase::Estimates {
             self.estimates.discard_before(self.round + 1);
@@ -275,6 +280,8 @@ impl ChandraToueg {
             return false;
         }
         debug_assert_eq!(self.coordinator(round), state.me, "only the coordinator proposes");
+        // A decided value was adopted by a majority, which overlaps this one. The newest estimate
+        // therefore carries that value.
         let newest = estimates().map(|(_, timestamp)| timestamp).max();
         let chosen = estimates().find(|(_, timestamp)| Some(*timestamp) == newest);
         let Some((value, _)) = chosen else { return false };

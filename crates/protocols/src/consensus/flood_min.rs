@@ -92,8 +92,8 @@ impl SynchronousProtocol for FloodMin {
             "each process sends at most one message per round"
         );
         // Outside the model, where messages are late or lost, a process may hear more than before.
-        let can_decide =
-            state.heard.saturating_sub(heard) < self.k || messages().any(|message| message.decides);
+        let newly_silent = state.heard.saturating_sub(heard);
+        let can_decide = newly_silent < self.k || messages().any(|message| message.decides);
         let least = messages().map(|message| message.minimum).chain([state.message.minimum]).min();
         state.message = Message {
             minimum: least.unwrap_or_default(),
@@ -110,7 +110,7 @@ impl SynchronousProtocol for FloodMin {
         state.message.minimum
     }
 
-    /// Counts one choice for each value and one for silence.
+    /// Counts one choice for silence (choice 0) and one for each of the k + 1 values.
     fn byzantine_choices(&self, _: &State, _: Route) -> u32 {
         u32::from(self.k) + 2
     }

@@ -104,6 +104,7 @@ impl SynchronousProtocol for FloodSet {
     }
 
     fn byzantine_message(&self, _: &Values, _: Route, pick: u32) -> Option<Values> {
+        // `pick` is a bit set of the values, and the empty set stands for silence.
         (pick > 0).then_some(Values { known: [pick & 1 == 1, pick & 2 == 2] })
     }
 }

@@ -7,7 +7,7 @@
 //! rarely reaches the few processes that still lack the value (Demers et al., section 1.3).
 //!
 //! No process learns that the value has reached all others. Each process gossips for a fixed number
-//! of rounds and then stops.
+//! of rounds and then stops. As a [`Consensus`] protocol, it "decides 1" when it gets the value.
 
 use crate::consensus::{Bit, Consensus, Note};
 use machine::{Effects, Event, Machine, NodeId, Time};

@@ -101,6 +101,7 @@ impl Machine for NaiveConsensus {
     type Note = Note;
 
     fn boot(&self, me: NodeId, crashed: CrashFlag, out: &mut Effects<Self>) -> State {
+        // The minimum starts at the largest bit.
         let mut state = State { crashed, heard: NodeSet::default(), minimum: 1, decided: None };
         if !crashed.0 {
             let input = self.inputs[me.index()];
@@ -114,11 +115,12 @@ impl Machine for NaiveConsensus {
     }
 
     fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
-        if let (Event::Message { from, msg }, false) = (event, state.crashed.0) {
-            // A process ignores inputs that arrive after its decision.
-            if state.decided.is_none() {
-                self.on_input(state, from, msg.0, out);
-            }
+        // A process ignores inputs that arrive after its decision.
+        if let Event::Message { from, msg: Input(value) } = event
+            && !state.crashed.0
+            && state.decided.is_none()
+        {
+            self.on_input(state, from, value, out);
         }
     }
 

@@ -13,6 +13,8 @@
 //!
 //! Quorums need not be majorities. Every phase 1 quorum only has to intersect every phase 2 quorum
 //! (Flexible Paxos: Howard, Malkhi and Spiegelman, OPODIS 2016).
+//!
+//! This file has the acceptor and the learner. The proposer is in the module `propose`.
 
 mod display;
 mod propose;
@@ -130,7 +132,7 @@ pub struct State {
 struct Attempt {
     ballot: Ballot,
     /// The acceptors that have promised (phase 1) or voted (phase 2).
-    quorum: NodeSet,
+    responders: NodeSet,
     /// The highest vote reported in a promise.
     highest_vote: Option<Vote>,
     /// The proposed value, set in phase 2.
@@ -198,6 +200,7 @@ impl Paxos {
 
     fn detector(&self) -> Detector {
         match self.proposers {
+            // No leader is needed, and this detector sends no heartbeats.
             Proposers::Any(_) => Detector::Commanded,
             Proposers::Leader(detector) => detector,
         }
@@ -213,22 +216,25 @@ impl Paxos {
         // A process that knows the chosen value answers every request with it, because the sender
         // has evidently missed the decision.
         let is_request = matches!(msg, Message::Prepare(_) | Message::Accept(..) | Message::Query);
-        if let (Some(value), true) = (state.disk.chosen, is_request) {
+        if is_request && let Some(value) = state.disk.chosen {
             return out.send(from, Message::Chosen(value));
         }
         match msg {
             Message::Prepare(ballot) => {
-                let reply = self.on_prepare(state, ballot);
-                reply.into_iter().for_each(|reply| out.send(from, reply));
+                if let Some(reply) = self.on_prepare(state, ballot) {
+                    out.send(from, reply);
+                }
             }
             Message::Accept(ballot, value) => {
-                let reply = self.on_accept(state, ballot, value);
-                reply.into_iter().for_each(|reply| out.send(from, reply));
+                if let Some(reply) = self.on_accept(state, ballot, value) {
+                    out.send(from, reply);
+                }
             }
             Message::Promise(ballot, vote) => self.on_promise(state, from, (ballot, vote), out),
             Message::Accepted(ballot, _) => self.on_accepted(state, from, ballot, out),
             Message::Nack(ballot) => self.on_nack(state, ballot),
             Message::Chosen(value) => Self::learn(state, value, out),
+            // This process does not know the chosen value either.
             Message::Query => {}
             Message::Alive => {
                 self.detector().alive(&mut state.suspicions, from, out);
@@ -307,6 +313,7 @@ impl Machine for Paxos {
                     self.on_suspicion_change(state, out);
                 }
             }
+            // This event is the result of a random choice, and Paxos makes none.
             Event::Chosen(_) => {}
         }
         debug_assert!(state.disk.promised >= promised, "a promise is kept");

@@ -40,7 +40,8 @@ pub trait SynchronousProtocol: Clone {
     fn processes(&self) -> usize;
     /// Returns the maximum number of rounds. Every correct process decides by the end of the last.
     fn rounds(&self) -> u32;
-    /// Returns the number of distinct values that may be decided. Inputs range over one more value.
+    /// Returns the k of k-set agreement: the number of distinct values that may be decided. Inputs
+    /// range from 0 to k.
     fn k(&self) -> u8 {
         1
     }
@@ -168,8 +169,10 @@ enum Role {
     /// The process crashes in this round, and chooses which of its messages are still sent.
     Crashing,
     Crashed,
-    /// The process is Byzantine. It chooses its message to this node next, then to the later nodes.
-    Byzantine(NodeId),
+    /// The process is Byzantine. It chooses its messages one receiver at a time, in order of id.
+    Byzantine {
+        next_receiver: NodeId,
+    },
 }
 
 impl<S, Msg> State<S, Msg> {
@@ -194,7 +197,7 @@ impl<S: Display, Msg> Display for State<S, Msg> {
     fn fmt(&self, f: &mut Formatter<'_>) -> std::fmt::Result {
         match self.role {
             Role::Crashed => return write!(f, "crashed in r{}", self.round),
-            Role::Byzantine(_) => write!(f, "Byzantine ")?,
+            Role::Byzantine { .. } => write!(f, "Byzantine ")?,
             _ => {}
         }
         match self.decided {
@@ -203,6 +206,11 @@ impl<S: Display, Msg> Display for State<S, Msg> {
         }
     }
 }
+
+/// The mask that selects every message of a round, however many there are.
+const ALL_MESSAGES: u32 = u32::MAX;
+/// The option, of two, with which a process that may crash survives the round.
+const SURVIVE: u32 = 0;
 
 /// The effect buffer of a process that runs in rounds.
 type Out<P> = Effects<Rounds<P>>;
@@ -223,11 +231,13 @@ impl<P: SynchronousProtocol> Rounds<P> {
         };
         let inputs = self.protocol.inputs();
         match self.protocol.sender() {
+            // A broadcast from a faulty sender may deliver either value.
             Some(sender) if self.faults.faulty_nodes().contains(sender) => vec![0, 1],
             Some(_) => inputs.to_vec(),
             None => {
-                let correct = (0..inputs.len()).filter(|&at| !byzantine.contains(NodeId(at as u8)));
-                correct.map(|at| inputs[at]).collect()
+                let correct =
+                    (0..inputs.len()).filter(|&index| !byzantine.contains(NodeId(index as u8)));
+                correct.map(|index| inputs[index]).collect()
             }
         }
     }
@@ -247,46 +257,49 @@ impl<P: SynchronousProtocol> Rounds<P> {
         out.note(Note::EnteredRound(state.round));
         out.set_timer((), self.length..=self.length);
         match state.role {
-            Role::Correct => self.send_subset(me, state, u32::MAX, out),
+            Role::Correct => self.send_subset(me, state, ALL_MESSAGES, out),
             Role::MayCrash => out.choose(2),
-            Role::Byzantine(_) => self.send_byzantine_from(me, state, NodeId(0), out),
+            Role::Byzantine { .. } => self.send_byzantine_from(me, state, NodeId(0), out),
             Role::Crashing | Role::Crashed => {}
         }
     }
 
     /// Sends each of the round's messages whose bit is set in `mask`.
     fn send_subset(&self, me: NodeId, state: &StateOf<P>, mask: u32, out: &mut Out<P>) {
-        for (at, (to, msg)) in self.outgoing(me, state).into_iter().enumerate() {
-            if mask == u32::MAX || mask >> at & 1 == 1 {
+        for (index, (to, msg)) in self.outgoing(me, state).into_iter().enumerate() {
+            if mask == ALL_MESSAGES || mask >> index & 1 == 1 {
                 out.send(to, RoundMessage { round: state.round, msg });
             }
         }
     }
 
-    /// Sends a Byzantine node's messages to the receivers from `to` onwards. Stops to request a
-    /// choice at the first receiver for which several messages are possible.
+    /// Sends a Byzantine node's messages to the receivers from `first` onwards. Stops to request a
+    /// choice at a receiver for which several messages are possible. `on_choice` then continues.
     fn send_byzantine_from(
         &self,
         me: NodeId,
         state: &mut StateOf<P>,
-        to: NodeId,
+        first: NodeId,
         out: &mut Out<P>,
     ) {
-        debug_assert!(matches!(state.role, Role::Byzantine(_)), "the process must be Byzantine");
-        for to in (to.0..self.protocol.processes() as u8).map(NodeId).filter(|&to| to != me) {
+        debug_assert!(
+            matches!(state.role, Role::Byzantine { .. }),
+            "the process must be Byzantine"
+        );
+        for to in (first.0..self.protocol.processes() as u8).map(NodeId).filter(|&to| to != me) {
             let route = Route { round: state.round, from: me, to };
             let matters =
                 self.protocol.byzantine_nodes_collude() || !self.faults.faulty_nodes().contains(to);
             let choices =
                 if matters { self.protocol.byzantine_choices(&state.inner, route) } else { 1 };
             if choices > 1 {
-                state.role = Role::Byzantine(to);
+                state.role = Role::Byzantine { next_receiver: to };
                 return out.choose(choices);
             }
             self.send_byzantine(state, route, 0, out);
         }
         // No receiver remains. An id past the last process makes `on_choice` ignore a stray choice.
-        state.role = Role::Byzantine(NodeId(self.protocol.processes() as u8));
+        state.role = Role::Byzantine { next_receiver: NodeId(self.protocol.processes() as u8) };
     }
 
     fn send_byzantine(&self, state: &StateOf<P>, route: Route, pick: u32, out: &mut Out<P>) {
@@ -295,27 +308,29 @@ impl<P: SynchronousProtocol> Rounds<P> {
         }
     }
 
+    /// Handles the result of a choice. The role records which choice was requested.
     fn on_choice(&self, me: NodeId, state: &mut StateOf<P>, pick: u32, out: &mut Out<P>) {
         match state.role {
-            Role::MayCrash if pick == 0 => self.send_subset(me, state, u32::MAX, out),
+            Role::MayCrash if pick == SURVIVE => self.send_subset(me, state, ALL_MESSAGES, out),
             Role::MayCrash => {
-                // The full set is excluded, because sending every message equals a crash at the
-                // start of the next round.
+                // Choose the mask of the messages that are still sent. The full set is excluded,
+                // because sending every message equals a crash at the start of the next round.
                 let count = self.outgoing(me, state).len();
                 assert!(count < 32, "a crashing process must have fewer than 32 messages");
                 state.role = Role::Crashing;
-                out.choose(((1u64 << count) - 1).max(1) as u32);
+                let proper_subsets = (1u64 << count) - 1;
+                out.choose(proper_subsets.max(1) as u32);
             }
             Role::Crashing => {
                 self.send_subset(me, state, pick, out);
                 state.role = Role::Crashed;
                 out.cancel_timer(());
             }
-            Role::Byzantine(to) if to.index() < self.protocol.processes() => {
+            Role::Byzantine { next_receiver: to } if to.index() < self.protocol.processes() => {
                 self.send_byzantine(state, Route { round: state.round, from: me, to }, pick, out);
                 self.send_byzantine_from(me, state, NodeId(to.0 + 1), out);
             }
-            Role::Byzantine(_) | Role::Correct | Role::Crashed => {}
+            Role::Byzantine { .. } | Role::Correct | Role::Crashed => {}
         }
     }
 
@@ -328,7 +343,7 @@ impl<P: SynchronousProtocol> Rounds<P> {
         if state.round <= self.protocol.rounds() && !self.protocol.is_done(&state.inner) {
             return self.start_round(me, state, out);
         }
-        if !matches!(state.role, Role::Byzantine(_)) {
+        if !matches!(state.role, Role::Byzantine { .. }) {
             let value = self.protocol.decide(me, &state.inner);
             state.decided = Some(value);
             out.note(Note::Decided(value));
@@ -347,7 +362,9 @@ impl<P: SynchronousProtocol> Machine for Rounds<P> {
         let role = match self.faults {
             _ if crashed.0 => Role::Crashed,
             Faults::Crash(nodes) if nodes.contains(me) => Role::MayCrash,
-            Faults::Byzantine(nodes) if nodes.contains(me) => Role::Byzantine(NodeId(0)),
+            Faults::Byzantine(nodes) if nodes.contains(me) => {
+                Role::Byzantine { next_receiver: NodeId(0) }
+            }
             _ => Role::Correct,
         };
         let inner = self.protocol.start(me);

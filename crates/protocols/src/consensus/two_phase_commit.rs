@@ -151,7 +151,8 @@ impl TwoPhaseCommit {
     /// Casts a resource manager's vote: it either prepares, or aborts without sending a message.
     fn vote(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         debug_assert!(me != MANAGER, "the manager has no vote");
-        if self.votes[me.index() - 1] == 1 {
+        let can_commit = self.votes[me.index() - 1] == 1;
+        if can_commit {
             state.phase = Phase::Prepared;
             self.send_prepared(out);
         } else {
@@ -161,6 +162,7 @@ impl TwoPhaseCommit {
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Message, out: &mut Effects<Self>) {
         match (msg, state.phase) {
+            // Only the transaction manager receives `Prepared`.
             (Message::Prepared, Phase::Working) => {
                 state.prepared.insert(from);
                 if state.prepared == self.resource_managers() {
@@ -169,15 +171,19 @@ impl TwoPhaseCommit {
             }
             // The sender has missed the outcome, so the transaction manager resends it.
             (Message::Prepared, phase) => {
-                outcome(phase).into_iter().for_each(|outcome| out.send(from, outcome));
+                if let Some(outcome) = outcome(phase) {
+                    out.send(from, outcome);
+                }
             }
             (Message::Commit, Phase::Prepared) => learn_outcome(state, Phase::Committed, out),
             (Message::Abort, Phase::Prepared) => learn_outcome(state, Phase::Aborted, out),
+            // The resource manager already has its outcome.
             (Message::Commit | Message::Abort, _) => {}
         }
     }
 }
 
+/// Returns the message that announces a final phase.
 fn outcome(phase: Phase) -> Option<Message> {
     match phase {
         Phase::Committed => Some(Message::Commit),

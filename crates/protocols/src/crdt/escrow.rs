@@ -8,10 +8,11 @@
 //! 11(4), 1986; Balegas et al., SRDS 2015). Messages carry running totals, so they may be lost or
 //! duplicated.
 //!
-//! Every withdrawal is one unit. The branches have 1, 2, 3, 4, 1, ... customers, who arrive one per
-//! round.
+//! Every withdrawal is one unit, and a *right* permits one withdrawal. The branches have 1, 2, 3,
+//! 4, 1, ... customers, who arrive one per round. As a [`Consensus`] protocol, a branch "decides 1"
+//! once it has served them all.
 
-use crate::byzantine::tell_all;
+use crate::byzantine::send_to_others;
 use crate::consensus::{Bit, Consensus, Note};
 use crate::crdt::Counts;
 use crate::invariant::{Invariant, Invariants, StateInvariant};
@@ -64,13 +65,14 @@ pub struct State {
     pub refused: u32,
     /// The number of withdrawals for which the branch had to ask another branch.
     pub waited: u32,
-    /// The first branch that may have rights left.
+    /// The branch to ask for a right. All other branches with lower ids have refused.
     lender: NodeId,
     /// True while a request for a right is outstanding.
     requesting: bool,
+    /// True once all customers have been served.
     done: bool,
-    /// The amount that each other branch has paid, or the number of rights that it has granted to
-    /// this branch.
+    /// For each other branch, the amount that it has paid under [`Rule::Merge`]. Under the other
+    /// rules, the number of rights that it has granted to this branch.
     received: Counts,
     /// The number of rights that this branch has granted to each other branch.
     granted: Counts,
@@ -90,25 +92,33 @@ impl Bank {
     /// next lender, or refuses if no lender remains.
     fn serve(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         debug_assert!(!state.done);
-        let lenders = match self.rule {
+        let lender_count = match self.rule {
             Rule::Merge => 0,
             Rule::Central => 1,
             Rule::Escrow => self.inputs.len(),
         };
-        state.lender.0 += u8::from(state.lender == me);
+        if state.lender == me {
+            state.lender.0 += 1;
+        }
         if state.rights > 0 {
-            (state.rights, state.paid) = (state.rights - 1, state.paid + 1);
+            state.rights -= 1;
+            state.paid += 1;
             if self.rule == Rule::Merge {
-                tell_all(self, me, &Message::Paid(state.paid), out);
+                send_to_others(self, me, &Message::Paid(state.paid), out);
             }
-        } else if state.lender.index() < lenders {
-            (state.waited, state.requesting) = (state.waited + u32::from(!state.requesting), true);
+        } else if state.lender.index() < lender_count {
+            if !state.requesting {
+                state.waited += 1;
+            }
+            state.requesting = true;
             out.send(state.lender, Message::Request(state.received.of(state.lender) + 1));
             return out.set_timer((), self.round * 3..=self.round * 3);
         } else {
             state.refused += 1;
         }
-        (state.requesting, state.done) = (false, state.paid + state.refused > u32::from(me.0 % 4));
+        let customers = u32::from(me.0 % 4) + 1;
+        state.requesting = false;
+        state.done = state.paid + state.refused >= customers;
         out.set_timer((), self.round..=self.round);
         if state.done {
             out.note(Note::Decided(1));
@@ -149,10 +159,12 @@ impl Machine for Bank {
     type Note = Note;
 
     fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
+        // Stagger the first customer across branches.
         out.set_timer((), self.round / 4..=self.round);
         let rights = match self.rule {
             Rule::Escrow => self.share,
             Rule::Central if me != NodeId(0) => 0,
+            // Under `Merge`, `rights` is the branch's local view of the whole balance.
             Rule::Central | Rule::Merge => self.opening_balance(),
         };
         disk.unwrap_or(State { rights, ..State::default() })
@@ -160,6 +172,7 @@ impl Machine for Bank {
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
+            // Either the next customer arrives, or an unanswered request is repeated.
             Event::Timeout(()) if !state.done => {
                 if !state.requesting {
                     out.note(Note::EnteredRound(state.paid + state.refused + 1));
@@ -180,9 +193,12 @@ impl Machine for Bank {
                 debug_assert!(state.requesting && state.rights == 0);
                 state.received.add(from, u32::from(granted));
                 state.rights = u32::from(granted);
-                state.lender.0 += u8::from(!granted);
+                if !granted {
+                    state.lender.0 += 1;
+                }
                 self.serve(me, state, out);
             }
+            // This includes duplicate answers and answers from an earlier lender.
             _ => {}
         }
     }

@@ -12,16 +12,21 @@ use super::Join;
 use machine::NodeId;
 use std::fmt::{Display, Formatter, Result};
 
-/// The unique id of an element: its timestamp and its writer.
-type Id = (u32, NodeId);
+/// The unique id of an element, ordered by timestamp and then by writer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct Id {
+    timestamp: u32,
+    writer: NodeId,
+}
 
 /// The id of the virtual head, after which the first element is inserted.
-const START: Id = (0, NodeId(0));
+const START: Id = Id { timestamp: 0, writer: NodeId(0) };
 
 /// An element, or its tombstone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Element {
     id: Id,
+    /// The predecessor at the time of insertion.
     after: Id,
     letter: char,
     removed: bool,
@@ -44,11 +49,11 @@ impl List {
 
     /// Returns the element that [`Self::write`] would insert.
     pub(super) fn prepare_insert(&self, me: NodeId, letter: char) -> Element {
-        let own_ids = self.0.iter().map(|entry| entry.id).filter(|id| id.1 == me);
+        let own_ids = self.0.iter().map(|entry| entry.id).filter(|id| id.writer == me);
         let after = own_ids.max().unwrap_or(START);
-        let highest = self.0.iter().map(|entry| entry.id.0).max().unwrap_or(0);
-        debug_assert!(after.0 <= highest, "an element is newer than its predecessor");
-        Element { id: (highest + 1, me), after, letter, removed: false }
+        let highest = self.0.iter().map(|entry| entry.id.timestamp).max().unwrap_or(0);
+        debug_assert!(after.timestamp <= highest, "an element is newer than its predecessor");
+        Element { id: Id { timestamp: highest + 1, writer: me }, after, letter, removed: false }
     }
 
     /// Returns the tombstone that removes the first letter.
@@ -67,21 +72,22 @@ impl List {
     }
 
     /// Inserts an element after its predecessor, skipping the following elements that have higher
-    /// ids. Concurrent insertions therefore have the same order at every replica.
+    /// ids. That also skips everything inserted after those elements, whose ids are higher still.
+    /// Concurrent insertions therefore have the same order at every replica.
     fn insert(&mut self, new: Element) {
-        let start = self.index_of(new.after).map_or(0, |at| at + 1);
+        let start = self.index_of(new.after).map_or(0, |index| index + 1);
         debug_assert!(start > 0 || new.after == START, "the predecessor is missing");
         let higher = self.0[start..].iter().take_while(|entry| entry.id > new.id);
-        let at = start + higher.count();
-        self.0.insert(at, new);
+        let index = start + higher.count();
+        self.0.insert(index, new);
     }
 
     /// Merges `other` into this list. Removals are copied, and `insert` places each unknown
-    /// element.
+    /// element, given its index in `other`. In list order, a predecessor is always merged first.
     fn merge_with(&mut self, other: &Self, insert: impl Fn(&mut Self, usize, Element)) {
         for (position, theirs) in other.0.iter().enumerate() {
             match self.index_of(theirs.id) {
-                Some(at) => self.0[at].removed |= theirs.removed,
+                Some(index) => self.0[index].removed |= theirs.removed,
                 None => insert(self, position, *theirs),
             }
         }
@@ -90,7 +96,7 @@ impl List {
     /// Merges incorrectly, by inserting each new element at the index that it has in `other`.
     /// Replicas that merge this way can diverge.
     pub fn merge_by_position(&mut self, other: &Self) {
-        self.merge_with(other, |mine, at, new| mine.0.insert(at.min(mine.0.len()), new));
+        self.merge_with(other, |mine, index, new| mine.0.insert(index.min(mine.0.len()), new));
     }
 }
 

@@ -30,27 +30,32 @@ pub enum Operation {
 }
 
 impl CrdtValue {
-    /// Returns the operation that a process generates for its update with this number.
+    /// Returns the operation that a process generates for its update with this number. This is a
+    /// fixed sample workload. Letters are numbered from 0 for `a`.
     #[must_use]
     pub fn prepare(&self, (me, number): Tag) -> Operation {
         // A writes ab, B cd, and so on.
         let letter = ((u32::from(me.0) * 2 + number - 1) % 26) as u8;
-        let tags = |added: &[(u8, Tag)], of: Option<u8>| {
-            added
-                .iter()
-                .filter(|entry| of.is_none_or(|of| entry.0 == of))
-                .map(|entry| entry.1)
-                .collect()
+        let tags_of = |added: &[(u8, Tag)], wanted: u8| {
+            added.iter().filter(|(element, _)| *element == wanted).map(|(_, tag)| *tag).collect()
         };
         match self {
             Self::Counter(..) if number.is_multiple_of(3) => Operation::Take,
             Self::Counter(..) | Self::Tally(_) => Operation::Add(number),
-            Self::Register(last, ..) => Operation::Write(last + 1, u32::from(me.0) * 10 + number),
-            Self::Siblings(values, _) => Operation::Replace(tags(values, None), Some(letter)),
+            // The value shows the writer in its tens and the update in its ones.
+            Self::Register(timestamp, ..) => {
+                Operation::Write(timestamp + 1, u32::from(me.0) * 10 + number)
+            }
+            // A write replaces every value that the writer has seen.
+            Self::Siblings(values, _) => {
+                Operation::Replace(values.iter().map(|(_, tag)| *tag).collect(), Some(letter))
+            }
             // Every second update removes the first element.
             Self::Set(added, _) if number.is_multiple_of(2) && !added.is_empty() => {
-                Operation::Replace(tags(added, Some(added[0].0)), None)
+                let (first, _) = added[0];
+                Operation::Replace(tags_of(added, first), None)
             }
+            // The other updates add one of four elements, which all processes share.
             Self::Set(..) => Operation::Replace(Vec::new(), Some((me.0 + number as u8) % 4)),
             Self::List(list) if number.is_multiple_of(3) => {
                 Operation::Put(list.prepare_remove_first())
@@ -63,24 +68,27 @@ impl CrdtValue {
 
     /// Applies the operation of the update `tag`.
     pub fn apply(&mut self, tag: Tag, operation: &Operation) {
+        let (origin, _) = tag;
         match (self, operation) {
             (Self::Counter(added, _) | Self::Tally(added), Operation::Add(amount)) => {
-                added.add(tag.0, *amount);
+                added.add(origin, *amount);
             }
-            (Self::Counter(_, subtracted), Operation::Take) => subtracted.add(tag.0, 1),
+            (Self::Counter(_, subtracted), Operation::Take) => subtracted.add(origin, 1),
             (register, Operation::Write(stamp, value)) => {
-                register.join(&Self::Register(*stamp, tag.0, *value));
+                register.join(&Self::Register(*stamp, origin, *value));
             }
             (
                 Self::Set(added, removed) | Self::Siblings(added, removed),
                 Operation::Replace(removed_tags, new),
             ) => {
                 union_sorted(removed, removed_tags);
-                added.retain(|entry| !removed_tags.contains(&entry.1));
+                added.retain(|(_, added_by)| !removed_tags.contains(added_by));
                 union_sorted(added, new.map(|new| (new, tag)).as_slice());
             }
             (Self::List(list), Operation::Put(element)) => {
-                element.iter().for_each(|it| list.apply(*it));
+                if let Some(element) = element {
+                    list.apply(*element);
+                }
             }
             _ => debug_assert!(false, "an operation of another type"),
         }
@@ -99,7 +107,7 @@ pub struct Log(Vec<(Tag, Operation)>);
 /// The state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The replica's data.
+    /// The wrapped state-based process. Its own field `replica` has the data and version vector.
     pub replica: super::State,
     log: Log,
 }
@@ -109,13 +117,15 @@ impl OperationBasedCrdt {
     fn receive(&self, state: &mut State, log: Log) {
         let local = &mut state.replica.replica;
         for (tag, operation) in log.0 {
-            debug_assert!(tag.1 <= local.seen.of(tag.0) + 1, "a log has no gaps");
-            let new = tag.1 > local.seen.of(tag.0);
-            if new || !self.0.joins {
+            let (origin, number) = tag;
+            debug_assert!(number <= local.seen.of(origin) + 1, "a log has no gaps");
+            let is_new = number > local.seen.of(origin);
+            let reapplies_duplicates = !self.0.joins;
+            if is_new || reapplies_duplicates {
                 local.data.apply(tag, &operation);
             }
-            if new {
-                local.seen.add(tag.0, 1);
+            if is_new {
+                local.seen.add(origin, 1);
                 state.log.0.push((tag, operation));
             }
         }
@@ -144,8 +154,9 @@ impl Machine for OperationBasedCrdt {
 
     fn boot(&self, me: NodeId, disk: Option<State>, out: &mut Effects<Self>) -> State {
         let mut inner = Effects::default();
-        let state = disk
-            .unwrap_or(State { replica: self.0.boot(me, None, &mut inner), log: Log::default() });
+        // The wrapped process boots after a restart too, because that sets its timer.
+        let replica = self.0.boot(me, None, &mut inner);
+        let state = disk.unwrap_or(State { replica, log: Log::default() });
         Self::forward_effects(&state.log, inner, out);
         state
     }
@@ -158,10 +169,14 @@ impl Machine for OperationBasedCrdt {
                 self.0.check_converged(&mut state.replica, &mut inner);
             }
             Event::Timeout(()) => {
-                let tag = (me, state.replica.replica.seen.of(me) + 1);
+                // `start_round` applies the next update, if one remains, but does not return it.
+                // Prepare the same operation beforehand, for the log.
+                let number = state.replica.replica.seen.of(me) + 1;
+                let tag = (me, number);
                 let operation = state.replica.replica.data.prepare(tag);
                 self.0.start_round(me, &mut state.replica, &mut inner);
-                if state.replica.replica.seen.of(me) == tag.1 {
+                let was_applied = state.replica.replica.seen.of(me) == number;
+                if was_applied {
                     state.log.0.push((tag, operation));
                 }
             }

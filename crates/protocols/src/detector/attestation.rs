@@ -52,6 +52,7 @@ pub struct EvidenceExpiry;
 /// The state of one process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
+    /// The number of this process's latest request. At the subject, it is the heartbeat's number.
     round: u32,
     /// The last round that each process has answered.
     answered: Vec<u32>,
@@ -72,14 +73,14 @@ impl Attestation {
         let last = &mut state.answered[from.index()];
         let is_new = round > *last;
         *last = round.max(*last);
-        is_new
-            && state.answered.iter().filter(|last| **last >= round).count()
-                == usize::from(self.nodes / 2)
+        let responders = state.answered.iter().filter(|last| **last >= round).count();
+        let others_needed = usize::from(self.nodes / 2);
+        is_new && responders == others_needed
     }
 
-    fn trust(&self, state: &mut State, beat: u32, out: &mut Effects<Self>) {
-        if beat > state.proven {
-            state.proven = beat;
+    fn trust(&self, state: &mut State, heartbeat: u32, out: &mut Effects<Self>) {
+        if heartbeat > state.proven {
+            state.proven = heartbeat;
             out.set_timer(Timer::Expiry, self.lifetime..=self.lifetime);
         }
     }
@@ -115,15 +116,19 @@ impl Machine for Attestation {
                 }
                 out.send(from, Message::Answer(round, state.stored));
             }
-            Event::Message { from, msg: Message::Answer(round, beat) } => {
-                state.stored = state.stored.max(beat);
-                match self.record_response(state, from, round) {
-                    true if self.signed => self.broadcast(me, Message::Certificate(round), out),
-                    true if me != SUBJECT => self.trust(state, state.stored, out),
-                    _ => {}
+            Event::Message { from, msg: Message::Answer(round, heartbeat) } => {
+                state.stored = state.stored.max(heartbeat);
+                let completes_majority = self.record_response(state, from, round);
+                if completes_majority && self.signed {
+                    // With signatures, only the subject sends requests, so this is its write.
+                    self.broadcast(me, Message::Certificate(round), out);
+                } else if completes_majority && me != SUBJECT {
+                    self.trust(state, state.stored, out);
                 }
             }
-            Event::Message { msg: Message::Certificate(beat), .. } => self.trust(state, beat, out),
+            Event::Message { msg: Message::Certificate(heartbeat), .. } => {
+                self.trust(state, heartbeat, out);
+            }
             Event::Command(_) | Event::Chosen(_) => {}
         }
     }

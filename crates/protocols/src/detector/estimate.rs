@@ -1,5 +1,9 @@
 //! Estimators for the heartbeat timeout after which a sender is suspected. They use only integer
-//! arithmetic.
+//! arithmetic, so a name that ends in `_milli` is in thousandths, and `_micro` in millionths.
+//!
+//! A *gap* is the time between two heartbeats. Phi accrual fits a distribution to the recent gaps.
+//! *Phi* is -log10 of the probability that a gap lasts longer than the current silence, and the
+//! sender is suspected once phi passes a threshold.
 
 use crate::transport::RttEstimator;
 use machine::Time;
@@ -18,8 +22,8 @@ pub enum Method {
     /// Phi accrual with a normal distribution of the gaps (Hayashibara, Défago, Yared and Katayama
     /// 2004, sec. 4).
     Normal,
-    /// Phi accrual with an exponential distribution of the gaps, as in Cassandra (Lakshman and Malik
-    /// 2010, sec. 5.2).
+    /// Phi accrual with an exponential distribution of the gaps, as in Cassandra (Lakshman and
+    /// Malik 2010, sec. 5.2).
     Exponential,
     /// SWIM: direct and indirect probes, with gossip (Das, Gupta and Motivala 2002).
     Swim,
@@ -106,8 +110,8 @@ impl Estimate {
 
     /// Records that a suspicion was wrong.
     pub fn record_false_suspicion(&mut self) {
-        if let Self::FalseSuspicions(times) = self {
-            *times += 1;
+        if let Self::FalseSuspicions(count) = self {
+            *count += 1;
         }
     }
 
@@ -117,8 +121,8 @@ impl Estimate {
         match self {
             Self::Nothing => tuning.timeout,
             Self::Gaps(rtt) => rtt.bound(tuning.tick()).unwrap_or(tuning.timeout),
-            Self::FalseSuspicions(times) => {
-                tuning.timeout + Time::us(tuning.interval.as_us() * u64::from(*times))
+            Self::FalseSuspicions(count) => {
+                tuning.timeout + Time::us(tuning.interval.as_us() * u64::from(*count))
             }
             Self::Window(window) => {
                 let (mean, deviation) = window.fit(tuning);
@@ -127,9 +131,9 @@ impl Estimate {
                     let excess = i128::from(deviation.as_us()) * z / 1_000;
                     Time::us((i128::from(mean.as_us()) + excess).max(0) as u64)
                 } else {
-                    // -log10 e^(-t / mean) = phi.
-                    let times = u128::from(tuning.phi_milli) * LN_10_MICRO / 1_000;
-                    Time::us((u128::from(mean.as_us()) * times / 1_000_000) as u64)
+                    // Solving -log10 e^(-t / mean) = phi gives t = mean * phi * ln 10.
+                    let factor_micro = u128::from(tuning.phi_milli) * LN_10_MICRO / 1_000;
+                    Time::us((u128::from(mean.as_us()) * factor_micro / 1_000_000) as u64)
                 }
             }
         }
@@ -147,6 +151,7 @@ impl Estimate {
                 let z = excess.saturating_mul(1_000) / deviation.as_us().max(1) as i64;
                 u64::from(phi_milli(z)) * 1_000 / u64::from(tuning.phi_milli.max(1))
             }
+            // The exponential phi is linear in time, so it too is the elapsed fraction.
             _ => elapsed.as_us() * 1_000 / self.timeout(method, tuning).as_us().max(1),
         };
         share.min(u64::from(u32::MAX)) as u32
@@ -156,29 +161,34 @@ impl Estimate {
 /// ln 10, in millionths.
 const LN_10_MICRO: u128 = 2_302_585;
 
+// Gaps are capped, and their squares scaled down, so that a window's sum of squares fits 64 bits.
+const STORED_GAP_MAX_US: u64 = (1 << 30) - 1;
+const SQUARE_SHIFT: u32 = 8;
+
 /// The latest gaps between heartbeats, in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Window {
     gaps: Vec<u32>,
-    next: u16,
+    /// The index of the gap to overwrite once the window is full.
+    oldest: u16,
     sum: u64,
-    squares: u64,
+    sum_of_squares: u64,
 }
 
 impl Window {
     fn push(&mut self, gap: Time) {
-        let gap = gap.as_us().min(u64::from(u32::MAX) >> 2) as u32;
-        let square = |gap: u32| (u64::from(gap) * u64::from(gap)) >> 8;
+        let gap = gap.as_us().min(STORED_GAP_MAX_US) as u32;
+        let square = |gap: u32| (u64::from(gap) * u64::from(gap)) >> SQUARE_SHIFT;
         if self.gaps.len() < WINDOW {
             self.gaps.push(gap);
         } else {
-            let old = std::mem::replace(&mut self.gaps[usize::from(self.next)], gap);
-            self.next = (self.next + 1) % WINDOW as u16;
+            let old = std::mem::replace(&mut self.gaps[usize::from(self.oldest)], gap);
+            self.oldest = (self.oldest + 1) % WINDOW as u16;
             self.sum -= u64::from(old);
-            self.squares -= square(old);
+            self.sum_of_squares -= square(old);
         }
         self.sum += u64::from(gap);
-        self.squares += square(gap);
+        self.sum_of_squares += square(gap);
         debug_assert!(
             self.gaps.len() <= WINDOW && self.sum >= u64::from(gap),
             "the sums match the window"
@@ -194,8 +204,8 @@ impl Window {
             return (tuning.interval, Time::us(tuning.interval.as_us() / 4));
         }
         let mean = self.sum / count;
-        let square = u128::from(self.squares / count) << 8;
-        let variance = square.saturating_sub(u128::from(mean) * u128::from(mean)) as u64;
+        let mean_square = u128::from(self.sum_of_squares / count) << SQUARE_SHIFT;
+        let variance = mean_square.saturating_sub(u128::from(mean) * u128::from(mean)) as u64;
         (Time::us(mean), Time::us(variance.isqrt()).max(tuning.deviation_min()))
     }
 }
@@ -255,18 +265,19 @@ const PHI_TO_Z: [(u32, i64); 45] = [
 /// in a table.
 #[must_use]
 pub fn z_milli(phi: u32) -> i64 {
-    let (low, high) = bracketing_rows(|(at, _)| *at <= phi);
-    let part = i64::from(phi.min(high.0) - low.0);
-    low.1 + (high.1 - low.1) * part / i64::from(high.0 - low.0)
+    let ((low_phi, low_z), (high_phi, high_z)) = bracketing_rows(|(row_phi, _)| *row_phi <= phi);
+    let phi_offset = i64::from(phi.min(high_phi) - low_phi);
+    low_z + (high_z - low_z) * phi_offset / i64::from(high_phi - low_phi)
 }
 
 /// Converts standard deviations above the mean to phi, both in thousandths. This is the inverse of
 /// [`z_milli`].
 #[must_use]
 pub fn phi_milli(z: i64) -> u32 {
-    let (low, high) = bracketing_rows(|(_, at)| *at <= z);
-    let part = (z.min(high.1) - low.1).max(0) * i64::from(high.0 - low.0) / (high.1 - low.1);
-    low.0 + part as u32
+    let ((low_phi, low_z), (high_phi, high_z)) = bracketing_rows(|(_, row_z)| *row_z <= z);
+    let z_offset = (z.min(high_z) - low_z).max(0);
+    let phi_offset = z_offset * i64::from(high_phi - low_phi) / (high_z - low_z);
+    low_phi + phi_offset as u32
 }
 
 /// Returns the two adjacent table rows at which `below` changes from true to false, clamped to the

@@ -12,6 +12,13 @@ use std::fmt::{Display, Formatter, Result};
 /// The number of clock ticks per heartbeat interval.
 pub const TICKS: u64 = 32;
 
+/// The number of detection methods that use heartbeats. Lists with one entry per method are indexed
+/// by `Method as usize`, in which these come first and SWIM comes last.
+const HEARTBEAT_METHODS: usize = Method::HEARTBEAT_BASED.len();
+
+/// The number of possible seeds for SWIM's random generator.
+const SWIM_SEEDS: u32 = 1 << 24;
+
 /// The pattern in which processes send heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HeartbeatTopology {
@@ -53,17 +60,17 @@ pub enum Msg {
 /// Formats the message as `hb`, `hb?`, `ping B`, `ask B` or `ack B`.
 impl Display for Msg {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        let (word, target) = match self {
+        let (kind, target) = match self {
             Self::Alive(_) => return f.write_str("hb"),
             Self::Probe => return f.write_str("hb?"),
             Self::Swim(msg) => (msg.kind, msg.target),
         };
-        let word = match word {
+        let label = match kind {
             swim::Kind::Ping => "ping",
             swim::Kind::PingReq => "ask",
             swim::Kind::Ack => "ack",
         };
-        write!(f, "{word} {target}")
+        write!(f, "{label} {target}")
     }
 }
 
@@ -88,9 +95,9 @@ pub struct State {
     ticks: u64,
     peers: Vec<Peer>,
     /// On a ring, the predecessor's suspicions for each method.
-    adopted: [NodeSet; 5],
+    adopted: [NodeSet; HEARTBEAT_METHODS],
     /// The suspicions last reported for each method.
-    reported: [NodeSet; 6],
+    reported: [NodeSet; Method::ALL.len()],
     swim: swim::State,
 }
 
@@ -98,6 +105,7 @@ pub struct State {
 struct Peer {
     /// The tick of the peer's last heartbeat, or `None` before the first.
     last_heartbeat: Option<u64>,
+    /// One status for each heartbeat method.
     statuses: Vec<PeerStatus>,
 }
 
@@ -125,8 +133,14 @@ impl State {
     #[must_use]
     pub fn level_milli(&self, monitor: &HeartbeatMonitor, method: Method, node: NodeId) -> u32 {
         if method == Method::Swim {
-            let failed = u32::from(self.swim.failed().contains(node));
-            return 1_000 * failed + 500 * u32::from(self.swim.suspected().contains(node));
+            // SWIM has no continuous level, so a suspect counts as halfway to the threshold.
+            return if self.swim.failed().contains(node) {
+                1_000
+            } else if self.swim.suspected().contains(node) {
+                500
+            } else {
+                0
+            };
         }
         let status = &self.peers[node.index()].statuses[method as usize];
         let elapsed = monitor.duration(self.ticks.saturating_sub(status.since));
@@ -155,8 +169,8 @@ impl HeartbeatMonitor {
     }
 
     /// Returns the processes that `me` monitors directly. On a ring, these are its predecessors up
-    /// to the first unsuspected one. That process is also returned, because `me` adopts its
-    /// suspicions.
+    /// to the first unsuspected one. That process, the *informant*, is also returned, because `me`
+    /// adopts its suspicions of the rest of the ring.
     fn monitored(&self, me: NodeId, state: &State, method: usize) -> (NodeSet, Option<NodeId>) {
         if self.topology == HeartbeatTopology::All {
             return (self.others(me), None);
@@ -177,9 +191,11 @@ impl HeartbeatMonitor {
             self.others(me).iter().for_each(|to| out.send(to, Msg::Alive(Vec::new())));
             return;
         }
-        out.send(self.predecessor(me, self.nodes - 1), Msg::Alive(state.reported[..5].to_vec()));
+        let successor = self.predecessor(me, self.nodes - 1);
+        out.send(successor, Msg::Alive(state.reported[..HEARTBEAT_METHODS].to_vec()));
+        // The direct predecessor sends its heartbeats without being polled.
         let mut polled = NodeSet::from_iter([self.predecessor(me, 1)]);
-        for method in 0..5 {
+        for method in 0..HEARTBEAT_METHODS {
             // Poll the suspects too, so that a suspect that is alive can be trusted again.
             let (monitored, _) = self.monitored(me, state, method);
             for node in monitored.minus(polled).iter() {
@@ -209,10 +225,10 @@ impl HeartbeatMonitor {
             }
             status.timeout = status.estimate.timeout(method, &self.tuning);
         }
-        for (method, list) in suspicions.iter().enumerate().take(5) {
-            let (monitored, last) = self.monitored(me, state, method);
-            if last == Some(from) {
-                let adopted = list.minus(monitored);
+        for (method, suspects) in suspicions.iter().enumerate().take(HEARTBEAT_METHODS) {
+            let (monitored, informant) = self.monitored(me, state, method);
+            if informant == Some(from) {
+                let adopted = suspects.minus(monitored);
                 state.adopted[method] = adopted.without(me);
             }
         }
@@ -220,21 +236,23 @@ impl HeartbeatMonitor {
 
     /// Suspects each monitored process that has been silent for longer than a method's timeout.
     fn check_timeouts(&self, me: NodeId, state: &mut State) {
-        for index in 0..5 {
+        for method in 0..HEARTBEAT_METHODS {
             loop {
-                let (monitored, last) = self.monitored(me, state, index);
+                let (monitored, informant) = self.monitored(me, state, method);
                 let now = state.ticks;
                 for node in monitored.iter() {
-                    let status = &mut state.peers[node.index()].statuses[index];
+                    let status = &mut state.peers[node.index()].statuses[method];
                     if self.duration(now - status.since) > status.timeout {
                         status.suspects = true;
                         status.steady_since = None;
                     }
                 }
-                let (_, next) = self.monitored(me, state, index);
+                let (_, new_informant) = self.monitored(me, state, method);
                 // On a ring, monitoring moves to the next predecessor, whose timeout starts now.
-                match next.filter(|_| next != last) {
-                    Some(next) => state.peers[next.index()].statuses[index].since = now,
+                match new_informant.filter(|_| new_informant != informant) {
+                    Some(new_informant) => {
+                        state.peers[new_informant.index()].statuses[method].since = now;
+                    }
                     None => break,
                 }
             }
@@ -280,14 +298,14 @@ impl Machine for HeartbeatMonitor {
         };
         let peer =
             Peer { last_heartbeat: None, statuses: Method::HEARTBEAT_BASED.map(status).into() };
-        out.choose(1 << 24);
+        out.choose(SWIM_SEEDS);
         // Start at a random phase, because clocks are not synchronized.
         out.set_timer(Tick, Time::ZERO..=self.tuning.interval);
         State {
             ticks: 0,
             peers: vec![peer; self.nodes.into()],
-            adopted: [NodeSet::default(); 5],
-            reported: [NodeSet::default(); 6],
+            adopted: Default::default(),
+            reported: Default::default(),
             swim: swim::State::new(me, self.nodes.into()),
         }
     }
@@ -295,7 +313,7 @@ impl Machine for HeartbeatMonitor {
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         let now = self.duration(state.ticks);
         match event {
-            Event::Chosen(number) => state.swim.seed(number),
+            Event::Chosen(seed) => state.swim.seed(seed),
             Event::Timeout(Tick) => {
                 out.set_timer(Tick, self.tuning.tick()..=self.tuning.tick());
                 if state.ticks.is_multiple_of(TICKS) {
@@ -311,7 +329,7 @@ impl Machine for HeartbeatMonitor {
                 self.on_heartbeat(me, state, from, &suspicions);
             }
             Event::Message { from, msg: Msg::Probe } => {
-                out.send(from, Msg::Alive(state.reported[..5].to_vec()));
+                out.send(from, Msg::Alive(state.reported[..HEARTBEAT_METHODS].to_vec()));
             }
             Event::Message { from, msg: Msg::Swim(msg) } => {
                 let answer = self.swim.receive((me, from), &mut state.swim, &msg, now);

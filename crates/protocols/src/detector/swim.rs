@@ -4,6 +4,10 @@
 //! Process Group Membership Protocol" (DSN 2002). It implements round-robin probing (section 4.3),
 //! indirect probes (3.1), suspicion with incarnation numbers (4.2) and piggybacking (4.1).
 //!
+//! In each period, a process pings one target. Without a timely ack, it asks a few proxies to ping
+//! the target. Without any ack by the end of the period, the target becomes a suspect. A suspect
+//! that does not refute the suspicion in time is declared failed.
+//!
 //! Deviation from the paper: a process that was declared failed is still probed and learns of its
 //! status. It is trusted again when it responds with a higher incarnation number. In the paper, it
 //! would have to rejoin, which has the same effect.
@@ -78,16 +82,20 @@ const PIGGYBACK_MAX: usize = 6;
 /// The retransmission multiplier. An update is piggybacked `LAMBDA` times the logarithm of the
 /// number of processes (section 4.1).
 const LAMBDA: u8 = 3;
+/// The probe index before the first period.
+const NOT_STARTED: usize = usize::MAX;
 
 /// The SWIM state of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     rng_state: u64,
     probe_order: Vec<NodeId>,
-    /// The index of the current target in `probe_order`, or `usize::MAX` before the first probe.
+    /// The index of the current target in `probe_order`, or [`NOT_STARTED`].
     probe_index: usize,
-    probe: Option<Probe>,
-    probes: u32,
+    /// The current period's probe, until it is acknowledged.
+    pending_probe: Option<Probe>,
+    /// The number of the current period's probe, counted from 1.
+    probe_number: u32,
     period_start: Time,
     members: Vec<Member>,
     incarnation: u32,
@@ -105,6 +113,7 @@ struct Probe {
 struct Member {
     incarnation: u32,
     status: Status,
+    /// The time of the last update.
     since: Time,
 }
 
@@ -119,9 +128,9 @@ impl State {
         Self {
             rng_state: u64::from(me.0),
             probe_order: NodeSet::first(nodes).iter().filter(|node| *node != me).collect(),
-            probe_index: usize::MAX,
-            probe: None,
-            probes: 0,
+            probe_index: NOT_STARTED,
+            pending_probe: None,
+            probe_number: 0,
             period_start: Time::ZERO,
             members: vec![alive; nodes],
             incarnation: 0,
@@ -131,6 +140,7 @@ impl State {
 
     /// Seeds the generator that makes all of this process's random choices.
     pub fn seed(&mut self, number: u32) {
+        // The lowest byte holds the process id.
         self.rng_state ^= u64::from(number) << 8;
     }
 
@@ -148,17 +158,20 @@ impl State {
 
     fn with_status(&self, status: Status) -> NodeSet {
         let members = self.members.iter().enumerate();
-        members.filter(|(_, m)| m.status == status).map(|(node, _)| NodeId(node as u8)).collect()
+        members
+            .filter(|(_, member)| member.status == status)
+            .map(|(node, _)| NodeId(node as u8))
+            .collect()
     }
 
-    /// Draws a uniform number below `of`, from the upper bits of Knuth's linear congruential
+    /// Draws a uniform number below `bound`, from the upper bits of Knuth's linear congruential
     /// generator.
-    fn random_below(&mut self, of: usize) -> usize {
+    fn random_below(&mut self, bound: usize) -> usize {
         self.rng_state = self
             .rng_state
             .wrapping_mul(6_364_136_223_846_793_005)
             .wrapping_add(1_442_695_040_888_963_407);
-        (self.rng_state >> 33) as usize % of.max(1)
+        (self.rng_state >> 33) as usize % bound.max(1)
     }
 
     fn shuffle(&mut self) {
@@ -178,18 +191,19 @@ impl State {
             incarnation: member.incarnation,
             status: member.status,
         };
-        let mut out: Vec<MembershipUpdate> =
-            Some(update).filter(|update| update.status > Status::Alive).into_iter().collect();
-        let limit = LAMBDA * (usize::BITS - self.members.len().leading_zeros()) as u8;
+        let mut updates = if update.status == Status::Alive { Vec::new() } else { vec![update] };
+        let log_members = usize::BITS - self.members.len().leading_zeros();
+        let limit = LAMBDA * log_members as u8;
         machine::sort_by_key(&mut self.gossip_queue, |(_, transmissions)| *transmissions);
-        for (update, transmissions) in self.gossip_queue.iter_mut().take(PIGGYBACK_MAX - out.len())
+        for (update, transmissions) in
+            self.gossip_queue.iter_mut().take(PIGGYBACK_MAX - updates.len())
         {
-            out.push(*update);
+            updates.push(*update);
             *transmissions += 1;
         }
-        debug_assert!(out.len() <= PIGGYBACK_MAX);
+        debug_assert!(updates.len() <= PIGGYBACK_MAX);
         self.gossip_queue.retain(|(_, transmissions)| *transmissions < limit);
-        out
+        updates
     }
 
     /// Applies a received or locally created update, and queues it for gossip if it is new. A
@@ -237,9 +251,8 @@ impl Swim {
                 state.declare(me, node, Status::Failed, now);
             }
         }
-        let (first, elapsed) =
-            (state.probe_index == usize::MAX, now.saturating_sub(state.period_start));
-        if first || elapsed >= self.period {
+        let elapsed = now.saturating_sub(state.period_start);
+        if state.probe_index == NOT_STARTED || elapsed >= self.period {
             self.start_period(me, state, now, send);
         } else if elapsed >= self.probe_timeout {
             self.probe_indirectly(me, state, send);
@@ -249,28 +262,29 @@ impl Swim {
     /// Starts the next protocol period. If the previous probe got no acknowledgement, its target
     /// becomes a suspect.
     fn start_period(&self, me: NodeId, state: &mut State, now: Time, send: SendFn<'_>) {
-        if let Some(probe) = state.probe.take() {
+        if let Some(probe) = state.pending_probe.take() {
             state.declare(me, probe.target, Status::Suspect, now);
         }
         state.probe_index = state.probe_index.wrapping_add(1);
-        if state.probe_index >= state.probe_order.len() || state.probes == 0 {
+        // Each pass over the targets, including the first, has a new random order (section 4.3).
+        if state.probe_index >= state.probe_order.len() || state.probe_number == 0 {
             state.shuffle();
             state.probe_index = 0;
         }
         state.period_start = now;
-        state.probes += 1;
+        state.probe_number += 1;
         let Some(&target) = state.probe_order.get(state.probe_index) else { return };
         debug_assert!(target != me, "a process probes itself");
-        state.probe = Some(Probe { target, indirect_sent: false });
-        let (probe, rumours) = (state.probes, state.piggyback(target));
+        state.pending_probe = Some(Probe { target, indirect_sent: false });
+        let (probe, rumours) = (state.probe_number, state.piggyback(target));
         send(target, Msg { kind: Kind::Ping, probe, origin: me, target, rumours });
     }
 
     /// Asks other processes to probe a target that has not responded to the direct probe (section
     /// 3.1).
     fn probe_indirectly(&self, me: NodeId, state: &mut State, send: SendFn<'_>) {
-        let Some(probe) = state.probe.filter(|probe| !probe.indirect_sent) else { return };
-        state.probe = Some(Probe { indirect_sent: true, ..probe });
+        let Some(probe) = state.pending_probe.filter(|probe| !probe.indirect_sent) else { return };
+        state.pending_probe = Some(Probe { indirect_sent: true, ..probe });
         let unavailable = state.failed().union(state.suspected());
         let mut others: Vec<NodeId> = state.probe_order.clone();
         others.retain(|node| *node != probe.target && !unavailable.contains(*node));
@@ -280,9 +294,15 @@ impl Swim {
                 break;
             }
             let pick = state.random_below(others.len());
-            let (number, rumours) = (state.probes, state.piggyback(probe.target));
-            let (kind, origin, target) = (Kind::PingReq, me, probe.target);
-            send(others.swap_remove(pick), Msg { kind, probe: number, origin, target, rumours });
+            let rumours = state.piggyback(probe.target);
+            let request = Msg {
+                kind: Kind::PingReq,
+                probe: state.probe_number,
+                origin: me,
+                target: probe.target,
+                rumours,
+            };
+            send(others.swap_remove(pick), request);
         }
     }
 
@@ -302,10 +322,13 @@ impl Swim {
         let (to, kind) = match kind {
             Kind::Ping => (from, Kind::Ack),
             Kind::PingReq => (target, Kind::Ping),
+            // A proxy relays the target's ack.
             Kind::Ack if origin != me => (origin, Kind::Ack),
             Kind::Ack => {
-                if probe == state.probes && state.probe.is_some_and(|p| p.target == target) {
-                    state.probe = None;
+                if probe == state.probe_number
+                    && state.pending_probe.is_some_and(|pending| pending.target == target)
+                {
+                    state.pending_probe = None;
                 }
                 return None;
             }

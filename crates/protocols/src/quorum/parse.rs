@@ -75,12 +75,13 @@ impl<'a> Parser<'a, '_> {
         let rest = self.text[self.offset..].trim_start();
         self.offset = self.text.len() - rest.len();
         let in_word = |c: char| is_letter(c) || c.is_ascii_digit() || "-_.:/".contains(c);
-        let word = rest.find(|c| !in_word(c)).unwrap_or(rest.len());
-        let symbol = rest.chars().next().map_or(0, char::len_utf8);
-        &rest[..word.max(symbol)]
+        let word_len = rest.find(|c| !in_word(c)).unwrap_or(rest.len());
+        let symbol_len = rest.chars().next().map_or(0, char::len_utf8);
+        // A token is a whole word, or else a single character.
+        &rest[..word_len.max(symbol_len)]
     }
 
-    /// Consumes the next token and returns true if it equals `expected`, ignoring case.
+    /// Consumes the next token if it equals `expected`, ignoring case. Returns true if it did.
     fn accept(&mut self, expected: &str) -> bool {
         let next = self.peek();
         let matches = next.eq_ignore_ascii_case(expected);
@@ -104,6 +105,7 @@ impl<'a> Parser<'a, '_> {
     }
 
     fn error(&mut self, message: impl Into<String>) -> ExpressionError {
+        // Skip whitespace, so that the column points at the token.
         self.peek();
         let column = self.text[..self.offset].chars().count() + 1;
         ExpressionError { column, message: message.into() }
@@ -117,29 +119,30 @@ impl<'a> Parser<'a, '_> {
         self.series("*", Self::factor, all)
     }
 
+    /// Parses operands with `separator` between them, and combines two or more with `join`.
     fn series(
         &mut self,
         separator: &str,
-        read: fn(&mut Self) -> Result<Gate, ExpressionError>,
+        parse: fn(&mut Self) -> Result<Gate, ExpressionError>,
         join: fn(Vec<Gate>) -> Gate,
     ) -> Result<Gate, ExpressionError> {
-        let first = read(self)?;
+        let first = parse(self)?;
         if !self.accept(separator) {
             return Ok(first);
         }
-        let mut inputs = vec![first, read(self)?];
+        let mut inputs = vec![first, parse(self)?];
         while self.accept(separator) {
-            inputs.push(read(self)?);
+            inputs.push(parse(self)?);
         }
         Ok(join(inputs))
     }
 
     fn factor(&mut self) -> Result<Gate, ExpressionError> {
-        if let Some(least) = self.number()? {
-            let column = self.offset;
+        if let Some(threshold) = self.number()? {
+            let error_offset = self.offset;
             self.expect("of")?;
             let inputs = self.votes()?;
-            return self.threshold(least, inputs, column);
+            return self.threshold(threshold, inputs, error_offset);
         }
         if self.accept("(") {
             let sum = self.nested(Self::sum)?;
@@ -158,13 +161,13 @@ impl<'a> Parser<'a, '_> {
             return Ok(gate(total_votes(&inputs) / 2 + 1, inputs));
         }
         if word.eq_ignore_ascii_case("choose") && self.accept("(") {
-            let column = self.offset;
-            let Some(least) = self.number()? else {
+            let error_offset = self.offset;
+            let Some(threshold) = self.number()? else {
                 return Err(self.error("expected a threshold, as in choose(2, [a, b, c])"));
             };
             self.expect(",")?;
             let inputs = self.list()?;
-            return self.threshold(least, inputs, column);
+            return self.threshold(threshold, inputs, error_offset);
         }
         (self.names)(word).map(Gate::Node).map_err(|message| {
             self.offset = start;
@@ -175,18 +178,18 @@ impl<'a> Parser<'a, '_> {
     /// Builds a threshold gate. An error points to the byte at `offset`.
     fn threshold(
         &mut self,
-        least: u32,
+        threshold: u32,
         inputs: Vec<(u32, Gate)>,
         offset: usize,
     ) -> Result<Gate, ExpressionError> {
-        if least > total_votes(&inputs) {
+        if threshold > total_votes(&inputs) {
             self.offset = offset;
             return Err(self.error(format!(
-                "the threshold {least} exceeds the total number of votes, {}",
+                "the threshold {threshold} exceeds the total number of votes, {}",
                 total_votes(&inputs)
             )));
         }
-        Ok(gate(least, inputs))
+        Ok(gate(threshold, inputs))
     }
 
     /// Parses a number of votes if the next token starts with a digit.
@@ -215,7 +218,7 @@ impl<'a> Parser<'a, '_> {
     fn list(&mut self) -> Result<Vec<(u32, Gate)>, ExpressionError> {
         let in_brackets = self.accept("[");
         let mut inputs = Vec::new();
-        while inputs.is_empty() || self.accept(",") && !(in_brackets && self.peek() == "]") {
+        loop {
             let start = self.offset;
             let mut votes = self.number()?.unwrap_or(1);
             if self.peek().eq_ignore_ascii_case("of") {
@@ -223,6 +226,11 @@ impl<'a> Parser<'a, '_> {
                 (self.offset, votes) = (start, 1);
             }
             inputs.push((votes, self.nested(Self::sum)?));
+            let has_comma = self.accept(",");
+            let is_trailing_comma = has_comma && in_brackets && self.peek() == "]";
+            if !has_comma || is_trailing_comma {
+                break;
+            }
         }
         if in_brackets {
             self.expect("]")?;
@@ -231,15 +239,16 @@ impl<'a> Parser<'a, '_> {
         Ok(inputs)
     }
 
+    /// Runs `parse` one level deeper. The limit keeps the recursion from overflowing the stack.
     fn nested(
         &mut self,
-        read: fn(&mut Self) -> Result<Gate, ExpressionError>,
+        parse: fn(&mut Self) -> Result<Gate, ExpressionError>,
     ) -> Result<Gate, ExpressionError> {
         if self.depth == DEPTH_MAX {
             return Err(self.error(format!("parentheses are nested more than {DEPTH_MAX} deep")));
         }
         self.depth += 1;
-        let result = read(self);
+        let result = parse(self);
         self.depth -= 1;
         result
     }
@@ -248,5 +257,5 @@ impl<'a> Parser<'a, '_> {
 /// Returns true if the character can start a name: an ASCII letter, or any non-ASCII character
 /// except whitespace.
 fn is_letter(c: char) -> bool {
-    c.is_ascii_alphabetic() || !c.is_ascii() && !c.is_whitespace()
+    c.is_ascii_alphabetic() || (!c.is_ascii() && !c.is_whitespace())
 }

@@ -13,20 +13,20 @@ impl Display for QuorumSystem {
 impl Gate {
     /// Writes the gate, with parentheses around a sum inside a product.
     fn write(&self, f: &mut Formatter<'_>, within_product: bool) -> Result {
-        let (least, inputs) = match self {
+        let (threshold, inputs) = match self {
             Self::Node(node) => return write!(f, "{node}"),
-            Self::Votes(least, inputs) => (*least, inputs),
+            Self::Votes(threshold, inputs) => (*threshold, inputs),
         };
         let unweighted = inputs.iter().all(|(votes, _)| *votes == 1);
-        if unweighted && least == total_votes(inputs) {
+        if unweighted && threshold == total_votes(inputs) {
             return write_inputs(f, inputs, " * ", true);
         }
-        if unweighted && least == 1 {
+        if unweighted && threshold == 1 {
             f.write_str(if within_product { "(" } else { "" })?;
             write_inputs(f, inputs, " + ", false)?;
             return f.write_str(if within_product { ")" } else { "" });
         }
-        write!(f, "{least} of (")?;
+        write!(f, "{threshold} of (")?;
         write_inputs(f, inputs, ", ", false)?;
         f.write_str(")")
     }
@@ -38,8 +38,8 @@ fn write_inputs(
     separator: &str,
     is_product: bool,
 ) -> Result {
-    for (at, (votes, gate)) in inputs.iter().enumerate() {
-        f.write_str(if at == 0 { "" } else { separator })?;
+    for (index, (votes, gate)) in inputs.iter().enumerate() {
+        f.write_str(if index == 0 { "" } else { separator })?;
         if *votes > 1 {
             write!(f, "{votes} ")?;
         }

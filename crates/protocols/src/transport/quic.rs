@@ -7,6 +7,9 @@
 //!
 //! Acknowledgements are not delayed. The handshake has already completed without loss, and its
 //! round-trip time is the first sample.
+//!
+//! An *ideal* sender ([`Pacing::Ideal`]) has no congestion control. It sends one new packet per
+//! time slot, and retransmits after a fixed number of slots.
 
 use crate::transport::{
     CongestionWindow, Note, Pacing, RECEIVER, RangeSet, ReceiveBuffer, RttEstimator, SENDER, TICK,
@@ -123,17 +126,21 @@ impl Machine for Quic {
 
     fn boot(&self, me: NodeId, (): (), out: &mut Out) -> State {
         if me != SENDER {
-            return State::Receiver(ReceiveBuffer::new(self.0.streams), RangeSet::default());
+            return State::Receiver(ReceiveBuffer::new(self.config().streams), RangeSet::default());
         }
-        let window = CongestionWindow::quic(self.0.control(), self.0.bytes);
+        let window = CongestionWindow::quic(self.config().control(), self.config().bytes);
         let mut sender = Sender {
-            recovery: Recovery::new(window, RttEstimator::first(self.1), self.0.bytes),
+            recovery: Recovery::new(
+                window,
+                RttEstimator::first(self.handshake_rtt()),
+                self.config().bytes,
+            ),
             acked: RangeSet::default(),
             retransmit_queue: VecDeque::new(),
-            credit: Credit::new(&self.0),
+            credit: Credit::new(self.config()),
             clock: 0,
         };
-        match self.0.pace {
+        match self.config().pace {
             Pacing::Ideal { .. } => self.send_slot(&mut sender, out),
             Pacing::Window { .. } => {
                 out.set_timer(Timer::Tick, TICK..=TICK);
@@ -151,14 +158,15 @@ impl Machine for Quic {
             ) => {
                 numbers.insert(number..number + 1);
                 for bytes in data.iter() {
-                    buffer.take(&self.0, bytes, |frame| out.note(Note::Delivered(frame)));
+                    buffer.take(self.config(), bytes, |frame| out.note(Note::Delivered(frame)));
                 }
                 let spans = numbers.as_slice();
-                let latest = spans.len().saturating_sub(ACK_SPANS_MAX);
-                let (max_data, max_stream_data) = credit::advertised_limits(&self.0, buffer.read());
+                let first_reported = spans.len().saturating_sub(ACK_SPANS_MAX);
+                let (max_data, max_stream_data) =
+                    credit::advertised_limits(self.config(), buffer.read());
                 out.send(
                     from,
-                    Msg::Ack { spans: spans[latest..].to_vec(), max_data, max_stream_data },
+                    Msg::Ack { spans: spans[first_reported..].to_vec(), max_data, max_stream_data },
                 );
             }
             (
@@ -180,6 +188,7 @@ impl Machine for Quic {
             (State::Sender(sender), Event::Timeout(Timer::Probe)) => {
                 self.on_probe_timeout(sender, out);
             }
+            // The receiver has no timers, and each kind of packet travels in one direction only.
             _ => {}
         }
     }
@@ -188,6 +197,14 @@ impl Machine for Quic {
 }
 
 impl Quic {
+    fn config(&self) -> &TransportConfig {
+        &self.0
+    }
+
+    fn handshake_rtt(&self) -> Time {
+        self.1
+    }
+
     fn send(sender: &mut Sender, (data, is_retransmission): (RangeSet, bool), out: &mut Out) {
         debug_assert!(data.count() > 0, "an empty packet");
         let number = sender.recovery.on_packet_sent(data.clone(), sender.clock);
@@ -196,17 +213,19 @@ impl Quic {
 
     /// Sends the packets of an ideal sender's next time slot.
     fn send_slot(&self, sender: &mut Sender, out: &mut Out) {
-        let Pacing::Ideal { slot_duration, retransmit_slots } = self.0.pace else {
+        let Pacing::Ideal { slot_duration, retransmit_slots } = self.config().pace else {
             return;
         };
-        let Some((new, old)) = self.0.ideal_turn(sender.clock, retransmit_slots) else { return };
+        let Some((new, overdue)) = self.config().ideal_turn(sender.clock, retransmit_slots) else {
+            return;
+        };
         sender.clock += 1;
-        let old = old.map(|packet| self.0.packet(packet));
-        if let Some(bytes) = old.filter(|bytes| !sender.acked.contains(bytes.start)) {
+        let overdue = overdue.map(|packet| self.config().packet(packet));
+        if let Some(bytes) = overdue.filter(|bytes| !sender.acked.contains(bytes.start)) {
             Self::send(sender, (once(bytes).collect(), true), out);
         }
         if let Some(packet) = new {
-            Self::send(sender, (once(self.0.packet(packet)).collect(), false), out);
+            Self::send(sender, (once(self.config().packet(packet)).collect(), false), out);
         }
         out.set_timer(Timer::Slot, slot_duration..=slot_duration);
     }
@@ -215,8 +234,8 @@ impl Quic {
         for bytes in sender.recovery.on_ack_received(spans, sender.clock) {
             sender.acked.insert(bytes);
         }
-        debug_assert!(sender.acked.end() <= self.0.all_bytes());
-        if !self.0.is_ideal() {
+        debug_assert!(sender.acked.end() <= self.config().all_bytes());
+        if !self.config().is_ideal() {
             Self::queue_lost_data(sender);
             self.send_available(sender, out);
         }
@@ -232,11 +251,14 @@ impl Quic {
     /// Returns the data of the next packet, with lost bytes before new bytes. The flag is true if
     /// the packet contains a retransmission.
     fn next_packet(&self, sender: &mut Sender) -> Option<(RangeSet, bool)> {
-        let (mut data, mut room, mut again) = (RangeSet::default(), self.0.bytes, false);
+        let (mut data, mut room, mut is_retransmission) =
+            (RangeSet::default(), self.config().bytes, false);
         while room > 0 {
             let lost = sender.next_lost(room);
-            again |= lost.is_some();
-            let Some(bytes) = lost.or_else(|| sender.credit.take(&self.0, room)) else { break };
+            is_retransmission |= lost.is_some();
+            let Some(bytes) = lost.or_else(|| sender.credit.take(self.config(), room)) else {
+                break;
+            };
             debug_assert!(
                 bytes.end - bytes.start <= room,
                 "the data exceeds the packet's capacity"
@@ -244,7 +266,7 @@ impl Quic {
             room -= bytes.end - bytes.start;
             data.insert(bytes);
         }
-        (data.count() > 0).then_some((data, again))
+        (data.count() > 0).then_some((data, is_retransmission))
     }
 
     /// Sends as many packets as the congestion window allows, and sets the timers.
@@ -269,7 +291,8 @@ impl Quic {
 
     /// Sets the loss and probe timers. RFC 9002, appendix A.8, `SetLossDetectionTimer`.
     fn set_loss_detection_timer(&self, sender: &Sender, out: &mut Out) {
-        if sender.acked.first_missing() == self.0.all_bytes() {
+        let is_finished = sender.acked.first_missing() == self.config().all_bytes();
+        if is_finished {
             for timer in [Timer::Tick, Timer::Loss, Timer::Probe] {
                 out.cancel_timer(timer);
             }

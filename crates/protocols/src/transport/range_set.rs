@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-/// A set of numbers, stored as ascending ranges that neither overlap nor touch.
+/// A set of numbers, stored as ascending half-open ranges that neither overlap nor touch.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RangeSet(Vec<(u32, u32)>);
 
@@ -12,18 +12,21 @@ impl RangeSet {
         if span.is_empty() {
             return false;
         }
+        // The ranges `first..past` overlap or touch `span`, and merge with it.
         let first = self.0.partition_point(|&(_, end)| end < span.start);
         let past = self.0.partition_point(|&(start, _)| start <= span.end);
         let Some(touched) = self.0.get(first..past).filter(|touched| !touched.is_empty()) else {
             self.0.insert(first, (span.start, span.end));
             return true;
         };
-        let merged = (touched[0].0.min(span.start), touched[touched.len() - 1].1.max(span.end));
-        let new = touched.len() > 1 || merged != touched[0];
+        let (lowest_start, _) = touched[0];
+        let (_, highest_end) = touched[touched.len() - 1];
+        let merged = (lowest_start.min(span.start), highest_end.max(span.end));
+        let has_grown = touched.len() > 1 || merged != touched[0];
         self.0.drain(first + 1..past);
         self.0[first] = merged;
         debug_assert!(self.0.is_sorted_by(|a, b| a.1 < b.0), "ranges are sorted and do not touch");
-        new
+        has_grown
     }
 
     /// Returns true if the set contains the number.
@@ -35,8 +38,8 @@ impl RangeSet {
     /// Returns the exclusive end of the range that contains `number`, if there is one.
     #[must_use]
     pub fn range_end(&self, number: u32) -> Option<u32> {
-        let at = self.0.partition_point(|&(_, end)| end <= number);
-        self.0.get(at).filter(|(start, _)| *start <= number).map(|(_, end)| *end)
+        let index = self.0.partition_point(|&(_, end)| end <= number);
+        self.0.get(index).filter(|(start, _)| *start <= number).map(|(_, end)| *end)
     }
 
     /// Returns the parts of `span` that are not in the set.
@@ -46,6 +49,7 @@ impl RangeSet {
         let mut from = span.start;
         std::iter::from_fn(move || {
             while from < span.end {
+                // After the last range, an empty one at the end of `span` closes the final gap.
                 let &(start, end) = rest.next().unwrap_or(&(span.end, span.end));
                 let gap = from..start.min(span.end);
                 from = end;

@@ -7,8 +7,11 @@
 //!
 //! The handshake has already completed without loss, and its round-trip time is the first sample.
 //! The application reads in-order data immediately. Every segment is acknowledged immediately,
-//! which RFC 5681, sec. 4.2, asks for only around losses. The constant in Mathis's formula is
-//! therefore the one for undelayed acknowledgements.
+//! which RFC 5681, sec. 4.2, asks for only around losses. Mathis's formula for TCP's throughput
+//! therefore applies with its constant for undelayed acknowledgements.
+//!
+//! An *ideal* sender ([`Pacing::Ideal`]) has no congestion control. It sends one new segment per
+//! time slot, and retransmits after a fixed number of slots.
 
 use crate::transport::{
     CongestionWindow, Note, Pacing, RangeSet, ReceiveBuffer, RttEstimator, SENDER, TICK,
@@ -19,6 +22,9 @@ use machine::{Effects, Event, Machine, NodeId, Time};
 mod scoreboard;
 
 use scoreboard::{Phase, Scoreboard};
+
+/// The maximum number of SACK blocks in one acknowledgement.
+const SACK_BLOCKS_MAX: usize = 3;
 
 /// A TCP connection: its configuration and the round-trip time of its handshake.
 #[derive(Clone, Debug)]
@@ -100,18 +106,19 @@ impl Machine for Tcp {
 
     fn boot(&self, me: NodeId, (): (), out: &mut Out) -> State {
         if me != SENDER {
+            // All streams share one ordered sequence.
             return State::Receiver(ReceiveBuffer::new(1));
         }
         let mut sender = Sender {
             scoreboard: Scoreboard::default(),
-            window: CongestionWindow::tcp(self.0.control(), self.0.bytes),
-            window_end: self.0.buffers().0,
-            rtt: RttEstimator::first(self.1),
+            window: CongestionWindow::tcp(self.config().control(), self.config().bytes),
+            window_end: self.receive_window(),
+            rtt: RttEstimator::first(self.handshake_rtt()),
             clock: 0,
             sent_at: Vec::new(),
             retransmitted: RangeSet::default(),
         };
-        match self.0.pace {
+        match self.config().pace {
             Pacing::Ideal { .. } => self.send_slot(&mut sender, out),
             Pacing::Window { .. } => {
                 out.set_timer(Timer::Tick, TICK..=TICK);
@@ -128,8 +135,9 @@ impl Machine for Tcp {
                 State::Receiver(buffer),
                 Event::Message { from, msg: Msg::Segment { number, .. } },
             ) => {
-                buffer
-                    .take(&self.0, self.0.packet(number), |frame| out.note(Note::Delivered(frame)));
+                buffer.take(self.config(), self.config().packet(number), |frame| {
+                    out.note(Note::Delivered(frame));
+                });
                 out.send(from, self.build_ack(buffer.arrived(), number));
             }
             (
@@ -145,6 +153,7 @@ impl Machine for Tcp {
             }
             (State::Sender(sender), Event::Timeout(Timer::Slot)) => self.send_slot(sender, out),
             (State::Sender(sender), Event::Timeout(Timer::Rto)) => self.on_rto(sender, out),
+            // The receiver has no timers, and each kind of segment travels in one direction only.
             _ => {}
         }
     }
@@ -153,18 +162,32 @@ impl Machine for Tcp {
 }
 
 impl Tcp {
+    fn config(&self) -> &TransportConfig {
+        &self.0
+    }
+
+    fn handshake_rtt(&self) -> Time {
+        self.1
+    }
+
+    /// Returns the size of the receiver's buffer, in segments.
+    fn receive_window(&self) -> u32 {
+        let (connection, _stream) = self.config().buffers();
+        connection
+    }
+
     /// Builds the acknowledgement for the bytes that have arrived. `latest` is the most recent
     /// segment, whose SACK block comes first.
     fn build_ack(&self, arrived: &RangeSet, latest: u32) -> Msg {
-        let segment = self.0.bytes;
-        let next = arrived.first_missing() / segment;
+        let segment_size = self.config().bytes;
+        let next = arrived.first_missing() / segment_size;
         let spans = arrived.as_slice().iter();
-        let spans = spans.map(|&(start, end)| (start / segment, end / segment));
+        let spans = spans.map(|&(start, end)| (start / segment_size, end / segment_size));
         let beyond = spans.filter(|(start, _)| *start > next);
         let first = beyond.clone().find(|&(start, end)| (start..end).contains(&latest));
         let others = beyond.rev().filter(|span| Some(*span) != first);
-        let sacks = first.into_iter().chain(others).take(3).collect();
-        Msg::Ack { next, sacks, window: self.0.buffers().0 }
+        let sacks = first.into_iter().chain(others).take(SACK_BLOCKS_MAX).collect();
+        Msg::Ack { next, sacks, window: self.receive_window() }
     }
 
     fn send(&self, sender: &mut Sender, number: u32, out: &mut Out) {
@@ -186,12 +209,14 @@ impl Tcp {
 
     /// Sends the segments of an ideal sender's next time slot.
     fn send_slot(&self, sender: &mut Sender, out: &mut Out) {
-        let Pacing::Ideal { slot_duration, retransmit_slots } = self.0.pace else {
+        let Pacing::Ideal { slot_duration, retransmit_slots } = self.config().pace else {
             return;
         };
-        let Some((new, old)) = self.0.ideal_turn(sender.clock, retransmit_slots) else { return };
+        let Some((new, overdue)) = self.config().ideal_turn(sender.clock, retransmit_slots) else {
+            return;
+        };
         sender.clock += 1;
-        if let Some(number) = old.filter(|number| !sender.scoreboard.acked.contains(*number)) {
+        if let Some(number) = overdue.filter(|number| !sender.scoreboard.acked.contains(*number)) {
             self.send(sender, number, out);
         }
         if let Some(number) = new {
@@ -202,21 +227,22 @@ impl Tcp {
 
     fn on_ack(&self, sender: &mut Sender, next: u32, sacks: &[(u32, u32)], out: &mut Out) {
         let previous = sender.scoreboard.acked.first_missing();
-        let mut has_new_data = sender.scoreboard.acked.insert(0..next);
+        let mut acks_new_data = sender.scoreboard.acked.insert(0..next);
         for &(start, end) in sacks {
-            has_new_data |= sender.scoreboard.acked.insert(start..end);
+            acks_new_data |= sender.scoreboard.acked.insert(start..end);
         }
         debug_assert!(
             sender.scoreboard.acked.end() <= sender.scoreboard.next,
             "an unsent segment is acknowledged"
         );
-        if self.0.is_ideal() {
+        if self.config().is_ideal() {
             return;
         }
         let cumulative = sender.scoreboard.acked.first_missing();
         if cumulative > previous {
             self.on_cumulative_ack(sender, previous, cumulative, out);
-        } else if has_new_data {
+        } else if acks_new_data {
+            // Only an acknowledgement with new SACK information is a duplicate. RFC 6675, sec. 2.
             sender.scoreboard.duplicates += 1;
         }
         if sender.scoreboard.must_recover() {
@@ -235,7 +261,7 @@ impl Tcp {
         cumulative: u32,
         out: &mut Out,
     ) {
-        debug_assert!(cumulative > previous && cumulative <= self.0.packets);
+        debug_assert!(cumulative > previous && cumulative <= self.config().packets);
         sender.scoreboard.reset_duplicates();
         // Karn's algorithm: a retransmitted segment gives no sample, and the timer stays backed off
         // until there is a new sample. RFC 6298, sec. 3 and 5.
@@ -244,24 +270,25 @@ impl Tcp {
             sender.rtt.reset_backoff();
         }
         if !matches!(sender.scoreboard.phase, Phase::Fast { .. }) {
-            let acked = u64::from(cumulative - previous) * u64::from(self.0.bytes);
-            let (acked, now) = (acked.min(u64::from(self.0.bytes)), ticks(sender.clock));
-            sender.window.grow(acked, now, sender.rtt.smoothed());
+            let acked = u64::from(cumulative - previous) * u64::from(self.config().bytes);
+            // One acknowledgement counts for at most one segment. RFC 5681, sec. 3.1.
+            let counted = acked.min(u64::from(self.config().bytes));
+            sender.window.grow(counted, ticks(sender.clock), sender.rtt.smoothed());
         }
         sender.scoreboard.maybe_exit_recovery(cumulative);
         self.reset_rto(sender, out);
-        if cumulative == self.0.packets {
+        if cumulative == self.config().packets {
             out.cancel_timer(Timer::Tick);
         }
     }
 
     fn flight_size(&self, sender: &Sender) -> u64 {
-        u64::from(sender.scoreboard.flight_size()) * u64::from(self.0.bytes)
+        u64::from(sender.scoreboard.flight_size()) * u64::from(self.config().bytes)
     }
 
     /// Sends as many segments as the congestion window and the receive window allow.
     fn send_available(&self, sender: &mut Sender, out: &mut Out) {
-        let end = self.0.packets.min(sender.window_end);
+        let end = self.config().packets.min(sender.window_end);
         while sender.scoreboard.pipe() < sender.window.segments() {
             let Some(number) = sender.scoreboard.next_segment(end) else { break };
             debug_assert!(number < end, "the receiver has no room for segment {number}");
@@ -269,10 +296,10 @@ impl Tcp {
         }
     }
 
-    /// Restarts the retransmission timer while data is outstanding, and otherwise cancels it. RFC
-    /// 6298, (5.1) to (5.3).
+    /// Restarts the retransmission timer, or cancels it once all data is acknowledged. RFC 6298,
+    /// (5.1) to (5.3).
     fn reset_rto(&self, sender: &Sender, out: &mut Out) {
-        if sender.scoreboard.acked.first_missing() < self.0.packets {
+        if sender.scoreboard.acked.first_missing() < self.config().packets {
             let rto = sender.rtt.rto();
             out.set_timer(Timer::Rto, rto..=rto);
         } else {
@@ -283,10 +310,11 @@ impl Tcp {
     /// Handles a retransmission timeout. RFC 6298, (5.4) to (5.6); RFC 6675, sec. 5.1.
     fn on_rto(&self, sender: &mut Sender, out: &mut Out) {
         debug_assert!(
-            sender.scoreboard.acked.first_missing() < self.0.packets,
+            sender.scoreboard.acked.first_missing() < self.config().packets,
             "the timer expired with no data outstanding"
         );
-        sender.window.collapse(self.flight_size(sender), sender.rtt.backoff() == 0);
+        let is_first_timeout = sender.rtt.backoff() == 0;
+        sender.window.collapse(self.flight_size(sender), is_first_timeout);
         sender.rtt.back_off();
         sender.scoreboard.enter_timeout_recovery();
         self.send_available(sender, out);

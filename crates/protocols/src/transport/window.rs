@@ -4,10 +4,15 @@ use super::TICK;
 use super::cubic::Cubic;
 use machine::Time;
 
+/// The maximum number of times that a timeout doubles.
+const BACKOFF_MAX: u32 = 16;
+
 /// The round-trip time estimator of Jacobson and Karels. RFC 6298, sec. 2; RFC 9002, sec. 5.3.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RttEstimator {
+    /// SRTT, or `None` before the first sample.
     smoothed: Option<Time>,
+    /// The smoothed deviation of the samples from SRTT.
     rttvar: Time,
     latest: Time,
     backoff: u32,
@@ -44,7 +49,10 @@ impl RttEstimator {
         let (smoothed, rttvar) = match self.smoothed {
             None => (rtt, rtt / 2),
             Some(Time(old)) => {
-                ((7 * old + rtt) / 8, (3 * self.rttvar.as_us() + old.abs_diff(rtt)) / 4)
+                // Moving averages with alpha = 1/8 and beta = 1/4. RFC 6298, (2.3).
+                let smoothed = (7 * old + rtt) / 8;
+                let rttvar = (3 * self.rttvar.as_us() + old.abs_diff(rtt)) / 4;
+                (smoothed, rttvar)
             }
         };
         debug_assert!(smoothed >= TICK.as_us(), "no round trip is shorter than a tick");
@@ -59,7 +67,7 @@ impl RttEstimator {
 
     /// Doubles the timeout after a timer has expired. RFC 6298, (5.5); RFC 9002, sec. 6.2.1.
     pub fn back_off(&mut self) {
-        self.backoff = (self.backoff + 1).min(16);
+        self.backoff = (self.backoff + 1).min(BACKOFF_MAX);
     }
 
     /// Resets the exponential backoff. TCP does so after a new sample (RFC 6298, sec. 5), and QUIC
@@ -82,8 +90,8 @@ impl RttEstimator {
     /// the first sample. It is the timeout of RFC 6298, (2.3), without the minimum.
     #[must_use]
     pub fn bound(&self, granularity: Time) -> Option<Time> {
-        let rttvar = Time::us(4 * self.rttvar.as_us()).max(granularity);
-        self.smoothed.map(|smoothed| smoothed + rttvar)
+        let margin = Time::us(4 * self.rttvar.as_us()).max(granularity);
+        self.smoothed.map(|smoothed| smoothed + margin)
     }
 
     /// Returns the retransmission timeout. RFC 6298, sec. 2.
@@ -92,7 +100,8 @@ impl RttEstimator {
         let rto = self
             .smoothed
             .map_or(Self::RTO_MIN, |smoothed| self.base_timeout(smoothed, self.rttvar));
-        Time::us(rto.max(Self::RTO_MIN).as_us() << self.backoff).min(Self::RTO_MAX)
+        let backed_off = Time::us(rto.max(Self::RTO_MIN).as_us() << self.backoff);
+        backed_off.min(Self::RTO_MAX)
     }
 
     /// Returns the probe timeout without backoff (RFC 9002, sec. 6.2.1). Acknowledgements are not
@@ -142,17 +151,19 @@ pub enum CongestionControl {
 pub struct CongestionWindow {
     cwnd: u64,
     ssthresh: u64,
+    /// The size of a full segment.
     segment: u64,
     /// CUBIC's state, or `None` for NewReno.
     cubic: Option<Cubic>,
 }
 
 impl CongestionWindow {
-    /// Creates an initial window of ten segments, capped at `bytes` but never below two segments.
+    /// Creates an initial window of ten segments, capped at `cap_bytes` but never below two
+    /// segments.
     #[must_use]
-    pub fn new(control: CongestionControl, segment: u32, bytes: u64) -> Self {
+    pub fn new(control: CongestionControl, segment: u32, cap_bytes: u64) -> Self {
         let segment = u64::from(segment);
-        let cwnd = (10 * segment).min(bytes.max(2 * segment));
+        let cwnd = (10 * segment).min(cap_bytes.max(2 * segment));
         let cubic = (control == CongestionControl::Cubic).then(Cubic::default);
         Self { cwnd, ssthresh: u64::MAX, segment, cubic }
     }
@@ -192,7 +203,9 @@ impl CongestionWindow {
     pub fn grow(&mut self, acked: u64, now: Time, rtt: Time) {
         debug_assert!(self.cwnd >= self.segment, "a window has room for a segment");
         self.cwnd += match &mut self.cubic {
+            // Slow start.
             _ if self.cwnd < self.ssthresh => acked,
+            // NewReno adds about one segment per window of acknowledged data.
             None => (self.segment * acked / self.cwnd).max(1),
             Some(cubic) => cubic.growth((self.cwnd, self.segment), acked, (now, rtt)),
         };
@@ -201,8 +214,8 @@ impl CongestionWindow {
     /// Returns the reduced window after a loss with `flight` bytes in flight. It is at least two
     /// segments.
     fn reduced(&self, flight: u64) -> u64 {
-        let left = if self.cubic.is_some() { Cubic::reduced(flight) } else { flight / 2 };
-        left.max(2 * self.segment)
+        let window = if self.cubic.is_some() { Cubic::reduced(flight) } else { flight / 2 };
+        window.max(2 * self.segment)
     }
 
     /// Reduces the window after a loss to a fraction of the `flight` bytes in flight, but not below
@@ -219,8 +232,8 @@ impl CongestionWindow {
     /// Reduces the window to one segment after a TCP retransmission timeout. The slow start
     /// threshold is reduced only on the first timeout of the same data. RFC 5681, sec. 3.1, (4);
     /// RFC 9438, sec. 4.8.
-    pub fn collapse(&mut self, flight: u64, first: bool) {
-        if first {
+    pub fn collapse(&mut self, flight: u64, is_first_timeout: bool) {
+        if is_first_timeout {
             self.ssthresh = self.reduced(flight);
         }
         if let Some(cubic) = &mut self.cubic {
@@ -231,7 +244,7 @@ impl CongestionWindow {
     }
 
     /// Reduces the window to QUIC's minimum after persistent congestion. RFC 9002, sec. 7.6.2.
-    pub fn persist(&mut self) {
+    pub fn on_persistent_congestion(&mut self) {
         if let Some(cubic) = &mut self.cubic {
             *cubic = Cubic::default();
         }
@@ -340,21 +353,22 @@ mod tests {
         let mut cubic = after_loss();
         // K = cbrt((100 - 70) / 0.4) = 4.217 s. A round trip is long: NewReno would be slower.
         let rtt = Time::ms(400);
-        let mut at = Vec::new();
+        let mut cwnds = Vec::new();
         for round in 0..25 {
-            at.push(cubic.cwnd());
+            cwnds.push(cubic.cwnd());
             let acks = cubic.cwnd() / 1_000;
             (0..acks).for_each(|_| cubic.grow(1_000, Time::us(round * rtt.as_us()), rtt));
         }
         let k = 11; // The round trip that ends after K.
-        assert!((99_000..101_000).contains(&at[k]), "W_max again after K: {}", at[k]);
-        let steps: Vec<i64> = at.windows(2).map(|pair| pair[1] as i64 - pair[0] as i64).collect();
+        assert!((99_000..101_000).contains(&cwnds[k]), "W_max again after K: {}", cwnds[k]);
+        let steps: Vec<i64> =
+            cwnds.windows(2).map(|pair| pair[1] as i64 - pair[0] as i64).collect();
         // In its first round trip it is where NewReno would be.
         assert!(steps[1..k].windows(2).all(|pair| pair[1] <= pair[0]), "concave: {steps:?}");
         assert!(steps[k + 2..].windows(2).all(|pair| pair[1] >= pair[0]), "convex: {steps:?}");
-        // W_cubic(8 s) = 0.4 * (8 - 4.217)^3 + 100 = 121.7 segments; the window follows within a round
-        // trip, so it is between that and W_cubic(7.6 s) = 115.5.
-        assert!((115_500..121_700).contains(&at[20]), "{}", at[20]);
+        // W_cubic(8 s) = 0.4 * (8 - 4.217)^3 + 100 = 121.7 segments; the window follows within a
+        // round trip, so it is between that and W_cubic(7.6 s) = 115.5.
+        assert!((115_500..121_700).contains(&cwnds[20]), "{}", cwnds[20]);
     }
 
     #[test]

@@ -21,7 +21,7 @@
 //! - Timers and signatures differ from the paper in the same way as for [`Pbft`].
 
 use super::{Pbft, View, ViewTimer};
-use crate::byzantine::{ByzantineProtocol, DOUBLINGS_MAX, MessageClaim, Votes, tell_all};
+use crate::byzantine::{ByzantineProtocol, DOUBLINGS_MAX, MessageClaim, Votes, send_to_others};
 use crate::consensus::{Bit, Consensus, Note};
 use crate::invariant::{Invariant, Invariants, StateInvariant, conflict};
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
@@ -32,6 +32,9 @@ pub const PERIOD: u32 = 2;
 
 /// The distance between the water marks: two periods, as in the paper's example.
 pub const WINDOW: u32 = 2 * PERIOD;
+
+/// The request that fills a gap in the log after a view change.
+const NULL_REQUEST: Bit = 0;
 
 /// The configuration, the same at every replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -111,17 +114,23 @@ pub struct State {
     me: NodeId,
     view: View,
     /// True if the replica has requested this view and the leader has not started it yet.
-    changing: bool,
+    awaits_new_view: bool,
     /// True if the checkpoint of the last request is stable.
     done: bool,
     /// The messages of the normal case, between the water marks.
     log: Votes<(Entry, Phase)>,
+    /// The prepared requests above the low water mark, each from its latest view.
     prepared: Vec<Entry>,
     checkpoints: Votes<Checkpoint>,
     view_changes: Vec<ViewChange>,
 }
 
 impl Checkpoint {
+    /// Returns the last executed request.
+    fn last_request(self) -> Bit {
+        self.digest as Bit & 1
+    }
+
     /// Returns true if one checkpoint's requests are a prefix of the other's.
     #[must_use]
     pub fn is_consistent_with(self, other: Self) -> bool {
@@ -134,7 +143,8 @@ impl State {
     /// Returns the number of sequence numbers for which the log holds messages.
     #[must_use]
     pub fn log_len(&self) -> u32 {
-        self.log.keys().fold(0_u32, |mask, (entry, _)| mask | 1 << entry.number).count_ones()
+        let number_bits = self.log.keys().fold(0_u32, |mask, (entry, _)| mask | 1 << entry.number);
+        number_bits.count_ones()
     }
 
     /// Returns the entry with this sequence number in the current view for which `sender` has sent
@@ -148,7 +158,9 @@ impl State {
 impl Log {
     /// Returns the sequence numbers between the water marks.
     fn window(&self, state: &State) -> std::ops::Range<u32> {
-        state.stable.number + 1..self.requests.min(state.stable.number + WINDOW) + 1
+        let low = state.stable.number;
+        let high = self.requests.min(low + WINDOW);
+        low + 1..high + 1
     }
 
     fn receive(&self, state: &mut State, from: NodeId, msg: Message, out: &mut Effects<Self>) {
@@ -169,13 +181,14 @@ impl Log {
             Message::NewView(view, view_changes) if from == self.pbft.leader(view) => {
                 self.on_new_view(state, view, &view_changes, out);
             }
+            // The message is outside the water marks, or its sender may not send it.
             _ => {}
         }
     }
 
     /// Sends a message to every other replica and also handles it locally.
     fn broadcast_including_self(&self, state: &mut State, msg: Message, out: &mut Effects<Self>) {
-        tell_all(self, state.me, &msg, out);
+        send_to_others(self, state.me, &msg, out);
         self.receive(state, state.me, msg, out);
     }
 
@@ -183,7 +196,7 @@ impl Log {
     /// may move during the loop.
     fn advance(&self, state: &mut State, out: &mut Effects<Self>) {
         let mut number = state.stable.number + 1;
-        while !state.changing && self.window(state).contains(&number) {
+        while !state.awaits_new_view && self.window(state).contains(&number) {
             let accepted = state.entry(number, Phase::Prepare, state.me);
             if let Some(entry) = accepted.or_else(|| self.pre_prepare(state, number, out)) {
                 self.send_prepare(state, entry, out);
@@ -209,6 +222,7 @@ impl Log {
                 state.entry(number, Phase::PrePrepare, me).is_none(),
                 "a number is assigned once per view"
             );
+            // There are no clients, so the leader takes its requests from the inputs in rotation.
             let value = self.pbft.inputs[(view + number - 1) as usize % self.pbft.inputs.len()];
             self.broadcast_including_self(
                 state,
@@ -267,7 +281,7 @@ impl Log {
         if state.executed.number < checkpoint.number {
             state.executed = checkpoint;
             // Others may need this announcement for their quorum.
-            tell_all(self, state.me, &Message::Checkpoint(checkpoint), out);
+            send_to_others(self, state.me, &Message::Checkpoint(checkpoint), out);
         }
         out.note(Note::Stable(checkpoint.number));
         state.done = checkpoint.number == self.requests;
@@ -275,6 +289,8 @@ impl Log {
             out.cancel_timer(());
             out.note(Note::Decided(value));
             if self.pbft.timer == ViewTimer::AfterQuorum {
+                // A replica that waits for a quorum of requests has no timer and will not ask
+                // again.
                 let waiting: NodeSet = state.view_changes.iter().map(|change| change.by).collect();
                 for to in waiting.without(state.me).iter() {
                     out.send(to, Message::Stable(checkpoint));
@@ -285,7 +301,7 @@ impl Log {
 
     fn timer_may_run(&self, state: &State) -> bool {
         let requests = state.view_changes.iter().map(|change| (change.view, change.by));
-        !state.changing || self.pbft.may_start_timer(state.view, requests)
+        !state.awaits_new_view || self.pbft.may_start_timer(state.view, requests)
     }
 
     /// Starts the timer for the next request, unless the replica must first wait for a quorum.
@@ -310,7 +326,7 @@ impl Log {
 
     fn start_view_change(&self, state: &mut State, view: View, out: &mut Effects<Self>) {
         debug_assert!(view > state.view, "views increase");
-        state.changing = true;
+        state.awaits_new_view = true;
         self.enter_view(state, view, out);
         let (by, stable, prepared) = (state.me, state.stable, state.prepared.clone());
         self.broadcast_including_self(
@@ -327,13 +343,11 @@ impl Log {
             out.send(change.by, Message::Stable(state.stable));
         }
         let timer_was_allowed = self.timer_may_run(state);
-        if !state
-            .view_changes
-            .iter()
-            .any(|known| (known.view, known.by) == (change.view, change.by))
-        {
+        let is_duplicate = |known: &ViewChange| known.view == change.view && known.by == change.by;
+        if !state.view_changes.iter().any(is_duplicate) {
             state.view_changes.push(change);
         }
+        // This request may complete the quorum that starts the timer. A running timer is kept.
         if !timer_was_allowed {
             self.reset_timer(state, out);
         }
@@ -341,10 +355,12 @@ impl Log {
         let later = state.view_changes.iter().filter(|change| change.view > view);
         let senders: NodeSet = later.clone().map(|change| change.by).collect();
         if senders.len() > self.pbft.tolerated {
+            // One of the f + 1 senders is honest. Each recursive call raises the view, so the
+            // recursion ends.
             let next = later.fold(View::MAX, |least, change| least.min(change.view));
             return self.start_view_change(state, next, out);
         }
-        if state.changing && self.pbft.leader(view) == state.me {
+        if state.awaits_new_view && self.pbft.leader(view) == state.me {
             let mut requests = state.view_changes.clone();
             requests.retain(|change| change.view == view);
             if requests.len() >= self.pbft.quorum {
@@ -363,27 +379,23 @@ impl Log {
         out: &mut Effects<Self>,
     ) {
         let senders: NodeSet = view_changes.iter().map(|change| change.by).collect();
-        let is_new = view > state.view || view == state.view && state.changing;
-        if !is_new
-            || senders.len() < self.pbft.quorum
-            || view_changes.iter().any(|change| change.view != view)
-        {
+        let is_new = view > state.view || (view == state.view && state.awaits_new_view);
+        let is_justified = senders.len() >= self.pbft.quorum
+            && view_changes.iter().all(|change| change.view == view);
+        if !is_new || !is_justified {
             return;
         }
-        state.changing = false;
+        state.awaits_new_view = false;
         self.enter_view(state, view, out);
         view_changes.iter().for_each(|change| self.stabilize(state, change.stable, out));
+        // A committed request was prepared by a quorum, so at least one honest sender reports it.
+        let prepared = || view_changes.iter().flat_map(|change| &change.prepared);
         for number in self.window(state) {
-            // A gap below a prepared request is filled with the null request, 0.
-            let (mut latest, mut is_used) = ((0, 0), false);
-            for entry in view_changes.iter().flat_map(|change| &change.prepared) {
-                is_used |= entry.number >= number;
-                if entry.number == number {
-                    latest = latest.max((entry.view, entry.value));
-                }
-            }
-            if is_used {
-                self.send_prepare(state, Entry { number, view, value: latest.1 }, out);
+            if prepared().any(|entry| entry.number >= number) {
+                // Entries with the same number are ordered by view.
+                let latest = prepared().filter(|entry| entry.number == number).max();
+                let value = latest.map_or(NULL_REQUEST, |entry| entry.value);
+                self.send_prepare(state, Entry { number, view, value }, out);
             }
         }
     }
@@ -446,7 +458,7 @@ impl Consensus for Log {
     /// Returns the last request once its checkpoint is stable. [`Checkpoint::is_consistent_with`]
     /// compares all requests.
     fn decision(state: &State) -> Option<Bit> {
-        state.done.then_some(state.executed.digest as Bit & 1)
+        state.done.then_some(state.executed.last_request())
     }
 }
 
@@ -455,8 +467,8 @@ impl ByzantineProtocol for Log {
         match msg {
             Message::Order(Phase::PrePrepare, entry) => MessageClaim::Proposal(entry.value),
             Message::Order(_, entry) => MessageClaim::Vote(entry.value),
-            Message::Checkpoint(checkpoint) => MessageClaim::Vote(checkpoint.digest as Bit & 1),
-            Message::Stable(checkpoint) => MessageClaim::Proof(checkpoint.digest as Bit & 1),
+            Message::Checkpoint(checkpoint) => MessageClaim::Vote(checkpoint.last_request()),
+            Message::Stable(checkpoint) => MessageClaim::Proof(checkpoint.last_request()),
             // An equivocating leader sends the new view to only half of the replicas.
             Message::NewView(..) => MessageClaim::Proof(1),
             Message::ViewChange(_) => MessageClaim::None,
@@ -468,6 +480,7 @@ impl ByzantineProtocol for Log {
         match &mut msg {
             Message::Order(_, entry) => entry.value = value,
             Message::Checkpoint(checkpoint) => {
+                // Replace the last request.
                 checkpoint.digest = checkpoint.digest & !1 | u32::from(value);
             }
             _ => {}
@@ -489,7 +502,9 @@ impl ByzantineProtocol for Log {
     fn signatures(&self, msg: &Message) -> u32 {
         let quorum = self.pbft.quorum as u32;
         let signatures_in = |change: &ViewChange| {
-            1 + quorum * (change.stable.number.min(1) + change.prepared.len() as u32)
+            // The initial checkpoint needs no proof.
+            let checkpoints = u32::from(change.stable.number > 0);
+            1 + quorum * (checkpoints + change.prepared.len() as u32)
         };
         match msg {
             Message::Stable(_) => 1 + quorum,

@@ -1,41 +1,47 @@
 //! State-space reductions for model checking two views of PBFT: postponing early messages,
 //! discarding dead state and renaming backups.
 
-use super::{Kind, Message, Pbft, State, View};
+use super::{Kind, Message, Pbft, State, View, decision_key};
 use machine::NodeId;
 
 impl Pbft {
     /// Returns false if the search can postpone or drop this message without missing a behaviour.
-    /// If the sender is Byzantine, `byzantine` is the number of Byzantine nodes.
+    /// If the sender is Byzantine, `byzantine_count` is the number of Byzantine nodes.
     #[must_use]
-    pub fn should_deliver(&self, state: &State, msg: &Message, byzantine: Option<usize>) -> bool {
+    pub fn should_deliver(
+        &self,
+        state: &State,
+        msg: &Message,
+        byzantine_count: Option<usize>,
+    ) -> bool {
         // Reports of a decision have no effect until f + 1 have arrived, so it suffices to deliver
         // them consecutively.
-        let partial = state.votes.keys().find(|(_, kind, _)| *kind == Kind::Decided);
-        if partial.is_some_and(|(.., value)| *msg != Message::Decided(value)) {
+        let report_in_progress = state.votes.keys().find(|(_, kind, _)| *kind == Kind::Decided);
+        if report_in_progress.is_some_and(|(.., value)| *msg != Message::Decided(value)) {
             return false;
         }
         match *msg {
             Message::PrePrepare(_) => state.view == 0 && state.accepted.is_none(),
-            // The receiver's timer can expire first. That leads to the same state and only sends
-            // one more message.
+            // Wait until the receiver has timed out, which leads to the same state and only sends
+            // one more message. A process that has decided has no timer to wait for.
             Message::NewView(view, ..) => {
-                state.awaits_view(view) && (state.changing || state.decided.is_some())
+                state.awaits_view(view) && (state.awaits_new_view || state.decided.is_some())
             }
             Message::Prepare(view, value) => state.awaits_vote((view, Kind::Prepare, value)),
             Message::Commit(view, value) => state.awaits_vote((view, Kind::Commit, value)),
             // An undecided process that joins a view change does only what its timer can make it do
             // at any time.
             Message::ViewChange(view, _) => {
-                let is_due = byzantine
+                let is_ready = byzantine_count
                     .is_none_or(|faulty| state.view_changes.len() + faulty > self.tolerated);
-                state.decided.is_some() && is_due || state.changing && self.leader(view) == state.me
+                let collects_requests = state.awaits_new_view && self.leader(view) == state.me;
+                (state.decided.is_some() && is_ready) || collects_requests
             }
             // Byzantine nodes can send at any time, so it suffices to deliver their reports last.
             Message::Decided(value) => {
-                let reports = state.votes.of((0, Kind::Decided, value)).len();
+                let reports = state.votes.of(decision_key(value)).len();
                 state.decided.is_none()
-                    && byzantine.is_none_or(|faulty| reports + faulty > self.tolerated)
+                    && byzantine_count.is_none_or(|faulty| reports + faulty > self.tolerated)
             }
         }
     }
@@ -47,9 +53,11 @@ impl Pbft {
         let snapshot = state.clone();
         let leads = |view: View| self.leader(view) == snapshot.me;
         state.votes.retain(|key| snapshot.awaits_vote(key));
+        // A request can make the process join a later view, or start a view that it leads.
         state.view_changes.retain(|(view, _)| {
-            *view > snapshot.view || leads(*view) && snapshot.awaits_view(*view)
+            *view > snapshot.view || (leads(*view) && snapshot.awaits_view(*view))
         });
+        // Only a view's leader reads the certificates in the requests.
         for (view, (_, prepared)) in &mut state.view_changes {
             *prepared = prepared.filter(|_| leads(*view));
         }
@@ -70,10 +78,6 @@ impl State {
         self.votes.rename(names);
         self.view_changes.iter_mut().for_each(|(_, (sender, _))| *sender = names[sender.index()]);
         self.view_changes.sort_unstable();
-    }
-
-    fn awaits_view(&self, view: View) -> bool {
-        view > self.view || view == self.view && self.changing
     }
 
     /// Returns true if the process is waiting for votes of this view, kind and value.

@@ -34,7 +34,7 @@ impl Display for State {
         if let Some(attempt) = &self.attempt {
             let phase = if attempt.value.is_some() { 2 } else { 1 };
             write!(f, ", ballot {} phase {phase}: ", attempt.ballot)?;
-            attempt.quorum.iter().try_for_each(|node| write!(f, "{node}"))?;
+            attempt.responders.iter().try_for_each(|node| write!(f, "{node}"))?;
         }
         write!(f, "{}", self.suspicions)?;
         self.disk.chosen.map_or(Ok(()), |value| write!(f, ", decided {value}"))

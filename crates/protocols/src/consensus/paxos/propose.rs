@@ -26,11 +26,12 @@ impl Paxos {
         state.tries += 1;
         let ballot = self.next_ballot(state);
         debug_assert!(ballot > state.disk.promised, "a new ballot exceeds the promised one");
-        let quorum = NodeSet::default();
-        state.attempt = Some(Attempt { ballot, quorum, highest_vote: None, value: None });
+        let responders = NodeSet::default();
+        state.attempt = Some(Attempt { ballot, responders, highest_vote: None, value: None });
         out.note(Note::EnteredRound(ballot));
         self.set_retry_timer(state, out);
         self.broadcast(state.me, Message::Prepare(ballot), out);
+        // The proposer is also an acceptor, and answers its own request directly.
         if let Some(Message::Promise(_, vote)) = self.on_prepare(state, ballot) {
             self.on_promise(state, state.me, (ballot, vote), out);
         }
@@ -70,21 +71,25 @@ impl Paxos {
         out: &mut Effects<Self>,
     ) {
         let Some(attempt) = &mut state.attempt else { return };
-        if attempt.ballot != ballot || attempt.value.is_some() {
+        let is_in_phase_2 = attempt.value.is_some();
+        if attempt.ballot != ballot || is_in_phase_2 {
             return;
         }
-        attempt.quorum.insert(from);
+        attempt.responders.insert(from);
         attempt.highest_vote = attempt.highest_vote.max(vote);
         debug_assert!(
             attempt.highest_vote.is_none_or(|(voted, _)| voted < ballot),
             "promises report votes of earlier ballots"
         );
-        if attempt.quorum.len() < usize::from(self.quorums[0]) {
+        let [phase_1_quorum, _] = self.quorums;
+        if attempt.responders.len() < usize::from(phase_1_quorum) {
             return;
         }
+        // If an earlier ballot chose a value, its voters overlap this quorum, and the highest
+        // reported vote is for that value (the paper's invariant P2c).
         let value = attempt.highest_vote.map_or(self.inputs[state.me.index()], |(_, value)| value);
         attempt.value = Some(value);
-        attempt.quorum = NodeSet::default();
+        attempt.responders = NodeSet::default();
         out.note(Note::Adopted(value));
         self.broadcast(state.me, Message::Accept(ballot, value), out);
         if let Some(Message::Accepted(..)) = self.on_accept(state, ballot, value) {
@@ -103,8 +108,9 @@ impl Paxos {
         let Some(attempt) = &mut state.attempt else { return };
         let Some(value) = attempt.value.filter(|_| attempt.ballot == ballot) else { return };
         debug_assert!(from.index() < self.inputs.len(), "{from} is not an acceptor");
-        attempt.quorum.insert(from);
-        if attempt.quorum.len() >= usize::from(self.quorums[1]) {
+        attempt.responders.insert(from);
+        let [_, phase_2_quorum] = self.quorums;
+        if attempt.responders.len() >= usize::from(phase_2_quorum) {
             self.broadcast(state.me, Message::Chosen(value), out);
             Self::learn(state, value, out);
         }
@@ -129,9 +135,11 @@ impl Paxos {
     /// Returns this process's lowest ballot above every ballot that it has seen.
     fn next_ballot(&self, state: &State) -> Ballot {
         let n = self.inputs.len() as u32;
-        let own = Ballot::from(state.me.0) + 1;
-        let round = (state.highest_seen.max(state.disk.promised) + n).saturating_sub(own) / n;
-        let ballot = round * n + own;
+        // The process owns the ballots `first`, `first + n`, `first + 2n` and so on.
+        let first = Ballot::from(state.me.0) + 1;
+        let highest = state.highest_seen.max(state.disk.promised);
+        let own_ballots_passed = (highest + n).saturating_sub(first) / n;
+        let ballot = own_ballots_passed * n + first;
         debug_assert!(ballot > state.highest_seen && self.owner(ballot) == state.me);
         ballot
     }

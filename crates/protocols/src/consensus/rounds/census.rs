@@ -1,5 +1,8 @@
 //! Exhaustive enumeration of a synchronous protocol's executions, over all inputs, all sets of
 //! faulty processes and all their choices.
+//!
+//! A [`Census`] runs these three nested loops in resumable form, and counts the executions that
+//! violate safety. Every execution runs from the start, with the next sequence of [`Choices`].
 
 use super::{Faults, RoundMessage, Rounds, StateOf, SynchronousProtocol};
 use crate::consensus::{Bit, Consensus, SafetyViolation, k_set_violations};
@@ -65,8 +68,8 @@ fn apply_effects<P: SynchronousProtocol>(
                 Effect::SetTimer(..) | Effect::CancelTimer(()) | Effect::Note(_) => {}
             }
         }
-        for of in pending_choices.drain(..) {
-            system.step(me, state, Event::Chosen(choose(of)), out);
+        for options in pending_choices.drain(..) {
+            system.step(me, state, Event::Chosen(choose(options)), out);
         }
     }
 }
@@ -76,18 +79,22 @@ fn apply_effects<P: SynchronousProtocol>(
 pub struct Choices {
     /// The selected option and the number of options of each choice.
     picked: Vec<(u32, u32)>,
+    /// The number of choices that the current execution has made.
     cursor: usize,
 }
 
 impl Choices {
     /// Returns the next choice of the sequence. Past the end of the sequence, it selects option 0.
-    pub fn choose(&mut self, of: u32) -> u32 {
+    pub fn choose(&mut self, options: u32) -> u32 {
         if self.cursor == self.picked.len() {
-            self.picked.push((0, of));
+            self.picked.push((0, options));
         }
         let (pick, recorded) = self.picked[self.cursor];
-        debug_assert_eq!(of, recorded, "the same earlier choices must lead to the same options");
-        debug_assert!(pick < of.max(1), "the option is out of range");
+        debug_assert_eq!(
+            options, recorded,
+            "the same earlier choices must lead to the same options"
+        );
+        debug_assert!(pick < options.max(1), "the option is out of range");
         self.cursor += 1;
         pick
     }
@@ -95,9 +102,9 @@ impl Choices {
     /// Advances to the next sequence. After the last one, it resets to the first and returns false.
     pub fn advance(&mut self) -> bool {
         self.cursor = 0;
-        while let Some((pick, of)) = self.picked.pop() {
-            if pick + 1 < of {
-                self.picked.push((pick + 1, of));
+        while let Some((pick, options)) = self.picked.pop() {
+            if pick + 1 < options {
+                self.picked.push((pick + 1, options));
                 return true;
             }
         }
@@ -151,8 +158,8 @@ pub struct Tally {
 impl Tally {
     /// Returns the first execution that violates the given property.
     #[must_use]
-    pub fn first(&self, broken: SafetyViolation) -> Option<&Execution> {
-        self.counterexamples.iter().find(|execution| execution.violation == broken)
+    pub fn first(&self, violation: SafetyViolation) -> Option<&Execution> {
+        self.counterexamples.iter().find(|execution| execution.violation == violation)
     }
 }
 
@@ -169,15 +176,16 @@ pub struct Census<P, Build> {
     build: Build,
     fault: Fault,
     f: u32,
-    /// The number of inputs.
-    inputs: u32,
+    input_count: u32,
     /// The number of possible values per input.
     values: u64,
     processes: u32,
-    /// The current position in the enumeration: the inputs as digits and the faulty processes as
-    /// bits.
-    position: (u64, u64),
+    /// The current inputs, as the digits of a number in base `values`.
+    input_digits: u64,
+    /// The current faulty processes, as a bit set.
+    faulty_bits: u64,
     choices: Choices,
+    /// The system with the current inputs and faults, or `None` once the census is complete.
     system: Option<Rounds<P>>,
     tally: Tally,
 }
@@ -187,13 +195,21 @@ impl<P: SynchronousProtocol, Build: Fn(Vec<Bit>) -> P> Census<P, Build> {
     /// `inputs`.
     pub fn new(inputs: usize, fault: Fault, f: u32, build: Build) -> Self {
         let protocol = build(vec![0; inputs]);
-        let (processes, values) = (protocol.processes() as u32, u64::from(protocol.k()) + 1);
+        let processes = protocol.processes() as u32;
         assert!(inputs < 32 && processes < 32, "too many inputs or processes to enumerate");
-        let (inputs, choices) = (inputs as u32, Choices::default());
-        let tally = Tally::default();
-        let (position, system) = ((0, 0), None);
-        let mut census =
-            Self { build, fault, f, inputs, values, processes, position, choices, system, tally };
+        let mut census = Self {
+            build,
+            fault,
+            f,
+            input_count: inputs as u32,
+            values: u64::from(protocol.k()) + 1,
+            processes,
+            input_digits: 0,
+            faulty_bits: 0,
+            choices: Choices::default(),
+            system: None,
+            tally: Tally::default(),
+        };
         if !census.is_valid_fault_set() {
             census.next_fault_set();
         }
@@ -205,7 +221,7 @@ impl<P: SynchronousProtocol, Build: Fn(Vec<Bit>) -> P> Census<P, Build> {
     pub fn advance(&mut self, limit: u64) -> bool {
         for _ in 0..limit {
             let Some(system) = &self.system else { return true };
-            let states = execute(system, &mut |of| self.choices.choose(of));
+            let states = execute(system, &mut |options| self.choices.choose(options));
             // If a process in the set does not crash, a smaller set already covers the pattern.
             let faulty_nodes = system.faults.faulty_nodes();
             let is_new_pattern = self.fault == Fault::Byzantine
@@ -248,9 +264,9 @@ impl<P: SynchronousProtocol, Build: Fn(Vec<Bit>) -> P> Census<P, Build> {
         let Some(system) = &self.system else { return };
         self.tally.executions += 1;
         let decided = states.iter().filter_map(Rounds::<P>::decision);
-        let found = k_set_violations(&system.proposed(), system.protocol.k(), decided);
-        self.tally.violating += u64::from(!found.is_empty());
-        for violation in found {
+        let violations = k_set_violations(&system.proposed(), system.protocol.k(), decided);
+        self.tally.violating += u64::from(!violations.is_empty());
+        for violation in violations {
             match violation {
                 SafetyViolation::Agreement => self.tally.disagreements += 1,
                 SafetyViolation::Validity => self.tally.invalid += 1,
@@ -264,8 +280,12 @@ impl<P: SynchronousProtocol, Build: Fn(Vec<Bit>) -> P> Census<P, Build> {
         debug_assert!(self.tally.violating <= self.tally.executions);
     }
 
+    fn has_inputs_left(&self) -> bool {
+        self.input_digits < self.values.pow(self.input_count)
+    }
+
     fn is_valid_fault_set(&self) -> bool {
-        let faulty = self.position.1.count_ones();
+        let faulty = self.faulty_bits.count_ones();
         if self.fault == Fault::Crash { faulty <= self.f } else { faulty == self.f }
     }
 
@@ -273,24 +293,25 @@ impl<P: SynchronousProtocol, Build: Fn(Vec<Bit>) -> P> Census<P, Build> {
     /// inputs.
     fn next_fault_set(&mut self) {
         loop {
-            self.position.1 += 1;
-            if self.position.1 >> self.processes > 0 {
-                self.position = (self.position.0 + 1, 0);
+            self.faulty_bits += 1;
+            if self.faulty_bits >= 1 << self.processes {
+                self.input_digits += 1;
+                self.faulty_bits = 0;
             }
-            debug_assert!(self.position.1 >> self.processes == 0, "no such process");
-            if self.is_valid_fault_set() || self.position.0 >= self.values.pow(self.inputs) {
+            debug_assert!(self.faulty_bits >> self.processes == 0, "no such process");
+            if self.is_valid_fault_set() || !self.has_inputs_left() {
                 return;
             }
         }
     }
 
     fn build_system(&mut self) {
-        let (inputs, faulty) = self.position;
-        self.system = (inputs < self.values.pow(self.inputs)).then(|| {
-            let digit = |at| (inputs / self.values.pow(at) % self.values) as Bit;
-            let inputs = (0..self.inputs).map(digit).collect();
-            let faulty_nodes =
-                (0..self.processes as u8).filter(|at| faulty >> at & 1 == 1).map(NodeId);
+        self.system = self.has_inputs_left().then(|| {
+            let digit = |index| (self.input_digits / self.values.pow(index) % self.values) as Bit;
+            let inputs = (0..self.input_count).map(digit).collect();
+            let faulty_nodes = (0..self.processes as u8)
+                .filter(|node| self.faulty_bits >> node & 1 == 1)
+                .map(NodeId);
             let faulty_nodes: NodeSet = faulty_nodes.collect();
             let faults = match self.fault {
                 Fault::Crash => Faults::Crash(faulty_nodes),

@@ -17,14 +17,12 @@ pub struct Credit {
 /// Returns the connection and stream limits that a receiver advertises, given the number of bytes
 /// that its application has read from each stream.
 pub fn advertised_limits(config: &TransportConfig, read: &[u32]) -> (u32, Vec<u32>) {
-    let (max_data, max_stream_data) = config.buffers();
-    let [max_data, max_stream_data] =
-        [max_data, max_stream_data].map(|packets| packets.saturating_mul(config.bytes));
-    let sum: u32 = read.iter().sum();
-    (
-        sum.saturating_add(max_data),
-        read.iter().map(|read| read.saturating_add(max_stream_data)).collect(),
-    )
+    let (connection_packets, stream_packets) = config.buffers();
+    let connection_window = connection_packets.saturating_mul(config.bytes);
+    let stream_window = stream_packets.saturating_mul(config.bytes);
+    let max_data = read.iter().sum::<u32>().saturating_add(connection_window);
+    let max_stream_data = read.iter().map(|read| read.saturating_add(stream_window)).collect();
+    (max_data, max_stream_data)
 }
 
 impl Credit {
@@ -51,12 +49,13 @@ impl Credit {
     /// end of a frame.
     pub fn take(&mut self, config: &TransportConfig, room: u32) -> Option<Range<u32>> {
         let room = room.min(self.max_data - self.sent.iter().sum::<u32>());
-        let next = |(stream, &sent): (u32, &u32)| {
+        let next_bytes = |(stream, &sent): (u32, &u32)| {
             let (frame, start) = config.locate((stream, config.streams), sent);
             let credit = room.min(self.max_stream_data[stream as usize] - sent);
             (stream, start..config.frame(frame).end.min(start + credit))
         };
-        let sendable = (0..).zip(&self.sent).map(next).filter(|(_, bytes)| !bytes.is_empty());
+        let sendable = (0..).zip(&self.sent).map(next_bytes).filter(|(_, bytes)| !bytes.is_empty());
+        // Ranges are positions in the workload, which already interleaves the streams' frames.
         let (stream, bytes) = sendable.min_by_key(|(_, bytes)| bytes.start)?;
         self.sent[stream as usize] += bytes.end - bytes.start;
         debug_assert!(

@@ -20,6 +20,7 @@ enum PacketStatus {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct SentPacket {
     data: RangeSet,
+    /// The send time, in ticks of the sender's clock.
     tick: u32,
     status: PacketStatus,
 }
@@ -30,7 +31,7 @@ pub struct Recovery {
     pub window: CongestionWindow,
     pub rtt: RttEstimator,
     /// The size of a full packet in bytes.
-    bytes: u32,
+    packet_size: u32,
     /// The sent packets, indexed by packet number.
     sent: Vec<SentPacket>,
     /// The lowest packet number that may still be in flight.
@@ -39,17 +40,18 @@ pub struct Recovery {
     largest_acked: Option<u32>,
     /// Packets before this number were sent before the last congestion event.
     recovery_start: u32,
+    /// The earliest time at which an overtaken packet will be old enough to count as lost.
     loss_time: Option<Time>,
 }
 
 impl Recovery {
     /// Creates the state before any packet is sent. `rtt` must already have a sample, which sec.
     /// 7.6.2 requires before persistent congestion can be declared.
-    pub fn new(window: CongestionWindow, rtt: RttEstimator, bytes: u32) -> Self {
+    pub fn new(window: CongestionWindow, rtt: RttEstimator, packet_size: u32) -> Self {
         Self {
             window,
             rtt,
-            bytes,
+            packet_size,
             sent: Vec::new(),
             first_outstanding: 0,
             bytes_in_flight: 0,
@@ -68,13 +70,14 @@ impl Recovery {
 
     /// Returns true if the congestion window has room for another full packet (sec. 7).
     pub fn has_room(&self) -> bool {
-        u64::from(self.bytes_in_flight + self.bytes) <= self.window.cwnd()
+        u64::from(self.bytes_in_flight + self.packet_size) <= self.window.cwnd()
     }
 
     /// Processes an acknowledgement, and returns the data of the newly acknowledged packets.
+    /// `spans` are ascending half-open ranges of packet numbers, and `tick` is the current time.
     pub fn on_ack_received(&mut self, spans: &[(u32, u32)], tick: u32) -> Vec<Range<u32>> {
         let mut data = Vec::new();
-        let mut largest = None;
+        let mut largest_newly_acked = None;
         for number in spans.iter().flat_map(|&(start, end)| start.max(self.first_outstanding)..end)
         {
             let Some(packet) = self.sent.get_mut(number as usize) else { break };
@@ -84,7 +87,7 @@ impl Recovery {
             let was_in_flight = packet.status == PacketStatus::InFlight;
             packet.status = PacketStatus::Acked;
             data.extend(packet.data.iter());
-            largest = Some(number);
+            largest_newly_acked = Some(number);
             if was_in_flight {
                 let bytes = packet.data.count();
                 self.bytes_in_flight -= bytes;
@@ -101,14 +104,14 @@ impl Recovery {
             "bytes in flight balance"
         );
         // Sec. 5.1: take a sample if the largest acknowledged packet is newly acknowledged.
-        if let Some(number) = largest
+        if let Some(number) = largest_newly_acked
             && spans.last().is_some_and(|&(_, end)| end == number + 1)
         {
             self.rtt.sample(ticks(tick - self.sent[number as usize].tick));
         }
-        if largest.is_some() {
+        if largest_newly_acked.is_some() {
             self.rtt.reset_backoff();
-            self.largest_acked = self.largest_acked.max(largest);
+            self.largest_acked = self.largest_acked.max(largest_newly_acked);
         }
         data
     }
@@ -145,7 +148,7 @@ impl Recovery {
     }
 
     /// Updates the congestion window for lost packets (`OnPacketsLost`). Packets sent before the
-    /// last congestion event cause no further event. Persistent congestion is checked separately.
+    /// last congestion event cause no further event.
     fn on_packets_lost(&mut self, lost: &[u32]) {
         let Some(last) = lost.last() else { return };
         self.bytes_in_flight -=
@@ -155,16 +158,18 @@ impl Recovery {
             self.recovery_start = self.sent.len() as u32;
             self.window.reduce(self.window.cwnd());
         }
+        // Congestion is persistent if two lost packets were sent more than this period apart, and
+        // no packet between them was acknowledged (sec. 7.6.2).
         let period = Time::us(self.rtt.pto_base().as_us() * PERSISTENT_THRESHOLD);
-        let mut first = lost[0];
+        let mut streak_start = lost[0];
         for &number in lost {
-            let between = first as usize..number as usize;
+            let between = streak_start as usize..number as usize;
             if self.sent[between].iter().any(|packet| packet.status == PacketStatus::Acked) {
-                first = number;
+                streak_start = number;
             }
-            let span = self.sent[number as usize].tick - self.sent[first as usize].tick;
+            let span = self.sent[number as usize].tick - self.sent[streak_start as usize].tick;
             if ticks(span) > period {
-                self.window.persist();
+                self.window.on_persistent_congestion();
             }
         }
     }
@@ -182,8 +187,9 @@ impl Recovery {
     /// of such a lost packet is ignored, so its data is retransmitted needlessly.
     fn skip_resolved(&mut self) {
         let resolved = |packet: &&SentPacket| packet.status != PacketStatus::InFlight;
-        let more = self.sent[self.first_outstanding as usize..].iter().take_while(resolved).count();
-        self.first_outstanding += more as u32;
+        let resolved_count =
+            self.sent[self.first_outstanding as usize..].iter().take_while(resolved).count();
+        self.first_outstanding += resolved_count as u32;
     }
 
     /// Returns the unacknowledged data of the oldest in-flight packet that has any.

@@ -1,5 +1,8 @@
 //! The sender's SACK scoreboard, which tracks each segment's status and selects the next segment to
 //! send (RFC 6675).
+//!
+//! Segments are identified by index. A *hole* is a sent segment that is not acknowledged. Names
+//! such as HighData (the highest segment sent), IsLost and NextSeg are those of the RFC.
 
 use crate::transport::RangeSet;
 
@@ -34,7 +37,7 @@ pub struct Scoreboard {
     pub duplicates: u32,
     /// The number of new segments sent by Limited Transmit since the first duplicate
     /// acknowledgement (RFC 3042; RFC 6675, sec. 5, (3)).
-    limited: u32,
+    limited_transmits: u32,
     /// The loss recovery phase.
     pub phase: Phase,
     /// One past HighRxt, the highest segment resent in this phase.
@@ -50,7 +53,7 @@ impl Default for Scoreboard {
             acked: RangeSet::default(),
             next: 0,
             duplicates: 0,
-            limited: 0,
+            limited_transmits: 0,
             phase: Phase::Open,
             high_rxt: 0,
             rescue_rxt: None,
@@ -62,18 +65,18 @@ impl Scoreboard {
     /// Returns FlightSize in segments, for use in reducing the window. It excludes segments sent by
     /// Limited Transmit. RFC 5681, sec. 3.2, (2).
     pub fn flight_size(&self) -> u32 {
-        self.next - self.acked.first_missing() - self.limited
+        self.next - self.acked.first_missing() - self.limited_transmits
     }
 
     /// Resets the duplicate and Limited Transmit counts after the cumulative acknowledgement has
     /// advanced.
     pub fn reset_duplicates(&mut self) {
-        (self.duplicates, self.limited) = (0, 0);
+        (self.duplicates, self.limited_transmits) = (0, 0);
     }
 
     /// Returns the segment below which every unacknowledged segment is lost, because three later
-    /// segments have arrived (IsLost). For full segments, this equals the RFC's rule of more than 2
-    /// * SMSS later bytes.
+    /// segments have arrived (IsLost). For full segments, this equals the RFC's rule of more than
+    /// `2 * SMSS` later bytes.
     fn lost_below(&self) -> u32 {
         self.acked.from_top(DUP_THRESH).unwrap_or(0)
     }
@@ -104,8 +107,7 @@ impl Scoreboard {
         debug_assert!(self.high_rxt <= self.next, "HighRxt is beyond the sent data");
     }
 
-    /// Ends the recovery phase if the cumulative acknowledgement `cumulative` has reached its recovery
-    /// point.
+    /// Ends the recovery phase if the cumulative acknowledgement has reached its recovery point.
     pub fn maybe_exit_recovery(&mut self, cumulative: u32) {
         debug_assert!(cumulative <= self.next, "an unsent segment is acknowledged");
         if let Phase::Fast { point } | Phase::Timeout { point } = self.phase
@@ -122,6 +124,7 @@ impl Scoreboard {
             _ => self.lost_below(),
         };
         let copies_in_flight = |segment: u32| {
+            // The original counts unless it is lost, and a retransmission counts as well.
             let resent = self.phase != Phase::Open && segment < self.high_rxt;
             u32::from(segment >= lost_below) + u32::from(resent)
         };
@@ -132,18 +135,22 @@ impl Scoreboard {
     /// Returns the next segment to send among those before `end`, by rules (1) to (4) of NextSeg.
     pub fn next_segment(&mut self, end: u32) -> Option<u32> {
         let new = Some(self.next).filter(|segment| *segment < end);
-        let hole = |below: u32| {
+        let next_hole_below = |below: u32| {
             (self.high_rxt.max(self.acked.first_missing())..below)
                 .find(|segment| !self.acked.contains(*segment))
         };
         match self.phase {
             Phase::Open => new,
             Phase::Fast { point } => {
+                // In order: (1) a lost segment, (2) new data, (3) any hole below a SACK, (4)
+                // rescue.
                 let sacked_below = self.acked.end();
-                let found = hole(self.lost_below()).or(new).or_else(|| hole(sacked_below));
+                let found = next_hole_below(self.lost_below())
+                    .or(new)
+                    .or_else(|| next_hole_below(sacked_below));
                 found.or_else(|| self.rescue_segment(point))
             }
-            Phase::Timeout { point } => hole(point).or(new),
+            Phase::Timeout { point } => next_hole_below(point).or(new),
         }
     }
 
@@ -165,7 +172,8 @@ impl Scoreboard {
         let is_rescue = matches!(self.phase, Phase::Fast { .. }) && segment >= self.acked.end();
         if segment == self.next {
             self.next += 1;
-            self.limited += u32::from(self.phase == Phase::Open && self.duplicates > 0);
+            let is_limited_transmit = self.phase == Phase::Open && self.duplicates > 0;
+            self.limited_transmits += u32::from(is_limited_transmit);
         } else if !is_rescue {
             self.high_rxt = self.high_rxt.max(segment + 1);
         }
