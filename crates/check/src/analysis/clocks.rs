@@ -27,6 +27,7 @@ pub struct PairCounts {
 }
 
 impl PairCounts {
+    /// Counts one pair. `order` compares the earlier event's timestamp with the later event's.
     fn count(&mut self, order: Ordering) {
         self.correct += u64::from(order.is_lt());
         self.inverted += u64::from(order.is_gt());
@@ -84,48 +85,52 @@ pub fn compare(
     sent: &[MessageTimes],
     read: &dyn Fn(NodeId, Time) -> Time,
 ) -> ClockComparison {
-    // Process events in time order. At equal times, arrivals come before the sends that may answer
-    // them.
+    // Each step is (time, is_send, message). At equal times, arrivals therefore sort before the
+    // sends that may answer them.
     let mut steps: Vec<(Time, bool, usize)> = Vec::new();
-    for (at, message) in sent.iter().enumerate() {
-        steps.push((message.2, true, at));
-        steps.extend(message.3.map(|arrived| (arrived, false, at)));
+    for (message, &(_, _, sent_at, arrived_at)) in sent.iter().enumerate() {
+        steps.push((sent_at, true, message));
+        steps.extend(arrived_at.map(|time| (time, false, message)));
     }
     machine::sort(&mut steps);
-    let mut now = vec![Clocks { vector: vec![0; nodes], ..Clocks::default() }; nodes];
+    let mut node_clocks = vec![Clocks { vector: vec![0; nodes], ..Clocks::default() }; nodes];
     let mut message_clocks = vec![Clocks::default(); sent.len()];
     let mut events: Vec<ClockedEvent> = Vec::new();
-    for (time, sends, at) in steps {
-        let node = if sends { sent[at].0 } else { sent[at].1 };
-        let clocks = &mut now[node.index()];
-        if !sends {
-            clocks.merge(&message_clocks[at]);
+    for (time, is_send, message) in steps {
+        let (sender, receiver, ..) = sent[message];
+        let node = if is_send { sender } else { receiver };
+        let clocks = &mut node_clocks[node.index()];
+        if !is_send {
+            clocks.merge(&message_clocks[message]);
         }
         clocks.tick(node, read(node, time));
-        if sends {
-            message_clocks[at] = clocks.clone();
+        if is_send {
+            message_clocks[message] = clocks.clone();
         }
         events.push((time, node, clocks.clone()));
     }
-    count(&events)
+    compare_pairs(&events)
 }
 
-fn count(events: &[ClockedEvent]) -> ClockComparison {
-    let mut ordered = ClockComparison::default();
-    for (at, (time, node, later)) in events.iter().enumerate() {
-        let others = events[..at].iter().filter(|one| one.0 < *time && one.1 != *node);
+fn compare_pairs(events: &[ClockedEvent]) -> ClockComparison {
+    let mut comparison = ClockComparison::default();
+    for (index, (time, node, later)) in events.iter().enumerate() {
+        let others = events[..index]
+            .iter()
+            .filter(|(other_time, other, _)| other_time < time && other != node);
         for (_, other, earlier) in others {
+            // The later event knows of the earlier one if it has that process's counter.
             let caused = later.vector[other.index()] >= earlier.vector[other.index()];
             let lamport = earlier.lamport.cmp(&later.lamport);
             let hybrid = earlier.hybrid.cmp(&later.hybrid);
             debug_assert!(!caused || lamport.is_lt() && hybrid.is_lt(), "effects follow causes");
-            ordered.pairs += 1;
-            ordered.vector.count(if caused { Ordering::Less } else { Ordering::Equal });
-            ordered.lamport.count(lamport);
-            ordered.hybrid.count(hybrid);
+            comparison.pairs += 1;
+            comparison.vector.count(if caused { Ordering::Less } else { Ordering::Equal });
+            comparison.lamport.count(lamport);
+            comparison.hybrid.count(hybrid);
         }
     }
-    ordered
+    comparison
 }
 
 #[cfg(test)]

@@ -6,8 +6,9 @@
 pub fn find_divergence<U: PartialEq, D: PartialEq>(replicas: &[(U, D)]) -> Option<(usize, usize)> {
     let pairs = (0..replicas.len()).flat_map(|b| (0..b).map(move |a| (a, b)));
     pairs.into_iter().find(|(a, b)| {
-        let (one, other) = (&replicas[*a], &replicas[*b]);
-        one.0 == other.0 && one.1 != other.1
+        let (updates_a, data_a) = &replicas[*a];
+        let (updates_b, data_b) = &replicas[*b];
+        updates_a == updates_b && data_a != data_b
     })
 }
 

@@ -5,7 +5,9 @@
 //! majority vote or a stored write is a fact that stays true.
 //!
 //! The [`Ledger`] takes the recorded [`Event`]s and compares the issuer's promise with the period
-//! in which the holder relied on it.
+//! in which the holder relied on it (a *reliance*). It notes three kinds of violation: an action
+//! after its lease ended, two holders that rely on leases at once, and a shared resource that
+//! accepts an older epoch after a newer one.
 
 mod lifecycle;
 
@@ -136,6 +138,12 @@ pub struct Reliance {
     pub until: Time,
 }
 
+impl Reliance {
+    fn is_ongoing(&self) -> bool {
+        self.until == Time::MAX
+    }
+}
+
 /// An action, together with the validity of its evidence at that time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ActionRecord {
@@ -172,7 +180,9 @@ pub struct Ledger {
     pub longest_gap: Time,
     /// The times at which processes stopped trusting the leader, with those processes.
     pub suspicions: Vec<(Time, NodeId)>,
-    free_since: Option<Time>,
+    /// The time at which the last reliance ended, while no process relies on any evidence.
+    gap_start: Option<Time>,
+    /// The highest epoch of the actions that the shared resource has accepted.
     highest_epoch: Epoch,
     /// The followers' promises that are in force. A leader lease requires `promises_needed` of them.
     promises: Vec<(Epoch, NodeId)>,
@@ -209,17 +219,21 @@ impl Ledger {
     }
 
     /// Returns how long holders had relied on evidence up to `now`: first while it was valid, then
-    /// after it had ended. `on` selects one piece of evidence, and `None` selects all.
+    /// after it had ended. `selected` selects one piece of evidence, and `None` selects all.
     #[must_use]
-    pub fn reliance_time(&self, on: Option<usize>, now: Time) -> (Time, Time) {
-        let mut sum = (Time::ZERO, Time::ZERO);
-        for span in self.reliances.iter().filter(|span| on.is_none_or(|on| on == span.evidence)) {
-            let (until, ended) =
-                (span.until.min(now), self.evidence[span.evidence].end_time().unwrap_or(now));
-            sum.0 += until.min(ended).saturating_sub(span.from);
-            sum.1 += until.saturating_sub(ended.max(span.from));
+    pub fn reliance_time(&self, selected: Option<usize>, now: Time) -> (Time, Time) {
+        let (mut while_valid, mut after_end) = (Time::ZERO, Time::ZERO);
+        for reliance in self
+            .reliances
+            .iter()
+            .filter(|reliance| selected.is_none_or(|selected| selected == reliance.evidence))
+        {
+            let until = reliance.until.min(now);
+            let ended = self.evidence[reliance.evidence].end_time().unwrap_or(now);
+            while_valid += until.min(ended).saturating_sub(reliance.from);
+            after_end += until.saturating_sub(ended.max(reliance.from));
         }
-        sum
+        (while_valid, after_end)
     }
 
     /// Records the next event.
@@ -231,6 +245,7 @@ impl Ledger {
             Event::Resigned(node) => self.end_reliance(at, node),
             Event::Released(node) => self.on_released(at, node),
             Event::Stored(node) => {
+                // The majority's acknowledgements certify the write, so it is never late.
                 if let Some(evidence) = self.evidence.iter().rposition(|item| item.holder == node) {
                     let act = Action { kind: ActionKind::Write, operation: None, shared: false };
                     self.record_action(ActionRecord { at, evidence, act, late: None });
@@ -264,14 +279,14 @@ impl Ledger {
         match event {
             Event::Requested(_, promises_needed) => {
                 // A leader that uses a lease may not serve reads on the strength of its votes
-                // alone.
+                // alone, so remove the reliance that `on_elected` has just started.
                 let by_votes = self.reliances.pop();
                 debug_assert!(
-                    by_votes.is_some_and(|span| span.evidence == evidence),
+                    by_votes.is_some_and(|reliance| reliance.evidence == evidence),
                     "the leader was just elected"
                 );
-                (item.kind, self.promises_needed) =
-                    (EvidenceKind::LeaderLease, promises_needed.into());
+                item.kind = EvidenceKind::LeaderLease;
+                self.promises_needed = promises_needed.into();
             }
             Event::Promised(_, by) => self.on_promised(at, evidence, by),
             Event::Renewed(_) => {
@@ -324,29 +339,35 @@ impl Ledger {
 
     fn on_elected(&mut self, at: Time, epoch: Epoch, node: NodeId) {
         self.add_evidence(at, (epoch, node), EvidenceKind::Votes, None);
-        let last = self.evidence.iter().map(|item| item.epoch).max();
-        let older = self.evidence.iter_mut().filter(|item| Some(item.epoch) < last);
+        let latest_term = self.evidence.iter().map(|item| item.epoch).max();
+        let older = self.evidence.iter_mut().filter(|item| Some(item.epoch) < latest_term);
         older.for_each(|item| item.ends = item.ends.or(Some((at, State::Superseded))));
         self.start_reliance(at, self.evidence.len() - 1);
     }
 
     fn has_enough_promises(&self, epoch: Epoch) -> bool {
-        self.promises.iter().filter(|promise| promise.0 == epoch).count() >= self.promises_needed
+        self.promises.iter().filter(|(promised, _)| *promised == epoch).count()
+            >= self.promises_needed
     }
 
     /// Records a follower's promise. A leader whose lease expired gets a new lease in the same
     /// term, unless another leader was elected.
-    fn on_promised(&mut self, at: Time, on: usize, by: NodeId) {
-        let Evidence { epoch, holder, ends, kind, .. } = self.evidence[on];
-        debug_assert!(by != holder, "followers promise");
-        self.promises.retain(|promise| promise.1 != by);
-        self.promises.push((epoch, by));
+    fn on_promised(&mut self, at: Time, evidence: usize, follower: NodeId) {
+        let Evidence { epoch, holder, ends, kind, .. } = self.evidence[evidence];
+        debug_assert!(follower != holder, "followers promise");
+        self.promises.retain(|(_, node)| *node != follower);
+        self.promises.push((epoch, follower));
         if ends.is_some()
             && self.has_enough_promises(epoch)
             && self.evidence.iter().all(|item| item.epoch <= epoch)
         {
             self.add_evidence(at, (epoch, holder), kind, None);
-            if self.reliances.iter().any(|span| span.evidence == on && span.until == Time::MAX) {
+            // A leader that still relies on the expired lease now relies on the new one.
+            if self
+                .reliances
+                .iter()
+                .any(|reliance| reliance.evidence == evidence && reliance.is_ongoing())
+            {
                 self.start_reliance(at, self.evidence.len() - 1);
             }
         }
@@ -354,44 +375,51 @@ impl Ledger {
 
     /// Removes a follower's promise. A leader's lease expires once enough followers are free to
     /// elect another leader.
-    fn on_released(&mut self, at: Time, by: NodeId) {
-        let Some(index) = self.promises.iter().position(|promise| promise.1 == by) else { return };
+    fn on_released(&mut self, at: Time, follower: NodeId) {
+        let Some(index) = self.promises.iter().position(|(_, node)| *node == follower) else {
+            return;
+        };
         let (epoch, _) = self.promises.swap_remove(index);
-        if let Some(on) = self.find(epoch).filter(|_| !self.has_enough_promises(epoch)) {
-            self.evidence[on].ends.get_or_insert((at, State::Expired));
+        if let Some(evidence) = self.find(epoch).filter(|_| !self.has_enough_promises(epoch)) {
+            self.evidence[evidence].ends.get_or_insert((at, State::Expired));
         }
     }
 
     fn start_reliance(&mut self, at: Time, evidence: usize) {
         let new = self.evidence[evidence];
         self.end_reliance(at, new.holder);
-        let other = self.reliances.iter().find(|span| span.until == Time::MAX);
+        // Only leases promise exclusion. Without them, leaders of different terms may coexist.
+        let other = self.reliances.iter().find(|reliance| reliance.is_ongoing());
         if let Some(other) = other.filter(|_| new.kind != EvidenceKind::Votes) {
             self.first_overlap.get_or_insert((at, [self.evidence[other.evidence], new]));
         }
-        if let Some(since) = self.free_since.take() {
+        if let Some(since) = self.gap_start.take() {
             self.longest_gap = self.longest_gap.max(at - since);
         }
         self.reliances.push(Reliance { evidence, from: at, used: Time::MAX, until: Time::MAX });
     }
 
     fn end_reliance(&mut self, at: Time, holder: NodeId) {
-        let mut open = self.reliances.iter_mut().filter(|span| span.until == Time::MAX);
-        let Some(span) = open.rfind(|span| self.evidence[span.evidence].holder == holder) else {
+        let mut open = self.reliances.iter_mut().filter(|reliance| reliance.is_ongoing());
+        let Some(reliance) =
+            open.rfind(|reliance| self.evidence[reliance.evidence].holder == holder)
+        else {
             return;
         };
-        debug_assert!(span.from <= at);
-        span.until = at;
-        if self.reliances.iter().all(|span| span.until <= at) {
-            self.free_since = Some(at);
+        debug_assert!(reliance.from <= at);
+        reliance.until = at;
+        if self.reliances.iter().all(|reliance| reliance.until <= at) {
+            self.gap_start = Some(at);
         }
     }
 
     fn record_action(&mut self, record: ActionRecord) {
         let ActionRecord { at, evidence, act, .. } = record;
         self.actions.push(record);
-        if let Some(span) = self.reliances.iter_mut().rfind(|span| span.evidence == evidence) {
-            span.used = span.used.min(at);
+        if let Some(reliance) =
+            self.reliances.iter_mut().rfind(|reliance| reliance.evidence == evidence)
+        {
+            reliance.used = reliance.used.min(at);
         }
         if act.shared {
             let epoch = self.evidence[evidence].epoch;

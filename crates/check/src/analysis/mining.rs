@@ -24,6 +24,7 @@ pub fn double_spend_nakamoto(q: f64, depth: u32) -> f64 {
 /// blocks are expected.
 #[must_use]
 pub fn confirmation_probability(mean: f64, depth: u32) -> f64 {
+    // A miner with no share never catches up, which leaves the tail of the Poisson distribution.
     catch_up_probability(0.0, depth, libm::exp(-mean), &|_| mean)
 }
 
@@ -37,13 +38,14 @@ pub fn selfish_mining_share(q: f64) -> f64 {
 }
 
 /// Returns the probability that a miner has `depth` blocks or catches up later (the gambler's
-/// ruin). The miner has no block with probability `p_zero`. Having k + 1 blocks is `factor(k)` / (k
-/// + 1) times as likely as having k.
+/// ruin). The miner has no block with probability `p_zero`, and the probabilities of more blocks
+/// follow from `P(k + 1) = P(k) * factor(k) / (k + 1)`.
 fn catch_up_probability(q: f64, depth: u32, p_zero: f64, factor: &dyn Fn(u32) -> f64) -> f64 {
     debug_assert!((0.0..1.0).contains(&q));
     let (mut probability, mut p_never) = (p_zero, 0.0);
     for found in 0..depth {
-        p_never += probability * (1.0 - power((q / (1.0 - q)).min(1.0), depth - found));
+        let p_catch_up = power((q / (1.0 - q)).min(1.0), depth - found);
+        p_never += probability * (1.0 - p_catch_up);
         probability *= factor(found) / f64::from(found + 1);
     }
     1.0 - p_never

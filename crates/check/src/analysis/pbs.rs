@@ -23,9 +23,10 @@ impl QuorumSizes {
     #[must_use]
     pub fn stale_probability(self, versions: u32) -> f64 {
         let Self { n, r, w } = self;
-        let missed = (0..r).map(|at| f64::from((n - w).saturating_sub(at)) / f64::from(n - at));
-        let missed: f64 = missed.product();
-        (0..versions).map(|_| missed).product()
+        // Each replica that the read draws must be one of the N - W that lack the write.
+        let lacks_write = |drawn| f64::from((n - w).saturating_sub(drawn)) / f64::from(n - drawn);
+        let misses_one_write: f64 = (0..r).map(lacks_write).product();
+        (0..versions).map(|_| misses_one_write).product()
     }
 }
 
@@ -49,6 +50,7 @@ pub struct Trials {
     /// For each trial, the shortest wait after the write completes that lets the read see it, in
     /// ascending order.
     fresh_after: Vec<f32>,
+    /// The latencies of the reads and of the writes, each in ascending order.
     reads: Vec<f32>,
     writes: Vec<f32>,
 }
@@ -67,11 +69,14 @@ impl Trials {
             (Vec::with_capacity(count), Vec::with_capacity(count), Vec::with_capacity(count));
         for _ in 0..count {
             draw(&mut replicas);
-            let written = select_quorum(&mut replicas, w, |it| it.write + it.acknowledge);
-            writes.push(written as f32);
-            reads.push(select_quorum(&mut replicas, r, |it| it.read + it.respond) as f32);
-            // A responding replica returns the write if the write reached it before the read did.
-            let needed = replicas[..r].iter().map(|it| it.write - written - it.read);
+            let write_latency =
+                select_quorum(&mut replicas, w, |delays| delays.write + delays.acknowledge);
+            writes.push(write_latency as f32);
+            reads.push(select_quorum(&mut replicas, r, |delays| delays.read + delays.respond) as f32);
+            // The read quorum is now at the front. One of its replicas returns the write if the
+            // write reached it before the read did.
+            let needed =
+                replicas[..r].iter().map(|delays| delays.write - write_latency - delays.read);
             fresh_after.push(needed.fold(f64::INFINITY, f64::min).max(0.0) as f32);
         }
         let [fresh_after, reads, writes] = [fresh_after, reads, writes].map(radix_sorted);
@@ -90,19 +95,19 @@ impl Trials {
     /// fraction `share` of reads see it.
     #[must_use]
     pub fn t_visibility(&self, share: f64) -> f64 {
-        rank(&self.fresh_after, share)
+        percentile(&self.fresh_after, share)
     }
 
     /// Returns the latency in milliseconds that the fraction `share` of reads do not exceed.
     #[must_use]
     pub fn read_latency(&self, share: f64) -> f64 {
-        rank(&self.reads, share)
+        percentile(&self.reads, share)
     }
 
     /// Returns the latency in milliseconds that the fraction `share` of writes do not exceed.
     #[must_use]
     pub fn write_latency(&self, share: f64) -> f64 {
-        rank(&self.writes, share)
+        percentile(&self.writes, share)
     }
 }
 
@@ -114,11 +119,11 @@ fn select_quorum(
     key: impl Fn(&ReplicaDelays) -> f64,
 ) -> f64 {
     debug_assert!(0 < size && size <= replicas.len(), "a quorum has 1 to n replicas");
-    for at in 0..size {
-        let least = (at + 1..replicas.len()).fold(at, |least, other| {
+    for index in 0..size {
+        let least = (index + 1..replicas.len()).fold(index, |least, other| {
             if key(&replicas[other]) < key(&replicas[least]) { other } else { least }
         });
-        replicas.swap(at, least);
+        replicas.swap(index, least);
     }
     key(&replicas[size - 1])
 }
@@ -126,13 +131,14 @@ fn select_quorum(
 /// Sorts non-negative floats with an LSD radix sort on their bits, which order as the values do.
 /// For lists of this size it takes a tenth of the time of heapsort.
 fn radix_sorted(mut list: Vec<f32>) -> Vec<f32> {
-    const RADIX: usize = 1 << 11;
-    for shift in [0, 11, 22] {
-        let digit = |ms: f32| ms.to_bits() as usize >> shift & (RADIX - 1);
+    const DIGIT_BITS: usize = 11;
+    const RADIX: usize = 1 << DIGIT_BITS;
+    for shift in [0, DIGIT_BITS, 2 * DIGIT_BITS] {
+        let digit = |ms: f32| (ms.to_bits() as usize >> shift) & (RADIX - 1);
         let mut starts = [0; RADIX + 1];
         list.iter().for_each(|&ms| starts[digit(ms) + 1] += 1);
-        for at in 1..RADIX {
-            starts[at] += starts[at - 1];
+        for index in 1..RADIX {
+            starts[index] += starts[index - 1];
         }
         let mut next = vec![0.0; list.len()];
         for &ms in &list {
@@ -145,7 +151,7 @@ fn radix_sorted(mut list: Vec<f32>) -> Vec<f32> {
     list
 }
 
-fn rank(sorted: &[f32], share: f64) -> f64 {
+fn percentile(sorted: &[f32], share: f64) -> f64 {
     let nearest = libm::ceil(share * sorted.len() as f64) as usize;
     sorted[nearest.clamp(1, sorted.len()) - 1].into()
 }
@@ -185,7 +191,7 @@ const YMMR_REST: Mixture = mixture(0.982, 1.5, 3.8, 0.0217);
 
 impl Mixture {
     /// Maps `unit`, which is uniform in (0, 1], to a delay in milliseconds.
-    fn at(self, unit: f64) -> f64 {
+    fn delay_ms(self, unit: f64) -> f64 {
         if unit <= self.share {
             self.scale_ms * libm::pow(unit / self.share, -1.0 / self.shape)
         } else {
@@ -195,12 +201,18 @@ impl Mixture {
 }
 
 /// The number of equally likely values in a table of delays.
-const OUTCOMES: usize = 1 << 16;
+const TABLE_LEN: usize = 1 << TABLE_BITS;
+const TABLE_BITS: u32 = 16;
+
+/// The one-way delay between two data centers of [`LatencyFit::Wan`].
+const WAN_DELAY_MS: f64 = 75.0;
 
 /// A sampler for the delays of a [`LatencyFit`].
 pub struct DelaySampler {
     fit: LatencyFit,
+    /// The table of delays for write requests.
     write: Vec<f64>,
+    /// The table of delays for the other three messages.
     rest: Vec<f64>,
 }
 
@@ -214,7 +226,9 @@ impl DelaySampler {
             LatencyFit::Ymmr => (YMMR_WRITE, YMMR_REST),
         };
         let [write, rest] = [write, rest].map(|mixture| {
-            (0..OUTCOMES).map(|at| mixture.at((at as f64 + 0.5) / OUTCOMES as f64)).collect()
+            (0..TABLE_LEN)
+                .map(|index| mixture.delay_ms((index as f64 + 0.5) / TABLE_LEN as f64))
+                .collect()
         });
         Self { fit, write, rest }
     }
@@ -222,16 +236,17 @@ impl DelaySampler {
     /// Samples the delays of all replicas for one trial. `bits` must return 32 uniformly random
     /// bits.
     pub fn draw(&self, replicas: &mut [ReplicaDelays], bits: &mut dyn FnMut() -> u32) {
-        let mut draw = |from: &[f64]| from[(bits() >> 16) as usize];
+        let mut draw = |table: &[f64]| table[(bits() >> (u32::BITS - TABLE_BITS)) as usize];
         for replica in &mut *replicas {
             let write = draw(&self.write);
             let [acknowledge, read, respond] = [(); 3].map(|()| draw(&self.rest));
             *replica = ReplicaDelays { write, acknowledge, read, respond };
         }
         if self.fit == LatencyFit::Wan {
+            // Each replica has its own data center, and each client is in a random one.
             let [writer, reader] = [(); 2].map(|()| bits() as usize % replicas.len());
-            for (at, replica) in replicas.iter_mut().enumerate() {
-                let wan_delay = |client| if at == client { 0.0 } else { 75.0 };
+            for (data_center, replica) in replicas.iter_mut().enumerate() {
+                let wan_delay = |client| if data_center == client { 0.0 } else { WAN_DELAY_MS };
                 replica.write += wan_delay(writer);
                 replica.acknowledge += wan_delay(writer);
                 replica.read += wan_delay(reader);

@@ -52,39 +52,43 @@ impl QualityOfService {
             );
             self.add_uptime(pair.transitions, from, crash.unwrap_or(pair.until));
             if let Some(crash) = crash {
-                let next = pair.up_intervals.get(index + 1).map_or(pair.until, |(from, _)| *from);
-                self.add_crash(pair.transitions, crash, next.min(pair.until));
+                let restart =
+                    pair.up_intervals.get(index + 1).map_or(pair.until, |(from, _)| *from);
+                self.add_crash(pair.transitions, crash, restart.min(pair.until));
             }
         }
     }
 
     /// Accounts for an interval in which the monitored process was up.
-    fn add_uptime(&mut self, flips: &[(Time, bool)], from: Time, to: Time) {
+    fn add_uptime(&mut self, transitions: &[(Time, bool)], from: Time, to: Time) {
         self.uptime += to.saturating_sub(from);
-        let (mut since, mut last) = (is_suspected_at(flips, from).then_some(from), None);
-        for &(at, suspects) in flips.iter().filter(|(at, _)| *at > from && *at < to) {
-            match (suspects, since) {
+        let mut suspected_since = is_suspected_at(transitions, from).then_some(from);
+        let mut began_while_up = false;
+        for &(at, suspects) in transitions.iter().filter(|(at, _)| *at > from && *at < to) {
+            match (suspects, suspected_since) {
                 (true, None) => {
                     self.mistakes += 1;
-                    (since, last) = (Some(at), Some(at));
+                    suspected_since = Some(at);
+                    began_while_up = true;
                 }
                 (false, Some(begun)) => {
                     self.falsely_suspected += at - begun;
                     // A suspicion that was correct before a restart has no mistake duration.
-                    self.durations.extend(last.map(|_| at - begun));
-                    since = None;
+                    self.durations.extend(began_while_up.then(|| at - begun));
+                    suspected_since = None;
                 }
-                _ => {}
+                (true, Some(_)) | (false, None) => {}
             }
         }
-        self.falsely_suspected += since.map_or(Time::ZERO, |begun| to.saturating_sub(begun));
+        self.falsely_suspected +=
+            suspected_since.map_or(Time::ZERO, |begun| to.saturating_sub(begun));
         debug_assert!(self.falsely_suspected <= self.uptime, "mistakes lie within the uptime");
     }
 
     /// Accounts for a crash, given the detector's last output before `to`.
-    fn add_crash(&mut self, flips: &[(Time, bool)], crash: Time, to: Time) {
-        debug_assert!(flips.is_sorted_by_key(|(at, _)| *at), "flips are in order");
-        match flips.iter().rev().find(|(at, _)| *at < to) {
+    fn add_crash(&mut self, transitions: &[(Time, bool)], crash: Time, to: Time) {
+        debug_assert!(transitions.is_sorted_by_key(|(at, _)| *at), "transitions are in order");
+        match transitions.iter().rev().find(|(at, _)| *at < to) {
             Some((at, true)) => self.detections.push(at.saturating_sub(crash)),
             _ => self.missed += 1,
         }
@@ -94,8 +98,8 @@ impl QualityOfService {
     /// was observed.
     #[must_use]
     pub fn mistake_rate(&self) -> Option<f64> {
-        let watched = self.uptime.as_s_f64() / 60.0;
-        (watched > 0.0).then(|| f64::from(self.mistakes) / watched)
+        let minutes = self.uptime.as_s_f64() / 60.0;
+        (minutes > 0.0).then(|| f64::from(self.mistakes) / minutes)
     }
 
     /// Returns the mean mistake recurrence time E(T_MR) in microseconds, or `None` if there was no
@@ -123,8 +127,8 @@ impl QualityOfService {
 /// Returns true if the detector's output is suspicion at time `at`. Changes at exactly that time
 /// are included.
 #[must_use]
-pub fn is_suspected_at(flips: &[(Time, bool)], at: Time) -> bool {
-    flips.iter().rev().find(|(when, _)| *when <= at).is_some_and(|(_, suspects)| *suspects)
+pub fn is_suspected_at(transitions: &[(Time, bool)], at: Time) -> bool {
+    transitions.iter().rev().find(|(when, _)| *when <= at).is_some_and(|(_, suspects)| *suspects)
 }
 
 #[cfg(test)]
@@ -136,16 +140,17 @@ mod tests {
     }
 
     fn measured(
-        flips: &[(u64, bool)],
+        transitions: &[(u64, bool)],
         lives: &[(u64, Option<u64>)],
         until: u64,
     ) -> QualityOfService {
-        let flips: Vec<_> = flips.iter().map(|(at, suspects)| (Time::s(*at), *suspects)).collect();
+        let transitions: Vec<_> =
+            transitions.iter().map(|(at, suspects)| (Time::s(*at), *suspects)).collect();
         let lives: Vec<_> =
             lives.iter().map(|(at, end)| (Time::s(*at), end.map(Time::s))).collect();
         let mut quality = QualityOfService::default();
         quality.add(&DetectorTrace {
-            transitions: &flips,
+            transitions: &transitions,
             up_intervals: &lives,
             until: Time::s(until),
         });
@@ -155,8 +160,8 @@ mod tests {
     /// Figure 2 of the paper, with numbers: q is up all the time; p suspects it twice.
     #[test]
     fn mistakes_are_counted_and_timed() {
-        let flips = [(10, true), (12, false), (26, true), (32, false)];
-        let quality = measured(&flips, &[(0, None)], 60);
+        let transitions = [(10, true), (12, false), (26, true), (32, false)];
+        let quality = measured(&transitions, &[(0, None)], 60);
         assert_eq!(quality.mistakes, 2);
         assert_eq!(quality.durations, s(&[2, 6]));
         assert_eq!(quality.mistake_rate(), Some(2.0), "two in a minute");
@@ -169,8 +174,8 @@ mod tests {
     #[test]
     fn detection_is_the_last_suspicion_after_the_crash() {
         // Crash at 20; suspected, trusted once more because of a late message, then for good at 25.
-        let flips = [(21, true), (23, false), (25, true)];
-        let quality = measured(&flips, &[(0, Some(20))], 60);
+        let transitions = [(21, true), (23, false), (25, true)];
+        let quality = measured(&transitions, &[(0, Some(20))], 60);
         assert_eq!((quality.detections, quality.mistakes, quality.missed), (s(&[5]), 0, 0));
         assert_eq!((quality.uptime, quality.falsely_suspected), (Time::s(20), Time::ZERO));
     }

@@ -31,17 +31,17 @@ impl Availability {
         if nodes.len() > NODES_MAX {
             return None;
         }
-        let bit =
-            |(at, node): (usize, &NodeId), set: &NodeSet| usize::from(set.contains(*node)) << at;
         let mut has_quorum = vec![false; 1 << nodes.len()];
         for quorum in quorums {
-            has_quorum[nodes.iter().enumerate().map(|node| bit(node, quorum)).sum::<usize>()] =
-                true;
+            let members = (0..nodes.len()).filter(|&index| quorum.contains(nodes[index]));
+            let set: usize = members.map(|index| 1 << index).sum();
+            has_quorum[set] = true;
         }
         // Every superset of a quorum contains a quorum.
-        for at in 0..nodes.len() {
-            for set in (0..has_quorum.len()).filter(|set| set >> at & 1 == 1) {
-                has_quorum[set] |= has_quorum[set ^ 1 << at];
+        for index in 0..nodes.len() {
+            let node_bit = 1 << index;
+            for set in (0..has_quorum.len()).filter(|set| set & node_bit != 0) {
+                has_quorum[set] |= has_quorum[set & !node_bit];
             }
         }
         Some(Self { nodes, has_quorum })
@@ -52,8 +52,8 @@ impl Availability {
     #[must_use]
     pub fn resilience(&self) -> u32 {
         let unavailable = (0..self.has_quorum.len()).filter(|&set| !self.has_quorum[set]);
-        let most = unavailable.map(usize::count_ones).max().unwrap_or(0);
-        (self.nodes.len() as u32 - most).saturating_sub(1)
+        let most_live_without_quorum = unavailable.map(usize::count_ones).max().unwrap_or(0);
+        (self.nodes.len() as u32 - most_live_without_quorum).saturating_sub(1)
     }
 
     /// Returns the probability that no quorum is up. Nodes fail independently, each with the
@@ -64,10 +64,11 @@ impl Availability {
         let mut probability: Vec<f64> = unavailable.collect();
         // Condition on one node at a time. The last node is up in the upper half of the table.
         for &node in self.nodes.iter().rev() {
-            let (half, fails) = (probability.len() / 2, fails(node));
+            let half = probability.len() / 2;
+            let p_down = fails(node);
             for set in 0..half {
                 probability[set] =
-                    fails * probability[set] + (1.0 - fails) * probability[set + half];
+                    p_down * probability[set] + (1.0 - p_down) * probability[set + half];
             }
             probability.truncate(half);
         }

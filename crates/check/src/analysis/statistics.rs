@@ -47,6 +47,7 @@ impl Summary {
 /// Returns an integer key that sorts finite numbers by value (IEEE 754-2008, 5.10).
 fn sort_key(value: f64) -> i64 {
     let bits = value.to_bits().cast_signed();
+    // The bits of a negative float grow with its magnitude, so flip all but the sign.
     if bits < 0 { bits ^ i64::MAX } else { bits }
 }
 

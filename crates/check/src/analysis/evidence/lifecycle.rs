@@ -30,38 +30,41 @@ pub enum State {
 pub type StateInterval = (State, Time, Time);
 
 impl Ledger {
-    /// Returns the states of the evidence with index `on` up to `now`, in order.
+    /// Returns the states of the evidence with index `index` up to `now`, in order.
     ///
     /// The evidence counts as expiring once `warning` has passed since its last renewal. A final
     /// state lasts as long as the holder and the issuer disagree about it.
     #[must_use]
-    pub fn lifecycle(&self, on: usize, warning: Time, now: Time) -> Vec<StateInterval> {
-        let evidence = &self.evidence[on];
+    pub fn lifecycle(&self, index: usize, warning: Time, now: Time) -> Vec<StateInterval> {
+        let evidence = &self.evidence[index];
         debug_assert!(evidence.granted_at <= now, "the evidence was issued by now");
-        let (ended, end) = evidence.ends.unwrap_or((now, State::Expired));
-        let warned = (evidence.renewed + warning.min(now)).min(ended);
+        // Evidence that is still valid counts as ending now, so its final interval is empty.
+        let (ended, final_state) = evidence.ends.unwrap_or((now, State::Expired));
+        // `min(now)` keeps a huge `warning` from overflowing the sum.
+        let expiring_from = (evidence.renewed + warning.min(now)).min(ended);
         let mut intervals = Vec::new();
         let mut add = |state, from, to| {
             if from < to {
                 intervals.push((state, from, to));
             }
         };
-        let spans = self.reliances.iter().filter(|span| span.evidence == on);
+        let reliances = self.reliances.iter().filter(|reliance| reliance.evidence == index);
         add(
             State::Issued,
             evidence.granted_at,
-            spans.clone().next().map_or(ended, |span| span.from.min(ended)),
+            reliances.clone().next().map_or(ended, |reliance| reliance.from.min(ended)),
         );
         let mut until = ended;
-        for span in spans {
-            until = span.until.min(now);
-            add(State::Checked, span.from, span.used.min(warned).min(until));
-            add(State::Active, span.used, warned.min(until));
-            add(State::Expiring, span.from.max(warned), ended.min(until));
-            add(end, span.from.max(ended), until);
+        for reliance in reliances {
+            until = reliance.until.min(now);
+            add(State::Checked, reliance.from, reliance.used.min(expiring_from).min(until));
+            add(State::Active, reliance.used, expiring_from.min(until));
+            add(State::Expiring, reliance.from.max(expiring_from), ended.min(until));
+            add(final_state, reliance.from.max(ended), until);
         }
-        if end == State::Revoked {
-            add(end, until, ended);
+        if final_state == State::Revoked {
+            // The holder has stopped relying on the evidence, but the issuer has yet to learn that.
+            add(final_state, until, ended);
         }
         intervals
     }

@@ -3,6 +3,16 @@
 use super::simplex::LinearProgram;
 use machine::{NodeId, NodeSet};
 
+// These limits keep the linear program well conditioned when capacities are very unequal.
+/// The largest unit of throughput, relative to the estimated throughput.
+const UNIT_RATIO_MAX: f64 = 1e3;
+/// A node that is this many times faster than the system is never the busiest.
+const FAST_NODE_RATIO: f64 = 1e6;
+/// A quorum this slow, relative to the fastest, adds nothing visible to the throughput.
+const SLOW_QUORUM_RATIO: f64 = 1e-7;
+/// A quorum whose rate in the solution is at most this counts as unused.
+const NEGLIGIBLE_RATE: f64 = 1e-9;
+
 /// The throughput of a node, in operations per second.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Capacity {
@@ -39,69 +49,85 @@ impl AccessStrategy {
     }
 }
 
-/// Returns the strategy with the lowest load when the fraction `share` (0 to 1) of operations are
-/// reads.
+/// Returns the strategy with the lowest load when the fraction `read_share` (0 to 1) of operations
+/// are reads.
 ///
-/// The linear program maximizes the throughput `t` in operations per second. No node's utilization
-/// may exceed 1. The read quorums together must serve `share * t` operations, and the write quorums
-/// the rest.
+/// The linear program maximizes the throughput `t`. No node's utilization may exceed 1. The read
+/// quorums together must serve `read_share * t` operations, and the write quorums the rest. The
+/// columns are `t`, the rate of each read quorum, the rate of each write quorum, and the bound.
 #[must_use]
 pub fn optimal_strategy(
     reads: &[NodeSet],
     writes: &[NodeSet],
-    share: f64,
+    read_share: f64,
     capacity: impl Fn(NodeId) -> Capacity,
 ) -> AccessStrategy {
     let nodes = reads.iter().chain(writes).fold(NodeSet::default(), |all, set| all.union(*set));
     let nodes: Vec<_> = nodes.iter().map(|node| (node, capacity(node))).collect();
-    let slowest = |sets: &[NodeSet], of: fn(Capacity) -> f64| -> Vec<f64> {
+    // A quorum is as fast as its slowest node.
+    let speeds = |quorums: &[NodeSet], select: fn(Capacity) -> f64| -> Vec<f64> {
         let slowest =
-            |set: &NodeSet| set.iter().map(|node| of(capacity(node))).fold(f64::MAX, f64::min);
-        sets.iter().map(slowest).collect()
+            |set: &NodeSet| set.iter().map(|node| select(capacity(node))).fold(f64::MAX, f64::min);
+        quorums.iter().map(slowest).collect()
     };
-    let speeds = [slowest(reads, |of| of.reads), slowest(writes, |of| of.writes)];
-    let best = speeds.each_ref().map(|speeds| speeds.iter().copied().fold(0.0, f64::max));
-    // The solver needs a throughput that is not tiny. The best single quorums estimate it.
-    let estimate = (best[0] / share).min(best[1] / (1.0 - share));
-    let most = nodes.iter().fold(0.0, |most: f64, (_, of)| most.max(of.reads).max(of.writes));
-    let most = most.min(1e3 * estimate);
-    let width = 1 + reads.len() + writes.len();
-    let node_constraint = |&(node, of): &(NodeId, Capacity)| {
-        // A node that is far faster than the system is never the busiest.
-        let counts = |set: &NodeSet, of: f64| set.contains(node) && of / 1e6 < estimate;
-        let uses = |set: &NodeSet, of: f64| if counts(set, of) { most / of } else { 0.0 };
-        let reads = reads.iter().map(|set| uses(set, of.reads));
-        let writes = writes.iter().map(|set| uses(set, of.writes));
+    let read_speeds = speeds(reads, |node| node.reads);
+    let write_speeds = speeds(writes, |node| node.writes);
+    let best_read = read_speeds.iter().copied().fold(0.0, f64::max);
+    let best_write = write_speeds.iter().copied().fold(0.0, f64::max);
+
+    // The solver needs a throughput that is not tiny, so rates are multiples of `unit` operations
+    // per second. The best single quorums estimate the throughput.
+    let estimate = (best_read / read_share).min(best_write / (1.0 - read_share));
+    let fastest =
+        nodes.iter().fold(0.0, |max: f64, (_, node)| max.max(node.reads).max(node.writes));
+    let unit = fastest.min(UNIT_RATIO_MAX * estimate);
+
+    let variables = 1 + reads.len() + writes.len();
+    let read_columns = 1..1 + reads.len();
+    let write_columns = read_columns.end..variables;
+    let node_constraint = |&(node, capacity): &(NodeId, Capacity)| {
+        let utilization = |quorum: &NodeSet, speed: f64| {
+            let is_loaded = quorum.contains(node) && speed / FAST_NODE_RATIO < estimate;
+            if is_loaded { unit / speed } else { 0.0 }
+        };
+        let reads = reads.iter().map(|quorum| utilization(quorum, capacity.reads));
+        let writes = writes.iter().map(|quorum| utilization(quorum, capacity.writes));
         [0.0].into_iter().chain(reads).chain(writes).chain([1.0]).collect()
     };
     let mut rows: Vec<Vec<f64>> = nodes.iter().map(node_constraint).collect();
-    for (share, range) in [(share, 1..1 + reads.len()), (1.0 - share, 1 + reads.len()..width)] {
-        let mut row = vec![0.0; width + 1];
+    for (share, columns) in [(read_share, read_columns), (1.0 - read_share, write_columns)] {
+        // share * t - (the sum of the quorums' rates) <= 0
+        let mut row = vec![0.0; variables + 1];
         row[0] = share;
-        row[range].fill(-1.0);
+        row[columns].fill(-1.0);
         rows.push(row);
     }
-    // A far slower quorum adds nothing visible to the throughput, but would ruin the arithmetic.
-    let relative = |kind: usize| speeds[kind].iter().map(move |speed| speed / best[kind]);
-    for (column, speed) in (1..).zip(relative(0).chain(relative(1))) {
-        let is_unused = if column <= reads.len() { share <= 0.0 } else { share >= 1.0 };
-        if speed < 1e-7 || is_unused {
+    // Clearing a column takes its quorum out of the problem.
+    let relative_reads = read_speeds.iter().map(|speed| speed / best_read);
+    let relative_writes = write_speeds.iter().map(|speed| speed / best_write);
+    for (column, relative_speed) in (1..).zip(relative_reads.chain(relative_writes)) {
+        let is_unused = if column <= reads.len() { read_share <= 0.0 } else { read_share >= 1.0 };
+        if relative_speed < SLOW_QUORUM_RATIO || is_unused {
             rows.iter_mut().for_each(|row| row[column] = 0.0);
         }
     }
-    let mut gain = vec![0.0; width + 1];
-    gain[0] = 1.0;
-    rows.push(gain);
-    let x = LinearProgram { rows }.solve();
-    let used = |sets: &[NodeSet], x: &[f64]| {
-        let total = x.iter().filter(|x| **x > 1e-9).sum::<f64>();
-        let used = sets.iter().zip(x).filter(|(_, x)| **x > 1e-9);
-        used.map(|(set, x)| (*set, x / total)).collect()
-    };
-    let (of_reads, of_writes) = x[1..].split_at(reads.len());
+    let mut objective = vec![0.0; variables + 1];
+    objective[0] = 1.0;
+    rows.push(objective);
+
+    let solution = LinearProgram { rows }.solve();
+    let throughput = solution[0] * unit;
+    let (read_rates, write_rates) = solution[1..].split_at(reads.len());
     AccessStrategy {
-        load: 1.0 / (x[0] * most),
-        reads: used(reads, of_reads),
-        writes: used(writes, of_writes),
+        load: 1.0 / throughput,
+        reads: distribution(reads, read_rates),
+        writes: distribution(writes, write_rates),
     }
+}
+
+/// Returns the quorums that are used, each with its fraction of the total rate.
+fn distribution(quorums: &[NodeSet], rates: &[f64]) -> Vec<(NodeSet, f64)> {
+    let total = rates.iter().filter(|rate| **rate > NEGLIGIBLE_RATE).sum::<f64>();
+    let used = quorums.iter().zip(rates).filter(|(_, rate)| **rate > NEGLIGIBLE_RATE);
+    used.map(|(quorum, rate)| (*quorum, rate / total)).collect()
 }

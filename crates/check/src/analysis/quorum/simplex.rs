@@ -31,12 +31,15 @@ impl LinearProgram {
                 debug_assert!(false, "the objective is unbounded");
                 break;
             };
-            degenerate = if self.rows[row][variables] > EPSILON { 0 } else { degenerate + 1 };
+            let bound = self.rows[row][variables];
+            degenerate = if bound > EPSILON { 0 } else { degenerate + 1 };
             self.pivot(row, column);
             std::mem::swap(&mut basis[row], &mut columns[column]);
         }
         let mut x = vec![0.0; variables];
-        for (row, &variable) in basis.iter().enumerate().filter(|(_, of)| **of < variables) {
+        for (row, &variable) in
+            basis.iter().enumerate().filter(|(_, variable)| **variable < variables)
+        {
             // Rounding errors can make the value slightly negative.
             x[variable] = self.rows[row][variables].max(0.0);
         }
@@ -48,12 +51,12 @@ impl LinearProgram {
     fn entering(&self, columns: &[usize], use_bland: bool) -> Option<usize> {
         let gain = &self.rows[self.rows.len() - 1];
         let mut best: Option<usize> = None;
-        for at in (0..columns.len()).filter(|&at| gain[at] > EPSILON) {
+        for column in (0..columns.len()).filter(|&column| gain[column] > EPSILON) {
             let better = |best: usize| {
-                if use_bland { columns[at] < columns[best] } else { gain[at] > gain[best] }
+                if use_bland { columns[column] < columns[best] } else { gain[column] > gain[best] }
             };
             if best.is_none_or(better) {
-                best = Some(at);
+                best = Some(column);
             }
         }
         best
@@ -61,22 +64,24 @@ impl LinearProgram {
 
     /// Returns the leaving row by the minimum ratio test. Ties go to the lowest-numbered variable.
     fn leaving(&self, column: usize, basis: &[usize]) -> Option<usize> {
-        let bound = |row: usize| self.rows[row][self.rows[row].len() - 1] / self.rows[row][column];
+        let ratio = |row: usize| self.rows[row][self.rows[row].len() - 1] / self.rows[row][column];
         let bounding = (0..basis.len()).filter(|&row| self.rows[row][column] > EPSILON);
         bounding.reduce(|best, row| {
-            let (least, this) = (bound(best), bound(row));
+            let (least, this) = (ratio(best), ratio(row));
             let ties = (this - least).abs() <= EPSILON;
             let better = if ties { basis[row] < basis[best] } else { this < least };
             if better { row } else { best }
         })
     }
 
-    /// Exchanges the variables of a row and a column.
+    /// Exchanges the variables of a row and a column. The tableau has no columns for basic
+    /// variables, so the leaving variable takes over `column`, starting from its unit vector.
     fn pivot(&mut self, row: usize, column: usize) {
         let mut pivot = std::mem::take(&mut self.rows[row]);
         let factor = 1.0 / pivot[column];
         pivot[column] = 1.0;
         pivot.iter_mut().for_each(|cell| *cell *= factor);
+        // The only empty row is the pivot row, which was taken out above.
         for other in self.rows.iter_mut().filter(|other| !other.is_empty()) {
             let multiple = std::mem::take(&mut other[column]);
             if multiple != 0.0 {
