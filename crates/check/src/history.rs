@@ -112,19 +112,28 @@ impl<I> History<I> {
     /// raised to that time.
     pub fn invoke(&mut self, at: Time, process: u32, key: u32, data: I) -> u32 {
         let op = self.ops.len() as u32;
-        let (invoked, call) = (at.max(self.last()), self.log.len() as u32);
-        let (end, ended, ret) = (OpStatus::Pending, None, NEVER);
-        self.ops.push(Op { process, key, data, end, invoked, ended, call, ret });
+        let invoked = at.max(self.last());
+        let call = self.log.len() as u32;
+        self.ops.push(Op {
+            process,
+            key,
+            data,
+            end: OpStatus::Pending,
+            invoked,
+            ended: None,
+            call,
+            ret: NEVER,
+        });
         self.log.push(Event { op, end: false });
         debug_assert_eq!(self.last(), invoked, "a log is in the order of time");
         op
     }
 
-    /// Records that an operation returned. `what` is the operation with its result.
-    pub fn ok(&mut self, op: u32, at: Time, what: I) {
+    /// Records that an operation returned. `data` is the operation with its result.
+    pub fn ok(&mut self, op: u32, at: Time, data: I) {
         debug_assert!((op as usize) < self.ops.len(), "no operation {op}");
         self.ops[op as usize].ret = self.log.len() as u32;
-        self.ops[op as usize].data = what;
+        self.ops[op as usize].data = data;
         self.end(op, at, OpStatus::Ok);
     }
 
@@ -146,11 +155,11 @@ impl<I> History<I> {
 
     fn end(&mut self, op: u32, at: Time, end: OpStatus) {
         let ended = at.max(self.last());
-        let this = &mut self.ops[op as usize];
-        debug_assert_eq!(this.end, OpStatus::Pending, "operation {op} ends twice");
-        this.end = end;
-        debug_assert!(ended >= this.invoked, "operation {op} ends before it begins");
-        this.ended = Some(ended);
+        let operation = &mut self.ops[op as usize];
+        debug_assert_eq!(operation.end, OpStatus::Pending, "operation {op} ends twice");
+        operation.end = end;
+        debug_assert!(ended >= operation.invoked, "operation {op} ends before it begins");
+        operation.ended = Some(ended);
         self.log.push(Event { op, end: true });
     }
 

@@ -1,4 +1,9 @@
 //! An incremental linearizability checker for histories with several keys.
+//!
+//! Each key has its own [`Search`] for a linearization, and the keys take turns. When a search
+//! fails, a [`Shrinker`] reduces the key's history to a *witness*: a few operations that contradict
+//! each other. A shrinker also runs when a search is merely stuck. If it finds no contradiction,
+//! the search resumes.
 
 use crate::history::linearization::Search;
 use crate::history::model::{Model, Register};
@@ -41,7 +46,7 @@ pub struct LinearizabilityChecker<M: Model> {
     keys: Vec<KeyChecker<M>>,
     /// For each operation, its key and its id within that key's history.
     ops: Vec<(u32, u32)>,
-    last: Time,
+    last_event_time: Time,
     /// The index of the key whose turn is next. A turn has `turn_steps` steps.
     turn: usize,
     turn_steps: u64,
@@ -60,7 +65,7 @@ struct KeyChecker<M: Model> {
     wasted_steps: u64,
     /// The number of events that the search had consumed when shrinking last found no
     /// contradiction.
-    cleared_events: usize,
+    events_at_failed_shrink: usize,
 }
 
 /// The number of steps that a search may spend on one event before the checker looks for a
@@ -108,7 +113,7 @@ impl<M: Model> LinearizabilityChecker<M> {
             budget,
             keys: Vec::new(),
             ops: Vec::new(),
-            last: Time::ZERO,
+            last_event_time: Time::ZERO,
             turn: 0,
             turn_steps: TURN_STEPS_MIN,
             bytes: 0,
@@ -121,8 +126,11 @@ impl<M: Model> LinearizabilityChecker<M> {
         let mut checker = Self::new(model);
         for (index, event) in history.log().iter().enumerate() {
             let (op, at) = (history.op(event.op), history.time(index));
+            if !event.end {
+                checker.invoke(at, op.process, op.key, op.data.clone());
+                continue;
+            }
             match op.end {
-                _ if !event.end => _ = checker.invoke(at, op.process, op.key, op.data.clone()),
                 OpStatus::Ok => checker.ok(event.op, at, op.data.clone()),
                 OpStatus::Failed => checker.fail(event.op, at),
                 OpStatus::Unknown | OpStatus::Pending => checker.info(event.op, at),
@@ -142,7 +150,7 @@ impl<M: Model> LinearizabilityChecker<M> {
     }
 
     /// Records an invocation, like [`History::invoke`].
-    pub fn invoke(&mut self, at: Time, process: u32, key: u32, what: M::Op) -> u32 {
+    pub fn invoke(&mut self, at: Time, process: u32, key: u32, data: M::Op) -> u32 {
         let at = self.advance_clock(at);
         let id = self.ops.len() as u32;
         let index = match self.keys.binary_search_by_key(&key, |checker| checker.key) {
@@ -156,7 +164,7 @@ impl<M: Model> LinearizabilityChecker<M> {
         };
         let checker = &mut self.keys[index];
         debug_assert_eq!(checker.key, key);
-        let local = checker.search.invoke(at, process, key, what);
+        let local = checker.search.invoke(at, process, key, data);
         checker.ids.push(id);
         debug_assert_eq!(local as usize + 1, checker.ids.len(), "one id per operation");
         self.ops.push((key, local));
@@ -164,10 +172,10 @@ impl<M: Model> LinearizabilityChecker<M> {
     }
 
     /// Records a return, like [`History::ok`].
-    pub fn ok(&mut self, op: u32, at: Time, what: M::Op) {
+    pub fn ok(&mut self, op: u32, at: Time, data: M::Op) {
         let at = self.advance_clock(at);
         let (search, op) = self.search_of(op);
-        search.ok(op, at, what);
+        search.ok(op, at, data);
     }
 
     /// Records a failure, like [`History::fail`].
@@ -205,26 +213,26 @@ impl<M: Model> LinearizabilityChecker<M> {
     /// Runs the keys in turn for about `steps` steps. With `until_refuted`, stops at the first
     /// violation.
     fn take_turns(&mut self, steps: u64, until_refuted: bool) -> Progress {
-        let (mut left, mut done) = (steps, 0);
-        while done < self.keys.len() {
+        let (mut left, mut consecutive_done) = (steps, 0);
+        while consecutive_done < self.keys.len() {
             if self.turn >= self.keys.len() {
                 self.turn = 0;
                 self.turn_steps = (self.turn_steps * 2).min(TURN_STEPS_MAX);
             }
             let checker = &mut self.keys[self.turn];
-            let before = (checker.steps(), checker.search.bytes());
+            let (steps_before, bytes_before) = (checker.steps(), checker.search.bytes());
             let progress = checker.advance(left.min(self.turn_steps));
-            debug_assert!(checker.steps() >= before.0, "work is never undone");
-            let spent = checker.steps() - before.0;
-            self.bytes = self.bytes + checker.search.bytes() - before.1;
+            debug_assert!(checker.steps() >= steps_before, "work is never undone");
+            let spent = checker.steps() - steps_before;
+            self.bytes = self.bytes + checker.search.bytes() - bytes_before;
             if until_refuted && checker.search.violation_time().is_some() {
                 return progress;
             }
             self.free_memory();
             if progress == Progress::Done {
-                done += 1;
+                consecutive_done += 1;
             } else {
-                done = 0;
+                consecutive_done = 0;
                 if spent >= left {
                     return Progress::Working;
                 }
@@ -259,6 +267,7 @@ impl<M: Model> LinearizabilityChecker<M> {
         match self.limit() {
             Some(limit) => Status::Unknown(limit),
             None if self.checked_until() == Time::MAX => Status::Holds,
+            // No budget is exhausted: the check only needs another call to `advance`.
             None => Status::Unknown(Limit::Slice),
         }
     }
@@ -387,15 +396,16 @@ impl<M: Model> LinearizabilityChecker<M> {
     }
 
     fn advance_clock(&mut self, at: Time) -> Time {
-        self.last = self.last.max(at);
-        debug_assert!(self.last >= at);
-        self.last
+        self.last_event_time = self.last_event_time.max(at);
+        debug_assert!(self.last_event_time >= at);
+        self.last_event_time
     }
 
     fn index(&self, key: u32) -> usize {
         self.keys.partition_point(|checker| checker.key < key)
     }
 
+    /// Returns the search of an operation's key, and the operation's id within that search.
     fn search_of(&mut self, op: u32) -> (&mut Search<M>, u32) {
         let (key, local) = self.ops[op as usize];
         let index = self.index(key);
@@ -406,13 +416,21 @@ impl<M: Model> LinearizabilityChecker<M> {
 
 impl<M: Model> KeyChecker<M> {
     fn new(key: u32, search: Search<M>) -> Self {
-        Self { key, search, ids: Vec::new(), shrinker: None, wasted_steps: 0, cleared_events: 0 }
+        Self {
+            key,
+            search,
+            ids: Vec::new(),
+            shrinker: None,
+            wasted_steps: 0,
+            events_at_failed_shrink: 0,
+        }
     }
 
     fn steps(&self) -> u64 {
         self.search.steps() + self.wasted_steps + self.shrinker.as_ref().map_or(0, Shrinker::steps)
     }
 
+    /// Runs the shrinker if there is one, and otherwise the search, for about `steps` steps.
     fn advance(&mut self, steps: u64) -> Progress {
         let until = self.steps().saturating_add(steps);
         loop {
@@ -425,19 +443,22 @@ impl<M: Model> KeyChecker<M> {
                 if shrinker.is_proven() || progress == Progress::Working {
                     return progress;
                 }
+                // The shrinker found no contradiction. Resume the search, and do not shrink again
+                // until it has consumed another event.
                 self.wasted_steps += shrinker.steps();
                 debug_assert!(
-                    self.cleared_events < self.search.events_consumed(),
-                    "an event is cleared once"
+                    self.events_at_failed_shrink < self.search.events_consumed(),
+                    "shrinking fails at most once per event"
                 );
-                self.cleared_events = self.search.events_consumed();
+                self.events_at_failed_shrink = self.search.events_consumed();
                 self.shrinker = None;
                 continue;
             }
             let progress = self.search.advance(left.min(STEPS_ON_EVENT_MAX));
-            let is_stuck = self.search.steps_on_event() >= STEPS_ON_EVENT_MAX
-                && self.cleared_events < self.search.events_consumed();
-            if self.search.violation_time().is_some() || progress == Progress::Working && is_stuck {
+            let is_stuck = progress == Progress::Working
+                && self.search.steps_on_event() >= STEPS_ON_EVENT_MAX
+                && self.events_at_failed_shrink < self.search.events_consumed();
+            if self.search.violation_time().is_some() || is_stuck {
                 self.shrinker = Some(Shrinker::new(&self.search));
             } else if progress == Progress::Done || self.steps() >= until {
                 return progress;

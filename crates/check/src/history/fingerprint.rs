@@ -46,13 +46,13 @@ impl TextFingerprint {
         u128::from(self.hashes[0]) << 64 | u128::from(self.hashes[1])
     }
 
-    /// Returns the fingerprint of this string followed by `more`.
+    /// Returns the fingerprint of this string followed by `suffix`.
     #[must_use]
-    pub fn concat(&self, more: &Self) -> Self {
-        let lane =
-            |lane: usize| mul_add_mod(self.hashes[lane], more.powers[lane], more.hashes[lane]);
-        let power = |lane: usize| mul_add_mod(self.powers[lane], more.powers[lane], 0);
-        Self { hashes: [lane(0), lane(1)], powers: [power(0), power(1)] }
+    pub fn concat(&self, suffix: &Self) -> Self {
+        let hash =
+            |lane: usize| mul_add_mod(self.hashes[lane], suffix.powers[lane], suffix.hashes[lane]);
+        let power = |lane: usize| mul_add_mod(self.powers[lane], suffix.powers[lane], 0);
+        Self { hashes: [hash(0), hash(1)], powers: [power(0), power(1)] }
     }
 }
 
@@ -71,13 +71,16 @@ pub struct PrefixSet {
 }
 
 impl PrefixSet {
-    /// Builds the set from `texts`. Returns `None` if they have more than `most` distinct prefixes.
-    pub fn from_texts<'a>(texts: impl Iterator<Item = &'a str>, most: usize) -> Option<Self> {
+    /// Builds the set. Returns `None` if `texts` have more than `prefixes_max` distinct prefixes.
+    pub fn from_texts<'a>(
+        texts: impl Iterator<Item = &'a str>,
+        prefixes_max: usize,
+    ) -> Option<Self> {
         let mut set = Self::default();
         for text in texts {
             let whole = set.insert_prefixes(text);
             set.texts.push((whole, text.into()));
-            if set.prefixes.len() > most {
+            if set.prefixes.len() > prefixes_max {
                 return None;
             }
         }
@@ -93,8 +96,8 @@ impl PrefixSet {
     ) -> Self {
         let mut set = Self::default();
         for text in texts {
-            if let Ok(at) = self.texts.binary_search_by_key(&text.packed(), |(hash, _)| *hash) {
-                set.insert_prefixes(&self.texts[at].1);
+            if let Ok(index) = self.texts.binary_search_by_key(&text.packed(), |(hash, _)| *hash) {
+                set.insert_prefixes(&self.texts[index].1);
             }
         }
         set
@@ -122,6 +125,7 @@ impl PrefixSet {
 fn mul_add_mod(a: u64, b: u64, c: u64) -> u64 {
     debug_assert!(a < PRIME && b < PRIME, "factors are reduced");
     let product = u128::from(a) * u128::from(b) + u128::from(c);
+    // 2^61 is 1 modulo the prime, so the bits above the lowest 61 are simply added to them.
     let sum = (product as u64 & PRIME) + (product >> 61) as u64;
     if sum >= PRIME { sum - PRIME } else { sum }
 }

@@ -8,6 +8,10 @@
 //! linearized (Lowe's just-in-time linearization). It can therefore follow a growing history: a
 //! configuration that was a dead end for the shorter history is also a dead end for the longer one.
 //! The return at which no choice remains is the end of the shortest violating prefix.
+//!
+//! An invoked operation is either on the `stack`, which is the linearization so far, or it waits in
+//! `open` (it may take effect) or in `todo` (it has returned, so it must). `Search::advance`
+//! consumes events while `todo` is empty, and otherwise takes one step of a depth-first search.
 
 mod memory;
 
@@ -29,13 +33,14 @@ enum WaitList {
     Todo,
 }
 
+/// The search's bookkeeping for one invoked operation.
 #[derive(Clone, Copy)]
 struct Slot {
     list: WaitList,
     /// True if the operation is in the linearization.
     is_linearized: bool,
     /// An equal operation that was invoked earlier, if both have an unknown outcome. The earlier
-    /// one must be linearized first.
+    /// one must be linearized first, because swapping the two gives nothing new.
     duplicate: Option<u32>,
 }
 
@@ -49,7 +54,8 @@ struct Frame<S> {
     /// The state before the operation.
     before: S,
     /// The next candidate to try. It is valid only if no event has been consumed since.
-    next: usize,
+    next_candidate: usize,
+    /// The number of consumed events when the frame was pushed.
     consumed: usize,
     /// True if no alternative to this operation needs to be tried.
     forced: bool,
@@ -85,6 +91,7 @@ pub struct Search<M: Model> {
     model: M,
     history: History<M::Op>,
     budget: Budget,
+    /// The number of events of the history that the search has consumed.
     consumed: usize,
     slots: Vec<Slot>,
     /// The returned operations that wait to be linearized. They are in descending order, so that
@@ -95,10 +102,12 @@ pub struct Search<M: Model> {
     stack: Vec<Frame<M::State>>,
     state: M::State,
     /// The fingerprint of the set of operations on the stack.
-    set: u128,
-    next: usize,
+    linearized_set: u128,
+    /// The next candidate to try in this configuration, counted across all [`Model::PASSES`].
+    next_candidate: usize,
     /// Scratch space for the values that the candidates expect.
     expected: Vec<u32>,
+    /// The visited configurations. They are compared only by their 128-bit fingerprints.
     visited: FingerprintSet,
     /// The heap memory of the states on the stack, in bytes.
     heap: usize,
@@ -122,8 +131,8 @@ impl<M: Model> Search<M> {
             open: Vec::new(),
             stack: Vec::new(),
             state,
-            set: 0,
-            next: 0,
+            linearized_set: 0,
+            next_candidate: 0,
             expected: Vec::new(),
             visited: FingerprintSet::default(),
             heap: 0,
@@ -146,13 +155,13 @@ impl<M: Model> Search<M> {
     }
 
     /// Records an invocation, like [`History::invoke`].
-    pub fn invoke(&mut self, at: Time, process: u32, key: u32, what: M::Op) -> u32 {
-        self.history.invoke(at, process, key, what)
+    pub fn invoke(&mut self, at: Time, process: u32, key: u32, data: M::Op) -> u32 {
+        self.history.invoke(at, process, key, data)
     }
 
     /// Records a return, like [`History::ok`].
-    pub fn ok(&mut self, op: u32, at: Time, what: M::Op) {
-        self.history.ok(op, at, what);
+    pub fn ok(&mut self, op: u32, at: Time, data: M::Op) {
+        self.history.ok(op, at, data);
     }
 
     /// Records a failure, like [`History::fail`].
@@ -183,9 +192,7 @@ impl<M: Model> Search<M> {
             }
             if self.steps >= self.budget.steps {
                 self.stop.get_or_insert(StopReason::Limit(Limit::Steps));
-            } else if self.bytes() + self.visited.bytes_during_insert() - self.visited.bytes()
-                > self.budget.bytes / 2
-            {
+            } else if self.bytes_during_insert() > self.budget.bytes / 2 {
                 self.free_memory();
             }
         }
@@ -226,7 +233,7 @@ impl<M: Model> Search<M> {
     /// Returns true if no work is left.
     #[must_use]
     pub fn is_finished(&self) -> bool {
-        self.stop.is_some() || self.todo.is_empty() && self.consumed == self.history.log().len()
+        self.stop.is_some() || (self.todo.is_empty() && self.consumed == self.history.log().len())
     }
 
     /// Returns the number of invocations among the consumed events.
@@ -282,7 +289,7 @@ impl<M: Model> Search<M> {
         self.consumed += 1;
         debug_assert!(self.todo.is_empty(), "all returned operations are linearized");
         self.steps_at_event = self.steps;
-        self.next = 0;
+        self.next_candidate = 0;
         let op = self.history.op(event.op);
         if !event.end {
             // A read guides the search as soon as its result is known. A later failure is ignored
@@ -303,6 +310,7 @@ impl<M: Model> Search<M> {
             self.move_to_list(event.op, WaitList::Todo);
         } else if op.end == OpStatus::Failed && self.slots[event.op as usize].list == WaitList::Open
         {
+            // The operation never took effect, so undo it and everything linearized after it.
             while self.slots[event.op as usize].is_linearized {
                 self.pop();
             }
@@ -336,13 +344,13 @@ impl<M: Model> Search<M> {
         match self.slots[op as usize].list {
             WaitList::Nowhere => {}
             WaitList::Open => {
-                let at = self.open.partition_point(|&other| other < op);
-                let taken = self.open.remove(at);
+                let index = self.open.partition_point(|&other| other < op);
+                let taken = self.open.remove(index);
                 debug_assert_eq!(taken, op, "the operation is in the open list");
             }
             WaitList::Todo => {
-                let at = self.todo.partition_point(|&other| other > op);
-                let taken = self.todo.remove(at);
+                let index = self.todo.partition_point(|&other| other > op);
+                let taken = self.todo.remove(index);
                 debug_assert_eq!(taken, op, "the operation is in the todo list");
             }
         }
@@ -352,16 +360,16 @@ impl<M: Model> Search<M> {
         match self.slots[op as usize].list {
             WaitList::Nowhere => {}
             WaitList::Open => {
-                let at = self.open.partition_point(|&other| other < op);
-                self.open.insert(at, op);
+                let index = self.open.partition_point(|&other| other < op);
+                self.open.insert(index, op);
                 debug_assert!(
                     self.open.is_sorted_by(|a, b| a < b),
                     "the open list has no duplicates"
                 );
             }
             WaitList::Todo => {
-                let at = self.todo.partition_point(|&other| other > op);
-                self.todo.insert(at, op);
+                let index = self.todo.partition_point(|&other| other > op);
+                self.todo.insert(index, op);
                 debug_assert!(
                     self.todo.is_sorted_by(|a, b| a > b),
                     "the todo list has no duplicates"
@@ -372,9 +380,9 @@ impl<M: Model> Search<M> {
 
     /// Enters the next unvisited configuration, or backtracks if there is none.
     fn step(&mut self) {
-        let (todo, open) = self.candidates();
-        if self.next == 0
-            && let Some(op) = self.matching_read(todo, open)
+        let (todo_count, open_count) = self.candidates();
+        if self.next_candidate == 0
+            && let Some(op) = self.matching_read(todo_count, open_count)
         {
             // Linearizing a read that matches the current state rules out no continuation, so no
             // alternative needs to be tried.
@@ -383,13 +391,13 @@ impl<M: Model> Search<M> {
             }
             return;
         }
-        self.collect_expected(todo, open);
-        let count = todo + open;
-        while self.next < count * M::PASSES {
-            let op = self.candidate(self.next % count, todo);
-            let is_last = self.next >= count;
+        self.collect_expected(todo_count, open_count);
+        let count = todo_count + open_count;
+        while self.next_candidate < count * M::PASSES {
+            let op = self.candidate(self.next_candidate % count, todo_count);
+            let is_second_pass = self.next_candidate >= count;
             debug_assert!(!self.slots[op as usize].is_linearized, "not linearized yet");
-            self.next += 1;
+            self.next_candidate += 1;
             let duplicate = self.slots[op as usize].duplicate;
             if self.is_unobserved(op)
                 || duplicate.is_some_and(|duplicate| !self.slots[duplicate as usize].is_linearized)
@@ -397,8 +405,9 @@ impl<M: Model> Search<M> {
                 continue;
             }
             self.steps += 1;
+            // A model with two passes leaves the unobservable states to the second.
             if let Some(state) = self.model.step(&self.state, &self.history.op(op).data)
-                && (M::PASSES == 1 || self.model.is_unobservable(&state) == is_last)
+                && (M::PASSES == 1 || self.model.is_unobservable(&state) == is_second_pass)
                 && !self.is_redundant(op, &state)
                 && self.enter(op, state, false)
             {
@@ -412,33 +421,39 @@ impl<M: Model> Search<M> {
     /// operations that were invoked before any other waiting operation returned.
     fn candidates(&self) -> (usize, usize) {
         let mut first_return = NEVER;
-        let mut todo = 0;
+        let mut todo_count = 0;
         for &op in self.todo.iter().rev() {
             let op = self.history.op(op);
             if op.call > first_return {
                 break;
             }
             first_return = first_return.min(op.ret);
-            todo += 1;
+            todo_count += 1;
         }
-        (todo, self.open.partition_point(|&op| self.history.op(op).call < first_return))
+        (todo_count, self.open.partition_point(|&op| self.history.op(op).call < first_return))
     }
 
-    fn candidate(&self, index: usize, todo: usize) -> u32 {
-        if index < todo { self.todo[self.todo.len() - 1 - index] } else { self.open[index - todo] }
+    /// Returns a candidate. Those of `todo` come before those of `open`, each earliest first.
+    fn candidate(&self, index: usize, todo_count: usize) -> u32 {
+        if index < todo_count {
+            self.todo[self.todo.len() - 1 - index]
+        } else {
+            self.open[index - todo_count]
+        }
     }
 
-    fn matching_read(&self, todo: usize, open: usize) -> Option<u32> {
-        (0..todo + open).map(|index| self.candidate(index, todo)).find(|&op| {
-            let what = &self.history.op(op).data;
-            self.model.is_read(what) && self.model.step(&self.state, what).is_some()
+    fn matching_read(&self, todo_count: usize, open_count: usize) -> Option<u32> {
+        (0..todo_count + open_count).map(|index| self.candidate(index, todo_count)).find(|&op| {
+            let data = &self.history.op(op).data;
+            self.model.is_read(data) && self.model.step(&self.state, data).is_some()
         })
     }
 
-    fn collect_expected(&mut self, todo: usize, open: usize) {
+    fn collect_expected(&mut self, todo_count: usize, open_count: usize) {
         let mut expected = std::mem::take(&mut self.expected);
         expected.clear();
-        let candidates = (0..todo + open).map(|index| self.candidate(index, todo));
+        let candidates =
+            (0..todo_count + open_count).map(|index| self.candidate(index, todo_count));
         expected.extend(
             candidates.filter_map(|op| self.model.expected_value(&self.history.op(op).data)),
         );
@@ -462,16 +477,17 @@ impl<M: Model> Search<M> {
             return true;
         }
         self.stack.last().is_some_and(|last| {
-            let unseen = || self.model.step(&last.before, &self.history.op(op).data);
-            optional(last.op)
-                && (optional(op) && *state == last.before || unseen().as_ref() == Some(state))
+            let undoes_last = || optional(op) && *state == last.before;
+            let hides_last =
+                || self.model.step(&last.before, &self.history.op(op).data).as_ref() == Some(state);
+            optional(last.op) && (undoes_last() || hides_last())
         })
     }
 
     /// Linearizes `op` next. Returns false if the resulting configuration was already visited.
     fn enter(&mut self, op: u32, state: M::State, forced: bool) -> bool {
-        let set = self.set.wrapping_add(op_fingerprint(op));
-        if !self.visited.insert(config_fingerprint(&state, set)) {
+        let linearized_set = self.linearized_set.wrapping_add(op_fingerprint(op));
+        if !self.visited.insert(config_fingerprint(&state, linearized_set)) {
             return false;
         }
         self.remove_from_list(op);
@@ -479,24 +495,27 @@ impl<M: Model> Search<M> {
         self.slots[op as usize].is_linearized = true;
         let before = std::mem::replace(&mut self.state, state);
         self.heap += self.model.heap_bytes(&before);
-        self.stack.push(Frame { op, before, next: self.next, consumed: self.consumed, forced });
-        self.set = set;
-        self.next = 0;
+        self.stack.push(Frame {
+            op,
+            before,
+            next_candidate: self.next_candidate,
+            consumed: self.consumed,
+            forced,
+        });
+        self.linearized_set = linearized_set;
+        self.next_candidate = 0;
         true
     }
 
-    /// Undoes operations up to and including the last one that was not forced.
+    /// Undoes operations up to and including the last one that was not forced. If there is none, no
+    /// choice remains and the history is not linearizable.
     fn backtrack(&mut self) {
-        loop {
-            match self.pop() {
-                None => {
-                    self.stop = Some(StopReason::Violated);
-                    return;
-                }
-                Some(true) => {}
-                Some(false) => return,
+        while let Some(was_forced) = self.pop() {
+            if !was_forced {
+                return;
             }
         }
+        self.stop = Some(StopReason::Violated);
     }
 
     /// Undoes the last linearized operation. Returns whether it was forced, or `None` if the stack
@@ -505,7 +524,7 @@ impl<M: Model> Search<M> {
         let frame = self.stack.pop()?;
         self.heap -= self.model.heap_bytes(&frame.before);
         self.state = frame.before;
-        self.set = self.set.wrapping_sub(op_fingerprint(frame.op));
+        self.linearized_set = self.linearized_set.wrapping_sub(op_fingerprint(frame.op));
         debug_assert!(
             self.slots[frame.op as usize].is_linearized && frame.consumed <= self.consumed
         );
@@ -513,7 +532,8 @@ impl<M: Model> Search<M> {
         self.add_to_list(frame.op);
         // Events consumed since then may have changed the candidates, so start again. The visited
         // set skips the candidates that were already tried.
-        self.next = if frame.consumed == self.consumed { frame.next } else { 0 };
+        self.next_candidate =
+            if frame.consumed == self.consumed { frame.next_candidate } else { 0 };
         Some(frame.forced)
     }
 }

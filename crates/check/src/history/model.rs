@@ -4,7 +4,13 @@ pub use crate::history::fingerprint::{PrefixSet, TextFingerprint};
 use std::hash::Hash;
 use std::rc::Rc;
 
+/// The value of a register that was never written, and the result of dequeuing from an empty queue.
+const NIL: u32 = 0;
+
 /// The sequential specification of an object.
+///
+/// `init`, `step` and `is_read` define the object. The other items are optional hints, which prune
+/// the search for a linearization or help to shrink a counterexample.
 pub trait Model: Clone {
     /// The number of passes over the operations that may come next. With 2 passes, operations that
     /// lead to an unobservable state ([`Model::is_unobservable`]) are tried last.
@@ -187,14 +193,14 @@ impl Model for MultiRegister {
         for micro in op {
             match *micro {
                 MicroOp::Read(register, value) => {
-                    let held = next.get(register as usize).copied().unwrap_or(0);
+                    let held = next.get(register as usize).copied().unwrap_or(NIL);
                     if held != value {
                         return None;
                     }
                 }
                 MicroOp::Write(register, value) => {
                     let len = next.len().max(register as usize + 1);
-                    next.resize(len, 0);
+                    next.resize(len, NIL);
                     next[register as usize] = value;
                 }
             }
@@ -214,7 +220,7 @@ impl Model for MultiRegister {
 
 /// Removes trailing nils, so that equal states have equal representations.
 fn trim(values: &mut Vec<u32>) {
-    while values.last() == Some(&0) {
+    while values.last() == Some(&NIL) {
         values.pop();
     }
 }
@@ -251,6 +257,7 @@ impl KeyValue {
 
 impl Model for KeyValue {
     const PASSES: usize = 2;
+    /// The value, or `None` for any value that no get can observe, even after more appends.
     type State = Option<TextFingerprint>;
     type Op = KeyValueOp;
 
@@ -266,8 +273,8 @@ impl Model for KeyValue {
         match op {
             KeyValueOp::Get(value) => (Some(*value) == *state).then_some(*state),
             KeyValueOp::Put(value) => Some(self.state(*value)),
-            KeyValueOp::Append(more) => {
-                Some(state.and_then(|state| self.state(state.concat(more))))
+            KeyValueOp::Append(suffix) => {
+                Some(state.and_then(|state| self.state(state.concat(suffix))))
             }
         }
     }
@@ -281,9 +288,9 @@ impl Model for KeyValue {
     }
 
     fn restricted_to<'a>(&self, ops: impl Iterator<Item = &'a KeyValueOp>) -> Self {
-        let found =
+        let results =
             ops.filter_map(|op| if let KeyValueOp::Get(text) = op { Some(text) } else { None });
-        let answers = self.answers.as_ref().map(|answers| Rc::new(answers.restricted_to(found)));
+        let answers = self.answers.as_ref().map(|answers| Rc::new(answers.restricted_to(results)));
         Self { answers, ..*self }
     }
 }
@@ -312,19 +319,19 @@ impl Model for Queue {
     fn step(&self, queue: &Vec<u32>, op: &QueueOp) -> Option<Vec<u32>> {
         match *op {
             QueueOp::Enqueue(value) => Some([queue, &[value][..]].concat()),
-            QueueOp::Dequeue(0) => queue.is_empty().then(Vec::new),
+            QueueOp::Dequeue(NIL) => queue.is_empty().then(Vec::new),
             QueueOp::Dequeue(value) => queue.strip_prefix(&[value]).map(<[u32]>::to_vec),
         }
     }
 
     fn is_read(&self, op: &QueueOp) -> bool {
-        matches!(op, QueueOp::Dequeue(0))
+        matches!(op, QueueOp::Dequeue(NIL))
     }
 
     /// Returns the value, because a queue's history stays valid when one value is removed from it.
     fn element(&self, op: &QueueOp) -> Option<u32> {
         match *op {
-            QueueOp::Enqueue(value) | QueueOp::Dequeue(value) => (value != 0).then_some(value),
+            QueueOp::Enqueue(value) | QueueOp::Dequeue(value) => (value != NIL).then_some(value),
         }
     }
 }
@@ -354,8 +361,8 @@ impl Model for Set {
         match op {
             SetOp::Add(element) => {
                 let mut next = set.clone();
-                if let Err(at) = next.binary_search(element) {
-                    next.insert(at, *element);
+                if let Err(index) = next.binary_search(element) {
+                    next.insert(index, *element);
                 }
                 Some(next)
             }

@@ -3,7 +3,8 @@
 //! The ordinary witness of a stale read contains every earlier write of the value that was read,
 //! because any write that it leaves out may take effect late and explain the read. This module
 //! instead discards everything that ended before the last few operations, and requires a
-//! contradiction whatever value the register had at that point.
+//! contradiction whatever value the register had at that point. Those last operations are the
+//! *window*, which grows until it contains a contradiction.
 
 use crate::history::checker::Violation;
 use crate::history::model::{Model, Register, RegisterOp};
@@ -17,7 +18,7 @@ use std::rc::Rc;
 const WINDOWS: [usize; 4] = [8, 32, 128, 512];
 
 /// The maximum number of operations in the searches from all starting values together.
-const COPIES_MAX: usize = 1_000_000;
+const TOTAL_OPS_MAX: usize = 1_000_000;
 
 /// A register with the values that it may have at the start of a window.
 #[derive(Clone)]
@@ -62,28 +63,33 @@ pub(crate) struct RecentWitness {
     /// The operations of the violated key as of the violation, and their ids.
     ops: Vec<Op<RegisterOp>>,
     ids: Vec<u32>,
-    turned_at: Time,
+    violated_at: Time,
     windows: std::array::IntoIter<usize, { WINDOWS.len() }>,
     shrinker: Option<Shrinker<OpenRegister>>,
     /// The steps spent on windows without a contradiction.
-    spent: u64,
+    wasted_steps: u64,
 }
 
 impl RecentWitness {
     /// Prepares the search. The events of `history` must have distinct times.
-    pub(crate) fn new(register: Register, history: &History<RegisterOp>, of: &Violation) -> Self {
-        let turned_at = of.witness.violated_at;
+    pub(crate) fn new(
+        register: Register,
+        history: &History<RegisterOp>,
+        violation: &Violation,
+    ) -> Self {
+        let violated_at = violation.witness.violated_at;
         let (mut ops, mut ids) = (Vec::new(), Vec::new());
-        let begun = (0..).zip(history.ops()).take_while(|(_, op)| op.invoked <= turned_at);
-        for (id, op) in begun.filter(|(_, op)| op.key == of.key) {
+        let begun = (0..).zip(history.ops()).take_while(|(_, op)| op.invoked <= violated_at);
+        for (id, op) in begun.filter(|(_, op)| op.key == violation.key) {
             ids.push(id);
             ops.push(match op.ended {
-                Some(ended) if ended <= turned_at => op.clone(),
+                Some(ended) if ended <= violated_at => op.clone(),
+                // The operation was still running at the violation.
                 _ => Op { end: OpStatus::Unknown, ret: NEVER, ..op.clone() },
             });
         }
         let windows = WINDOWS.into_iter();
-        Self { register, ops, ids, turned_at, windows, shrinker: None, spent: 0 }
+        Self { register, ops, ids, violated_at, windows, shrinker: None, wasted_steps: 0 }
     }
 
     /// Continues the search for about `steps` steps.
@@ -93,10 +99,11 @@ impl RecentWitness {
             if progress == Progress::Working || shrinker.is_proven() {
                 return progress;
             }
-            self.spent += shrinker.steps();
+            self.wasted_steps += shrinker.steps();
         }
         self.shrinker = self.windows.next().and_then(|len| self.window(len));
         if self.shrinker.is_none() {
+            // Discard the larger windows too, so that later calls do not try them.
             self.windows.by_ref().for_each(drop);
             return Progress::Done;
         }
@@ -106,15 +113,16 @@ impl RecentWitness {
     /// Returns a shrinker for the last `len` successful operations, unless it would be too large.
     fn window(&self, len: usize) -> Option<Shrinker<OpenRegister>> {
         let returned = self.ops.iter().enumerate().rev().filter(|(_, op)| op.ret != NEVER);
-        let (first, Op { call: begin, .. }) = returned.take(len).last()?;
-        let live = self.ops.iter().filter(|op| op.ret >= *begin && op.end != OpStatus::Failed);
-        // An order that is valid from any other value begins with a write, so it is also valid
-        // from these values.
+        let (first, Op { call: window_start, .. }) = returned.take(len).last()?;
+        let live =
+            self.ops.iter().filter(|op| op.ret >= *window_start && op.end != OpStatus::Failed);
+        // Only the values that some operation expects are tried as starts. An order that is valid
+        // from any other value begins with a write, so it is also valid from these values.
         let expected = live.clone().filter_map(|op| self.register.expected_value(&op.data));
         let mut starts: Vec<u32> = expected.collect();
         machine::sort(&mut starts);
         starts.dedup();
-        if starts.len().saturating_mul(live.count()) > COPIES_MAX {
+        if starts.len().saturating_mul(live.count()) > TOTAL_OPS_MAX {
             return None;
         }
         let model = OpenRegister { register: self.register, starts: starts.into() };
@@ -123,22 +131,24 @@ impl RecentWitness {
 
     /// Returns the number of steps taken so far.
     pub(crate) fn steps(&self) -> u64 {
-        self.spent + self.shrinker.as_ref().map_or(0, Shrinker::steps)
+        self.wasted_steps + self.shrinker.as_ref().map_or(0, Shrinker::steps)
     }
 
     /// Returns the smallest witness found so far, if any.
     pub(crate) fn witness(&self) -> Option<Witness> {
         let shrinker = self.shrinker.as_ref().filter(|shrinker| shrinker.is_proven())?;
-        let ops = self.global(shrinker.kept());
-        Some(Witness { ops, violated_at: self.turned_at, minimal: shrinker.is_minimal() })
+        let ops = self.history_ids(shrinker.kept());
+        Some(Witness { ops, violated_at: self.violated_at, minimal: shrinker.is_minimal() })
     }
 
     /// Returns an order of the witness, like [`crate::LinearizabilityChecker::partial_linearization`].
     pub(crate) fn partial_linearization(&self) -> Vec<u32> {
-        self.global(self.shrinker.as_ref().map(Shrinker::partial_linearization).unwrap_or_default())
+        self.history_ids(
+            self.shrinker.as_ref().map(Shrinker::partial_linearization).unwrap_or_default(),
+        )
     }
 
-    fn global(&self, ops: Vec<u32>) -> Vec<u32> {
+    fn history_ids(&self, ops: Vec<u32>) -> Vec<u32> {
         ops.into_iter().map(|op| self.ids[op as usize]).collect()
     }
 }

@@ -13,14 +13,17 @@
 //! write is older than another if it returned, or was read, before the other began. A store that
 //! orders writes by clocks that disagree with real time must supply its order.
 //!
+//! Operations are identified by their indices. `call` and `ret` are the positions of an operation's
+//! invocation and return among all events. A *witness* lists the operations that prove a violation.
+//!
 //! ```
 //! use check::history::session::{Guarantee, SessionChecker, Verdict};
 //! use check::{History, RegisterOp::{Read, Write}};
 //! use machine::Time;
 //! let mut history = History::default();
-//! for (at, process, what) in [(0, 0, Write(1)), (2, 0, Write(2)), (4, 1, Read(2)), (6, 1, Read(1))] {
-//!     let op = history.invoke(Time(at), process, 0, what);
-//!     history.ok(op, Time(at + 1), what);
+//! for (at, process, data) in [(0, 0, Write(1)), (2, 0, Write(2)), (4, 1, Read(2)), (6, 1, Read(1))] {
+//!     let op = history.invoke(Time(at), process, 0, data);
+//!     history.ok(op, Time(at + 1), data);
 //! }
 //! let sessions = SessionChecker::new(history.ops());
 //! assert_eq!(sessions.check(Guarantee::ReadYourWrites), Verdict::Holds);
@@ -38,7 +41,7 @@ use crate::history::{NEVER, Op, OpStatus};
 pub use cycle::OrderConstraint;
 use machine::Limit;
 use machine::Time;
-use order::{Access, AccessIndex, Source, WriteInterval, WritesByStart, sources, spans};
+use order::{Access, AccessIndex, Source, WriteInterval, WritesByStart, sources, write_intervals};
 
 /// A consistency guarantee that a session can rely on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,11 +98,25 @@ pub struct SessionChecker<'a> {
     /// The source of each operation's value.
     source: Vec<Source>,
     /// The position of each write in the order of writes.
-    span: Vec<WriteInterval>,
+    interval: Vec<WriteInterval>,
+    /// The successful writes of each session and key.
     write_index: AccessIndex,
-    read: AccessIndex,
-    /// The same accesses as in `read`, with all keys treated as one.
+    /// The successful reads of each session and key, if the write that they read is known.
+    read_index: AccessIndex,
+    /// The same accesses as in `read_index`, all under [`ANY_KEY`].
     reads_of_any_key: AccessIndex,
+}
+
+/// The only key in an index that ignores keys.
+const ANY_KEY: u32 = 0;
+
+/// An entry in the breadth-first search of [`SessionChecker::causal_chain`].
+struct Hop {
+    session: u32,
+    /// The event before which the session's operations happened before the end of the chain.
+    until: u32,
+    /// The read that led to this session, and the index of the hop that contains the read.
+    via: Option<(u32, usize)>,
 }
 
 /// The maximum size of the table of causal views, in entries of four bytes.
@@ -111,18 +128,16 @@ impl<'a> SessionChecker<'a> {
         let ops: Vec<&Op<RegisterOp>> = ops.into_iter().collect();
         debug_assert!(ops.is_sorted_by_key(|op| op.call), "in order of invocation");
         let source = sources(&ops);
-        let span = spans(&ops, &source);
-        let none = AccessIndex::default;
-        let (session, sessions) = (Vec::new(), 0);
+        let interval = write_intervals(&ops, &source);
         let new = Self {
             ops,
-            session,
-            sessions,
+            session: Vec::new(),
+            sessions: 0,
             source,
-            span,
-            write_index: none(),
-            read: none(),
-            reads_of_any_key: none(),
+            interval,
+            write_index: AccessIndex::default(),
+            read_index: AccessIndex::default(),
+            reads_of_any_key: AccessIndex::default(),
         };
         new.with_sessions(&|process| process)
     }
@@ -137,7 +152,7 @@ impl<'a> SessionChecker<'a> {
             |op: &&Op<RegisterOp>| names.partition_point(|&name| name < session(op.process)) as u32;
         self.session = self.ops.iter().map(position).collect();
         self.sessions = names.len();
-        self.index();
+        self.rebuild_indexes();
         self
     }
 
@@ -148,28 +163,34 @@ impl<'a> SessionChecker<'a> {
     /// key.
     #[must_use]
     pub fn with_versions(mut self, version: &dyn Fn(usize) -> Option<u64>) -> Self {
-        for (op, span) in self.span.iter_mut().enumerate() {
+        for (op, interval) in self.interval.iter_mut().enumerate() {
+            // A write without a version overlaps all others, so it is neither older nor newer.
             let (begin, end) = version(op).map_or((0, u64::MAX), |version| (version, version));
-            *span = WriteInterval { begin, end, ended_by: op as u32 };
+            *interval = WriteInterval { begin, end, ended_by: op as u32 };
         }
-        self.index();
+        self.rebuild_indexes();
         self
     }
 
-    fn index(&mut self) {
-        let steps = |reads: bool, all_keys: bool| {
-            let ops = self.ops.iter().enumerate();
-            let done = ops.filter(|(_, op)| op.end == OpStatus::Ok && is_read(op) == reads);
-            let steps = done.filter_map(|(op, of)| {
-                let Source::Write(write) = self.source[op] else { return None };
-                let (session, begin) = (self.session[op], self.span[write as usize].begin);
-                let key = if all_keys { 0 } else { of.key };
-                Some(Access { session, key, ret: of.ret, op: op as u32, begin })
-            });
-            AccessIndex::of(steps.collect())
-        };
-        (self.write_index, self.read, self.reads_of_any_key) =
-            (steps(false, false), steps(true, false), steps(true, true));
+    fn rebuild_indexes(&mut self) {
+        self.write_index = AccessIndex::of(self.accesses(|op| !is_read(op)));
+        let reads = self.accesses(is_read);
+        let keyless = reads.iter().map(|&read| Access { key: ANY_KEY, ..read });
+        self.reads_of_any_key = AccessIndex::of(keyless.collect());
+        self.read_index = AccessIndex::of(reads);
+    }
+
+    /// Returns the selected operations that succeeded and whose value comes from a known write.
+    fn accesses(&self, is_selected: fn(&Op<RegisterOp>) -> bool) -> Vec<Access> {
+        let ops = self.ops.iter().enumerate();
+        let selected = ops.filter(|(_, op)| op.end == OpStatus::Ok && is_selected(op));
+        let accesses = selected.filter_map(|(index, op)| {
+            let Source::Write(write) = self.source[index] else { return None };
+            let session = self.session[index];
+            let begin = self.interval[write as usize].begin;
+            Some(Access { session, key: op.key, ret: op.ret, op: index as u32, begin })
+        });
+        accesses.collect()
     }
 
     /// Checks the history against one guarantee.
@@ -179,15 +200,17 @@ impl<'a> SessionChecker<'a> {
             Guarantee::StaleFor(_) | Guarantee::StaleBy(_) => self.find_stale_read(guarantee),
             Guarantee::ConsistentPrefix => self.find_prefix_violation(),
             Guarantee::Snapshot(operations) => self.find_torn_read(operations.max(1)),
+            // The four session guarantees and causal consistency.
             _ => match self.find_order_violation(guarantee) {
                 Ok(found) => found,
                 Err(limit) => return Verdict::Unknown(limit),
             },
         };
+        // A read of a value that nobody wrote violates every guarantee.
         let all = 0..self.ops.len() as u32;
         let unwritten = all.filter(|&op| self.source[op as usize] == Source::Unwritten);
-        let first = found.into_iter().chain(unwritten.map(|op| vec![op]));
-        let first = first.min_by_key(|ops| ops.last().map(|&op| self.deciding_event(op)));
+        let witnesses = found.into_iter().chain(unwritten.map(|op| vec![op]));
+        let first = witnesses.min_by_key(|ops| ops.last().map(|&op| self.deciding_event(op)));
         first.map_or(Verdict::Holds, |ops| self.violated(ops))
     }
 
@@ -215,7 +238,7 @@ impl<'a> SessionChecker<'a> {
     fn is_older(&self, op: u32, than: &Access) -> bool {
         match self.source[op as usize] {
             Source::Initial => true,
-            Source::Write(write) => self.span[write as usize].end < than.begin,
+            Source::Write(write) => self.interval[write as usize].end < than.begin,
             Source::Unwritten | Source::Unknown => false,
         }
     }
@@ -223,63 +246,78 @@ impl<'a> SessionChecker<'a> {
     /// Finds the first operation that is older than one that it must follow. Returns a witness that
     /// ends with that operation.
     fn find_order_violation(&self, guarantee: Guarantee) -> Result<Option<Vec<u32>>, Limit> {
+        // These two guarantees involve no other session, so all their views count as 0.
         let is_local = matches!(guarantee, Guarantee::ReadYourWrites | Guarantee::MonotonicReads);
         let views = if is_local { Vec::new() } else { self.views(guarantee)? };
+        // The accesses that `op` must follow, although it is older.
         let newer = |op: u32| {
-            let (own, width) = (self.session[op as usize], self.sessions);
-            let views = views.get(op as usize * width..).unwrap_or_default();
-            let newest = (0..width).flat_map(move |session| {
-                let observed = views.get(session).copied().unwrap_or(0);
+            let own = self.session[op as usize];
+            let view = views.get(op as usize * self.sessions..).unwrap_or_default();
+            let newest = (0..self.sessions).flat_map(move |session| {
+                let observed = view.get(session).copied().unwrap_or(0);
                 let until =
                     if session as u32 == own { self.ops[op as usize].call } else { observed };
-                self.newest(guarantee, op, (session as u32, until))
+                self.newest(guarantee, op, session as u32, until)
             });
             newest.flatten().filter(move |newest| self.is_older(op, newest))
         };
-        let broken = (0..self.ops.len() as u32).filter(|&op| newer(op).next().is_some());
-        let Some(first) = broken.min_by_key(|&op| self.deciding_event(op)) else { return Ok(None) };
-        let witnesses = newer(first).map(|newer| {
-            self.complete_witness(self.causal_chain(newer.op, first), first, newer.begin)
+        let violating = (0..self.ops.len() as u32).filter(|&op| newer(op).next().is_some());
+        let Some(first) = violating.min_by_key(|&op| self.deciding_event(op)) else {
+            return Ok(None);
+        };
+        let witnesses = newer(first).map(|access| {
+            self.complete_witness(self.causal_chain(access.op, first), first, access.begin)
         });
         Ok(witnesses.min_by_key(Vec::len))
     }
 
     /// Returns the newest write and the newest read of the key of `op` that `op` must follow.
-    /// `before` is the session to search, and the event before which the accesses must have
-    /// returned.
-    fn newest(&self, guarantee: Guarantee, op: u32, before: (u32, u32)) -> [Option<&Access>; 2] {
-        let (of, (session, until)) = (self.ops[op as usize], before);
-        let follows = guarantee.follows(is_read(of), session == self.session[op as usize]);
+    /// Only the accesses of `session` that returned before event `until` count.
+    fn newest(
+        &self,
+        guarantee: Guarantee,
+        op: u32,
+        session: u32,
+        until: u32,
+    ) -> [Option<&Access>; 2] {
+        let operation = self.ops[op as usize];
+        let follows = guarantee.follows(is_read(operation), session == self.session[op as usize]);
         let [writes, reads] = follows.map(|follows| follows && until > 0);
         [
-            writes.then(|| self.write_index.newest(session, of.key, until)).flatten(),
-            reads.then(|| self.read.newest(session, of.key, until)).flatten(),
+            writes.then(|| self.write_index.newest(session, operation.key, until)).flatten(),
+            reads.then(|| self.read_index.newest(session, operation.key, until)).flatten(),
         ]
     }
 
-    /// Returns a vector clock for each operation, as one row of a table. The entry for a session is
-    /// the event before which that session's operations precede this operation, because this
-    /// operation's session has read a write that follows them. It is 0 if there is no such write.
+    /// Returns the *view* of each operation: a vector clock, stored as one row of a flat table.
+    ///
+    /// If the entry for session S is `e`, the operation follows everything that S completed before
+    /// event `e`. An entry starts at 0, and reading a write of S raises it to that write's `call`.
     fn views(&self, guarantee: Guarantee) -> Result<Vec<u32>, Limit> {
-        let width = self.sessions;
-        if self.ops.len().max(width).saturating_mul(width) > VIEWS_MAX {
+        let sessions = self.sessions;
+        if self.ops.len().max(sessions).saturating_mul(sessions) > VIEWS_MAX {
             return Err(Limit::Memory);
         }
-        let mut views = vec![0; self.ops.len() * width];
-        let mut now = vec![0; width * width];
+        let mut views = vec![0; self.ops.len() * sessions];
+        let mut session_views = vec![0; sessions * sessions];
         for (_, op, is_return) in self.events() {
-            let now = &mut now[self.session[op] as usize * width..][..width];
+            let session_view =
+                &mut session_views[self.session[op] as usize * sessions..][..sessions];
             if !is_return {
-                views[op * width..][..width].copy_from_slice(now);
+                views[op * sessions..][..sessions].copy_from_slice(session_view);
             } else if let Source::Write(write) = self.source[op]
                 && is_read(self.ops[op])
             {
                 let write = write as usize;
+                // The reader inherits the writer's view, unless only the writer's own writes count.
                 if guarantee != Guarantee::MonotonicWrites {
-                    let seen = &views[write * width..][..width];
-                    now.iter_mut().zip(seen).for_each(|(now, &seen)| *now = seen.max(*now));
+                    let seen = &views[write * sessions..][..sessions];
+                    session_view
+                        .iter_mut()
+                        .zip(seen)
+                        .for_each(|(own, &seen)| *own = seen.max(*own));
                 }
-                let writer = &mut now[self.session[write] as usize];
+                let writer = &mut session_view[self.session[write] as usize];
                 *writer = self.ops[write].call.max(*writer);
             }
         }
@@ -305,67 +343,74 @@ impl<'a> SessionChecker<'a> {
     fn causal_chain(&self, from: u32, to: u32) -> Vec<u32> {
         let (first, last) = (self.ops[from as usize], self.ops[to as usize]);
         let mut scanned = vec![0; self.sessions];
-        // A breadth-first search. Each entry has a session, the event up to which it is visible,
-        // and the read and the earlier entry that led to it.
-        let mut steps = vec![(self.session[to as usize], last.call, None)];
-        let mut at = 0;
-        while let Some(&(session, until, _)) = steps.get(at)
-            && !(session == self.session[from as usize] && first.ret < until)
-        {
-            let done = scanned[session as usize];
-            for step in self.reads_of_any_key.between(session, done, until) {
-                let Source::Write(write) = self.source[step.op as usize] else { continue };
-                let (session, call) = (self.session[write as usize], self.ops[write as usize].call);
-                if call > scanned[session as usize] {
-                    steps.push((session, call, Some((step.op, at))));
+        // Search backward from `to`, going from each read to the session that wrote its value.
+        let mut hops =
+            vec![Hop { session: self.session[to as usize], until: last.call, via: None }];
+        let mut current = 0;
+        while let Some(&Hop { session, until, .. }) = hops.get(current) {
+            if session == self.session[from as usize] && first.ret < until {
+                break;
+            }
+            let scanned_until = scanned[session as usize];
+            for read in self.reads_of_any_key.between(session, scanned_until, until) {
+                let Source::Write(write) = self.source[read.op as usize] else { continue };
+                let writer = self.session[write as usize];
+                let call = self.ops[write as usize].call;
+                if call > scanned[writer as usize] {
+                    hops.push(Hop { session: writer, until: call, via: Some((read.op, current)) });
                 }
             }
-            scanned[session as usize] = until.max(done);
-            at += 1;
+            scanned[session as usize] = until.max(scanned_until);
+            current += 1;
         }
         let mut ops = vec![from];
-        while let Some(&(_, _, Some((read, before)))) = steps.get(at) {
+        while let Some(&Hop { via: Some((read, parent)), .. }) = hops.get(current) {
             ops.push(read);
-            at = before;
+            current = parent;
         }
         ops
     }
 
     /// Completes a witness. Appends the writes that `ops` read from, the proof that the value of
-    /// `last` is older than a write that began at `newer`, and finally `last`.
-    fn complete_witness(&self, mut ops: Vec<u32>, last: u32, newer: u64) -> Vec<u32> {
-        for at in 0..ops.len() {
-            if let Source::Write(write) = self.source[ops[at] as usize] {
+    /// `last` is older than a write that began at `newer_begin`, and finally `last`.
+    fn complete_witness(&self, mut ops: Vec<u32>, last: u32, newer_begin: u64) -> Vec<u32> {
+        for index in 0..ops.len() {
+            if let Source::Write(write) = self.source[ops[index] as usize] {
                 ops.push(write);
             }
         }
         if let Source::Write(write) = self.source[last as usize] {
-            let had_read = u64::from(self.ops[last as usize].ret) < newer;
-            ops.extend([write, if had_read { last } else { self.proof_of_end(write, newer) }]);
+            let had_read = u64::from(self.ops[last as usize].ret) < newer_begin;
+            ops.extend([
+                write,
+                if had_read { last } else { self.proof_of_end(write, newer_begin) },
+            ]);
         }
         ops.push(last);
         ops
     }
 
-    /// Returns the operation that proves that `write` is older than a write that began at `newer`.
-    /// This is `write` itself if it had returned by then.
-    fn proof_of_end(&self, write: u32, newer: u64) -> u32 {
-        let had_returned = u64::from(self.ops[write as usize].ret) < newer;
-        if had_returned { write } else { self.span[write as usize].ended_by }
+    /// Returns the operation that proves that `write` is older than a write that began at
+    /// `newer_begin`. This is `write` itself if it had returned by then.
+    fn proof_of_end(&self, write: u32, newer_begin: u64) -> u32 {
+        let had_returned = u64::from(self.ops[write as usize].ret) < newer_begin;
+        if had_returned { write } else { self.interval[write as usize].ended_by }
     }
 
     /// Returns a witness for the first read that misses a write, although its session had already
     /// read a newer write.
     fn find_prefix_violation(&self) -> Option<Vec<u32>> {
         let writes = WritesByStart::of(self);
-        let broken = |op: u32| {
-            let (of, session) = (self.ops[op as usize], self.session[op as usize]);
-            let newest =
-                self.reads_of_any_key.newest(session, 0, of.call).filter(|_| is_read(of))?;
+        let witness_of = |op: u32| {
+            let (operation, session) = (self.ops[op as usize], self.session[op as usize]);
+            let newest = self
+                .reads_of_any_key
+                .newest(session, ANY_KEY, operation.call)
+                .filter(|_| is_read(operation))?;
             self.find_missed_write(&writes, op, (newest.op, newest.begin))
         };
-        let reads = (0..self.ops.len() as u32).filter_map(|op| Some((op, broken(op)?)));
-        Some(reads.min_by_key(|&(op, _)| self.deciding_event(op))?.1)
+        let reads = (0..self.ops.len() as u32).filter_map(|op| Some((op, witness_of(op)?)));
+        reads.min_by_key(|&(op, _)| self.deciding_event(op)).map(|(_, witness)| witness)
     }
 
     /// Returns a witness for the first read that observes a different snapshot than an earlier read
@@ -374,50 +419,52 @@ impl<'a> SessionChecker<'a> {
         let writes = WritesByStart::of(self);
         let mut begun = vec![0; self.sessions];
         let mut reads = vec![Vec::new(); self.sessions];
-        let mut first: Option<Vec<u32>> = None;
-        for (op, of) in (0..).zip(&self.ops) {
+        let mut earliest_witness: Option<Vec<u32>> = None;
+        for (op, operation) in (0..).zip(&self.ops) {
             let session = self.session[op as usize] as usize;
             let (begun, reads) = (&mut begun[session], &mut reads[session]);
             if *begun % operations == 0 {
                 reads.clear();
             }
             *begun += 1;
-            let is_first =
-                |other: &Vec<u32>| other.last().map(|&op| self.deciding_event(op)) > Some(of.ret);
-            if !is_read(of) || !first.as_ref().is_none_or(is_first) {
+            let is_decided_later = |other: &Vec<u32>| {
+                other.last().map(|&op| self.deciding_event(op)) > Some(operation.ret)
+            };
+            if !is_read(operation) || !earliest_witness.as_ref().is_none_or(is_decided_later) {
                 continue;
             }
+            // Either read of a pair may be the one that misses a write.
             let pairs = reads.iter().flat_map(|&before| [(op, before), (before, op)]);
             let torn = pairs.filter_map(|(read, newer)| {
                 let Source::Write(write) = self.source[newer as usize] else { return None };
-                self.find_missed_write(&writes, read, (newer, self.span[write as usize].begin))
+                self.find_missed_write(&writes, read, (newer, self.interval[write as usize].begin))
             });
             if let Some(mut torn) = torn.min_by_key(Vec::len) {
                 torn.push(op);
-                first = Some(torn);
+                earliest_witness = Some(torn);
             }
             reads.push(op);
         }
-        first
+        earliest_witness
     }
 
     /// Returns a witness that `read` misses a write older than another write, which began at
-    /// `than.1` and was read by `than.0`. The witness ends with `read`.
+    /// `newer_begin` and was read by `newer_read`. The witness ends with `read`.
     fn find_missed_write(
         &self,
         writes: &WritesByStart,
         read: u32,
-        than: (u32, u64),
+        (newer_read, newer_begin): (u32, u64),
     ) -> Option<Vec<u32>> {
         let after = match self.source[read as usize] {
             Source::Initial => None,
-            Source::Write(write) => Some(self.span[write as usize].end),
+            Source::Write(write) => Some(self.interval[write as usize].end),
             Source::Unwritten | Source::Unknown => return None,
         };
         let missed = writes.first_to_end(self.ops[read as usize].key, after)?;
-        let WriteInterval { begin, end, .. } = self.span[missed as usize];
-        let ops = vec![missed, self.proof_of_end(missed, than.1), than.0];
-        (end < than.1).then(|| self.complete_witness(ops, read, begin))
+        let WriteInterval { begin, end, .. } = self.interval[missed as usize];
+        let ops = vec![missed, self.proof_of_end(missed, newer_begin), newer_read];
+        (end < newer_begin).then(|| self.complete_witness(ops, read, begin))
     }
 
     /// Returns a witness for the first read that exceeds the staleness bound, including the newer
@@ -430,14 +477,15 @@ impl<'a> SessionChecker<'a> {
         };
         let broken = staleness(self.ops.iter().copied()).into_iter().filter(is_broken);
         let read = broken.min_by_key(|stale| self.ops[stale.read].ret)?.read;
-        let (of, source) = (self.ops[read], self.source[read]);
+        let (operation, source) = (self.ops[read], self.source[read]);
         let is_newer = |op: &Op<RegisterOp>| match source {
             Source::Write(write) => self.ops[write as usize].precedes(op),
+            // A value without a known write counts as older than all writes.
             _ => true,
         };
         let newer = (0..self.ops.len() as u32).filter(|&op| {
             let op = self.ops[op as usize];
-            op.key == of.key && !is_read(op) && op.precedes(of) && is_newer(op)
+            op.key == operation.key && !is_read(op) && op.precedes(operation) && is_newer(op)
         });
         let mut newer: Vec<u32> = newer.collect();
         machine::sort_by_key(&mut newer, |&op| self.ops[op as usize].ret);
@@ -461,8 +509,8 @@ impl Guarantee {
         match self {
             Self::ReadYourWrites => [is_read && is_own, false],
             Self::MonotonicReads => [false, is_read && is_own],
-            // A write must follow its own session. The reads of other sessions reveal whether it
-            // does.
+            // These two constrain the session's own writes, and the reads of other sessions, which
+            // reveal the order of those writes.
             Self::MonotonicWrites => [is_read != is_own, false],
             Self::WritesFollowReads => [false, is_read != is_own],
             Self::Causal => [true, true],

@@ -37,7 +37,7 @@ pub struct ReadStaleness {
 /// let read = history.invoke(Time(100), 1, 0, Read(0));
 /// history.ok(read, Time(110), Read(1));
 /// let stale = staleness(history.ops())[0];
-/// assert_eq!((stale.versions, stale.behind), (2, Time(70))); // 2 was acknowledged at 30
+/// assert_eq!((stale.versions, stale.lag), (2, Time(70))); // 2 was acknowledged at 30
 /// ```
 pub fn staleness<'a>(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Vec<ReadStaleness> {
     let ops: Vec<&Op<RegisterOp>> = ops.into_iter().collect();
@@ -80,19 +80,19 @@ impl<'a> WriteIndex<'a> {
         Self { returned, by_value }
     }
 
-    /// Returns the index plus one of the return event of the write that `read` observed, or 0 if
-    /// `value` has no such write.
-    fn source_return(&self, read: &Op<RegisterOp>, value: u32) -> u32 {
+    /// Returns the first event after the return of the write that `read` observed. Writes that
+    /// begin there or later are newer. If `value` has no write, this is event 0.
+    fn first_event_after_source(&self, read: &Op<RegisterOp>, value: u32) -> u32 {
         let seen = (read.key, value, read.ret);
         let after = self.by_value.partition_point(|&(key, value, op)| (key, value, op.call) < seen);
-        let last = after.checked_sub(1).map(|at| self.by_value[at]);
-        let last =
-            last.filter(|&(key, source_return, _)| (key, source_return) == (read.key, value));
+        let last = after.checked_sub(1).map(|index| self.by_value[index]);
+        let last = last.filter(|&(key, written, _)| (key, written) == (read.key, value));
         last.map_or(0, |(.., op)| op.ret.saturating_add(1))
     }
 
+    /// Returns [`ReadStaleness::versions`] and [`ReadStaleness::lag`] for a read of `value`.
     fn newer(&self, read: &Op<RegisterOp>, value: u32) -> (u32, Time) {
-        let from = self.source_return(read, value);
+        let from = self.first_event_after_source(read, value);
         let start = self.returned.partition_point(|op| (op.key, op.ret) < (read.key, from));
         let before = |op: &&&Op<RegisterOp>| op.key == read.key && op.precedes(read);
         let mut newer =
@@ -109,9 +109,9 @@ mod tests {
     use crate::History;
     use RegisterOp::{Read, Write};
 
-    fn record(history: &mut History<RegisterOp>, from: u64, to: u64, what: RegisterOp) {
-        let op = history.invoke(Time(from), 0, 0, what);
-        history.ok(op, Time(to), what);
+    fn record(history: &mut History<RegisterOp>, from: u64, to: u64, data: RegisterOp) {
+        let op = history.invoke(Time(from), 0, 0, data);
+        history.ok(op, Time(to), data);
     }
 
     #[test]

@@ -123,14 +123,16 @@ pub struct DuplicateWrite {
     pub ops: [u32; 2],
 }
 
-/// The largest memory budget. It keeps the number of nodes within the 29 bits that an edge has.
+/// The largest memory budget. It keeps the dependency graph small enough for its edges, which store
+/// a node's index in 29 bits.
 const BYTES_MAX: u64 = 1 << 35;
 
 /// A checker that tests a complete history against all isolation levels.
 pub struct IsolationChecker {
     history: Rc<History<Vec<Step>>>,
     shared: Rc<Shared>,
-    /// The rest of the check, as a coroutine.
+    /// The rest of the check, or `None` once it is done. The future is only a coroutine: it yields
+    /// when the [`Meter`] has counted the steps of one call to [`Self::advance`] (a *slice*).
     work: Option<Pin<Box<dyn Future<Output = ()>>>>,
     anomalies: Vec<Anomaly>,
 }
@@ -212,12 +214,17 @@ impl IsolationChecker {
     pub fn advance(&mut self, steps: u64) -> Progress {
         self.shared.meter.start_slice(steps);
         let mut context = Context::from_waker(Waker::noop());
-        self.work.take_if(|work| work.as_mut().poll(&mut context).is_ready());
+        if let Some(work) = &mut self.work
+            && work.as_mut().poll(&mut context).is_ready()
+        {
+            self.work = None;
+        }
         self.shared.anomalies.take().into_iter().for_each(|anomaly| self.add(anomaly));
         if self.work.is_some() { Progress::Working } else { Progress::Done }
     }
 
-    /// Keeps an anomaly, unless another one with its name proves as much and is no longer.
+    /// Keeps an anomaly, unless another one with its name rules out the same levels or more, with
+    /// at most as many transactions.
     fn add(&mut self, anomaly: Anomaly) {
         let covers = |a: &Anomaly, b: &Anomaly| {
             a.name == b.name && b.level.implies(a.level) && a.cycle.len() <= b.cycle.len()

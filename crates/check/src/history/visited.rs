@@ -1,6 +1,11 @@
-//! The set of configurations that a search has visited.
+//! The set of configurations that a search has visited. A configuration is a set of linearized
+//! operations together with the state that they led to.
 
 use std::hash::{Hash, Hasher};
+
+/// The content of a free slot.
+const FREE: u128 = 0;
+const SLOTS_MIN: usize = 64;
 
 /// A set of 128-bit fingerprints in an open-addressing hash table.
 ///
@@ -19,17 +24,18 @@ impl FingerprintSet {
         if self.is_full() {
             self.grow();
         }
-        let at = find_slot(&self.slots, fingerprint.max(1));
-        let new = self.slots[at] == 0;
-        self.slots[at] = fingerprint.max(1);
-        self.len += usize::from(new);
+        let fingerprint = storable(fingerprint);
+        let slot = find_slot(&self.slots, fingerprint);
+        let is_new = self.slots[slot] == FREE;
+        self.slots[slot] = fingerprint;
+        self.len += usize::from(is_new);
         debug_assert!(self.len < self.slots.len(), "a slot is free");
-        new
+        is_new
     }
 
     /// Returns true if the set contains the fingerprint.
     pub(crate) fn contains(&self, fingerprint: u128) -> bool {
-        !self.slots.is_empty() && self.slots[find_slot(&self.slots, fingerprint.max(1))] != 0
+        !self.slots.is_empty() && self.slots[find_slot(&self.slots, storable(fingerprint))] != FREE
     }
 
     /// Returns the number of fingerprints.
@@ -53,25 +59,30 @@ impl FingerprintSet {
     }
 
     fn grow(&mut self) {
-        let mut slots = vec![0; (self.slots.len() * 2).max(64)];
-        for &fingerprint in self.slots.iter().filter(|&&fingerprint| fingerprint != 0) {
-            let at = find_slot(&slots, fingerprint);
-            slots[at] = fingerprint;
+        let mut slots = vec![FREE; (self.slots.len() * 2).max(SLOTS_MIN)];
+        for &fingerprint in self.slots.iter().filter(|&&fingerprint| fingerprint != FREE) {
+            let slot = find_slot(&slots, fingerprint);
+            slots[slot] = fingerprint;
         }
         self.slots = slots;
         debug_assert!(self.slots.len().is_power_of_two(), "slots are found by a mask");
     }
 }
 
-/// Returns the slot that holds `fingerprint`, or the free slot (0) where it belongs. The length of
+/// Replaces the one fingerprint that would look like a free slot.
+fn storable(fingerprint: u128) -> u128 {
+    fingerprint.max(FREE + 1)
+}
+
+/// Returns the slot that holds `fingerprint`, or the free slot where it belongs. The length of
 /// the table must be a power of two.
 fn find_slot(slots: &[u128], fingerprint: u128) -> usize {
     let mask = slots.len() - 1;
-    let mut at = fingerprint as usize & mask;
-    while slots[at] != 0 && slots[at] != fingerprint {
-        at = (at + 1) & mask;
+    let mut slot = fingerprint as usize & mask;
+    while slots[slot] != FREE && slots[slot] != fingerprint {
+        slot = (slot + 1) & mask;
     }
-    at
+    slot
 }
 
 /// Returns the fingerprint of an operation. The fingerprint of a set of operations is the sum of

@@ -1,4 +1,7 @@
 //! Shrinks a linearizability violation to a minimal set of operations, and explains it as text.
+//!
+//! That set is the *witness*. The [`Shrinker`] repeatedly proposes a smaller one (a *trial*),
+//! searches it for a linearization, and adopts it if there is still none.
 
 use crate::history::linearization::Search;
 use crate::history::model::Model;
@@ -10,6 +13,9 @@ use machine::Time;
 /// The maximum number of steps in one trial. If a trial reaches it, the operations under test are
 /// kept.
 pub const TRIAL_STEPS_MAX: u64 = 500_000;
+
+/// The number of recent operations in the first trial.
+const TAIL_MIN: usize = 8;
 
 /// The maximum number of recent operations to try when no contradiction is known yet.
 const TAIL_MAX: usize = 128;
@@ -43,6 +49,7 @@ pub struct Shrinker<M: Model> {
     /// True if the witness has shrunk since the last pass over single operations.
     has_shrunk: bool,
     proven: bool,
+    /// False once operations were kept only because their trial ran out of budget.
     minimal: bool,
     steps: u64,
 }
@@ -51,13 +58,20 @@ pub struct Shrinker<M: Model> {
 enum Phase {
     /// Keep only the last N operations, because most contradictions involve recent operations.
     Tail(usize),
-    /// Relax blocks of `len` elements or operations, starting at index `at`.
+    /// Relax blocks of `len` units, from index `start` on. Each pass halves `len`.
     Block {
-        elements: bool,
+        unit: Unit,
         len: usize,
-        at: usize,
+        start: usize,
     },
     Done,
+}
+
+/// The things that a block consists of.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Unit {
+    Elements,
+    Operations,
 }
 
 #[derive(Clone)]
@@ -95,7 +109,8 @@ impl<M: Model> Shrinker<M> {
         let mut shrinker = Self::of(model, ops, false);
         let recent = shrinker.kept.iter().copied().filter(|&op| op >= first).collect();
         // No other tail is tried after one of the maximum length.
-        (shrinker.trial, shrinker.phase) = (Some(shrinker.trial(recent)), Phase::Tail(TAIL_MAX));
+        shrinker.trial = Some(shrinker.trial(recent));
+        shrinker.phase = Phase::Tail(TAIL_MAX);
         shrinker
     }
 
@@ -107,20 +122,18 @@ impl<M: Model> Shrinker<M> {
         };
         let ids: Vec<u32> = (0..ops.len() as u32).collect();
         let kept = ids.iter().copied().filter(|&op| constrains(&ops[op as usize])).collect();
-        let phase = Phase::Tail(8);
-        let (trial, is_truncated, has_shrunk, minimal, steps) = (None, false, false, true, 0);
         Self {
             model,
             ops,
             ids,
             kept,
-            phase,
-            trial,
-            is_truncated,
-            has_shrunk,
+            phase: Phase::Tail(TAIL_MIN),
+            trial: None,
+            is_truncated: false,
+            has_shrunk: false,
             proven,
-            minimal,
-            steps,
+            minimal: true,
+            steps: 0,
         }
     }
 
@@ -157,10 +170,10 @@ impl<M: Model> Shrinker<M> {
         let last = returned.max_by_key(|&op| self.ops[op as usize].ret);
         let Some(last) = last.filter(|_| self.is_minimal()) else { return Vec::new() };
         let kept: Vec<u32> = self.kept.iter().copied().filter(|&op| op != last).collect();
-        let free = relevant(&self.model, &self.ops, &kept);
-        let free = free.into_iter().filter(|op| kept.binary_search(op).is_err());
+        let relaxed = relevant(&self.model, &self.ops, &kept);
+        let relaxed = relaxed.into_iter().filter(|op| kept.binary_search(op).is_err());
         // This order matches the operation ids that `relax` assigns.
-        let ops: Vec<u32> = free.chain(kept.iter().copied()).collect();
+        let ops: Vec<u32> = relaxed.chain(kept.iter().copied()).collect();
         for mut search in self.trial(kept).searches {
             while search.advance(u64::MAX) == Progress::Working {}
             if search.violation_time().is_none() {
@@ -183,7 +196,8 @@ impl<M: Model> Shrinker<M> {
                 continue;
             };
             let Some(mut search) = trial.searches.pop() else {
-                self.conclude(&trial, true);
+                // A search is dropped when it finds a violation, so all of them have found one.
+                self.accept(&trial);
                 continue;
             };
             let before = search.steps();
@@ -193,8 +207,9 @@ impl<M: Model> Shrinker<M> {
             if progress == Progress::Working {
                 trial.searches.push(search);
             } else if search.violation_time().is_none() {
+                // A tail that runs out of budget does no harm: the blocks cover its operations.
                 self.minimal &= search.limit().is_none() || matches!(self.phase, Phase::Tail(_));
-                self.conclude(&trial, false);
+                self.reject();
                 continue;
             }
             self.trial = Some(trial);
@@ -218,32 +233,35 @@ impl<M: Model> Shrinker<M> {
                 return None;
             }
             Phase::Tail(_) => {
-                self.phase = self.first_block(true);
+                self.phase = self.first_block(Unit::Elements);
                 return None;
             }
-            Phase::Block { elements: true, len, at } if at < elements.len() => {
-                let left_out = &elements[at..elements.len().min(at + len)];
+            Phase::Block { unit: Unit::Elements, len, start } if start < elements.len() => {
+                let left_out = &elements[start..elements.len().min(start + len)];
                 self.without(left_out)
             }
-            Phase::Block { elements: false, len, at } if at < self.kept.len() => {
-                let end = self.kept.len().min(at + len);
-                [&self.kept[..at], &self.kept[end..]].concat()
+            Phase::Block { unit: Unit::Operations, len, start } if start < self.kept.len() => {
+                let end = self.kept.len().min(start + len);
+                [&self.kept[..start], &self.kept[end..]].concat()
             }
             // Repeat the pass. An operation that was discarded later can no longer follow the kept
             // ones, so an operation that was necessary may have become unnecessary.
-            Phase::Block { elements: false, len: 1, .. }
+            Phase::Block { unit: Unit::Operations, len: 1, .. }
                 if self.has_shrunk && !self.model.possible_starts().is_empty() =>
             {
-                (self.phase, self.has_shrunk) =
-                    (Phase::Block { elements: false, len: 1, at: 0 }, false);
+                self.phase = Phase::Block { unit: Unit::Operations, len: 1, start: 0 };
+                self.has_shrunk = false;
                 return None;
             }
-            Phase::Block { elements, len: 0 | 1, .. } => {
-                self.phase = if elements { self.first_block(false) } else { Phase::Done };
+            Phase::Block { unit, len: 0 | 1, .. } => {
+                self.phase = match unit {
+                    Unit::Elements => self.first_block(Unit::Operations),
+                    Unit::Operations => Phase::Done,
+                };
                 return None;
             }
-            Phase::Block { elements, len, .. } => {
-                self.phase = Phase::Block { elements, len: len.div_ceil(2), at: 0 };
+            Phase::Block { unit, len, .. } => {
+                self.phase = Phase::Block { unit, len: len.div_ceil(2), start: 0 };
                 return None;
             }
         };
@@ -252,9 +270,12 @@ impl<M: Model> Shrinker<M> {
         Some(self.trial(kept))
     }
 
-    fn first_block(&self, elements: bool) -> Phase {
-        let total = if elements { self.elements(&self.kept).len() } else { self.kept.len() };
-        Phase::Block { elements, len: total.div_ceil(2), at: 0 }
+    fn first_block(&self, unit: Unit) -> Phase {
+        let total = match unit {
+            Unit::Elements => self.elements(&self.kept).len(),
+            Unit::Operations => self.kept.len(),
+        };
+        Phase::Block { unit, len: total.div_ceil(2), start: 0 }
     }
 
     /// Creates a trial in which every operation except those in `kept` is relaxed.
@@ -275,8 +296,9 @@ impl<M: Model> Shrinker<M> {
 
     /// Returns the distinct elements that these operations concern, in ascending order.
     fn elements(&self, ops: &[u32]) -> Vec<u32> {
-        let about = ops.iter().filter_map(|&op| self.model.element(&self.ops[op as usize].data));
-        let mut elements: Vec<u32> = about.collect();
+        let concerned =
+            ops.iter().filter_map(|&op| self.model.element(&self.ops[op as usize].data));
+        let mut elements: Vec<u32> = concerned.collect();
         machine::sort(&mut elements);
         elements.dedup();
         elements
@@ -289,26 +311,28 @@ impl<M: Model> Shrinker<M> {
     }
 
     fn concerns(&self, op: u32, elements: &[u32]) -> bool {
-        let about = self.model.element(&self.ops[op as usize].data);
-        about.is_some_and(|element| elements.binary_search(&element).is_ok())
+        let concerned = self.model.element(&self.ops[op as usize].data);
+        concerned.is_some_and(|element| elements.binary_search(&element).is_ok())
     }
 
-    /// Selects the kept operations that most likely form the contradiction. These are the last
-    /// `len` operations, the writes of the value that the last operation to return expected, and
-    /// the operations shortly before each access to its element. All operations on the same
-    /// elements as any of these are included too.
+    /// Selects the kept operations that most likely form the contradiction:
+    ///
+    /// - the last `len` operations;
+    /// - the writes of the value that the last operation to return expected;
+    /// - the `len` operations up to each access to that operation's element;
+    /// - all operations on the same elements as any of the above.
     fn tail(&self, len: usize) -> Vec<u32> {
-        let what = |index: u32| &self.ops[index as usize].data;
+        let data = |index: u32| &self.ops[index as usize].data;
         let ret = |index: u32| self.ops[index as usize].ret;
         let returned = self.kept.iter().copied().filter(|&index| ret(index) != NEVER);
-        let last = returned.max_by_key(|&index| ret(index)).map(what);
+        let last = returned.max_by_key(|&index| ret(index)).map(data);
         let expected = last.and_then(|last| self.model.expected_value(last));
         let element: Vec<u32> =
             last.and_then(|last| self.model.element(last)).into_iter().collect();
         let writes_expected = |index: u32| {
             expected.is_some()
-                && !self.model.is_read(what(index))
-                && self.model.resulting_value(what(index)) == expected
+                && !self.model.is_read(data(index))
+                && self.model.resulting_value(data(index)) == expected
         };
         // The number of further operations to select, counting backward from an access to that
         // element.
@@ -328,17 +352,25 @@ impl<M: Model> Shrinker<M> {
         self.kept.iter().copied().filter(is_in).collect()
     }
 
-    fn conclude(&mut self, trial: &Trial<M>, violated: bool) {
+    /// Adopts a trial that is still contradictory. The next block moves into the place of a removed
+    /// one, so `start` stays the same.
+    fn accept(&mut self, trial: &Trial<M>) {
         debug_assert!(trial.kept.len() <= self.kept.len());
-        if violated {
-            (self.proven, self.is_truncated, self.has_shrunk) = (true, trial.is_truncated, true);
-            self.keep(&trial.kept);
+        self.proven = true;
+        self.has_shrunk = true;
+        self.is_truncated = trial.is_truncated;
+        self.keep(&trial.kept);
+        if matches!(self.phase, Phase::Tail(_)) {
+            self.phase = self.first_block(Unit::Elements);
         }
-        match (&mut self.phase, violated) {
-            (Phase::Tail(_), true) => self.phase = self.first_block(true),
-            (Phase::Tail(len), false) => *len *= 4,
-            (Phase::Block { len, at, .. }, false) => *at += *len,
-            (Phase::Block { .. } | Phase::Done, _) => {}
+    }
+
+    /// Moves on after a trial that showed no contradiction.
+    fn reject(&mut self) {
+        match &mut self.phase {
+            Phase::Tail(len) => *len *= 4,
+            Phase::Block { len, start, .. } => *start += *len,
+            Phase::Done => {}
         }
     }
 
@@ -348,7 +380,7 @@ impl<M: Model> Shrinker<M> {
         self.kept = kept
             .iter()
             .filter_map(|op| relevant.binary_search(op).ok())
-            .map(|at| at as u32)
+            .map(|index| index as u32)
             .collect();
         self.ids = relevant.iter().map(|&op| self.ids[op as usize]).collect();
         self.ops = relevant.iter().map(|&op| self.ops[op as usize].clone()).collect();
@@ -370,7 +402,7 @@ fn cutoff<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> u32 {
 fn relevant<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> Vec<u32> {
     let cutoff = cutoff(model, ops, kept);
     let is_kept = |index: u32| kept.binary_search(&index).is_ok();
-    let is_free = |index: u32| {
+    let is_relaxed_update = |index: u32| {
         let op = &ops[index as usize];
         !is_kept(index)
             && op.end != OpStatus::Failed
@@ -382,24 +414,28 @@ fn relevant<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> Vec<u32> {
         machine::sort(&mut values);
         values
     };
-    let bound = all().filter(|&index| is_kept(index) || is_free(index));
-    let wanted =
-        sorted(bound.filter_map(|index| model.expected_value(&ops[index as usize].data)).collect());
-    let about = kept.iter().filter_map(|&index| model.element(&ops[index as usize].data));
-    let elements = sorted(about.collect());
+    let remaining = all().filter(|&index| is_kept(index) || is_relaxed_update(index));
+    let wanted = sorted(
+        remaining.filter_map(|index| model.expected_value(&ops[index as usize].data)).collect(),
+    );
+    let concerned = kept.iter().filter_map(|&index| model.element(&ops[index as usize].data));
+    let elements = sorted(concerned.collect());
     let is_wanted = |index: u32| {
-        let what = &ops[index as usize].data;
-        let is_in = |value: Option<u32>, of: &[u32]| {
-            value.is_none_or(|value| of.binary_search(&value).is_ok())
+        let data = &ops[index as usize].data;
+        let is_in = |value: Option<u32>, values: &[u32]| {
+            value.is_none_or(|value| values.binary_search(&value).is_ok())
         };
-        is_in(model.resulting_value(what), &wanted) && is_in(model.element(what), &elements)
+        is_in(model.resulting_value(data), &wanted) && is_in(model.element(data), &elements)
     };
-    all().filter(|&index| is_kept(index) || is_free(index) && is_wanted(index)).collect()
+    all()
+        .filter(|&index| is_kept(index) || (is_relaxed_update(index) && is_wanted(index)))
+        .collect()
 }
 
 /// Builds the history of `ops` in which every operation except those in `kept` is relaxed.
 fn relax<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> History<M::Op> {
     let mut history = History::default();
+    // A relaxed operation begins before all others and has an unknown outcome.
     for index in relevant(model, ops, kept) {
         if kept.binary_search(&index).is_err() {
             let op = &ops[index as usize];
@@ -420,13 +456,14 @@ fn replay<'a, I: Clone + 'a>(ops: impl Iterator<Item = &'a Op<I>>, into: &mut Hi
             events.push((op.ret, op));
         }
     }
-    machine::sort_by_key(&mut events, |&(rank, _)| rank);
+    machine::sort_by_key(&mut events, |&(event, _)| event);
     let mut begun: Vec<(u32, u32)> = Vec::new();
-    for (rank, op) in events {
-        if rank == op.call {
-            begun.push((rank, into.invoke(op.invoked, op.process, op.key, op.data.clone())));
-        } else if let Ok(at) = begun.binary_search_by_key(&op.call, |&(call, _)| call) {
-            into.ok(begun[at].1, op.ended.unwrap_or(op.invoked), op.data.clone());
+    for (event, op) in events {
+        if event == op.call {
+            begun.push((event, into.invoke(op.invoked, op.process, op.key, op.data.clone())));
+        } else if let Ok(index) = begun.binary_search_by_key(&op.call, |&(call, _)| call) {
+            let (_, new_id) = begun[index];
+            into.ok(new_id, op.ended.unwrap_or(op.invoked), op.data.clone());
         }
     }
     into.close();

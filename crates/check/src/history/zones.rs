@@ -35,9 +35,9 @@ use subset::Subset;
 /// use check::{Budget, History, Register, RegisterOp::{Read, Write}};
 /// use machine::{Progress, Time};
 /// let mut history = History::default();
-/// for what in [Write(1), Write(2), Read(2), Write(3), Read(2)] {
-///     let op = history.invoke(Time::ZERO, 0, 0, what);
-///     history.ok(op, Time::ZERO, what);
+/// for data in [Write(1), Write(2), Read(2), Write(3), Read(2)] {
+///     let op = history.invoke(Time::ZERO, 0, 0, data);
+///     history.ok(op, Time::ZERO, data);
 /// }
 /// let mut check = ZoneChecker::new(Register::default(), history, Budget::default());
 /// while check.advance(1_000) == Progress::Working {}
@@ -80,7 +80,8 @@ impl ZoneChecker {
     /// keys that need the search.
     #[must_use]
     pub fn new(model: Register, mut history: History<RegisterOp>, budget: Budget) -> Self {
-        if history.log().len() < 2 * history.ops().len() {
+        let has_pending = history.log().len() < 2 * history.ops().len();
+        if has_pending {
             history.close();
         }
         Self {
@@ -100,7 +101,8 @@ impl ZoneChecker {
     pub fn advance(&mut self, steps: u64) -> Progress {
         let mut left = usize::try_from(steps).unwrap_or(usize::MAX);
         loop {
-            let (total, following) = match self.phase {
+            // Except for the search, a phase loops over `total` operations or events, one per step.
+            let (total, next_phase) = match self.phase {
                 Phase::Done => return Progress::Done,
                 _ if left == 0 => return Progress::Working,
                 Phase::Search => match self.search(left as u64) {
@@ -112,16 +114,19 @@ impl ZoneChecker {
                 Phase::Order => (self.history.log().len(), Phase::Merge),
                 Phase::Merge => (self.history.ops().len(), Phase::Done),
             };
-            let range = self.next as u32..total.min(self.next.saturating_add(left)) as u32;
-            (self.next, left) = (range.end as usize, left - range.len());
+            let end = total.min(self.next.saturating_add(left));
+            let range = self.next as u32..end as u32;
+            self.next = end;
+            left -= range.len();
             match self.phase {
                 Phase::Index => range.for_each(|op| self.clusters.index(&self.history, op)),
                 Phase::Scan => range.for_each(|event| self.scan(event)),
                 Phase::Order => range.for_each(|event| self.clusters.order(&self.history, event)),
-                _ => range.for_each(|op| self.merge(op)),
+                Phase::Merge => range.for_each(|op| self.merge(op)),
+                Phase::Search | Phase::Done => unreachable!("these phases were handled above"),
             }
             if self.next == total {
-                (self.phase, self.next) = (following, 0);
+                (self.phase, self.next) = (next_phase, 0);
             }
         }
     }
@@ -152,6 +157,7 @@ impl ZoneChecker {
         subset
     }
 
+    /// Continues [`Phase::Search`], and moves to the next phase when it is done.
     fn search(&mut self, steps: u64) -> Progress {
         let subset = self.refuted.as_mut().unwrap_or(&mut self.searched);
         if subset.checker.advance_until_violation(steps) == Progress::Working {
@@ -168,8 +174,8 @@ impl ZoneChecker {
 
     /// Linearizes, at the invocation of `op`, the next operations of its key that have begun.
     fn merge(&mut self, op: u32) {
-        while let Some(op) = self.clusters.take_begun(op) {
-            self.order.push(op);
+        while let Some(begun) = self.clusters.take_begun(op) {
+            self.order.push(begun);
         }
     }
 
@@ -228,11 +234,11 @@ impl ZoneChecker {
     /// Places each operation of the order at the earliest possible time.
     fn points(&self) -> Vec<LinearizationPoint> {
         let mut at = Time::ZERO;
-        let place = |&op: &u32| {
+        let earliest_point = |&op: &u32| {
             at = at.max(self.history.op(op).invoked);
             LinearizationPoint { op, at }
         };
-        self.order.iter().map(place).collect()
+        self.order.iter().map(earliest_point).collect()
     }
 
     /// Returns the number of events checked by zones, plus the steps of the search.

@@ -49,6 +49,11 @@ impl<M: Model> Search<M> {
         self.visited = FingerprintSet::default();
     }
 
+    /// Returns the peak of [`Search::bytes`] during the next insertion into the visited set.
+    pub(super) fn bytes_during_insert(&self) -> usize {
+        self.bytes() + self.visited.bytes_during_insert() - self.visited.bytes()
+    }
+
     /// Returns the memory that the search uses, in bytes, excluding the history.
     pub(crate) fn bytes(&self) -> usize {
         self.visited.bytes() + self.stack.capacity() * size_of::<Frame<M::State>>() + self.heap

@@ -22,22 +22,34 @@ pub enum OrderConstraint {
     Transactions(u32),
 }
 
+/// An entry in the breadth-first search for a cycle.
+struct Visit {
+    op: usize,
+    /// The index in the queue of the previous entry on the path.
+    parent: usize,
+    /// True if the path has a data dependency. Order constraints alone do not form a cycle.
+    has_dependency: bool,
+}
+
 impl SessionChecker<'_> {
     /// Returns a cycle through the first read that closes one.
     #[must_use]
-    pub fn find_cycle(&self, serial: OrderConstraint) -> Option<Witness> {
-        let (mut counts, mut numbers) = (vec![0; self.sessions], Vec::new());
+    pub fn find_cycle(&self, constraint: OrderConstraint) -> Option<Witness> {
+        let (mut counts, mut index_in_session) = (vec![0; self.sessions], Vec::new());
         for session in &self.session {
-            numbers.push(counts[*session as usize]);
+            index_in_session.push(counts[*session as usize]);
             counts[*session as usize] += 1;
         }
         let is_constrained = |a: usize, b: usize| {
             let (first, second) = (self.ops[a], self.ops[b]);
             self.session[a] == self.session[b]
-                && match serial {
+                && match constraint {
                     OrderConstraint::Sessions => first.precedes(second),
                     OrderConstraint::Transactions(size) => {
-                        is_read(first) && is_read(second) && numbers[a] / size == numbers[b] / size
+                        // This holds in both directions, so a transaction acts as one node.
+                        is_read(first)
+                            && is_read(second)
+                            && index_in_session[a] / size == index_in_session[b] / size
                     }
                 }
         };
@@ -52,7 +64,7 @@ impl SessionChecker<'_> {
         }
         self.ops[a].key == self.ops[b].key
             && match self.source[a] {
-                Source::Write(write) => self.span[write as usize].end < self.span[b].begin,
+                Source::Write(write) => self.interval[write as usize].end < self.interval[b].begin,
                 source => source == Source::Initial,
             }
     }
@@ -70,16 +82,16 @@ impl SessionChecker<'_> {
             self.source[*op] != Source::Unknown
                 && self.deciding_event(*op as u32) <= self.ops[read].ret
         };
-        // Each entry has an operation, the index of its predecessor, and true if its path has a
-        // data dependency. Order constraints alone do not form a cycle.
-        let (mut queue, mut next) = (vec![(read, 0, false)], 0);
+        let mut queue = vec![Visit { op: read, parent: 0, has_dependency: false }];
+        let mut next = 0;
+        // An operation may be visited twice: on a path without a dependency, and on one with it.
         let mut seen = [[false; 2]; 2 * WINDOW];
-        while let Some(&(from, _, has_dependency)) = queue.get(next) {
+        while let Some(&Visit { op: from, has_dependency, .. }) = queue.get(next) {
             if from == read && has_dependency {
                 let mut ops = Vec::new();
                 while next > 0 {
-                    ops.insert(0, queue[next].0 as u32);
-                    next = queue[next].1;
+                    ops.insert(0, queue[next].op as u32);
+                    next = queue[next].parent;
                 }
                 debug_assert!(ops.len() > 1, "no operation depends on itself");
                 return Some(Witness { ops, violated_at, minimal: false });
@@ -89,7 +101,11 @@ impl SessionChecker<'_> {
                 let seen = &mut seen[to - near.start][usize::from(has_dependency || depends)];
                 if !*seen && (depends || is_constrained(from, to)) {
                     *seen = true;
-                    queue.push((to, next, has_dependency || depends));
+                    queue.push(Visit {
+                        op: to,
+                        parent: next,
+                        has_dependency: has_dependency || depends,
+                    });
                 }
             }
             next += 1;

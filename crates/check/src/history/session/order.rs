@@ -1,4 +1,7 @@
 //! The source of each value, the order of writes, and indexes for lookups in that order.
+//!
+//! The *source* of a read is the write whose value it returned, and a write is its own source.
+//! `call` and `ret` are the positions of an operation's invocation and return among all events.
 
 use super::SessionChecker;
 use crate::history::model::RegisterOp;
@@ -36,19 +39,21 @@ pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
         }
     }
     machine::sort(&mut writes);
-    let read = |op: &Op<RegisterOp>, value: u32| {
-        let at = writes.partition_point(|&(key, written, _)| (key, written) < (op.key, value));
-        let mut same =
-            writes[at..].iter().take_while(|write| (write.0, write.1) == (op.key, value));
+    let source_of_read = |op: &Op<RegisterOp>, value: u32| {
+        let first = writes.partition_point(|&(key, written, _)| (key, written) < (op.key, value));
+        let mut same = writes[first..]
+            .iter()
+            .take_while(|&&(key, written, _)| (key, written) == (op.key, value));
         match (same.next(), same.next()) {
             (None, _) if value == 0 => Source::Initial,
+            // The value was written twice.
             (Some(_), Some(_)) => Source::Unknown,
             (Some(&(.., write)), None) if ops[write as usize].call < op.ret => Source::Write(write),
             (None | Some(_), None) | (None, Some(_)) => Source::Unwritten,
         }
     };
     let source = |(index, op): (usize, &&Op<RegisterOp>)| match (op.end, op.data) {
-        (OpStatus::Ok, RegisterOp::Read(value)) => read(op, value),
+        (OpStatus::Ok, RegisterOp::Read(value)) => source_of_read(op, value),
         (OpStatus::Failed, _) | (_, RegisterOp::Read(_)) => Source::Unknown,
         (_, RegisterOp::Write(_) | RegisterOp::Cas(..)) => Source::Write(index as u32),
     };
@@ -57,22 +62,22 @@ pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
 
 /// Returns the interval of each write. A write has taken effect once its value is read, even if it
 /// has not returned.
-pub(super) fn spans(ops: &[&Op<RegisterOp>], source: &[Source]) -> Vec<WriteInterval> {
-    let span = |(op, of): (usize, &&Op<RegisterOp>)| WriteInterval {
-        begin: of.call.into(),
-        end: of.ret.into(),
+pub(super) fn write_intervals(ops: &[&Op<RegisterOp>], source: &[Source]) -> Vec<WriteInterval> {
+    let interval = |(op, operation): (usize, &&Op<RegisterOp>)| WriteInterval {
+        begin: operation.call.into(),
+        end: operation.ret.into(),
         ended_by: op as u32,
     };
-    let mut spans: Vec<WriteInterval> = ops.iter().enumerate().map(span).collect();
+    let mut write_intervals: Vec<WriteInterval> = ops.iter().enumerate().map(interval).collect();
     for (op, source) in source.iter().enumerate() {
         if let Source::Write(write) = *source
-            && let span = &mut spans[write as usize]
-            && u64::from(ops[op].ret) < span.end
+            && let interval = &mut write_intervals[write as usize]
+            && u64::from(ops[op].ret) < interval.end
         {
-            (span.end, span.ended_by) = (ops[op].ret.into(), op as u32);
+            (interval.end, interval.ended_by) = (ops[op].ret.into(), op as u32);
         }
     }
-    spans
+    write_intervals
 }
 
 /// A session's read or write of a key, where the write that produced the value is known.
@@ -86,11 +91,12 @@ pub(super) struct Access {
     pub(super) begin: u64,
 }
 
-/// Accesses sorted by session, key and return. For each access, the index also stores the newest
-/// one up to that point.
+/// Accesses sorted by session, key and return.
 #[derive(Default)]
 pub(super) struct AccessIndex {
     accesses: Vec<Access>,
+    /// A running maximum: for each access, the index of the one with the greatest `begin` so far in
+    /// its session and key.
     newest: Vec<u32>,
 }
 
@@ -98,13 +104,13 @@ impl AccessIndex {
     pub(super) fn of(mut accesses: Vec<Access>) -> Self {
         machine::sort_by_key(&mut accesses, |access| (access.session, access.key, access.ret));
         let mut newest: Vec<u32> = Vec::with_capacity(accesses.len());
-        for (at, access) in accesses.iter().enumerate() {
+        for (index, access) in accesses.iter().enumerate() {
             let before = newest.last().copied().filter(|&before| {
                 let before = &accesses[before as usize];
                 (before.session, before.key) == (access.session, access.key)
                     && before.begin >= access.begin
             });
-            newest.push(before.unwrap_or(at as u32));
+            newest.push(before.unwrap_or(index as u32));
         }
         Self { accesses, newest }
     }
@@ -121,42 +127,59 @@ impl AccessIndex {
     /// Returns a session's accesses that returned at or after event `from` and before event
     /// `until`. The index must have a single key.
     pub(super) fn between(&self, session: u32, from: u32, until: u32) -> &[Access] {
-        let at = |event| {
+        let position = |event| {
             self.accesses.partition_point(|access| (access.session, access.ret) < (session, event))
         };
-        &self.accesses[at(from)..at(until.max(from))]
+        &self.accesses[position(from)..position(until.max(from))]
     }
 }
 
 /// The writes of each key, sorted by the start of their interval. Each entry stores the write that
 /// ends first from that entry onward.
 pub(super) struct WritesByStart {
-    /// The key and start of each write, followed by the end and the operation of the first write to
-    /// end.
-    writes: Vec<(u32, u64, u64, u32)>,
+    writes: Vec<WriteEntry>,
+}
+
+#[derive(Clone, Copy)]
+struct WriteEntry {
+    key: u32,
+    begin: u64,
+    /// The earliest end among this write and the later writes to the key.
+    earliest_end: u64,
+    /// The write that has that end.
+    first_to_end: u32,
 }
 
 impl WritesByStart {
     pub(super) fn of(sessions: &SessionChecker<'_>) -> Self {
         let is_write = |op: &usize| sessions.source[*op] == Source::Write(*op as u32);
         let write = |op: usize| {
-            let WriteInterval { begin, end, .. } = sessions.span[op];
-            (sessions.ops[op].key, begin, end, op as u32)
+            let WriteInterval { begin, end, .. } = sessions.interval[op];
+            WriteEntry {
+                key: sessions.ops[op].key,
+                begin,
+                earliest_end: end,
+                first_to_end: op as u32,
+            }
         };
         let mut writes: Vec<_> = (0..sessions.ops.len()).filter(is_write).map(write).collect();
-        machine::sort_by_key(&mut writes, |&(key, begin, ..)| (key, begin));
-        for at in (1..writes.len()).rev() {
-            let (next, (key, _, end, _)) = (writes[at], writes[at - 1]);
-            if next.0 == key && next.2 < end {
-                (writes[at - 1].2, writes[at - 1].3) = (next.2, next.3);
+        machine::sort_by_key(&mut writes, |write| (write.key, write.begin));
+        for index in (1..writes.len()).rev() {
+            let next = writes[index];
+            let write = &mut writes[index - 1];
+            if next.key == write.key && next.earliest_end < write.earliest_end {
+                write.earliest_end = next.earliest_end;
+                write.first_to_end = next.first_to_end;
             }
         }
         Self { writes }
     }
 
-    /// Returns the write that ends first among the writes to `key` that begin after `after`.
+    /// Returns the write that ends first among the writes to `key` that begin after `after`, or
+    /// among all of them if `after` is `None`.
     pub(super) fn first_to_end(&self, key: u32, after: Option<u64>) -> Option<u32> {
-        let at = self.writes.partition_point(|&(of, begin, ..)| (of, Some(begin)) <= (key, after));
-        self.writes.get(at).filter(|write| write.0 == key).map(|write| write.3)
+        let index =
+            self.writes.partition_point(|write| (write.key, Some(write.begin)) <= (key, after));
+        self.writes.get(index).filter(|write| write.key == key).map(|write| write.first_to_end)
     }
 }

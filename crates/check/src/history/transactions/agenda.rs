@@ -1,4 +1,5 @@
-//! Guesses the order in which transactions took effect, as the starting point of a search.
+//! Guesses the order in which transactions took effect (the *agenda*), as the starting point of a
+//! search. A version is *loose* if its position in its key's version order is not known.
 
 use super::graph::DependencyKind::{Wr, Ww};
 use super::graph::{Facts, Rule};
@@ -19,29 +20,34 @@ pub(super) async fn agenda(
     round: u32,
     meter: &Meter,
 ) -> Result<Vec<u32>, Limit> {
-    let (table, end) = (&facts.table, facts.history.log().len() as u32);
+    let (table, history_end) = (&facts.table, facts.history.log().len() as u32);
     let mut times = Vec::with_capacity(table.txns.len());
     for txn in 0..table.txns.len() as u32 {
-        let (mut first_return, mut last_call, mut steps) =
-            (facts.op(txn).ret, facts.op(txn).call, 1);
+        let mut commit_time = facts.op(txn).ret;
+        let mut last_call = facts.op(txn).call;
+        let mut steps = 1;
         let is_hastened = match round % 3 {
             0 => table.reads.get(txn).iter().all(|&version| !table.is_loose(version)),
             1 => true,
             _ => false,
         };
         if is_hastened && !table.writes.get(txn).is_empty() {
+            // Among the writer and its readers, take the first return or, if it is earlier, the
+            // last invocation.
             for &reader in
                 table.writes.get(txn).iter().flat_map(|&version| table.readers.get(version))
             {
-                first_return = first_return.min(facts.op(reader).ret);
-                (last_call, steps) = (last_call.max(facts.op(reader).call), steps + 1);
+                commit_time = commit_time.min(facts.op(reader).ret);
+                last_call = last_call.max(facts.op(reader).call);
+                steps += 1;
             }
-            first_return = first_return.min(last_call);
+            commit_time = commit_time.min(last_call);
         }
-        times.push((first_return.min(end), txn));
+        times.push((commit_time.min(history_end), txn));
         meter.spend(steps).await?;
     }
-    Ok(Lists::group(end as usize + 1, &times, meter).await?.into_items())
+    // Grouping by time is a counting sort.
+    Ok(Lists::group(history_end as usize + 1, &times, meter).await?.into_items())
 }
 
 /// Returns an order of the transactions in which most reads return the latest version.

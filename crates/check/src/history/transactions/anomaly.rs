@@ -1,9 +1,12 @@
 //! Anomalies: their names, the levels that they violate, and the reasons for each dependency.
+//!
+//! `Ww`, `Wr` and `Rw` are Adya's write, read and anti-dependencies. Versions are indices into the
+//! version table, ascending within a key as far as their order is known. A version is *loose* if
+//! its position in that order is not known.
 
 use super::graph::{Cycle, DependencyKind, Facts, Link};
 use super::level::{Family, IsolationLevel, Timing};
 use super::meter::Meter;
-use super::tables::NONE;
 use DependencyKind::{Process, Realtime, Rw, Wr, Ww};
 use machine::Limit;
 
@@ -96,6 +99,14 @@ pub(super) struct Violation {
     pub(super) is_certain: bool,
 }
 
+/// How well the history supports that one version precedes another, from best to worst.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Precedence {
+    Known,
+    Possible,
+    Unsupported,
+}
+
 impl Facts<'_> {
     /// Describes a cycle that exists in every version order. Its level follows from its edges.
     pub(super) fn anomaly(&self, cycle: &[Link]) -> Anomaly {
@@ -116,9 +127,9 @@ impl Facts<'_> {
         let dependencies: Vec<Dependency> =
             cycle.iter().zip(next).map(|(&link, next)| self.dependency(link, next.txn)).collect();
         let (name, level) = classify(&dependencies, timing);
-        let entry = |(link, why): (&Link, Dependency)| AnomalyEntry {
+        let entry = |(link, dependency): (&Link, Dependency)| AnomalyEntry {
             op: self.table.txns[link.txn as usize],
-            dependency: Some(why),
+            dependency: Some(dependency),
         };
         Anomaly {
             name,
@@ -131,21 +142,26 @@ impl Facts<'_> {
     /// Merges consecutive edges of process order and real-time order, which are transitive. The
     /// result starts with the earliest transaction that has an anti-dependency, if there is one.
     fn simplified(&self, cycle: &[Link]) -> Cycle {
+        let is_timing = |link: &Link| matches!(link.kind, Process | Realtime);
         let mut cycle = cycle.to_vec();
-        let first = (0..cycle.len())
-            .min_by_key(|&at| (cycle[at].kind != Rw, cycle[at].kind >= Process, cycle[at].txn));
+        let first = (0..cycle.len()).min_by_key(|&index| {
+            (cycle[index].kind != Rw, is_timing(&cycle[index]), cycle[index].txn)
+        });
         cycle.rotate_left(first.unwrap_or(0));
-        cycle.dedup_by(|next, link| next.kind >= Process && link.kind >= Process);
-        for at in 0..cycle.len() {
-            let (from, to) = (cycle[at].txn, cycle[(at + 1) % cycle.len()].txn);
-            if cycle[at].kind >= Process {
+        cycle.dedup_by(|next, link| is_timing(next) && is_timing(link));
+        for index in 0..cycle.len() {
+            let (from, to) = (cycle[index].txn, cycle[(index + 1) % cycle.len()].txn);
+            if is_timing(&cycle[index]) {
+                // Prefer a parallel data dependency, with which the cycle violates a weaker level.
+                // A read dependency qualifies only if one of the first links already involves a
+                // read, so that a cycle of writes (G0) stays one.
                 let has = |kind| {
                     self.graph.edges(to, 0).any(|edge| edge.source() == from && edge.kind() == kind)
                 };
-                let reads = cycle.iter().take(3).any(|link| matches!(link.kind, Wr | Rw));
-                cycle[at].kind = match () {
+                let involves_read = cycle.iter().take(3).any(|link| matches!(link.kind, Wr | Rw));
+                cycle[index].kind = match () {
                     () if has(Ww) => Ww,
-                    () if reads && has(Wr) => Wr,
+                    () if involves_read && has(Wr) => Wr,
                     () if self.op(from).process == self.op(to).process => Process,
                     () => Realtime,
                 };
@@ -161,19 +177,26 @@ impl Facts<'_> {
             Process | Realtime => None,
             Wr => table.reads.get(to).iter().copied().find(|&read| table.version(read).txn == from),
             Ww | Rw => {
-                let own = if kind == Ww { table.writes.get(from) } else { table.reads.get(from) };
-                // The best pair of versions is known to be in order, and as close as possible.
+                let from_versions =
+                    if kind == Ww { table.writes.get(from) } else { table.reads.get(from) };
+                // Pair each version that `to` wrote with one that `from` accessed. The best pair
+                // has the link's key, is known to be in order, and is as close as possible.
                 let rank = |after: u32| {
-                    let of = table.version(after).key;
-                    let older = &own[..own.partition_point(|&version| version < after)];
-                    let before = table.last_of_key(older, of).or(table.last_of_key(own, of))?;
-                    let uncertainty = match (table.is_loose(before), table.is_loose(after)) {
-                        (false, _) if before < after => 0,
-                        (true, true) if table.newer.get(before).contains(&after) => 0,
-                        (true, true) if table.version(before).txn != to => 1,
-                        _ => 2,
+                    let written_key = table.version(after).key;
+                    let older =
+                        &from_versions[..from_versions.partition_point(|&version| version < after)];
+                    let before = table
+                        .last_of_key(older, written_key)
+                        .or(table.last_of_key(from_versions, written_key))?;
+                    let precedence = match (table.is_loose(before), table.is_loose(after)) {
+                        (false, _) if before < after => Precedence::Known,
+                        (true, true) if table.newer.get(before).contains(&after) => {
+                            Precedence::Known
+                        }
+                        (true, true) if table.version(before).txn != to => Precedence::Possible,
+                        _ => Precedence::Unsupported,
                     };
-                    Some((of != key, uncertainty, after.abs_diff(before), after))
+                    Some((written_key != key, precedence, after.abs_diff(before), after))
                 };
                 table
                     .writes
@@ -181,12 +204,12 @@ impl Facts<'_> {
                     .iter()
                     .filter_map(|&after| rank(after))
                     .min()
-                    .map(|best| best.3)
+                    .map(|(.., after)| after)
             }
         };
         let version = version.map(|version| table.version(version));
-        let (key, value) =
-            version.map_or((0, 0), |of| (table.keys[of.key as usize].name, of.value));
+        let (key, value) = version
+            .map_or((0, 0), |version| (table.keys[version.key as usize].name, version.value));
         Dependency { kind, key, value }
     }
 
@@ -194,24 +217,26 @@ impl Facts<'_> {
     /// order of their writes, the second overwrites an update that it has not seen.
     pub(super) async fn lost_update(&self, meter: &Meter) -> Result<Option<Anomaly>, Limit> {
         let table = &self.table;
-        for (version, of) in (0..).zip(&table.versions) {
-            let (readers, mut other) = (table.readers.get(version), NONE);
+        for (version, info) in (0..).zip(&table.versions) {
+            let readers = table.readers.get(version);
+            let mut first_update = None;
             meter.spend(1 + readers.len()).await?;
             for &reader in readers.iter().filter(|_| readers.len() > 1) {
-                let written = table.last_of_key(table.writes.get(reader), of.key);
+                let written = table.last_of_key(table.writes.get(reader), info.key);
                 let is_newer = |&written: &u32| written > version || table.is_loose(written);
                 let Some(written) = written.filter(is_newer) else { continue };
-                if other == NONE {
-                    other = written;
+                let Some(other) = first_update else {
+                    first_update = Some(written);
                     continue;
+                };
+                let (mut older, mut newer) = (written.min(other), written.max(other));
+                if table.newer.get(newer).contains(&older) {
+                    std::mem::swap(&mut older, &mut newer);
                 }
-                let mut pair = [other.min(written), other.max(written)];
-                let is_reversed = table.newer.get(pair[1]).contains(&pair[0]);
-                pair.rotate_left(usize::from(is_reversed));
                 let link =
-                    |version, kind| Link { txn: table.version(version).txn, kind, key: of.key };
-                let anomaly = self.anomaly(&[link(pair[0], Ww), link(pair[1], Rw)]);
-                return Ok(Some(Anomaly { is_certain: !table.is_loose(pair[0]), ..anomaly }));
+                    |version, kind| Link { txn: table.version(version).txn, kind, key: info.key };
+                let anomaly = self.anomaly(&[link(older, Ww), link(newer, Rw)]);
+                return Ok(Some(Anomaly { is_certain: !table.is_loose(older), ..anomaly }));
             }
         }
         Ok(None)
@@ -221,14 +246,16 @@ impl Facts<'_> {
 /// Returns the name of a cycle (Adya 1999; Berenson et al. 1995 for the lost update), and a level
 /// that forbids every cycle with that name.
 fn classify(dependencies: &[Dependency], timing: Timing) -> (&'static str, IsolationLevel) {
-    let has = |kind: DependencyKind| dependencies.iter().any(|why| why.kind == kind);
-    let is_rw = |at: usize| dependencies[at % dependencies.len()].kind == Rw;
+    let has = |kind: DependencyKind| dependencies.iter().any(|dependency| dependency.kind == kind);
+    let is_rw = |index: usize| dependencies[index % dependencies.len()].kind == Rw;
     let timing = match () {
         () if has(Realtime) => Timing::RealTime,
         () if has(Process) => timing.max(Timing::Process),
         () => timing,
     };
-    let (names, family) = match dependencies.iter().filter(|why| why.kind == Rw).count() {
+    let anti_dependencies = dependencies.iter().filter(|dependency| dependency.kind == Rw).count();
+    // Each list has one name for each `Timing`.
+    let (names, family) = match anti_dependencies {
         // Read uncommitted allows such a cycle if one of its transactions may have aborted.
         0 if !has(Wr) => (["G0", "G0-process", "G0-realtime"], Family::Committed),
         0 => (["G1c", "G1c-process", "G1c-realtime"], Family::Committed),
@@ -238,7 +265,7 @@ fn classify(dependencies: &[Dependency], timing: Timing) -> (&'static str, Isola
             let plain = if is_lost { "lost-update" } else { "G-single" };
             ([plain, "G-single-process", "G-single-realtime"], Family::ParallelSnapshot)
         }
-        _ if (0..dependencies.len()).any(|at| is_rw(at) && is_rw(at + 1)) => {
+        _ if (0..dependencies.len()).any(|index| is_rw(index) && is_rw(index + 1)) => {
             (["G2-item", "G2-item-process", "G2-item-realtime"], Family::Serial)
         }
         _ => {

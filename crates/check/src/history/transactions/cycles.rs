@@ -1,4 +1,9 @@
 //! Finds short cycles in a dependency graph.
+//!
+//! Tarjan's algorithm finds the components that contain cycles, and breadth-first searches then
+//! look for the shortest one. Both follow edges backward between *states*. Node `n` has the states
+//! `2n` and `2n + 1`, with which a [`Rule`] restricts where anti-dependencies may occur in a cycle.
+//! Some nodes are not transactions but *auxiliary*: they only bundle edges.
 
 use super::graph::{Cycle, DependencyKind, Graph, Link, Rule, Shape};
 use super::meter::Meter;
@@ -11,50 +16,57 @@ pub const SHORTEST_STEPS_MAX: u64 = 1_000_000;
 
 /// The strongly connected components of the states of a graph under a [`Rule`].
 pub(super) struct Components {
-    /// The component of each state.
-    of: Vec<u32>,
-    /// The states of transactions that lie on cycles, each after the size of its component.
+    /// The component of each state, which is identified by its root state.
+    component_of: Vec<u32>,
+    /// (component size, state) for each state of a transaction that lies on a cycle.
     cyclic: Vec<(u32, u32)>,
 }
 
 impl Components {
     /// Computes the components (Tarjan 1972), without recursion.
     pub(super) async fn of(graph: &Graph, rule: Rule, meter: &Meter) -> Result<Self, Limit> {
-        let (mut low, mut of) = (vec![NONE; 2 * graph.nodes()], vec![NONE; 2 * graph.nodes()]);
-        // Each entry of `path` has a state, the number of its visited edges, and its index in
-        // `open`.
-        let (mut open, mut path, mut cyclic) = (Vec::new(), Vec::new(), Vec::new());
+        // A state's index in `stack` serves as its depth-first number. `low` is the lowest index
+        // that a state is known to reach, or `NONE` if it is unvisited.
+        let mut low = vec![NONE; 2 * graph.nodes()];
+        let mut component_of = vec![NONE; 2 * graph.nodes()];
+        // The visited states that have no component yet.
+        let mut stack = Vec::new();
+        // The frames of the recursion: (state, edges done, index in `stack`).
+        let mut path = Vec::new();
+        let mut cyclic = Vec::new();
+        // Only a split rule uses the odd states.
         for root in (0..2 * graph.txns).step_by(if rule.is_split() { 1 } else { 2 }) {
             if low[root as usize] == NONE {
                 path.push((root, 0, 0));
             }
-            while let Some(&mut (state, ref mut done, index)) = path.last_mut() {
+            while let Some(&mut (state, ref mut edges_done, stack_index)) = path.last_mut() {
                 if low[state as usize] == NONE {
-                    low[state as usize] = index;
-                    open.push(state);
+                    low[state as usize] = stack_index;
+                    stack.push(state);
                 }
-                let (before, mut unvisited) = (*done, None);
+                let (before, mut unvisited) = (*edges_done, None);
                 for edge in graph.edges(state / 2, before) {
                     if let Some(next) = graph.follow(rule, state, edge) {
                         if low[next as usize] == NONE {
+                            // The edge is not done: it updates `low` once `next` has been visited.
                             unvisited = Some(next);
                             break;
-                        } else if of[next as usize] == NONE {
+                        } else if component_of[next as usize] == NONE {
                             low[state as usize] = low[state as usize].min(low[next as usize]);
                         }
                     }
-                    *done += 1;
+                    *edges_done += 1;
                 }
-                let steps = 1 + (*done - before) as usize;
+                let steps = 1 + (*edges_done - before) as usize;
                 if let Some(next) = unvisited {
-                    path.push((next, 0, open.len() as u32));
-                } else if path.pop().is_some() && low[state as usize] == index {
-                    let size = open.len() as u32 - index;
-                    for member in open.drain(index as usize..) {
-                        of[member as usize] = state;
-                        cyclic.extend(
-                            (size > 1 && member / 2 < graph.txns).then_some((size, member)),
-                        );
+                    path.push((next, 0, stack.len() as u32));
+                } else if path.pop().is_some() && low[state as usize] == stack_index {
+                    let size = stack.len() as u32 - stack_index;
+                    for member in stack.drain(stack_index as usize..) {
+                        component_of[member as usize] = state;
+                        if size > 1 && graph.is_txn_state(member) {
+                            cyclic.push((size, member));
+                        }
                     }
                 }
                 meter.spend(steps).await?;
@@ -62,17 +74,17 @@ impl Components {
         }
         // Small components are searched first, because their cycles are short and cheap to find.
         machine::sort(&mut cyclic);
-        Ok(Self { of, cyclic })
+        Ok(Self { component_of, cyclic })
     }
 
     pub(super) fn is_acyclic(&self) -> bool {
         self.cyclic.is_empty()
     }
 
-    /// Returns the shortest cycle of a class that [`SHORTEST_STEPS_MAX`] steps can find.
+    /// Returns the shortest cycle under `rule` that [`SHORTEST_STEPS_MAX`] steps can find.
     ///
-    /// The rule is the one of the components, and then a cycle is found if there is one. It may also
-    /// be [`Shape::Single`] for the components of [`Shape::Apart`], and then a cycle may be missed.
+    /// With the rule that the components were computed for, a cycle is found if there is one. With
+    /// [`Shape::Single`] on the components of [`Shape::Apart`], a cycle may be missed.
     pub(super) async fn shortest(
         &self,
         graph: &Graph,
@@ -82,23 +94,36 @@ impl Components {
         if self.is_acyclic() {
             return Ok(None);
         }
-        let reached = vec![(NONE, NONE, DependencyKind::Ww); self.of.len()];
-        let mut walk = Walk { graph, rule, components: &self.of, reached, queue: VecDeque::new() };
-        let (mut best, end) = (None::<Cycle>, meter.steps() + SHORTEST_STEPS_MAX);
+        let unreached = Visit { seed: NONE, parent: NONE, kind: DependencyKind::Ww };
+        let reached = vec![unreached; self.component_of.len()];
+        let mut walk =
+            Walk { graph, rule, components: &self.component_of, reached, queue: VecDeque::new() };
+        let mut best: Option<Cycle> = None;
+        let step_limit = meter.steps() + SHORTEST_STEPS_MAX;
         for &(_, start) in &self.cyclic {
-            let most = best.as_ref().map_or(usize::MAX, Vec::len);
-            if most <= 2 || meter.steps() > end {
+            let length_limit = best.as_ref().map_or(usize::MAX, Vec::len);
+            // No cycle has fewer than two transactions.
+            if length_limit <= 2 || meter.steps() > step_limit {
                 break;
             }
-            best = walk.around(start, most, meter).await?.or(best);
+            best = walk.around(start, length_limit, meter).await?.or(best);
         }
         Ok(best)
     }
 }
 
-/// Returns a short cycle of a class, if there is one.
+/// Returns a short cycle that `rule` allows, if there is one.
 pub(super) async fn find(graph: &Graph, rule: Rule, meter: &Meter) -> Result<Option<Cycle>, Limit> {
     Components::of(graph, rule, meter).await?.shortest(graph, rule, meter).await
+}
+
+/// The arrival of a breadth-first search at a state, from `parent` over an edge of this `kind`.
+#[derive(Clone, Copy)]
+struct Visit {
+    /// The state that identifies the search, so that no search has to clear earlier visits.
+    seed: u32,
+    parent: u32,
+    kind: DependencyKind,
 }
 
 /// The buffers that successive breadth-first searches share.
@@ -106,27 +131,28 @@ struct Walk<'a> {
     graph: &'a Graph,
     rule: Rule,
     components: &'a [u32],
-    /// For each state, the last search that reached it, and the state and the edge that led to it.
-    reached: Vec<(u32, u32, DependencyKind)>,
+    /// The last visit to each state.
+    reached: Vec<Visit>,
     /// States, each with the number of transactions on its path.
     queue: VecDeque<(u32, u32)>,
 }
 
 impl Walk<'_> {
-    /// Returns the shortest cycle through a state, if it has fewer than `most` transactions.
+    /// Returns the shortest cycle through `seed`, if it has fewer than `length_limit` transactions.
     async fn around(
         &mut self,
         seed: u32,
-        most: usize,
+        length_limit: usize,
         meter: &Meter,
     ) -> Result<Option<Cycle>, Limit> {
+        // Under `Single`, the one anti-dependency takes the walk from even states to odd ones.
         let is_single = self.rule.shape == Shape::Single;
         let (start, end) = if is_single { (seed & !1, seed | 1) } else { (seed, seed) };
         let component = self.components[seed as usize];
         self.queue.clear();
         self.queue.push_back((start, 1));
         while let Some((state, length)) = self.queue.pop_front() {
-            if length as usize >= most {
+            if length as usize >= length_limit {
                 break;
             }
             let edges = self.graph.edges(state / 2, 0);
@@ -138,13 +164,15 @@ impl Walk<'_> {
                     return Ok(Some(self.path(first, state, start)));
                 }
                 let is_inside = |state: u32| self.components[state as usize] == component;
-                if self.reached[next as usize].0 == seed
+                // Either state of the node may be the one in the component.
+                if self.reached[next as usize].seed == seed
                     || !(is_inside(next) || is_inside(next ^ 1))
                 {
                     continue;
                 }
-                self.reached[next as usize] = (seed, state, edge.kind());
-                if next / 2 < self.graph.txns {
+                self.reached[next as usize] = Visit { seed, parent: state, kind: edge.kind() };
+                // An auxiliary node adds no length, so it goes to the front (a 0-1 search).
+                if self.graph.is_txn_state(next) {
                     self.queue.push_back((next, length + 1));
                 } else {
                     self.queue.push_front((next, length));
@@ -154,14 +182,15 @@ impl Walk<'_> {
         Ok(None)
     }
 
+    /// Builds the cycle. The search went backward, so following the parents goes forward.
     fn path(&self, first: Link, mut state: u32, start: u32) -> Cycle {
         let mut cycle = vec![first];
         while state != start {
-            let (_, next, kind) = self.reached[state as usize];
-            if state / 2 < self.graph.txns {
+            let Visit { parent, kind, .. } = self.reached[state as usize];
+            if self.graph.is_txn_state(state) {
                 cycle.push(Link { txn: state / 2, kind, key: NONE });
             }
-            state = next;
+            state = parent;
         }
         cycle
     }

@@ -1,4 +1,8 @@
 //! The graph of the dependencies between transactions that hold in every version order.
+//!
+//! [`Facts::of`] builds the [`Graph`] from the version table. That table numbers the versions of
+//! each key: first those whose order is known, oldest first, and then the *loose* ones, whose order
+//! is not. A [`Rule`] selects the cycles that an isolation level forbids.
 
 use super::Step;
 use super::level::Timing;
@@ -37,19 +41,23 @@ pub(super) struct Link {
 /// The links of a cycle. The last one leads to the first transaction.
 pub(super) type Cycle = Vec<Link>;
 
-/// An incoming edge: its source, with its kind in the three lowest bits.
+const KIND_BITS: u32 = 3;
+const KIND_MASK: u32 = (1 << KIND_BITS) - 1;
+
+/// An incoming edge: its source, with its kind in the lowest [`KIND_BITS`] bits.
 #[derive(Clone, Copy)]
 pub(super) struct Edge(u32);
 
 impl Edge {
     #[inline]
     pub(super) fn source(self) -> u32 {
-        self.0 >> 3
+        self.0 >> KIND_BITS
     }
 
     #[inline]
     pub(super) fn kind(self) -> DependencyKind {
-        [Ww, Wr, Rw, Process, Realtime, Ww, Ww, Ww][self.0 as usize & 7]
+        // The last three entries are padding, which avoids a bounds check.
+        [Ww, Wr, Rw, Process, Realtime, Ww, Ww, Ww][(self.0 & KIND_MASK) as usize]
     }
 }
 
@@ -82,7 +90,11 @@ pub(super) struct Rule {
 impl Rule {
     /// Allows these kinds of data dependencies, and the orders that `timing` includes.
     pub(super) fn only(kinds: &[DependencyKind], timing: Timing) -> Self {
-        let orders = &[Process, Realtime][..timing as usize];
+        let orders: &[DependencyKind] = match timing {
+            Timing::Free => &[],
+            Timing::Process => &[Process],
+            Timing::RealTime => &[Process, Realtime],
+        };
         Self {
             kinds: kinds.iter().chain(orders).map(|&kind| 1 << kind as u32).sum(),
             shape: Shape::Any,
@@ -96,7 +108,7 @@ impl Rule {
 
     #[inline]
     pub(super) fn allows(self, edge: Edge) -> bool {
-        self.kinds >> (edge.0 & 7) & 1 == 1
+        (self.kinds >> (edge.0 & KIND_MASK)) & 1 == 1
     }
 
     /// Returns true if the start and the commit of a transaction are separate states.
@@ -130,18 +142,29 @@ impl Graph {
         self.edges.get(node)[skipped as usize..].iter().map(|&edge| Edge(edge))
     }
 
-    /// Returns the state that a walk reaches by following an incoming edge of `state`.
+    /// Returns true if a state belongs to a transaction and not to an auxiliary node.
+    #[inline]
+    pub(super) fn is_txn_state(&self, state: u32) -> bool {
+        state / 2 < self.txns
+    }
+
+    /// Returns the state that a walk reaches by following an incoming edge of `state`, or `None` if
+    /// the rule forbids the edge there.
     #[inline]
     pub(super) fn follow(&self, rule: Rule, state: u32, edge: Edge) -> Option<u32> {
-        let (is_odd, is_auxiliary) = (state % 2 == 1, state / 2 >= self.txns);
-        let is_rw = edge.0 & 7 == Rw as u32;
-        let (is_open, next_is_odd) = match rule.shape {
+        let is_odd = state % 2 == 1;
+        // Leaving an auxiliary node continues the dependency that was checked on entering it.
+        let is_auxiliary = !self.is_txn_state(state);
+        let is_rw = edge.0 & KIND_MASK == Rw as u32;
+        let (fits_shape, next_is_odd) = match rule.shape {
             Shape::Any => (true, false),
+            // An anti-dependency goes from a start (even) to a commit (odd), and every other edge
+            // comes from a commit.
             Shape::Apart => (is_odd || !is_rw, !is_rw),
             Shape::AfterRead => (is_odd || edge.kind() == Wr, !is_rw),
             Shape::Single => (!(is_odd && is_rw), is_odd || is_rw),
         };
-        (rule.allows(edge) && (is_open || is_auxiliary))
+        (rule.allows(edge) && (fits_shape || is_auxiliary))
             .then_some(2 * edge.source() + u32::from(next_is_odd))
     }
 
@@ -150,7 +173,7 @@ impl Graph {
     pub(super) async fn extended(
         &self,
         rule: Rule,
-        more: &[(u32, u32)],
+        write_dependencies: &[(u32, u32)],
         meter: &Meter,
     ) -> Result<Self, Limit> {
         let mut builder = Builder { nodes: self.txns, edges: Vec::new() };
@@ -159,7 +182,7 @@ impl Graph {
             meter.spend(1 + edges.len()).await?;
             builder.edges.extend(edges.filter(|&edge| rule.allows(edge)).map(|edge| (txn, edge.0)));
         }
-        more.iter().for_each(|&(from, to)| builder.add(from, to, Ww));
+        write_dependencies.iter().for_each(|&(from, to)| builder.add(from, to, Ww));
         Ok(Self {
             txns: self.txns,
             edges: Lists::group(self.txns as usize, &builder.edges, meter).await?,
@@ -176,7 +199,8 @@ pub(super) struct Facts<'a> {
 
 impl<'a> Facts<'a> {
     pub(super) async fn of(source: &'a Source, scope: Scope, meter: &Meter) -> Result<Self, Limit> {
-        let (history, table) = (&*source.history, VersionTable::of(source, scope, meter).await?);
+        let history = &*source.history;
+        let table = VersionTable::of(source, scope, meter).await?;
         let txns = table.txns.len() as u32;
         let edges = Vec::with_capacity(
             4 * table.txns.len() + 2 * table.reads.items() + table.versions.len(),
@@ -200,9 +224,10 @@ struct Builder {
 }
 
 impl Builder {
+    /// Adds an edge, unless it is a loop or has no source, as for an initial version.
     fn add(&mut self, from: u32, to: u32, kind: DependencyKind) {
         if from != to && from != NONE {
-            self.edges.push((to, from << 3 | kind as u32));
+            self.edges.push((to, (from << KIND_BITS) | kind as u32));
         }
     }
 
@@ -219,45 +244,55 @@ impl Builder {
         table: &VersionTable,
         meter: &Meter,
     ) -> Result<(), Limit> {
-        let (mut moment, mut is_past, mut latest) = (NONE, true, PairMap::default());
+        // The auxiliary node of the latest run of returns. An invocation ends the run.
+        let mut moment = NONE;
+        let mut has_run_ended = true;
+        // The last transaction that each process completed. The key's first half is unused.
+        let mut last_of_process = PairMap::default();
         for event in history.log() {
             meter.spend(2).await?;
             let (txn, op) = (table.txn_of[event.op as usize], history.op(event.op));
             if txn != NONE && !event.end {
                 self.add(moment, txn, Realtime);
-                self.add(latest.get((0, op.process)).unwrap_or(NONE), txn, Process);
-                is_past = true;
+                self.add(last_of_process.get((0, op.process)).unwrap_or(NONE), txn, Process);
+                has_run_ended = true;
             } else if op.end == OpStatus::Ok {
-                if std::mem::take(&mut is_past) {
+                if std::mem::take(&mut has_run_ended) {
                     let next = self.add_node();
                     self.add(std::mem::replace(&mut moment, next), next, Realtime);
                 }
                 self.add(txn, moment, Realtime);
-                latest.insert((0, op.process), txn);
+                last_of_process.insert((0, op.process), txn);
             }
         }
         Ok(())
     }
 
+    /// Adds the read dependencies, and then the write dependencies and anti-dependencies.
     async fn add_data(&mut self, table: &VersionTable, meter: &Meter) -> Result<(), Limit> {
         // The latest reader of each writer, which avoids parallel edges.
-        let mut marks = vec![NONE; table.txns.len()];
+        let mut last_reader = vec![NONE; table.txns.len()];
         for reader in 0..table.txns.len() as u32 {
             for &version in table.reads.get(reader) {
                 let writer = table.version(version).txn;
                 if writer != NONE
-                    && std::mem::replace(&mut marks[writer as usize], reader) != reader
+                    && std::mem::replace(&mut last_reader[writer as usize], reader) != reader
                 {
                     self.add(writer, reader, Wr);
                 }
             }
             meter.spend(1 + table.reads.get(reader).len()).await?;
         }
-        marks.fill(NONE);
+        // The same buffer now removes duplicates among the writers of a version's successors.
+        let mut last_overwritten = last_reader;
+        last_overwritten.fill(NONE);
         let mut writers = Vec::new();
-        for (version, of) in (0..).zip(&table.versions) {
-            let (key, writer) = (table.keys[of.key as usize], |version| table.version(version).txn);
+        for (version, info) in (0..).zip(&table.versions) {
+            let key = table.keys[info.key as usize];
+            let writer = |version| table.version(version).txn;
             writers.clear();
+            // An ordered version precedes the next one, and the last of them precedes all loose
+            // versions. A loose version precedes only those that are known to be newer.
             if version + 1 < key.loose {
                 writers.push(writer(version + 1));
             } else if version + 1 == key.loose {
@@ -265,10 +300,12 @@ impl Builder {
             } else {
                 writers.extend(table.newer.get(version).iter().copied().map(writer));
             }
-            writers.retain(|&txn| std::mem::replace(&mut marks[txn as usize], version) != version);
-            writers.iter().for_each(|&next| self.add(of.txn, next, Ww));
+            writers.retain(|&txn| {
+                std::mem::replace(&mut last_overwritten[txn as usize], version) != version
+            });
+            writers.iter().for_each(|&next| self.add(info.txn, next, Ww));
             let readers = table.readers.get(version);
-            self.add_overwrites(readers, &writers, |txn| marks[txn as usize] == version);
+            self.add_overwrites(readers, &writers, |txn| last_overwritten[txn as usize] == version);
             meter.spend(1 + readers.len() + writers.len()).await?;
         }
         Ok(())
@@ -293,6 +330,7 @@ impl Builder {
                 first_updater = if is_writer(reader) { reader } else { first_updater };
                 writers.iter().for_each(|&writer| self.add(reader, writer, Rw));
             } else {
+                // One auxiliary node replaces the edges from each reader to each writer.
                 if hub == NONE {
                     hub = self.add_node();
                     writers.iter().for_each(|&writer| self.add(hub, writer, Rw));

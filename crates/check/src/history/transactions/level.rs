@@ -69,6 +69,7 @@ pub(super) enum Family {
 /// The order of transactions that a level must preserve. Real-time order includes process order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Timing {
+    /// No order has to be preserved.
     Free,
     Process,
     RealTime,
@@ -146,10 +147,11 @@ impl IsolationLevel {
     /// All levels. No level comes before a strictly weaker one.
     pub const ALL: [Self; LEVELS.len()] = {
         let mut all = [Self::ReadUncommitted; LEVELS.len()];
-        let mut at = 0;
-        while at < all.len() {
-            all[at] = LEVELS[at].0;
-            at += 1;
+        let mut index = 0;
+        while index < all.len() {
+            let (level, ..) = LEVELS[index];
+            all[index] = level;
+            index += 1;
         }
         all
     };
@@ -157,7 +159,8 @@ impl IsolationLevel {
     /// Returns the level's name on the command line and in results.
     #[must_use]
     pub const fn name(self) -> &'static str {
-        LEVELS[self as usize].1
+        let (_, name, ..) = LEVELS[self as usize];
+        name
     }
 
     /// Returns true if the level depends on real-time order, which a history without invocations
@@ -173,18 +176,24 @@ impl IsolationLevel {
     /// [`Self::Serializable`] does not imply [`Self::Causal`].
     #[must_use]
     pub fn implies(self, other: Self) -> bool {
-        let families = (self.family(), other.family());
-        families.0 >= families.1
-            && families != (Family::ParallelSnapshot, Family::Prefix)
+        self.family() >= other.family()
+            && (self.family(), other.family()) != (Family::ParallelSnapshot, Family::Prefix)
             && self.timing() >= other.timing()
     }
 
+    /// Returns true if the two levels allow the same histories.
+    pub(super) fn is_equivalent(self, other: Self) -> bool {
+        self.implies(other) && other.implies(self)
+    }
+
     pub(super) fn family(self) -> Family {
-        LEVELS[self as usize].2
+        let (_, _, family, _) = LEVELS[self as usize];
+        family
     }
 
     pub(super) fn timing(self) -> Timing {
-        LEVELS[self as usize].3
+        let (.., timing) = LEVELS[self as usize];
+        timing
     }
 
     /// Returns the weakest level that has at least this family and this timing.

@@ -1,7 +1,8 @@
 //! Counts the work and the memory of a check, and pauses the check at the end of each slice.
 //!
 //! The phases of the checker are `async` functions, used only as coroutines. Each long loop awaits
-//! [`Meter::spend`], and `IsolationChecker::advance` polls the whole check once for each slice.
+//! [`Meter::spend`], and `IsolationChecker::advance` polls the whole check once for each *slice* of
+//! steps. An *attempt* is one try at deciding a level, with its own limit. It may span many slices.
 
 use machine::Limit;
 use std::cell::Cell;

@@ -1,4 +1,13 @@
 //! Runs the phases of a check in order, and shares the work between the isolation levels.
+//!
+//! 1. Build the [`Facts`]: the table of versions and the dependency graph.
+//! 2. Report the *flaws* (anomalies that are not cycles, such as an aborted read), lost updates and
+//!    the *certain* cycles, which exist in every version order.
+//! 3. Search for each level that is still open, in rounds with a growing allowance of steps. Each
+//!    round starts from an *agenda*, a guess at the order in which the transactions committed.
+//!
+//! The functions are `async` only so that the [`Meter`] can pause them. A search returns an
+//! anomaly, or `None` if the level holds.
 
 use super::agenda::{agenda, likely_order};
 use super::anomaly::{Anomaly, Flaw, Violation};
@@ -18,7 +27,15 @@ use std::cell::{Cell, RefCell};
 /// A level other than the requested one is left unknown once an attempt of this many steps fails.
 pub const OTHER_LEVEL_STEPS_MAX: u64 = 10_000_000;
 
-/// Bounds on the memory of the tables, graphs and stacks, for each transaction and for each step.
+/// The steps of a first attempt: a base, and an amount for each node, edge and version.
+const ALLOWANCE_BASE: u64 = 100_000;
+const ALLOWANCE_PER_ITEM: u64 = 20;
+
+/// The number of transactions in the shortest parts that [`search_parts`] tries.
+const PART_WIDTH_MIN: usize = 64;
+
+/// Bounds on the memory of the tables, graphs and stacks, for each transaction and for each of its
+/// reads and writes.
 const TRANSACTION_BYTES: u64 = 200;
 const STEP_BYTES: u64 = 120;
 
@@ -58,16 +75,18 @@ pub(super) struct Shared {
 }
 
 impl Shared {
+    /// Returns true if the level is neither decided nor given up. `Limit::Slice` means "not yet".
     fn is_open(&self, level: IsolationLevel) -> bool {
         self.statuses[level as usize].get() == Status::Unknown(Limit::Slice)
     }
 
+    /// Sets the status of a level, and of every level for which the same status follows.
     fn conclude(&self, level: IsolationLevel, status: Status) {
         for (other, slot) in IsolationLevel::ALL.into_iter().zip(&self.statuses) {
             let follows = match status {
                 Status::Holds => level.implies(other),
                 Status::Violated => other.implies(level),
-                Status::Unknown(_) => level.implies(other) && other.implies(level),
+                Status::Unknown(_) => level.is_equivalent(other),
             };
             if follows {
                 let old = slot.replace(status);
@@ -104,8 +123,11 @@ impl Shared {
         }
         self.report_certain_cycles(&facts).await?;
         // Each level gets attempts of growing length, so a hard level does not hold up the others.
-        let mut allowance = 100_000 + 20 * (facts.graph.size() + facts.table.versions.len()) as u64;
-        let (mut committed, mut round) = (None, 0);
+        let items = facts.graph.size() + facts.table.versions.len();
+        let mut allowance = ALLOWANCE_BASE + ALLOWANCE_PER_ITEM * items as u64;
+        // Read uncommitted allows dirty reads, so it may need facts that leave those reads out.
+        let mut committed = None;
+        let mut round = 0;
         while ORDER.into_iter().any(|level| self.is_open(level)) {
             meter.start_attempt(u64::MAX);
             let agenda = agenda(&facts, round, meter).await?;
@@ -115,7 +137,7 @@ impl Shared {
                     if committed.is_none() && has_dirty_reads(&facts) {
                         committed = Some(Facts::of(source, Scope::Committed, meter).await?);
                     }
-                    write_order(committed.as_ref().unwrap_or(&facts), level, meter).await
+                    check_write_order(committed.as_ref().unwrap_or(&facts), level, meter).await
                 } else {
                     meter.start_attempt(allowance);
                     match search(&facts, level, &agenda, meter).await {
@@ -126,18 +148,18 @@ impl Shared {
                         result => result,
                     }
                 };
-                let is_requested = self
-                    .requested
-                    .get()
-                    .is_none_or(|other| level.implies(other) && other.implies(level));
+                let is_requested =
+                    self.requested.get().is_none_or(|requested| level.is_equivalent(requested));
                 match result {
                     Ok(None) => self.conclude(level, Status::Holds),
                     Ok(Some(anomaly)) => self.report(anomaly),
+                    // The level stays open for the next round.
                     Err(Limit::Steps) if is_requested || allowance < OTHER_LEVEL_STEPS_MAX => {}
                     Err(limit) => self.conclude(level, Status::Unknown(limit)),
                 }
             }
-            (allowance, round) = (allowance.saturating_mul(4), round + 1);
+            allowance = allowance.saturating_mul(4);
+            round += 1;
         }
         Ok(())
     }
@@ -145,8 +167,9 @@ impl Shared {
     /// Reports a short cycle of each kind among the dependencies that hold in every version order.
     async fn report_certain_cycles(&self, facts: &Facts<'_>) -> Result<(), Limit> {
         let (graph, meter) = (&facts.graph, &self.meter);
-        // Each class includes the next, and so does each timing. An empty class ends the descent.
-        let mut classes = 4;
+        // Each rule defines a class of cycles that includes the next, and so does each timing. Once
+        // a class has no cycle, it and the later ones are skipped for all remaining timings.
+        let mut cyclic_classes = usize::MAX;
         for timing in [Timing::RealTime, Timing::Process, Timing::Free] {
             let rules = [
                 Rule::all(Shape::Any, timing),
@@ -155,10 +178,10 @@ impl Shared {
                 Rule::only(&[Ww], timing),
             ];
             let mut found = Vec::new();
-            for (class, rule) in rules.into_iter().enumerate().take(classes) {
+            for (class, rule) in rules.into_iter().enumerate().take(cyclic_classes) {
                 let components = Components::of(graph, rule, meter).await?;
                 if components.is_acyclic() {
-                    classes = class;
+                    cyclic_classes = class;
                     break;
                 }
                 found.extend(components.shortest(graph, rule, meter).await?);
@@ -181,7 +204,7 @@ fn has_dirty_reads(facts: &Facts<'_>) -> bool {
 }
 
 /// Decides a level of read uncommitted, given the facts about the committed transactions alone.
-async fn write_order(
+async fn check_write_order(
     facts: &Facts<'_>,
     level: IsolationLevel,
     meter: &Meter,
@@ -209,6 +232,7 @@ async fn search(
         Family::Uncommitted | Family::Committed => None,
         Family::Atomic | Family::Causal => visibility::decide(facts, level, agenda, meter).await?,
         Family::ParallelSnapshot => {
+            // The order matters only if some key has two or more versions of unknown order.
             let has_choice = facts.table.keys.iter().any(|key| key.end > key.loose + 1);
             let mut order = agenda.to_vec();
             if has_choice {
@@ -242,9 +266,10 @@ async fn search_parts(
         Family::Prefix => Shape::AfterRead,
         Family::Snapshot => Shape::Apart,
         Family::Serial => Shape::Any,
+        // The other families are not decided by searching for an execution.
         _ => return Err(Limit::Steps),
     };
-    let mut width = 64;
+    let mut width = PART_WIDTH_MIN;
     while width < agenda.len() {
         let schedule = Schedule::new(
             &facts.table,

@@ -9,6 +9,10 @@
 //! records that combination as a *nogood*, and undoes the execution only as far as the latest of
 //! those choices. A wrong guess therefore costs work near the guess, and not a pass over the whole
 //! history. A deadlock that depends on no choice refutes the level.
+//!
+//! Node `n` of the graph starts with event `2n` and commits with event `2n + commit_offset`. The
+//! *agenda* is the order in which transactions are tried. All choices concern *loose* versions,
+//! whose order the history does not reveal.
 
 use super::anomaly::Violation;
 use super::graph::{Cycle, DependencyKind, Graph, Link, Rule, Shape};
@@ -20,7 +24,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The steps for each transaction after which the search of a part of the history is abandoned.
-const PART_STEPS: u64 = 200;
+const PART_STEPS_PER_TXN: u64 = 200;
+
+/// The memory of a nogood, its map entry and the overhead of its allocations, without its lists.
+const NOGOOD_BYTES: usize = 400;
+/// The fixed cost of learning a nogood, in steps of the meter.
+const LEARNING_STEPS: usize = 16;
 
 /// A choice of order: the first event ran before the second.
 type Choice = (u32, u32);
@@ -69,8 +78,10 @@ struct Frame {
     edges: u32,
     /// The next write or nogood to test. The tests go round until all of them pass in a row.
     test: u32,
-    /// A version, and the number of its readers that have run.
-    readers: (u32, u32),
+    /// The version that the event is about to overwrite, and the number of its readers that were
+    /// already handled.
+    overwritten: u32,
+    readers_done: u32,
     wait: Wait,
 }
 
@@ -80,17 +91,26 @@ struct Deadlock {
     choices: Vec<Choice>,
 }
 
+/// The outcome of [`Schedule::unwind`].
+enum Unwound {
+    /// The stack is now empty, and these choices caused the deadlock.
+    Deadlock(Vec<Choice>),
+    /// The nogood of the top frame has another target, which is given unless it has already run.
+    Alternative(Option<u32>),
+}
+
 pub(super) struct Schedule<'a> {
     table: &'a VersionTable,
     graph: &'a Graph,
     rule: Rule,
     reads: Reads,
     /// 1 if a commit is an event of its own, and otherwise 0.
-    split: u32,
+    commit_offset: u32,
     /// The position of each event in `trail`, or [`NONE`] if it has not run.
     position: Vec<u32>,
     /// The events that have run, each with the position in the agenda at that time.
     trail: Vec<(u32, u32)>,
+    /// The events that are about to run. Each waits for the one above it.
     stack: Vec<Frame>,
     /// The position of each event in `stack`, or [`NONE`].
     depth: Vec<u32>,
@@ -102,7 +122,9 @@ pub(super) struct Schedule<'a> {
     replaced: Vec<u32>,
     /// For each key, the transaction that has started and will write it.
     running: Vec<u32>,
+    /// For each transaction, true if its reads are ignored: see [`Reads::BestEffort`].
     exempt: Vec<bool>,
+    /// The nogoods of each event.
     nogoods: BTreeMap<u32, Vec<Nogood>>,
     learned: u32,
     nogood_bytes: usize,
@@ -117,12 +139,13 @@ impl<'a> Schedule<'a> {
             graph,
             rule,
             reads,
-            split: rule.is_split().into(),
+            commit_offset: rule.is_split().into(),
             position: vec![NONE; 2 * graph.nodes()],
             trail: Vec::new(),
             stack: Vec::new(),
             depth: vec![NONE; 2 * graph.nodes()],
             failures: Vec::new(),
+            // Each key starts at its last version that is not loose.
             current: table.keys.iter().map(|key| key.loose - 1).collect(),
             replaced: vec![NONE; table.versions.len()],
             running: vec![NONE; table.keys.len()],
@@ -145,7 +168,8 @@ impl<'a> Schedule<'a> {
             return Ok(Err(violation));
         }
         let events = self.trail.iter().map(|&(event, _)| event);
-        let commits = events.filter(|event| event / 2 < self.graph.txns && event % 2 == self.split);
+        let commits =
+            events.filter(|&event| self.graph.is_txn_state(event) && self.is_commit(event));
         Ok(Ok(commits.map(|event| event / 2).collect()))
     }
 
@@ -157,66 +181,75 @@ impl<'a> Schedule<'a> {
         width: usize,
         meter: &Meter,
     ) -> Result<Option<Violation>, Limit> {
-        // An event that counts as having run constrains nothing.
+        // Mark the events outside the part as having run, so that they constrain nothing.
         self.position.fill(0);
         for start in (0..agenda.len()).step_by(width / 2) {
             let part = &agenda[start..agenda.len().min(start + width)];
             let events = || part.iter().flat_map(|&txn| [2 * txn as usize, 2 * txn as usize + 1]);
             events().for_each(|event| self.position[event] = NONE);
-            let end = meter.steps() + PART_STEPS * width as u64;
-            if let Some(violation) = self.search(part, end, meter).await? {
+            let step_limit = meter.steps() + PART_STEPS_PER_TXN * width as u64;
+            if let Some(violation) = self.search(part, step_limit, meter).await? {
                 return Ok(Some(violation));
             }
             self.truncate(0);
             self.rewind(0);
-            self.forget();
+            self.forget_nogoods();
             events().for_each(|event| self.position[event] = 0);
         }
         Ok(None)
     }
 
-    /// Runs the agenda until it is done, a violation is found or the meter reaches step `end`.
+    /// Runs the agenda until it is done, a violation is found or the meter reaches `step_limit`.
     async fn search(
         &mut self,
         agenda: &[u32],
-        end: u64,
+        step_limit: u64,
         meter: &Meter,
     ) -> Result<Option<Violation>, Limit> {
-        let (mut next, mut alternative) = (0, None);
-        while meter.steps() < end {
+        let (mut agenda_index, mut alternative) = (0, None);
+        while meter.steps() < step_limit {
             meter.spend(1 + std::mem::take(&mut self.work)).await?;
             if self.stack.is_empty() {
-                let Some(&txn) = agenda.get(next as usize) else { break };
+                let Some(&txn) = agenda.get(agenda_index as usize) else { break };
                 if self.has_run(self.commit(txn)) {
-                    next += 1;
+                    agenda_index += 1;
                     continue;
                 }
                 self.push(self.commit(txn));
             }
             let Some(blocker) = alternative.take().or_else(|| self.blocker()) else {
-                self.execute(next);
+                self.execute(agenda_index);
                 continue;
             };
             if self.depth[blocker as usize] == NONE {
                 self.push(blocker);
                 continue;
             }
+            // The blocker is already on the stack, so events wait for each other.
             let (origin, is_certain) = self.explain(blocker);
             match self.unwind(blocker) {
-                Err(other) => alternative = other,
-                Ok(choices) if !choices.is_empty() => {
-                    next = self.learn(choices, origin);
+                Unwound::Alternative(target) => alternative = target,
+                Unwound::Deadlock(choices) if !choices.is_empty() => {
+                    agenda_index = self.learn(choices, origin);
                     meter.fits(self.nogood_bytes)?;
                 }
-                Ok(_) if self.reads == Reads::BestEffort && self.exempt_readers(&origin) => {}
-                Ok(_) => return Ok(Some(Violation { cycle: origin.to_vec(), is_certain })),
+                Unwound::Deadlock(_) => {
+                    let can_retry = self.reads == Reads::BestEffort && self.exempt_readers(&origin);
+                    if !can_retry {
+                        return Ok(Some(Violation { cycle: origin.to_vec(), is_certain }));
+                    }
+                }
             }
         }
         Ok(None)
     }
 
     fn commit(&self, txn: u32) -> u32 {
-        2 * txn + self.split
+        2 * txn + self.commit_offset
+    }
+
+    fn is_commit(&self, event: u32) -> bool {
+        event % 2 == self.commit_offset
     }
 
     fn has_run(&self, event: u32) -> bool {
@@ -226,26 +259,33 @@ impl<'a> Schedule<'a> {
     /// Returns the versions that an event has to test and record. They are those of its transaction,
     /// if the event is a commit, or a start under snapshot isolation.
     fn writes(&self, event: u32) -> &'a [u32] {
-        let matters = event % 2 == self.split || self.rule.shape == Shape::Apart;
-        let is_tracked = matters && event / 2 < self.graph.txns && self.reads != Reads::Ignored;
+        let matters = self.is_commit(event) || self.rule.shape == Shape::Apart;
+        let is_tracked = matters && self.graph.is_txn_state(event) && self.reads != Reads::Ignored;
         if is_tracked { self.table.writes.get(event / 2) } else { &[] }
     }
 
     fn push(&mut self, event: u32) {
         self.depth[event as usize] = self.stack.len() as u32;
-        self.stack.push(Frame { event, edges: 0, test: 0, readers: (NONE, 0), wait: Wait::Start });
+        self.stack.push(Frame {
+            event,
+            edges: 0,
+            test: 0,
+            overwritten: NONE,
+            readers_done: 0,
+            wait: Wait::Start,
+        });
     }
 
     /// Removes the frames from `depth` upward.
     fn truncate(&mut self, depth: usize) {
         self.stack.drain(depth..).for_each(|frame| self.depth[frame.event as usize] = NONE);
-        while self.failures.pop_if(|(at, _)| *at >= depth).is_some() {}
+        while self.failures.pop_if(|(frame, _)| *frame >= depth).is_some() {}
     }
 
     /// Returns an event that the top frame waits for, and records the reason in the frame.
     fn blocker(&mut self) -> Option<u32> {
         let top = self.stack.len() - 1;
-        self.failures.pop_if(|(at, _)| *at == top);
+        self.failures.pop_if(|(frame, _)| *frame == top);
         let mut frame = self.stack[top];
         let (blocker, wait) =
             self.unmet_edge(&mut frame).or_else(|| self.unmet_test(&mut frame))?;
@@ -253,34 +293,40 @@ impl<'a> Schedule<'a> {
         Some(blocker)
     }
 
+    /// Returns the next predecessor in the graph, or else the commit's own start, that has not run.
     fn unmet_edge(&mut self, frame: &mut Frame) -> Option<(u32, Wait)> {
         let (graph, event) = (self.graph, frame.event);
         for edge in graph.edges(event / 2, frame.edges) {
-            (frame.edges, self.work) = (frame.edges + 1, self.work + 1);
+            frame.edges += 1;
+            self.work += 1;
             if let Some(before) =
                 graph.follow(self.rule, event, edge).filter(|&before| !self.has_run(before))
             {
                 return Some((before, Wait::Edge(edge.kind())));
             }
         }
-        let is_commit = event % 2 == 1 && event / 2 < graph.txns;
-        (is_commit && !self.has_run(event - 1)).then(|| (event - 1, Wait::Start))
+        let has_separate_start = event % 2 == 1 && graph.is_txn_state(event);
+        (has_separate_start && !self.has_run(event - 1)).then(|| (event - 1, Wait::Start))
     }
 
+    /// Tests each of the event's writes and nogoods once, and returns the first blocker.
     fn unmet_test(&mut self, frame: &mut Frame) -> Option<(u32, Wait)> {
         let writes = self.writes(frame.event);
         let has_nogoods = !writes.is_empty() && !self.nogoods.is_empty();
         let nogoods = has_nogoods.then(|| self.nogoods.get(&frame.event)).flatten();
         let nogoods = nogoods.map_or(&[][..], Vec::as_slice);
-        let (tests, mut work, mut found) = (writes.len() + nogoods.len(), 0, None);
+        let tests = writes.len() + nogoods.len();
+        let mut work = 0;
+        let mut found = None;
         for _ in 0..tests {
-            let at = frame.test as usize;
-            found = match writes.get(at) {
+            let test = frame.test as usize;
+            found = match writes.get(test) {
                 Some(&version) => self.unmet_write(frame, version, &mut work),
                 None => {
-                    let (index, Nogood { targets, conditions, .. }) =
-                        (at - writes.len(), &nogoods[at - writes.len()]);
+                    let index = test - writes.len();
+                    let Nogood { targets, conditions, .. } = &nogoods[index];
                     work += targets.len() + conditions.len();
+                    // An event that has not run has the position `NONE`, which is the greatest.
                     let holds =
                         |&(a, b): &Choice| self.position[a as usize] < self.position[b as usize];
                     let applies = !targets.iter().any(|&target| self.has_run(target))
@@ -291,12 +337,14 @@ impl<'a> Schedule<'a> {
             if found.is_some() {
                 break;
             }
-            frame.test = if at + 1 == tests { 0 } else { frame.test + 1 };
+            frame.test = if test + 1 == tests { 0 } else { frame.test + 1 };
         }
         self.work += work;
         found
     }
 
+    /// Returns the event that a write waits for. A start waits for a running writer of the same
+    /// key, and a commit waits for the readers of the version that it overwrites.
     fn unmet_write(
         &self,
         frame: &mut Frame,
@@ -309,16 +357,18 @@ impl<'a> Schedule<'a> {
             return None;
         }
         let key = self.table.version(version).key;
-        if frame.event % 2 != self.split {
+        if !self.is_commit(frame.event) {
             let other = self.running[key as usize];
             return (other != NONE).then(|| (self.commit(other), Wait::Writer(key)));
         }
         let current = self.current[key as usize];
-        if frame.readers.0 != current {
-            frame.readers = (current, 0);
+        if frame.overwritten != current {
+            frame.overwritten = current;
+            frame.readers_done = 0;
         }
-        for &reader in &self.table.readers.get(current)[frame.readers.1 as usize..] {
-            (frame.readers.1, *work) = (frame.readers.1 + 1, *work + 1);
+        for &reader in &self.table.readers.get(current)[frame.readers_done as usize..] {
+            frame.readers_done += 1;
+            *work += 1;
             if !self.has_run(2 * reader)
                 && reader != frame.event / 2
                 && !self.exempt[reader as usize]
@@ -330,15 +380,15 @@ impl<'a> Schedule<'a> {
     }
 
     /// Runs the event of the top frame.
-    fn execute(&mut self, agenda: u32) {
+    fn execute(&mut self, agenda_index: u32) {
         let top = self.stack.len() - 1;
         let (event, table) = (self.stack[top].event, self.table);
         self.truncate(top);
         self.position[event as usize] = self.trail.len() as u32;
-        self.trail.push((event, agenda));
+        self.trail.push((event, agenda_index));
         for &version in self.writes(event).iter().filter(|&&version| table.is_loose(version)) {
             let key = table.version(version).key as usize;
-            if event % 2 == self.split {
+            if self.is_commit(event) {
                 self.replaced[version as usize] =
                     std::mem::replace(&mut self.current[key], version);
                 self.running[key] = NONE;
@@ -357,7 +407,7 @@ impl<'a> Schedule<'a> {
         }
     }
 
-    fn forget(&mut self) {
+    fn forget_nogoods(&mut self) {
         self.nogoods.clear();
         self.nogood_bytes = 0;
     }
@@ -368,7 +418,7 @@ impl<'a> Schedule<'a> {
         self.work += 1 + writes.len();
         for &version in writes.iter().rev().filter(|&&version| table.is_loose(version)) {
             let key = table.version(version).key as usize;
-            if event % 2 == self.split {
+            if self.is_commit(event) {
                 self.current[key] = self.replaced[version as usize];
                 self.running[key] = event / 2;
             } else {
@@ -389,8 +439,10 @@ impl<'a> Schedule<'a> {
     fn explain(&mut self, blocker: u32) -> (Rc<Cycle>, bool) {
         let frames = &self.stack[self.depth[blocker as usize] as usize..];
         self.work += frames.len();
-        let (mut cycle, mut source, mut latest, mut has_reader) =
-            (Cycle::new(), blocker, None::<&Nogood>, false);
+        let mut cycle = Cycle::new();
+        let mut source = blocker;
+        let mut latest_nogood: Option<&Nogood> = None;
+        let mut has_reader = false;
         for frame in frames.iter().rev() {
             let txn = std::mem::replace(&mut source, frame.event) / 2;
             let (kind, key) = match frame.wait {
@@ -403,23 +455,22 @@ impl<'a> Schedule<'a> {
                 }
                 Wait::Learned(index, _) => {
                     let nogood = self.nogood(frame.event, index);
-                    latest = latest.filter(|other| other.serial > nogood.serial).or(Some(nogood));
+                    latest_nogood =
+                        latest_nogood.filter(|other| other.serial > nogood.serial).or(Some(nogood));
                     (DependencyKind::Ww, NONE)
                 }
             };
             cycle.extend((txn < self.graph.txns).then_some(Link { txn, kind, key }));
         }
-        match latest {
+        match latest_nogood {
             Some(nogood) if !has_reader => (Rc::clone(&nogood.origin), false),
-            _ => (Rc::new(cycle), latest.is_none()),
+            _ => (Rc::new(cycle), latest_nogood.is_none()),
         }
     }
 
-    /// Pops the frames that wait for each other, and returns the choices that caused this.
-    ///
-    /// # Errors
-    /// Stops at a frame whose nogood has another target, and returns that target unless it has run.
-    fn unwind(&mut self, blocker: u32) -> Result<Vec<Choice>, Option<u32>> {
+    /// Pops the frames that wait for each other, and collects the choices that caused this. Stops
+    /// early at a frame whose nogood has another target.
+    fn unwind(&mut self, blocker: u32) -> Unwound {
         let mut deadlock =
             Deadlock { depth: self.depth[blocker as usize] as usize, choices: Vec::new() };
         loop {
@@ -431,7 +482,8 @@ impl<'a> Schedule<'a> {
                 }
                 Wait::Writer(key) => deadlock.choices.push((2 * self.running[key as usize], event)),
                 Wait::Learned(index, target) => {
-                    if let Some((_, earlier)) = self.failures.pop_if(|(at, _)| *at == top) {
+                    // A nogood is a dead end only if all its targets are, so merge their causes.
+                    if let Some((_, earlier)) = self.failures.pop_if(|(frame, _)| *frame == top) {
                         deadlock.depth = deadlock.depth.min(earlier.depth);
                         deadlock.choices.extend(earlier.choices);
                         machine::sort(&mut deadlock.choices);
@@ -442,16 +494,17 @@ impl<'a> Schedule<'a> {
                     if let Some(&other) = nogood.targets.get(target as usize + 1) {
                         self.stack[top].wait = Wait::Learned(index, target + 1);
                         self.failures.push((top, deadlock));
-                        return Err(Some(other).filter(|&other| !self.has_run(other)));
+                        return Unwound::Alternative((!self.has_run(other)).then_some(other));
                     }
                     deadlock.choices.extend(&nogood.conditions);
                     self.work += nogood.conditions.len();
                 }
+                // These waits hold in every order, so they involve no choice.
                 Wait::Start | Wait::Edge(_) | Wait::Reader(_) => {}
             }
             if top == deadlock.depth {
                 self.truncate(0);
-                return Ok(deadlock.choices);
+                return Unwound::Deadlock(deadlock.choices);
             }
             self.truncate(top);
         }
@@ -464,27 +517,30 @@ impl<'a> Schedule<'a> {
         choices.dedup();
         let positions = choices.iter().map(|&(first, _)| self.position[first as usize]);
         let position = positions.max().unwrap_or(0) as usize;
-        let (event, agenda) = self.trail[position];
+        let (event, agenda_index) = self.trail[position];
         self.rewind(position);
-        // The constant covers the nogood, its map entry and the overhead of its allocations.
-        self.nogood_bytes +=
-            400 + size_of::<Choice>() * choices.len() + size_of::<Link>() * origin.capacity();
-        self.work += 16 + choices.len();
-        let targets =
-            choices.extract_if(.., |choice| choice.0 == event).map(|choice| choice.1).collect();
+        self.nogood_bytes += NOGOOD_BYTES
+            + size_of::<Choice>() * choices.len()
+            + size_of::<Link>() * origin.capacity();
+        self.work += LEARNING_STEPS + choices.len();
+        // While the other choices hold, one of those that put `event` first must be reversed.
+        let reversible = choices.extract_if(.., |(first, _)| *first == event);
+        let targets = reversible.map(|(_, second)| second).collect();
         choices.shrink_to_fit();
         let nogood = Nogood { targets, conditions: choices, origin, serial: self.learned };
         self.nogoods.entry(event).or_default().push(nogood);
         self.learned = self.learned.wrapping_add(1);
-        agenda
+        agenda_index
     }
 
-    /// Exempts the readers in a cycle, and returns true if there were any.
+    /// Exempts the readers in a cycle, and returns true if one of them was not exempt before.
     fn exempt_readers(&mut self, cycle: &Cycle) -> bool {
-        self.forget();
-        let readers = cycle.iter().filter(|link| link.kind == DependencyKind::Rw);
-        readers.fold(false, |any, link| {
-            !std::mem::replace(&mut self.exempt[link.txn as usize], true) | any
-        })
+        self.forget_nogoods();
+        let mut has_changed = false;
+        for reader in cycle.iter().filter(|link| link.kind == DependencyKind::Rw) {
+            has_changed |= !self.exempt[reader.txn as usize];
+            self.exempt[reader.txn as usize] = true;
+        }
+        has_changed
     }
 }

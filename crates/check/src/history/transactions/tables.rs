@@ -12,7 +12,8 @@ const CHUNK: usize = 1_024;
 /// A list of numbers for each index.
 #[derive(Default)]
 pub(super) struct Lists {
-    first: Vec<u32>,
+    /// List `i` is `items[starts[i]..starts[i + 1]]`.
+    starts: Vec<u32>,
     items: Vec<u32>,
 }
 
@@ -23,30 +24,32 @@ impl Lists {
         pairs: &[(u32, u32)],
         meter: &Meter,
     ) -> Result<Self, Limit> {
-        let mut first = vec![0; count + 2];
+        // A counting sort. Counts are stored two places ahead, so that after summing, entry `i + 1`
+        // is the start of list `i`. Filling that list advances the entry to the start of the next.
+        let mut starts = vec![0; count + 2];
         for chunk in pairs.chunks(CHUNK) {
-            chunk.iter().for_each(|&(index, _)| first[index as usize + 2] += 1);
+            chunk.iter().for_each(|&(index, _)| starts[index as usize + 2] += 1);
             meter.spend(chunk.len() / 2).await?;
         }
-        for index in 2..first.len() {
-            first[index] += first[index - 1];
+        for index in 2..starts.len() {
+            starts[index] += starts[index - 1];
         }
         let mut items = vec![0; pairs.len()];
         for chunk in pairs.chunks(CHUNK) {
             for &(index, item) in chunk {
-                let at = &mut first[index as usize + 1];
-                items[*at as usize] = item;
-                *at += 1;
+                let cursor = &mut starts[index as usize + 1];
+                items[*cursor as usize] = item;
+                *cursor += 1;
             }
             meter.spend(chunk.len() / 2).await?;
         }
-        first.pop();
-        Ok(Self { first, items })
+        starts.pop();
+        Ok(Self { starts, items })
     }
 
     #[inline]
     pub(super) fn get(&self, index: u32) -> &[u32] {
-        &self.items[self.first[index as usize] as usize..self.first[index as usize + 1] as usize]
+        &self.items[self.starts[index as usize] as usize..self.starts[index as usize + 1] as usize]
     }
 
     /// Returns all items, in the order of their lists.
@@ -56,7 +59,7 @@ impl Lists {
 
     /// Returns the number of lists.
     pub(super) fn count(&self) -> usize {
-        self.first.len() - 1
+        self.starts.len() - 1
     }
 
     /// Returns the number of items in all lists.
@@ -68,9 +71,20 @@ impl Lists {
 /// A map from pairs of numbers to indices, with linear probing. It cannot be iterated, so its order
 /// cannot reach a result.
 pub(crate) struct PairMap {
-    /// The two halves of a key and its index, which is [`NONE`] in a free slot.
-    slots: Vec<[u32; 3]>,
+    /// At most two thirds of the slots are in use, so probing always reaches a free one.
+    slots: Vec<Entry>,
     len: usize,
+}
+
+#[derive(Clone, Copy)]
+struct Entry {
+    key: (u32, u32),
+    /// The key's index, or [`NONE`] in a free slot.
+    index: u32,
+}
+
+fn slots_needed(entries: usize) -> usize {
+    entries + entries / 2 + 2
 }
 
 impl Default for PairMap {
@@ -81,36 +95,39 @@ impl Default for PairMap {
 
 impl PairMap {
     pub(crate) fn with_capacity(capacity: usize) -> Self {
-        Self { slots: vec![[NONE; 3]; capacity + capacity / 2 + 2], len: 0 }
+        let free = Entry { key: (NONE, NONE), index: NONE };
+        Self { slots: vec![free; slots_needed(capacity)], len: 0 }
     }
 
+    /// Returns the slot that holds a key, or the free slot where it belongs.
     #[inline]
     fn slot(&self, (a, b): (u32, u32)) -> usize {
         let mixed = (u64::from(a) << 32 | u64::from(b)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let hash = (mixed ^ mixed >> 32).wrapping_mul(0xbf58_476d_1ce4_e5b9) >> 32;
-        let mut at = ((hash * self.slots.len() as u64) >> 32) as usize;
-        while self.slots[at][2] != NONE && (self.slots[at][0], self.slots[at][1]) != (a, b) {
-            at = if at + 1 == self.slots.len() { 0 } else { at + 1 };
+        // Scale the 32-bit hash to the length of the table, without a division.
+        let mut slot = ((hash * self.slots.len() as u64) >> 32) as usize;
+        while self.slots[slot].index != NONE && self.slots[slot].key != (a, b) {
+            slot = if slot + 1 == self.slots.len() { 0 } else { slot + 1 };
         }
-        at
+        slot
     }
 
     #[inline]
     pub(crate) fn get(&self, key: (u32, u32)) -> Option<u32> {
-        Some(self.slots[self.slot(key)][2]).filter(|&index| index != NONE)
+        Some(self.slots[self.slot(key)].index).filter(|&index| index != NONE)
     }
 
     /// Sets the index of a key, and returns the index that it had.
     pub(crate) fn insert(&mut self, key: (u32, u32), index: u32) -> Option<u32> {
-        if self.len + self.len / 2 + 2 > self.slots.len() {
+        if slots_needed(self.len) > self.slots.len() {
             let old = std::mem::replace(&mut self.slots, Self::with_capacity(2 * self.len).slots);
-            for entry in old.into_iter().filter(|entry| entry[2] != NONE) {
-                let at = self.slot((entry[0], entry[1]));
-                self.slots[at] = entry;
+            for entry in old.into_iter().filter(|entry| entry.index != NONE) {
+                let slot = self.slot(entry.key);
+                self.slots[slot] = entry;
             }
         }
-        let at = self.slot(key);
-        let old = std::mem::replace(&mut self.slots[at], [key.0, key.1, index])[2];
+        let slot = self.slot(key);
+        let old = std::mem::replace(&mut self.slots[slot], Entry { key, index }).index;
         self.len += usize::from(old == NONE);
         (old != NONE).then_some(old)
     }

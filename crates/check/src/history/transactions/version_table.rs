@@ -1,4 +1,12 @@
 //! Extracts the versions from a history: their writers, their readers and their known order.
+//!
+//! A version is one value of a register, or one appended element of a list. `Builder` makes three
+//! passes: `observe` finds the operations that took effect, `arrange` orders each key's versions by
+//! the longest list that was read, and `attribute_reads` maps each read to a version. On the way it
+//! records *flaws*: anomalies that are not cycles, such as a read of an aborted write.
+//!
+//! Operations, transactions, keys, writes and versions are all indices, with [`NONE`] for "none",
+//! so `get(NONE)` on a list finds nothing. A key's *name* is its number in the history.
 
 use super::anomaly::Flaw;
 use super::meter::Meter;
@@ -8,6 +16,12 @@ use crate::history::{History, OpStatus};
 use machine::Limit;
 use std::borrow::Cow;
 use std::rc::Rc;
+
+/// The value of a key's initial version.
+const INITIAL_VALUE: u32 = 0;
+
+/// The memory that is budgeted for each pair of versions that the store's own numbers put in order.
+const PAIR_BYTES: usize = 64;
 
 /// A history with an index of its writes.
 pub(super) struct Source {
@@ -27,14 +41,14 @@ impl Source {
     ) -> Result<Self, DuplicateWrite> {
         let count = history.ops().iter().flat_map(|op| &op.data).filter_map(Step::written).count();
         let (mut writers, mut writes) = (Vec::with_capacity(count), PairMap::with_capacity(count));
-        for (op, of) in (0..).zip(history.ops()) {
-            for (key, value) in of.data.iter().filter_map(Step::written) {
+        for (op, operation) in (0..).zip(history.ops()) {
+            for (key, value) in operation.data.iter().filter_map(Step::written) {
                 let earlier = writes.insert((key, value), writers.len() as u32);
                 writers.push(op);
                 let Some(earlier) = earlier else { continue };
                 // A write that failed may be tried again.
                 let other = writers[earlier as usize];
-                if of.end == OpStatus::Failed {
+                if operation.end == OpStatus::Failed {
                     writes.insert((key, value), earlier);
                 } else if history.op(other).end != OpStatus::Failed {
                     return Err(DuplicateWrite { key, value, ops: [other, op] });
@@ -82,6 +96,7 @@ pub(super) struct Version {
     /// The index in [`VersionTable::keys`].
     pub(super) key: u32,
     pub(super) value: u32,
+    /// The writer, or [`NONE`] for an initial version.
     pub(super) txn: u32,
 }
 
@@ -143,6 +158,7 @@ struct Write {
     previous: u32,
     /// The same transaction's last write to the key.
     last: u32,
+    /// The version that the write created, if it has one.
     version: u32,
     is_append: bool,
 }
@@ -150,17 +166,27 @@ struct Write {
 /// The state of one key while the table is built.
 struct Key<'a> {
     /// The longest list that was read, and the operation that read it.
-    longest: (Cow<'a, [u32]>, u32),
+    longest: Cow<'a, [u32]>,
+    longest_reader: u32,
     /// The latest write that the current pass has met.
     write: u32,
     /// The latest transaction that the current pass has seen read the key, and the version.
     read: (u32, u32),
 }
 
+/// A version with the number that the store reported for it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct NumberedVersion {
+    key: u32,
+    number: u64,
+    version: u32,
+}
+
 struct Builder<'a> {
     source: &'a Source,
     scope: Scope,
     meter: &'a Meter,
+    /// The index in `keys` of each name. The first half of the pair is unused.
     key_index: PairMap,
     keys: Vec<Key<'a>>,
     writes: Vec<Write>,
@@ -189,7 +215,8 @@ impl<'a> Builder<'a> {
     fn add_key(&mut self, name: u32) -> usize {
         self.key_index.insert((0, name), self.keys.len() as u32);
         self.keys.push(Key {
-            longest: (Cow::Borrowed(&[]), NONE),
+            longest: Cow::Borrowed(&[]),
+            longest_reader: NONE,
             write: NONE,
             read: (NONE, NONE),
         });
@@ -225,27 +252,35 @@ impl<'a> Builder<'a> {
 
     /// Lists the keys and the writes, and finds the operations whose writes were read.
     async fn observe(&mut self) -> Result<(), Limit> {
-        for (op, of) in (0..).zip(self.source.history.ops()) {
+        for (op, operation) in (0..).zip(self.source.history.ops()) {
             let first_write = self.writes.len();
-            for step in &of.data {
+            for step in &operation.data {
                 let key = self.key(step.key());
                 match *step {
                     Step::Append(_, value) | Step::Write(_, value) => {
-                        let (previous, is_append) =
-                            (self.own_write(op, key), matches!(step, Step::Append(..)));
+                        let write = Write {
+                            key: key as u32,
+                            value,
+                            previous: self.own_write(op, key),
+                            last: NONE,
+                            version: NONE,
+                            is_append: matches!(step, Step::Append(..)),
+                        };
                         self.keys[key].write = self.writes.len() as u32;
-                        let (key, last, version) = (key as u32, NONE, NONE);
-                        self.writes.push(Write { key, value, previous, last, version, is_append });
+                        self.writes.push(write);
                     }
-                    _ if of.end != OpStatus::Ok => {}
+                    // Only the reads of a successful operation have results.
+                    _ if operation.end != OpStatus::Ok => {}
                     Step::List(name, ref list) => {
                         let list = self.visible(name, list);
-                        if list.len() > self.keys[key].longest.0.len() {
-                            self.keys[key].longest = (list, op);
+                        if list.len() > self.keys[key].longest.len() {
+                            self.keys[key].longest = list;
+                            self.keys[key].longest_reader = op;
                         }
                     }
-                    Step::Read(name, value) if value == 0 || self.is_hidden(name, value) => {}
-                    Step::Read(name, value) => self.witness(op, name, value),
+                    Step::Read(name, value)
+                        if value == INITIAL_VALUE || self.is_hidden(name, value) => {}
+                    Step::Read(name, value) => self.mark_observed(op, name, value),
                 }
                 self.meter.spend(cost(step)).await?;
             }
@@ -253,10 +288,11 @@ impl<'a> Builder<'a> {
                 write.last = self.keys[write.key as usize].write;
             }
         }
+        // Every valid read of a list is a prefix of the longest one, so that one covers them all.
         for key in 0..self.keys.len() {
-            for at in 0..self.keys[key].longest.0.len() {
-                let (list, reader) = &self.keys[key].longest;
-                self.witness(*reader, self.table.keys[key].name, list[at]);
+            for index in 0..self.keys[key].longest.len() {
+                let Key { longest, longest_reader, .. } = &self.keys[key];
+                self.mark_observed(*longest_reader, self.table.keys[key].name, longest[index]);
                 self.meter.spend(2).await?;
             }
         }
@@ -264,7 +300,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Records that the writer of a value took effect, because `reader` read the value.
-    fn witness(&mut self, reader: u32, name: u32, value: u32) {
+    fn mark_observed(&mut self, reader: u32, name: u32, value: u32) {
         let Some(write) = self.source.writes.get((name, value)) else {
             return self.flaw(Flaw::UnwrittenRead, &[reader]);
         };
@@ -283,24 +319,26 @@ impl<'a> Builder<'a> {
             self.table.txns.extend(happened.then_some(op));
         }
         // Every append makes a version, but only a transaction's last write to a register does.
-        let versioned = (0..).zip(&self.writes).filter(|&(at, write)| {
-            (write.is_append || write.last == at) && self.happened[self.writer(at) as usize]
+        let versioned = (0..).zip(&self.writes).filter(|&(index, write)| {
+            (write.is_append || write.last == index) && self.happened[self.writer(index) as usize]
         });
-        let mut pairs: Vec<(u32, u32)> = versioned.map(|(at, write)| (write.key, at)).collect();
+        let pairs: Vec<(u32, u32)> = versioned.map(|(index, write)| (write.key, index)).collect();
         let by_key = Lists::group(self.keys.len(), &pairs, self.meter).await?;
         self.table.versions.reserve_exact(self.keys.len() + pairs.len());
-        pairs.clear();
+        // Reuse the buffer for pairs of a transaction and a version that it wrote.
+        let mut written = pairs;
+        written.clear();
         for key in 0..self.keys.len() {
             self.table.keys[key].first = self.table.versions.len() as u32;
-            self.table.versions.push(Version { key: key as u32, value: 0, txn: NONE });
-            for at in 0..self.keys[key].longest.0.len() {
-                self.add_element(key, self.keys[key].longest.0[at], &mut pairs);
+            self.table.versions.push(Version { key: key as u32, value: INITIAL_VALUE, txn: NONE });
+            for index in 0..self.keys[key].longest.len() {
+                self.add_element(key, self.keys[key].longest[index], &mut written);
                 self.meter.spend(2).await?;
             }
             self.table.keys[key].loose = self.table.versions.len() as u32;
             for &write in by_key.get(key as u32) {
                 if self.writes[write as usize].version == NONE {
-                    self.add_version(write, &mut pairs);
+                    self.add_version(write, &mut written);
                 }
                 self.meter.spend(1).await?;
             }
@@ -308,7 +346,7 @@ impl<'a> Builder<'a> {
             self.keys[key].write = NONE;
             self.meter.spend(1).await?;
         }
-        self.table.writes = Lists::group(self.table.txns.len(), &pairs, self.meter).await?;
+        self.table.writes = Lists::group(self.table.txns.len(), &written, self.meter).await?;
         Ok(())
     }
 
@@ -318,7 +356,7 @@ impl<'a> Builder<'a> {
             return;
         };
         let Write { previous, version, .. } = self.writes[write as usize];
-        let ops = [self.writer(write), self.keys[key].longest.1];
+        let ops = [self.writer(write), self.keys[key].longest_reader];
         if version != NONE {
             return self.flaw(Flaw::DuplicateElements, &ops);
         }
@@ -330,7 +368,8 @@ impl<'a> Builder<'a> {
 
     fn add_version(&mut self, write: u32, written: &mut Vec<(u32, u32)>) {
         let txn = self.table.txn_of[self.writer(write) as usize];
-        let (write, version) = (&mut self.writes[write as usize], self.table.versions.len() as u32);
+        let version = self.table.versions.len() as u32;
+        let write = &mut self.writes[write as usize];
         write.version = version;
         self.table.versions.push(Version { key: write.key, value: write.value, txn });
         written.push((txn, version));
@@ -339,11 +378,12 @@ impl<'a> Builder<'a> {
     /// Finds the versions that each transaction read from others, and the order that follows for
     /// the registers that it then wrote.
     async fn attribute_reads(&mut self) -> Result<(), Limit> {
-        let (mut reads, mut newer) = (Vec::new(), self.reported_order().await?);
+        let mut reads = Vec::new();
+        let mut newer = self.reported_order().await?;
         let mut next_write = 0;
-        for (op, of) in (0..).zip(self.source.history.ops()) {
+        for (op, operation) in (0..).zip(self.source.history.ops()) {
             let (txn, first_read) = (self.table.txn_of[op as usize], reads.len());
-            for step in &of.data {
+            for step in &operation.data {
                 self.meter.spend(cost(step)).await?;
                 if step.written().is_some() {
                     self.keys[self.writes[next_write].key as usize].write = next_write as u32;
@@ -351,9 +391,13 @@ impl<'a> Builder<'a> {
                     continue;
                 }
                 let key = self.key(step.key());
-                let version =
-                    if of.end == OpStatus::Ok { self.external(op, key, step) } else { None };
+                let version = if operation.end == OpStatus::Ok {
+                    self.external_version(op, key, step)
+                } else {
+                    None
+                };
                 let Some(version) = version else { continue };
+                // A transaction that reads a key again must get the same version.
                 match std::mem::replace(&mut self.keys[key].read, (txn, version)) {
                     before if before == (txn, version) => continue,
                     (reader, _) if reader == txn => self.flaw(Flaw::Internal, &[op]),
@@ -361,6 +405,8 @@ impl<'a> Builder<'a> {
                 }
                 reads.push((txn, version));
                 if self.table.is_loose(version) {
+                    // If the transaction has yet to make its last write to the key, that write is
+                    // newer than the version read.
                     let own = self.writes.get(self.own_write(op, key) as usize);
                     let written = self.table.last_of_key(self.table.writes.get(txn), key as u32);
                     let is_later = |&written: &u32| own.is_none_or(|own| own.version != written);
@@ -372,7 +418,7 @@ impl<'a> Builder<'a> {
         reads.dedup();
         let (txns, versions) = (self.table.txns.len(), self.table.versions.len());
         self.table.reads = Lists::group(txns, &reads, self.meter).await?;
-        reads.iter_mut().for_each(|read| *read = (read.1, read.0));
+        reads.iter_mut().for_each(|(txn, version)| std::mem::swap(txn, version));
         self.table.readers = Lists::group(versions, &reads, self.meter).await?;
         self.table.newer = Lists::group(versions, &newer, self.meter).await?;
         Ok(())
@@ -382,28 +428,35 @@ impl<'a> Builder<'a> {
     async fn reported_order(&self) -> Result<Vec<(u32, u32)>, Limit> {
         let mut numbered = Vec::new();
         for &VersionedValue { key, value, version: number } in &self.source.reported {
-            let write = self.source.writes.get((key, value)).map(|at| self.writes[at as usize]);
+            let write =
+                self.source.writes.get((key, value)).map(|index| self.writes[index as usize]);
             let write = write.filter(|write| write.version != NONE);
-            numbered.extend(write.map(|write| (write.key, number, write.version)));
+            numbered.extend(write.map(|Write { key, version, .. }| NumberedVersion {
+                key,
+                number,
+                version,
+            }));
             self.meter.spend(4).await?;
         }
         machine::sort(&mut numbered);
         numbered.dedup();
-        let (mut pairs, mut before) = (Vec::new(), &numbered[..0]);
-        for same in numbered.chunk_by(|a, b| (a.0, a.1) == (b.0, b.1)) {
-            for older in before.iter().filter(|older| older.0 == same[0].0) {
-                pairs.extend(same.iter().map(|newer| (older.2, newer.2)));
-                self.meter.spend(same.len()).await?;
-                self.meter.fits(64 * pairs.len())?;
+        // Versions with the same number form a group, which follows the key's previous group.
+        let mut pairs = Vec::new();
+        let mut previous: &[NumberedVersion] = &[];
+        for group in numbered.chunk_by(|a, b| (a.key, a.number) == (b.key, b.number)) {
+            for older in previous.iter().filter(|older| older.key == group[0].key) {
+                pairs.extend(group.iter().map(|newer| (older.version, newer.version)));
+                self.meter.spend(group.len()).await?;
+                self.meter.fits(PAIR_BYTES * pairs.len())?;
             }
-            before = same;
+            previous = group;
         }
         Ok(pairs)
     }
 
     /// Returns the version of another transaction that a read returned. A read of the transaction's
     /// own write to a register has none.
-    fn external(&mut self, op: u32, key: usize, step: &'a Step) -> Option<u32> {
+    fn external_version(&mut self, op: u32, key: usize, step: &'a Step) -> Option<u32> {
         let mut own = self.own_write(op, key);
         match *step {
             Step::Append(..) | Step::Write(..) => None,
@@ -427,28 +480,28 @@ impl<'a> Builder<'a> {
                     };
                     (rest, own) = (shorter, write.previous);
                 }
-                if !self.keys[key].longest.0.starts_with(&list) {
-                    self.flaw(Flaw::IncompatibleOrder, &[op, self.keys[key].longest.1]);
+                if !self.keys[key].longest.starts_with(&list) {
+                    self.flaw(Flaw::IncompatibleOrder, &[op, self.keys[key].longest_reader]);
                     return None;
                 }
-                self.version(op, key, rest.last().copied().unwrap_or(0))
+                self.version(op, key, rest.last().copied().unwrap_or(INITIAL_VALUE))
             }
         }
     }
 
-    /// Returns the version that has a value which `op` read. The value 0 is the initial version.
+    /// Returns the version that has a value which `op` read.
     fn version(&mut self, op: u32, key: usize, value: u32) -> Option<u32> {
         let range = self.table.keys[key];
-        if value == 0 {
+        if value == INITIAL_VALUE {
             return Some(range.first);
         }
-        let at = self.source.writes.get((range.name, value))?;
-        let (write, writer) = (self.writes[at as usize], self.writer(at));
+        let index = self.source.writes.get((range.name, value))?;
+        let (write, writer) = (self.writes[index as usize], self.writer(index));
         if writer == op {
             self.flaw(Flaw::FutureRead, &[op]);
             return None;
         }
-        if write.last != at {
+        if write.last != index {
             self.flaw(Flaw::IntermediateRead, &[writer, op]);
         }
         // The last write to a register represents the transaction's intermediate writes.

@@ -2,6 +2,9 @@
 //!
 //! A read must also have a balance for each account that it lists, and must list no unknown
 //! account. A negative balance is a violation unless the bank allows overdrafts.
+//!
+//! The first pass surveys the history to infer the accounts and the total. The second checks each
+//! read against them.
 
 use super::Workload;
 use crate::history::checker::Status;
@@ -9,6 +12,8 @@ use crate::history::{History, OpStatus};
 use machine::Limit;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+
+const SURVEY_PASS: usize = 0;
 
 /// An operation on a bank.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,7 +89,8 @@ impl Bank {
         }
         // An empty read may come from a bank that has not been set up.
         let Some(sum) = sum(balances).filter(|_| !balances.is_empty()) else { return };
-        self.sums.entry(sum).or_insert((read, 0)).1 += 1;
+        let (_, count) = self.sums.entry(sum).or_insert((read, 0));
+        *count += 1;
         if self.transferred.is_empty() {
             self.total.get_or_insert((sum, TotalSource::InitialRead(read)));
         }
@@ -140,9 +146,11 @@ impl Workload for Bank {
         let event = history.log()[event];
         let op = history.op(event.op);
         match &op.data {
-            BankOp::Transfer(from, to) if pass == 0 => self.transferred.extend([from, to]),
+            BankOp::Transfer(from, to) if pass == SURVEY_PASS => {
+                self.transferred.extend([from, to]);
+            }
             BankOp::Read(balances) if event.end && op.end == OpStatus::Ok => {
-                if pass == 0 {
+                if pass == SURVEY_PASS {
                     self.survey(event.op, balances);
                 } else {
                     self.check(event.op, balances);
@@ -165,6 +173,7 @@ impl Workload for Bank {
             Some((_, TotalSource::Given)) if self.reads > 0 => Status::Holds,
             // One read always agrees with a total that was inferred from it.
             Some(_) if self.reads > 1 => Status::Holds,
+            // There are too few reads to decide. `Slice` says that no budget was exhausted.
             _ => Status::Unknown(Limit::Slice),
         }
     }

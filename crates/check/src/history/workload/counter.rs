@@ -65,14 +65,34 @@ pub struct Counter {
     pub is_unmarked: bool,
 }
 
+/// The separate sums of the negative and of the positive amounts of some adds.
+#[derive(Default)]
+struct SignedSums {
+    negative: i128,
+    positive: i128,
+}
+
+impl SignedSums {
+    fn add(&mut self, amount: i64) {
+        let sum = if amount < 0 { &mut self.negative } else { &mut self.positive };
+        *sum += i128::from(amount);
+    }
+
+    /// Returns the smallest and the largest result of applying any of the adds to `base`.
+    fn bounds(&self, base: i128) -> (i128, i128) {
+        (base + self.negative, base + self.positive)
+    }
+}
+
+/// The adds and reads of one counter so far. A read is stored as its id and its value.
 #[derive(Default)]
 struct Totals {
-    /// The sums of the negative and of the positive adds that have begun and did not fail.
-    begun: (i128, i128),
+    /// The adds that have begun and did not fail.
+    begun: SignedSums,
     /// The sum of the successful adds.
     certain: i128,
-    /// The sums of the negative and of the positive adds with an unknown outcome.
-    uncertain: (i128, i128),
+    /// The adds with an unknown outcome.
+    uncertain: SignedSums,
     /// The number of adds with an unknown outcome, by absolute amount.
     amounts: BTreeMap<u64, usize>,
     has_marked_read: bool,
@@ -80,23 +100,21 @@ struct Totals {
     marked: Vec<(u32, i64)>,
     /// The latest such read of each process, marked or not.
     last_reads: BTreeMap<u32, (u32, i64)>,
+    /// The event at which the latest successful add returned.
     last_add: u32,
 }
 
 impl Totals {
     fn add(&mut self, amount: i64, end: OpStatus) {
-        let widen = |(low, high): &mut (i128, i128)| {
-            *(if amount < 0 { low } else { high }) += i128::from(amount);
-        };
         match end {
             OpStatus::Failed => return,
             OpStatus::Ok => self.certain += i128::from(amount),
             OpStatus::Pending | OpStatus::Unknown => {
-                widen(&mut self.uncertain);
+                self.uncertain.add(amount);
                 *self.amounts.entry(amount.unsigned_abs()).or_default() += 1;
             }
         }
-        widen(&mut self.begun);
+        self.begun.add(amount);
     }
 }
 
@@ -104,7 +122,7 @@ impl Totals {
 struct SubsetSums {
     /// The greatest common divisor of the amounts. The other fields count in this unit.
     unit: i128,
-    /// The amounts that are still to be included, in descending order.
+    /// The amounts that are still to be included. The next one is at the end.
     remaining: Vec<i128>,
     /// The sums so far, as disjoint inclusive ranges in ascending order.
     ranges: Vec<(i128, i128)>,
@@ -134,9 +152,11 @@ impl SubsetSums {
         let mut ranges: Vec<_> = self.ranges.iter().copied().chain(shifted).collect();
         // The stable sort merges the two ascending runs in linear time.
         machine::sort(&mut ranges);
-        ranges.dedup_by(|next, kept| {
-            let touches = next.0 <= kept.1 + 1;
-            kept.1 = if touches { kept.1.max(next.1) } else { kept.1 };
+        ranges.dedup_by(|(next_low, next_high), (_, high)| {
+            let touches = *next_low <= *high + 1;
+            if touches {
+                *high = (*high).max(*next_high);
+            }
             touches
         });
         self.ranges = ranges;
@@ -149,8 +169,8 @@ impl SubsetSums {
             return Some(false);
         }
         let sum = sum / self.unit;
-        let range = self.ranges.get(self.ranges.partition_point(|range| range.1 < sum));
-        let is_found = range.is_some_and(|range| range.0 <= sum);
+        let range = self.ranges.get(self.ranges.partition_point(|&(_, high)| high < sum));
+        let is_found = range.is_some_and(|&(low, _)| low <= sum);
         (is_found || self.remaining.is_empty()).then_some(is_found)
     }
 }
@@ -173,21 +193,29 @@ impl Counter {
         }
     }
 
-    fn check_final_reads(&mut self, history: &History<CounterOp>, of: Totals, sums: &SubsetSums) {
-        let certain = i128::from(self.init) + of.certain;
-        let bounds = (certain + of.uncertain.0, certain + of.uncertain.1);
-        let expected = Some((certain, of.amounts.values().sum()));
-        let is_marked = of.has_marked_read;
-        let reads = if is_marked { of.marked } else { of.last_reads.into_values().collect() };
+    fn check_final_reads(
+        &mut self,
+        history: &History<CounterOp>,
+        totals: Totals,
+        sums: &SubsetSums,
+    ) {
+        let certain = i128::from(self.init) + totals.certain;
+        let (low, high) = totals.uncertain.bounds(certain);
+        let expected = Some((certain, totals.amounts.values().sum()));
+        let is_marked = totals.has_marked_read;
+        let reads =
+            if is_marked { totals.marked } else { totals.last_reads.into_values().collect() };
         self.is_unmarked |= !is_marked;
         self.lacks_final_read |= reads.is_empty();
         self.final_reads += reads.len();
         for (read, value) in reads {
-            // Leaving out a negative add has the effect of adding its absolute amount.
-            let (above, below) = (i128::from(value) - bounds.0, bounds.1 - i128::from(value));
-            let nearer = above.min(below);
-            let wrong = WrongValue { read, bounds, expected };
-            match if nearer < 0 { Some(false) } else { sums.contains(nearer) } {
+            // Leaving out a negative add has the effect of adding its absolute amount, so the
+            // distance from `low` must be a subset sum. The other amounts then sum to the distance
+            // from `high`, so it is enough to test the smaller distance.
+            let distance = (i128::from(value) - low).min(high - i128::from(value));
+            let is_possible = if distance < 0 { Some(false) } else { sums.contains(distance) };
+            let wrong = WrongValue { read, bounds: (low, high), expected };
+            match is_possible {
                 Some(true) => {}
                 Some(false) if is_marked => self.report(history, wrong),
                 Some(false) => self.undecided = self.undecided.or(Some(wrong)),
@@ -206,6 +234,7 @@ impl Workload for Counter {
         let op = history.op(event.op);
         let totals = self.counters.entry(op.key).or_default();
         match op.data {
+            // The history is complete, so an add's outcome is known at its invocation.
             CounterOp::Add(amount) if !event.end => totals.add(amount, op.end),
             CounterOp::Read { is_final, .. } if !event.end => totals.has_marked_read |= is_final,
             _ if op.end != OpStatus::Ok => {}
@@ -219,16 +248,20 @@ impl Workload for Counter {
                     totals.marked.extend(is_final.then_some((event.op, value)));
                     totals.last_reads.insert(op.process, (event.op, value));
                 }
-                let init = i128::from(self.init);
-                let bounds = (init + totals.begun.0, init + totals.begun.1);
-                if !(bounds.0..=bounds.1).contains(&value.into()) {
-                    self.report(history, WrongValue { read: event.op, bounds, expected: None });
+                let (low, high) = totals.begun.bounds(self.init.into());
+                if !(low..=high).contains(&value.into()) {
+                    self.report(
+                        history,
+                        WrongValue { read: event.op, bounds: (low, high), expected: None },
+                    );
                 }
             }
         }
         1
     }
 
+    /// Does one piece of work: takes the next counter, includes one more amount in its possible
+    /// sums, or checks its final reads.
     fn conclude(&mut self, history: &History<CounterOp>) -> Option<u64> {
         let Some((totals, mut sums)) = self.current.take() else {
             let (_, totals) = self.counters.pop_first()?;
@@ -251,6 +284,7 @@ impl Workload for Counter {
         } else if self.is_too_hard {
             Status::Unknown(Limit::Memory)
         } else if self.lacks_final_read || self.undecided.is_some() || self.final_reads == 0 {
+            // The history is inconclusive. `Slice` says that no budget was exhausted.
             Status::Unknown(Limit::Slice)
         } else {
             Status::Holds

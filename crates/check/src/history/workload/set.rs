@@ -108,11 +108,15 @@ struct Element {
 }
 
 impl Set {
+    /// Consumes the invocation or the completion of an add, whose outcome is known at both.
     fn add(&mut self, id: u32, op: &Op<GSetOp>, element: u32, has_ended: bool) {
         let state = self.elements.entry(element).or_default();
         match op.end {
             OpStatus::Failed => state.failed_add = Some(id),
-            _ if !has_ended => (state.is_added, self.last_add) = (true, op.call),
+            _ if !has_ended => {
+                state.is_added = true;
+                self.last_add = op.call;
+            }
             OpStatus::Ok => {
                 self.last_add = op.ret;
                 if state.position.is_none() {
@@ -125,10 +129,10 @@ impl Set {
         }
     }
 
-    /// Consumes the result of a read that began when `due` elements were known, and returns its
-    /// first fault.
-    fn read(&mut self, read: u32, elements: &[u32], due: usize) -> Option<BadRead> {
-        let mut count = due;
+    /// Consumes the result of a read that must contain the first `known_at_start` known elements,
+    /// and returns its first fault.
+    fn read(&mut self, read: u32, elements: &[u32], known_at_start: usize) -> Option<BadRead> {
+        let mut missing = known_at_start;
         for &element in elements {
             let state = self.elements.entry(element).or_default();
             if !state.is_added {
@@ -143,16 +147,20 @@ impl Set {
                 self.known.push((element, read));
                 self.known.len() - 1
             });
-            count -= usize::from(position < due);
+            missing -= usize::from(position < known_at_start);
         }
-        if count == 0 {
+        if missing == 0 {
             return None;
         }
-        // Each element that these loops pass is in the read, or is removed for good.
+        // The scans stay cheap: an element that they pass is in the read, became known during the
+        // read, or leaves `fresh` for good.
         let is_returned = |element: u32| self.elements[&element].read_by == Some(read);
-        self.fresh.retain(|&position| position >= due || is_returned(self.known[position].0));
-        let &(element, known_by) = self.known.iter().find(|known| !is_returned(known.0))?;
-        Some(BadRead { read, element, fault: ElementFault::Missing { known_by, count } })
+        self.fresh.retain(|&position| {
+            let (element, _) = self.known[position];
+            position >= known_at_start || is_returned(element)
+        });
+        let &(element, known_by) = self.known.iter().find(|(element, _)| !is_returned(*element))?;
+        Some(BadRead { read, element, fault: ElementFault::Missing { known_by, count: missing } })
     }
 }
 
@@ -180,11 +188,11 @@ impl Workload for GSet {
                 self.pending.insert(event.op, set.known.len());
             }
             GSetOp::Read { elements, is_final } => {
-                let due = self.pending.remove(&event.op).unwrap_or(0);
+                let known_at_start = self.pending.remove(&event.op).unwrap_or(0);
                 if op.end != OpStatus::Ok {
                     return 1;
                 }
-                let bad = set.read(event.op, elements, due);
+                let bad = set.read(event.op, elements, known_at_start);
                 set.has_final_result |= is_final;
                 set.last_reads.insert(op.process, (event.op, bad));
                 let is_stale = |bad: &BadRead| matches!(bad.fault, ElementFault::Missing { .. });
@@ -203,12 +211,14 @@ impl Workload for GSet {
         self.known += set.known.len();
         let stale = set.known.len() - set.fresh.len();
         let unread = set.elements.values().filter(is_unread).count();
-        (self.stale, self.unread) = (self.stale + stale, self.unread + unread);
+        self.stale += stale;
+        self.unread += unread;
         self.lacks_final_read |= set.has_marked_read && !set.has_final_result && stale + unread > 0;
         if !set.has_marked_read {
             let follows_adds = |bad: &BadRead| history.op(bad.read).call > set.last_add;
             let reads = || set.last_reads.values();
-            match reads().max_by_key(|(read, _)| read).and_then(|(_, bad)| *bad) {
+            let last_read = reads().max_by_key(|(read, _)| read);
+            match last_read.and_then(|(_, bad)| *bad) {
                 Some(bad) if follows_adds(&bad) => self.report(history, bad),
                 bad => self.undecided = self.undecided.or(bad),
             }
@@ -222,6 +232,7 @@ impl Workload for GSet {
         if self.violation.is_some() {
             Status::Violated
         } else if self.lacks_final_read || self.undecided.is_some() || self.unread == self.known {
+            // The history is inconclusive. `Slice` says that no budget was exhausted.
             Status::Unknown(Limit::Slice)
         } else {
             Status::Holds

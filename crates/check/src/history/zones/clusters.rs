@@ -1,11 +1,20 @@
-//! Groups each write with the reads of its value, finds conflicts between the groups, and orders them.
+//! Groups each write with the reads of its value, finds conflicts between the groups, and orders
+//! them.
+//!
+//! Such a group is a *cluster*, and its *zone* lies between its first return and its last
+//! invocation. A cluster must precede another if one of its operations returned before one of the
+//! other's began. Two clusters *conflict* if each must precede the other.
+//!
+//! The caller makes four passes: `index`, `scan`, `order` and `take_begun`. Operations are numbered
+//! in order of invocation, so comparing their ids compares their invocations.
 
 use super::latest::LatestInvocations;
 use crate::history::model::RegisterOp;
 use crate::history::{Event, History, OpStatus};
 use std::collections::BTreeMap;
 
-/// The absence of an operation, a cluster or a position.
+/// The absence of an operation, a cluster or a position. It is out of range for every list, so
+/// `get` finds nothing there.
 const NONE: u32 = u32::MAX;
 
 /// The clusters of all keys of a history.
@@ -51,11 +60,11 @@ struct Cluster {
     chain: u32,
     write: u32,
     /// The operation that returned first.
-    first: u32,
+    first_returned: u32,
     /// The operation that began last, among the write and the reads that have returned.
-    last: u32,
-    /// The event at which the zone starts: the return of `first` or the invocation of `last`,
-    /// whichever is earlier.
+    last_invoked: u32,
+    /// The event at which the zone starts: the return of `first_returned` or the invocation of
+    /// `last_invoked`, whichever is earlier.
     start: u32,
     /// The end of the list of the cluster's operations, which starts at `write`.
     tail: u32,
@@ -106,8 +115,13 @@ impl Clusters {
     /// Returns the index of a key, and adds the key if it is new.
     fn key_index(&mut self, key: u32) -> u32 {
         *self.key_indices.entry(key).or_insert_with(|| {
-            let (returned, head, tail) = (LatestInvocations::default(), NONE, NONE);
-            self.keys.push(Key { needs_search: false, is_violated: false, returned, head, tail });
+            self.keys.push(Key {
+                needs_search: false,
+                is_violated: false,
+                returned: LatestInvocations::default(),
+                head: NONE,
+                tail: NONE,
+            });
             self.keys.len() as u32 - 1
         })
     }
@@ -146,8 +160,8 @@ impl Clusters {
             value,
             chain: std::mem::replace(&mut self.buckets[bucket], index),
             write,
-            first: NONE,
-            last: write,
+            first_returned: NONE,
+            last_invoked: write,
             start: NONE,
             tail: write,
             position: NONE,
@@ -165,20 +179,23 @@ impl Clusters {
         if key.is_violated {
             return None;
         }
+        // Only a write has a cluster here, because a read joins one when it returns.
         let cluster = self.clusters.get_mut(member.cluster as usize);
         let mut proof = None;
         match (op.data, op.end, cluster) {
             (_, _, Some(cluster)) if !event.end => cluster.is_readable = true,
             _ if !event.end => member.returned_before = key.returned.len(),
             (RegisterOp::Read(value), OpStatus::Ok, _) => proof = self.read(history, id, value),
-            (_, OpStatus::Ok, Some(cluster)) if cluster.first == NONE => {
-                (cluster.first, cluster.position) = (id, key.returned.len());
+            (_, OpStatus::Ok, Some(cluster)) if cluster.first_returned == NONE => {
+                cluster.first_returned = id;
+                cluster.position = key.returned.len();
                 cluster.start = op.call;
                 key.returned.push(id);
             }
             (_, OpStatus::Failed, Some(cluster)) => {
                 cluster.is_readable = false;
-                proof = (cluster.first != NONE).then(|| vec![id, cluster.first]);
+                // If a read has returned the value, it has seen a write that never happened.
+                proof = (cluster.first_returned != NONE).then(|| vec![id, cluster.first_returned]);
             }
             _ => {}
         }
@@ -190,6 +207,7 @@ impl Clusters {
     fn read(&mut self, history: &History<RegisterOp>, id: u32, value: u32) -> Option<Vec<u32>> {
         let Member { key, returned_before, .. } = self.members[id as usize];
         if value == self.init {
+            // This read must precede all clusters, so none may have returned before it began.
             self.append(id);
             let other = self.keys[key as usize].returned.latest(returned_before, NONE)?;
             return Some([&[id][..], &self.zone_of(other)].concat());
@@ -202,21 +220,25 @@ impl Clusters {
         let returned = &mut self.keys[key as usize].returned;
         self.members[id as usize].cluster = index;
         self.members[cluster.tail as usize].next = id;
-        (cluster.tail, cluster.last) = (id, cluster.last.max(id));
-        if cluster.first == NONE {
-            // Every other operation began before this return, so the cluster need precede none.
-            (cluster.first, cluster.position) = (id, returned.len());
-            cluster.start = history.op(cluster.last).call;
-            returned.push(cluster.last);
+        cluster.tail = id;
+        cluster.last_invoked = cluster.last_invoked.max(id);
+        if cluster.first_returned == NONE {
+            // All operations so far began before this return, so the cluster has to precede none.
+            cluster.first_returned = id;
+            cluster.position = returned.len();
+            cluster.start = history.op(cluster.last_invoked).call;
+            returned.push(cluster.last_invoked);
             return None;
         }
-        if cluster.last != id {
+        if cluster.last_invoked != id {
+            // The zone is unchanged.
             return None;
         }
-        let first_return = history.op(cluster.first).ret;
+        let first_return = history.op(cluster.first_returned).ret;
         cluster.start = first_return.min(history.op(id).call);
         returned.raise(cluster.position, id);
-        // These clusters must precede the read. The read's cluster must not have to precede one.
+        // The clusters that returned before this read began must precede its cluster. It is a
+        // conflict if their latest invocation came after this cluster's first return.
         let other = returned.latest(returned_before, cluster.position)?;
         let conflicts = first_return < history.op(other).call;
         conflicts.then(|| [self.zone_of(id), self.zone_of(other)].concat())
@@ -225,7 +247,7 @@ impl Clusters {
     /// Returns the write of the cluster of `op`, and the two operations that bound its zone.
     fn zone_of(&self, op: u32) -> [u32; 3] {
         let cluster = self.clusters[self.members[op as usize].cluster as usize];
-        [cluster.write, cluster.first, cluster.last]
+        [cluster.write, cluster.first_returned, cluster.last_invoked]
     }
 
     /// Appends `op` to the linearization of its key.

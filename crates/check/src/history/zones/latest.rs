@@ -1,4 +1,6 @@
-//! A Fenwick tree that finds the latest invocation among the first N clusters of a key.
+//! A Fenwick tree that finds the latest invocation among the first N clusters of a key. A cluster
+//! is a write with the reads of its value. Nodes keep a runner-up, so that a query can exclude one
+//! cluster.
 
 /// For a growing list of clusters, the operation that each invoked last.
 ///
