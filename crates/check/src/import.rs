@@ -50,7 +50,7 @@
 //! let events = parse("0 :invoke :write 3\n0 :ok :write 3\n1 :invoke :read nil\n1 :ok :read nil", Format::Auto)?;
 //! let mut checker = start_check(&events, &CheckOptions::new(ModelName::Register))?;
 //! while checker.advance(10_000) == machine::Progress::Working {}
-//! assert_eq!(checker.report().why, "process 1: read nil (line 3) began after process 0: write 3 (line 1) had returned");
+//! assert_eq!(checker.report().explanation, "process 1: read nil (line 3) began after process 0: write 3 (line 1) had returned");
 //! # Ok::<(), check::import::LoadError>(())
 //! ```
 
@@ -73,12 +73,12 @@ mod model_name;
 mod ops;
 mod packed;
 mod pairing;
+mod progress;
 mod reader;
 mod result;
 mod state;
 mod syntax;
 mod value;
-mod watch;
 mod workload;
 
 pub use datum::Datum;

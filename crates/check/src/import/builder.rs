@@ -1,8 +1,20 @@
 //! Validates the fields of each event, whatever its format, and collects the events.
+//!
+//! The fields are Jepsen's: `f` names the operation, and the *nemesis* is the process that injects
+//! faults. Keys and values are already packed into one byte buffer, the log's *arena*.
 
 use super::fault::{self, NemesisEvent};
-use super::watch::{PARSING_SHARE, Watch};
+use super::progress::{PARSING_SHARE, ProgressReporter};
 use super::{EventLog, EventType, LoadError, RawEvent, Value};
+
+/// The number of parsed bytes that count as one unit of work in progress reports.
+const BYTES_PER_WORK_UNIT: usize = 16;
+
+/// The estimated memory of one fault, in bytes.
+const FAULT_BYTES: usize = 4 * size_of::<NemesisEvent>();
+
+/// The number of operation names that are compared directly before the hash table is used.
+const SCANNED_NAMES: usize = 4;
 
 /// The fields of an event before validation.
 #[derive(Default)]
@@ -26,36 +38,49 @@ pub(super) struct Builder<'a, 'w> {
     faults_max: usize,
     /// True if the events of the clients have no process.
     is_anonymous: bool,
-    watch: &'a mut Watch<'w>,
+    progress: &'a mut ProgressReporter<'w>,
     /// The length of the text, and the offset up to which it has been parsed.
-    size: usize,
+    text_len: usize,
     offset: usize,
     /// The memory that the loaded history may use, in bytes.
     bytes_max: usize,
 }
 
 impl<'a, 'w> Builder<'a, 'w> {
-    pub(super) fn new(size: usize, bytes_max: usize, watch: &'a mut Watch<'w>) -> Self {
+    pub(super) fn new(
+        text_len: usize,
+        bytes_max: usize,
+        progress: &'a mut ProgressReporter<'w>,
+    ) -> Self {
         let (log, nemesis) = (EventLog::default(), Vec::new());
-        Self { log, nemesis, faults_max: 0, is_anonymous: false, watch, size, offset: 0, bytes_max }
+        Self {
+            log,
+            nemesis,
+            faults_max: 0,
+            is_anonymous: false,
+            progress,
+            text_len,
+            offset: 0,
+            bytes_max,
+        }
     }
 
     /// Reports that the text has been parsed up to `offset`. Fails if the caller asks to stop, or
     /// if the history has become too large.
     #[inline]
     pub(super) fn reached(&mut self, offset: usize) -> Result<(), LoadError> {
-        let work = 1 + offset.saturating_sub(self.offset) / 16;
+        let work = 1 + offset.saturating_sub(self.offset) / BYTES_PER_WORK_UNIT;
         self.offset = offset;
-        let nemesis = self.faults_max * 4 * size_of::<NemesisEvent>();
-        if self.size + self.log.loaded_bytes() + nemesis > self.bytes_max {
+        let bytes = self.text_len + self.log.loaded_bytes() + self.faults_max * FAULT_BYTES;
+        if bytes > self.bytes_max {
             return Err(LoadError::Memory);
         }
-        self.watch.tick_at(work, || PARSING_SHARE * offset as f32 / self.size as f32)
+        self.progress.tick_at(work, || PARSING_SHARE * offset as f32 / self.text_len as f32)
     }
 
     /// Counts one unit of work after the text has been parsed. Fails if the caller asks to stop.
     pub(super) fn tick(&mut self) -> Result<(), LoadError> {
-        self.watch.tick(1)
+        self.progress.tick(1)
     }
 
     /// Validates the fields and records the event.
@@ -108,6 +133,7 @@ impl<'a, 'w> Builder<'a, 'w> {
                  on line {}",
                 last.line
             )),
+            // This event completes the preceding invocation.
             Some(last) => Ok(last.process),
         }
     }
@@ -115,7 +141,7 @@ impl<'a, 'w> Builder<'a, 'w> {
     /// Returns the id of an operation's name. A history has few names, so a scan beats hashing.
     #[inline]
     fn name(&mut self, name: &str) -> u32 {
-        let known = self.log.names.names().take(4).position(|other| other == name);
+        let known = self.log.names.names().take(SCANNED_NAMES).position(|other| other == name);
         known.map_or_else(|| self.log.names.id(name), |id| id as u32)
     }
 
@@ -127,6 +153,7 @@ impl<'a, 'w> Builder<'a, 'w> {
             _ => false,
         };
         match kind {
+            // Any existing id will do, because pairing ignores the name of such an event.
             EventType::Fail | EventType::Info if self.log.names.len() > 0 => Ok(0),
             EventType::Invoke | EventType::Ok if !is_transaction => Err("\"f\" is missing".into()),
             _ => Ok(self.name("txn")),
@@ -153,6 +180,7 @@ impl<'a, 'w> Builder<'a, 'w> {
             Value::Keyword(_) if kind == Some(EventType::Info) => {
                 self.log.skipped.helper_events += 1;
             }
+            // A number in another notation, such as `3.0`, is retried as a plain integer.
             Value::Symbol(_) if let Some(Ok(number)) = process.integer().map(u32::try_from) => {
                 let process = Some(Value::Integer(number.into()));
                 return self.add(&Fields { process, ..*fields }, line);
@@ -178,14 +206,14 @@ impl<'a, 'w> Builder<'a, 'w> {
 
     /// Returns the parsed history.
     pub(super) fn finish(mut self) -> Result<EventLog, LoadError> {
-        self.log.faults = fault::faults(&self.nemesis, self.watch)?;
+        self.log.faults = fault::faults(&self.nemesis, self.progress)?;
         if self.is_anonymous {
             let note = "the history names no processes, so each transaction counts as its own \
                         process, and no order within a process was assumed";
             self.log.notes.push(note.to_owned());
         }
         self.log.add_missing_invocations();
-        self.reached(self.size)?;
+        self.reached(self.text_len)?;
         Ok(self.log)
     }
 }

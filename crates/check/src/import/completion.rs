@@ -1,75 +1,95 @@
-//! Refuses a completion that contradicts its invocation, because either event could be the true one.
+//! Refuses a completion that contradicts its invocation, because either event could be the true
+//! one.
+//!
+//! A completion must have the key of its invocation, and must not report a different written value.
+//! A key is either in its own field or in a value of the form `[key value]`, which `keyed` splits.
 
 use super::interner::NameTable;
 use super::loader::Loader;
 use super::ops::{is_query, mutex_key};
-use super::pairing::at;
-use super::workload::{key_and_value, shown};
+use super::pairing::error_at;
+use super::workload::{abbreviated, key_and_value};
 use super::{EventType, Items, LoadError, ModelName, Operation, RawOp, Value};
 
 /// Compares each completion with its invocation.
 pub(super) fn check(loader: &mut Loader<'_, '_>, model: ModelName) -> Result<(), LoadError> {
     let events = loader.operations.events();
     let is_transactional = model.has_levels() || model == ModelName::MultiRegister;
-    let mut scopes = Scopes::default();
+    let mut transaction_keys = TransactionKeys::default();
     for op in loader.operations.iter() {
-        loader.watch.tick(2 + op.result_size() / 16)?;
+        loader.progress.tick(2 + op.result_size() / 16)?;
         if is_transactional {
-            scopes.add(op).map_err(|message| at(op.invoke_event(), message))?;
+            transaction_keys.add(op).map_err(|message| error_at(op.invoke_event(), message))?;
         }
         let Some(end) = op.end_event() else { continue };
-        let (invoke, mut done) = (op.invoke(), events.op(end));
+        let (invoke, mut completion) = (op.invoke(), events.op(end));
         if end.kind != EventType::Ok {
             // The value of such an event often describes an error.
-            done.value = Value::Nil;
+            completion.value = Value::Nil;
         }
         // This compares the packed bytes of collections.
-        if invoke.key == done.key && invoke.value == done.value {
+        if invoke.key == completion.key && invoke.value == completion.value {
             continue;
         }
-        let difference = match (invoke.value, done.value) {
+        let difference = match (invoke.value, completion.value) {
             (Value::Seq(invoked), Value::Seq(steps)) if is_transactional => {
-                missing_write(invoked, steps).map(|step| ("lacks a step".to_owned(), shown(step)))
+                missing_write(invoked, steps)
+                    .map(|step| ("lacks a step".to_owned(), abbreviated(step)))
             }
             _ if is_transactional => None,
-            _ => difference(op, done, model),
+            _ => difference(op, completion, model),
         };
         if let Some((found, invoked)) = difference {
             let line = op.invoke_event().line;
             let message =
                 format!("this completion {found}, but its invocation on line {line} has {invoked}");
-            return Err(at(end, message).into());
+            return Err(error_at(end, message).into());
         }
     }
     Ok(())
 }
 
 /// Returns descriptions of the completion and of the invocation, if their keys or values differ.
-fn difference(op: Operation<'_>, done: RawOp<'_>, model: ModelName) -> Option<(String, String)> {
+fn difference(
+    op: Operation<'_>,
+    completion: RawOp<'_>,
+    model: ModelName,
+) -> Option<(String, String)> {
     use ModelName::{Broadcast, CasRegister, FifoQueue, GSet, Kv, Mutex, Register, Set};
     let invoke = op.invoke();
     let has_scalars = matches!(model, Register | CasRegister | Kv | FifoQueue);
+    let (invoked_key, argument) = invoke.keyed();
     let key = match model {
-        _ if has_scalars => invoke.keyed().0,
+        _ if has_scalars => invoked_key,
         Mutex => mutex_key(invoke),
         _ => key_and_value(op).0,
     };
-    // Otherwise, two items are a result, such as the elements of a set.
-    let may_be_pair = key.is_some() && invoke.key.is_none() || has_scalars && is_query(invoke.f);
-    let (other, result) = if may_be_pair { done.keyed() } else { (done.key, done.value) };
-    if let Some(other) = other
-        && !key.is_some_and(|key| is_same_key(key, other))
+    // Two items are `[key value]` only if the invocation had that form, or if the result must be a
+    // scalar. Otherwise they are a result, such as the elements of a set.
+    let was_invoked_with_pair = key.is_some() && invoke.key.is_none();
+    let may_be_pair = was_invoked_with_pair || (has_scalars && is_query(invoke.f));
+    let (completed_key, result) =
+        if may_be_pair { completion.keyed() } else { (completion.key, completion.value) };
+    if let Some(completed_key) = completed_key
+        && !key.is_some_and(|key| is_same_key(key, completed_key))
     {
-        let invoked = key.map_or("no key".to_owned(), |key| format!("the key {}", shown(key)));
-        return Some((format!("has the key {}", shown(other)), invoked));
+        let invoked =
+            key.map_or("no key".to_owned(), |key| format!("the key {}", abbreviated(key)));
+        return Some((format!("has the key {}", abbreviated(completed_key)), invoked));
     }
-    // An add to a counter may return the new sum, and an append may return the whole string.
+    // Counters are left out, because an add may return the new sum.
     let is_write = !is_query(invoke.f) && (has_scalars || matches!(model, Set | GSet | Broadcast));
-    let argument = invoke.keyed().1;
-    let is_whole = |(whole, part): (&str, &str)| invoke.f == "append" && whole.ends_with(part);
-    (is_write && contradicts(argument, result))
-        .then(|| (format!("has the value {}", shown(result)), shown(argument)))
-        .filter(|_| !result.as_str().zip(argument.as_str()).is_some_and(is_whole))
+    if !is_write || !contradicts(argument, result) {
+        return None;
+    }
+    // An append may return the whole string.
+    if invoke.f == "append"
+        && let (Some(whole), Some(suffix)) = (result.as_str(), argument.as_str())
+        && whole.ends_with(suffix)
+    {
+        return None;
+    }
+    Some((format!("has the value {}", abbreviated(result)), abbreviated(argument)))
 }
 
 fn is_same_key(key: Value<'_>, other: Value<'_>) -> bool {
@@ -107,9 +127,9 @@ fn missing_write<'a>(mut invoked: Items<'a>, steps: Items<'_>) -> Option<Value<'
         let Some((key, value)) = written(step) else { return false };
         let is_match = |other: Value<'_>| {
             other == step
-                || written(other).is_some_and(|(other_key, other)| {
+                || written(other).is_some_and(|(other_key, other_value)| {
                     is_same_key(key, other_key)
-                        && (value == Value::Nil || value.canonical() == other.canonical())
+                        && (value == Value::Nil || value.canonical() == other_value.canonical())
                 })
         };
         if rest.any(is_match) {
@@ -123,14 +143,14 @@ fn missing_write<'a>(mut invoked: Items<'a>, steps: Items<'_>) -> Option<Value<'
 /// The `key` fields of transactions. The check ignores them, which is right only if transactions
 /// with different fields share no object.
 #[derive(Default)]
-struct Scopes {
+struct TransactionKeys {
     keys: NameTable,
     objects: NameTable,
     /// For each object, the key and the line of the first transaction that uses it.
     first: Vec<(u32, usize)>,
 }
 
-impl Scopes {
+impl TransactionKeys {
     fn add(&mut self, op: Operation<'_>) -> Result<(), String> {
         let last = op.ok().unwrap_or(op.invoke());
         let (Some(key), Value::Seq(steps)) = (op.invoke().key.or(last.key), last.value) else {
@@ -140,13 +160,14 @@ impl Scopes {
         for step in steps {
             let Value::Seq(mut parts) = step else { continue };
             let Some(object) = parts.nth(1) else { continue };
+            // Ids count up from 0, so a new object's id is the next index.
             match self.first.get(self.objects.key(object) as usize) {
                 None => self.first.push((key, op.invoke_event().line)),
                 Some(&(other, line)) if other != key => {
                     return Err(format!(
                         "this transaction and the one on line {line} both use {}, but their \
                          \"key\" fields differ; remove the field, or check each key in its own file",
-                        shown(object)
+                        abbreviated(object)
                     ));
                 }
                 Some(_) => {}

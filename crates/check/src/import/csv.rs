@@ -1,9 +1,14 @@
 //! Parses a history in a table: a header that names the columns, then one row per event.
+//!
+//! Title lines may precede the header, and footnotes may follow the last event. A table is
+//! *aligned* if spaces separate its cells, so that an empty cell shows only in the positions of the
+//! others.
 
 mod thousands;
 mod times;
 
 use super::builder::{Builder, Fields};
+use super::log::NIL_POSITION;
 use super::packed::{self, tag};
 use super::reader::Reader;
 use super::{EventType, LoadError, ParseError, Value};
@@ -19,7 +24,7 @@ use times::TimeColumn;
 /// values are transactions.
 const COLUMNS: [&str; 5] = ["process", "type", "f", "key", "value"];
 
-/// The length of the text in which the header is searched for, in bytes.
+/// The maximum length of a header, in bytes.
 const HEADER_BYTES: usize = 1 << 20;
 
 /// Returns true if one of the first lines is the header of a history.
@@ -38,6 +43,7 @@ pub(super) fn has_header(text: &str) -> bool {
     f.or(value).is_some() && table.rows().flatten().next().is_none_or(is_event)
 }
 
+/// Finds the table whose header names the most [`COLUMNS`].
 fn find(text: &str) -> Option<Table<'_>> {
     Table::find(text, |table| {
         let header = table.header();
@@ -67,7 +73,7 @@ fn error(line: usize, message: String) -> LoadError {
 }
 
 /// Adds the event of each row, and stops at the first error.
-pub(super) fn parse(text: &str, into: &mut Builder<'_, '_>) -> Result<(), LoadError> {
+pub(super) fn parse(text: &str, builder: &mut Builder<'_, '_>) -> Result<(), LoadError> {
     let Some(table) = find(text) else {
         return if text.trim().is_empty() { Ok(()) } else { Err(error(1, no_column("process"))) };
     };
@@ -83,25 +89,26 @@ pub(super) fn parse(text: &str, into: &mut Builder<'_, '_>) -> Result<(), LoadEr
             ));
         }
     }
-    into.log.skipped.lines += table.titles().len();
-    into.log.notes.extend(parser.ignored_columns(header));
+    builder.log.skipped.lines += table.titles().len();
+    builder.log.notes.extend(parser.ignored_columns(header));
     // The first line that looks like a footnote. It is an error if an event follows it.
-    let mut note = None;
+    let mut footnote = None;
     for row in table.rows() {
         let row = row.map_err(|open| error(open.line, open.to_string()))?;
-        into.reached(row.text.as_ptr().addr() - text.as_ptr().addr())?;
+        builder.reached(row.text.as_ptr().addr() - text.as_ptr().addr())?;
+        // If the first column is not the process, its cell in an event may start with `#`.
         let is_comment =
             row.text.starts_with('#') && (parser.process == 0 || !parser.is_event(&row));
         if is_comment || row.cells == header.cells {
-            into.log.skipped.lines += 1;
-        } else if parser.is_note(&row) {
-            into.log.skipped.lines += 1;
-            note.get_or_insert((row.line, row.text));
-        } else if let Some((line, text)) = note {
+            builder.log.skipped.lines += 1;
+        } else if parser.is_footnote(&row) {
+            builder.log.skipped.lines += 1;
+            footnote.get_or_insert((row.line, row.text));
+        } else if let Some((line, text)) = footnote {
             return Err(error(line, format!("expected an event, found \"{}\"", quote(text))));
         } else {
             let line = row.line;
-            parser.add(row, into).map_err(|message| error(line, message))?;
+            parser.add(row, builder).map_err(|message| error(line, message))?;
         }
     }
     if let Some((key, line)) = parser.unconfirmed_key() {
@@ -111,7 +118,7 @@ pub(super) fn parse(text: &str, into: &mut Builder<'_, '_>) -> Result<(), LoadEr
         );
         return Err(error(line, message));
     }
-    parser.time.map_or(Ok(()), |time| time.apply(&table, into))
+    parser.time.map_or(Ok(()), |time| time.apply(&table, builder))
 }
 
 fn no_column(name: &str) -> String {
@@ -128,7 +135,8 @@ struct RowParser<'a> {
     time: Option<TimeColumn<'a>>,
     thousands: Thousands<'a>,
     /// The number of cells in the header, without and with the empty cells at its end.
-    widths: (usize, usize),
+    named_width: usize,
+    full_width: usize,
     is_aligned: bool,
     /// The keys of space-separated rows that have every cell.
     keys: BTreeSet<Cow<'a, str>>,
@@ -158,7 +166,8 @@ impl<'a> RowParser<'a> {
             value,
             time: TimeColumn::find(table.header()),
             thousands: Thousands::new(table, [key, value]),
-            widths: (named, cells.len()),
+            named_width: named,
+            full_width: cells.len(),
             is_aligned: table.separator().is_aligned(),
             keys: BTreeSet::new(),
             presumed_keys: BTreeMap::new(),
@@ -170,9 +179,9 @@ impl<'a> RowParser<'a> {
     fn ignored_columns(&self, header: &Row<'_>) -> Option<String> {
         let time = self.time.as_ref().map(|time| time.column);
         let used = [Some(self.process), Some(self.kind), self.f, self.key, self.value, time];
-        let ignored = (0..self.widths.0)
-            .filter(|&at| !used.contains(&Some(at)) && !header.cell(at).is_empty());
-        let names: Vec<_> = ignored.map(|at| unquote(header.cell(at))).collect();
+        let ignored = (0..self.named_width)
+            .filter(|&column| !used.contains(&Some(column)) && !header.cell(column).is_empty());
+        let names: Vec<_> = ignored.map(|column| unquote(header.cell(column))).collect();
         let columns = if names.len() == 1 { "this column was" } else { "these columns were" };
         (!names.is_empty()).then(|| format!("{columns} ignored: {}", quote(&names.join(", "))))
     }
@@ -182,38 +191,40 @@ impl<'a> RowParser<'a> {
     }
 
     /// Returns true if the row cannot be an event, not even a damaged one.
-    fn is_note(&self, row: &Row<'_>) -> bool {
-        let is_shaped = !self.is_aligned && row.cells.len() == self.widths.1;
-        !self.is_event(row)
-            && (!is_shaped || row.cell(self.kind).is_empty())
-            && !row.cells.iter().any(|cell| event_type(cell).is_some())
-            && !is_number(row.cell(0))
-            && (self.is_aligned || !is_number(row.cell(self.process)))
+    fn is_footnote(&self, row: &Row<'_>) -> bool {
+        if self.is_event(row) {
+            return false;
+        }
+        let has_every_cell = !self.is_aligned && row.cells.len() == self.full_width;
+        let has_misspelled_type = has_every_cell && !row.cell(self.kind).is_empty();
+        let has_misplaced_type = row.cells.iter().any(|cell| event_type(cell).is_some());
+        let has_process = !self.is_aligned && is_number(row.cell(self.process));
+        !(has_misspelled_type || has_misplaced_type || has_process || is_number(row.cell(0)))
     }
 
     /// Checks that every cell of the row has a known column.
     fn check_width(&mut self, row: &Row<'a>) -> Result<(), String> {
-        let (count, (named, width)) = (row.cells.len(), self.widths);
+        let count = row.cells.len();
         let key = self.key.and_then(|key| row.cells.get(key)).filter(|_| self.is_aligned);
-        if row.is_placed && count >= named && row.cells.iter().skip(width).all(|it| it.is_empty()) {
+        let has_extra_cells = row.cells.iter().skip(self.full_width).any(|cell| !cell.is_empty());
+        if row.is_placed && count >= self.named_width && !has_extra_cells {
             if let Some(key) = key.filter(|key| !self.keys.contains(*key)) {
                 self.keys.insert(key.clone());
             }
             return Ok(());
         }
-        // Spaces cannot show an empty value at the end. Only an empty key could be confused with it.
-        let optional = (self.kind + 1..named).filter(|&at| ![self.f, self.key].contains(&Some(at)));
-        if self.is_aligned
-            && count + 1 == named
-            && self.value == Some(count)
-            && optional.count() == 1
-        {
+        // Spaces cannot show an empty value at the end, so such a row is one cell short. The empty
+        // cell could also be the key, so a complete row must confirm the presumed key.
+        let lacks_last_value = count + 1 == self.named_width && self.value == Some(count);
+        let may_be_empty = (self.kind + 1..self.named_width)
+            .filter(|&column| ![self.f, self.key].contains(&Some(column)));
+        if self.is_aligned && lacks_last_value && may_be_empty.count() == 1 {
             if let Some(key) = key {
                 self.presumed_keys.entry(key.clone()).or_insert(row.line);
             }
             return Ok(());
         }
-        Err(format!("expected {width} cells, found {count}"))
+        Err(format!("expected {} cells, found {count}", self.full_width))
     }
 
     /// Returns the first presumed key that no complete row confirms, and its line.
@@ -222,7 +233,7 @@ impl<'a> RowParser<'a> {
         unconfirmed.map(|(key, line)| (&**key, *line)).min_by_key(|(_, line)| *line)
     }
 
-    fn add(&mut self, mut row: Row<'a>, into: &mut Builder<'_, '_>) -> Result<(), String> {
+    fn add(&mut self, mut row: Row<'a>, builder: &mut Builder<'_, '_>) -> Result<(), String> {
         self.check_width(&row)?;
         self.thousands.remove(&mut row)?;
         let cell = |column: Option<usize>| column.map_or("", |column| row.cell(column));
@@ -238,14 +249,16 @@ impl<'a> RowParser<'a> {
         });
         let [process, f] = names.map(|at| Some(Value::at(&self.scratch[at..])));
         let [key, value] = [self.key, self.value].map(|column| match cell(column) {
-            "" => 0,
-            cell => pack(cell, &mut into.log.arena) as u32,
+            "" => NIL_POSITION,
+            cell => pack(cell, &mut builder.log.arena) as u32,
         });
         let kind = row.cell(self.kind);
         let kind = Some(Value::Symbol(event_type(kind).unwrap_or(kind)));
-        let events = into.log.len();
-        into.add(&Fields { process, kind, f, key, value, time: None, is_final: false }, row.line)?;
-        if let Some(time) = self.time.as_mut().filter(|_| into.log.len() > events) {
+        let events = builder.log.len();
+        builder
+            .add(&Fields { process, kind, f, key, value, time: None, is_final: false }, row.line)?;
+        // A row of the nemesis or of a helper process adds no event, so it needs no time.
+        if let Some(time) = self.time.as_mut().filter(|_| builder.log.len() > events) {
             time.cells.push(row.cells.get_mut(time.column).map(std::mem::take).unwrap_or_default());
         }
         Ok(())
@@ -255,7 +268,8 @@ impl<'a> RowParser<'a> {
 /// Appends a cell as nil if it is empty, as one EDN value if it is one, or else as text. Returns
 /// its position.
 fn pack(cell: &str, into: &mut Vec<u8>) -> usize {
-    let (start, mut reader) = (into.len(), Reader::new(cell, false, 1));
+    let start = into.len();
+    let mut reader = Reader::edn(cell);
     if cell.is_empty() {
         into.push(tag::NIL);
     } else if reader.pack(into).is_err() || reader.byte().is_some() {

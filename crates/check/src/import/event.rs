@@ -1,8 +1,8 @@
 //! Detects the format of a history, and calls its parser.
 
 use super::builder::Builder;
+use super::progress::ProgressReporter;
 use super::reader::Reader;
-use super::watch::Watch;
 use super::{EventLog, LoadError, csv, lines, maps};
 
 /// The file format of a history.
@@ -26,14 +26,16 @@ pub(super) fn parse(
     text: &str,
     format: Format,
     bytes_max: usize,
-    watch: &mut Watch<'_>,
+    progress: &mut ProgressReporter<'_>,
 ) -> Result<EventLog, LoadError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let mut builder = Builder::new(text.len(), bytes_max, watch);
-    match if format == Format::Auto { detect(text) } else { format } {
+    let mut builder = Builder::new(text.len(), bytes_max, progress);
+    let format = if format == Format::Auto { detect(text) } else { format };
+    match format {
         Format::Auto | Format::JepsenLog => lines::parse(text, &mut builder)?,
-        Format::JepsenEdn => maps::parse(text, false, &mut builder)?,
-        Format::Json => maps::parse(text, true, &mut builder)?,
+        Format::JepsenEdn | Format::Json => {
+            maps::parse(text, format == Format::Json, &mut builder)?;
+        }
         Format::Csv => csv::parse(text, &mut builder)?,
     }
     builder.finish()
@@ -42,11 +44,11 @@ pub(super) fn parse(
 /// Detects the format. Maps with string keys are JSON, other maps and tagged values are EDN, and a
 /// text with a header is a table. Anything else is a log.
 fn detect(text: &str) -> Format {
-    let mut reader = Reader::new(text, false, 1);
+    let mut reader = Reader::edn(text);
     // The format's parser reports any error.
     let next = |reader: &mut Reader<'_>| {
         let byte = reader.skip().unwrap_or_else(|_| reader.byte());
-        reader.at += usize::from(byte.is_some());
+        reader.offset += usize::from(byte.is_some());
         byte
     };
     let first = next(&mut reader);

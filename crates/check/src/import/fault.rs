@@ -1,8 +1,13 @@
 //! The faults that Jepsen's nemesis injected during a test.
+//!
+//! The nemesis is the process that injects faults. Its operations have free-form names (`f`), such
+//! as `start-partition` or `kill-master`. [`faults`] splits each name into words, guesses an
+//! [`Action`] from the verb, and applies it to the faults that are still open. An open fault has a
+//! name and a target. An empty target means all nodes. An empty name comes from a plain `start`.
 
+use super::progress::ProgressReporter;
 use super::reader::Reader;
 use super::result::displayed;
-use super::watch::Watch;
 use super::{EventType, LoadError, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,8 +57,15 @@ impl NemesisEvent {
         detail: &str,
         (position, line): (usize, usize),
     ) -> Self {
-        let (f, shown) = (f.chars().take(NAME_MAX).collect(), displayed(detail, DETAIL_MAX));
-        let mut event = Self { kind, f, detail: shown, nodes: Vec::new(), position, line };
+        let f = f.chars().take(NAME_MAX).collect();
+        let mut event = Self {
+            kind,
+            f,
+            detail: displayed(detail, DETAIL_MAX),
+            nodes: Vec::new(),
+            position,
+            line,
+        };
         if event.words().iter().any(|word| is_clock(word) || word == "reset" || word == "time") {
             event.nodes = nodes_in(detail).unwrap_or_default();
         }
@@ -71,7 +83,7 @@ impl NemesisEvent {
 /// Returns `None` if any of them does not look like the name of a node.
 fn nodes_in(value: &str) -> Option<Vec<String>> {
     let mut bytes = Vec::new();
-    Reader::new(value, false, 1).pack(&mut bytes).ok()?;
+    Reader::edn(value).pack(&mut bytes).ok()?;
     let name = |value: Value<'_>| {
         let name = value.as_str()?;
         let is_numbered = name.starts_with(char::is_alphabetic) && name.contains(char::is_numeric);
@@ -136,8 +148,8 @@ struct Tracker {
     has_plain_stop: bool,
 }
 
-/// Removes a word of `verbs` from `words`, and returns the remaining words.
-fn without(words: &[String], verbs: &[&str]) -> Option<String> {
+/// If `words` has one of the `verbs`, returns the other words: `master` for `kill-master`.
+fn object_of(words: &[String], verbs: &[&str]) -> Option<String> {
     let verb = words.iter().position(|word| verbs.contains(&word.as_str()))?;
     Some([&words[..verb], &words[verb + 1..]].concat().join("-"))
 }
@@ -145,30 +157,41 @@ fn without(words: &[String], verbs: &[&str]) -> Option<String> {
 /// Returns the name of the faults that `start-SUBJECT` starts.
 fn family(subject: &str) -> String {
     let has = |names: &[&str]| names.iter().any(|name| subject.contains(name));
-    let known = [(&PARTITIONS[..3], "partition"), (&KILLS, "kill"), (&PAUSES, "pause")];
+    let known = [
+        (&["partition", "isolate", "split"][..], "partition"),
+        (&KILLS, "kill"),
+        (&PAUSES, "pause"),
+    ];
     known.iter().find(|(names, _)| has(names)).map_or(subject, |(_, name)| name).to_owned()
 }
 
 /// Infers the name of the fault that a plain `start` starts from the event's detail.
 fn infer_name(detail: &str) -> &'static str {
     let detail = detail.to_ascii_lowercase();
-    let keywords =
-        [("isolated", "partition"), ("cut off", "partition"), ("partition", "partition")];
-    let mut keywords = keywords.into_iter().chain([("kill", "kill"), ("pause", "pause")]);
-    keywords.find(|(keyword, _)| detail.contains(keyword)).map_or("fault", |(_, name)| name)
+    let keywords = [
+        ("isolated", "partition"),
+        ("cut off", "partition"),
+        ("partition", "partition"),
+        ("kill", "kill"),
+        ("pause", "pause"),
+    ];
+    keywords
+        .into_iter()
+        .find(|(keyword, _)| detail.contains(keyword))
+        .map_or("fault", |(_, name)| name)
 }
 
 /// Returns the effect of an operation on clocks. A pair such as `start-skew` and `stop-skew` keeps
 /// its own name.
 fn clock_action(words: &[String]) -> Option<Action> {
     let has = |word: &str| words.iter().any(|other| other == word);
-    if words == ["reset"] || has("reset") && has("time") {
+    if words == ["reset"] || (has("reset") && has("time")) {
         return Some(Action::ResetClocks("time".to_owned()));
     }
-    if !words.iter().any(|word| is_clock(word)) || without(words, &STARTS).is_some() {
+    if !words.iter().any(|word| is_clock(word)) || object_of(words, &STARTS).is_some() {
         return None;
     }
-    let reset = [&STOPS[..], &HEALS, &SYNCS].into_iter().find_map(|verbs| without(words, verbs));
+    let reset = [&STOPS[..], &HEALS, &SYNCS].into_iter().find_map(|verbs| object_of(words, verbs));
     Some(match reset {
         Some(subject) => Action::ResetClocks(family(&subject)),
         None if has("check") => Action::Nothing,
@@ -184,41 +207,44 @@ impl Tracker {
     }
 
     fn action(&self, words: &[String]) -> Action {
-        let (kill, pause, none) = (|| "kill".to_owned(), || "pause".to_owned(), String::new);
+        let kill = || "kill".to_owned();
+        let pause = || "pause".to_owned();
         let is_server = |target: &str| SERVERS.contains(&target) || self.killed.contains(target);
-        if let Some(subject) = without(words, &STARTS) {
+        if let Some(subject) = object_of(words, &STARTS) {
             return match &*subject {
+                // A plain `start` restarts killed nodes. Otherwise it starts a fault, unless the
+                // history seems to use it only as the counterpart of `kill`.
                 "" if self.is_open("kill") => Action::End(kill(), subject),
                 "" if self.has_plain_stop || self.killed.is_empty() => {
-                    Action::Start(none(), none())
+                    Action::Start(String::new(), String::new())
                 }
                 "" => Action::Nothing,
                 target if is_server(target) => Action::End(kill(), subject),
-                _ => Action::Start(family(&subject), none()),
+                _ => Action::Start(family(&subject), String::new()),
             };
         }
-        if let Some(subject) = without(words, &STOPS) {
+        if let Some(subject) = object_of(words, &STOPS) {
             return match &*subject {
                 "" => Action::Heal,
                 target if is_server(target) => Action::Start(kill(), subject),
-                _ => Action::End(family(&subject), none()),
+                _ => Action::End(family(&subject), String::new()),
             };
         }
-        if let Some(subject) = without(words, &HEALS) {
+        if let Some(subject) = object_of(words, &HEALS) {
             return match &*subject {
                 "" | "all" | "net" | "network" => Action::Heal,
                 target if is_server(target) => Action::End(kill(), subject),
-                _ => Action::End(family(&subject), none()),
+                _ => Action::End(family(&subject), String::new()),
             };
         }
-        match without(words, &RESTARTS) {
+        match object_of(words, &RESTARTS) {
             Some(target) if self.is_open("kill") => Action::End(kill(), target),
             Some(_) => Action::Momentary("restart".to_owned()),
-            None if let Some(target) = without(words, &RESUMES) => Action::End(pause(), target),
-            None if let Some(target) = without(words, &KILLS) => Action::Start(kill(), target),
-            None if let Some(target) = without(words, &PAUSES) => Action::Start(pause(), target),
-            None if without(words, &PARTITIONS).is_some() => {
-                Action::Start(family("partition"), none())
+            None if let Some(target) = object_of(words, &RESUMES) => Action::End(pause(), target),
+            None if let Some(target) = object_of(words, &KILLS) => Action::Start(kill(), target),
+            None if let Some(target) = object_of(words, &PAUSES) => Action::Start(pause(), target),
+            None if object_of(words, &PARTITIONS).is_some() => {
+                Action::Start(family("partition"), String::new())
             }
             None if words.is_empty() || words[0] == "check" => Action::Nothing,
             None => Action::Momentary(words.join("-")),
@@ -227,33 +253,38 @@ impl Tracker {
 
     /// Applies an operation of the nemesis, given its invocation and its completion. A fault lasts
     /// from the invocation that starts it to the completion that ends it.
-    fn apply(&mut self, first: &NemesisEvent, last: &NemesisEvent) {
-        let detail = if last.detail.is_empty() { &first.detail } else { &last.detail };
-        let (start, line) = (first.position, first.line);
+    fn apply(&mut self, invocation: &NemesisEvent, completion: &NemesisEvent) {
+        let detail =
+            if completion.detail.is_empty() { &invocation.detail } else { &completion.detail };
+        let (start, line) = (invocation.position, invocation.line);
         let fault = |name: &str| {
             let (name, detail) = (name.to_owned(), detail.clone());
             Fault { name, detail, node: None, start, end: None, line, end_line: None }
         };
-        let nodes = if last.nodes.is_empty() { &first.nodes } else { &last.nodes };
-        let clocks = nodes.iter().cloned().map(Some).chain(nodes.is_empty().then_some(None));
-        let clocks = clocks.map(|node| Fault { node, ..fault("clock") });
-        let words = first.words();
+        let nodes = if completion.nodes.is_empty() { &invocation.nodes } else { &completion.nodes };
+        // One fault for each node, or a single fault if no node is named.
+        let clock_nodes = nodes.iter().cloned().map(Some).chain(nodes.is_empty().then_some(None));
+        let clock_faults = clock_nodes.map(|node| Fault { node, ..fault("clock") });
+        let words = invocation.words();
         match clock_action(&words).unwrap_or_else(|| self.action(&words)) {
             Action::BumpClocks => {
-                for fault in clocks {
+                for fault in clock_faults {
                     let key = (fault.name.clone(), fault.node.clone().unwrap_or_default());
                     self.open.entry(key).or_default().push(self.faults.len());
                     self.faults.push(fault);
                 }
             }
             Action::StrobeClocks => {
-                let (end, end_line) = (Some(last.position), Some(last.line));
-                self.faults.extend(clocks.map(|fault| Fault { end, end_line, ..fault }));
+                let (end, end_line) = (Some(completion.position), Some(completion.line));
+                self.faults.extend(clock_faults.map(|fault| Fault { end, end_line, ..fault }));
             }
             Action::ResetClocks(subject) => {
-                let is_reset =
-                    |of: &str| of.is_empty() || nodes.is_empty() || nodes.iter().any(|it| it == of);
-                self.end(last, &|name, of| (name == "clock" || name == subject) && is_reset(of));
+                let is_reset = |target: &str| {
+                    target.is_empty() || nodes.is_empty() || nodes.iter().any(|it| it == target)
+                };
+                self.end(completion, &|name, target| {
+                    (name == "clock" || name == subject) && is_reset(target)
+                });
             }
             Action::Start(name, target) => {
                 self.faults.push(fault(if name.is_empty() { infer_name(detail) } else { &name }));
@@ -262,11 +293,13 @@ impl Tracker {
             Action::End(name, target) => {
                 let matches =
                     |other: &str| other == target || other.is_empty() || target.is_empty();
-                self.end(last, &|other, of| other == name && matches(of));
+                self.end(completion, &|open_name, open_target| {
+                    open_name == name && matches(open_target)
+                });
             }
             Action::Heal => {
-                if !self.end(last, &|name, _| matches!(name, "" | "partition")) {
-                    self.end(last, &|_, _| true);
+                if !self.end(completion, &|name, _| matches!(name, "" | "partition")) {
+                    self.end(completion, &|_, _| true);
                 }
             }
             Action::Momentary(name) => {
@@ -277,13 +310,15 @@ impl Tracker {
     }
 
     /// Ends the faults whose name and target match. Returns true if there was one.
-    fn end(&mut self, at: &NemesisEvent, matches: &dyn Fn(&str, &str) -> bool) -> bool {
+    fn end(&mut self, event: &NemesisEvent, matches: &dyn Fn(&str, &str) -> bool) -> bool {
         let count = self.open.len();
         self.open.retain(|(name, target), indices| {
             let ends = matches(name, target);
-            for &index in if ends { &indices[..] } else { &[] } {
-                let fault = &mut self.faults[index];
-                (fault.end, fault.end_line) = (Some(at.position), Some(at.line));
+            if ends {
+                for &index in &*indices {
+                    self.faults[index].end = Some(event.position);
+                    self.faults[index].end_line = Some(event.line);
+                }
             }
             !ends
         });
@@ -295,23 +330,27 @@ impl Tracker {
 /// and other tools log one.
 pub(super) fn faults(
     mut events: &[NemesisEvent],
-    watch: &mut Watch<'_>,
+    progress: &mut ProgressReporter<'_>,
 ) -> Result<Vec<Fault>, LoadError> {
     let mut tracker = Tracker::default();
+    // The meaning of `start` and `stop` depends on the other operations, so survey them first.
     for event in events {
-        watch.tick(10)?;
+        progress.tick(10)?;
         let words = event.words();
-        let is_plain = without(&words, &STARTS).or(without(&words, &STOPS)).is_none();
-        tracker.killed.extend(without(&words, &KILLS).filter(|_| is_plain));
+        let is_plain = object_of(&words, &STARTS).or(object_of(&words, &STOPS)).is_none();
+        tracker.killed.extend(object_of(&words, &KILLS).filter(|_| is_plain));
         tracker.has_plain_stop |= words == ["stop"];
     }
     while let [first, rest @ ..] = events {
-        watch.tick(20 + tracker.open.len())?;
-        let is_open = !matches!(first.kind, Some(EventType::Ok | EventType::Fail));
+        progress.tick(20 + tracker.open.len())?;
+        let may_be_invocation = !matches!(first.kind, Some(EventType::Ok | EventType::Fail));
         let completes = |next: &&NemesisEvent| {
             let has_same_nodes =
                 first.nodes.is_empty() || next.nodes.is_empty() || first.nodes == next.nodes;
-            is_open && next.f == first.f && next.kind != Some(EventType::Invoke) && has_same_nodes
+            may_be_invocation
+                && next.f == first.f
+                && next.kind != Some(EventType::Invoke)
+                && has_same_nodes
         };
         let completion = rest.first().filter(completes);
         events = &rest[usize::from(completion.is_some())..];

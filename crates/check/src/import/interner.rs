@@ -13,11 +13,18 @@ pub(super) struct NameTable {
     /// All names, one after another. `ends` has the end of each.
     text: String,
     ends: Vec<u32>,
-    /// A hash table with linear probing. A slot has the hash and the id plus 1, or is zero.
-    slots: Vec<(u32, u32)>,
+    /// A hash table with linear probing, and the number of names in it.
+    slots: Vec<Slot>,
     hashed: usize,
     /// For each small integer, its id plus 1, or zero.
     direct: Vec<u32>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Slot {
+    hash: u32,
+    /// Zero in a free slot.
+    id_plus_one: u32,
 }
 
 impl NameTable {
@@ -40,7 +47,7 @@ impl NameTable {
     /// Returns the id of a key. Keys are compared by [`Value::key_name`].
     pub(super) fn key(&mut self, key: Value<'_>) -> u32 {
         match key {
-            Value::Integer(number @ 0..DIRECT_MAX) => self.small(number as usize),
+            Value::Integer(number @ 0..DIRECT_MAX) => self.small_integer_id(number as usize),
             other => self.id(&other.key_name()),
         }
     }
@@ -48,7 +55,7 @@ impl NameTable {
     /// Returns the id of a value. Values are compared by [`Value::canonical`].
     pub(super) fn value(&mut self, value: Value<'_>) -> u32 {
         match value {
-            Value::Integer(number @ 0..DIRECT_MAX) => self.small(number as usize),
+            Value::Integer(number @ 0..DIRECT_MAX) => self.small_integer_id(number as usize),
             other => self.id(&other.canonical()),
         }
     }
@@ -56,31 +63,33 @@ impl NameTable {
     /// Returns the id of a name, and adds the name if it is new.
     pub(super) fn id(&mut self, name: &str) -> u32 {
         if let Some(number @ 0..DIRECT_MAX) = plain_integer(name.as_bytes()) {
-            return self.small(number as usize);
+            return self.small_integer_id(number as usize);
         }
         if 2 * self.hashed >= self.slots.len() {
             self.grow();
         }
-        let (hash, mask) = (hash(name.as_bytes()), self.slots.len() - 1);
-        let mut at = hash as usize & mask;
-        while let (other, entry @ 1..) = self.slots[at] {
-            if other == hash && self.name(entry - 1) == name {
-                return entry - 1;
+        let hash = hash(name.as_bytes());
+        let mask = self.slots.len() - 1;
+        let mut index = hash as usize & mask;
+        while let Some(id) = self.slots[index].id_plus_one.checked_sub(1) {
+            if self.slots[index].hash == hash && self.name(id) == name {
+                return id;
             }
-            at = (at + 1) & mask;
+            index = (index + 1) & mask;
         }
         self.text.push_str(name);
         self.ends.push(self.text.len() as u32);
-        self.slots[at] = (hash, self.len() as u32);
+        self.slots[index] = Slot { hash, id_plus_one: self.len() as u32 };
         self.hashed += 1;
         self.len() as u32 - 1
     }
 
-    fn small(&mut self, number: usize) -> u32 {
+    fn small_integer_id(&mut self, number: usize) -> u32 {
         if number >= self.direct.len() {
             self.direct.resize((number + 1).next_power_of_two(), 0);
         }
         if self.direct[number] == 0 {
+            // The name is the number's decimal digits.
             for exponent in (0..=number.checked_ilog10().unwrap_or(0)).rev() {
                 self.text
                     .push(char::from(b'0' + (number as u32 / 10_u32.pow(exponent) % 10) as u8));
@@ -93,13 +102,13 @@ impl NameTable {
 
     fn grow(&mut self) {
         let size = (2 * self.slots.len()).max(16);
-        let old = std::mem::replace(&mut self.slots, vec![(0, 0); size]);
-        for slot in old.into_iter().filter(|slot| slot.1 != 0) {
-            let mut at = slot.0 as usize & (size - 1);
-            while self.slots[at].1 != 0 {
-                at = (at + 1) & (size - 1);
+        let old = std::mem::replace(&mut self.slots, vec![Slot::default(); size]);
+        for slot in old.into_iter().filter(|slot| slot.id_plus_one != 0) {
+            let mut index = slot.hash as usize & (size - 1);
+            while self.slots[index].id_plus_one != 0 {
+                index = (index + 1) & (size - 1);
             }
-            self.slots[at] = slot;
+            self.slots[index] = slot;
         }
     }
 }
@@ -150,11 +159,12 @@ impl Interner {
         };
         let mut init = Vec::new();
         for (name, value) in items.pairs() {
-            let (at, value) = (self.key(Some(name)) as usize, self.value(value)?);
-            init.resize(init.len().max(at + 1), 0);
-            init[at] = value;
+            let register = self.key(Some(name)) as usize;
+            let value = self.value(value)?;
+            init.resize(init.len().max(register + 1), 0);
+            init[register] = value;
             if value != 0 {
-                self.given.insert(at as u32);
+                self.given.insert(register as u32);
             }
         }
         Ok(init)

@@ -1,9 +1,13 @@
 //! Checks the isolation of imported transactions on lists and registers.
+//!
+//! [`load`] converts Elle's transactions, such as `[[:r x 1] [:w y 2]]`, into numeric steps for the
+//! [`IsolationChecker`]. [`IsolationCheck`] runs that checker, and describes its anomalies with the
+//! names and line numbers of the file.
 
 use super::interner::{Interner, NameTable};
 use super::loader::{ConvertedOp, Loader};
 use super::ops::unknown;
-use super::pairing::at;
+use super::pairing::error_at;
 use super::{
     AnomalyDescription, CheckResult, EventType, HistoryChecker, LoadError, ModelName,
     OpDescription, Operation, Operations, Value,
@@ -38,6 +42,7 @@ impl Converter {
         for item in items {
             steps.push(self.step(item, result.is_some())?);
         }
+        // The steps have their own keys, so the key of the operation is unused.
         Ok((0, steps))
     }
 
@@ -79,6 +84,7 @@ impl Converter {
             }
             _ => return Err(expected()),
         };
+        // A step on a register may have a fourth and last part: the store's version of the value.
         match (parts.next(), parts.len(), &step) {
             (None, ..) => {}
             (
@@ -99,6 +105,7 @@ impl Converter {
         Ok(step)
     }
 
+    /// Returns the id of a value that a transaction wrote. Nil has the id 0.
     #[inline]
     fn written(&mut self, value: Value<'_>) -> Result<u32, String> {
         match self.names.value(value)? {
@@ -163,7 +170,7 @@ pub(super) fn load(
             "{value} was already written to {key} on line {line}; each write to a key must use a \
              unique value"
         );
-        at(second, message)
+        error_at(second, message)
     })?;
     let checker = checker.with_budget(loader.options.budget).requesting(level);
     Ok(IsolationCheck { checker, level, operations, names })
@@ -181,7 +188,7 @@ pub(super) fn model_of(loader: &mut Loader<'_, '_>) -> Result<ModelName, LoadErr
     for event in events.iter().filter(|event| event.kind != EventType::Fail) {
         let Value::Seq(steps) = events.op(event).value else { continue };
         for step in steps {
-            loader.watch.tick(2)?;
+            loader.progress.tick(2)?;
             let Value::Seq(mut parts) = step else { continue };
             match (parts.next().and_then(Value::as_str), parts.next(), parts.next()) {
                 (Some("append"), ..)
@@ -216,13 +223,14 @@ impl HistoryChecker for IsolationCheck {
 
     fn report(&self) -> CheckResult {
         let status = self.status();
-        let anomalies: Vec<_> = self.anomalies().into_iter().map(|it| self.describe(it)).collect();
-        let shown = anomalies.first().filter(|_| status == Status::Violated);
-        let (witness, explanation) = shown.map_or_else(Default::default, |shown| {
-            let mut ops = shown.ops.clone();
+        let anomalies: Vec<_> =
+            self.anomalies().into_iter().map(|anomaly| self.describe(anomaly)).collect();
+        let deciding = anomalies.first().filter(|_| status == Status::Violated);
+        let (witness, explanation) = deciding.map_or_else(Default::default, |deciding| {
+            let mut ops = deciding.ops.clone();
             machine::sort_by_key(&mut ops, |op| op.event);
             ops.dedup_by_key(|op| op.event);
-            (ops, format!("{}: {}", shown.name, shown.reasons.join("; ")))
+            (ops, format!("{}: {}", deciding.name, deciding.reasons.join("; ")))
         });
         let levels = IsolationLevel::ALL.into_iter().filter(|&level| self.is_meaningful(level));
         CheckResult {
@@ -277,8 +285,9 @@ impl IsolationCheck {
         let ops: Vec<_> =
             anomaly.cycle.iter().map(|link| self.operation(link.op as usize)).collect();
         let pairs = anomaly.cycle.iter().zip(ops.iter().zip(ops.iter().cycle().skip(1)));
-        let reasons =
-            pairs.filter_map(|(link, (from, to))| Some(self.why(link.dependency?, from, to)));
+        let reasons = pairs.filter_map(|(link, (from, to))| {
+            Some(self.describe_dependency(link.dependency?, from, to))
+        });
         let mut reasons: Vec<String> = reasons.collect();
         if reasons.is_empty() {
             let lines: Vec<_> = ops.iter().map(|op| format!("line {}", op.line)).collect();
@@ -287,13 +296,20 @@ impl IsolationCheck {
         AnomalyDescription { name: anomaly.name, ops, reasons }
     }
 
-    fn why(&self, why: Dependency, from: &OpDescription, to: &OpDescription) -> String {
-        let (from, to, process) = (from.line, to.line, from.process);
-        let (key, value) = (self.names.keys.name(why.key), self.names.value_name(why.value));
+    fn describe_dependency(
+        &self,
+        dependency: Dependency,
+        source: &OpDescription,
+        target: &OpDescription,
+    ) -> String {
+        let (from, to) = (source.line, target.line);
+        let process = source.process;
+        let key = self.names.keys.name(dependency.key);
+        let value = self.names.value_name(dependency.value);
         // A bare number would read as a value.
         let is_number = key.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'-' | b'.'));
         let key = format!("{}{key}", if is_number { "key " } else { "" });
-        match why.kind {
+        match dependency.kind {
             DependencyKind::Ww => {
                 format!("line {from} wrote {key} before line {to} wrote {value} to it")
             }
@@ -321,6 +337,7 @@ fn severity_rank(name: &str) -> u8 {
         "G2-item-process" => 6,
         _ if name.ends_with("-process") => 4,
         _ if name.ends_with("-realtime") => 7,
+        // G0, G1 and the remaining anomalies that are not cycles.
         _ => 0,
     }
 }

@@ -1,4 +1,7 @@
 //! Checks the linearizability of an imported history.
+//!
+//! Each model has a function that converts the operations and returns a [`LinearizabilityCheck`].
+//! That type runs the checker, and describes its *witness*: the operations that prove a violation.
 
 use super::interner::{Interner, NameTable};
 use super::linearizer::{Linearizer, Registers};
@@ -19,29 +22,29 @@ type Started = Result<Box<dyn HistoryChecker>, LoadError>;
 /// the search runs without them.
 const PREFIXES_MAX: usize = 4_000_000;
 
-/// The number of operations up to which registers are always searched. The search of so few
-/// operations is fast whatever their order.
+/// The number of operations up to which registers use the general search instead of [`Registers`].
+/// The search of so few operations is fast whatever their order.
 const SEARCHED_MAX: usize = 16;
 
-pub(super) fn register(loader: &mut Loader<'_, '_>, cas: bool) -> Started {
+pub(super) fn register(loader: &mut Loader<'_, '_>, allows_cas: bool) -> Started {
     let mut names = Interner::default();
     let init = names.value(loader.init).map_err(|message| invalid_init(&message))?;
-    let convert = |op: Operation<'_>, names: &mut Interner| ops::register_op(op, cas, names);
-    let (model, text) = (Register { init }, ops::keyed_text);
+    let convert = |op: Operation<'_>, names: &mut Interner| ops::register_op(op, allows_cas, names);
+    let model = Register { init };
+    let text = ops::keyed_text;
     if loader.operations.len() <= SEARCHED_MAX {
         return Ok(Box::new(start(loader, model, names, convert, text)?));
     }
     let history = loader.history(|op| convert(op, &mut names))?;
     let slice_max = slice_max(loader.operations, |id| history.op(id).key);
     let checker = Box::new(Registers::new(model, history, loader.options.budget));
-    let (operations, keys, criterion) = (Rc::clone(loader.operations), names.keys, "linearizable");
     Ok(Box::new(LinearizabilityCheck {
         model,
         checker,
-        operations,
-        keys,
+        operations: Rc::clone(loader.operations),
+        keys: names.keys,
         text,
-        criterion,
+        criterion: "linearizable",
         slice_max,
         nil_reads: 0,
     }))
@@ -64,6 +67,7 @@ pub(super) fn multi_register(loader: &mut Loader<'_, '_>) -> Started {
 
 pub(super) fn key_value(loader: &mut Loader<'_, '_>) -> Started {
     let init = ops::text(loader.init).map_err(|message| invalid_init(&message))?;
+    // The results of all gets let the search merge the states that no get can observe.
     let mut results = Vec::new();
     loader.each(|op| {
         results.extend(op.ok().filter(|ok| ok.f == "get").and_then(|ok| ok.keyed().1.word()));
@@ -71,7 +75,7 @@ pub(super) fn key_value(loader: &mut Loader<'_, '_>) -> Started {
     })?;
     let mut outcome = Ok(());
     let texts = results.iter().map(|text| &**text).take_while(|text| {
-        outcome = loader.watch.tick(1 + text.len() / 4);
+        outcome = loader.progress.tick(1 + text.len() / 4);
         outcome.is_ok()
     });
     let answers = PrefixSet::from_texts(texts, PREFIXES_MAX).map(Rc::new);
@@ -110,8 +114,8 @@ fn start<M: Model + 'static>(
         last = time;
         match op.status() {
             _ if !is_end => {
-                let (key, what) = convert(op, &mut names)?;
-                checker.invoke(time, op.invoke_event().process, key, what);
+                let (key, data) = convert(op, &mut names)?;
+                checker.invoke(time, op.invoke_event().process, key, data);
             }
             OpStatus::Ok => checker.ok(id, time, checker.op(id).data.clone()),
             OpStatus::Failed => checker.fail(id, time),
@@ -123,12 +127,11 @@ fn start<M: Model + 'static>(
         checker.info(op.index as u32, last);
     }
     let slice_max = slice_max(loader.operations, |id| checker.op(id).key);
-    let (checker, operations, keys) = (Box::new(checker), Rc::clone(loader.operations), names.keys);
     Ok(LinearizabilityCheck {
         model,
-        checker,
-        operations,
-        keys,
+        checker: Box::new(checker),
+        operations: Rc::clone(loader.operations),
+        keys: names.keys,
         text,
         criterion: "linearizable",
         slice_max,
@@ -137,22 +140,22 @@ fn start<M: Model + 'static>(
 }
 
 /// Returns the number of steps that take a fraction of a second even at their most expensive. A
-/// step visits every open operation of its key, and an operation that timed out stays open.
+/// step visits every open operation of its key, and an update that timed out stays open.
 fn slice_max(operations: &Operations, key: impl Fn(u32) -> u32) -> u64 {
     const VISITS_MAX: u64 = 100_000_000;
-    let (mut open, mut most) = (Vec::<u64>::new(), 1);
+    let (mut open, mut peak_open) = (Vec::<u64>::new(), 1);
     for event in 0..operations.events().len() {
         let op = operations.of_event(event);
         let key = key(op.index as u32) as usize;
         open.resize(open.len().max(key + 1), 0);
         if event == op.start() {
             open[key] += 1;
-            most = most.max(open[key]);
+            peak_open = peak_open.max(open[key]);
         } else if op.status() != OpStatus::Unknown || ops::is_query(op.f()) {
             open[key] -= 1;
         }
     }
-    (VISITS_MAX / most).max(1)
+    (VISITS_MAX / peak_open).max(1)
 }
 
 struct LinearizabilityCheck<M: Model> {
@@ -165,27 +168,30 @@ struct LinearizabilityCheck<M: Model> {
     criterion: &'static str,
     /// The maximum number of steps in one call of `advance`.
     slice_max: u64,
+    /// See [`HistoryChecker::nil_reads`].
     nil_reads: usize,
 }
 
 impl<M: Model> LinearizabilityCheck<M> {
     /// Returns a note if a read of the witness returned the value of a write that ended in `:fail`.
     fn failed_write_note(&self, witness: &[u32]) -> Option<String> {
-        let start = self.model.init();
+        let initial_state = self.model.init();
         let reads_written_value = |id: &u32| {
             let read = self.checker.op(*id);
             read.ret != NEVER
                 && self.model.is_read(&read.data)
-                && self.model.step(&start, &read.data).is_none()
+                && self.model.step(&initial_state, &read.data).is_none()
         };
         // A long witness has its contradiction at the end.
         let latest = &witness[witness.len().saturating_sub(EXPLAINED_MAX)..];
         let found = latest.iter().copied().filter(reads_written_value).find_map(|id| {
             let read = self.checker.op(id);
+            // A write explains the read if applying it to the initial state makes the read valid.
             let explains = |write: &u32| {
                 let write = self.checker.op(*write);
                 let could_be_seen = write.key == read.key && write.call < read.ret;
-                let state = could_be_seen.then(|| self.model.step(&start, &write.data)).flatten();
+                let state =
+                    could_be_seen.then(|| self.model.step(&initial_state, &write.data)).flatten();
                 state.is_some_and(|state| self.model.step(&state, &read.data).is_some())
             };
             let failed = self.operations.iter().filter(|op| op.status() == OpStatus::Failed);
@@ -227,9 +233,9 @@ impl<M: Model> HistoryChecker for LinearizabilityCheck<M> {
             index.map_or_else(|_| String::new(), |index| witness[index].to_string())
         };
         // An operation of the witness may still be running when the history becomes contradictory.
-        let turned_at = found.as_ref().map(|witness| witness.violated_at);
+        let violated_at = found.as_ref().map(|witness| witness.violated_at);
         let returned =
-            ops.iter().zip(&witness).filter(|(op, _)| op.ret != NEVER && op.ended <= turned_at);
+            ops.iter().zip(&witness).filter(|(op, _)| op.ret != NEVER && op.ended <= violated_at);
         let keys = self.checker.key_statuses();
         // Ids follow the order of appearance, so the keys that the check has not reached come last.
         let reached = keys.iter().map(|(key, _)| key + 1).max().unwrap_or(0);

@@ -1,4 +1,5 @@
-//! A common interface to the two linearizability checkers.
+//! A common interface to the two linearizability checkers: the general search, and the faster check
+//! of registers. A *witness* is a set of operations that proves a violation.
 
 use crate::history::recent::RecentWitness;
 use crate::history::zones::ZoneChecker;
@@ -20,6 +21,7 @@ pub(super) trait Linearizer<I> {
     fn op(&self, id: u32) -> &Op<I>;
 }
 
+// The calls to methods of the same name go to the checker's inherent methods.
 impl<M: Model> Linearizer<M::Op> for LinearizabilityChecker<M> {
     fn advance(&mut self, steps: u64) -> Progress {
         self.advance_until_violation(steps)
@@ -58,7 +60,8 @@ impl<M: Model> Linearizer<M::Op> for LinearizabilityChecker<M> {
 const SHORT_WITNESS_MAX: usize = 6;
 
 /// The steps of a quick minimisation: a constant part, and a part for each operation.
-const QUICK_STEPS: (u64, u64) = (200_000, 20);
+const QUICK_STEPS_BASE: u64 = 200_000;
+const QUICK_STEPS_PER_OP: u64 = 20;
 
 /// The check of registers. If its witness is long, it looks for a shorter one among the last
 /// operations before the violation.
@@ -85,26 +88,35 @@ impl Registers {
 }
 
 impl Linearizer<RegisterOp> for Registers {
+    /// Checks until there is a violation, and then minimises its witness for a limited time. If the
+    /// witness is still long, searches the last operations. If that fails, resumes minimising.
     fn advance(&mut self, steps: u64) -> Progress {
         if let Some((recent, _)) = &mut self.recent {
             let progress = recent.advance(steps);
             let is_given_up = progress == Progress::Done && self.shorter().is_none();
             return if is_given_up { self.checker.advance(steps) } else { progress };
         }
-        let steps = if self.quick_until.is_some() { steps.min(QUICK_STEPS.0) } else { steps };
+        let steps = if self.quick_until.is_some() { steps.min(QUICK_STEPS_BASE) } else { steps };
         let progress = self.checker.advance(steps);
         if self.checker.status() != Status::Violated {
             return progress;
         }
-        let (history, now) = (self.checker.history(), self.checker.steps());
-        let allowed = QUICK_STEPS.0 + QUICK_STEPS.1 * history.ops().len() as u64;
-        if now < *self.quick_until.get_or_insert(now + allowed) && progress == Progress::Working {
+        let history = self.checker.history();
+        let steps_taken = self.checker.steps();
+        let allowed = QUICK_STEPS_BASE + QUICK_STEPS_PER_OP * history.ops().len() as u64;
+        let quick_until = *self.quick_until.get_or_insert(steps_taken + allowed);
+        if steps_taken < quick_until && progress == Progress::Working {
             return progress;
         }
-        let long = self.checker.violation().filter(|it| it.witness.ops.len() > SHORT_WITNESS_MAX);
-        let Some(long) = long else { return progress };
-        self.recent =
-            Some((RecentWitness::new(self.model, history, &long), long.witness.ops.len()));
+        let violation = self
+            .checker
+            .violation()
+            .filter(|violation| violation.witness.ops.len() > SHORT_WITNESS_MAX);
+        let Some(violation) = violation else { return progress };
+        self.recent = Some((
+            RecentWitness::new(self.model, history, &violation),
+            violation.witness.ops.len(),
+        ));
         Progress::Working
     }
 

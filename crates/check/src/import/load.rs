@@ -1,8 +1,8 @@
 //! Reads a history, chooses its model and starts its check.
 
 use super::loader::{Loader, invalid_init};
+use super::progress::ProgressReporter;
 use super::reader::Reader;
-use super::watch::Watch;
 use super::{
     EventLog, Format, HistoryChecker, LoadError, ModelName, Operations, Value, completion, event,
     isolation, linearizability, model_name, ops, workload,
@@ -13,7 +13,7 @@ use std::ops::ControlFlow;
 use std::rc::Rc;
 
 /// The memory of a history that does not count against the budget, in bytes.
-const UNCOUNTED: usize = 16 << 20;
+const UNCOUNTED_BYTES: usize = 16 << 20;
 
 /// The maximum memory of a history, in bytes. It keeps all positions within 32 bits.
 const HISTORY_BYTES_MAX: usize = 3 << 30;
@@ -64,24 +64,29 @@ pub struct LoadedHistory {
     pub checker: Box<dyn HistoryChecker>,
 }
 
-/// Parses a history and prepares its check. `watch` is called every few milliseconds with the
-/// fraction that is done, and can stop the work. The text and the history may take three quarters of
-/// the memory budget, and the check gets what the history leaves.
+/// Parses a history and prepares its check. `on_progress` is called every few milliseconds with the
+/// fraction that is done, and can stop the work. The text and the history may take three quarters
+/// of the memory budget, and the check gets what the history leaves.
 ///
 /// # Errors
-/// Fails like [`parse`] and [`start_check`], and with [`LoadError::Stopped`] if `watch` breaks.
+/// Fails like [`parse`] and [`start_check`], and with [`LoadError::Stopped`] if `on_progress`
+/// breaks.
 pub fn load(
     text: &str,
     format: Format,
     options: &CheckOptions<'_>,
-    watch: &mut dyn FnMut(f32) -> ControlFlow<()>,
+    on_progress: &mut dyn FnMut(f32) -> ControlFlow<()>,
 ) -> Result<LoadedHistory, LoadError> {
-    let mut watch = Watch::new(watch);
+    let mut progress = ProgressReporter::new(on_progress);
     let Budget { steps, bytes } = options.budget;
-    let bytes_max = (bytes / 4 * 3).saturating_add(UNCOUNTED).min(HISTORY_BYTES_MAX);
-    let events = Rc::new(event::parse(text, format, bytes_max, &mut watch)?);
-    let bytes = bytes.saturating_sub(events.loaded_bytes().saturating_sub(UNCOUNTED));
-    load_events(&events, &CheckOptions { budget: Budget { steps, bytes }, ..*options }, &mut watch)
+    let bytes_max = (bytes / 4 * 3).saturating_add(UNCOUNTED_BYTES).min(HISTORY_BYTES_MAX);
+    let events = Rc::new(event::parse(text, format, bytes_max, &mut progress)?);
+    let bytes = bytes.saturating_sub(events.loaded_bytes().saturating_sub(UNCOUNTED_BYTES));
+    load_events(
+        &events,
+        &CheckOptions { budget: Budget { steps, bytes }, ..*options },
+        &mut progress,
+    )
 }
 
 /// Parses the events of a history.
@@ -91,7 +96,8 @@ pub fn load(
 /// expected there.
 pub fn parse(text: &str, format: Format) -> Result<Rc<EventLog>, LoadError> {
     let mut never_stop = |_| ControlFlow::Continue(());
-    event::parse(text, format, HISTORY_BYTES_MAX, &mut Watch::new(&mut never_stop)).map(Rc::new)
+    event::parse(text, format, HISTORY_BYTES_MAX, &mut ProgressReporter::new(&mut never_stop))
+        .map(Rc::new)
 }
 
 /// Builds a history from `events` and returns a checker for it.
@@ -104,7 +110,11 @@ pub fn start_check(
     events: &Rc<EventLog>,
     options: &CheckOptions<'_>,
 ) -> Result<Box<dyn HistoryChecker>, LoadError> {
-    let loaded = load_events(events, options, &mut Watch::new(&mut |_| ControlFlow::Continue(())));
+    let loaded = load_events(
+        events,
+        options,
+        &mut ProgressReporter::new(&mut |_| ControlFlow::Continue(())),
+    );
     loaded.map(|loaded| loaded.checker)
 }
 
@@ -116,40 +126,45 @@ const NO_LEVELS: &str = "isolation levels apply only to the models list-append a
 fn load_events(
     events: &Rc<EventLog>,
     options: &CheckOptions<'_>,
-    watch: &mut Watch<'_>,
+    progress: &mut ProgressReporter<'_>,
 ) -> Result<LoadedHistory, LoadError> {
     let init = options.init.map(initial).transpose()?.unwrap_or_default();
     let init = Value::at(&init);
     if !events.has_invocations && options.level().needs_real_time() {
         return Err(LoadError::Isolation(NO_REAL_TIME));
     }
+    // With an initial value, a read of nil stands for a read whose result is unknown.
     let nil_is_unknown = |model| {
         use ModelName::{CasRegister, MultiRegister, Register};
         init != Value::Nil && matches!(model, Register | CasRegister | MultiRegister)
     };
-    let mut operations = Rc::new(Operations::pair(events, nil_is_unknown(options.model), watch)?);
+    let mut operations =
+        Rc::new(Operations::pair(events, nil_is_unknown(options.model), progress)?);
     let (model, reason) = match options.model {
         ModelName::Auto => {
-            let mut loader = Loader { operations: &operations, options, init, watch };
-            model_name::detect(&mut loader).map(|(model, why)| (model, Some(why)))?
+            let mut loader = Loader { operations: &operations, options, init, progress };
+            model_name::detect(&mut loader).map(|(model, reason)| (model, Some(reason)))?
         }
         model => (model, None),
     };
     if !options.is_strict() && !model.has_levels() && !events.is_empty() {
         return Err(LoadError::Isolation(NO_LEVELS));
     }
+    // Detection needed paired operations, but the detected model may read nil differently.
     if nil_is_unknown(model) != nil_is_unknown(options.model) {
-        operations = Rc::new(Operations::pair(events, nil_is_unknown(model), watch)?);
+        operations = Rc::new(Operations::pair(events, nil_is_unknown(model), progress)?);
     }
-    let mut loader = Loader { operations: &operations, options, init, watch };
+    let mut loader = Loader { operations: &operations, options, init, progress };
     let started =
         completion::check(&mut loader, model).and_then(|()| start_model(model, &mut loader));
+    // If the detected model lacks an operation, tell the user why that model was chosen.
     let checker = started.map_err(|mut error| {
-        if let (LoadError::At(at), Some(reason)) = (&mut error, &reason)
-            && at.message.starts_with(ops::UNKNOWN)
+        if let (LoadError::At(parse_error), Some(reason)) = (&mut error, &reason)
+            && parse_error.message.starts_with(ops::UNKNOWN)
         {
             let name = model.name();
-            at.message = format!("{}; the model is {name}, because {reason}", at.message);
+            parse_error.message =
+                format!("{}; the model is {name}, because {reason}", parse_error.message);
         }
         error
     })?;
@@ -162,20 +177,25 @@ fn start_model(
     loader: &mut Loader<'_, '_>,
 ) -> Result<Box<dyn HistoryChecker>, LoadError> {
     match model {
-        ModelName::Auto | ModelName::Register => linearizability::register(loader, false),
-        ModelName::CasRegister => linearizability::register(loader, true),
+        ModelName::Auto | ModelName::Register | ModelName::CasRegister => {
+            let allows_cas = model == ModelName::CasRegister;
+            linearizability::register(loader, allows_cas)
+        }
         ModelName::MultiRegister => linearizability::multi_register(loader),
         ModelName::Kv => linearizability::key_value(loader),
         ModelName::Mutex => linearizability::mutex(loader),
         ModelName::FifoQueue => linearizability::queue(loader),
         ModelName::Set => linearizability::set(loader),
-        ModelName::GSet => workload::set(loader, false),
-        ModelName::Broadcast => workload::set(loader, true),
+        ModelName::GSet | ModelName::Broadcast => {
+            workload::set(loader, model == ModelName::Broadcast)
+        }
         ModelName::UniqueIds => workload::unique_ids(loader),
-        ModelName::GCounter => workload::counter(loader, true),
-        ModelName::PnCounter => workload::counter(loader, false),
-        ModelName::Bank => workload::bank(loader, false),
-        ModelName::BankOverdraft => workload::bank(loader, true),
+        ModelName::GCounter | ModelName::PnCounter => {
+            workload::counter(loader, model == ModelName::GCounter)
+        }
+        ModelName::Bank | ModelName::BankOverdraft => {
+            workload::bank(loader, model == ModelName::BankOverdraft)
+        }
         ModelName::ListAppend | ModelName::RwRegister => {
             loader.refuse_init()?;
             Ok(Box::new(isolation::load(loader, model)?))

@@ -5,7 +5,7 @@
 //! and obey a stop. Its checker keeps a clone of [`Loader::operations`] to build descriptions on
 //! demand.
 
-use super::watch::{PARSING_SHARE, Watch};
+use super::progress::{PARSING_SHARE, ProgressReporter};
 use super::{CheckOptions, LoadError, Operation, Operations, Value};
 use crate::{History, OpStatus};
 use machine::Time;
@@ -21,8 +21,8 @@ pub(super) struct Loader<'a, 'w> {
     pub(super) options: &'a CheckOptions<'a>,
     /// The initial state, or nil if none is given.
     pub(super) init: Value<'a>,
-    /// A loader calls [`Watch::tick`] in every long loop of its own.
-    pub(super) watch: &'a mut Watch<'w>,
+    /// A loader calls [`ProgressReporter::tick`] in every long loop of its own.
+    pub(super) progress: &'a mut ProgressReporter<'w>,
 }
 
 impl<'a> Loader<'a, '_> {
@@ -32,7 +32,7 @@ impl<'a> Loader<'a, '_> {
         mut visit: impl FnMut(Operation<'a>) -> Result<(), String>,
     ) -> Result<(), LoadError> {
         for op in self.operations.iter() {
-            self.watch.tick(work(op))?;
+            self.progress.tick(work(op))?;
             visit(op).map_err(|message| op.error(message))?;
         }
         Ok(())
@@ -49,8 +49,8 @@ impl<'a> Loader<'a, '_> {
             let id = op.index as u32;
             match op.status() {
                 _ if !is_end => {
-                    let (key, what) = convert(op)?;
-                    history.invoke(time, op.invoke_event().process, key, what);
+                    let (key, data) = convert(op)?;
+                    history.invoke(time, op.invoke_event().process, key, data);
                 }
                 OpStatus::Ok => history.returned(id, time),
                 OpStatus::Failed => history.fail(id, time),
@@ -72,7 +72,7 @@ impl<'a> Loader<'a, '_> {
             let op = self.operations.of_event(index);
             let done =
                 || PARSING_SHARE + (1.0 - PARSING_SHARE) * index as f32 / events.len() as f32;
-            self.watch.tick_at(if index == op.start() { work(op) } else { 1 }, done)?;
+            self.progress.tick_at(if index == op.start() { work(op) } else { 1 }, done)?;
             let time = Time(index as u64);
             visit(op, time, index != op.start()).map_err(|message| op.error(message))?;
         }

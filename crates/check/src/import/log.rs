@@ -3,6 +3,9 @@
 use super::interner::NameTable;
 use super::{Fault, Value};
 
+/// The position of nil, with which every arena starts.
+pub(super) const NIL_POSITION: u32 = 0;
+
 /// The `type` field of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventType {
@@ -151,11 +154,13 @@ impl EventLog {
 
     /// Estimates the memory of the events together with a checker's copy of them, in bytes.
     pub(super) fn loaded_bytes(&self) -> usize {
-        4 * self.arena.len() + 110 * self.events.len()
+        const BYTES_PER_PACKED_BYTE: usize = 4;
+        const BYTES_PER_EVENT: usize = 110;
+        BYTES_PER_PACKED_BYTE * self.arena.len() + BYTES_PER_EVENT * self.events.len()
     }
 
-    pub(super) fn value(&self, at: u32) -> Value<'_> {
-        Value::at(&self.arena[at as usize..])
+    pub(super) fn value(&self, position: u32) -> Value<'_> {
+        Value::at(&self.arena[position as usize..])
     }
 
     /// Gives each completion an invocation, if the history consists of completed transactions.
@@ -166,6 +171,7 @@ impl EventLog {
         }
         let both = |&end: &RawEvent| [RawEvent { kind: EventType::Invoke, ..end }, end];
         self.events = self.iter().flat_map(both).collect();
+        // A fault's start and end count events, and each event has become two.
         for fault in &mut self.faults {
             (fault.start, fault.end) = (2 * fault.start, fault.end.map(|end| 2 * end));
         }

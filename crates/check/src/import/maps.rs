@@ -1,4 +1,7 @@
 //! Parses histories whose events are maps, in EDN or JSON.
+//!
+//! The parser builds no tree. It *packs* an event's key and value, in a compact binary encoding,
+//! straight into the log's byte buffer (the *arena*). Other fields last only until the next event.
 
 use super::builder::{Builder, Fields};
 use super::event::whole_time;
@@ -6,33 +9,55 @@ use super::reader::{Parsed, Reader};
 use super::{EventLog, LoadError, Value};
 
 /// The fields that an event may have only once.
-const UNIQUE: [&str; 6] = ["process", "type", "f", "key", "value", "time"];
+#[derive(Clone, Copy)]
+enum Field {
+    Process,
+    Type,
+    F,
+    Key,
+    Value,
+    Time,
+}
+
+/// The name of each [`Field`].
+const FIELD_NAMES: [&str; 6] = ["process", "type", "f", "key", "value", "time"];
 
 /// Parses maps that follow each other or are in a list.
-pub(super) fn parse(text: &str, json: bool, into: &mut Builder<'_, '_>) -> Result<(), LoadError> {
+pub(super) fn parse(
+    text: &str,
+    json: bool,
+    builder: &mut Builder<'_, '_>,
+) -> Result<(), LoadError> {
     let mut parser = MapParser::new(text, json);
     let mut in_list = false;
     loop {
         let reader = &mut parser.reader;
-        into.reached(reader.at)?;
+        builder.reached(reader.offset)?;
         match reader.skip().map_err(|error| *error)? {
             None if in_list => {
                 return Err((*reader.error("expected ']', found the end of the input")).into());
             }
             None => break,
-            Some(b'[' | b'(') if !in_list => (in_list, reader.at) = (true, reader.at + 1),
-            Some(b']' | b')') if in_list => (in_list, reader.at) = (false, reader.at + 1),
-            Some(_) => parser.event(into).map_err(|error| *error)?,
+            Some(b'[' | b'(') if !in_list => {
+                in_list = true;
+                reader.offset += 1;
+            }
+            Some(b']' | b')') if in_list => {
+                in_list = false;
+                reader.offset += 1;
+            }
+            Some(_) => parser.event(builder).map_err(|error| *error)?,
         }
     }
     if let Some(line) = parser.first_unordered {
-        into.log.notes.push(format!(
+        builder.log.notes.push(format!(
             "the index on line {line} is lower than that of the preceding event; the check used the \
              order of the lines"
         ));
     }
-    if !json || has_nanoseconds(&mut into.log, parser.index.is_some()) {
-        for event in &mut into.log.events {
+    // Times in EDN are always nanoseconds.
+    if !json || has_nanoseconds(&mut builder.log, parser.index.is_some()) {
+        for event in &mut builder.log.events {
             event.time_us = event.time_us.map(|time| time / 1_000);
         }
     }
@@ -47,7 +72,9 @@ fn has_nanoseconds(log: &mut EventLog, has_index: bool) -> bool {
     let is_jepsen = has_index || log.skipped.nemesis_events > 0;
     // As microseconds, these are the years 2001 to 2286.
     let is_microsecond_date = (1_000_000 * BILLION..10_000_000 * BILLION).contains(&latest);
-    let (is_nanoseconds, note) = if latest >= 100_000_000 * BILLION {
+    // As nanoseconds, these are the years from 1973 on.
+    let is_nanosecond_date = latest >= 100_000_000 * BILLION;
+    let (is_nanoseconds, note) = if is_nanosecond_date {
         (true, "the times were read as nanoseconds since 1970")
     } else if is_microsecond_date {
         return false;
@@ -87,7 +114,7 @@ impl<'a> Slot<'a> {
         match self {
             Self::Missing => None,
             Self::Plain(value) => Some(value),
-            Self::Packed(at) => Some(Value::at(&scratch[at..])),
+            Self::Packed(position) => Some(Value::at(&scratch[position..])),
         }
     }
 }
@@ -99,19 +126,21 @@ struct Slots<'a> {
     kind: Slot<'a>,
     f: Slot<'a>,
     time: Slot<'a>,
+    /// The positions of the key and the value in the arena. Nil is at position 0.
     key: u32,
     value: u32,
     is_final: bool,
-    /// One bit for each field of [`UNIQUE`] that has appeared, and for each that appeared again.
+    /// One bit for each [`Field`] that has appeared, and for each that appeared again.
     seen: u8,
     repeated: u8,
 }
 
 impl Slots<'_> {
     #[inline]
-    fn mark_seen(&mut self, field: u8) {
-        self.repeated |= self.seen & 1 << field;
-        self.seen |= 1 << field;
+    fn mark_seen(&mut self, field: Field) {
+        let bit = 1 << field as u8;
+        self.repeated |= self.seen & bit;
+        self.seen |= bit;
     }
 }
 
@@ -122,13 +151,13 @@ impl<'a> MapParser<'a> {
     }
 
     /// Reads one event.
-    fn event(&mut self, into: &mut Builder<'_, '_>) -> Parsed {
+    fn event(&mut self, builder: &mut Builder<'_, '_>) -> Parsed {
         let start = self.reader;
         self.scratch.clear();
         self.open_map()?;
         let mut slots = Slots::default();
         while !self.reader.closes(b'}')? {
-            self.field(&mut slots, &mut into.log.arena)?;
+            self.field(&mut slots, &mut builder.log.arena)?;
         }
         self.reader.depth = 0;
         let time = match slots.time.value(&self.scratch) {
@@ -137,7 +166,8 @@ impl<'a> MapParser<'a> {
             Some(Value::Symbol(digits)) if let Some(time) = whole_time(digits) => Some(time),
             Some(other) => return Err(start.error(format!("\"time\" is not a number: {other}"))),
         };
-        if let Some(name) = UNIQUE.get(slots.repeated.trailing_zeros() as usize) {
+        if slots.repeated != 0 {
+            let name = FIELD_NAMES[slots.repeated.trailing_zeros() as usize];
             return Err(start.error(format!("{name:?} is given twice")));
         }
         let Slots { key, value, is_final, .. } = slots;
@@ -150,23 +180,26 @@ impl<'a> MapParser<'a> {
             time,
             is_final,
         };
-        into.add(&fields, start.line).map_err(|message| start.error(message))
+        builder.add(&fields, start.line).map_err(|message| start.error(message))
     }
 
     /// Reads the opening brace of a map and the tags before it.
     fn open_map(&mut self) -> Parsed {
-        let mut start = self.reader;
+        let start = self.reader;
         while self.reader.skip()? != Some(b'{') {
             let rest = self.reader.rest();
-            if self.reader.json || !rest.starts_with('#') || rest.starts_with("#{") {
-                let position = start;
-                start.pack(&mut self.scratch)?;
+            let is_tag = !self.reader.json && rest.starts_with('#') && !rest.starts_with("#{");
+            if !is_tag {
+                // Read the value from its start, to quote it in the error.
+                let mut reader = start;
+                reader.pack(&mut self.scratch)?;
                 let found = Value::at(&self.scratch);
-                return Err(position.error(format!("expected an operation map, found {found}")));
+                return Err(start.error(format!("expected an operation map, found {found}")));
             }
             self.reader.skip_tag()?;
         }
-        (self.reader.at, self.reader.depth) = (self.reader.at + 1, 1);
+        self.reader.offset += 1;
+        self.reader.depth = 1;
         Ok(())
     }
 
@@ -182,17 +215,17 @@ impl<'a> MapParser<'a> {
             &unusual
         };
         let (field, slot) = match name {
-            "process" => (0, &mut slots.process),
-            "type" => (1, &mut slots.kind),
-            "f" => (2, &mut slots.f),
-            "time" => (5, &mut slots.time),
+            "process" => (Field::Process, &mut slots.process),
+            "type" => (Field::Type, &mut slots.kind),
+            "f" => (Field::F, &mut slots.f),
+            "time" => (Field::Time, &mut slots.time),
             "key" => {
-                slots.mark_seen(3);
+                slots.mark_seen(Field::Key);
                 slots.key = arena.len() as u32;
                 return self.reader.pack(arena);
             }
             "value" => {
-                slots.mark_seen(4);
+                slots.mark_seen(Field::Value);
                 slots.value = arena.len() as u32;
                 return self.reader.pack(arena);
             }
@@ -205,9 +238,9 @@ impl<'a> MapParser<'a> {
 
     /// Reads a field's name in any notation. A key that is not a name gives an empty string.
     fn unusual_name(&mut self) -> Parsed<String> {
-        let at = self.scratch.len();
+        let position = self.scratch.len();
         self.reader.pack(&mut self.scratch)?;
-        let key = Value::at(&self.scratch[at..]);
+        let key = Value::at(&self.scratch[position..]);
         self.reader.colon(|| key)?;
         Ok(key.as_str().unwrap_or_default().to_owned())
     }
@@ -241,8 +274,8 @@ impl<'a> MapParser<'a> {
         if let Some(value) = plain {
             return Ok(Slot::Plain(value));
         }
-        let at = self.scratch.len();
+        let position = self.scratch.len();
         self.reader.pack(&mut self.scratch)?;
-        Ok(Slot::Packed(at))
+        Ok(Slot::Packed(position))
     }
 }

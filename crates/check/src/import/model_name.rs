@@ -1,8 +1,8 @@
 //! The names of the models, and the detection of a history's model.
 
 use super::loader::Loader;
-use super::pairing::at;
-use super::workload::shown;
+use super::pairing::error_at;
+use super::workload::abbreviated;
 use super::{LoadError, Operations, isolation, workload};
 
 /// The model that an imported history is checked against.
@@ -123,9 +123,9 @@ fn require_known(operations: &Operations) -> Result<(), LoadError> {
         let message = format!(
             "no model has the operation {:?}, so this workload cannot be checked; the models have \
              {OPERATIONS}",
-            shown(op.f())
+            abbreviated(op.f())
         );
-        return Err(at(op.invoke_event(), message).into());
+        return Err(error_at(op.invoke_event(), message).into());
     }
     Ok(())
 }
@@ -157,8 +157,8 @@ pub(super) fn detect(loader: &mut Loader<'_, '_>) -> Result<(ModelName, String),
 
 fn detect_transactions(loader: &mut Loader<'_, '_>) -> Result<(ModelName, String), LoadError> {
     let model = match isolation::model_of(loader)? {
-        // The rw-register loader's error names the repeated write that prevents a check of
-        // isolation.
+        // A multi-register can be checked only for strict serializability. For any other
+        // level, let the rw-register loader fail: its error names the repeated write.
         ModelName::MultiRegister if !loader.options.is_strict() => ModelName::RwRegister,
         model => model,
     };

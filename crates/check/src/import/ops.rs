@@ -1,5 +1,8 @@
 //! Converts the operations of a history into those of each linearizability model, and describes
 //! them.
+//!
+//! A converter returns the id of the operation's key and the model's operation. The [`Interner`]
+//! assigns the ids, and nil has the value id 0. As in Jepsen, `f` is the name of an operation.
 
 use super::interner::Interner;
 use super::loader::ConvertedOp;
@@ -50,24 +53,24 @@ pub(super) fn keyed_text(op: Operation<'_>) -> String {
 
 pub(super) fn register_op(
     op: Operation<'_>,
-    cas: bool,
+    allows_cas: bool,
     names: &mut Interner,
 ) -> ConvertedOp<RegisterOp> {
     let (key, value) = key_and_value(op);
-    let what = match (op.f(), value) {
+    let data = match (op.f(), value) {
         ("read", value) => RegisterOp::Read(names.value(value)?),
         ("write", Value::Nil) => return Err("a write needs a value".into()),
         ("write", value) => RegisterOp::Write(names.value(value)?),
-        ("cas", Value::Seq(pair)) if cas && let Some([old, new]) = pair.exactly() => {
+        ("cas", Value::Seq(pair)) if allows_cas && let Some([old, new]) = pair.exactly() => {
             RegisterOp::Cas(names.value(old)?, names.value(new)?)
         }
-        ("cas", other) if cas => {
+        ("cas", other) if allows_cas => {
             return Err(format!("a cas needs the value [old new], found {other}"));
         }
-        _ if cas => return Err(unknown(op, "read, write, cas")),
+        _ if allows_cas => return Err(unknown(op, "read, write, cas")),
         _ => return Err(unknown(op, "read, write")),
     };
-    Ok((names.key(key), what))
+    Ok((names.key(key), data))
 }
 
 /// Converts a transaction, and counts in `nil_reads` the reads that it leaves out.
@@ -83,7 +86,7 @@ pub(super) fn txn(
     let value = ok.unwrap_or_else(|| op.invoke()).value;
     let expected = || format!("expected a list of [\"r\" or \"w\", name, value], found {value}");
     let Value::Seq(steps) = value else { return Err(expected()) };
-    let mut what = Vec::new();
+    let mut data = Vec::new();
     for step in steps {
         let Value::Seq(parts) = step else { return Err(expected()) };
         let [f, name, value] = parts.exactly().ok_or_else(expected)?;
@@ -95,18 +98,20 @@ pub(super) fn txn(
             Some("r" | "read") if value == 0 && names.given.contains(&register) => {
                 nil_reads.set(nil_reads.get() + 1);
             }
-            Some("r" | "read") => what.push(MicroOp::Read(register, value)),
-            Some("w" | "write") => what.push(MicroOp::Write(register, value)),
+            Some("r" | "read") => data.push(MicroOp::Read(register, value)),
+            Some("w" | "write") => data.push(MicroOp::Write(register, value)),
             _ => return Err(expected()),
         }
     }
-    Ok((0, what))
+    // All registers form one object, so every transaction has the same key.
+    Ok((0, data))
 }
 
 pub(super) fn txn_text(op: Operation<'_>) -> String {
     describe_parts(op.f(), None, &op.ok().unwrap_or_else(|| op.invoke()).value.to_string())
 }
 
+/// Returns the fingerprint of a string in a key-value store. Nil is the empty string.
 pub(super) fn text(value: Value<'_>) -> Result<TextFingerprint, String> {
     match value.word() {
         Some(word) => Ok((*word).into()),
@@ -117,13 +122,13 @@ pub(super) fn text(value: Value<'_>) -> Result<TextFingerprint, String> {
 
 pub(super) fn kv_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<KeyValueOp> {
     let (key, value) = key_and_value(op);
-    let what = match op.f() {
+    let data = match op.f() {
         "get" => KeyValueOp::Get(text(value)?),
         "put" => KeyValueOp::Put(text(value)?),
         "append" => KeyValueOp::Append(text(value)?),
         _ => return Err(unknown(op, "get, put, append")),
     };
-    Ok((names.key(key), what))
+    Ok((names.key(key), data))
 }
 
 /// Returns the name of the lock, which is in the key or in the value `[key nil]`.
@@ -135,18 +140,19 @@ pub(super) fn mutex_key(op: RawOp<'_>) -> Option<Value<'_>> {
 }
 
 pub(super) fn mutex_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<MutexOp> {
-    let what = match op.f() {
+    let data = match op.f() {
         "acquire" => MutexOp::Acquire,
         "release" => MutexOp::Release,
         _ => return Err(unknown(op, "acquire, release")),
     };
-    Ok((names.key(mutex_key(op.invoke())), what))
+    Ok((names.key(mutex_key(op.invoke())), data))
 }
 
 pub(super) fn mutex_text(op: Operation<'_>) -> String {
     describe_parts(op.f(), mutex_key(op.invoke()), "")
 }
 
+/// Parses the initial state of a mutex, and returns true if it is held.
 pub(super) fn held(init: Value<'_>) -> Result<bool, String> {
     match init.as_str() {
         None if init == Value::Nil => Ok(false),
@@ -158,19 +164,19 @@ pub(super) fn held(init: Value<'_>) -> Result<bool, String> {
 
 pub(super) fn queue_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<QueueOp> {
     let (key, value) = key_and_value(op);
-    let what = match (op.f(), value) {
+    let data = match (op.f(), value) {
         ("enqueue", Value::Nil) => return Err("an enqueue needs a value".into()),
         ("enqueue", value) => QueueOp::Enqueue(names.value(value)?),
         ("dequeue", value) => QueueOp::Dequeue(names.value(value)?),
         _ => return Err(unknown(op, "enqueue, dequeue")),
     };
-    Ok((names.key(key), what))
+    Ok((names.key(key), data))
 }
 
 pub(super) fn set_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<SetOp> {
     workload::require_same_key(op)?;
     let (key, value) = workload::key_and_value(op);
-    let what = match (op.f(), value) {
+    let data = match (op.f(), value) {
         (f, Some(element)) if is_add(f) => SetOp::Add(names.value(element)?),
         ("read", None | Some(Value::Nil)) => SetOp::Read(Vec::new()),
         ("read", Some(Value::Seq(items) | Value::Set(items))) => {
@@ -184,7 +190,7 @@ pub(super) fn set_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<Set
         }
         _ => return Err(unknown(op, "add, read")),
     };
-    Ok((names.key(key), what))
+    Ok((names.key(key), data))
 }
 
 pub(super) fn set_text(op: Operation<'_>) -> String {

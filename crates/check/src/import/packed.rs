@@ -2,6 +2,7 @@
 //!
 //! A value starts with a tag byte. An integer follows as a varint, and a word as its length and its
 //! bytes. A collection has the number and the total size of its items, so it can be skipped at once.
+//! A *word* is a string, a keyword or a symbol.
 
 use super::{Datum, Value};
 
@@ -20,8 +21,12 @@ pub(super) mod tag {
     pub(super) const ZERO: u8 = 9;
 }
 
-/// The size of a collection's header: its tag, the number of its items and their size.
-const HEADER: usize = 9;
+/// The largest number of decimal digits that always fit in an `i64`.
+pub(super) const DIGITS_MAX: usize = 18;
+
+/// The size of a collection's header: its tag, and a little-endian `u64` with the number of items
+/// in its low half and their size in bytes in its high half.
+const HEADER_BYTES: usize = 9;
 
 /// The items of a collection. It is an iterator, and copying it is cheap.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -93,14 +98,15 @@ pub(super) fn pack(datum: &Datum, into: &mut Vec<u8>) {
 #[inline]
 pub(super) fn open(tag: u8, into: &mut Vec<u8>) -> usize {
     into.extend_from_slice(&[tag, 0, 0, 0, 0, 0, 0, 0, 0]);
-    into.len() - HEADER
+    into.len() - HEADER_BYTES
 }
 
 /// Ends the collection at `start`, whose `count` items have been appended.
 #[inline]
 pub(super) fn close(start: usize, count: usize, into: &mut [u8]) {
-    let size = (into.len() - start - HEADER) as u64;
-    into[start + 1..start + HEADER].copy_from_slice(&(count as u64 | size << 32).to_le_bytes());
+    let size = (into.len() - start - HEADER_BYTES) as u64;
+    into[start + 1..start + HEADER_BYTES]
+        .copy_from_slice(&(count as u64 | size << 32).to_le_bytes());
 }
 
 #[inline]
@@ -190,10 +196,12 @@ fn unpack_varint(from: &mut &[u8]) -> u64 {
     number
 }
 
-/// Returns the integer of at most 18 digits of which `word` is the usual notation.
+/// Parses an integer of at most [`DIGITS_MAX`] digits. It must print the same way again, so `+7`,
+/// `07` and `-0` are refused.
 pub(super) fn plain_integer(word: &[u8]) -> Option<i64> {
     let (sign, digits) = word.strip_prefix(b"-").map_or((1, word), |digits| (-1, digits));
-    if !matches!(digits, [b'1'..=b'9', ..]) && word != b"0" || digits.len() > 18 {
+    let is_canonical = matches!(digits, [b'1'..=b'9', ..]) || word == b"0";
+    if !is_canonical || digits.len() > DIGITS_MAX {
         return None;
     }
     let add =
@@ -210,7 +218,7 @@ mod tests {
     fn a_value_comes_back_as_it_was_packed() {
         let text = "[nil \"a\\\"\u{e9}\" :k sym 0 -0 7 +7 -7 246 247 4294967296 9223372036854775808 \
                     1.5 #{2 1} #{a} [] [7 300] {:a [1 2], \"b\" {}}]";
-        let value = Reader::new(text, false, 1).read().expect("EDN");
+        let value = Reader::edn(text).read().expect("EDN");
         let mut bytes = Vec::new();
         pack(&value, &mut bytes);
         pack(&Datum::Nil, &mut bytes);

@@ -1,7 +1,7 @@
 //! Pairs each invocation with its completion.
 
+use super::progress::ProgressReporter;
 use super::result::displayed;
-use super::watch::Watch;
 use super::{EventLog, EventType, LoadError, OpDescription, ParseError, RawEvent, RawOp, Value};
 use crate::OpStatus;
 use std::collections::BTreeMap;
@@ -24,6 +24,7 @@ pub struct Operations {
 #[derive(Clone, Copy, Debug)]
 struct Pair {
     invoke: u32,
+    /// The completion. It has no meaning while the status is pending.
     end: u32,
     status: OpStatus,
 }
@@ -107,14 +108,17 @@ impl<'a> Operation<'a> {
     /// Returns an error on the line of the result, or else of the invocation.
     pub(super) fn error(self, message: String) -> ParseError {
         let ok = self.end_event().filter(|_| self.status() == OpStatus::Ok);
-        at(ok.unwrap_or(self.invoke_event()), message)
+        error_at(ok.unwrap_or(self.invoke_event()), message)
     }
 }
 
 /// Returns an error on the line of an event.
-pub(super) fn at(event: &RawEvent, message: String) -> ParseError {
+pub(super) fn error_at(event: &RawEvent, message: String) -> ParseError {
     ParseError { line: event.line, column: 1, message }
 }
+
+/// Processes with a lower number than this are looked up in an array.
+const SMALL_PROCESSES: u32 = 1 << 20;
 
 /// The operation that each process is running.
 #[derive(Default)]
@@ -126,7 +130,7 @@ struct Running {
 
 impl Running {
     fn of(&mut self, process: u32) -> &mut Option<u32> {
-        if process >= 1 << 20 {
+        if process >= SMALL_PROCESSES {
             return self.large.entry(process).or_default();
         }
         if process as usize >= self.small.len() {
@@ -141,30 +145,33 @@ impl Operations {
     pub(super) fn pair(
         events: &Rc<EventLog>,
         nil_is_unknown: bool,
-        watch: &mut Watch<'_>,
+        progress: &mut ProgressReporter<'_>,
     ) -> Result<Self, LoadError> {
         let mut pairs: Vec<Pair> = Vec::with_capacity(events.len() / 2);
         let mut owners = Vec::with_capacity(events.len());
         let mut running = Running::default();
         for (index, event) in events.iter().enumerate() {
-            watch.tick(1)?;
-            let (process, slot) = (event.process, running.of(event.process));
+            progress.tick(1)?;
+            let process = event.process;
+            let slot = running.of(process);
             let pending = slot.map(|op| &events[pairs[op as usize].invoke as usize]);
             check_order(events, pending, event)
-                .map_err(|message| at(event, format!("process {process} {message}")))?;
+                .map_err(|message| error_at(event, format!("process {process} {message}")))?;
+            // After that check, the event is an invocation exactly if its process is idle.
             let Some(op) = slot.take() else {
                 *slot = Some(pairs.len() as u32);
                 owners.push(pairs.len() as u32);
                 pairs.push(Pair { invoke: index as u32, end: 0, status: OpStatus::Pending });
                 continue;
             };
-            let is_blank = || events.f(event) == "read" && events.op(event).keyed().1 == Value::Nil;
+            let is_nil_read =
+                || events.f(event) == "read" && events.op(event).keyed().1 == Value::Nil;
             let pair = &mut pairs[op as usize];
             pair.end = index as u32;
             pair.status = match event.kind {
-                EventType::Ok if !(nil_is_unknown && is_blank()) => OpStatus::Ok,
+                EventType::Ok if !(nil_is_unknown && is_nil_read()) => OpStatus::Ok,
                 EventType::Fail => OpStatus::Failed,
-                _ => OpStatus::Unknown,
+                EventType::Ok | EventType::Info | EventType::Invoke => OpStatus::Unknown,
             };
             owners.push(op);
         }
@@ -213,26 +220,26 @@ fn check_order(
     pending: Option<&RawEvent>,
     event: &RawEvent,
 ) -> Result<(), String> {
-    let f = |event: &RawEvent| Value::Text(events.f(event)).key_name().into_owned();
+    let name = |event: &RawEvent| Value::Text(events.f(event)).key_name().into_owned();
     match (pending, event.kind) {
         (None, EventType::Invoke) => Ok(()),
         (None, _) if !event.is_named => {
             Err("completes an operation without having invoked it".to_owned())
         }
-        (None, _) => Err(format!("completes {} without having invoked it", f(event))),
-        (Some(other), EventType::Invoke) => Err(format!(
+        (None, _) => Err(format!("completes {} without having invoked it", name(event))),
+        (Some(invocation), EventType::Invoke) => Err(format!(
             "invokes {} while its {} from line {} is still pending",
-            f(event),
-            f(other),
-            other.line
+            name(event),
+            name(invocation),
+            invocation.line
         )),
-        (Some(other), _) if other.name == event.name => Ok(()),
+        (Some(invocation), _) if invocation.name == event.name => Ok(()),
         (Some(_), EventType::Fail | EventType::Info) if !event.is_named => Ok(()),
-        (Some(other), _) => Err(format!(
+        (Some(invocation), _) => Err(format!(
             "completes {}, but it invoked {} on line {}",
-            f(event),
-            f(other),
-            other.line
+            name(event),
+            name(invocation),
+            invocation.line
         )),
     }
 }

@@ -1,4 +1,8 @@
 //! A parser for EDN and JSON that works on bytes and packs each value as it reads it.
+//!
+//! To *pack* a value is to append its binary encoding ([`packed`]) to a buffer. A *word* is an
+//! unquoted token, such as a number or a symbol. The `plain_` methods are fast paths for the most
+//! common tokens. They consume nothing if they do not apply, and the general code then takes over.
 
 use super::packed::{self, tag};
 use super::syntax::{is_character, is_edn, is_json};
@@ -30,7 +34,7 @@ const IS_PLAIN: [bool; 256] = {
 pub(super) struct Reader<'a> {
     text: &'a str,
     /// The offset of the next byte.
-    pub(super) at: usize,
+    pub(super) offset: usize,
     pub(super) json: bool,
     /// True to accept any word, such as the address in the printed form of a Java object.
     pub(super) is_lenient: bool,
@@ -42,24 +46,29 @@ pub(super) struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     pub(super) fn new(text: &'a str, json: bool, line: usize) -> Self {
-        Self { text, at: 0, json, is_lenient: false, line, line_start: 0, depth: 0 }
+        Self { text, offset: 0, json, is_lenient: false, line, line_start: 0, depth: 0 }
+    }
+
+    /// Creates a reader of EDN that starts on line 1.
+    pub(super) fn edn(text: &'a str) -> Self {
+        Self::new(text, false, 1)
     }
 
     /// Returns an error at the current position.
     #[cold]
     pub(super) fn error(&self, message: impl Into<String>) -> Box<ParseError> {
-        let column = self.text[self.line_start..self.at].chars().count() + 1;
+        let column = self.text[self.line_start..self.offset].chars().count() + 1;
         Box::new(ParseError { line: self.line, column, message: message.into() })
     }
 
     /// Returns the text that has not been read.
     pub(super) fn rest(&self) -> &'a str {
-        &self.text[self.at..]
+        &self.text[self.offset..]
     }
 
     #[inline]
     pub(super) fn byte(&self) -> Option<u8> {
-        self.text.as_bytes().get(self.at).copied()
+        self.text.as_bytes().get(self.offset).copied()
     }
 
     pub(super) fn peek(&self) -> Option<char> {
@@ -68,9 +77,10 @@ impl<'a> Reader<'a> {
 
     fn next(&mut self) -> Option<char> {
         let next = self.peek()?;
-        self.at += next.len_utf8();
+        self.offset += next.len_utf8();
         if next == '\n' {
-            (self.line, self.line_start) = (self.line + 1, self.at);
+            self.line += 1;
+            self.line_start = self.offset;
         }
         Some(next)
     }
@@ -80,7 +90,8 @@ impl<'a> Reader<'a> {
     pub(super) fn skip(&mut self) -> Parsed<Option<u8>> {
         loop {
             match self.byte() {
-                Some(b' ' | b',') => self.at += 1,
+                Some(b' ' | b',') => self.offset += 1,
+                // A control character, a comment, a possible `#_` or a non-ASCII character.
                 Some(..b' ' | b';' | b'#' | 0x80..) => return self.skip_unusual(),
                 next => return Ok(next),
             }
@@ -92,10 +103,11 @@ impl<'a> Reader<'a> {
             match self.byte() {
                 Some(b' ' | b',' | b'\t'..=b'\r') => _ = self.next(),
                 Some(b';') if !self.json => {
-                    self.at += self.rest().find('\n').unwrap_or(self.rest().len());
+                    self.offset += self.rest().find('\n').unwrap_or(self.rest().len());
                 }
                 Some(b'#') if !self.json && self.rest().starts_with("#_") => {
-                    self.at += 2;
+                    self.offset += 2;
+                    // Counting a level bounds the recursion in `#_ #_ #_ ...`.
                     self.descend()?;
                     self.pack(&mut Vec::new())?;
                     self.depth -= 1;
@@ -168,25 +180,26 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Returns true if a word certainly ends before the byte at `at`.
+    /// Returns true if a word certainly ends before the byte at `offset`.
     #[inline]
-    fn ends_word(&self, at: usize) -> bool {
-        let next = self.text.as_bytes().get(at);
+    fn ends_word(&self, offset: usize) -> bool {
+        let next = self.text.as_bytes().get(offset);
         matches!(next, None | Some(b' ' | b',' | b'\n' | b'\t' | b']' | b'}' | b')'))
     }
 
     /// Reads an unsigned integer in its usual notation, or else reads nothing.
     #[inline]
     pub(super) fn plain_number(&mut self) -> Option<i64> {
-        let bytes = &self.text.as_bytes()[self.at..];
+        let bytes = &self.text.as_bytes()[self.offset..];
         let (mut number, mut len) = (0_i64, 0);
         while let Some(digit @ b'0'..=b'9') = bytes.get(len) {
             number = number.wrapping_mul(10).wrapping_add(i64::from(digit - b'0'));
             len += 1;
         }
-        let is_usual = len == 1 || (2..=18).contains(&len) && bytes[0] != b'0';
-        (is_usual && self.ends_word(self.at + len)).then(|| {
-            self.at += len;
+        // The limit on the length also rejects every number that has wrapped.
+        let is_usual = len == 1 || ((2..=packed::DIGITS_MAX).contains(&len) && bytes[0] != b'0');
+        (is_usual && self.ends_word(self.offset + len)).then(|| {
+            self.offset += len;
             number
         })
     }
@@ -195,8 +208,8 @@ impl<'a> Reader<'a> {
     #[expect(clippy::inline_always, reason = "a call per token slows parsing measurably")]
     #[inline(always)]
     pub(super) fn plain_name(&mut self) -> Option<&'a str> {
-        let (&first, bytes) = self.text.as_bytes()[self.at..].split_first()?;
-        let start = self.at + 1;
+        let (&first, bytes) = self.text.as_bytes()[self.offset..].split_first()?;
+        let start = self.offset + 1;
         let end = if first == b'"' {
             let len = bytes.iter().position(|byte| matches!(byte, b'"' | b'\\' | b'\n'))?;
             (bytes[len] == b'"').then_some(start + len)?
@@ -206,7 +219,7 @@ impl<'a> Reader<'a> {
         } else {
             return None;
         };
-        self.at = end + usize::from(first == b'"');
+        self.offset = end + usize::from(first == b'"');
         Some(&self.text[start..end])
     }
 
@@ -214,7 +227,7 @@ impl<'a> Reader<'a> {
         if let Some(name) = self.plain_name() {
             return Ok(name);
         }
-        self.at += 1;
+        self.offset += 1;
         let word = self.word()?;
         match word.strip_prefix(':') {
             Some(name) if !self.is_lenient => {
@@ -227,11 +240,12 @@ impl<'a> Reader<'a> {
 
     /// Reads a character literal, with its backslash.
     fn character(&mut self) -> Parsed<&'a str> {
-        let start = self.at;
-        self.at += 1;
+        let start = self.offset;
+        self.offset += 1;
+        // The first character may be a delimiter, as in `\(`.
         self.next();
-        self.letters();
-        let literal = &self.text[start..self.at];
+        self.raw_word();
+        let literal = &self.text[start..self.offset];
         if is_character(&literal[1..]) {
             return Ok(literal);
         }
@@ -239,27 +253,27 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads up to the next whitespace or delimiter.
-    fn letters(&mut self) -> &'a str {
-        let start = self.at;
+    fn raw_word(&mut self) -> &'a str {
+        let start = self.offset;
         while let Some(byte) = self.byte() {
             if IS_PLAIN[byte as usize] {
-                self.at += 1;
+                self.offset += 1;
                 continue;
             }
             let ends = |next: char| next.is_whitespace() || "{}[]()\",;".contains(next);
-            if self.ends_word(self.at) || self.json && byte == b':' || self.peek().is_some_and(ends)
-            {
+            let is_json_colon = self.json && byte == b':';
+            if self.ends_word(self.offset) || is_json_colon || self.peek().is_some_and(ends) {
                 break;
             }
             self.next();
         }
-        &self.text[start..self.at]
+        &self.text[start..self.offset]
     }
 
     fn word(&mut self) -> Parsed<&'a str> {
-        let word = self.letters();
+        let word = self.raw_word();
         let is_valid = if self.json { is_json(word) } else { word == "nil" || is_edn(word) };
-        if is_valid || self.is_lenient && !word.is_empty() {
+        if is_valid || (self.is_lenient && !word.is_empty()) {
             return Ok(word);
         }
         Err(self.error(match self.peek() {
@@ -272,11 +286,11 @@ impl<'a> Reader<'a> {
     /// Reads a set, a symbolic number such as `##NaN`, or the value after a tag.
     fn tagged(&mut self, into: &mut Vec<u8>) -> Parsed {
         if self.rest().starts_with("#{") {
-            self.at += 1;
+            self.offset += 1;
             return self.collection(tag::SET, b'}', into);
         }
         let mut after = *self;
-        if let word @ ("##NaN" | "##Inf" | "##-Inf") = after.letters() {
+        if let word @ ("##NaN" | "##Inf" | "##-Inf") = after.raw_word() {
             *self = after;
             packed::pack_word(tag::SYMBOL, word.as_bytes(), into);
             return Ok(());
@@ -290,20 +304,22 @@ impl<'a> Reader<'a> {
 
     /// Skips a tag, such as `#jepsen.history.Op`.
     pub(super) fn skip_tag(&mut self) -> Parsed {
-        self.at += 1;
+        self.offset += 1;
         self.word().map(drop)
     }
 
     /// Reads the items of a collection, from its opening bracket up to `close`.
     fn collection(&mut self, tag: u8, close: u8, into: &mut Vec<u8>) -> Parsed {
-        let (start, mut count) = (packed::open(tag, into), 0);
-        (self.at, self.depth) = (self.at + 1, self.depth + 1);
+        let start = packed::open(tag, into);
+        let mut count = 0;
+        self.offset += 1;
+        self.depth += 1;
         while !self.closes(close)? {
             self.pack(into)?;
             count += 1;
             // Long lists of numbers make up most of a history of transactions.
             while let Some(b' ' | b',') = self.byte() {
-                self.at += 1;
+                self.offset += 1;
                 let Some(number) = self.plain_number() else { break };
                 packed::pack_integer(number, into);
                 count += 1;
@@ -321,13 +337,15 @@ impl<'a> Reader<'a> {
             let close = char::from(close);
             return Err(self.error(format!("expected {close:?}, found the end of the input")));
         };
-        self.at += usize::from(next == close);
+        self.offset += usize::from(next == close);
         Ok(next == close)
     }
 
     fn map(&mut self, into: &mut Vec<u8>) -> Parsed {
-        let (start, mut count) = (packed::open(tag::MAP, into), 0);
-        (self.at, self.depth) = (self.at + 1, self.depth + 1);
+        let start = packed::open(tag::MAP, into);
+        let mut count = 0;
+        self.offset += 1;
+        self.depth += 1;
         while !self.closes(b'}')? {
             let key = into.len();
             self.pack(into)?;
@@ -347,14 +365,14 @@ impl<'a> Reader<'a> {
             if self.skip()? != Some(b':') {
                 return Err(self.error(format!("expected ':' after {}", key())));
             }
-            self.at += 1;
+            self.offset += 1;
         }
         Ok(())
     }
 
     /// Reads a string that may have escapes and line breaks.
     fn string(&mut self) -> Parsed<String> {
-        self.at += 1;
+        self.offset += 1;
         let mut text = String::new();
         loop {
             match self.next() {
@@ -375,8 +393,9 @@ impl<'a> Reader<'a> {
             Some('f') => '\u{c}',
             Some('u') => {
                 let mut code = self.hex4()?;
+                // A UTF-16 surrogate pair: each half has ten bits of the code point.
                 if (0xd800..0xdc00).contains(&code) && self.rest().starts_with("\\u") {
-                    self.at += 2;
+                    self.offset += 2;
                     code = 0x1_0000 + ((code - 0xd800) << 10) + (self.hex4()? & 0x3ff);
                 }
                 char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER)
@@ -403,7 +422,7 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> Result<String, String> {
-        let mut reader = Reader::new(text, false, 1);
+        let mut reader = Reader::edn(text);
         let read = reader.read().map_err(|error| error.message)?;
         reader.skip().map_err(|error| error.message)?;
         assert_eq!(reader.peek(), None, "{text}");

@@ -118,19 +118,19 @@ impl std::fmt::Display for OpDescription {
 }
 
 /// Prepares a text from a history for display. Control characters are escaped, and the middle of a
-/// text with more than `most` characters is left out.
-pub(super) fn displayed(text: &str, most: usize) -> String {
-    let head = text.char_indices().nth(most / 2).map_or(text.len(), |(at, _)| at);
-    let tail = text.char_indices().nth_back(most / 2).map_or(0, |(at, _)| at);
+/// text with more than `chars_max` characters is left out.
+pub(super) fn displayed(text: &str, chars_max: usize) -> String {
+    let head = text.char_indices().nth(chars_max / 2).map_or(text.len(), |(offset, _)| offset);
+    let tail = text.char_indices().nth_back(chars_max / 2).map_or(0, |(offset, _)| offset);
     let parts =
         if head < tail { [&text[..head], "\u{2026}", &text[tail..]] } else { [text, "", ""] };
-    let mut shown = String::new();
+    let mut escaped = String::new();
     for letter in parts.into_iter().flat_map(str::chars) {
         if letter.is_control() {
-            shown.extend(letter.escape_default());
+            escaped.extend(letter.escape_default());
         } else {
-            shown.push(letter);
+            escaped.push(letter);
         }
     }
-    shown
+    escaped
 }

@@ -25,6 +25,7 @@ pub fn describe_states<'a>(
 ) -> impl Iterator<Item = String> + use<'a> {
     let init = init.and_then(|init| initial(init).ok()).unwrap_or_default();
     let mut objects = Objects { init, keys: NameTable::default(), states: Vec::new() };
+    // A map gives the initial state of each key that it names, and all other keys start as nil.
     if let Value::Map(items) = Value::at(&objects.init) {
         for (key, value) in items.pairs() {
             if objects.keys.key(key) as usize == objects.states.len() {
@@ -41,6 +42,7 @@ struct Objects {
     /// The packed initial state of any other object.
     init: Vec<u8>,
     keys: NameTable,
+    /// The state of each key, by id. Ids count up from 0, so a key is new if its id is the length.
     states: Vec<State>,
 }
 
@@ -52,20 +54,26 @@ impl Objects {
         for (f, key, value) in steps(invoke.value) {
             touched.insert(key.key_name(), self.step(Some(key), f, value));
         }
-        if touched.is_empty() {
-            let (key, value) = invoke.keyed();
-            // A witness may start in the middle of a history, where only a read reveals the value.
-            let is_first =
-                self.keys.key(key.unwrap_or(Value::Text(""))) as usize == self.states.len();
-            let result = (is_first && invoke.f == "read").then(|| key_and_value(op).1).flatten();
-            if let Some(read) = result.filter(|read| read.word().is_some()) {
-                return self.step(key, "write", read);
-            }
-            return self.step(key, invoke.f, value);
+        let is_transaction = !touched.is_empty();
+        if is_transaction {
+            return touched.into_values().collect::<Vec<_>>().join(", ");
         }
-        touched.into_values().collect::<Vec<_>>().join(", ")
+        let (key, value) = invoke.keyed();
+        // The order of a counterexample may start in the middle of a history, where only a read
+        // reveals the value. A first read of a scalar therefore sets the state.
+        let is_first_access =
+            self.keys.key(key.unwrap_or(Value::Text(""))) as usize == self.states.len();
+        if is_first_access
+            && invoke.f == "read"
+            && let (_, Some(result)) = key_and_value(op)
+            && result.word().is_some()
+        {
+            return self.step(key, "write", result);
+        }
+        self.step(key, invoke.f, value)
     }
 
+    /// Applies the operation named `f` to one key, and describes that key's new state.
     fn step(&mut self, key: Option<Value<'_>>, f: &str, value: Value<'_>) -> String {
         let id = self.keys.key(key.unwrap_or(Value::Text("")));
         if id as usize == self.states.len() {
@@ -112,7 +120,7 @@ impl State {
     }
 
     fn text(text: &str, is_truncated: bool) -> Self {
-        let start = text.char_indices().nth_back(TEXT_MAX - 1).map_or(0, |(at, _)| at);
+        let start = text.char_indices().nth_back(TEXT_MAX - 1).map_or(0, |(offset, _)| offset);
         Self::Text { end: text[start..].to_owned(), is_truncated: is_truncated || start > 0 }
     }
 
@@ -124,7 +132,9 @@ impl State {
             ("append", state, _) => {
                 let (start, is_truncated) = match state {
                     Self::Text { end, is_truncated } => (&**end, *is_truncated),
-                    Self::Other(shown) if shown != "nil" => (shown.trim_start_matches(':'), false),
+                    Self::Other(printed) if printed != "nil" => {
+                        (printed.trim_start_matches(':'), false)
+                    }
                     _ => ("", false),
                 };
                 *self =
@@ -135,6 +145,7 @@ impl State {
             ("enqueue", Self::Queue(items), _) => items.push_back(value.to_string()),
             ("dequeue", Self::Queue(items), _) => _ = items.pop_front(),
             ("add", Self::Set(items), _) => _ = items.id(&value.to_string()),
+            // The first use creates the collection. The call then matches one of the arms above.
             ("enqueue" | "dequeue" | "add", ..) => {
                 *self = match f {
                     "add" => Self::Set(NameTable::default()),
@@ -142,6 +153,7 @@ impl State {
                 };
                 self.apply(f, value);
             }
+            // Reads change nothing.
             _ => {}
         }
     }
@@ -150,7 +162,7 @@ impl State {
 impl std::fmt::Display for State {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let (first, count): (Vec<&str>, _) = match self {
-            Self::Other(shown) => return f.write_str(shown),
+            Self::Other(printed) => return f.write_str(printed),
             Self::Text { end, is_truncated } => {
                 return write!(f, "{}{end:?}", if *is_truncated { "\u{2026}" } else { "" });
             }

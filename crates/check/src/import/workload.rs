@@ -1,5 +1,8 @@
 //! Loads and reports the workloads that promise less than linearizability: sets, counters, banks and
 //! unique IDs.
+//!
+//! Each submodule converts the operations of one workload and explains its findings. This file has
+//! their shared adapter and helpers, and [`detect_adds`], which tells sets from counters.
 
 mod bank;
 mod counter;
@@ -26,7 +29,7 @@ use std::rc::Rc;
 type Started = Result<Box<dyn HistoryChecker>, LoadError>;
 
 /// The number of characters of a value that a description shows.
-const SHOWN_MAX: usize = 100;
+const VALUE_CHARS_MAX: usize = 100;
 
 /// The findings of a workload as text.
 #[derive(Default)]
@@ -109,19 +112,20 @@ impl<W: Workload> HistoryChecker for WorkloadCheck<W> {
         let op = self.context.operations.get(index);
         let (key, value) = key_and_value(op);
         let f = if is_final(op) { "final read" } else { op.f() };
-        op.describe(describe_parts(f, key, &value.map_or_else(|| "?".to_owned(), shown)))
+        op.describe(describe_parts(f, key, &value.map_or_else(|| "?".to_owned(), abbreviated)))
     }
 }
 
-/// Returns the text of a value, cut to [`SHOWN_MAX`] characters.
-pub(super) fn shown(value: impl fmt::Display) -> String {
+/// Returns the text of a value, cut to [`VALUE_CHARS_MAX`] characters.
+pub(super) fn abbreviated(value: impl fmt::Display) -> String {
     /// A string that fails further writes once it is well beyond the limit.
     struct Bounded(String);
 
     impl Write for Bounded {
         fn write_str(&mut self, text: &str) -> fmt::Result {
-            self.0.extend(text.chars().take(SHOWN_MAX + 1));
-            if self.0.len() > 4 * SHOWN_MAX { Err(fmt::Error) } else { Ok(()) }
+            self.0.extend(text.chars().take(VALUE_CHARS_MAX + 1));
+            // A character has at most four bytes.
+            if self.0.len() > 4 * VALUE_CHARS_MAX { Err(fmt::Error) } else { Ok(()) }
         }
     }
 
@@ -129,8 +133,9 @@ pub(super) fn shown(value: impl fmt::Display) -> String {
     // An error only ends the text early.
     _ = write!(text, "{value}");
     let Bounded(mut text) = text;
-    if let Some((end, _)) = text.char_indices().nth(SHOWN_MAX) {
-        text.replace_range(text[..end].rfind(' ').map_or(end, |space| space + 1).., "…");
+    if let Some((end, _)) = text.char_indices().nth(VALUE_CHARS_MAX) {
+        let cut = text[..end].rfind(' ').map_or(end, |space| space + 1);
+        text.replace_range(cut.., "…");
     }
     text
 }
@@ -167,20 +172,23 @@ pub(super) fn key_and_value(op: Operation<'_>) -> (Option<Value<'_>>, Option<Val
 /// is not a pair keeps the key of its invocation.
 pub(super) fn require_same_key(op: Operation<'_>) -> Result<(), String> {
     let is_paired = op.f() == "read" && op.invoke().key.is_none();
-    match (key_and_value(op).0, op.ok().filter(|_| is_paired)) {
-        (Some(key), Some(ok))
-            if ok.keyed().0.is_some_and(|other| other.key_name() != key.key_name()) =>
-        {
-            let (key, found) = (shown(key), shown(ok.value));
-            Err(format!("a read of [{key} nil] must return [{key} result], found {found}"))
-        }
-        _ => Ok(()),
+    if is_paired
+        && let (Some(key), _) = key_and_value(op)
+        && let Some(ok) = op.ok()
+        && let (Some(returned_key), _) = ok.keyed()
+        && returned_key.key_name() != key.key_name()
+    {
+        let (key, found) = (abbreviated(key), abbreviated(ok.value));
+        return Err(format!("a read of [{key} nil] must return [{key} result], found {found}"));
     }
+    Ok(())
 }
 
-/// Returns the integer that `value` is. `what` names the value in the error.
-fn integer(value: Value<'_>, what: &str) -> Result<i64, String> {
-    value.integer().ok_or_else(|| format!("expected an integer as {what}, found {}", shown(value)))
+/// Returns the integer that `value` is. `role` names the value in the error.
+fn integer(value: Value<'_>, role: &str) -> Result<i64, String> {
+    value
+        .integer()
+        .ok_or_else(|| format!("expected an integer as {role}, found {}", abbreviated(value)))
 }
 
 /// Returns true if the history has only reads, and the first result is a map.
@@ -211,7 +219,7 @@ fn is_plainly_linearizable(loader: &mut Loader<'_, '_>) -> Result<bool, LoadErro
     };
     while trial.advance(1_000) == Progress::Working && trial.steps() < TRIAL_STEPS_MAX {
         // A step copies the set, so its cost grows with the history.
-        loader.watch.tick(1_000 + loader.operations.len())?;
+        loader.progress.tick(1_000 + loader.operations.len())?;
     }
     Ok(trial.report().status == Status::Holds)
 }
@@ -221,7 +229,8 @@ pub(super) fn detect_adds(loader: &mut Loader<'_, '_>) -> Result<(ModelName, Str
     let (mut has_negative_add, mut first_result) = (false, None);
     loader.each(|op| {
         require_same_key(op)?;
-        match key_and_value(op).1 {
+        let (_, value) = key_and_value(op);
+        match value {
             // Nil is an empty set, but one such result says little about the other reads.
             Some(value) if op.f() == "read" => {
                 first_result = first_result.filter(|first| *first != Value::Nil).or(Some(value));

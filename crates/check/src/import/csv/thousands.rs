@@ -23,9 +23,9 @@ impl<'a> Thousands<'a> {
     pub(super) fn remove(&mut self, row: &mut Row<'a>) -> Result<(), String> {
         for column in self.columns.into_iter().flatten() {
             let cell = row.cell(column);
-            let Some(sign) = ambiguous_separator(cell) else { continue };
+            let Some(separator) = ambiguous_separator(cell) else { continue };
             match self.notation().decimal {
-                Some(decimal) if decimal == sign => {}
+                Some(decimal) if decimal == separator => {}
                 Some(_) => row.cells[column] = cell.replace(['.', ','], "").into(),
                 None => return Err(format!("\"{}\" {}", quote(cell), NumberError::Ambiguous)),
             }
@@ -35,21 +35,21 @@ impl<'a> Thousands<'a> {
 
     fn notation(&mut self) -> Notation {
         *self.notation.get_or_insert_with(|| {
-            let cells =
-                self.table.rows().flatten().flat_map(|row| {
-                    self.columns.map(|at| at.map_or("", |at| row.cell(at)).to_owned())
-                });
+            let cells = self.table.rows().flatten().flat_map(|row| {
+                self.columns.map(|column| column.map_or("", |column| row.cell(column)).to_owned())
+            });
             Notation::of(cells, Some(self.table.separator()))
         })
     }
 }
 
-/// Returns the sign in a number such as `1.250`, which may or may not be a decimal sign.
+/// Returns the point or comma in a number such as `1.250`, where it may separate either decimals or
+/// thousands.
 fn ambiguous_separator(cell: &str) -> Option<Decimal> {
-    let sign = match cell.as_bytes() {
+    let separator = match cell.as_bytes() {
         [.., b'.', _, _, b'0'..=b'9'] => Decimal::Point,
         [.., b',', _, _, b'0'..=b'9'] => Decimal::Comma,
         _ => return None,
     };
-    (Notation::default().read(cell) == Err(NumberError::Ambiguous)).then_some(sign)
+    (Notation::default().read(cell) == Err(NumberError::Ambiguous)).then_some(separator)
 }

@@ -7,7 +7,7 @@ use input::table::{Row, Separator, Table, unquote};
 use input::{quote, words};
 use std::borrow::Cow;
 
-/// The number of leading cells that decide the decimal sign and the unit, if the order must decide.
+/// The number of leading cells that are examined to guess the decimal sign and the unit.
 const SAMPLE: usize = 10_000;
 
 /// The time column, and its cell for each event.
@@ -25,12 +25,12 @@ impl TimeColumn<'_> {
     pub(super) fn find(header: &Row<'_>) -> Option<Self> {
         let is_time = |cell: &Cow<'_, str>| {
             let mut words = words(cell).into_iter();
-            words.next().is_some_and(|it| it == "time" || it == "timestamp")
-                && words.all(|it| it == "in" || it == "stamp" || Unit::parse(&it).is_some())
+            words.next().is_some_and(|word| word == "time" || word == "timestamp")
+                && words.all(|word| word == "in" || word == "stamp" || Unit::parse(&word).is_some())
         };
         let strict = header.position("time_us");
         let column = strict.or_else(|| header.cells.iter().position(is_time))?;
-        let unit = words(header.cell(column)).iter().find_map(|it| Unit::parse(it));
+        let unit = words(header.cell(column)).iter().find_map(|word| Unit::parse(word));
         Some(Self { column, cells: Vec::new(), unit, is_strict: strict.is_some() })
     }
 
@@ -38,23 +38,24 @@ impl TimeColumn<'_> {
     pub(super) fn apply(
         self,
         table: &Table<'_>,
-        into: &mut Builder<'_, '_>,
+        builder: &mut Builder<'_, '_>,
     ) -> Result<(), LoadError> {
-        let notation = self.notation(table, into)?;
+        let notation = self.notation(table, builder)?;
         let (unit, note) = self.unit.map_or_else(|| self.guess_unit(notation), |unit| (unit, None));
         for (index, cell) in self.cells.iter().map(|cell| unquote(cell)).enumerate() {
-            into.tick()?;
+            builder.tick()?;
             let number = match notation.read(cell) {
                 Err(NumberError::Invalid) if is_missing(cell) => continue,
                 number => number,
             };
-            let event = &mut into.log.events[index];
+            let event = &mut builder.log.events[index];
             event.time_us = number.ok().and_then(|number| number.duration(unit, Unit::Microsecond));
             if event.time_us.is_some_and(|time| i64::try_from(time).is_ok()) {
                 continue;
             }
+            // One bad cell is an error in a strict column, and otherwise discards all times.
             let (line, cell) = (event.line, quote(cell));
-            let why = match number {
+            let problem = match number {
                 Err(ambiguous @ NumberError::Ambiguous) => ambiguous.to_string(),
                 _ if self.is_strict => {
                     let message = format!("\"time_us\" is not a number of microseconds: {cell}");
@@ -62,13 +63,13 @@ impl TimeColumn<'_> {
                 }
                 _ => "is not a duration".to_owned(),
             };
-            into.log.events.iter_mut().for_each(|event| event.time_us = None);
-            into.log
-                .notes
-                .push(format!("the times were ignored, because \"{cell}\" on line {line} {why}"));
+            builder.log.events.iter_mut().for_each(|event| event.time_us = None);
+            builder.log.notes.push(format!(
+                "the times were ignored, because \"{cell}\" on line {line} {problem}"
+            ));
             return Ok(());
         }
-        into.log.notes.extend(note);
+        builder.log.notes.extend(note);
         Ok(())
     }
 
@@ -76,36 +77,37 @@ impl TimeColumn<'_> {
     fn notation(
         &self,
         table: &Table<'_>,
-        into: &mut Builder<'_, '_>,
+        builder: &mut Builder<'_, '_>,
     ) -> Result<Notation, LoadError> {
         let mut stop = Ok(());
         let cells = self.cells.iter().map(|cell| unquote(cell)).take_while(|_| {
-            stop = into.tick();
+            stop = builder.tick();
             stop.is_ok()
         });
         let mut notation = Notation::of(cells, Some(table.separator()));
         stop?;
-        if notation.is_assumed || notation.decimal.is_none() && !notation.is_mixed {
-            let is_ascending = |sign| {
+        let lacks_evidence = notation.decimal.is_none() && !notation.is_mixed;
+        if notation.is_assumed || lacks_evidence {
+            let is_ascending = |decimal| {
                 let numbers = self
                     .cells
                     .iter()
                     .take(SAMPLE)
-                    .filter_map(|it| Number::parse(unquote(it), sign));
+                    .filter_map(|cell| Number::parse(unquote(cell), decimal));
                 numbers
-                    .filter_map(|it| it.duration(Unit::Microsecond, Unit::Nanosecond))
+                    .filter_map(|number| number.duration(Unit::Microsecond, Unit::Nanosecond))
                     .is_sorted()
             };
-            let is_fine = matches!(self.unit, Some(Unit::Microsecond | Unit::Nanosecond));
-            let may_group = match table.separator() {
+            let is_small_unit = matches!(self.unit, Some(Unit::Microsecond | Unit::Nanosecond));
+            let may_separate_thousands = match table.separator() {
                 Separator::Semicolon => true,
-                separator => is_fine && separator != Separator::Comma,
+                separator => is_small_unit && separator != Separator::Comma,
             };
             match (is_ascending(Decimal::Point), is_ascending(Decimal::Comma)) {
                 (true, false) => notation.decimal = Some(Decimal::Point),
                 (false, true) => notation.decimal = Some(Decimal::Comma),
                 // `12.500` may mean 12500 in a semicolon-separated table, or in a small unit.
-                _ if may_group && notation.decimal == Some(Decimal::Point) => {
+                _ if may_separate_thousands && notation.decimal == Some(Decimal::Point) => {
                     notation.decimal = None;
                 }
                 _ => {}
@@ -117,16 +119,18 @@ impl TimeColumn<'_> {
     /// Chooses the unit of bare numbers under a header that names none. Returns it with a note.
     fn guess_unit(&self, notation: Notation) -> (Unit, Option<String>) {
         let cells = self.cells.iter().take(SAMPLE).chain(self.cells.last());
-        let bare =
-            cells.filter_map(|it| notation.read(unquote(it)).ok()).filter(|it| it.unit.is_none());
+        let bare = cells
+            .filter_map(|cell| notation.read(unquote(cell)).ok())
+            .filter(|number| number.unit.is_none());
         let whole = |number: Number| number.duration(Unit::Second, Unit::Second);
         let Some(latest) = bare.clone().filter_map(whole).max() else {
             return (Unit::Microsecond, None);
         };
-        let has_fraction = |it: Number| {
-            it.duration(Unit::Second, Unit::Microsecond).is_some_and(|us| us % 1_000_000 > 0)
+        let has_fraction = |number: Number| {
+            number.duration(Unit::Second, Unit::Microsecond).is_some_and(|us| us % 1_000_000 > 0)
         };
-        // Times since 1970 have 10, 13, 16 or 19 digits, and begin with 1.
+        // A date since 1970 has 19 digits in nanoseconds. In milliseconds it has 13, and begins
+        // with 1.
         let unit = match latest / 1_000_000_000 {
             1_000_000_000.. => Unit::Nanosecond,
             1_000..2_000 => Unit::Millisecond,

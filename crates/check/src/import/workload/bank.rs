@@ -1,6 +1,6 @@
 //! Loads the history of a bank, and describes the findings.
 
-use super::{Context, Findings, Started, WorkloadCheck, counted, integer, shown};
+use super::{Context, Findings, Started, WorkloadCheck, abbreviated, counted, integer};
 use crate::Status;
 use crate::history::workload::Workload;
 use crate::history::workload::bank::{Bank, BankFault, BankOp, TotalSource};
@@ -14,6 +14,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, allows_overdrafts: bo
     let mut names = Interner::default();
     let mut bank = initial(loader.init, &mut names).map_err(|message| invalid_init(&message))?;
     bank.allows_overdrafts = allows_overdrafts;
+    // There is only one bank, so every operation has the key 0.
     let history = loader.history(|op| Ok((0, convert(op, &mut names)?)))?;
     let context = Context { operations: Rc::clone(loader.operations), names };
     Ok(WorkloadCheck::start((bank, history), context, "balanced", explain))
@@ -41,7 +42,9 @@ fn convert(op: Operation<'_>, names: &mut Interner) -> Result<BankOp, String> {
     match (invoke.f, op.ok()) {
         ("transfer", _) => match ["from", "to"].map(|name| invoke.value.get(name)) {
             [from @ Some(_), to @ Some(_)] => Ok(BankOp::Transfer(names.key(from), names.key(to))),
-            _ => Err(format!("expected a map with from and to, found {}", shown(invoke.value))),
+            _ => {
+                Err(format!("expected a map with from and to, found {}", abbreviated(invoke.value)))
+            }
         },
         ("read", Some(ok)) => balances(ok.value, names).map(BankOp::Read),
         ("read", None) => Ok(BankOp::Read(Vec::new())),
@@ -63,23 +66,26 @@ fn balances(value: Value<'_>, names: &mut Interner) -> Result<Vec<(u32, Option<i
         other => {
             return Err(format!(
                 "expected a map from accounts to balances, found {}",
-                shown(other)
+                abbreviated(other)
             ));
         }
     };
     let mut accounts: Vec<u32> = balances.iter().map(|(account, _)| *account).collect();
     machine::sort(&mut accounts);
     match accounts.windows(2).find(|pair| pair[0] == pair[1]) {
-        Some(pair) => Err(format!("account {} is listed twice", shown(names.keys.name(pair[0])))),
+        Some(pair) => {
+            Err(format!("account {} is listed twice", abbreviated(names.keys.name(pair[0]))))
+        }
         None => Ok(balances),
     }
 }
 
 fn explain(bank: &Bank, context: &Context) -> Findings {
-    let account = |account: u32| shown(context.names.keys.name(account));
+    let account = |account: u32| abbreviated(context.names.keys.name(account));
     let mut findings = Findings::default();
+    // Without a total, no read has a wrong total, so the 0 is never printed.
     let (total, source) = bank.total.unwrap_or((0, TotalSource::Given));
-    let (reference, origin) = match source {
+    let (reference_read, origin) = match source {
         TotalSource::Given => (None, String::new()),
         TotalSource::InitialRead(read) => {
             (Some(read), format!("{}, which precedes all transfers", context.mention(read)))
@@ -91,7 +97,7 @@ fn explain(bank: &Bank, context: &Context) -> Findings {
     if let Some((read, fault)) = bank.violation {
         findings.witness.push(read);
         let reader = context.mention(read);
-        findings.explanation = match (fault, reference) {
+        findings.explanation = match (fault, reference_read) {
             (BankFault::UnknownAccount(id), _) => {
                 format!("{reader} lists the unknown account {}", account(id))
             }
@@ -122,7 +128,7 @@ fn explain(bank: &Bank, context: &Context) -> Findings {
         .to_owned();
         return findings;
     }
-    if reference.is_some() {
+    if reference_read.is_some() {
         findings
             .notes
             .push(format!("the total of {total} was inferred from {origin}; --init sets it"));

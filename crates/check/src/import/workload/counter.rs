@@ -19,7 +19,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, only_grows: bool) -> 
     let history = loader.history(|op| {
         super::require_same_key(op)?;
         let (key, value) = key_and_value(op);
-        let what = match (op.f(), value) {
+        let data = match (op.f(), value) {
             ("add", Some(amount)) => match integer(amount, "the amount of an add")? {
                 ..0 if only_grows => {
                     return Err(format!(
@@ -34,7 +34,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, only_grows: bool) -> 
             },
             _ => return Err(ops::unknown(op, "add, read")),
         };
-        Ok((names.key(key), what))
+        Ok((names.key(key), data))
     })?;
     let context = Context { operations: Rc::clone(loader.operations), names };
     let criterion = match only_grows {

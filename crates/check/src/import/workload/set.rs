@@ -1,6 +1,8 @@
 //! Loads the history of an eventually consistent set, and describes the findings.
 
-use super::{Context, Findings, Started, WorkloadCheck, counted, is_final, key_and_value, shown};
+use super::{
+    Context, Findings, Started, WorkloadCheck, abbreviated, counted, is_final, key_and_value,
+};
 use crate::Status;
 use crate::history::workload::Workload;
 use crate::history::workload::set::{BadRead, ElementFault, GSet, GSetOp};
@@ -10,7 +12,7 @@ use crate::import::{Value, ops};
 use std::rc::Rc;
 
 pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -> Started {
-    let (known, criterion) = match is_broadcast {
+    let (operation_names, criterion) = match is_broadcast {
         true => ("broadcast, read", "eventually consistent (broadcast)"),
         false => ("add, read", "eventually consistent (g-set)"),
     };
@@ -20,7 +22,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -
         super::require_same_key(op)?;
         let (key, value) = key_and_value(op);
         let read = |elements| GSetOp::Read { elements, is_final: is_final(op) };
-        let what = match (op.f(), value) {
+        let data = match (op.f(), value) {
             (f, Some(element)) if ops::is_add(f) => GSetOp::Add(names.value(element)?),
             // A node written in Go sends nil for an empty list.
             ("read", None | Some(Value::Nil)) => read(Vec::new()),
@@ -28,12 +30,12 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -
                 read(items.map(|item| names.value(item)).collect::<Result<_, _>>()?)
             }
             ("read", Some(found)) => {
-                let found = shown(found);
+                let found = abbreviated(found);
                 return Err(format!("expected the elements that the read returned, found {found}"));
             }
-            _ => return Err(ops::unknown(op, known)),
+            _ => return Err(ops::unknown(op, operation_names)),
         };
-        Ok((names.key(key), what))
+        Ok((names.key(key), data))
     })?;
     let context = Context { operations: Rc::clone(loader.operations), names };
     Ok(WorkloadCheck::start((GSet::default(), history), context, criterion, explain))
@@ -44,7 +46,7 @@ fn explain(set: &GSet, context: &Context) -> Findings {
         return violation(bad, context);
     }
     let lacks = |bad: BadRead| {
-        let element = shown(context.names.value_name(bad.element));
+        let element = abbreviated(context.names.value_name(bad.element));
         format!("{} lacks the element {element}", context.mention(bad.read))
     };
     let explanation = match set.undecided {
@@ -79,7 +81,7 @@ fn explain(set: &GSet, context: &Context) -> Findings {
 }
 
 fn violation(BadRead { read, element, fault }: BadRead, context: &Context) -> Findings {
-    let (element, reader) = (shown(context.names.value_name(element)), context.mention(read));
+    let (element, reader) = (abbreviated(context.names.value_name(element)), context.mention(read));
     let (mut witness, mut notes) = (vec![read], Vec::new());
     let explanation = match fault {
         ElementFault::Missing { known_by, count } => {

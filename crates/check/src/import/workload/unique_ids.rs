@@ -1,6 +1,6 @@
 //! Loads the history of an ID generator, and describes the findings.
 
-use super::{Context, Findings, Started, WorkloadCheck, counted, shown};
+use super::{Context, Findings, Started, WorkloadCheck, abbreviated, counted};
 use crate::history::workload::unique_ids::UniqueIds;
 use crate::import::interner::{Interner, NameTable};
 use crate::import::loader::Loader;
@@ -44,7 +44,7 @@ fn explain(ids: &UniqueIds, context: &Context) -> Findings {
     let Some([first, second]) = ids.violation else { return Findings::default() };
     let id = context.operations.get(second as usize).ok().map_or(Value::Nil, |ok| ok.value);
     let [earlier, later] = [first, second].map(|op| context.mention(op));
-    let explanation = format!("{earlier} and {later} both returned the ID {}", shown(id));
+    let explanation = format!("{earlier} and {later} both returned the ID {}", abbreviated(id));
     let more = counted(ids.repeats - 1, "later request");
     let note = (ids.repeats > 1).then(|| format!("{more} also returned a duplicate ID"));
     Findings { witness: vec![first, second], explanation, notes: note.into_iter().collect() }

@@ -7,7 +7,7 @@ use std::ops::ControlFlow;
 const INTERVAL: usize = 16_384;
 
 /// Calls the caller's function at intervals.
-pub(super) struct Watch<'a> {
+pub(super) struct ProgressReporter<'a> {
     report: &'a mut dyn FnMut(f32) -> ControlFlow<()>,
     /// The units of work since the last report.
     work: usize,
@@ -15,7 +15,7 @@ pub(super) struct Watch<'a> {
     fraction: f32,
 }
 
-impl<'a> Watch<'a> {
+impl<'a> ProgressReporter<'a> {
     pub(super) fn new(report: &'a mut dyn FnMut(f32) -> ControlFlow<()>) -> Self {
         Self { report, work: 0, fraction: 0.0 }
     }
@@ -23,10 +23,11 @@ impl<'a> Watch<'a> {
     /// Counts units of work, and fails if the caller asks to stop.
     #[inline]
     pub(super) fn tick(&mut self, work: usize) -> Result<(), LoadError> {
+        // The fraction never decreases, so 0 leaves it as it is.
         self.tick_at(work, || 0.0)
     }
 
-    /// Counts units of work like [`Watch::tick`], with the fraction that is done.
+    /// Counts units of work like [`ProgressReporter::tick`], with the fraction that is done.
     #[inline]
     pub(super) fn tick_at(
         &mut self,
