@@ -1,4 +1,7 @@
 //! Reports the coverage of a check: the model, the operations' outcomes and the skipped input.
+//!
+//! The check takes the order of events from the lines of the file, and ignores their timestamps.
+//! This module therefore also warns if the timestamps suggest a different order.
 
 use super::CheckedHistory;
 use super::hint::accesses;
@@ -23,6 +26,7 @@ pub(super) struct Coverage {
     /// The successful reads that count as having no result, because they returned nil although
     /// there is an initial value.
     pub(super) nil_reads: usize,
+    /// True if some operation succeeded with a known result.
     has_results: bool,
     /// True if some successful operation has a result that could contradict the model.
     observes_state: bool,
@@ -31,12 +35,13 @@ pub(super) struct Coverage {
     /// The largest amount by which the time goes back, in microseconds.
     backward_max_us: u64,
     /// True if the times put two operations in the opposite order to the lines.
-    is_unsorted: bool,
+    times_contradict_lines: bool,
 }
 
 impl Coverage {
     pub(super) fn of(loaded: &LoadedHistory) -> Self {
         let operations = &loaded.operations;
+        // The checker counts the nil reads inside transactions, and the loop adds the plain ones.
         let mut coverage = Self { nil_reads: loaded.checker.nil_reads(), ..Self::default() };
         for op in operations.iter() {
             let outcomes = &mut coverage.outcomes;
@@ -46,7 +51,10 @@ impl Coverage {
                     coverage.has_results = true;
                 }
                 OpStatus::Failed => outcomes.failed += 1,
-                _ if op.end_event().is_some_and(|end| end.kind == EventType::Ok) => {
+                // The file says `ok`, but the import made the outcome unknown: this is a nil read.
+                OpStatus::Unknown
+                    if op.end_event().is_some_and(|end| end.kind == EventType::Ok) =>
+                {
                     outcomes.ok += 1;
                     coverage.nil_reads += 1;
                 }
@@ -63,7 +71,8 @@ impl Coverage {
             }
             latest = latest.max(time);
         }
-        coverage.is_unsorted = coverage.backward_events > 0 && is_unsorted(operations);
+        coverage.times_contradict_lines =
+            coverage.backward_events > 0 && times_contradict_lines(operations);
         coverage
     }
 
@@ -95,23 +104,28 @@ impl Coverage {
 
     /// Returns a sentence if the times contradict the order that was checked.
     pub(super) fn order_warning(&self) -> Option<String> {
-        let note = self.backwards_note().filter(|_| self.is_unsorted)?;
+        let note = self.backwards_note().filter(|_| self.times_contradict_lines)?;
         Some(format!("{note}, so the verdict may be wrong: sort the file by time."))
     }
 }
 
-/// Returns true if the lines put a successful operation before another one, although it began after
-/// that one ended according to the times.
-fn is_unsorted(operations: &Operations) -> bool {
-    // The latest start of the operations that have returned.
-    let mut latest = None;
+/// Returns true if there are successful operations A and B such that A ends before B begins by the
+/// lines, but B ends before A begins by the timestamps.
+fn times_contradict_lines(operations: &Operations) -> bool {
+    // A file with only completions is checked without any real-time order.
+    if !operations.events().has_invocations {
+        return false;
+    }
+    // The latest start time of any A: an operation whose completion the loop has passed.
+    let mut latest_start_us = 0;
     for index in 0..operations.events().len() {
         let op = operations.of_event(index);
         let Some(end) = op.end_event().filter(|end| end.kind == EventType::Ok) else { continue };
-        if index != op.start() {
-            latest = latest.max(op.invoke_event().time_us);
-        } else if end.time_us.is_some() && end.time_us < latest {
-            return operations.events().has_invocations;
+        let is_completion = index != op.start();
+        if is_completion {
+            latest_start_us = latest_start_us.max(op.invoke_event().time_us.unwrap_or(0));
+        } else if end.time_us.is_some_and(|end_us| end_us < latest_start_us) {
+            return true;
         }
     }
     false
@@ -120,8 +134,10 @@ fn is_unsorted(operations: &Operations) -> bool {
 /// Returns true if the result of a successful operation depends on the state.
 fn observes_state(op: Operation<'_>) -> bool {
     match op.f() {
+        // A transaction may also be named `write`, and still contain reads.
         "txn" | "write" => accesses(op).iter().any(|access| !access.is_write),
-        f => !matches!(f, "put" | "append" | "enqueue" | "add" | "broadcast"),
+        "put" | "append" | "enqueue" | "add" | "broadcast" => false,
+        _ => true,
     }
 }
 
@@ -134,7 +150,8 @@ impl CheckedHistory<'_> {
     /// warning comes first if the times contradict the order of the lines.
     #[must_use]
     pub fn coverage(&self) -> Vec<String> {
-        let (model, coverage) = (self.history.model().name(), &self.history.coverage);
+        let model = self.history.model().name();
+        let coverage = &self.history.coverage;
         let mut sentences = Vec::new();
         sentences.extend(coverage.order_warning());
         if !self.history.is_empty() {
@@ -169,7 +186,7 @@ impl CheckedHistory<'_> {
         sentences
     }
 
-    /// Returns the sentence that explains the limit `empty`.
+    /// Returns a sentence on why there was nothing to check, for a history without known results.
     #[must_use]
     pub fn empty_reason(&self) -> String {
         let reason = match self.history.coverage.outcomes.ok {

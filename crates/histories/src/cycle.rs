@@ -31,7 +31,8 @@ impl CheckedHistory<'_> {
     /// Returns an SVG picture of the anomaly that decides the verdict, if it is a dependency cycle.
     pub(super) fn cycle_svg(&self) -> Option<String> {
         let anomaly = self.report.anomalies.first()?;
-        if self.status() != VerdictStatus::Violated || anomaly.reasons.len() != anomaly.ops.len() {
+        let has_reason_per_op = anomaly.reasons.len() == anomaly.ops.len();
+        if self.status() != VerdictStatus::Violated || !has_reason_per_op {
             return None;
         }
         let description = format!("{}: {}.", anomaly.name, anomaly.reasons.join("; "));
@@ -57,7 +58,7 @@ fn draw(anomaly: &AnomalyDescription) -> Scene {
     scene.clear(BOX_WIDTH + 4.0 * MARGIN, heights.sum::<f32>() + 2.0 * MARGIN);
     scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
     let style = Style::stroke(Token::Red, 1.75);
-    let (mut top, count) = (MARGIN, texts.len());
+    let mut top = MARGIN;
     for (index, (lines, reason)) in texts.iter().zip(&anomaly.reasons).enumerate() {
         let rect = Rect::new(MARGIN, top, BOX_WIDTH, box_height(lines));
         scene.rect(rect, CORNER_RADIUS, style.filled(Token::Surface));
@@ -69,7 +70,7 @@ fn draw(anomaly: &AnomalyDescription) -> Scene {
         }
         let from = Point::new(rect.x + ARROW_INSET, rect.bottom());
         let to = from.offset(0.0, ARROW_HEIGHT);
-        if index + 1 < count {
+        if index + 1 < texts.len() {
             scene.line(from, to, style);
             scene.arrow_head(from, to, ARROW_HEAD_SIZE, style.filled(Token::Red));
         } else {
@@ -93,7 +94,8 @@ fn draw_closing_edge(scene: &mut Scene, (from, below): (Point, Point), style: St
         Point::new(right, end_y),
     ];
     scene.path().polyline(corners).draw(style);
-    scene.arrow_head(corners[3], corners[4], ARROW_HEAD_SIZE, style.filled(Token::Red));
+    let [.., last_turn, tip] = corners;
+    scene.arrow_head(last_turn, tip, ARROW_HEAD_SIZE, style.filled(Token::Red));
 }
 
 /// Returns the text of a transaction's box: its line number and process, and then its operations.

@@ -1,4 +1,8 @@
 //! A checked history as the page `check/` shows it: any window of it as a picture or as a table.
+//!
+//! A *window* is a range of events. A [`Span`] is an operation, and a [`Band`] is a fault. The
+//! *witness* is the set of operations that prove a violation, and the *counterexample* is a second
+//! timeline with only those.
 
 use crate::draw::{Drawing, Labels, TimelinePicture, TimelineWindow};
 use crate::report::fault_title;
@@ -55,7 +59,8 @@ impl HistoryDisplay {
     /// Draws a window as an SVG file.
     #[must_use]
     pub fn file(&self, window: TimelineWindow, theme: Coloring) -> String {
-        self.svg(&self.scene(window).0, theme, true)
+        let (scene, _) = self.scene(window);
+        self.svg(&scene, theme, true)
     }
 
     /// Lists the operations in a window of the whole history.
@@ -65,6 +70,7 @@ impl HistoryDisplay {
         let mut spans: Vec<&Span> = Vec::new();
         for lane in &self.full_timeline.lanes {
             let rest = &lane[lane.partition_point(|span| span.end < first)..];
+            // One extra row reveals that the table is cut short.
             spans.extend(rest.iter().take_while(|span| span.start < end).take(ROWS_MAX + 1));
         }
         machine::sort_by_key(&mut spans, |span| span.start);
@@ -146,8 +152,8 @@ fn timeline(checked: &CheckedHistory<'_>) -> Timeline {
     let mut spans = Vec::with_capacity(operations.len());
     for operation in operations.iter() {
         let (invocation, completion) = (operation.invoke_event(), operation.end_event());
-        let completed = operation.end().zip(completion);
-        for (index, event) in completed.into_iter().chain([(operation.start(), invocation)]) {
+        ticks[operation.start()] = Tick { line: invocation.line, time_us: invocation.time_us };
+        if let Some((index, event)) = operation.end().zip(completion) {
             ticks[index] = Tick { line: event.line, time_us: event.time_us };
         }
         spans.push(Span {

@@ -1,5 +1,9 @@
 //! Draws one window of a timeline. The work depends on the size of the picture, and hardly on the
 //! length of the history: operations that are too narrow to see are merged.
+//!
+//! From top to bottom, the picture has rows of faults ([`Band`]), lanes with a bar for each
+//! operation ([`Span`]), and the axis. A horizontal *position* counts events, not time. The
+//! *witness*, the set of operations that prove a violation, is drawn in red on top.
 
 use crate::timeline::{Band, Outcome, Span, Timeline};
 use machine::Time;
@@ -221,13 +225,14 @@ impl<'a> Drawing<'a> {
         let stride = min_stride.next_power_of_two();
         let ticks = &self.timeline.ticks;
         let (first, last) = (from as usize, ((from + span).ceil() as usize).min(ticks.len()));
+        // If `last` is 0, the index wraps out of range and there are no times.
         let times = ticks.get(first).zip(ticks.get(last.wrapping_sub(1)));
-        let length = times.and_then(|(from, to)| Some(from.time_us?.abs_diff(to.time_us?)));
+        let duration_us = times.and_then(|(from, to)| Some(from.time_us?.abs_diff(to.time_us?)));
         // A window of more than 20 ms is labelled in whole milliseconds.
-        let resolution = if length > Some(20_000) { 1_000 } else { 1 };
+        let resolution_us = if duration_us > Some(20_000) { 1_000 } else { 1 };
         for index in (first.next_multiple_of(stride)..last).step_by(stride) {
             let label = match ticks[index].time_us {
-                Some(time) => format!("{} s", Time::us(time / resolution * resolution)),
+                Some(time) => format!("{} s", Time::us(time / resolution_us * resolution_us)),
                 None => format!("line {}", ticks[index].line),
             };
             let anchor = Point::new(self.x(index as f64 + 0.5), self.plot.bottom());
@@ -285,10 +290,11 @@ impl<'a> Drawing<'a> {
         if y < self.plot.y + EDGE_CLEARANCE || y > self.plot.bottom() - EDGE_CLEARANCE {
             return;
         }
-        let visible = &spans[self.first_after(spans, self.plot.x).min(spans.len() - 1)..];
+        let first_index = self.first_after(spans, self.plot.x).min(spans.len() - 1);
+        let rest = &spans[first_index..];
         let end = self.window.from + self.window.span;
-        let last = visible.partition_point(|span| (span.start as f64) < end).saturating_sub(1);
-        let (first, last) = (visible[0].process, visible[last].process);
+        let last_index = rest.partition_point(|span| (span.start as f64) < end).saturating_sub(1);
+        let (first, last) = (rest[0].process, rest[last_index].process);
         let text_style = TextStyle::new(13.0).muted();
         let name = match (first == last, self.is_narrow()) {
             (true, false) => format!("Process {first}"),
@@ -323,6 +329,7 @@ impl<'a> Drawing<'a> {
                 Some(last) if rect.x <= last.right() + MERGE_GAP_MAX => *last = last.union(rect),
                 _ => merged_bars.push(rect),
             }
+            // Skip the operations that end within this bar, which bounds the work for each pixel.
             index = index.max(self.first_after(spans, rect.right()));
         }
         for bar in merged_bars {
@@ -337,7 +344,8 @@ impl<'a> Drawing<'a> {
             let rect = self.bar(*lane, span);
             let rect = Rect { w: rect.w.max(BAR_WIDTH_MIN), ..rect };
             let drawn_to = &mut drawn_to[lane - lanes.start];
-            if rect.overlaps(self.plot) && rect.right() >= *drawn_to + BAR_WIDTH_MIN / 2.0 {
+            let adds_visible_part = rect.right() >= *drawn_to + BAR_WIDTH_MIN / 2.0;
+            if rect.overlaps(self.plot) && adds_visible_part {
                 *drawn_to = rect.right();
                 self.draw_bar(scene, span, rect);
             }

@@ -1,5 +1,5 @@
 //! Suggests an initial value if its absence may be the cause of a violation, or of a disagreement
-//! with Knossos.
+//! with Knossos, Jepsen's linearizability checker.
 
 use super::ImportedHistory;
 use super::report::violating_operation;
@@ -21,6 +21,7 @@ pub(super) fn accesses(op: Operation<'_>) -> Vec<Access<'_>> {
         let is_write = !matches!(parts.next()?.as_str(), Some("r" | "read"));
         Some(Access { key: Some(parts.next()?), value: parts.next()?, is_write })
     };
+    // A transaction is a list of steps `[f key value]`.
     if let Value::Seq(steps) = result.value
         && let Some(steps) = steps.map(step).collect::<Option<Vec<_>>>()
     {
@@ -30,6 +31,7 @@ pub(super) fn accesses(op: Operation<'_>) -> Vec<Access<'_>> {
     let access = |value, is_write| Access { key, value, is_write };
     match (invoke.f, argument) {
         ("read" | "get", _) => vec![access(result.keyed().1, false)],
+        // `[old new]` reads the first value and writes the second.
         ("cas", Value::Seq(pair)) => {
             pair.zip([false, true]).map(|(value, is_write)| access(value, is_write)).collect()
         }
@@ -59,13 +61,13 @@ pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> 
         }
         let overwrote = op.status() == OpStatus::Ok && op.end() < Some(start);
         for write in accesses(op).iter().filter(|access| access.is_write) {
-            // An append can be a part of any value.
-            reads.retain(|read| {
-                read.key.map(Value::key_name) != write.key.map(Value::key_name)
-                    || !(overwrote
-                        || model == Kv
-                        || read.value.canonical() == write.value.canonical())
-            });
+            let has_same_key =
+                |read: &Access<'_>| read.key.map(Value::key_name) == write.key.map(Value::key_name);
+            // In a key-value store, an append can be a part of any value.
+            let explains = |read: &Access<'_>| {
+                model == Kv || read.value.canonical() == write.value.canonical()
+            };
+            reads.retain(|read| !(has_same_key(read) && (overwrote || explains(read))));
         }
     }
     let Access { key, value, .. } = reads.first()?;

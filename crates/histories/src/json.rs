@@ -22,13 +22,17 @@ pub struct JsonReport<'a> {
     operations: usize,
     steps: u64,
     keys: Vec<JsonKey>,
+    /// The operations that prove a violation. `minimal` is true if each of them is necessary.
     witness: Vec<Operation<'a>>,
     minimal: bool,
+    /// The explanation of a violation or of an unknown verdict.
     why: &'a str,
     notes: &'a [String],
+    /// The line on which the history stopped being linearizable.
     #[serde(skip_serializing_if = "Option::is_none")]
     turned_line: Option<usize>,
     order: Order<'a>,
+    /// The status of each isolation level.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     models: BTreeMap<&'static str, &'static str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -41,17 +45,18 @@ pub struct JsonReport<'a> {
     faults: Vec<JsonFault<'a>>,
 }
 
-/// The order that the checker found. Its operations are described one by one while it is written.
+/// The order that the checker found, or `None` for an unfinished check, which gives an empty list.
+/// Its operations are described one by one while it is written.
 #[derive(Default)]
 struct Order<'a>(Option<&'a CheckedHistory<'a>>);
 
 impl Serialize for Order<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.0.into_iter().flat_map(|result| {
-            let mut states = result.each_state();
-            result.order().iter().map(move |&index| Operation {
+        serializer.collect_seq(self.0.into_iter().flat_map(|checked| {
+            let mut states = checked.each_state();
+            checked.order().iter().map(move |&index| Operation {
                 state: states.next(),
-                ..result.operation(result.history.operation(index as usize))
+                ..checked.operation(checked.history.operation(index as usize))
             })
         }))
     }
@@ -74,6 +79,7 @@ struct JsonFault<'a> {
     line: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
     end_line: Option<usize>,
+    /// True if the fault was active at the violation.
     active: bool,
 }
 
@@ -120,9 +126,11 @@ impl<'a> JsonReport<'a> {
         limit: &'static str,
         notes: &'a [String],
     ) -> Self {
+        // Only a checker knows the name of its criterion, so create one for an empty history.
         let empty =
             ImportedHistory::read("", Format::Auto, options, &mut |_| ControlFlow::Continue(()));
         let criterion = empty.map_or("linearizable", |empty| empty.loaded.checker.criterion());
+        // A level other than the default implies transactions, even if no model was chosen.
         let level = options.isolation.filter(|level| *level != IsolationLevel::StrictSerializable);
         Self {
             verdict: "unknown",

@@ -140,7 +140,8 @@ impl ImportedHistory {
     /// Returns the result of the check so far.
     #[must_use]
     pub fn result(&self) -> CheckedHistory<'_> {
-        let (mut result, events) = (self.loaded.checker.report(), self.operations().events());
+        let mut result = self.loaded.checker.report();
+        let events = self.operations().events();
         result.notes.extend(hint::initial_value(self, &result));
         result.notes.extend(hint::nil_read(self, &result));
         result.notes.extend(events.notes.iter().cloned());
@@ -154,7 +155,8 @@ impl ImportedHistory {
                 .push("the history has no invocations, so no real-time order was assumed".into());
         }
         if !self.coverage.has_results() {
-            // A test that never reached its database must not pass.
+            // A test that never reached its database must not pass. `CheckedHistory::limit` reports
+            // this case as `empty`, whatever the limit here.
             result.status = Status::Unknown(Limit::Slice);
             result.models.iter_mut().for_each(|(_, status)| *status = result.status);
         }
@@ -196,6 +198,7 @@ impl CheckedHistory<'_> {
         match self.report.status {
             Status::Unknown(_) if !self.history.coverage.has_results() => Some("empty"),
             Status::Unknown(Limit::Memory) => Some("memory"),
+            // A workload's check has an explanation only if it ran to its end.
             Status::Unknown(_)
                 if self.history.model().is_workload() && !self.report.explanation.is_empty() =>
             {
@@ -219,8 +222,10 @@ impl CheckedHistory<'_> {
     }
 
     fn each_state(&self) -> impl Iterator<Item = String> {
-        let unplaced = usize::from(self.report.status == Status::Violated);
-        let placed = &self.order()[..self.order().len().saturating_sub(unplaced)];
+        let placed = match self.order() {
+            [placed @ .., _unplaced] if self.report.status == Status::Violated => placed,
+            order => order,
+        };
         import::describe_states(self.history.operations(), self.history.init.as_deref(), placed)
     }
 }

@@ -1,4 +1,7 @@
 //! Reports the result of checking an imported history as text.
+//!
+//! The *witness* is the set of operations that prove a violation. Its *violating operation* is the
+//! one whose completion made the history contradictory. A *fault* is one that the test injected.
 
 use super::{CheckedHistory, ImportedHistory};
 use check::history::witness::EXPLAINED_MAX;
@@ -30,18 +33,22 @@ impl CheckedHistory<'_> {
         let attempted_order = self.attempted_order();
         let violator =
             self.violating_operation().map(|op| self.history.operations().of_event(op.event));
-        let name =
+        let violator_key =
             violator.and_then(|op| op.invoke().keyed().0).map(Value::key_name).unwrap_or_default();
-        // Several keys may be violated, and the witness belongs to one of them.
-        let violated = keys.iter().filter(|(_, status)| *status == check::Status::Violated);
-        let violated = violated.min_by_key(|(key, _)| *key != name);
+        // Several keys may be violated. Name the violating operation's key, or else the first one.
+        let mut violated_keys =
+            keys.iter().filter(|(_, status)| *status == check::Status::Violated);
+        let violated = violated_keys
+            .clone()
+            .find(|(key, _)| *key == violator_key)
+            .or_else(|| violated_keys.next());
         let key_suffix =
             violated.filter(|_| keys.len() > 1).map(|(key, _)| format!(" of key {key}"));
         let valid_prefix = violation_line.map(|line| {
             let key_suffix = key_suffix.unwrap_or_default();
             format!("Before line {line}, the history{key_suffix} has a valid order.")
         });
-        // The coverage already has the warning about the order.
+        // `Self::coverage` turns the note on unsorted timestamps into a warning, so leave it out.
         let warning = self.history.coverage.order_warning().unwrap_or_default();
         let notes = notes.iter().filter(|note| !warning.starts_with(note.as_str()));
         let notes = notes.map(|note| sentence(note));
@@ -93,11 +100,12 @@ impl CheckedHistory<'_> {
             let op = self.history.operations().of_event(op.event);
             (op.start(), op.end().unwrap_or(op.start()))
         };
-        match &self.report.witness {
-            short if self.report.violation_line.is_none() && short.len() <= EXPLAINED_MAX => {
-                short.iter().map(span).collect()
-            }
-            _ => self.violating_operation().map(span).into_iter().collect(),
+        let CheckResult { witness, violation_line, .. } = &self.report;
+        // Without a single line of violation, as in a cycle, all of a short witness counts.
+        if violation_line.is_none() && witness.len() <= EXPLAINED_MAX {
+            witness.iter().map(span).collect()
+        } else {
+            self.violating_operation().map(span).into_iter().collect()
         }
     }
 
@@ -219,11 +227,11 @@ pub(super) fn violating_operation<'a>(
     history: &ImportedHistory,
     result: &'a CheckResult,
 ) -> Option<&'a OpDescription> {
-    let is_in_time = |op: &&OpDescription| {
+    let ends_by_violation = |op: &&OpDescription| {
         result.violation_line.is_none_or(|line| op.end_line.is_some_and(|end| end <= line))
     };
     let end = |op: &&OpDescription| history.operations().of_event(op.event).end();
-    result.witness.iter().filter(is_in_time).max_by_key(end)
+    result.witness.iter().filter(ends_by_violation).max_by_key(end)
 }
 
 /// Returns true if the fault was active at some time between the two events.

@@ -1,4 +1,5 @@
-//! The result of a check as the texts and lists that the page `check/` shows.
+//! The result of a check as the texts and lists that the page `check/` shows. The *witness* is the
+//! set of operations that prove a violation.
 
 use crate::draw::ARROWS_MAX;
 use crate::timeline::{Span, Timeline, TimelineOutline};
@@ -68,8 +69,10 @@ impl CheckSummary {
         let part =
             |name: &str, status| CheckedPart { name: name.into(), status: verdict_status(status) };
         let mut keys: Vec<_> = keys.iter().filter(|_| keys.len() > 1).collect();
-        machine::sort_by_key(&mut keys, |(_, status)| {
-            (*status != Status::Violated, *status == Status::Holds)
+        machine::sort_by_key(&mut keys, |(_, status)| match status {
+            Status::Violated => 0,
+            Status::Unknown(_) => 1,
+            Status::Holds => 2,
         });
         let listed = keys
             .iter()

@@ -1,7 +1,8 @@
 //! The layout of a history in lanes, independent of any window.
 //!
 //! Events are evenly spaced in the order of the history. The checkers use only that order, and even
-//! spacing keeps both bursts and pauses readable.
+//! spacing keeps both bursts and pauses readable. A *position* is an event's index, a *lane* is
+//! a row of operations, and the *witness* is the set of operations that prove a violation.
 
 use serde::Serialize;
 use std::cmp::Reverse;
@@ -109,6 +110,7 @@ impl Timeline {
         let mut events: Vec<usize> = ends.filter(|&event| event < self.ticks.len()).collect();
         machine::sort(&mut events);
         let (&first, &last) = (events.first()?, events.last()?);
+        // An event's new position is the number of the witness's events that precede it.
         let position = |event: usize| events.partition_point(|&other| other < event);
         let reposition = |(_, span): &(usize, Span)| Span {
             start: position(span.start),
@@ -134,10 +136,13 @@ impl Timeline {
     pub(crate) fn precedences(&self) -> impl Iterator<Item = [&(usize, Span); 2]> {
         let returned = self.witness.iter().filter(|(_, span)| span.outcome == Outcome::Succeeded);
         returned.filter_map(|earlier| {
-            Some([earlier, self.witness.iter().find(|(_, next)| next.start > earlier.1.end)?])
+            let (_, span) = earlier;
+            let later = self.witness.iter().find(|(_, next)| next.start > span.end)?;
+            Some([earlier, later])
         })
     }
 
+    /// Summarizes the timeline for the overview, and merges marks that it could not tell apart.
     pub(crate) fn outline(&self) -> TimelineOutline {
         let events = self.ticks.len();
         let resolution = events / OVERVIEW_MARKS;
@@ -159,6 +164,7 @@ impl Timeline {
 
 /// Assigns each process to a lane, and returns the lanes in order of their first process.
 fn pack_lanes(spans: &[Span]) -> Vec<Vec<Span>> {
+    // A process's later operations overwrite the entries of its earlier ones.
     let last_events: BTreeMap<u32, usize> =
         spans.iter().map(|span| (span.process, span.end)).collect();
     let are_shared = last_events.len() > OWN_LANES_MAX;
