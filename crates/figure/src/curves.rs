@@ -4,6 +4,9 @@
 //! run depends only on its link and its seed, so any thread or worker can compute it. Results are
 //! stored by link. A result that arrives late is therefore never wrong, and a slider's own curve
 //! stays valid while that slider moves.
+//!
+//! A curve is computed in two passes. The *coarse* pass has a few runs at every second point, which
+//! is enough to draw a first outline. The second pass adds all remaining runs.
 
 mod chart;
 pub mod grid;
@@ -77,7 +80,7 @@ pub struct Curves {
     plan: CurvePlan,
     /// The result of each seed, by link.
     results: BTreeMap<String, [Option<Sample>; RUNS]>,
-    /// The link and the seed's index of each run that nobody has taken yet.
+    /// The link and the run index (the seed minus 1) of each run that has not been handed out yet.
     queue: VecDeque<(String, usize)>,
 }
 
@@ -113,8 +116,8 @@ impl Curves {
         for is_coarse_pass in [true, false] {
             for curve in curves {
                 for (point, is_coarse) in curve.with_coarseness() {
-                    let coarse = if is_coarse { COARSE_RUNS } else { 0 };
-                    let runs = if is_coarse_pass { 0..coarse } else { coarse..RUNS };
+                    let coarse_runs = if is_coarse { COARSE_RUNS } else { 0 };
+                    let runs = if is_coarse_pass { 0..coarse_runs } else { coarse_runs..RUNS };
                     if point.link != *present {
                         queue.extend(runs.map(|run| (point.link.clone(), run)));
                     }
@@ -158,6 +161,7 @@ impl Curves {
     /// Returns true if a run at the present settings has exceeded the event limit of a sample.
     #[must_use]
     pub fn is_too_long(&self) -> bool {
+        // Such a run has no values at all.
         self.runs(&self.plan.present).any(|(_, values)| values.is_empty())
     }
 
@@ -188,10 +192,10 @@ impl Curves {
     /// Returns the progress of a curve.
     #[must_use]
     pub fn progress(&self, curve: &SliderCurve) -> Progress {
-        let mut coarse = curve.with_coarseness().filter(|(_, is_coarse)| *is_coarse);
+        let mut coarse_points = curve.with_coarseness().filter(|(_, is_coarse)| *is_coarse);
         if curve.points.iter().all(|point| self.is_complete(&point.link)) {
             Progress::Final
-        } else if coarse.all(|(point, _)| self.has_enough_runs(point)) {
+        } else if coarse_points.all(|(point, _)| self.has_enough_runs(point)) {
             Progress::Coarse
         } else {
             Progress::Pending
@@ -209,13 +213,14 @@ impl Curves {
 
     /// Returns the seed of a typical run at the present settings, once their sample is complete. A
     /// run is typical if it is among the quarter that is closest to the medians. The seed
-    /// `preferred` is returned if its run is typical.
+    /// `preferred` is returned if its run is typical, and otherwise that of the closest run.
     #[must_use]
     pub fn typical_seed(&self, preferred: u32) -> Option<u32> {
         let link = &self.plan.present;
         if !self.is_complete(link) {
             return None;
         }
+        // Each run's distance from the medians, summed over the quantities.
         let mut distances = [0.0; RUNS];
         for series in 0..self.plan.measure.series.len() {
             let values = self.values(link, series);
@@ -223,20 +228,22 @@ impl Curves {
             else {
                 continue;
             };
+            // Dividing by this scale makes quantities with different units comparable.
             let scale = statistics.p99.max(f64::MIN_POSITIVE);
             // A run is penalized if only one of its value and the median is zero, because the
             // occurrence of an event matters more than its frequency.
-            let penalty = |value: f64| f64::from(u8::from((value > 0.0) != (statistics.p50 > 0.0)));
+            let penalty =
+                |value: f64| if (value > 0.0) == (statistics.p50 > 0.0) { 0.0 } else { 1.0 };
             for (distance, value) in distances.iter_mut().zip(values) {
-                *distance += value.map_or(MISSING_DISTANCE, |it| {
-                    penalty(it) + (it - statistics.p50).abs() / scale
+                *distance += value.map_or(MISSING_DISTANCE, |value| {
+                    penalty(value) + (value - statistics.p50).abs() / scale
                 });
             }
         }
-        let rank = |run: usize| distances.iter().filter(|it| **it < distances[run]).count();
-        let is_typical = |seed: &u32| rank(*seed as usize - 1) < RUNS / 4;
-        let best = (0..RUNS).find(|run| rank(*run) == 0)? as u32 + 1;
-        Some(Some(preferred).filter(is_typical).unwrap_or(best))
+        let closer_runs = |run: usize| distances.iter().filter(|it| **it < distances[run]).count();
+        let closest_seed = (0..RUNS).find(|run| closer_runs(*run) == 0)? as u32 + 1;
+        let is_preferred_typical = closer_runs(preferred as usize - 1) < RUNS / 4;
+        Some(if is_preferred_typical { preferred } else { closest_seed })
     }
 }
 

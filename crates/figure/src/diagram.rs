@@ -1,4 +1,8 @@
 //! The [`Diagram`] trait, which each diagram implements, and the types that its methods take.
+//!
+//! A *run* is one simulated execution, and the *playhead* is the time in it that a figure shows.
+//! An *intervention*, or *input*, is a timed change to the run, such as a crash. A *target* is an
+//! object in the picture. A slider's *curve* charts a measure over many *sampled* runs.
 
 use crate::action::{Action, MenuItem};
 use crate::curves::{Measure, Sample};
@@ -36,7 +40,8 @@ pub trait Diagram: Sized + 'static {
     /// The function that returns the quantities on the sliders' curves. A diagram that has one also
     /// implements [`Diagram::sample`].
     const MEASURE: Option<fn(&Self::Params) -> Measure> = None;
-    /// The ids of the network conditions that can derail a script, such as the message loss.
+    /// The ids of the parameters that are network conditions, such as the message loss. They can
+    /// change the outcome of a [script](Diagram::is_scripted).
     const CONDITIONS: &'static [&'static str] = &[];
 
     /// Returns the notation for interventions in a run with these parameters.

@@ -1,4 +1,7 @@
 //! The static description of a diagram: its title, parameters, views and legend.
+//!
+//! A *link* is a diagram's id with its settings, such as `cap?mode=cp`. A *sweep* runs one link
+//! with many seeds and parameter values. A *verdict* is the result of checking one property.
 
 use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
@@ -67,8 +70,8 @@ pub struct Entry {
     pub models: &'static [&'static str],
     /// The function that names processes in those models as the pictures do.
     pub process: fn(NodeId) -> String,
-    /// The label of a verdict when it holds, for each verdict that has a different label at the
-    /// start of a run. A sweep uses it to name the count of runs in which the verdict holds.
+    /// The label that a verdict has when it holds. Only the verdicts that start a run with another
+    /// label are listed. A sweep uses the label for the count of runs in which the verdict holds.
     pub claims: &'static [Claim],
     /// The charts that a sweep offers first.
     pub charts: &'static [Chart],
@@ -103,6 +106,7 @@ impl Entry {
             views: &[],
             retired: &[],
             history: false,
+            // Messages, processes and operations, by the prefixes of `RunTarget`.
             causal: &["m", "n", "o"],
             hint: "Point at anything in the picture.",
             gesture: Gesture::Idle,
@@ -123,8 +127,8 @@ impl Entry {
         self.specs.iter().find(|spec| spec.kind == Kind::Seed)
     }
 
-    /// Returns the value of [`Frame::view`](crate::Frame::view) for a view's id. No id means the
-    /// main picture, and the id `all` means all views together.
+    /// Returns the value of [`Frame::view`](crate::Frame::view) for a view's id. Without an id, it
+    /// is `Some(0)`, the main picture. The id `all` gives `None`, which means all views together.
     ///
     /// # Errors
     /// Returns a warning if the diagram has no such view.
@@ -161,7 +165,8 @@ impl Entry {
     /// Computes the values of a sampled run.
     pub fn sample(&self, run: &mut SampledRun) {
         if let Some(sample) = self.sampler {
-            run.values = sample(&Link::parse(&run.link).0, run.seed.into());
+            let (link, _warnings) = Link::parse(&run.link);
+            run.values = sample(&link, run.seed.into());
         }
     }
 

@@ -1,4 +1,7 @@
 //! The data that a run exports: its trace and its client history.
+//!
+//! The *trace* lists every event of the run. The *history* has only the clients' operations. A
+//! [`Fact`] is an event in a form that programs can match, such as `leader node=B term=1`.
 
 use crate::Fact;
 use machine::Time;
@@ -35,6 +38,7 @@ impl TraceEvent {
     /// Creates an event without a message, a timer or extra targets.
     #[must_use]
     pub fn new(at: Time, kind: TraceKind, process: Option<String>, mut text: String) -> Self {
+        // Diagrams put invisible marks around written values, which an export must not contain.
         crate::names::value::unmark(&mut text);
         Self {
             at,
@@ -92,7 +96,8 @@ impl TraceEvent {
         self
     }
 
-    /// Returns the facts of the event, each with the event's process as the field `node`.
+    /// Returns the event's `details`, and the basic fact of its kind, such as `sent from=A to=B`.
+    /// A fact without a `node` field gets the event's process as its first field.
     #[must_use]
     pub fn facts(&self) -> Vec<Fact> {
         let mut facts = self.details.clone();
@@ -100,13 +105,15 @@ impl TraceEvent {
             if facts.iter().all(|fact| fact.kind != kind) {
                 facts.insert(0, Fact::new(kind));
             }
-            let own = facts.iter_mut().find(|fact| fact.kind == kind);
-            if let (Some(fact), Some(TraceMessage { from, to, .. })) = (own, &self.message) {
+            let basic_fact = facts.iter_mut().find(|fact| fact.kind == kind);
+            if let (Some(fact), Some(TraceMessage { from, to, .. })) = (basic_fact, &self.message) {
                 fact.fields.extend([("from", from.clone()), ("to", to.clone())]);
             }
         }
-        for fact in facts.iter_mut().filter(|fact| fact.field("node").is_none()) {
-            fact.fields.splice(..0, self.process.clone().map(|process| ("node", process)));
+        if let Some(process) = &self.process {
+            for fact in facts.iter_mut().filter(|fact| fact.field("node").is_none()) {
+                fact.fields.insert(0, ("node", process.clone()));
+            }
         }
         facts
     }
@@ -165,7 +172,7 @@ pub enum TraceKind {
 }
 
 impl TraceKind {
-    /// Returns the kind of the fact that every such event has, if it has one without details.
+    /// Returns the kind of the event's basic fact, or `None` if only its details describe it.
     fn fact_kind(self) -> Option<&'static str> {
         Some(match self {
             Self::Sent => "sent",

@@ -88,8 +88,9 @@ impl Fingerprint {
     pub fn add(&mut self, at: Time, event: ObservedEvent) {
         let (kind, [first, second], large) = event.encoded();
         let halves = |number: u64| [number as u32, (number >> 32) as u32];
-        let ([at_low, at_high], [low, high]) = (halves(at.as_us()), halves(large));
-        let words = [kind, first.into(), second.into(), at_low, at_high, low, high];
+        let [at_low, at_high] = halves(at.as_us());
+        let [large_low, large_high] = halves(large);
+        let words = [kind, first.into(), second.into(), at_low, at_high, large_low, large_high];
         self.0 = self.0.wrapping_add(hash_words(&words));
     }
 
@@ -120,6 +121,7 @@ impl Fingerprint {
     /// Returns the fingerprint of two independent runs that a diagram shows together.
     #[must_use]
     pub fn combine(self, other: Self) -> Self {
+        // Without the rotation, the sum would not show which run an event belongs to.
         Self(self.0.wrapping_add(other.0.rotate_left(1)))
     }
 }

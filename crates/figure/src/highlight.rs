@@ -1,4 +1,7 @@
 //! Marks the highlighted targets in a finished scene.
+//!
+//! A plain target is highlighted together with its related targets, and `focus:TARGET` without
+//! them. If there are targets of the form `past:TARGET`, everything else is dimmed.
 
 use crate::target::{CausalTarget, FocusTarget};
 use scene::{Scene, Target};
@@ -9,15 +12,16 @@ pub fn highlight(
     targets: &[Target],
     related_to: &dyn Fn(&Target) -> Vec<Target>,
 ) {
-    // A diagram may draw an object of its own whose target looks like a highlight.
+    // A diagram may draw an object whose own target has one of these prefixes. Such a target is
+    // plain, and must not be decoded.
     let is_drawn = |target: &&Target| scene.hits.iter().any(|hit| hit.target == **target);
-    let requests: Vec<&Target> = targets.iter().filter(|target| !is_drawn(target)).collect();
-    let past = requests.iter().filter_map(|target| target.decode());
+    let undrawn: Vec<&Target> = targets.iter().filter(|target| !is_drawn(target)).collect();
+    let past = undrawn.iter().filter_map(|target| target.decode());
     let past: Vec<Target> = past.map(|CausalTarget::Past(target)| target).collect();
     if !past.is_empty() {
         scene.dim_except(|hit| past.contains(&hit.target));
     }
-    let focus = requests.iter().filter_map(|target| target.decode());
+    let focus = undrawn.iter().filter_map(|target| target.decode());
     let focus: Vec<Target> = focus.map(|FocusTarget::Focus(target)| target).collect();
     let related: Vec<Target> = targets.iter().flat_map(related_to).collect();
     scene.highlight(|hit| {

@@ -57,10 +57,11 @@ pub fn replay_url(figure: &dyn Figure, opened: &str) -> String {
     let page = opened.trim().split(['?', '#']).next().unwrap_or_default();
     let page = page.trim_end_matches("index.html").trim_end_matches('/');
     match page.rfind('/') {
-        Some(end) if svg::is_url(page) => {
+        // The last segment of the page's path is a diagram's id, which the link's id replaces.
+        Some(site_end) if svg::is_url(page) => {
             let (id, query) = link.split_once('?').unwrap_or((&link, ""));
-            let mark = if query.is_empty() { "" } else { "?" };
-            format!("{}/{id}/{mark}{query}", &page[..end])
+            let separator = if query.is_empty() { "" } else { "?" };
+            format!("{}/{id}/{separator}{query}", &page[..site_end])
         }
         _ => link,
     }

@@ -5,7 +5,7 @@ use scene::Scene;
 /// A legend symbol: a mark, line or shape, and its meaning.
 #[derive(Clone, Copy)]
 pub struct LegendSymbol {
-    /// The id that hit regions refer to in their field `sign`.
+    /// The id that hit regions refer to in their field `symbol`.
     pub id: &'static str,
     /// The meaning, in a few words.
     pub name: &'static str,
@@ -21,10 +21,10 @@ pub const fn concat_legends<const N: usize>(
 ) -> [LegendSymbol; N] {
     assert!(first.len() + second.len() == N, "N must be the sum of the legends' lengths");
     let mut all = [first[0]; N];
-    let mut at = 0;
-    while at < N {
-        all[at] = if at < first.len() { first[at] } else { second[at - first.len()] };
-        at += 1;
+    let mut index = 0;
+    while index < N {
+        all[index] = if index < first.len() { first[index] } else { second[index - first.len()] };
+        index += 1;
     }
     all
 }

@@ -4,6 +4,10 @@
 //! [`run::Run`], and [`live::LiveFigure`] turns that implementation into a figure. An [`Entry`]
 //! holds a diagram's static description and opens links to it.
 //!
+//! A *link* is a diagram's id with its settings, such as `cap?mode=cp&seed=7`, and determines one
+//! run. A *script* is a link's list of timed requests. A slider's *curve* charts a measure across
+//! the slider's range, from a *sample* of seeded runs at each value.
+//!
 //! This crate never depends on a protocol or on a particular diagram, and it does no I/O.
 
 pub mod action;
@@ -88,8 +92,8 @@ pub trait Figure {
     /// if the change removed interventions.
     fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning>;
     /// Sets one parameter as a reader's control does. Unlike [`Figure::set_param`], it keeps the
-    /// picture meaningful: while the settings derail the opened link's script, it shows a typical
-    /// run of the sample instead.
+    /// picture meaningful: while the settings change the outcome of the opened link's script, it
+    /// shows a typical run of the sample instead.
     fn adjust(&mut self, id: &str, text: &str) -> Adjustment;
     /// Returns the curves of the sliders for the present settings. Returns `None` if the diagram
     /// has no measure, or if the settings do not fit in a link.
@@ -140,9 +144,9 @@ pub trait Figure {
     /// Returns a good time for a static image of the computed run. That is shortly after the first
     /// violation, or else past the middle, when a fault has usually occurred and is not yet over.
     fn representative_time(&self) -> Time {
-        let hundredth = Time::us(self.end().as_us() / 100);
+        let one_percent = Time::us(self.end().as_us() / 100);
         let violation = self.report().marks.into_iter().find(|it| it.kind == MarkKind::Verdict);
-        violation.map_or(hundredth * 55, |mark| self.end().min(mark.at + hundredth * 2))
+        violation.map_or(one_percent * 55, |mark| self.end().min(mark.at + one_percent * 2))
     }
     /// Moves the playhead to `to`, but not past [`Figure::computed_until`].
     fn seek(&mut self, to: Time);

@@ -2,6 +2,10 @@
 //!
 //! A [`Diagram`] supplies the behaviour that is specific to it. [`LiveFigure`] does the rest: it
 //! opens the link, drives the run and applies the reader's actions.
+//!
+//! The run is computed in slices, ahead of the *playhead* (the time that is shown). A seek beyond
+//! the computed part can stay *pending* until the computation gets there. The run's *inputs* are
+//! the interventions, such as crashes, which a link lists under the key `ev`.
 
 mod script;
 mod settings;
@@ -33,10 +37,19 @@ const SLICE: u32 = 4_096;
 /// take about a tenth of a second.
 const EAGER_SLICES: u32 = 25;
 
-/// Returns the run as of the playhead. Unlike the method, this function does not borrow the whole
-/// figure, so the caller can still borrow the diagram mutably.
-fn at<'a, D: Diagram>(params: &'a D::Params, run: &'a D::Run) -> RunAt<'a, D> {
+/// Returns the run as of the playhead. Unlike [`LiveFigure::at_playhead`], it does not borrow the
+/// whole figure, so the caller can still borrow the diagram mutably.
+fn run_at_playhead<'a, D: Diagram>(params: &'a D::Params, run: &'a D::Run) -> RunAt<'a, D> {
     RunAt { params, run, now: run.now() }
+}
+
+/// The state of the event log just before a forward step.
+struct StepStart {
+    /// One microsecond before the playhead. Log intervals exclude their start, and the step may
+    /// reach another event of the same instant.
+    after: Time,
+    /// The routine lines of that instant that precede the step, and so do not belong to it.
+    earlier_lines: Vec<LogLine>,
 }
 
 /// A running instance of the diagram `D`.
@@ -52,8 +65,8 @@ pub struct LiveFigure<D: Diagram> {
     diagram: D,
     /// The time up to which event log lines have been returned.
     logged_until: Time,
-    /// The start time of the last forward step, and the routine log lines that preceded the step.
-    last_step: Option<(Time, Vec<LogLine>)>,
+    /// The last forward step, until its log lines are taken.
+    last_step: Option<StepStart>,
     /// The highlighted targets.
     highlights: Vec<Target>,
     /// The time that the playhead moves to as soon as the run is computed that far.
@@ -70,7 +83,7 @@ pub struct LiveFigure<D: Diagram> {
     link_fingerprint: Option<ShortHash>,
     /// The author's names, which replace the ids in every text for the reader.
     names: Names,
-    /// The opened link's script, until the reader intervenes.
+    /// The opened link's timed requests, until the reader intervenes.
     script: Option<Script<D>>,
     /// The reason why a sampled run is shown, if one is.
     sampled: Option<Sampled>,
@@ -120,8 +133,13 @@ impl<D: Diagram> LiveFigure<D> {
         Box::new(live)
     }
 
-    fn at(&self) -> RunAt<'_, D> {
-        at(&self.params, &self.run)
+    fn at_playhead(&self) -> RunAt<'_, D> {
+        run_at_playhead(&self.params, &self.run)
+    }
+
+    /// Returns the time of the pending seek, or else that of the playhead.
+    fn requested_time(&self) -> Time {
+        self.pending_seek.unwrap_or_else(|| self.run.now())
     }
 
     fn sync_diagram(&mut self) {
@@ -130,7 +148,7 @@ impl<D: Diagram> LiveFigure<D> {
 
     /// Returns the timeline marks of the computed part of the run, in time order.
     fn marks(&self) -> Vec<Mark> {
-        let whole = RunAt { now: self.run.computed_until(), ..self.at() };
+        let whole = RunAt { now: self.run.computed_until(), ..self.at_playhead() };
         let mut marks = self.diagram.marks(whole);
         for verdict in self.diagram.verdicts(whole) {
             if let Some(at) = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated) {
@@ -153,16 +171,18 @@ impl<D: Diagram> LiveFigure<D> {
             }
             self.finish_pending_seek();
         }
+        // The loop skips this call after the slice that ends the run.
         self.finish_pending_seek();
     }
 
     /// Completes the pending seek if the run is computed that far, or if a limit has stopped it.
     fn finish_pending_seek(&mut self) {
         self.check_against_end();
-        let (computed, stopped) = (self.run.computed_until(), self.run.hit_limit());
-        let is_reached =
-            |pending_seek: &Time| self.is_end_checked && (*pending_seek <= computed || stopped);
-        if let Some(pending_seek) = self.pending_seek.filter(is_reached) {
+        // The seek waits for the check against the end, which may clamp it.
+        if let Some(pending_seek) = self.pending_seek
+            && self.is_end_checked
+            && (pending_seek <= self.run.computed_until() || self.run.hit_limit())
+        {
             self.pending_seek = None;
             self.run.seek(pending_seek);
             // Restart the event log, so that it also covers the events before this time.
@@ -177,10 +197,10 @@ impl<D: Diagram> LiveFigure<D> {
         let Some(end) = self.run.known_end().filter(|_| !self.is_end_checked) else { return };
         self.is_end_checked = true;
         let notation = D::notation(&self.params);
-        let is_late = |input: &&InputOf<D::Run>| {
+        let needs_late_warning = |input: &&InputOf<D::Run>| {
             !self.run.warns_of_late_inputs() && notation.time_of(input) > end
         };
-        for input in self.run.inputs().iter().filter(is_late) {
+        for input in self.run.inputs().iter().filter(needs_late_warning) {
             let (code, at) = (notation.write(input), notation.time_of(input));
             let end = describe_time::<D>(end);
             let message = format!("{code}@{at} is after the end of the run at {end}.");
@@ -197,7 +217,9 @@ impl<D: Diagram> LiveFigure<D> {
     /// Discards the warnings, the progress flags and the link's fingerprint after the run changes.
     fn reset_run_status(&mut self) {
         self.warnings.truncate(self.link_warning_count);
-        (self.link_has_time, self.is_end_checked, self.is_complete) = (false, false, false);
+        self.link_has_time = false;
+        self.is_end_checked = false;
+        self.is_complete = false;
         self.is_checked = false;
         self.link_fingerprint = None;
     }
@@ -295,7 +317,8 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             };
             self.warnings.extend(self.link_fingerprint.and_then(compare));
         }
-        self.diagram.check_run(at(&self.params, &self.run), !running) || running
+        let checking = self.diagram.check_run(run_at_playhead(&self.params, &self.run), !running);
+        checking || running
     }
 
     fn work_auxiliary(&mut self, events: u32) -> bool {
@@ -332,8 +355,10 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn step(&mut self, forward: bool) {
         self.pending_seek = None;
         self.last_step = forward.then(|| {
-            let before = Time::us(self.now().as_us().saturating_sub(1));
-            (before, self.diagram.detail_log_lines(self.at(), (before, self.now())))
+            let after = Time::us(self.now().as_us().saturating_sub(1));
+            let earlier_lines =
+                self.diagram.detail_log_lines(self.at_playhead(), (after, self.now()));
+            StepStart { after, earlier_lines }
         });
         self.run.step(forward);
         self.logged_until = self.logged_until.min(self.now());
@@ -360,13 +385,16 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             Action::Intervene(code) => self.intervene(code).map_err(to_warning),
             Action::Set(query) => {
                 let (link, _) = Link::parse(query);
-                if !query.split('&').any(|pair| pair.starts_with("ev=")) {
+                // An empty `ev=` removes all interventions, but parses like a missing one.
+                let replaces_inputs = query.split('&').any(|pair| pair.starts_with("ev="));
+                if !replaces_inputs {
                     return self.adjust_settings(&link.pairs).warning.map_or(Ok(()), Err);
                 }
                 self.forget_script();
                 self.change(&link.pairs, Some(link.ev))
             }
             Action::Sample(code) => self.show_chosen_run(code),
+            // The page handles these actions.
             Action::Open(_) | Action::Example(_) => Ok(()),
             Action::Seek(to) => {
                 self.seek(to.parse().map_or(self.now(), Time::us));
@@ -392,7 +420,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn remove_intervention(&mut self, index: usize) {
-        let now = self.pending_seek.unwrap_or_else(|| self.now());
+        let now = self.requested_time();
         self.run.remove_input(index);
         self.rebuild_for_inputs();
         self.forget_script();
@@ -402,7 +430,7 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn describe(&self, target: &Target) -> Option<String> {
-        self.diagram.describe(self.at(), target).map(|text| self.names.applied(text))
+        self.diagram.describe(self.at_playhead(), target).map(|text| self.names.applied(text))
     }
 
     fn set_highlights(&mut self, targets: Vec<Target>) {
@@ -414,38 +442,39 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             return vec![item];
         }
         let computed = self.run.computed_until();
-        let jumps = self.diagram.time_jumps(self.at(), target).into_iter();
+        let jumps = self.diagram.time_jumps(self.at_playhead(), target).into_iter();
         let to_item =
             |(to, label): TimeJump| MenuItem::in_menu(Action::Seek(to.as_us().to_string()), label);
         let mut items: Vec<_> = jumps.filter(|(to, _)| *to <= computed).map(to_item).collect();
-        items.extend(self.diagram.menu(self.at(), target));
+        items.extend(self.diagram.menu(self.at_playhead(), target));
         items.iter_mut().for_each(|item| self.names.apply(&mut item.label));
         items
     }
 
     fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        if self.shows_curve { None } else { self.diagram.gesture_action(self.at(), trail) }
+        if self.shows_curve { None } else { self.diagram.gesture_action(self.at_playhead(), trail) }
     }
 
     fn draw(&mut self, frame: Frame, into: &mut Scene) {
         into.clear(frame.width, frame.height);
         self.shows_curve = D::ENTRY.is_many_runs(frame.view);
         if self.shows_curve {
+            // Called for its side effect of updating the curves.
             self.current_curves();
             return draw_chart(self.sliders.enlarged_curve(), into);
         }
-        self.diagram.draw(at(&self.params, &self.run), frame, into);
+        self.diagram.draw(run_at_playhead(&self.params, &self.run), frame, into);
         self.names.apply_to_scene(into);
         highlight(into, &self.highlights, &|target| {
-            self.diagram.related_targets(self.at(), target)
+            self.diagram.related_targets(self.at_playhead(), target)
         });
     }
 
     fn report(&self) -> Report {
         let (verdicts, metrics) =
-            (self.diagram.verdicts(self.at()), self.diagram.metrics(self.at()));
-        let whole = RunAt { now: self.run.computed_until(), ..self.at() };
-        let headline = self.diagram.headline(self.at(), &verdicts, &metrics);
+            (self.diagram.verdicts(self.at_playhead()), self.diagram.metrics(self.at_playhead()));
+        let whole = RunAt { now: self.run.computed_until(), ..self.at_playhead() };
+        let headline = self.diagram.headline(self.at_playhead(), &verdicts, &metrics);
         // A run that counts steps can always be continued by the reader.
         let is_over = D::ENTRY.clock == Clock::Time && self.is_checked && self.now() >= self.end();
         self.names.in_report(Report {
@@ -454,13 +483,13 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             note: self.sampled.map(Sampled::note),
             verdicts,
             metrics,
-            tasks: self.diagram.tasks(self.at()),
+            tasks: self.diagram.tasks(self.at_playhead()),
             marks: self.marks(),
         })
     }
 
     fn narration(&self) -> Narration {
-        let whole = RunAt { now: self.run.computed_until(), ..self.at() };
+        let whole = RunAt { now: self.run.computed_until(), ..self.at_playhead() };
         let mut cues = self.diagram.narrate(whole);
         for cue in &mut cues {
             self.names.apply(&mut cue.text);
@@ -470,20 +499,20 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn reason(&self) -> Option<Reason> {
-        let at = self.at();
+        let at = self.at_playhead();
         let (verdicts, metrics) = (self.diagram.verdicts(at), self.diagram.metrics(at));
         let reason = self.diagram.reason(at, &self.diagram.headline(at, &verdicts, &metrics))?;
         Some(Reason { text: self.names.applied(reason.text), ..reason })
     }
 
     fn take_log_lines(&mut self) -> Vec<LogLine> {
-        let between = (self.logged_until, self.now());
-        self.logged_until = between.1;
-        let is_new = |at: Time| at > between.0 && at <= between.1;
-        let mut lines = self.diagram.log_lines(self.at(), between);
-        if let Some((from, earlier)) = self.last_step.take() {
-            let since = self.diagram.detail_log_lines(self.at(), (from, between.1));
-            lines.extend(since.into_iter().filter(|line| !earlier.contains(line)));
+        let (from, until) = (self.logged_until, self.now());
+        self.logged_until = until;
+        let is_new = |at: Time| at > from && at <= until;
+        let mut lines = self.diagram.log_lines(self.at_playhead(), (from, until));
+        if let Some(step) = self.last_step.take() {
+            let routine = self.diagram.detail_log_lines(self.at_playhead(), (step.after, until));
+            lines.extend(routine.into_iter().filter(|line| !step.earlier_lines.contains(line)));
         }
         let notation = D::notation(&self.params);
         for input in
@@ -493,8 +522,8 @@ impl<D: Diagram> Figure for LiveFigure<D> {
             lines
                 .push(LogLine::new(notation.time_of(input), format!("not possible then: {label}")));
         }
-        if between.0 < between.1 {
-            for verdict in self.diagram.verdicts(self.at()) {
+        if from < until {
+            for verdict in self.diagram.verdicts(self.at_playhead()) {
                 if let Some(at) = verdict.since.filter(|at| is_new(*at)) {
                     lines.push(LogLine::new(
                         at,
@@ -512,17 +541,17 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn text_alternative(&self) -> TextAlternative {
         match self.sliders.enlarged_curve().filter(|_| self.shows_curve) {
             Some((curves, curve)) => curves.table(curve),
-            None => self.names.in_table(self.diagram.text_alternative(self.at())),
+            None => self.names.in_table(self.diagram.text_alternative(self.at_playhead())),
         }
     }
 
     #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&TraceEvent)) {
-        self.diagram.trace(self.at(), each);
+        self.diagram.trace(self.at_playhead(), each);
     }
 
     #[cfg(feature = "files")]
     fn history(&self) -> Vec<HistoryEvent> {
-        self.diagram.history(self.at())
+        self.diagram.history(self.at_playhead())
     }
 }

@@ -41,13 +41,13 @@ impl Ord for Amount {
 
 /// Writes a whole number as an integer, so that a count appears as `7`.
 impl Serialize for Amount {
-    fn serialize<S: Serializer>(&self, to: S) -> std::result::Result<S::Ok, S::Error> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> std::result::Result<S::Ok, S::Error> {
         /// The largest safe integer, 2^53 - 1. Above it, an `f64` cannot represent every integer.
         const SAFE_INTEGER_MAX: f64 = 9_007_199_254_740_991.0;
         if self.0.fract() == 0.0 && self.0.abs() <= SAFE_INTEGER_MAX {
-            to.serialize_i64(self.0 as i64)
+            serializer.serialize_i64(self.0 as i64)
         } else {
-            to.serialize_f64(self.0)
+            serializer.serialize_f64(self.0)
         }
     }
 }
@@ -68,7 +68,7 @@ pub struct Metric {
     pub label: &'static str,
     /// The unrounded value in `unit`, or `None` if there was nothing to measure.
     pub amount: Option<Amount>,
-    /// The value to display instead, if it has fewer significant digits than `decimals` shows.
+    /// The value to display in place of `amount`, if the caller has rounded it more coarsely.
     pub rounded: Option<Amount>,
     /// The unit. It is empty for counts.
     pub unit: &'static str,
@@ -94,11 +94,12 @@ impl Metric {
         Self::new(id, label, Some(count as f64))
     }
 
-    /// Creates a metric for `part` as a percentage of `of`. It has no value if `of` is 0.
+    /// Creates a metric for `part` as a percentage of `whole`. It has no value if `whole` is 0.
     #[must_use]
-    pub fn percent(id: &'static str, label: &'static str, (part, of): (u64, u64)) -> Self {
+    pub fn percent(id: &'static str, label: &'static str, (part, whole): (u64, u64)) -> Self {
         // Multiply before dividing, so that 29 of 100 is exactly 29 %.
-        let percent = part as f64 * 100.0 / of as f64;
+        let percent = part as f64 * 100.0 / whole as f64;
+        // A division by zero is not finite, so `Amount::new` rejects it.
         Self::new(id, label, Some(percent)).unit("%")
     }
 
@@ -184,9 +185,9 @@ pub struct MetricJson<'a> {
 }
 
 impl Serialize for Metric {
-    fn serialize<S: Serializer>(&self, to: S) -> std::result::Result<S::Ok, S::Error> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> std::result::Result<S::Ok, S::Error> {
         let Self { id, label, amount: value, unit, note, .. } = self;
-        MetricJson { id, label, value: *value, unit, note, text: self.text() }.serialize(to)
+        MetricJson { id, label, value: *value, unit, note, text: self.text() }.serialize(serializer)
     }
 }
 

@@ -3,6 +3,9 @@
 //! Diagrams write their texts with the ids `A`, `c1` and `x`. The names replace those ids in the
 //! finished texts, so they cannot change a run, a target or a link's codes. A value's id is its
 //! number, which only counts as an id where the diagram has [marked](value::marked) it.
+//!
+//! A name may not fit where its id did. Each text of a picture therefore gets several *wordings*,
+//! from the full names to ever shorter forms, and the scene picks one that fits.
 
 mod abbreviation;
 pub mod value;
@@ -15,14 +18,15 @@ use scene::{Hit, Item, Scene};
 /// The largest number of characters in a name.
 pub const LENGTH_MAX: usize = 16;
 
-/// The lengths of the names of processes, keys and values in each shorter wording of a picture's
-/// text. `None` keeps the form of the wording before it.
-const LENGTHS: [[Option<usize>; 3]; 5] = [
-    [None, Some(3), None],
-    [Some(LENGTH_MAX), None, None],
-    [Some(3), None, Some(6)],
-    [Some(2), None, Some(3)],
-    [Some(1), None, Some(0)],
+/// The steps by which names are shortened. Each step gives new lengths to some kinds of name, and
+/// the other kinds keep their form from the step before. A value of length 0 is just an ellipsis.
+const SHORTENING_STEPS: [&[(Kind, usize)]; 5] = [
+    &[(Kind::Key, 3)],
+    // This step only drops the first words that several names share.
+    &[(Kind::Process, LENGTH_MAX)],
+    &[(Kind::Process, 3), (Kind::Value, 6)],
+    &[(Kind::Process, 2), (Kind::Value, 3)],
+    &[(Kind::Process, 1), (Kind::Value, 0)],
 ];
 
 /// The words after which a sentence's first word "A" is the article and not the node. A test
@@ -47,7 +51,7 @@ impl Names {
             let is_valid = kind_of(id).is_some()
                 && (1..=LENGTH_MAX).contains(&name.chars().count())
                 && !name.contains(char::is_control);
-            if is_valid && names.of(id).is_none() {
+            if is_valid && names.name_of(id).is_none() {
                 names.0.push((id.to_owned(), name.to_owned()));
             } else {
                 let message = format!(
@@ -68,7 +72,7 @@ impl Names {
         items.join(",")
     }
 
-    fn of(&self, id: &str) -> Option<&str> {
+    fn name_of(&self, id: &str) -> Option<&str> {
         self.0.iter().find(|(known, _)| known == id).map(|(_, name)| name.as_str())
     }
 
@@ -117,20 +121,21 @@ impl Names {
         scene.hits.iter_mut().for_each(|hit| self.apply(&mut hit.label));
         if !self.0.is_empty() {
             let forms = self.shorter_forms(scene);
-            let keys = self.0.iter().filter(|(id, _)| kind_of(id) == Some(Kind::Key)).count();
+            let key_count = self.0.iter().filter(|(id, _)| kind_of(id) == Some(Kind::Key)).count();
             scene.reword(&|text| {
                 let full = self.renamed(text, false);
-                if full == Self::default().applied(text.to_owned()) {
+                let without_names = Self::default().applied(text.to_owned());
+                if full == without_names {
                     return Vec::new();
                 }
                 // A single key is omitted straight away. Several keys are abbreviated first.
-                let shorter = forms.iter().enumerate();
-                let shorter =
-                    shorter.map(|(index, names)| names.renamed(text, index > 0 || keys < 2));
+                let omits_keys = |step: usize| key_count < 2 || step > 0;
+                let steps = forms.iter().enumerate();
+                let shorter = steps.map(|(step, names)| names.renamed(text, omits_keys(step)));
                 let mut wordings: Vec<String> = [full].into_iter().chain(shorter).collect();
                 // An operation's verb is shortened before its value is.
                 if let Some((verb @ ("read" | "write"), rest)) = text.split_once(' ')
-                    && let Some((name, "")) = self.value(rest)
+                    && let Some((name, "")) = self.split_value(rest)
                 {
                     wordings.insert(1, [prefix(verb, 1), " ", name].concat());
                 }
@@ -144,29 +149,29 @@ impl Names {
         }
     }
 
-    /// Returns the names at each of the [`LENGTHS`]. A kind of name keeps its longer form if the
-    /// shorter form would make two objects in the scene look the same.
+    /// Returns the names after each of the [`SHORTENING_STEPS`]. A kind of name keeps its longer
+    /// form if the shorter form would make two objects in the scene look the same.
     fn shorter_forms(&self, scene: &Scene) -> Vec<Self> {
         let is_unnamed_process = |id: &String| {
             let is_target = |hit: &Hit| hit.target.as_str().strip_prefix("n:") == Some(id.as_str());
-            self.of(id).is_none() && scene.hits.iter().any(is_target)
+            self.name_of(id).is_none() && scene.hits.iter().any(is_target)
         };
         let (mut forms, mut names) = (Vec::new(), self.clone());
-        for lengths in LENGTHS {
-            for (kind, length) in [Kind::Process, Kind::Key, Kind::Value].into_iter().zip(lengths) {
-                let Some(length) = length else { continue };
+        for step in SHORTENING_STEPS {
+            for &(kind, length) in step {
                 let of_kind = self.0.iter().filter(|(id, _)| kind_of(id) == Some(kind));
                 let full: Vec<&str> = of_kind.map(|(_, name)| name.as_str()).collect();
                 let shorten = if kind == Kind::Value { truncations } else { abbreviations };
                 let short = shorten(&full, length);
-                if length == 0
-                    || (are_distinct(&full, &short) && !short.iter().any(is_unnamed_process))
-                {
+                let is_unambiguous =
+                    || are_distinct(&full, &short) && !short.iter().any(is_unnamed_process);
+                let is_last_resort = length == 0;
+                if is_last_resort || is_unambiguous() {
                     let of_kind = names.0.iter_mut().filter(|(id, _)| kind_of(id) == Some(kind));
                     of_kind
                         .zip(short)
                         .filter(|(_, short)| !short.is_empty())
-                        .for_each(|(item, short)| item.1 = short);
+                        .for_each(|((_, name), short)| *name = short);
                 }
             }
             forms.push(names.clone());
@@ -179,54 +184,61 @@ impl Names {
     fn renamed(&self, text: &str, omits_keys: bool) -> String {
         let (mut out, mut rest) = (String::new(), text);
         while let Some(first) = rest.chars().next() {
+            // A word is a run of ASCII letters and digits, or any other single character.
             let end = rest.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(rest.len());
             let (word, after) = rest.split_at(end.max(first.len_utf8()));
-            let named = match (word, kind_of(word)) {
-                ("Client" | "client", _) => self.client(after),
-                ("Replica", _) => self.replica(after),
-                (_, None) => self.value(rest),
+            let replacement = match (word, kind_of(word)) {
+                ("Client" | "client", _) => self.split_client(after),
+                ("Replica", _) => self.split_replica(after),
+                // The word may be the mark that starts a value.
+                (_, None) => self.split_value(rest),
+                // A number without that mark is not a value.
                 (_, Some(Kind::Value)) => None,
                 (_, Some(kind)) => {
-                    let name = self.of(word).filter(|_| !is_ordinary_word(&out, word, after));
+                    let name = self.name_of(word).filter(|_| !is_ordinary_word(&out, word, after));
                     let assigned = after.strip_prefix(" = ").or(after.strip_prefix('='));
-                    let assigned = assigned
-                        .filter(|it| omits_keys && kind == Kind::Key && value::split(it).is_some());
-                    match assigned.filter(|it| name.is_some() || self.value(it).is_some()) {
-                        Some(assigned) => Some(("", assigned)),
-                        None => name.map(|name| (name, after)),
+                    let is_omitted_before = |assigned: &str| {
+                        omits_keys && kind == Kind::Key && value::split(assigned).is_some()
+                    // An assignment stays whole if neither side has a name.
+                    && (name.is_some() || self.split_value(assigned).is_some())
+                    };
+                    match assigned {
+                        Some(assigned) if is_omitted_before(assigned) => Some(("", assigned)),
+                        _ => name.map(|name| (name, after)),
                     }
                 }
             };
-            out.push_str(named.map_or(word, |(name, _)| name));
-            rest = named.map_or(after, |(_, after)| after);
+            let (written, remaining) = replacement.unwrap_or((word, after));
+            out.push_str(written);
+            rest = remaining;
         }
         value::unmark(&mut out);
         out
     }
 
     /// Returns the name of the marked value at the start of a text, and the text after it.
-    fn value<'a>(&self, text: &'a str) -> Option<(&str, &'a str)> {
+    fn split_value<'a>(&self, text: &'a str) -> Option<(&str, &'a str)> {
         let (id, rest) = value::split(text)?;
-        Some((self.of(id)?, rest))
+        Some((self.name_of(id)?, rest))
     }
 
     /// Returns the name for `Client 1` or `Client c1`, and the text after it. `after` is the text
     /// after the word "Client".
-    fn client<'a>(&self, after: &'a str) -> Option<(&str, &'a str)> {
+    fn split_client<'a>(&self, after: &'a str) -> Option<(&str, &'a str)> {
         let number = after.strip_prefix(' ')?.trim_start_matches('c');
         let end = number.find(|c: char| !c.is_ascii_digit()).unwrap_or(number.len());
         let (number, rest) = number.split_at(end);
-        Some((self.of(&format!("c{number}"))?, rest))
+        Some((self.name_of(&format!("c{number}"))?, rest))
     }
 
     /// Returns the name for `Replica A`, and the text after it. `after` is the text after the word
     /// "Replica".
-    fn replica<'a>(&self, after: &'a str) -> Option<(&str, &'a str)> {
+    fn split_replica<'a>(&self, after: &'a str) -> Option<(&str, &'a str)> {
         let rest = after.strip_prefix(' ')?;
         let end = rest.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(rest.len());
         let (id, rest) = rest.split_at(end);
         kind_of(id).filter(|kind| *kind == Kind::Process)?;
-        Some((self.of(id)?, rest))
+        Some((self.name_of(id)?, rest))
     }
 }
 

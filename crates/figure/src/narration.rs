@@ -3,6 +3,9 @@
 //! A diagram derives [`Cue`]s from its run. Each cue's sentence is shown for as long as it takes to
 //! read, while the playhead crosses the events that it describes. The quiet time between two cues
 //! passes quickly.
+//!
+//! There are two clocks: a [`Time`] is simulated time in the run, and a number of `ms` is real
+//! playing time. The *pace* maps one to the other.
 
 use machine::Time;
 use scene::Target;
@@ -84,7 +87,8 @@ impl Cue {
         (self.text.chars().count() as u32 * MS_PER_CHARACTER).max(SENTENCE_MS_MIN)
     }
 
-    /// Adds a cue of the same instant. If both texts do not fit, the later one remains.
+    /// Adds a cue of the same instant. If both texts do not fit, the later one remains, except that
+    /// an optional text never replaces a required one.
     fn absorb(&mut self, later: &mut Self) {
         let fits = self.text.chars().count() + later.text.chars().count() < JOINED_MAX;
         if fits && self.text != later.text {
@@ -134,6 +138,7 @@ impl Narration {
         Self::paced(cues.into_iter().step_by(stride).collect(), end)
     }
 
+    /// Joins the simultaneous cues of a sorted list, and computes the pace.
     fn paced(mut cues: Vec<Cue>, end: Time) -> Self {
         cues.dedup_by(|later, earlier| {
             let is_simultaneous = later.at == earlier.at;
@@ -143,7 +148,8 @@ impl Narration {
             is_simultaneous
         });
         let mut pace = vec![(Time::ZERO, 0)];
-        let mut reach = |time: Time, ms: u32| {
+        // Extends the playback by `ms`, in which the playhead moves on to `time`.
+        let mut play_until = |time: Time, ms: u32| {
             let (last, elapsed) = pace[pace.len() - 1];
             if time > last {
                 pace.push((time, elapsed + ms));
@@ -151,14 +157,18 @@ impl Narration {
         };
         for (index, cue) in cues.iter().enumerate() {
             let next = cues.get(index + 1).map_or(end, |next| next.at);
-            reach(cue.at, SKIP_MS);
+            play_until(cue.at, SKIP_MS);
             // Time advances slowly during a sentence about an instant, so that the picture keeps
             // moving.
-            let creep = Time::us(((next - cue.at).as_us() / 4).min(end.as_us() / 100).max(1));
-            reach(cue.until.max(cue.at + creep).min(next), cue.reading_ms());
+            let quarter_of_gap = (next - cue.at).as_us() / 4;
+            let percent_of_run = end.as_us() / 100;
+            let advance_min = Time::us(quarter_of_gap.min(percent_of_run).max(1));
+            let sentence_end = cue.until.max(cue.at + advance_min).min(next);
+            play_until(sentence_end, cue.reading_ms());
         }
-        reach(end, SKIP_MS);
-        let total = u64::from(pace[pace.len() - 1].1.max(1));
+        play_until(end, SKIP_MS);
+        let (_, total_ms) = pace[pace.len() - 1];
+        let total = u64::from(total_ms.max(1));
         if total < TOTAL_MS_MIN.into() {
             for (_, ms) in &mut pace {
                 *ms = (u64::from(*ms) * u64::from(TOTAL_MS_MIN) / total) as u32;
@@ -176,11 +186,12 @@ impl Narration {
     /// Returns the time that automatic playback shows after `ms` milliseconds.
     #[must_use]
     pub fn time_after(&self, ms: u32) -> Time {
-        let Some(&[(from, start), (to, stop)]) = self.pace.windows(2).find(|it| ms < it[1].1)
-        else {
+        let is_unfinished =
+            |stretch: &&[(Time, u32)]| matches!(stretch, [_, (_, to_ms)] if ms < *to_ms);
+        let Some(&[(from, from_ms), (to, to_ms)]) = self.pace.windows(2).find(is_unfinished) else {
             return self.pace.last().map_or(Time::ZERO, |(time, _)| *time);
         };
-        from + Time::us((to - from).as_us() * u64::from(ms - start) / u64::from(stop - start))
+        from + Time::us((to - from).as_us() * u64::from(ms - from_ms) / u64::from(to_ms - from_ms))
     }
 
     /// Returns the cue that describes the time `now`.
@@ -189,8 +200,8 @@ impl Narration {
         self.cues.iter().rfind(|cue| cue.at <= now)
     }
 
-    /// Returns the time at which the effect of an action at `from` is visible. That is the first
-    /// later outcome, or else the end of the first cue from then on, or else a little later.
+    /// Returns the time at which playback pauses to show the effect of an action at `from`. That is
+    /// the end of the next outcome, or else of the next cue, or else a tenth of the run later.
     #[must_use]
     pub fn consequence(&self, from: Time) -> Time {
         let end = self.pace.last().map_or(from, |(time, _)| *time);

@@ -22,13 +22,13 @@ pub struct LogLine {
 
 impl LogLine {
     /// Creates a line for a notable event.
-    pub fn new(at: Time, words: impl Into<String>) -> Self {
-        Self { at, text: words.into(), minor: false }
+    pub fn new(at: Time, text: impl Into<String>) -> Self {
+        Self { at, text: text.into(), minor: false }
     }
 
     /// Creates a line for a routine event.
-    pub fn minor(at: Time, words: impl Into<String>) -> Self {
-        Self { at, text: words.into(), minor: true }
+    pub fn minor(at: Time, text: impl Into<String>) -> Self {
+        Self { at, text: text.into(), minor: true }
     }
 }
 

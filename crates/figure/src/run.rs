@@ -1,4 +1,8 @@
 //! The [`Run`] trait, and [`SimRun`], which implements it for a simulated system.
+//!
+//! A run has two positions: the *frontier*, up to which it is computed, and the *playhead*, which
+//! the reader sees. Its *inputs* are timed interventions, such as a crash. A diagram's *record* is
+//! the data that it collects from the events.
 
 use crate::fingerprint::Fingerprint;
 use machine::{Machine, Time};
@@ -151,11 +155,11 @@ impl<M: Machine, R: Recorder<M>> SimRun<M, R> {
         self.timeline.record().messages
     }
 
-    /// Removes the last intervention at or before the playhead.
+    /// Removes the last intervention at or before the playhead. There must be one.
     fn undo_intervention(&mut self) {
         let now = self.playhead().now();
-        let last = self.setup().inputs.partition_point(|input| input.at <= now);
-        self.timeline.remove_input(last - 1);
+        let applied_count = self.setup().inputs.partition_point(|input| input.at <= now);
+        self.timeline.remove_input(applied_count - 1);
     }
 }
 
@@ -181,12 +185,13 @@ impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
     fn known_end(&self) -> Option<Time> {
         let full_end = self.timeline.end();
         let Some(EndRule { quiescent_at, tail }) = &self.end_rule else { return Some(full_end) };
+        // The time at which activity stops is known only when the whole run is computed.
         if self.timeline.computed() < full_end && !self.hit_limit() {
             return None;
         }
         let Some(quiescent_at) = quiescent_at(self.record()) else { return Some(full_end) };
-        let last = self.inputs().last().map_or(Time::ZERO, |input| input.at);
-        Some((quiescent_at.max(last) + *tail).min(full_end))
+        let last_input_at = self.inputs().last().map_or(Time::ZERO, |input| input.at);
+        Some((quiescent_at.max(last_input_at) + *tail).min(full_end))
     }
 
     fn computed_until(&self) -> Time {
@@ -224,12 +229,13 @@ impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
     }
 
     fn intervene(&mut self, input: Input) -> Result<(), String> {
-        let before = input
+        // A partition or a heal is tried out, and undone if the same links are blocked afterwards.
+        let blocked_before = input
             .intervention
             .changes_connectivity()
             .then(|| self.playhead().blocked_links().clone());
         self.timeline.intervene(input.intervention);
-        if before.is_some_and(|blocked| blocked == *self.playhead().blocked_links()) {
+        if blocked_before.is_some_and(|blocked| blocked == *self.playhead().blocked_links()) {
             self.undo_intervention();
             return Err("That is so already: nothing is changed.".to_owned());
         }
@@ -269,12 +275,12 @@ pub struct RunLog<R> {
 }
 
 impl<M: Machine, R: Recorder<M>> Observer<M> for RunLog<R> {
-    fn on_event(&mut self, at: Time, what: &SimEvent<'_, M>) {
-        if let SimEvent::Ineffective(what) = what {
-            self.ineffective.push(Input { at, intervention: Intervention::clone(what) });
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
+        if let SimEvent::Ineffective(intervention) = event {
+            self.ineffective.push(Input { at, intervention: Intervention::clone(intervention) });
         }
-        self.messages.add_message(at, what);
-        self.record.on_event(at, what);
+        self.messages.add_message(at, event);
+        self.record.on_event(at, event);
     }
 
     fn on_step(&mut self, world: &World<M>, node: machine::NodeId) {
@@ -283,15 +289,16 @@ impl<M: Machine, R: Recorder<M>> Observer<M> for RunLog<R> {
 }
 
 impl<M: Machine, R: Recorder<M>> Recorder<M> for RunLog<R> {
+    /// The record's position, the number of ineffective interventions, and the fingerprint.
     type Position = (R::Position, usize, Fingerprint);
 
     fn position(&self) -> Self::Position {
         (self.record.position(), self.ineffective.len(), self.messages)
     }
 
-    fn rewind_to(&mut self, (record_position, ineffective, messages): &Self::Position) {
+    fn rewind_to(&mut self, (record_position, ineffective_count, messages): &Self::Position) {
         self.record.rewind_to(record_position);
-        self.ineffective.truncate(*ineffective);
+        self.ineffective.truncate(*ineffective_count);
         self.messages = *messages;
     }
 

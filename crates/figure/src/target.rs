@@ -45,12 +45,12 @@ impl Field<'_> for Server {
     }
 
     fn read(text: &str) -> Option<Self> {
-        let (letter, round) = match *text.as_bytes() {
+        let (letter, suffix) = match *text.as_bytes() {
             [letter @ b'A'..=b'Z'] => (letter, 0),
             [letter @ b'A'..=b'Z', digit @ b'1'..=b'9'] => (letter, digit - b'0'),
             _ => return None,
         };
-        (letter - b'A').checked_add(26 * round).map(|index| Self(NodeId(index)))
+        (letter - b'A').checked_add(26 * suffix).map(|index| Self(NodeId(index)))
     }
 }
 
@@ -74,8 +74,8 @@ impl Field<'_> for ServerPair {
     }
 
     fn read(text: &str) -> Option<Self> {
-        let second = text.bytes().rposition(|byte| byte.is_ascii_uppercase())?;
-        let (a, b) = text.split_at_checked(second)?;
+        let second_start = text.bytes().rposition(|byte| byte.is_ascii_uppercase())?;
+        let (a, b) = text.split_at_checked(second_start)?;
         Some(Self(Server::read(a)?.0, Server::read(b)?.0))
     }
 }

@@ -67,12 +67,12 @@ impl Verdict {
     }
 
     /// Marks a verdict that holds as [waiting](Self::waiting) unless the run has `tested` the
-    /// property. `why` then replaces the explanation, and names the event that is still missing.
+    /// property. The sentence `missing_event` then replaces the explanation.
     #[must_use]
-    pub fn waiting_unless(mut self, tested: bool, why: &str) -> Self {
+    pub fn waiting_unless(mut self, tested: bool, missing_event: &str) -> Self {
         if !tested && self.status == VerdictStatus::Holds {
             self.waiting = true;
-            why.clone_into(&mut self.explanation);
+            missing_event.clone_into(&mut self.explanation);
         }
         self
     }

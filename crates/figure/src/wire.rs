@@ -251,7 +251,8 @@ impl<'a> Hit<'a> {
     #[must_use]
     pub fn of(hit: &'a scene::Hit) -> Self {
         let scene::Hit { target, label, rect, .. } = hit;
-        let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(|at| at.max(0.0).round() as u32);
+        let [x, y, w, h] =
+            [rect.x, rect.y, rect.w, rect.h].map(|pixels| pixels.max(0.0).round() as u32);
         Self { target: target.as_str(), label, x, y, w, h }
     }
 }

@@ -1,4 +1,8 @@
 //! The view "Many runs": one slider's curve with axes, intervals and a dot for each run.
+//!
+//! From top to bottom, the view has a title, a note, one panel for each unit of the measured
+//! quantities, and the slider's axis. A *point* is a value of the slider at which runs are sampled.
+//! Its dots are spread over a narrow column by seed. A dashed line marks the present value.
 
 use super::{CurvePoint, Curves, Progress, RUNS, Series, SliderCurve, grid};
 use scene::chart::Axis;
@@ -29,6 +33,16 @@ const SMALL_WIDTH: f32 = 560.0;
 const LEGEND_INDENT: f32 = 16.0;
 /// The plot height for each tick of a vertical axis.
 const TICK_SPACING: f32 = 40.0;
+const TICKS_MAX: usize = 5;
+/// The space above each panel.
+const PANEL_GAP: f32 = 4.0;
+/// The space between a plot and the right and bottom edges of its panel.
+const PLOT_RIGHT_PADDING: f32 = 8.0;
+const PLOT_BOTTOM_PADDING: f32 = 6.0;
+/// A curve with fewer points has columns as narrow as one with this number of points.
+const COLUMNS_MIN: usize = 8;
+/// The smallest distance of an axis label from the sides of the scene.
+const LABEL_MARGIN: f32 = 2.0;
 /// The share of a point's horizontal space over which its dots are spread.
 const COLUMN_SHARE: f32 = 0.55;
 const COLUMN_WIDTH_MAX: f32 = 36.0;
@@ -56,27 +70,26 @@ pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
         true => format!("{}, {RUNS} runs at each value", measure.conditions),
         false => format!("{}, for any seed", measure.conditions),
     };
-    let area = draw_paragraph(
-        scene,
-        area,
-        &title,
-        TextStyle::new(if is_small { 14.0 } else { 16.0 }).bold(),
-    );
-    let note = match (curves.progress(curve), scene.print || is_small) {
-        (Progress::Final, true) => "Dots are runs. Bands are 95\u{a0}% intervals.",
-        (Progress::Final, false) => {
+    let title_style = TextStyle::new(if is_small { 14.0 } else { 16.0 }).bold();
+    let below_title = draw_paragraph(scene, area, &title, title_style);
+    let note = match curves.progress(curve) {
+        Progress::Final if scene.print || is_small => {
+            "Dots are runs. Bands are 95\u{a0}% intervals."
+        }
+        Progress::Final => {
             "Each dot is one run: click it to see that run. Lines are means, and bands are 95\u{a0}% intervals."
         }
-        _ => "The runs are still being computed.",
+        Progress::Pending | Progress::Coarse => "The runs are still being computed.",
     };
-    let area = draw_paragraph(scene, area, note, TEXT.muted());
+    let chart = draw_paragraph(scene, below_title, note, TEXT.muted());
     // Quantities with different units get a panel each.
     let indices: Vec<usize> = (0..measure.series.len()).collect();
     let unit = |index: &usize| measure.series[*index].unit.symbol();
     let panels: Vec<&[usize]> = indices.chunk_by(|a, b| unit(a) == unit(b)).collect();
-    let height = (area.h - BOTTOM_MARGIN) / panels.len() as f32;
+    let height = (chart.h - BOTTOM_MARGIN) / panels.len() as f32;
     for (row, series) in panels.iter().enumerate() {
-        let bounds = Rect { y: area.y + row as f32 * height + 4.0, h: height - 4.0, ..area };
+        let top = chart.y + row as f32 * height + PANEL_GAP;
+        let bounds = Rect { y: top, h: height - PANEL_GAP, ..chart };
         let panel = Panel::new((curves, curve), series, bounds, scene);
         panel.draw(scene);
         if row + 1 == panels.len() {
@@ -89,7 +102,8 @@ pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
 fn draw_paragraph(scene: &mut Scene, mut area: Rect, text: &str, style: TextStyle) -> Rect {
     for line in wrap(text, style.font, area.w) {
         scene.text(Point::new(area.x, area.y + style.font.size), line, style);
-        area = area.split_top(style.font.size + 6.0).1;
+        let line_height = style.font.size + 6.0;
+        (_, area) = area.split_top(line_height);
     }
     area
 }
@@ -100,6 +114,7 @@ struct Panel<'a> {
     curve: &'a SliderCurve,
     /// The indices of the quantities.
     series: &'a [usize],
+    /// The vertical axis.
     axis: Axis,
     plot: Rect,
 }
@@ -112,40 +127,43 @@ impl<'a> Panel<'a> {
         bounds: Rect,
         scene: &mut Scene,
     ) -> Self {
-        let all = &curves.plan.measure.series;
-        let mut at = Point::new(bounds.x, bounds.y + LINE_HEIGHT / 2.0);
+        let all_series = &curves.plan.measure.series;
+        let mut cursor = Point::new(bounds.x, bounds.y + LINE_HEIGHT / 2.0);
         for &index in series {
-            let Series { label, unit, colour, .. } = all[index];
+            let Series { label, unit, colour, .. } = all_series[index];
             let text = format!("{} ({})", capitalized(label), unit.symbol());
             let width = text_width(&text, TEXT.font) + 2.0 * LEGEND_INDENT;
-            if at.x > bounds.x && at.x + width - LEGEND_INDENT > bounds.right() {
-                at = Point::new(bounds.x, at.y + LINE_HEIGHT);
+            let overflows_line = cursor.x + width - LEGEND_INDENT > bounds.right();
+            if overflows_line && cursor.x > bounds.x {
+                cursor = Point::new(bounds.x, cursor.y + LINE_HEIGHT);
             }
-            scene.mark(at.offset(5.0, 0.0), SHAPES[index % 2], 5.0, Style::fill(colour));
-            scene.text_middle(at.offset(LEGEND_INDENT, 0.0), text, TEXT);
-            at.x += width;
+            scene.mark(cursor.offset(5.0, 0.0), SHAPES[index % 2], 5.0, Style::fill(colour));
+            scene.text_middle(cursor.offset(LEGEND_INDENT, 0.0), text, TEXT);
+            cursor.x += width;
         }
-        let top = at.y + LINE_HEIGHT + 2.0;
+        let top = cursor.y + LINE_HEIGHT + 2.0;
         let plot = Rect::new(
             bounds.x + LEFT_MARGIN,
             top,
-            bounds.w - LEFT_MARGIN - 8.0,
-            (bounds.bottom() - top - 6.0).max(1.0),
+            bounds.w - LEFT_MARGIN - PLOT_RIGHT_PADDING,
+            (bounds.bottom() - top - PLOT_BOTTOM_PADDING).max(1.0),
         );
         let values = series.iter().flat_map(|index| {
             curve.points.iter().flat_map(|point| curves.values(&point.link, *index)).flatten()
         });
-        let is_share = all[series[0]].unit.is_percent();
+        let is_share = all_series[series[0]].unit.is_percent();
         let y_max = if is_share { 100.0 } else { values.fold(0.0, f64::max) };
-        let ticks = ((plot.h / TICK_SPACING) as usize).clamp(1, 5);
+        let ticks = ((plot.h / TICK_SPACING) as usize).clamp(1, TICKS_MAX);
         Self { curves, curve, series, axis: Axis::linear("", (0.0, y_max), ticks), plot }
     }
 
     /// Returns the width of the column in which the dots of one point are spread.
     fn column_width(&self) -> f32 {
-        (COLUMN_SHARE * self.plot.w / self.curve.points.len().max(8) as f32).min(COLUMN_WIDTH_MAX)
+        let columns = self.curve.points.len().max(COLUMNS_MIN);
+        (COLUMN_SHARE * self.plot.w / columns as f32).min(COLUMN_WIDTH_MAX)
     }
 
+    /// Returns the x of a slider's value. The first and the last column stay inside the plot.
     fn x(&self, value: u64) -> f32 {
         let track = self.plot.inset(self.column_width() / 2.0 + 6.0, 0.0);
         track.x + track.w * grid::position(self.curve.spec, value)
@@ -184,43 +202,45 @@ impl<'a> Panel<'a> {
         let colour = self.curves.plan.measure.series[series].colour;
         let points = self.curves.known_points(self.curve).into_iter();
         let estimates: Vec<_> = points
-            .map(|it| Some((self.x(it.value), self.curves.estimate(&it.link, series)?)))
+            .map(|point| Some((self.x(point.value), self.curves.estimate(&point.link, series)?)))
             .collect();
+        // A point without an estimate breaks the line.
         for stretch in estimates.split(Option::is_none).filter(|it| it.len() > 1) {
             let known = || stretch.iter().flatten();
-            let upper = known().map(|(x, it)| Point::new(*x, self.y(it.high)));
-            let lower = known().rev().map(|(x, it)| Point::new(*x, self.y(it.low)));
+            let upper = known().map(|(x, estimate)| Point::new(*x, self.y(estimate.high)));
+            let lower = known().rev().map(|(x, estimate)| Point::new(*x, self.y(estimate.low)));
             scene
                 .path()
                 .polyline(upper.chain(lower))
                 .close()
                 .draw(Style::fill(colour).alpha(BAND_ALPHA));
-            let means = known().map(|(x, it)| Point::new(*x, self.y(it.mean)));
+            let means = known().map(|(x, estimate)| Point::new(*x, self.y(estimate.mean)));
             scene.path().polyline(means).draw(Style::stroke(colour, 2.5));
         }
     }
 
     /// Draws a dot for each run of a point. The keyboard reaches the runs at the present value.
     fn draw_runs(&self, scene: &mut Scene, series: usize, (index, point): (usize, &CurvePoint)) {
-        let all = &self.curves.plan.measure.series;
-        let (column, spec) = (self.column_width(), self.curve.spec);
-        let radius = (column / 11.0).clamp(1.75, 3.0);
+        let all_series = &self.curves.plan.measure.series;
+        let spec = self.curve.spec;
+        let column_width = self.column_width();
+        let radius = (column_width / 11.0).clamp(1.75, 3.0);
         for (seed, values) in self.curves.runs(&point.link) {
             let Some(Some(value)) = values.get(series) else { continue };
             let run = seed as usize - 1;
-            let offset = column * (run as f32 / (RUNS - 1) as f32 - 0.5);
+            let offset = column_width * (run as f32 / (RUNS - 1) as f32 - 0.5);
             let at = Point::new(self.x(point.value) + offset, self.y(*value));
             scene.mark(
                 at,
                 SHAPES[series % 2],
                 radius,
-                Style::fill(all[series].colour).alpha(DOT_ALPHA),
+                Style::fill(all_series[series].colour).alpha(DOT_ALPHA),
             );
             let label = format!(
                 "Run {seed}, with {} {}: {}",
                 spec.label,
                 spec.display(point.value),
-                all[series].describe_run(*value)
+                all_series[series].describe_run(*value)
             );
             let hit =
                 Hit::new(ChartTarget::Run(index * RUNS + run), label, Rect::around(at, 3.0, 3.0));
@@ -228,8 +248,8 @@ impl<'a> Panel<'a> {
         }
     }
 
-    /// Labels the horizontal axis. The present value comes first, and the other values fill the
-    /// room that is left.
+    /// Labels the horizontal axis. The present value comes first, then both ends, and then the
+    /// other values. A label that would overlap an earlier one is left out.
     fn draw_slider_axis(&self, scene: &mut Scene) {
         let SliderCurve { spec, present, points } = self.curve;
         let baseline = self.plot.bottom() + AXIS_LINE_HEIGHT;
@@ -239,9 +259,11 @@ impl<'a> Panel<'a> {
         for value in [*present].into_iter().chain(others) {
             let style = if value == *present { TEXT.bold() } else { TEXT.muted() };
             let (label, x) = (spec.display(value), self.x(value));
-            let half = text_width(&label, style.font) / 2.0;
-            let centre = x.min(scene.bounds().right() - half - 2.0).max(half + 2.0);
-            let bounds = Rect::around(Point::new(centre, baseline), half + 6.0, 8.0);
+            let half_width = text_width(&label, style.font) / 2.0;
+            let centre_min = half_width + LABEL_MARGIN;
+            let centre_max = scene.bounds().right() - half_width - LABEL_MARGIN;
+            let centre = x.min(centre_max).max(centre_min);
+            let bounds = Rect::around(Point::new(centre, baseline), half_width + 6.0, 8.0);
             if taken.iter().all(|other| !other.overlaps(bounds)) {
                 let foot = Point::new(x, self.plot.bottom());
                 scene.line(foot, foot.offset(0.0, 6.0), AXIS);

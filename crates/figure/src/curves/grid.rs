@@ -21,10 +21,13 @@ pub fn values(spec: &Spec) -> Vec<u64> {
             Scale::Linear => min as f64 + (max - min) as f64 * share,
             Scale::Log => min as f64 * libm::pow(max as f64 / min as f64, share),
         };
-        let two_digits = 10_u64.pow((exact as u64).max(10).ilog10() - 1);
-        // Durations and rates are finer than their steps, which only the keyboard uses.
-        let is_fine = spec.scale == Scale::Log;
-        let unit = if is_fine { two_digits } else { two_digits.max(step) };
+        // Rounding to this unit keeps two significant digits: it is 100 for 4,730.
+        let two_digit_unit = 10_u64.pow((exact as u64).max(10).ilog10() - 1);
+        let unit = match spec.scale {
+            Scale::Linear => two_digit_unit.max(step),
+            // Durations and rates are finer than their steps, which only the keyboard uses.
+            Scale::Log => two_digit_unit,
+        };
         ((exact / unit as f64).round() as u64 * unit).clamp(min, max)
     };
     let mut values: Vec<u64> = (1..POINTS - 1).map(value).collect();

@@ -1,4 +1,7 @@
 //! The quantities that a diagram measures in sampled runs, and their estimates over a sample.
+//!
+//! A slider's *curve* charts these quantities across the slider's range. At each of its points, the
+//! same settings are run with several seeds, and an [`Estimate`] summarizes those runs.
 
 use check::analysis::statistics::{Summary, wilson_interval};
 use scene::chart::format_short;
@@ -135,21 +138,27 @@ pub struct Estimate {
 }
 
 impl Estimate {
-    /// Estimates a quantity from its value in each run. Returns `None` unless at least half of the
-    /// runs have a value, because the remaining runs would then not represent the sample.
+    /// Estimates a quantity from its value in each run. Returns `None` if fewer than half of the
+    /// runs have a value, because so few would not represent the sample.
     #[must_use]
     pub fn of(unit: Unit, values: &[Option<f64>]) -> Option<Self> {
         let summary = Summary::of(values);
-        let statistics = summary.statistics.filter(|_| summary.n >= summary.skipped)?;
+        let has_enough_values = summary.n >= summary.skipped;
+        let statistics = summary.statistics.filter(|_| has_enough_values)?;
         let mean = statistics.mean;
         if unit == Unit::PercentOfRuns {
+            // The Wilson interval keeps a width even if the event occurs in no run or in all.
             let count = values.iter().flatten().filter(|value| **value > 0.0).count();
             let (low, high) = wilson_interval(count, summary.n);
             return Some(Self { mean, low: low * 100.0, high: high * 100.0 });
         }
-        let half = statistics.ci95.unwrap_or(0.0);
+        let half_width = statistics.ci95.unwrap_or(0.0);
         let upper_bound = if unit.is_percent() { 100.0 } else { f64::MAX };
-        Some(Self { mean, low: (mean - half).max(0.0), high: (mean + half).min(upper_bound) })
+        Some(Self {
+            mean,
+            low: (mean - half_width).max(0.0),
+            high: (mean + half_width).min(upper_bound),
+        })
     }
 }
 

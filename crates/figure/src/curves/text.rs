@@ -7,11 +7,14 @@ use crate::TextAlternative;
 const CLIFF: f64 = 0.3;
 
 /// A slider's value and the estimate there.
-type PointEstimate = (u64, Estimate);
+struct PointEstimate {
+    value: u64,
+    estimate: Estimate,
+}
 
 /// Returns true if the confidence intervals of two points do not overlap.
-fn differ((_, a): &PointEstimate, (_, b): &PointEstimate) -> bool {
-    a.low > b.high || b.low > a.high
+fn differ(a: &PointEstimate, b: &PointEstimate) -> bool {
+    a.estimate.low > b.estimate.high || b.estimate.low > a.estimate.high
 }
 
 impl Curves {
@@ -30,9 +33,12 @@ impl Curves {
 
     /// Returns one clause for each quantity, or none until the present sample is complete.
     pub(super) fn clauses(&self) -> Vec<String> {
-        let (link, series) = (&self.plan.present, self.plan.measure.series.iter().enumerate());
-        let known = series.filter(|_| self.is_complete(link) && !self.is_too_long());
-        known.map(|(index, series)| series.describe(self.estimate(link, index))).collect()
+        let link = &self.plan.present;
+        if !self.is_complete(link) || self.is_too_long() {
+            return Vec::new();
+        }
+        let all_series = self.plan.measure.series.iter().enumerate();
+        all_series.map(|(index, series)| series.describe(self.estimate(link, index))).collect()
     }
 
     /// Returns the sentence that gives the measure at the present settings.
@@ -51,42 +57,48 @@ impl Curves {
         let [Some(first), Some(last)] = [points.first(), points.last()] else {
             return String::new();
         };
-        let trends = (0..self.plan.measure.series.len()).map(|series| self.trend(curve, series));
+        let trends =
+            (0..self.plan.measure.series.len()).map(|series| self.describe_trend(curve, series));
         let (from, to) = (curve.spec.display(first.value), curve.spec.display(last.value));
         format!("From {from} to {to}: {}.", trends.collect::<Vec<_>>().join("; "))
     }
 
     /// Describes how one quantity changes along a curve. It reports only differences that exceed
     /// the confidence intervals.
-    fn trend(&self, curve: &SliderCurve, index: usize) -> String {
+    fn describe_trend(&self, curve: &SliderCurve, index: usize) -> String {
         let series = &self.plan.measure.series[index];
-        let points = self.known_points(curve).into_iter();
-        let known: Vec<PointEstimate> =
-            points.filter_map(|it| Some((it.value, self.estimate(&it.link, index)?))).collect();
+        let estimate_at = |point: &super::CurvePoint| {
+            Some(PointEstimate { value: point.value, estimate: self.estimate(&point.link, index)? })
+        };
+        let known: Vec<_> = self.known_points(curve).into_iter().filter_map(estimate_at).collect();
         let [Some(first), Some(last)] = [known.first(), known.last()] else {
             return series.describe(None);
         };
-        let (label, at) = (series.label, |point: &PointEstimate| curve.spec.display(point.0));
-        let mean = |point: &PointEstimate| series.unit.format(point.1.mean);
-        let by_mean = |a: &&PointEstimate, b: &&PointEstimate| a.1.mean.total_cmp(&b.1.mean);
+        let label = series.label;
+        let setting = |point: &PointEstimate| curve.spec.display(point.value);
+        let mean = |point: &PointEstimate| series.unit.format(point.estimate.mean);
+        let by_mean =
+            |a: &&PointEstimate, b: &&PointEstimate| a.estimate.mean.total_cmp(&b.estimate.mean);
         let lowest = known.iter().min_by(by_mean).unwrap_or(first);
         let highest = known.iter().max_by(by_mean).unwrap_or(first);
-        let rise = |from: &PointEstimate, to: &PointEstimate| (to.1.mean - from.1.mean).abs();
+        let change = |from: &PointEstimate, to: &PointEstimate| {
+            (to.estimate.mean - from.estimate.mean).abs()
+        };
         let steepest =
-            known.windows(2).max_by(|a, b| rise(&a[0], &a[1]).total_cmp(&rise(&b[0], &b[1])));
+            known.windows(2).max_by(|a, b| change(&a[0], &a[1]).total_cmp(&change(&b[0], &b[1])));
         let cliff = steepest.filter(|pair| {
             known.len() > 3
                 && differ(&pair[0], &pair[1])
-                && rise(&pair[0], &pair[1]) > CLIFF * rise(lowest, highest)
+                && change(&pair[0], &pair[1]) > CLIFF * change(lowest, highest)
         });
         let detail = if differ(highest, first) && differ(highest, last) {
-            format!(", with a peak of {} at {}", mean(highest), at(highest))
+            format!(", with a peak of {} at {}", mean(highest), setting(highest))
         } else if differ(lowest, first) && differ(lowest, last) {
-            format!(", with a low of {} at {}", mean(lowest), at(lowest))
+            format!(", with a low of {} at {}", mean(lowest), setting(lowest))
         } else if !differ(first, last) {
             return format!("{label} near {}, with no clear trend", mean(first));
         } else if let Some([before, after]) = cliff {
-            format!(", changing most between {} and {}", at(before), at(after))
+            format!(", changing most between {} and {}", setting(before), setting(after))
         } else {
             String::new()
         };

@@ -1,4 +1,7 @@
 //! The small charts on the sliders' tracks, in the form that a page draws.
+//!
+//! A *track* is the bar along which a slider moves. Its chart shows how one or two measured
+//! quantities vary over the slider's range, with one *layer* (an area or a line) for each quantity.
 
 use super::{Curves, SliderCurve, grid};
 use scene::{number, tokens};
@@ -6,6 +9,9 @@ use serde::Serialize;
 
 /// The width and the height of the square in which a track's paths are given.
 const SIZE: f32 = 100.0;
+/// The top of a track as a multiple of the largest mean. The margin keeps a constant quantity from
+/// looking like one at its limit.
+const HEADROOM: f64 = 1.2;
 
 /// The curves of a figure, as a page shows them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -74,6 +80,13 @@ pub struct Layer {
     pub filled: bool,
 }
 
+/// The edges of a layer at one point of its curve.
+struct Column {
+    x: f32,
+    lower_y: f32,
+    upper_y: f32,
+}
+
 impl Curves {
     /// Returns the curves as a page shows them.
     #[must_use]
@@ -122,26 +135,27 @@ impl Curves {
             let estimates = curve.points.iter().filter_map(|it| self.estimate(&it.link, index));
             top = estimates.fold(top, |top, estimate| top.max(estimate.mean));
         }
-        // The margin keeps a constant quantity from looking like one at its limit.
-        top * 1.2
+        top * HEADROOM
     }
 
     fn layer(&self, curve: &SliderCurve, series: usize) -> Layer {
-        let ((colour, filled), top) = (self.appearance(series), self.top(curve, series));
-        let below = if self.plan.measure.stacked { 0..series } else { 0..0 };
-        let height = |value: f64| SIZE * (1.0 - (value / top).min(1.0) as f32);
-        // Each column is the x of a point, and the y of the layer's lower and upper edge there.
+        let (colour, filled) = self.appearance(series);
+        let top = self.top(curve, series);
+        let series_below = if self.plan.measure.stacked { 0..series } else { 0..0 };
+        let y_of = |value: f64| SIZE * (1.0 - (value / top).min(1.0) as f32);
         let column = |point: &super::CurvePoint| {
             let mean = |series| self.estimate(&point.link, series).map(|it| it.mean);
-            let base: f64 = below.clone().filter_map(mean).sum();
+            let base: f64 = series_below.clone().filter_map(mean).sum();
             let x = SIZE * grid::position(curve.spec, point.value);
-            Some((x, height(base), height(base + mean(series)?)))
+            Some(Column { x, lower_y: y_of(base), upper_y: y_of(base + mean(series)?) })
         };
         let columns: Vec<_> = self.known_points(curve).into_iter().map(column).collect();
         let mut path = String::new();
+        // A point without a value breaks the path. A line follows the upper edge, and an area also
+        // returns along the lower edge.
         for stretch in columns.split(Option::is_none) {
-            let upper = stretch.iter().flatten().map(|&(x, _, y)| (x, y));
-            let lower = stretch.iter().flatten().rev().map(|&(x, y, _)| (x, y));
+            let upper = stretch.iter().flatten().map(|column| (column.x, column.upper_y));
+            let lower = stretch.iter().flatten().rev().map(|column| (column.x, column.lower_y));
             for (index, (x, y)) in upper.chain(lower.filter(|_| filled)).enumerate() {
                 path.push(if index == 0 { 'M' } else { 'L' });
                 number::push_pixels(&mut path, x);

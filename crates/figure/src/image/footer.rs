@@ -1,4 +1,7 @@
 //! The legend and the link below a picture for print.
+//!
+//! The legend is a grid below a horizontal rule. Each entry has a *sample*, which is a small
+//! drawing of a symbol, and the symbol's name.
 
 use crate::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use scene::metrics::{ellipsize, text_width, wrap};
@@ -13,6 +16,14 @@ const LINE_HEIGHT: f32 = 14.0;
 const LEGEND_TEXT: TextStyle = TextStyle::new(12.0);
 /// The minimum width of a column of the legend.
 const COLUMN_WIDTH_MIN: f32 = 250.0;
+/// The space above and below the rule.
+const ABOVE_RULE: f32 = 4.0;
+const BELOW_RULE: f32 = 6.0;
+/// The space between a sample and its name.
+const SAMPLE_GAP: f32 = 6.0;
+/// The space below each row of the legend, and the extra space below the last row.
+const ROW_GAP: f32 = 7.0;
+const BELOW_LEGEND: f32 = 2.0;
 const LINK_TEXT: TextStyle = TextStyle::new(10.0);
 /// The maximum number of lines of a link. The file's description holds the whole link.
 const LINK_LINES: usize = 3;
@@ -40,28 +51,30 @@ fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
     if drawn.is_empty() {
         return;
     }
-    let (width, mut y) = (scene.width - 2.0 * MARGIN, scene.height + 4.0);
+    let width = scene.width - 2.0 * MARGIN;
+    let mut y = scene.height + ABOVE_RULE;
     let rule = Style::stroke(Token::Line, 1.0);
     scene.line(Point::new(MARGIN, y), Point::new(MARGIN + width, y), rule);
-    y += 6.0;
+    y += BELOW_RULE;
     let columns = (width / COLUMN_WIDTH_MIN).floor().max(1.0);
-    let (column_width, indent) = (width / columns, LEGEND_SAMPLE_SIZE.0 + 6.0);
+    let column_width = width / columns;
+    let (sample_width, sample_height) = LEGEND_SAMPLE_SIZE;
+    let indent = sample_width + SAMPLE_GAP;
     for row in drawn.chunks(columns as usize) {
-        let mut lines = 1;
+        let mut row_lines = 1;
         for (column, symbol) in row.iter().enumerate() {
             let corner = Point::new(MARGIN + column as f32 * column_width, y);
             append_sample(scene, symbol, corner);
-            let name = wrap(symbol.name, LEGEND_TEXT.font, column_width - indent - MARGIN);
-            lines = lines.max(name.len());
-            for (line, text) in name.into_iter().enumerate() {
-                let at =
-                    corner.offset(indent, LEGEND_SAMPLE_SIZE.1 / 2.0 + line as f32 * LINE_HEIGHT);
+            let name_lines = wrap(symbol.name, LEGEND_TEXT.font, column_width - indent - MARGIN);
+            row_lines = row_lines.max(name_lines.len());
+            for (line, text) in name_lines.into_iter().enumerate() {
+                let at = corner.offset(indent, sample_height / 2.0 + line as f32 * LINE_HEIGHT);
                 scene.text_middle(at, text, LEGEND_TEXT);
             }
         }
-        y += lines as f32 * LINE_HEIGHT + 7.0;
+        y += row_lines as f32 * LINE_HEIGHT + ROW_GAP;
     }
-    scene.height = y + 2.0;
+    scene.height = y + BELOW_LEGEND;
 }
 
 fn sample(symbol: &LegendSymbol) -> Scene {
@@ -79,7 +92,8 @@ fn is_drawn(symbol: &LegendSymbol, scene: &Scene) -> bool {
         && sample(symbol).items.iter().filter_map(appearance).all(is_present)
 }
 
-/// Returns the shape of an item, which is `None` for a line or a path, and its main colour.
+/// Returns the shape of an item, which is `None` for a line or a path, and its first colour that is
+/// not the background. Text, clips and series markers have no appearance.
 fn appearance(item: &Item) -> Option<(Option<Shape>, Token)> {
     let (shape, style) = match item {
         Item::Rect { style, .. } => (Some(Shape::Square), style),
@@ -96,7 +110,8 @@ fn appearance(item: &Item) -> Option<(Option<Shape>, Token)> {
 fn append_sample(scene: &mut Scene, symbol: &LegendSymbol, corner: Point) {
     let sample = sample(symbol);
     let moved = |point: Point| point.offset(corner.x, corner.y);
-    let first = scene.segments.len() as u32;
+    // A path is a range of its scene's segments, so the copied paths must be shifted.
+    let index_shift = scene.segments.len() as u32;
     scene.segments.extend(sample.segments.into_iter().map(|segment| match segment {
         Segment::Move(to) => Segment::Move(moved(to)),
         Segment::Line(to) => Segment::Line(moved(to)),
@@ -113,7 +128,7 @@ fn append_sample(scene: &mut Scene, symbol: &LegendSymbol, corner: Point) {
             }
             Item::Line { from, to, .. } => (*from, *to) = (moved(*from), moved(*to)),
             Item::Path { path, .. } => {
-                *path = Path { start: path.start + first, end: path.end + first };
+                *path = Path { start: path.start + index_shift, end: path.end + index_shift };
             }
             Item::EndClip | Item::Series(_) | Item::EndSeries => {}
         }

@@ -48,14 +48,20 @@ impl PrintOptions {
     pub fn replay_url(&self, figure: &dyn Figure, opened: &str) -> String {
         let mut url = replay_url(figure, opened);
         let ids: Vec<&str> = figure.entry().view_ids().collect();
-        let view = ids.get(self.view.unwrap_or(ids.len() - 1)).filter(|_| self.view != Some(0));
+        let view = match self.view {
+            // The main picture is the default, so a link does not name it.
+            Some(0) => None,
+            Some(index) => ids.get(index),
+            // The last id is `all`.
+            None => ids.last(),
+        };
         let zoom = match format!("{:.4}", self.zoom).trim_end_matches('0').trim_end_matches('.') {
             "1" => None,
             "inf" => Some("zoom=all".to_owned()),
             zoom => Some(format!("zoom={zoom}")),
         };
-        let curve = params::Link::parse(opened).0.curve;
-        let curve = curve.filter(|id| {
+        let (opened_link, _warnings) = params::Link::parse(opened);
+        let curve = opened_link.curve.filter(|id| {
             let entry = figure.entry();
             entry.is_many_runs(self.view) && entry.specs.iter().any(|spec| spec.id == id)
         });

@@ -35,7 +35,8 @@ pub fn span_from(
         print_scene(figure, &options).time_axis
     };
     if axis(options.view, 1.0).is_none() {
-        let others = views.iter().enumerate().filter(|(at, _)| axis(Some(*at), 1.0).is_some());
+        let others =
+            views.iter().enumerate().filter(|(index, _)| axis(Some(*index), 1.0).is_some());
         let others: Vec<&str> = others.map(|(_, view)| view.id).collect();
         return Err(if others.is_empty() {
             "this diagram has no view with a time axis".to_owned()
@@ -49,6 +50,7 @@ pub fn span_from(
     // Each view has its own rule for its span, but the span never shrinks as the zoom grows.
     let mut start = |zoom| axis(options.view, zoom).map_or(0, |(start, _)| start);
     let (mut short, mut long) = ZOOMS;
+    // The view cannot start earlier than it does at the largest zoom.
     let goal = from.as_us().max(start(long));
     for _ in 0..BISECTIONS {
         let middle = (short * long).sqrt();
@@ -58,9 +60,11 @@ pub fn span_from(
             short = middle;
         }
     }
-    let zoom = if start(ZOOMS.0) == start(ZOOMS.1) { 1.0 } else { long };
+    let ignores_zoom = start(ZOOMS.0) == start(ZOOMS.1);
+    let zoom = if ignores_zoom { 1.0 } else { long };
     let reached = Time::us(start(zoom));
-    let is_close = reached.as_us().abs_diff(from.as_us()) <= (now - from).as_us() / 100;
+    let tolerance_us = (now - from).as_us() / 100;
+    let is_close = reached.as_us().abs_diff(from.as_us()) <= tolerance_us;
     let note = (!is_close)
         .then(|| format!("This view cannot start at {from} s. The closest start is {reached} s."));
     Ok(Span { zoom, note })

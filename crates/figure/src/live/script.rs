@@ -1,8 +1,12 @@
 //! Keeps the picture meaningful while a reader changes the settings of a scripted scenario.
 //!
-//! A script is a few timed requests, so one lost message can derail it. After each change, the
-//! script is compared with the same script under the network conditions that it was written for.
-//! If the outcomes differ, a typical run of the sample replaces the script until they agree again.
+//! A *script* is a few timed requests. Its *intended outcome* is the one that it has under the
+//! network conditions of the opened link. Other conditions can *derail* it, which means that it
+//! ends with another outcome: one lost message is enough. After each change, the figure shows:
+//!
+//! - the script, unless it is derailed. If the outcome merely comes later, the playhead follows it.
+//! - otherwise a typical *sampled run*: one of the runs with steady traffic from which the sliders'
+//!   curves are computed. The script is kept, and returns once it is no longer derailed.
 
 use super::LiveFigure;
 use crate::curves::sampling::{CompletedRun, EVENTS_MAX};
@@ -13,26 +17,49 @@ use crate::{Adjustment, Figure, VerdictStatus};
 use machine::Time;
 use params::{Link, Parameters, Warning};
 
-/// The number of times between the script's moment and the end at which a late outcome is sought.
-const LATER_MOMENTS: u64 = 32;
+/// The number of steps from the reader's chosen time to the end, in the search for a late outcome.
+const SEARCH_STEPS: u64 = 32;
+/// The seed of the sampled run that is shown until the complete sample identifies a typical run.
+const FIRST_SEED: u32 = 1;
 
 /// The scripted scenario of the opened link, with the reader's changes to its settings.
 pub struct Script<D: Diagram> {
     /// The settings.
     pub params: D::Params,
-    /// The requests and faults.
+    /// The requests and faults, in the syntax of the link key `ev`.
     pub ev: String,
     /// The settings of the opened link.
     opened: D::Params,
-    /// The time that the reader chose to look at, and the time that is shown in its place.
-    moment: Option<(Time, Time)>,
-    /// The last settings and time for which the intended outcomes were computed, with the outcomes
-    /// at that time and at the end.
-    intended: Option<(D::Params, Time, [Outcome; 2])>,
+    /// The playhead after the last change of settings, if there was one.
+    playhead: Option<Playhead>,
+    /// The most recently computed intended outcomes, as a cache.
+    intended: Option<IntendedOutcomes<D>>,
 }
 
-/// The results of a script's requests, and the ids of the violated properties.
-type Outcome = (Vec<u64>, Vec<&'static str>);
+/// The position of the playhead in a script.
+#[derive(Clone, Copy)]
+struct Playhead {
+    /// The time that the reader chose to look at.
+    chosen: Time,
+    /// The time that is shown in its place. It is later if the settings delay the outcome.
+    shown: Time,
+}
+
+/// The outcomes of the script under `params`, at the time `moment` and at the end.
+struct IntendedOutcomes<D: Diagram> {
+    params: D::Params,
+    moment: Time,
+    at_moment: Outcome,
+    at_end: Outcome,
+}
+
+/// The results of a script up to some time.
+#[derive(PartialEq)]
+struct Outcome {
+    request_results: Vec<u64>,
+    /// The ids of the violated properties.
+    violated: Vec<&'static str>,
+}
 
 /// The reason why the figure shows a sampled run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,21 +84,23 @@ fn outcome<D: Diagram>(run: &CompletedRun<'_, D>, now: Time) -> Outcome {
     let at = RunAt { now, ..run.at_end() };
     let verdicts = run.diagram.verdicts(at).into_iter();
     let violated = verdicts.filter(|it| it.status == VerdictStatus::Violated).map(|it| it.id);
-    (run.diagram.request_results(at), violated.collect())
+    Outcome { request_results: run.diagram.request_results(at), violated: violated.collect() }
 }
 
 impl<D: Diagram> Script<D> {
-    /// Returns the script of a run, or `None` if the run's requests are not scripted.
+    /// Returns the script of a run. Returns `None` if the run's requests are not scripted, or if
+    /// the diagram has no sampled runs that could replace them.
     pub fn of(params: &D::Params, ev: String) -> Option<Self> {
         (D::MEASURE.is_some() && D::is_scripted(params) && !ev.is_empty()).then(|| Self {
             params: params.clone(),
             ev,
             opened: params.clone(),
-            moment: None,
+            playhead: None,
             intended: None,
         })
     }
 
+    /// Runs the script with other settings. Returns `None` if the run hits a limit.
     fn run<'a>(&self, params: &'a D::Params) -> Option<CompletedRun<'a, D>> {
         let inputs = valid_inputs::<D>(params, &self.ev, &mut Vec::new());
         CompletedRun::of(RunPlan { params, inputs, events: EVENTS_MAX })
@@ -91,27 +120,30 @@ impl<D: Diagram> Script<D> {
     }
 
     /// Returns the first time from `moment` on at which the script has the outcome that was
-    /// intended for `moment`. Returns `None` if the settings derail the script.
+    /// intended for `moment`, or `moment` itself if the search finds none. Returns `None` if the
+    /// settings derail the script.
     fn time_of_intended_outcome(&mut self, moment: Time) -> Option<Time> {
         let params = self.intended_params();
         if params == self.params {
             return Some(moment);
         }
-        if self.intended.as_ref().is_none_or(|cached| (&cached.0, cached.1) != (&params, moment)) {
+        let is_cached =
+            self.intended.as_ref().is_some_and(|it| it.params == params && it.moment == moment);
+        if !is_cached {
             // Keep the script if its run is too long to compare.
             let Some(run) = self.run(&params) else { return Some(moment) };
-            let outcomes = [moment, run.at_end().now].map(|now| outcome(&run, now));
-            self.intended = Some((params, moment, outcomes));
+            let [at_moment, at_end] = [moment, run.at_end().now].map(|now| outcome(&run, now));
+            self.intended = Some(IntendedOutcomes { params, moment, at_moment, at_end });
         }
-        let (_, _, [at_moment, at_end]) = self.intended.as_ref()?;
+        let intended = self.intended.as_ref()?;
         let Some(run) = self.run(&self.params) else { return Some(moment) };
         let end = run.at_end().now;
-        if outcome(&run, end) != *at_end {
+        if outcome(&run, end) != intended.at_end {
             return None;
         }
-        let step = end.saturating_sub(moment).as_us() / LATER_MOMENTS;
-        let mut times = (0..=LATER_MOMENTS).map(|index| moment + Time::us(step * index));
-        Some(times.find(|now| outcome(&run, *now) == *at_moment).unwrap_or(moment))
+        let step = end.saturating_sub(moment).as_us() / SEARCH_STEPS;
+        let mut times = (0..=SEARCH_STEPS).map(|index| moment + Time::us(step * index));
+        Some(times.find(|now| outcome(&run, *now) == intended.at_moment).unwrap_or(moment))
     }
 }
 
@@ -119,72 +151,100 @@ impl<D: Diagram> LiveFigure<D> {
     /// Applies a reader's change of settings. See [`Figure::adjust`].
     pub(super) fn adjust_settings(&mut self, pairs: &[(String, String)]) -> Adjustment {
         self.is_adjusted = true;
-        let Some(mut script) = self.script.take() else {
-            self.sampled = None;
-            return Adjustment { warning: self.change(pairs, None).err(), moment: None };
-        };
-        // A change of the seed or the workload applies to the shown run, and discards the script.
-        let (params, warning) = Self::changed(&script.params, pairs);
+        let Some(mut script) = self.script.take() else { return self.adjust_shown_run(pairs) };
+        let (params, value_warning) = Self::params_after(&script.params, pairs);
         let sets_seed = pairs.iter().any(|(id, _)| D::ENTRY.seed().is_some_and(|it| it.id == id));
-        if !D::is_scripted(&params) || (sets_seed && self.sampled.is_some()) {
-            return self.adjust_settings(pairs);
+        let reseeds_sampled_run = sets_seed && self.sampled.is_some();
+        if reseeds_sampled_run || !D::is_scripted(&params) {
+            // The reader has left the script, so it is not put back.
+            return self.adjust_shown_run(pairs);
         }
         script.params = params;
-        let now = self.pending_seek.unwrap_or_else(|| self.now());
-        let moment = match script.moment {
-            Some((chosen, shown)) if shown == now || self.sampled.is_some() => chosen,
-            _ => now,
-        };
-        let mut removal = None;
-        if let Some(time) = script.time_of_intended_outcome(moment) {
-            let ev = self.sampled.take().map(|_| script.ev.clone());
-            if ev.is_some() || script.params != self.params {
-                removal = self.rerun(script.params.clone(), ev);
-                self.request_seek(time);
-                // The change may have removed interventions.
-                script.ev = D::notation(&self.params).write_all(self.run.inputs());
+
+        let time_before = self.requested_time();
+        // The earlier choice holds, unless the reader has since moved the playhead in the script.
+        let chosen = match script.playhead {
+            Some(playhead) if playhead.shown == time_before || self.sampled.is_some() => {
+                playhead.chosen
             }
-            script.moment = Some((moment, time));
+            _ => time_before,
+        };
+        let mut removal_warning = None;
+        if let Some(shown) = script.time_of_intended_outcome(chosen) {
+            removal_warning = self.show_script(&mut script, shown);
+            script.playhead = Some(Playhead { chosen, shown });
         } else {
-            let seed = if let Some(Sampled::Typical(seed)) = self.sampled { seed } else { 1 };
-            self.show_sampled_run((&script.params, &script.ev), seed);
-            self.sampled = Some(Sampled::Typical(seed));
-            script.moment = Some((moment, moment));
+            self.show_typical_run(&script);
+            script.playhead = Some(Playhead { chosen, shown: chosen });
         }
         self.script = Some(script);
         self.sliders.invalidate();
-        let shown = self.pending_seek.unwrap_or_else(|| self.now());
-        Adjustment { warning: warning.or(removal), moment: (shown != now).then_some(shown) }
+
+        let time_after = self.requested_time();
+        Adjustment {
+            warning: value_warning.or(removal_warning),
+            moment: (time_after != time_before).then_some(time_after),
+        }
+    }
+
+    /// Applies a change directly to the shown run, which from then on is the reader's own.
+    fn adjust_shown_run(&mut self, pairs: &[(String, String)]) -> Adjustment {
+        self.sampled = None;
+        Adjustment { warning: self.change(pairs, None).err(), moment: None }
+    }
+
+    /// Shows the script at `time`, unless it is already shown with its settings. Returns a warning
+    /// if those settings have removed interventions.
+    fn show_script(&mut self, script: &mut Script<D>, time: Time) -> Option<Warning> {
+        let replaces_sampled_run = self.sampled.take().is_some();
+        if !replaces_sampled_run && script.params == self.params {
+            return None;
+        }
+        let restored_ev = replaces_sampled_run.then(|| script.ev.clone());
+        let removal_warning = self.rerun(script.params.clone(), restored_ev);
+        self.request_seek(time);
+        // The script keeps only the interventions that remain.
+        script.ev = D::notation(&self.params).write_all(self.run.inputs());
+        removal_warning
+    }
+
+    /// Shows a sampled run in place of a derailed script.
+    fn show_typical_run(&mut self, script: &Script<D>) {
+        let seed = if let Some(Sampled::Typical(seed)) = self.sampled { seed } else { FIRST_SEED };
+        self.show_sampled_run((&script.params, &script.ev), seed);
+        self.sampled = Some(Sampled::Typical(seed));
     }
 
     /// Replaces the sampled run that is shown instead of a script, if the complete sample shows
     /// that the run is not typical. Returns true if it was replaced.
     pub(super) fn replace_untypical_run(&mut self) -> bool {
-        let Some(Sampled::Typical(shown)) = self.sampled else { return false };
-        let typical = self.current_curves().and_then(|curves| curves.typical_seed(shown));
-        let Some(seed) = typical.filter(|seed| *seed != shown) else { return false };
+        let Some(Sampled::Typical(shown_seed)) = self.sampled else { return false };
+        let typical = self.current_curves().and_then(|curves| curves.typical_seed(shown_seed));
+        let Some(seed) = typical.filter(|seed| *seed != shown_seed) else { return false };
         let (params, ev) = self.reader_scenario();
         self.show_sampled_run((&params.clone(), &ev), seed);
         self.sampled = Some(Sampled::Typical(seed));
         true
     }
 
-    /// Shows the run of a dot in the view "Many runs". See [`crate::Action::Sample`].
+    /// Shows the run of a dot in the view "Many runs". `code` has the slider's value and then the
+    /// seed: `loss=4%&seed=3`.
     pub(super) fn show_chosen_run(&mut self, code: &str) -> Result<(), Warning> {
-        let mut pairs = Link::parse(code).0.pairs;
+        let (Link { mut pairs, .. }, _warnings) = Link::parse(code);
         let Some(seed) = pairs.pop().and_then(|(_, seed)| seed.parse().ok()) else {
             let message = "The sample has no such run.".to_owned();
             return Err(Warning { key: "seed".to_owned(), message });
         };
         let (params, ev) = self.reader_scenario();
-        let (params, _) = Self::changed(params, &pairs);
+        let (params, _) = Self::params_after(params, &pairs);
         let now = self.now();
         self.show_sampled_run((&params, &ev), seed);
         if let Some(script) = &mut self.script {
             script.params = params;
-            script.moment.get_or_insert((now, now));
+            script.playhead.get_or_insert(Playhead { chosen: now, shown: now });
         }
-        (self.sampled, self.is_adjusted) = (Some(Sampled::Chosen), true);
+        self.sampled = Some(Sampled::Chosen);
+        self.is_adjusted = true;
         Ok(())
     }
 

@@ -1,4 +1,7 @@
 //! Applies a change of settings to a figure's run.
+//!
+//! `ev` is a list of interventions in link syntax. Where it is optional, `Some` replaces the run's
+//! interventions, and `None` keeps those that the new settings allow.
 
 use super::LiveFigure;
 use crate::diagram::{Diagram, Preserved, RunPlan};
@@ -21,12 +24,13 @@ impl<D: Diagram> LiveFigure<D> {
             self.sync_diagram();
             return None;
         }
+        // Interventions that the caller replaces do not count as removed.
         let old_count = if ev.is_none() { self.run.inputs().len() } else { 0 };
         let (now, ev) = if preserved == Preserved::Nothing || ev.is_some() {
             (Time::ZERO, ev.unwrap_or_default())
         } else {
             let ev = D::notation(&before).write_all(self.run.inputs());
-            (self.pending_seek.unwrap_or_else(|| self.run.now()), ev)
+            (self.requested_time(), ev)
         };
         // Drop the interventions that the new parameters rule out, such as those on removed
         // processes.
@@ -56,7 +60,7 @@ impl<D: Diagram> LiveFigure<D> {
     }
 
     /// Returns the parameters after a change, and the first warning about that change.
-    pub(super) fn changed(
+    pub(super) fn params_after(
         before: &D::Params,
         pairs: &[(String, String)],
     ) -> (D::Params, Option<Warning>) {
@@ -79,9 +83,9 @@ impl<D: Diagram> LiveFigure<D> {
         pairs: &[(String, String)],
         ev: Option<String>,
     ) -> Result<(), Warning> {
-        let (params, warning) = Self::changed(&self.params, pairs);
-        let changed = params != self.params || ev.is_some();
-        let removed = if changed { self.rerun(params, ev) } else { None };
-        warning.or(removed).map_or(Ok(()), Err)
+        let (params, warning) = Self::params_after(&self.params, pairs);
+        let is_changed = params != self.params || ev.is_some();
+        let removal_warning = if is_changed { self.rerun(params, ev) } else { None };
+        warning.or(removal_warning).map_or(Ok(()), Err)
     }
 }

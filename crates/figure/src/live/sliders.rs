@@ -1,4 +1,8 @@
 //! Plans the curves of a figure's sliders, and shows the runs that are sampled for them.
+//!
+//! A slider's *curve* charts the diagram's measure across the slider's range. Each point is a
+//! *sample*: runs with steady traffic that differ only in their seed. A sample is identified by its
+//! link without the seed. `ev` is a list of interventions in link syntax.
 
 use super::LiveFigure;
 use crate::curves::sampling::set_seed;
@@ -50,8 +54,9 @@ impl Sliders {
     pub fn menu(&self, target: &Target) -> Option<MenuItem> {
         let ChartTarget::Run(number) = target.decode()?;
         let (_, curve) = self.enlarged_curve()?;
-        let value = curve.spec.text(curve.points.get(number / RUNS)?.value);
-        let code = format!("{}={value}&seed={}", curve.spec.id, number % RUNS + 1);
+        let (point_index, run_index) = (number / RUNS, number % RUNS);
+        let value = curve.spec.text(curve.points.get(point_index)?.value);
+        let code = format!("{}={value}&seed={}", curve.spec.id, run_index + 1);
         Some(MenuItem::direct(Action::Sample(code), "Show this run"))
     }
 }
@@ -61,7 +66,8 @@ pub type Scenario<D> = (<D as Diagram>::Params, Vec<InputOf<<D as Diagram>::Run>
 
 /// Returns the scenario that is sampled for these settings and interventions.
 fn steady_scenario<D: Diagram>(params: &D::Params, ev: &str) -> Scenario<D> {
-    let (mut params, mut inputs) = (params.clone(), valid_inputs::<D>(params, ev, &mut Vec::new()));
+    let mut inputs = valid_inputs::<D>(params, ev, &mut Vec::new());
+    let mut params = params.clone();
     D::make_steady(&mut params, &mut inputs);
     D::normalize(&mut params);
     (params, inputs)
@@ -81,7 +87,10 @@ fn sample_link<D: Diagram>(params: &D::Params, ev: &str) -> String {
 fn plan_curve<D: Diagram>(params: &D::Params, ev: &str, index: usize) -> SliderCurve {
     let (spec, present) = (&D::Params::SPECS[index], params.get(index));
     let mut values = grid::values(spec);
-    if let (Err(position), true) = (values.binary_search(&present), present <= spec.max) {
+    // The present value gets a point too, unless a link has set it beyond the slider's end.
+    if present <= spec.max
+        && let Err(position) = values.binary_search(&present)
+    {
         values.insert(position, present);
     }
     let point = |value| {
@@ -109,13 +118,13 @@ impl<D: Diagram> LiveFigure<D> {
         let (params, ev) = self.reader_scenario();
         let measure = D::MEASURE?(params);
         let applies = |spec: &Spec| spec.applies(|id| params.text(id));
-        let index = |id: &str| {
+        let slider_index = |id: &str| {
             let specs = D::Params::SPECS;
             specs.iter().position(|spec| spec.id == id && grid::is_slider(spec) && applies(spec))
         };
         let indices: Vec<usize> = match &self.sliders.chosen {
-            Some(ids) => ids.iter().filter_map(|id| index(id)).collect(),
-            None => D::ENTRY.controls.iter().filter_map(|id| index(id)).collect(),
+            Some(ids) => ids.iter().filter_map(|id| slider_index(id)).collect(),
+            None => D::ENTRY.controls.iter().filter_map(|id| slider_index(id)).collect(),
         };
         let curves = indices.into_iter().map(|index| plan_curve::<D>(params, &ev, index)).collect();
         // Workers receive only links, so the settings must fit in one.
@@ -139,7 +148,7 @@ impl<D: Diagram> LiveFigure<D> {
     }
 
     /// Shows the run with the given seed from the sample of these settings and interventions, at
-    /// its decisive moment.
+    /// its [decisive time](Self::decisive_time).
     pub(super) fn show_sampled_run(&mut self, (params, ev): (&D::Params, &str), seed: u32) {
         let (mut params, mut inputs) = steady_scenario::<D>(params, ev);
         set_seed(&mut params, seed.into());
@@ -149,22 +158,25 @@ impl<D: Diagram> LiveFigure<D> {
         while self.work(u32::MAX) {}
         // Remove ineffective faults, such as one on a crashed process. They would only cause
         // warnings about the link.
-        let code = |input: &InputOf<D::Run>| (notation.write(input), notation.time_of(input));
-        let ineffective: Vec<_> = self.run.ineffective_inputs().iter().map(code).collect();
+        let code_and_time =
+            |input: &InputOf<D::Run>| (notation.write(input), notation.time_of(input));
+        let ineffective: Vec<_> = self.run.ineffective_inputs().iter().map(code_and_time).collect();
         if !ineffective.is_empty() {
-            inputs.retain(|input| !ineffective.contains(&code(input)));
+            inputs.retain(|input| !ineffective.contains(&code_and_time(input)));
             self.rerun(params, Some(notation.write_all(&inputs)));
             while self.work(u32::MAX) {}
         }
         self.request_seek(self.decisive_time());
     }
 
-    /// Returns the time shortly after the violation that the run's final result reports. A result
-    /// that goes on counting, such as failed requests, is clearer in the middle of the run.
-    /// Without a violation, the end shows the result best.
+    /// Returns the time that shows the run's final result best:
+    ///
+    /// - the end, if the result is not a violation;
+    /// - shortly after the violation, if the result is the same then as past the middle of the run;
+    /// - otherwise past the middle, because the result is a growing count, such as failed requests.
     fn decisive_time(&self) -> Time {
         let result_at = |now| {
-            let at = RunAt { now, ..self.at() };
+            let at = RunAt { now, ..self.at_playhead() };
             let verdicts = self.diagram.verdicts(at);
             (self.diagram.headline(at, &verdicts, &self.diagram.metrics(at)), verdicts)
         };
@@ -174,9 +186,11 @@ impl<D: Diagram> LiveFigure<D> {
             .iter()
             .find(|it| Some(it.id) == result.verdict && it.status == VerdictStatus::Violated);
         let Some(since) = violation.and_then(|verdict| verdict.since) else { return end };
-        let hundredth = Time::us(end.as_us() / 100);
-        let early = end.min(since + hundredth * 2);
-        let middle = early.max(hundredth * 60);
-        if result_at(early).0 == result_at(middle).0 { early } else { middle }
+        let one_percent = Time::us(end.as_us() / 100);
+        let after_violation = end.min(since + one_percent * 2);
+        let past_middle = after_violation.max(one_percent * 60);
+        let (early_result, _) = result_at(after_violation);
+        let (later_result, _) = result_at(past_middle);
+        if early_result == later_result { after_violation } else { past_middle }
     }
 }

@@ -1,7 +1,7 @@
 //! Shortens a name so that it still differs from the other names of its kind.
 
 /// The length of a typical abbreviation, in characters.
-const TYPICAL: usize = 3;
+const TYPICAL_LENGTH: usize = 3;
 
 /// Returns the first `length` characters of a text.
 pub(super) fn prefix(text: &str, length: usize) -> &str {
@@ -21,21 +21,22 @@ fn split_shared<'a>(name: &'a str, all: &[&str], length: usize) -> Option<(&'a s
 /// Returns a name without the first words that similar names also have: `west1` for
 /// `europe-west1` beside `europe-north1`.
 fn stem<'a>(name: &'a str, all: &[&str]) -> &'a str {
-    let shared = split_shared(name, all, TYPICAL).map_or("", |(shared, _)| shared);
+    let shared = split_shared(name, all, TYPICAL_LENGTH).map_or("", |(shared, _)| shared);
     let separators =
         shared.char_indices().rev().filter(|(_, c)| matches!(c, ' ' | '-' | '_' | '.'));
-    let mut rests = separators.map(|(at, _)| name.split_at(at + 1).1);
-    rests.find(|rest| rest.chars().count() >= TYPICAL).unwrap_or(name)
+    let mut rests = separators.map(|(offset, _)| name.split_at(offset + 1).1);
+    rests.find(|rest| rest.chars().count() >= TYPICAL_LENGTH).unwrap_or(name)
 }
 
 /// Returns true if different names have different short forms.
 pub(super) fn are_distinct<T: PartialEq>(names: &[&str], short: &[T]) -> bool {
     let pairs = || names.iter().zip(short);
-    pairs().all(|one| pairs().all(|other| one.0 == other.0 || one.1 != other.1))
+    pairs()
+        .all(|(name, form)| pairs().all(|(other, other_form)| name == other || form != other_form))
 }
 
-/// Shortens each name to at most `length` characters. Where first letters would be the same, the
-/// last of them give way to the letters that differ: `we1` and `we4` for `west1` and `west4`.
+/// Shortens each name to at most `length` characters. If names start alike, each abbreviation ends
+/// with the characters that differ: `we1` and `we4` for `west1` and `west4`.
 pub(super) fn abbreviations(names: &[&str], length: usize) -> Vec<String> {
     let stems: Vec<&str> = names.iter().map(|name| stem(name, names)).collect();
     let stems = if are_distinct(names, &stems) { &stems[..] } else { names };
@@ -54,6 +55,7 @@ pub(super) fn abbreviations(names: &[&str], length: usize) -> Vec<String> {
 /// Cuts each name after `length` characters, and marks the cut. A value's name needs the mark,
 /// because `$15` would be a different amount from `$150`.
 pub(super) fn truncations(names: &[&str], length: usize) -> Vec<String> {
+    // Replacing a single character with the mark would save nothing.
     let truncate = |name: &&str| match name.chars().count() > length + 1 {
         true => [prefix(name, length), "…"].concat(),
         false => (*name).to_owned(),
