@@ -1,4 +1,8 @@
 //! Distances on the earth, and the time that light needs to travel them.
+//!
+//! Distances use Vincenty's inverse formula. It maps both points from the ellipsoid to an auxiliary
+//! sphere, and iterates until their difference in longitude there (`lambda`) converges. A series
+//! then converts the arc between them to a length. Symbols and coefficients follow his paper.
 
 use crate::OneWayDelay;
 use libm::{asin, atan, atan2, cos, hypot, sin, tan};
@@ -32,6 +36,8 @@ const EQUATORIAL_RADIUS_KM: f64 = 6_378.137;
 const FLATTENING: f64 = 1.0 / 298.257_223_563;
 /// The earth's mean radius, in kilometres.
 const MEAN_RADIUS_KM: f64 = 6_371.008_8;
+/// The number of steps after which Vincenty's iteration counts as not converging.
+const ITERATIONS_MAX: usize = 50;
 
 impl Medium {
     /// Returns the time that light needs in this medium along the geodesic between two points.
@@ -67,11 +73,13 @@ impl Coordinates {
         let angle = self.angle_to(to);
         let (sine, from, to) = (sin(angle), self.unit_vector(), to.unit_vector());
         move |fraction| {
+            // Identical or antipodal points do not determine a great circle.
             if sine < 1e-9 {
                 return self;
             }
-            let (from_weight, to_weight) =
-                (sin((1.0 - fraction) * angle) / sine, sin(fraction * angle) / sine);
+            // Spherical linear interpolation.
+            let from_weight = sin((1.0 - fraction) * angle) / sine;
+            let to_weight = sin(fraction * angle) / sine;
             let [x, y, z] = [0, 1, 2].map(|axis| from_weight * from[axis] + to_weight * to[axis]);
             Self::new(atan2(z, hypot(x, y)).to_degrees(), atan2(y, x).to_degrees())
         }
@@ -80,8 +88,8 @@ impl Coordinates {
     /// Returns the angle between two points at the earth's centre, in radians.
     fn angle_to(self, to: Self) -> f64 {
         let (from, to) = (self.unit_vector(), to.unit_vector());
-        let chord = [0, 1, 2].map(|axis| from[axis] - to[axis]);
-        let chord = hypot(hypot(chord[0], chord[1]), chord[2]);
+        let [dx, dy, dz] = [0, 1, 2].map(|axis| from[axis] - to[axis]);
+        let chord = hypot(hypot(dx, dy), dz);
         2.0 * asin((chord / 2.0).min(1.0))
     }
 
@@ -92,12 +100,15 @@ impl Coordinates {
     }
 }
 
-/// The intermediate values of one step of Vincenty's iteration, named as in his paper.
+/// The arc between the two points on the auxiliary sphere.
 struct Arc {
     sin_sigma: f64,
     cos_sigma: f64,
+    /// The arc's length in radians.
     sigma: f64,
+    /// cos²(α), where α is the azimuth at which the arc's great circle crosses the equator.
     cos2_alpha: f64,
+    /// cos(2σₘ), where σₘ is the angle from that crossing to the arc's midpoint.
     cos_2_sigma_m: f64,
 }
 
@@ -107,17 +118,17 @@ fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
     let reduced_latitude =
         |point: Coordinates| atan((1.0 - FLATTENING) * tan(point.latitude.to_radians()));
     let (u1, u2) = (reduced_latitude(from), reduced_latitude(to));
-    let difference = (to.longitude - from.longitude).to_radians();
-    let mut lambda = difference;
-    for _ in 0..50 {
+    let longitude_difference = (to.longitude - from.longitude).to_radians();
+    let mut lambda = longitude_difference;
+    for _ in 0..ITERATIONS_MAX {
         let Some((arc, sin_alpha)) = arc(u1, u2, lambda) else { return Some(0.0) };
         let c =
             FLATTENING / 16.0 * arc.cos2_alpha * (4.0 + FLATTENING * (4.0 - 3.0 * arc.cos2_alpha));
-        let squared = 2.0 * arc.cos_2_sigma_m * arc.cos_2_sigma_m - 1.0;
-        let inner = arc.cos_2_sigma_m + c * arc.cos_sigma * squared;
+        let cos_4_sigma_m = 2.0 * arc.cos_2_sigma_m * arc.cos_2_sigma_m - 1.0;
+        let inner = arc.cos_2_sigma_m + c * arc.cos_sigma * cos_4_sigma_m;
         let correction =
             (1.0 - c) * FLATTENING * sin_alpha * (arc.sigma + c * arc.sin_sigma * inner);
-        let next = difference + correction;
+        let next = longitude_difference + correction;
         if (next - lambda).abs() < 1e-12 {
             return Some(arc.km());
         }
@@ -127,7 +138,7 @@ fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
 }
 
 /// Returns the arc on the auxiliary sphere and the sine of its azimuth at the equator, or `None` if
-/// its ends coincide.
+/// its ends coincide. `u1` and `u2` are the latitudes of the ends on that sphere.
 fn arc(u1: f64, u2: f64, lambda: f64) -> Option<(Arc, f64)> {
     let (sin1, cos1, sin2, cos2) = (sin(u1), cos(u1), sin(u2), cos(u2));
     let sin_sigma = hypot(cos2 * sin(lambda), cos1 * sin2 - sin1 * cos2 * cos(lambda));
@@ -148,17 +159,18 @@ impl Arc {
     /// Returns the arc's length on the ellipsoid.
     fn km(&self) -> f64 {
         let polar_radius = EQUATORIAL_RADIUS_KM * (1.0 - FLATTENING);
-        let u = self.cos2_alpha
+        let u_sq = self.cos2_alpha
             * (EQUATORIAL_RADIUS_KM * EQUATORIAL_RADIUS_KM - polar_radius * polar_radius)
             / (polar_radius * polar_radius);
-        let a = 1.0 + u / 16_384.0 * (4_096.0 + u * (-768.0 + u * (320.0 - 175.0 * u)));
-        let b = u / 1_024.0 * (256.0 + u * (-128.0 + u * (74.0 - 47.0 * u)));
+        let a = 1.0 + u_sq / 16_384.0 * (4_096.0 + u_sq * (-768.0 + u_sq * (320.0 - 175.0 * u_sq)));
+        let b = u_sq / 1_024.0 * (256.0 + u_sq * (-128.0 + u_sq * (74.0 - 47.0 * u_sq)));
         let m = self.cos_2_sigma_m;
-        let (sine, squared) = (self.sin_sigma, m * m);
-        let third = b / 6.0 * m * (4.0 * sine * sine - 3.0) * (4.0 * squared - 3.0);
-        let correction =
-            b * sine * (m + b / 4.0 * (self.cos_sigma * (2.0 * squared - 1.0) - third));
-        polar_radius * a * (self.sigma - correction)
+        let m_sq = m * m;
+        let sin_sigma = self.sin_sigma;
+        let third_term = b / 6.0 * m * (4.0 * sin_sigma * sin_sigma - 3.0) * (4.0 * m_sq - 3.0);
+        let delta_sigma =
+            b * sin_sigma * (m + b / 4.0 * (self.cos_sigma * (2.0 * m_sq - 1.0) - third_term));
+        polar_radius * a * (self.sigma - delta_sigma)
     }
 }
 

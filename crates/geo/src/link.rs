@@ -54,11 +54,12 @@ impl Matrix {
             && let Some(part) = parts.next()
         {
             let index = matrix.names.len();
-            let (part, local_rtt) = part.split_once(':').unwrap_or((part, ""));
-            let region = normalize_name(part);
+            let (name, local_rtt) = part.split_once(':').unwrap_or((part, ""));
+            let region = normalize_name(name);
             matrix.rtts[index][index] = read(local_rtt, &region);
             for earlier in 0..index {
                 let times = parts.next().unwrap_or_default();
+                // An empty `reverse` reads as missing, and `complete` then copies `forward`.
                 let (forward, reverse) = times.split_once('/').unwrap_or((times, ""));
                 let location = format!("{} to {region}", matrix.names[earlier]);
                 matrix.rtts[earlier][index] = read(forward, &location);
@@ -97,20 +98,22 @@ fn parse_rtt(cell: &str) -> Result<Option<Rtt>, &'static str> {
     }
     let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
     let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty() && fraction.is_empty() || !is_digits(whole) || !is_digits(fraction) {
+    let is_empty = whole.is_empty() && fraction.is_empty();
+    if is_empty || !is_digits(whole) || !is_digits(fraction) {
         return Err("is not a number of milliseconds");
     }
-    let whole: u32 = if whole.is_empty() { Ok(0) } else { whole.parse() }.unwrap_or(u32::MAX);
-    if whole >= RTT_MAX_MS {
+    // Digits fail to parse only if they overflow.
+    let whole_ms: u32 = if whole.is_empty() { 0 } else { whole.parse().unwrap_or(u32::MAX) };
+    if whole_ms >= RTT_MAX_MS {
         return Err("is more than a minute");
     }
     // Read four decimals, and round them to whole microseconds.
-    let fraction = fraction
+    let tenths_of_us = fraction
         .bytes()
         .chain(*b"0000")
         .take(4)
         .fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'));
-    let us = whole * 1_000 + (fraction + 5) / 10;
+    let us = whole_ms * 1_000 + (tenths_of_us + 5) / 10;
     Ok((us > 0).then_some(Rtt::us(us)))
 }
 

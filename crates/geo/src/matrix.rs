@@ -62,6 +62,7 @@ impl Region {
 
     /// Creates a region with any name. It has coordinates if the name is a known city or region.
     pub(crate) fn named(name: &str) -> Self {
+        // Each run of ASCII spaces and punctuation inside the name becomes one hyphen.
         let mut id = String::new();
         for c in name.chars() {
             if c.is_ascii_alphanumeric() || !c.is_ascii() {

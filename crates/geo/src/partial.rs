@@ -36,6 +36,7 @@ impl PartialMatrix {
         }
         let regions = self.names.iter().map(|name| Region::named(name)).collect();
         let rtt = |from: usize, to: usize| self.rtts[from][to].or(self.rtts[to][from]);
+        // Only times on the diagonal can still be missing.
         Some(Matrix::new(regions, Source::Pasted, |from, to| rtt(from, to).unwrap_or(IN_REGION)))
     }
 

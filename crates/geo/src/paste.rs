@@ -1,6 +1,8 @@
 //! Reads a user's table of round-trip times, and selects regions from it.
 //!
-//! `grid` and `pairs` find the cells of the two layouts, and `cells` turns them into times.
+//! A table is either a matrix, which `grid` reads, or a list with one pair of regions per line,
+//! which `pairs` reads. `cells` turns the cells of both layouts into times. A page stores the
+//! selected regions in its link, which limits their number and the length of their names.
 
 mod cells;
 mod grid;
@@ -16,6 +18,8 @@ use input::quote;
 
 /// The maximum number of notes about one table. Further notes are only counted.
 const NOTES_MAX: usize = 8;
+/// The maximum number of regions that an error message lists.
+const LISTED_NAMES_MAX: usize = 20;
 
 const NOT_A_TABLE: &str = "This is not a table of round-trip times. The first row and the first \
                            column must name the same regions, or each line must name two regions \
@@ -39,10 +43,14 @@ impl RttTable {
     /// The text is not such a table, or it is ambiguous. The message names the line or cell.
     pub fn read(text: &str) -> Result<Self, String> {
         let text = input::normalize(text);
-        // A title that happens to name a row gives a matrix of one region.
+        // A reader returns `None` if the text does not have its layout. A matrix of one region
+        // counts as no matrix, because it arises when a title happens to name a row.
         let grid = grid::read(&text)
             .filter(|result| !result.as_ref().is_ok_and(|cells| cells.names.len() < 2));
-        let mut cells = grid.or_else(|| pairs::read(&text)).ok_or(NOT_A_TABLE)??;
+        let Some(result) = grid.or_else(|| pairs::read(&text)) else {
+            return Err(NOT_A_TABLE.to_owned());
+        };
+        let mut cells = result?;
         if cells.names.len() < 2 {
             return Err("A table needs at least 2 regions.".to_owned());
         }
@@ -81,7 +89,7 @@ impl RttTable {
     /// Returns the time that the table gives for a round trip that starts in `from`.
     #[must_use]
     pub fn rtt(&self, from: usize, to: usize) -> Option<Rtt> {
-        self.times.get(&(from, to)).map(|(rtt, _)| *rtt)
+        self.times.get(&(from, to)).map(|(rtt, _line)| *rtt)
     }
 
     /// Returns the time of a request and its response, as [`Matrix::round_trip`] does, or `None` if
@@ -110,17 +118,19 @@ impl RttTable {
             let mut words = known.split(|c: char| c.is_whitespace() || "(),".contains(c));
             !name.is_empty() && words.any(|word| word.eq_ignore_ascii_case(name))
         };
+        // The first matcher that finds any region decides.
         let matchers: [&dyn Fn(&str) -> bool; 6] = [
             &|known| name_key(known) == name_key(name),
             &|known| id(known) == id(name),
             &|known| alphanumeric_key(known) == alphanumeric_key(name),
+            // The name may have been truncated for a link.
             &|known| id(&link::normalize_name(known)) == id(name),
             // Only a code such as `us-east-1` identifies a region; `east` does not.
             &|known| name.contains(['-', '_']) && has_word(known),
             &|known| city(name).is_some() && city(known) == city(name),
         ];
         let names = |indices: &[usize]| {
-            join_limited(indices.iter().map(|&index| quote(&self.names[index])), 20)
+            join_limited(indices.iter().map(|&index| quote(&self.names[index])), LISTED_NAMES_MAX)
         };
         let all: Vec<_> = (0..self.names.len()).collect();
         for matcher in matchers {
@@ -162,16 +172,7 @@ impl RttTable {
         let row = |&from: &usize| selection.iter().map(|&to| self.rtt(from, to)).collect();
         let rtts = selection.iter().map(row).collect();
         let matrix = PartialMatrix { names, rtts }.complete(&mut notes);
-        notes.extend(matrix.as_ref().and_then(|matrix| {
-            let all = || 0..matrix.regions().len();
-            let mut pairs = all().flat_map(|from| all().map(move |to| (from, to)));
-            pairs.find_map(|(from, to)| {
-                faster_than_light(
-                    [from, to].map(|index| &matrix.regions()[index]),
-                    matrix.rtt(from, to),
-                )
-            })
-        }));
+        notes.extend(matrix.as_ref().and_then(first_faster_than_light));
         (matrix, notes)
     }
 
@@ -185,9 +186,21 @@ impl RttTable {
 
 /// Returns a lower-case letter or digit without its accent, or `None` for any other character.
 fn strip_accent(letter: char) -> Option<char> {
-    let mut plain = "àáâãäåçèéêëìíîïñòóôõöùúûüý".chars().zip("aaaaaaceeeeiiiinooooouuuuy".chars());
-    let letter = plain.find(|(accented, _)| *accented == letter).map_or(letter, |(_, base)| base);
+    let mut replacements =
+        "àáâãäåçèéêëìíîïñòóôõöùúûüý".chars().zip("aaaaaaceeeeiiiinooooouuuuy".chars());
+    let letter =
+        replacements.find(|(accented, _)| *accented == letter).map_or(letter, |(_, base)| base);
     letter.is_alphanumeric().then_some(letter)
+}
+
+/// Returns a warning about the first time in the matrix that is less than light needs.
+fn first_faster_than_light(matrix: &Matrix) -> Option<String> {
+    let regions = matrix.regions();
+    let indices = || 0..regions.len();
+    let mut pairs = indices().flat_map(|from| indices().map(move |to| (from, to)));
+    pairs.find_map(|(from, to)| {
+        faster_than_light([&regions[from], &regions[to]], matrix.rtt(from, to))
+    })
 }
 
 fn faster_than_light([from, to]: [&Region; 2], rtt: Rtt) -> Option<String> {
@@ -209,14 +222,16 @@ fn name_for_link(name: &str, taken: &[String]) -> String {
     let words = name.split(link::is_name_separator).filter(|word| !word.is_empty());
     let chars: Vec<char> = words.collect::<Vec<_>>().join(" ").chars().collect();
     let id = |name: &str| Region::named(name).id;
+    // The first attempt has no suffix. The next ones end with " 2", " 3" and so on.
     let mut suffix = String::new();
     for number in 2.. {
         let max_length = NAME_MAX - suffix.len();
         let mut short: String = if chars.len() <= max_length {
             chars.iter().collect()
         } else {
-            let (start, end) =
-                (&chars[..max_length / 2], &chars[chars.len() - (max_length - 1) / 2..]);
+            // The two halves leave one character for the ellipsis.
+            let start = &chars[..max_length / 2];
+            let end = &chars[chars.len() - (max_length - 1) / 2..];
             start.iter().chain(&['…']).chain(end).collect()
         };
         short = link::normalize_name(&(short + &suffix));

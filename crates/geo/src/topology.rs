@@ -69,6 +69,7 @@ fn parse_measured() -> Matrix {
     for line in MEASURED.split('\n').skip(1) {
         let mut cells = line.split(',').map(str::trim);
         regions.extend(cells.next().and_then(City::find).map(Region::of));
+        // The cells on the diagonal hold no number.
         rtts.extend(
             cells.map(|cell| cell.parse().map_or(IN_REGION, |ms: u32| Rtt::us(ms * 1_000))),
         );

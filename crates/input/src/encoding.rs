@@ -1,4 +1,8 @@
 //! Detects the encoding of a file, and decodes it.
+//!
+//! The checks run in this order: the signatures of binary formats, the *wide* encodings (UTF-16 and
+//! UTF-32), too many control characters, and UTF-8. Any other file is UTF-8 with a few stray bytes,
+//! or else Windows-1252.
 
 use crate::text::normalize;
 use std::borrow::Cow;
@@ -69,6 +73,11 @@ const SIGNATURES: [(&[u8], &str, &str); 11] = [
 /// The number of leading bytes that decide whether a file is text, and in which encoding.
 const SAMPLE_BYTES: usize = 4096;
 
+const UTF8_BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
+
+/// The first of the 256 private-use characters that replace stray bytes.
+const PLACEHOLDER_BASE: u32 = 0xf700;
+
 /// The characters of the bytes 0x80 to 0x9F in Windows-1252. Unassigned bytes keep their value.
 const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
 
@@ -82,14 +91,14 @@ pub fn decode(mut bytes: Vec<u8>) -> Result<Decoded, DecodeError> {
     {
         return Err(DecodeError::Format { name, advice });
     }
-    let (text, note) = if let Some((width, big_endian)) = wide_encoding(&bytes) {
-        let text = decode_wide(&bytes, width, big_endian)?;
+    let (text, note) = if let Some(encoding) = wide_encoding(&bytes) {
+        let text = decode_wide(&bytes, encoding)?;
         reject_binary(text.as_bytes())?;
         (text, None)
     } else {
         reject_binary(&bytes)?;
-        if bytes.starts_with(b"\xef\xbb\xbf") {
-            bytes.drain(..3);
+        if bytes.starts_with(UTF8_BYTE_ORDER_MARK) {
+            bytes.drain(..UTF8_BYTE_ORDER_MARK.len());
         }
         match String::from_utf8(bytes) {
             Ok(text) => (text, None),
@@ -100,6 +109,7 @@ pub fn decode(mut bytes: Vec<u8>) -> Result<Decoded, DecodeError> {
             }
         }
     };
+    // A borrowed result may still be trimmed, so only its length shows that nothing has changed.
     let changed = match normalize(&text) {
         Cow::Borrowed(same) if same.len() == text.len() => None,
         changed => Some(changed.into_owned()),
@@ -113,37 +123,45 @@ fn line_at_end(bytes: &[u8]) -> usize {
     1 + if bytes.contains(&b'\n') { count(b'\n') } else { count(b'\r') }
 }
 
-/// Detects UTF-16 and UTF-32. Returns the bytes per code unit, and whether they are big-endian.
-fn wide_encoding(bytes: &[u8]) -> Option<(usize, bool)> {
+/// A variant of UTF-16 or UTF-32.
+#[derive(Clone, Copy)]
+struct WideEncoding {
+    /// The number of bytes in a code unit.
+    width: usize,
+    big_endian: bool,
+}
+
+/// Detects UTF-16 and UTF-32.
+fn wide_encoding(bytes: &[u8]) -> Option<WideEncoding> {
     match bytes {
-        [0xff, 0xfe, 0, 0, ..] => return Some((4, false)),
-        [0, 0, 0xfe, 0xff, ..] => return Some((4, true)),
-        [0xff, 0xfe, ..] => return Some((2, false)),
-        [0xfe, 0xff, ..] => return Some((2, true)),
+        [0xff, 0xfe, 0, 0, ..] => return Some(WideEncoding { width: 4, big_endian: false }),
+        [0, 0, 0xfe, 0xff, ..] => return Some(WideEncoding { width: 4, big_endian: true }),
+        [0xff, 0xfe, ..] => return Some(WideEncoding { width: 2, big_endian: false }),
+        [0xfe, 0xff, ..] => return Some(WideEncoding { width: 2, big_endian: true }),
         _ => {}
     }
     // Without a byte order mark, UTF-16 is recognized by its digits and separators, whose high byte
-    // is zero.
+    // is zero. The zeros in one position must outnumber those in the other by a third of the units.
     let units = || bytes.chunks_exact(2).take(SAMPLE_BYTES / 2);
     let zeros = |position: usize| units().filter(|unit| unit[position] == 0).count();
-    let is_high_byte =
-        |position: usize| 3 * zeros(position) > units().count() + 3 * zeros(1 - position);
-    let byte_orders = [(1, false), (0, true)];
-    let (_, big_endian) = byte_orders.into_iter().find(|(position, _)| is_high_byte(*position))?;
-    Some((2, big_endian))
+    let (first_zeros, second_zeros) = (zeros(0), zeros(1));
+    let is_utf16 = 3 * first_zeros.abs_diff(second_zeros) > units().count();
+    is_utf16.then_some(WideEncoding { width: 2, big_endian: first_zeros > second_zeros })
 }
 
-fn decode_wide(bytes: &[u8], width: usize, big_endian: bool) -> Result<String, DecodeError> {
+fn decode_wide(bytes: &[u8], encoding: WideEncoding) -> Result<String, DecodeError> {
+    let WideEncoding { width, big_endian } = encoding;
     let units = bytes.chunks_exact(width).map(|unit| {
         let append = |value: u32, byte: &u8| value << 8 | u32::from(*byte);
         if big_endian { unit.iter().fold(0, append) } else { unit.iter().rfold(0, append) }
     });
     let mut text = String::with_capacity(bytes.len() / width);
-    let mut push = |c: Option<char>| c.map(|c| text.push(c)).is_some();
+    // Decoding stops at the first invalid character, so `text` then ends in the damaged line.
+    let mut push_if_valid = |c: Option<char>| c.map(|c| text.push(c)).is_some();
     let valid = if width == 2 {
-        char::decode_utf16(units.map(|unit| unit as u16)).all(|c| push(c.ok()))
+        char::decode_utf16(units.map(|unit| unit as u16)).all(|c| push_if_valid(c.ok()))
     } else {
-        units.map(char::from_u32).all(push)
+        units.map(char::from_u32).all(push_if_valid)
     };
     // A shell may have appended a one-byte line end.
     if valid && bytes.chunks_exact(width).remainder().iter().all(u8::is_ascii_whitespace) {
@@ -156,7 +174,9 @@ fn decode_wide(bytes: &[u8], width: usize, big_endian: bool) -> Result<String, D
 /// Rejects bytes that begin with too many control characters. A log may contain a few.
 fn reject_binary(bytes: &[u8]) -> Result<(), DecodeError> {
     let sample = &bytes[..bytes.len().min(SAMPLE_BYTES)];
+    // Text may contain the codes 7 to 13 (bell to carriage return), 26 (Ctrl-Z) and 27 (escape).
     let controls = sample.iter().filter(|byte| matches!(byte, 0..=6 | 14..=25 | 28..=31)).count();
+    // An error without a length only means that the sample ends inside a character.
     let is_utf8 = str::from_utf8(sample).map_or_else(|error| error.error_len().is_none(), |_| true);
     let min_bytes_per_control = if is_utf8 { 4 } else { 50 };
     if controls * min_bytes_per_control <= sample.len() {
@@ -169,7 +189,8 @@ fn reject_binary(bytes: &[u8]) -> Result<(), DecodeError> {
     }
 }
 
-/// Decodes bytes that are not valid UTF-8. Returns the text and the assumption.
+/// Decodes bytes that are not valid UTF-8. Returns the text and the assumption. The file counts as
+/// damaged UTF-8 if it has at least as many valid non-ASCII characters as invalid bytes.
 fn decode_legacy(bytes: &[u8]) -> (String, &'static str) {
     let (mut valid, mut invalid) = (0_usize, 0_usize);
     for chunk in bytes.utf8_chunks() {
@@ -178,7 +199,7 @@ fn decode_legacy(bytes: &[u8]) -> (String, &'static str) {
     }
     if valid >= invalid {
         // Private-use characters keep the stray bytes distinct from the valid letters.
-        let stray = |byte: &u8| char::from_u32(0xf700 + u32::from(*byte));
+        let stray = |byte: &u8| char::from_u32(PLACEHOLDER_BASE + u32::from(*byte));
         let mut text = String::with_capacity(bytes.len());
         for chunk in bytes.utf8_chunks() {
             text.push_str(chunk.valid());

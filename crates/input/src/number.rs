@@ -80,6 +80,56 @@ fn snake_case(label: &str) -> String {
     }
 }
 
+/// A word of a label that spells a unit, with the text around it.
+struct UnitWord<'a> {
+    word: &'a str,
+    unit: Unit,
+    previous_word: &'a str,
+    before: &'a str,
+    after: &'a str,
+}
+
+impl UnitWord<'_> {
+    /// Returns true if the word states the unit of the table. A word that has other meanings needs
+    /// more evidence from its context.
+    fn states_unit(&self) -> bool {
+        let Self { word, unit, previous_word, before, after } = *self;
+        // A label with its own value, such as `Timeout (s): 60`, is not about the table.
+        let value = after.trim_start_matches([')', ']']).strip_prefix([':', '=', ',', ';', '\t']);
+        if value.is_some_and(|value| is_number(value.trim_matches([' ', ',', ';']))) {
+            return false;
+        }
+        let ends_phrase =
+            after.is_empty() || after == "." || after.starts_with([')', ']', ',', ';']);
+        let follows_number = previous_word.starts_with(|c: char| c.is_ascii_digit());
+        let follows_quantity = is_quantity(previous_word);
+        // "In" is `en` in French and Spanish, and `em` in Portuguese.
+        let follows_in = ["in", "en", "em"].iter().any(|it| it.eq_ignore_ascii_case(previous_word));
+        let is_introduced = follows_in || before.ends_with(['(', '[']);
+        let is_suffix = before.ends_with('_') || before.is_empty();
+        match word {
+            // `RTT US`, but not the country in `Latency US`.
+            "US" => ends_phrase && follows_quantity && !before.contains(char::is_lowercase),
+            // `rtt_us`, but not `us-east-1`.
+            "us" => ends_phrase && (follows_quantity || is_introduced || is_suffix),
+            // `Total (s)`, but not the plural in `Region(s)`.
+            "s" | "S" => {
+                let in_brackets = before.ends_with(" (") || before.ends_with('[') || before == "(";
+                ends_phrase
+                    && (follows_quantity || in_brackets || is_suffix || before.ends_with(" in "))
+            }
+            // `Results, seconds`, but not `requests/second`.
+            _ if unit == Unit::Second => {
+                let follows_punctuation = before.trim_end().ends_with([',', ':', '/', '-']);
+                let is_appended = ends_phrase && (is_suffix || follows_punctuation);
+                is_introduced || follows_quantity || (is_appended && word != "second")
+            }
+            // Any other unit counts, except in an amount such as `every 100 ms`.
+            _ => is_introduced || !follows_number,
+        }
+    }
+}
+
 impl Unit {
     /// Parses a unit's symbol or name, in any letter case.
     pub fn parse(word: &str) -> Option<Self> {
@@ -112,47 +162,14 @@ impl Unit {
         }
         let label = &snake_case(label);
         let mut words = label.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-        let is_among =
-            |word: &str, words: &[&str]| words.iter().any(|known| known.eq_ignore_ascii_case(word));
-        let mut before = "";
+        let mut last_seen = "";
         words.find_map(|word| {
-            let previous = std::mem::replace(&mut before, word);
+            let previous_word = std::mem::replace(&mut last_seen, word);
             let unit = Self::parse(word)?;
-            let (prefix, rest) = label.split_at(word.as_ptr().addr() - label.as_ptr().addr());
-            let rest = &rest[word.len()..];
-            let is_last = rest.is_empty() || rest == "." || rest.starts_with([')', ']', ',', ';']);
-            let follows_number = previous.starts_with(|c: char| c.is_ascii_digit());
-            let is_marked = prefix.ends_with(['(', '[']) || is_among(previous, &["in", "en", "em"]);
-            let follows_quantity = is_quantity(previous);
-            let is_suffix = prefix.ends_with('_') || prefix.is_empty();
-            // A label with its own value, such as `Timeout (s): 60`, is not about the table.
-            let value =
-                rest.trim_start_matches([')', ']']).strip_prefix([':', '=', ',', ';', '\t']);
-            let has_value =
-                value.is_some_and(|value| is_number(value.trim_matches([' ', ',', ';'])));
-            // A word that has other meanings needs more evidence from its context.
-            let is_unit = match word {
-                _ if has_value => false,
-                "US" => is_last && follows_quantity && !prefix.contains(char::is_lowercase),
-                "us" => is_last && (follows_quantity || is_marked || is_suffix),
-                "s" | "S" => {
-                    let in_brackets =
-                        prefix.ends_with(" (") || prefix.ends_with('[') || prefix == "(";
-                    is_last
-                        && (follows_quantity
-                            || in_brackets
-                            || is_suffix
-                            || prefix.ends_with(" in "))
-                }
-                _ if unit == Self::Second => {
-                    let is_item = prefix.trim_end().ends_with([',', ':', '/', '-']);
-                    is_marked
-                        || follows_quantity
-                        || is_last && (is_suffix || is_item) && word != "second"
-                }
-                _ => is_marked || !follows_number,
-            };
-            is_unit.then_some(unit)
+            // `word` is a slice of `label`, so their addresses give its offset.
+            let offset = word.as_ptr().addr() - label.as_ptr().addr();
+            let (before, after) = (&label[..offset], &label[offset + word.len()..]);
+            UnitWord { word, unit, previous_word, before, after }.states_unit().then_some(unit)
         })
     }
 
@@ -168,7 +185,12 @@ impl Unit {
 
     /// The unit in nanoseconds, as a power of ten.
     const fn exponent(self) -> i32 {
-        3 * self as i32
+        match self {
+            Self::Nanosecond => 0,
+            Self::Microsecond => 3,
+            Self::Millisecond => 6,
+            Self::Second => 9,
+        }
     }
 }
 
@@ -181,7 +203,7 @@ pub enum Decimal {
     Comma,
 }
 
-/// An exact decimal number, with the unit that its cell names.
+/// An exact decimal number, `digits` × 10^`exponent`, with the unit that its cell names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Number {
     digits: u64,
@@ -197,8 +219,8 @@ impl Number {
     /// space or an apostrophe. An exponent and a unit of time may follow.
     pub fn parse(cell: &str, decimal: Decimal) -> Option<Self> {
         let cell = cell.trim();
-        let unsigned = cell.strip_prefix(['-', '−']);
-        let cell = unsigned.or(cell.strip_prefix('+')).unwrap_or(cell);
+        let after_minus = cell.strip_prefix(['-', '−']);
+        let cell = after_minus.or(cell.strip_prefix('+')).unwrap_or(cell);
         let (body, unit) = cell.split_at(cell.trim_end_matches(char::is_alphabetic).len());
         let unit = if unit.is_empty() { None } else { Some(Unit::parse(unit)?) };
         let body = body.trim_end();
@@ -206,10 +228,10 @@ impl Number {
             Some((body, exponent)) => (body, i32::from(exponent.parse::<i16>().ok()?)),
             None => (body, 0),
         };
-        let sign = if decimal == Decimal::Point { '.' } else { ',' };
-        let (whole, fraction) = body.split_once(sign).unwrap_or((body, ""));
+        let decimal_sign = if decimal == Decimal::Point { '.' } else { ',' };
+        let (whole, fraction) = body.split_once(decimal_sign).unwrap_or((body, ""));
         let is_valid = is_digits(fraction) && (is_digits(whole) || is_grouped(whole));
-        if !is_valid || whole.is_empty() && fraction.is_empty() {
+        if !is_valid || (whole.is_empty() && fraction.is_empty()) {
             return None;
         }
         exponent -= i32::try_from(fraction.len()).ok()?;
@@ -218,10 +240,11 @@ impl Number {
             if digits < u64::MAX / 10 {
                 digits = digits * 10 + u64::from(digit - b'0');
             } else {
+                // The digit does not fit, so only its magnitude is kept.
                 exponent += 1;
             }
         }
-        Some(Self { digits, exponent, is_negative: unsigned.is_some() && digits > 0, unit })
+        Some(Self { digits, exponent, is_negative: after_minus.is_some() && digits > 0, unit })
     }
 
     /// Returns true if the number is 0.
@@ -234,13 +257,17 @@ impl Number {
     pub fn duration(self, default: Unit, to: Unit) -> Option<u64> {
         let shift = self.exponent + self.unit.unwrap_or(default).exponent() - to.exponent();
         let factor = 10_u64.checked_pow(shift.unsigned_abs());
-        match factor {
-            _ if self.is_negative => None,
-            _ if shift >= 0 && self.digits > 0 => self.digits.checked_mul(factor?),
-            Some(divisor) if shift < 0 => {
-                Some(self.digits / divisor + u64::from(self.digits % divisor >= divisor / 2))
-            }
-            _ => Some(0),
+        if self.is_negative {
+            None
+        } else if self.is_zero() {
+            Some(0)
+        } else if shift >= 0 {
+            self.digits.checked_mul(factor?)
+        } else {
+            // A divisor that overflows rounds every number to zero.
+            let Some(divisor) = factor else { return Some(0) };
+            let rounds_up = self.digits % divisor >= divisor / 2;
+            Some(self.digits / divisor + u64::from(rounds_up))
         }
     }
 }
@@ -318,6 +345,7 @@ impl Notation {
         cells: impl IntoIterator<Item = S>,
         separator: Option<Separator>,
     ) -> Self {
+        // `40.5` needs a decimal point, whereas `1.250` may have one. Commas are alike.
         let [mut needs_point, mut needs_comma, mut maybe_point, mut maybe_comma, mut has_integer] =
             [false; 5];
         for cell in cells {
@@ -333,17 +361,15 @@ impl Notation {
                 [None, None] => {}
             }
         }
-        let decimal = match (needs_point, needs_comma, maybe_point, maybe_comma) {
-            (true, false, ..) => Some(Decimal::Point),
-            (false, true, ..) => Some(Decimal::Comma),
-            (false, false, true, false) if !has_integer || separator == Some(Separator::Comma) => {
-                Some(Decimal::Point)
-            }
-            (false, false, false, true)
-                if !has_integer && separator == Some(Separator::Semicolon) =>
-            {
-                Some(Decimal::Comma)
-            }
+        let assumes_point =
+            maybe_point && !maybe_comma && (!has_integer || separator == Some(Separator::Comma));
+        let assumes_comma =
+            maybe_comma && !maybe_point && !has_integer && separator == Some(Separator::Semicolon);
+        let decimal = match (needs_point, needs_comma) {
+            (true, false) => Some(Decimal::Point),
+            (false, true) => Some(Decimal::Comma),
+            (false, false) if assumes_point => Some(Decimal::Point),
+            (false, false) if assumes_comma => Some(Decimal::Comma),
             _ => None,
         };
         Self {

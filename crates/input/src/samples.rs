@@ -50,18 +50,18 @@ pub fn read(text: &str, choices: Choices) -> Reading {
     } else if let Some(reason) = summaries::rejection_reason(&text) {
         Err(reason)
     } else if let Some(table) = columns::Columns::find(&text) {
+        // If the rows mix several measurements, the user chooses among those, not among columns.
         let measurements = table.measurements();
         options = measurements
             .as_ref()
             .map_or_else(|| table.options(), |(_, measurements)| measurements.options());
         chosen = choices.column.filter(|index| *index < options.len());
-        if let Some((values, measurements)) = measurements {
+        if let Some((value_column, measurements)) = measurements {
             chosen = chosen.or_else(|| measurements.likely_option());
             chosen.ok_or_else(|| measurements.ambiguity_message()).and_then(|index| {
-                Ok(measurements.label(
-                    index,
-                    table.cells(Some(values), |row| measurements.has_row(index, row))?,
-                ))
+                let cells =
+                    table.cells(Some(value_column), |row| measurements.has_row(index, row))?;
+                Ok(measurements.label(index, cells))
             })
         } else {
             chosen = chosen.or_else(|| table.likely_option());
@@ -70,6 +70,7 @@ pub fn read(text: &str, choices: Choices) -> Reading {
     } else {
         list::cells(&text)
     };
+    // A single option that is already chosen leaves nothing to offer.
     if options.len() < 2 && chosen.is_some() {
         (options, chosen) = (Vec::new(), None);
     }

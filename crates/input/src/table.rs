@@ -98,6 +98,7 @@ impl<'a> Iterator for Lines<'a> {
 /// Returns false for a blank line, a spreadsheet's empty row and a rule such as `|---|---|`.
 fn has_content(line: &str) -> bool {
     let is_blank = |c: char| c.is_whitespace() || matches!(c, ',' | ';' | '"' | '|');
+    // The range holds Unicode's box-drawing characters.
     let is_rule = |c: char| matches!(c, '-' | '=' | '+' | ':' | '\u{2500}'..='\u{257f}');
     if !line.chars().all(|c| is_blank(c) || is_rule(c)) {
         return true;
@@ -113,15 +114,16 @@ pub struct Table<'a> {
     titles: Vec<(usize, &'a str)>,
     header: Row<'a>,
     body: Lines<'a>,
+    /// The positions of the columns. Only a space-separated table uses them.
     layout: Layout,
     /// True if each row also has a bar before its first cell.
     has_border: bool,
 }
 
 impl<'a> Table<'a> {
-    /// Returns the reading of `text` with the highest score, or `None` if every score is 0. Among
-    /// equal scores, the earliest header wins, and then the order of [`Separator::ALL`]. A first
-    /// line such as `sep=;` fixes the separator.
+    /// Returns the table with the highest score, or `None` if every score is 0. Among equal scores,
+    /// the earliest header wins, and then the order of [`Separator::ALL`]. A first line such as
+    /// `sep=;` fixes the separator.
     ///
     /// For a table without a header, the "header" is its first row of data.
     pub fn find(text: &'a str, mut score: impl FnMut(&Self) -> usize) -> Option<Self> {
@@ -130,13 +132,14 @@ impl<'a> Table<'a> {
         if declared.is_some() {
             lines.next();
         }
-        let (mut titles, mut best_score, mut best) = (Vec::new(), 0, None);
+        let mut titles = Vec::new();
+        let (mut best_score, mut best) = (0, None);
         while titles.len() < HEADER_LINES
-            && let Some(first) = lines.next()
+            && let Some(header) = lines.next()
         {
             for separator in Separator::ALL {
                 if declared.is_none_or(|declared| declared == separator)
-                    && let Some(table) = Self::new(separator, &titles, first, lines.clone())
+                    && let Some(table) = Self::new(separator, &titles, header, lines.clone())
                 {
                     let score = score(&table);
                     if score > best_score {
@@ -144,11 +147,13 @@ impl<'a> Table<'a> {
                     }
                 }
             }
-            titles.push(first);
+            // For the later candidates, this line is a title above the header.
+            titles.push(header);
         }
         best
     }
 
+    /// Creates the table whose header is the line `text`. Returns `None` if it has an open quote.
     fn new(
         separator: Separator,
         titles: &[(usize, &'a str)],
@@ -157,8 +162,10 @@ impl<'a> Table<'a> {
     ) -> Option<Self> {
         let next = body.clone().next().map(|(_, next)| next);
         let starts_with_bar = |line: &str| line.trim_start().starts_with(delimited::BARS);
+        // A leading bar alone could also follow an empty first cell, so a border needs more proof.
         let has_border = starts_with_bar(text)
             && (text.trim_end().ends_with(delimited::BARS) || next.is_none_or(starts_with_bar));
+        // The header gets its cells below, because `split` needs the table.
         let header = Row { line, text, cells: Vec::new(), is_placed: true };
         let (titles, layout) = (titles.to_vec(), Layout::default());
         let mut table = Self { separator, titles, header, body, layout, has_border };
@@ -182,7 +189,7 @@ impl<'a> Table<'a> {
         &self.titles
     }
 
-    /// Returns the first row. In aligned columns, an empty corner counts as a cell.
+    /// Returns the first row. In a space-separated table, a blank above the rows' names is a cell.
     pub const fn header(&self) -> &Row<'a> {
         &self.header
     }
@@ -210,7 +217,7 @@ impl<'a> Table<'a> {
 
 /// Reads Excel's line `sep=;`.
 fn declared_separator(line: &str) -> Option<Separator> {
-    let (name, delimiter) = line.trim_start_matches('"').split_at_checked(4)?;
+    let (name, delimiter) = line.trim_start_matches('"').split_at_checked("sep=".len())?;
     match delimiter.bytes().next().filter(|_| name.eq_ignore_ascii_case("sep="))? {
         b'\t' => Some(Separator::Tab),
         b';' => Some(Separator::Semicolon),

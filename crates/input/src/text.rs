@@ -38,6 +38,7 @@ pub fn normalize(text: &str) -> Cow<'_, str> {
 pub fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
+        // Unicode's line and paragraph separators, and its controls for the direction of text.
         let moves_text = matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
         if c.is_control() || moves_text {
             out.extend(c.escape_default());
@@ -66,7 +67,10 @@ pub fn words(label: &str) -> Vec<String> {
         let is_lowercase =
             |offset: usize| chars.get(index + offset).is_some_and(|c| c.is_lowercase());
         let follows_capital = index > 0 && chars[index - 1].is_uppercase();
-        if c.is_uppercase() && (!follows_capital || is_lowercase(1) && is_lowercase(2)) {
+        // After capitals, a new word needs two lower-case letters, so that `RTTs` stays whole.
+        let starts_word =
+            c.is_uppercase() && (!follows_capital || (is_lowercase(1) && is_lowercase(2)));
+        if starts_word {
             spaced.push(' ');
         }
         spaced.push(if c.is_alphanumeric() { c.to_ascii_lowercase() } else { ' ' });

@@ -1,4 +1,8 @@
 //! Collects the cells of a table, and reads them as times with one decimal sign and known units.
+//!
+//! The table is a user's matrix of round-trip times, or a list of pairs of regions. A number's unit
+//! comes from its own cell, or else its column, or else the header or a title. The default is
+//! milliseconds. An invalid cell is skipped with a note, but an ambiguous cell is an error.
 
 use super::one_way;
 use crate::Rtt;
@@ -13,6 +17,8 @@ pub(super) type Times = BTreeMap<(usize, usize), (Rtt, usize)>;
 
 /// The number of bytes below a possible header that decide whether it is the header.
 const SAMPLE_BYTES: usize = 32 << 10;
+/// The number of rows that are sampled even if they exceed [`SAMPLE_BYTES`].
+const SAMPLE_ROWS_MIN: usize = 3;
 
 /// A cell that should hold the time from one region to another.
 pub(super) struct Cell {
@@ -33,11 +39,12 @@ pub(super) struct Cells {
     pub skipped: Vec<(usize, String)>,
     /// The unit that the header names for all columns.
     pub unit: Option<Unit>,
-    /// The corner of a matrix, or the header of a list's column of times.
+    /// The top left cell of a matrix, or the header of a list's column of times.
     pub heading: String,
     /// The description of a list of pairs, or `None` for a matrix.
     pub list_description: Option<String>,
     separator: Separator,
+    /// The index in `names` of each region, by its [`name_key`].
     indices: BTreeMap<String, usize>,
 }
 
@@ -76,25 +83,28 @@ impl Cells {
     /// Reads all cells. Returns the times and a summary, and adds a note for each invalid cell.
     pub fn times(&mut self) -> Result<(Times, String), String> {
         self.cells.retain(|cell| !is_missing(&cell.text));
-        let stated = self.stated_unit()?;
-        let unit_of = |cell: &Cell| cell.unit.or(stated);
-        let notation = self.notation(stated);
+        let table_unit = self.stated_unit()?;
+        let unit_of = |cell: &Cell| cell.unit.or(table_unit);
+        let notation = self.notation(table_unit);
         let numbers: Vec<_> = self.cells.iter().map(|cell| notation.read(&cell.text)).collect();
-        let mut units = Vec::new();
+        let mut used_units = Vec::new();
         for (cell, number) in self.cells.iter().zip(&numbers) {
             let unit = number.ok().and_then(|number| number.unit.or(unit_of(cell)));
-            units.extend(unit.filter(|unit| !units.contains(unit)));
+            used_units.extend(unit.filter(|unit| !used_units.contains(unit)));
         }
         let remarks = self.skipped.iter().map(|(_, text)| text.as_str());
         let (is_one_way, note) = one_way::decide(&self.heading, remarks);
+        // A one-way delay is doubled to give a round trip.
         let legs = if is_one_way { 2 } else { 1 };
-        let (mut times, mut notes) = (Times::new(), Vec::from_iter(note));
+        let mut times = Times::new();
+        let mut notes = Vec::from_iter(note);
         for (cell, number) in self.cells.iter().zip(numbers) {
             let problem = |reason: &str| {
                 format!("{}: \"{}\" {reason}.", self.location(cell), quote(&cell.text))
             };
             let number = match number {
                 Err(error @ NumberError::Ambiguous) => return Err(problem(&error.to_string())),
+                // Zero is a placeholder, as on the diagonal.
                 Ok(number) if number.is_zero() => continue,
                 Ok(number) if !number.is_negative => number,
                 _ => {
@@ -103,8 +113,10 @@ impl Cells {
                 }
             };
             let lacks_unit = number.unit.or(unit_of(cell)).is_none();
-            if lacks_unit && !units.is_empty() && !units.contains(&Unit::Millisecond) {
-                let other = units[0].symbol();
+            let default_is_doubtful =
+                !used_units.is_empty() && !used_units.contains(&Unit::Millisecond);
+            if lacks_unit && default_is_doubtful {
+                let other = used_units[0].symbol();
                 return Err(problem(&format!(
                     "has no unit, but other cells are in {other}; add its unit"
                 )));
@@ -121,26 +133,20 @@ impl Cells {
             }
         }
         self.notes.extend(notes);
-        let mut cross_region = times.iter().filter(|((from, to), _)| from != to).peekable();
-        if units.is_empty()
-            && cross_region.peek().is_some()
-            && cross_region.all(|(_, (rtt, _))| rtt.as_us() < 1_000)
-        {
+        if used_units.is_empty() && are_all_below_1_ms(&times) {
             let note =
                 "Every time is below 1 ms. If the times are seconds, write (s) in the header.";
             self.notes.push(note.to_owned());
         }
-        let mut summary = self.summary(times.len(), &units, notation);
-        let differs = |(&(from, to), (rtt, _)): (_, &(Rtt, usize))| {
-            times.get(&(to, from)).is_some_and(|(reverse, _)| reverse != rtt)
-        };
-        if times.iter().any(differs) {
+        let mut summary = self.summary(times.len(), &used_units, notation);
+        if is_asymmetric(&times) {
             summary += " Where the two directions differ, a round trip takes their mean.";
         }
         Ok((times, summary))
     }
 
-    /// Returns the unit that the header, a title or a note names.
+    /// Returns the unit that the header names, or else the unit on which the titles and notes
+    /// agree.
     fn stated_unit(&self) -> Result<Option<Unit>, String> {
         let mut stated = self.unit;
         for (line, text) in &self.skipped {
@@ -160,24 +166,29 @@ impl Cells {
     }
 
     /// Decides the decimal sign. A sign that would give a time above one minute is ruled out.
-    fn notation(&self, stated: Option<Unit>) -> Notation {
+    fn notation(&self, table_unit: Option<Unit>) -> Notation {
         let mut notation =
             Notation::of(self.cells.iter().map(|cell| &cell.text), Some(self.separator));
         let has_small_unit = |cell: &Cell| {
             let cell_unit =
                 Number::parse(&cell.text, Decimal::Point).and_then(|number| number.unit);
-            matches!(cell_unit.or(cell.unit).or(stated), Some(Unit::Microsecond | Unit::Nanosecond))
+            matches!(
+                cell_unit.or(cell.unit).or(table_unit),
+                Some(Unit::Microsecond | Unit::Nanosecond)
+            )
         };
-        // 40.000 µs is as likely to be 40 ms as 0.04 ms.
+        // A decimal sign that no cell proves is unsafe with small units: 40.000 µs is as likely to
+        // be 40 ms as 0.04 ms.
         if notation.is_assumed && self.cells.iter().any(has_small_unit) {
             notation.decimal = None;
         }
         if notation.decimal.is_none() && !notation.is_mixed {
             notation.decimal = self.cells.iter().find_map(|cell| {
-                let fits = |sign| {
-                    Some(rtt(Number::parse(&cell.text, sign)?, cell.unit.or(stated), 1).is_some())
+                let is_below_limit = |sign| {
+                    let number = Number::parse(&cell.text, sign)?;
+                    Some(rtt(number, cell.unit.or(table_unit), 1).is_some())
                 };
-                match (fits(Decimal::Point)?, fits(Decimal::Comma)?) {
+                match (is_below_limit(Decimal::Point)?, is_below_limit(Decimal::Comma)?) {
                     (true, false) => Some(Decimal::Point),
                     (false, true) => Some(Decimal::Comma),
                     _ => None,
@@ -214,7 +225,7 @@ impl Cells {
         };
         let lines = join_limited(self.skipped.iter().map(|(line, _)| line.to_string()), 10);
         let skipped = if lines.is_empty() {
-            lines
+            String::new()
         } else {
             format!(" Lines skipped as titles or notes: {lines}.")
         };
@@ -222,6 +233,19 @@ impl Cells {
             "Read {regions} regions and {times} from a {format} {layout}. {units}{sign}.{skipped}"
         )
     }
+}
+
+/// Returns true if there are times between different regions, and all of them are below 1 ms.
+fn are_all_below_1_ms(times: &Times) -> bool {
+    let mut cross_region = times.iter().filter(|((from, to), _)| from != to).peekable();
+    cross_region.peek().is_some() && cross_region.all(|(_, (rtt, _line))| rtt.as_us() < 1_000)
+}
+
+/// Returns true if the two directions of some pair have different times.
+fn is_asymmetric(times: &Times) -> bool {
+    times.iter().any(|(&(from, to), (forward, _line))| {
+        times.get(&(to, from)).is_some_and(|(reverse, _line)| reverse != forward)
+    })
 }
 
 /// Returns a round trip of `legs` times the number, or `None` if it is too large.
@@ -234,8 +258,9 @@ fn rtt(number: Number, unit: Option<Unit>, legs: u64) -> Option<Rtt> {
 /// Returns a name without its quotes, its Markdown and a colon after it.
 pub(super) fn label(cell: &str) -> &str {
     let cell = unquote(cell);
-    let link = cell.strip_prefix('[').and_then(|rest| rest.strip_suffix(')')?.split_once("]("));
-    let cell = link.map_or(cell, |(text, _)| text);
+    let markdown_link =
+        cell.strip_prefix('[').and_then(|rest| rest.strip_suffix(')')?.split_once("]("));
+    let cell = markdown_link.map_or(cell, |(text, _)| text);
     cell.strip_prefix("__")
         .and_then(|rest| rest.strip_suffix("__"))
         .unwrap_or(cell)
@@ -258,7 +283,7 @@ pub(super) fn sample<'a>(table: &Table<'a>) -> Vec<Row<'a>> {
     let mut bytes = 0;
     let rows = table.rows().flatten().enumerate().take_while(|(index, row)| {
         bytes += row.text.len();
-        *index < 3 || bytes < SAMPLE_BYTES
+        *index < SAMPLE_ROWS_MIN || bytes < SAMPLE_BYTES
     });
     rows.map(|(_, row)| row).filter(|row| row.cells != table.header().cells).collect()
 }

@@ -1,4 +1,19 @@
 //! Finds the cells of a matrix, whose first row and first column name the regions.
+//!
+//! ```text
+//! From \ To   Oslo   Rome     <- the header: the corner, and then the columns of times
+//! Oslo               40
+//! Rome        41
+//! ```
+//!
+//! 1. [`Header::of`] scores each line that could be the header, mainly by the number of its cells
+//!    that also name a row.
+//! 2. [`Header::matrix_rows`] separates the rows of times from notes and totals.
+//! 3. [`Header::align`] restores the empty cells that copying has lost, as in a triangular matrix.
+//! 4. [`Header::cells`] assigns each time to its two regions.
+//!
+//! A table is *aligned* if spaces separate its cells. A row is *placed* if the column of each of
+//! its cells is known.
 
 use super::cells::{Cell, Cells, is_text, label, name_key, rows, sample};
 use input::number::{Decimal, Number, Unit, is_missing, is_number};
@@ -34,8 +49,8 @@ struct Header {
     corner: String,
     /// The name and unit of each column of times.
     columns: Vec<(String, Option<Unit>)>,
-    /// The number of cells between a row's name and its first time, or `None` if the rows do not
-    /// line up with the header.
+    /// The number of cells between a row's name and its first time, which lie under the further
+    /// words of the corner. It is `None` if the rows do not line up with the header.
     gap: Option<usize>,
     /// The plausibility of this header. The number of columns that name a row counts most.
     score: usize,
@@ -44,7 +59,7 @@ struct Header {
 /// A row of the matrix.
 struct MatrixRow {
     /// The line number in the text.
-    number: usize,
+    line: usize,
     name: String,
     /// The column that has the same name.
     diagonal: Option<usize>,
@@ -68,12 +83,13 @@ impl Header {
         };
         let has_numbered_columns =
             !is_number(&cells.first()?[..]) && (counts_from(0) || counts_from(1));
-        if cells.len() < 2 || column_names().any(is_number) && !has_numbered_columns {
+        if cells.len() < 2 || (column_names().any(is_number) && !has_numbered_columns) {
             return None;
         }
         let rows = sample(table);
-        let headers = (0..NAME_COLUMNS.min(cells.len())).rev();
-        headers
+        // `max_by_key` returns the last maximum, so the leftmost column wins a tie.
+        let name_columns = (0..NAME_COLUMNS.min(cells.len())).rev();
+        name_columns
             .filter_map(|index| Self::with_names_in(index, table, &rows))
             .max_by_key(|header| header.score)
     }
@@ -81,66 +97,73 @@ impl Header {
     /// Interprets the first row on the assumption that `name_column` holds the rows' names. Returns
     /// `None` if the table then looks like a list of pairs, or the row like a title.
     fn with_names_in(name_column: usize, table: &Table<'_>, rows: &[Row<'_>]) -> Option<Self> {
-        let (cells, is_aligned) = (&table.header().cells, table.separator().is_aligned());
-        let names: BTreeSet<_> = rows.iter().map(|row| name_key(row.cell(name_column))).collect();
+        let cells = &table.header().cells;
+        let is_aligned = table.separator().is_aligned();
+        let row_names: BTreeSet<_> =
+            rows.iter().map(|row| name_key(row.cell(name_column))).collect();
         // A bar or a comma between spaces is a separator, and not a name.
-        let names_a_row =
-            |name: &str| name.contains(char::is_alphanumeric) && names.contains(&name_key(name));
-        let has_corner = name_column > 0 || !names_a_row(&parse_column_header(&cells[0]).0);
-        let first = name_column + usize::from(has_corner);
+        let names_a_row = |name: &str| {
+            name.contains(char::is_alphanumeric) && row_names.contains(&name_key(name))
+        };
+        let (first_name, _unit) = parse_column_header(&cells[0]);
+        let has_corner = name_column > 0 || !names_a_row(&first_name);
+        let gap_start = name_column + usize::from(has_corner);
+        // Spaces split a corner such as `RTT in ms` into several cells.
         let continues_corner = |cell: &str| is_aligned && !names_a_row(cell) && is_corner(cell);
-        let gap = cells[first..].iter().take_while(|cell| continues_corner(cell)).count();
+        let gap = cells[gap_start..].iter().take_while(|cell| continues_corner(cell)).count();
         let mut columns: Vec<_> =
-            cells[first + gap..].iter().map(|cell| parse_column_header(cell)).collect();
+            cells[gap_start + gap..].iter().map(|cell| parse_column_header(cell)).collect();
         while columns.last().is_some_and(|(name, _)| name.is_empty()) {
             columns.pop();
         }
-        let matches = columns.iter().filter(|(name, _)| names_a_row(name)).count();
+        let shared_names = columns.iter().filter(|(name, _)| names_a_row(name)).count();
         let rows: Vec<_> = rows.iter().filter(|row| row.cells.len() > name_column + 1).collect();
         // In a list of pairs, another name follows the first name of most rows.
         let rows_with_times =
             || rows.iter().filter(|row| row.cells.iter().any(|cell| is_number(unquote(cell))));
-        let is_list =
-            2 * rows_with_times().filter(|row| is_text(row.cell(name_column + 1))).count()
-                > rows_with_times().count()
-                && columns
-                    .first()
-                    .is_some_and(|(name, _)| names_a_row(name) || is_aligned || matches < 2);
+        let rows_with_two_names =
+            rows_with_times().filter(|row| is_text(row.cell(name_column + 1))).count();
+        // A matrix may have a column of text there too, if its header is convincing otherwise.
+        let may_be_text_column =
+            |name: &str| !names_a_row(name) && !is_aligned && shared_names >= 2;
+        let is_list = 2 * rows_with_two_names > rows_with_times().count()
+            && columns.first().is_some_and(|(name, _)| !may_be_text_column(name));
         // A title may name regions too, but the real header then follows it.
         let is_title = rows.first().is_some_and(|next| {
             let rest = || next.cells[name_column + 1..].iter();
             !rest().any(|cell| is_number(unquote(cell))) && rest().any(|cell| names_a_row(cell))
         });
         // Clients in rows and servers in columns share no name, but the corner says what they are.
-        let is_rectangle = name_column == 0
+        let is_client_server = name_column == 0
             && words(&cells[0]).iter().any(|word| FROM.contains(&&**word) || word == "client")
             && !columns.iter().any(|(name, _)| is_corner(name) || !is_text(name))
             && rows_with_times().next().is_some()
             && rows_with_times()
                 .all(|row| !row.cells.iter().skip(1 + gap).any(|cell| is_text(cell)));
-        if matches == 0 && !is_rectangle || is_list || is_title {
+        let names_regions = shared_names > 0 || is_client_server;
+        if !names_regions || is_list || is_title {
             return None;
         }
         // A clean row has only times and placeholders, each in a named column.
         let is_clean = |row: &&Row<'_>| {
             let mut values = row.cells.iter().skip(name_column + 1 + gap).enumerate();
             values.all(|(index, cell)| {
-                cell.is_empty()
-                    || !is_text(cell)
-                        && columns.get(index).is_some_and(|(name, _)| !name.is_empty())
+                let is_named = columns.get(index).is_some_and(|(name, _)| !name.is_empty());
+                cell.is_empty() || (is_named && !is_text(cell))
             })
         };
         let has_matching_column = |row: &&&Row<'_>| {
             columns.iter().any(|(name, _)| name.eq_ignore_ascii_case(label(row.cell(name_column))))
         };
-        let clean = rows.iter().filter(has_matching_column).all(is_clean);
-        let placed = rows.iter().filter(has_matching_column).all(|row| row.is_placed);
+        let all_clean = rows.iter().filter(has_matching_column).all(is_clean);
+        let all_placed = rows.iter().filter(has_matching_column).all(|row| row.is_placed);
         Some(Self {
             name_column,
-            corner: cells[..first + gap].join(" "),
+            corner: cells[..gap_start + gap].join(" "),
             columns,
             gap: (has_corner || !is_aligned).then_some(gap),
-            score: 4 * matches + 2 * usize::from(clean) + usize::from(placed),
+            // Each weight exceeds the sum of the later ones, which therefore only break ties.
+            score: 4 * shared_names + 2 * usize::from(all_clean) + usize::from(all_placed),
         })
     }
 
@@ -149,43 +172,42 @@ impl Header {
         let mut cells = Cells::new(table);
         cells.unit = Unit::in_label(unquote(self.corner.trim()));
         cells.heading.clone_from(&self.corner);
-        let mut lines = self.lines(table, &mut cells)?;
-        self.align(&mut lines)?;
-        let rows: BTreeSet<_> = lines.iter().map(|line| name_key(&line.name)).collect();
-        let from: Vec<_> = lines.iter().map(|line| cells.region(&line.name)).collect();
-        let mut to = Vec::new();
+        let mut rows = self.matrix_rows(table, &mut cells)?;
+        self.align(&mut rows)?;
+        let row_names: BTreeSet<_> = rows.iter().map(|row| name_key(&row.name)).collect();
+        let row_regions: Vec<_> = rows.iter().map(|row| cells.region(&row.name)).collect();
+        // The region of each column, or `None` for a column that is skipped.
+        let mut column_regions = Vec::new();
         for (index, (name, _)) in self.columns.iter().enumerate() {
-            let has_times = || {
-                lines.iter().any(|line| line.values.get(index).is_some_and(|cell| is_number(cell)))
-            };
-            let is_region = rows.contains(&name_key(name))
-                || !TOTALS.contains(&&*name_key(name)) && has_times();
+            let has_times =
+                || rows.iter().any(|row| row.values.get(index).is_some_and(|cell| is_number(cell)));
+            let key = name_key(name);
+            let is_region =
+                row_names.contains(&key) || (!TOTALS.contains(&key.as_str()) && has_times());
             if !is_region && !name.is_empty() {
                 cells.notes.push(format!(
                     "Column {} has no round-trip times and is skipped.",
                     quote(name)
                 ));
             }
-            to.push((is_region && !name.is_empty()).then(|| cells.region(name)));
+            column_regions.push((is_region && !name.is_empty()).then(|| cells.region(name)));
         }
         let is_transposed = starts_with_destination(&self.corner);
-        for (line, from) in lines.into_iter().zip(from) {
-            for (index, text) in line.values.into_iter().enumerate() {
+        for (row, from) in rows.into_iter().zip(row_regions) {
+            let line = row.line;
+            for (index, text) in row.values.into_iter().enumerate() {
                 let column = self.columns.get(index).filter(|(name, _)| !name.is_empty());
-                if let (Some((_, unit)), Some(&Some(to))) = (column, to.get(index)) {
+                if let (Some((_, unit)), Some(&Some(to))) = (column, column_regions.get(index)) {
                     let (from, to) = if is_transposed { (to, from) } else { (from, to) };
-                    cells.cells.push(Cell { from, to, line: line.number, text, unit: *unit });
+                    cells.cells.push(Cell { from, to, line, text, unit: *unit });
                 } else if column.is_none() && is_number(&text) {
-                    let (line, text) = (line.number, quote(&text));
+                    let text = quote(&text);
                     return Err(format!(
                         "Line {line}: \"{text}\" is in a column that has no name."
                     ));
                 } else if column.is_none() && is_text(&text) {
-                    cells.notes.push(format!(
-                        "Line {}: the remark \"{}\" is skipped.",
-                        line.number,
-                        quote(&text)
-                    ));
+                    let text = quote(&text);
+                    cells.notes.push(format!("Line {line}: the remark \"{text}\" is skipped."));
                 }
             }
         }
@@ -193,13 +215,14 @@ impl Header {
     }
 
     /// Returns the rows that hold times, and records the other lines in `cells`.
-    fn lines(&self, table: &Table<'_>, cells: &mut Cells) -> Result<Vec<MatrixRow>, String> {
+    fn matrix_rows(&self, table: &Table<'_>, cells: &mut Cells) -> Result<Vec<MatrixRow>, String> {
         let columns: BTreeMap<_, _> =
             self.columns.iter().map(|(name, _)| name_key(name)).zip(0..).collect();
-        let (mut lines, mut seen) = (Vec::<MatrixRow>::new(), BTreeSet::new());
-        let mut second_header = None;
+        let mut matrix_rows = Vec::<MatrixRow>::new();
+        let mut row_names = BTreeSet::new();
+        let mut second_header_line = None;
         for row in rows(table)? {
-            let (name, number) = (label(row.cell(self.name_column)), row.line);
+            let (name, line) = (label(row.cell(self.name_column)), row.line);
             let diagonal = columns.get(&name_key(name)).copied().filter(|_| !name.is_empty());
             let gap = self.gap.filter(|_| row.is_placed);
             let values = row.cells.iter().skip(self.name_column + 1 + gap.unwrap_or(0));
@@ -212,33 +235,34 @@ impl Header {
             let text_cells = values.iter().filter(|value| is_text(value)).count();
             let is_prose = text_cells > 0
                 && (table.separator().is_aligned() || 2 * text_cells >= values.len());
-            if let Some(last) =
-                lines.last_mut().filter(|_| diagonal.is_none() && !is_text(row.text.trim()))
-            {
+            let is_lone_value = diagonal.is_none() && !is_text(row.text.trim());
+            if is_lone_value && let Some(last) = matrix_rows.last_mut() {
                 // A browser may copy a table with one cell per line.
                 last.values.push(row.text.trim().to_owned());
                 last.is_placed = false;
             } else if diagonal.is_none() && (!has_times || is_prose) {
-                let names = values.iter().filter(|cell| {
-                    seen.contains(&name_key(cell)) || columns.contains_key(&name_key(cell))
+                // The line is a note, or another header if it lists regions. Such a header is an
+                // error only if rows of times follow it.
+                let mut regions = values.iter().filter(|cell| {
+                    row_names.contains(&name_key(cell)) || columns.contains_key(&name_key(cell))
                 });
-                if names.clone().any(|cell| !cell.is_empty()) && !has_times && gap.is_some() {
-                    second_header = Some(number);
+                if regions.any(|cell| !cell.is_empty()) && !has_times && gap.is_some() {
+                    second_header_line = Some(line);
                 }
-                cells.skipped.push((number, row.text.to_owned()));
-            } else if let Some(header) = second_header {
+                cells.skipped.push((line, row.text.to_owned()));
+            } else if let Some(header) = second_header_line {
                 return Err(format!(
                     "Line {header} starts a second table. Join the tables, or use one of them."
                 ));
             } else if diagonal.is_none() && TOTALS.contains(&&*name_key(name)) {
                 cells.notes.push(format!("Row {} is not a region and is skipped.", quote(name)));
             } else if name.is_empty() {
-                return Err(format!("Line {number} has times, but it names no region."));
+                return Err(format!("Line {line} has times, but it names no region."));
             } else {
-                seen.insert(name_key(name));
+                row_names.insert(name_key(name));
                 let is_placed = gap.is_some();
-                lines.push(MatrixRow {
-                    number,
+                matrix_rows.push(MatrixRow {
+                    line,
                     name: name.to_owned(),
                     diagonal,
                     values,
@@ -247,65 +271,66 @@ impl Header {
                 });
             }
         }
-        Ok(lines)
+        Ok(matrix_rows)
     }
 
     /// Restores the empty cells that the rows have lost, if their lengths show which ones they are.
-    fn align(&self, lines: &mut [MatrixRow]) -> Result<(), String> {
+    fn align(&self, rows: &mut [MatrixRow]) -> Result<(), String> {
         let width = self.columns.len();
-        let filled = |line: &MatrixRow| line.values.iter().filter(|cell| !cell.is_empty()).count();
-        let unplaced = lines.iter().find(|line| !line.is_placed && filled(line) > 0);
-        let is_packed = |line: &MatrixRow| filled(line) == line.values.len();
-        let is_ragged = lines.iter().all(is_packed) && !lines.iter().all(|line| line.is_full);
+        let filled = |row: &MatrixRow| row.values.iter().filter(|cell| !cell.is_empty()).count();
+        let unplaced = rows.iter().find(|row| !row.is_placed && filled(row) > 0);
+        let has_no_empty_cell = |row: &MatrixRow| filled(row) == row.values.len();
+        // Rows that are short and have no empty cell may have been shifted to the left.
+        let is_ragged = rows.iter().all(has_no_empty_cell) && !rows.iter().all(|row| row.is_full);
         if unplaced.is_none() && !is_ragged {
             return Ok(());
         }
-        let fits = |shape: &Shape| {
-            lines.iter().all(|line| shape.columns(line, width).count() == filled(line))
-        };
+        let fits =
+            |shape: &Shape| rows.iter().all(|row| shape.columns(row, width).count() == filled(row));
         let shape = Shape::ALL.into_iter().find(fits);
-        let unclear = |line: &MatrixRow| {
+        let unclear = |row: &MatrixRow| {
             format!(
                 "Line {}: row {} has {} of {width} cells, and their columns are unclear. Put a dash \
                  into each empty cell.",
-                line.number,
-                quote(&line.name),
-                filled(line)
+                row.line,
+                quote(&row.name),
+                filled(row)
             )
         };
+        // If `unplaced` is `None` here, all rows are placed but some are short.
         let shape = match (shape, unplaced) {
             (None, Some(first)) => {
-                let incomplete = lines.iter().find(|line| !line.is_placed && filled(line) != width);
+                let incomplete = rows.iter().find(|row| !row.is_placed && filled(row) != width);
                 return Err(unclear(incomplete.unwrap_or(first)));
             }
             (Some(shape), Some(_)) | (Some(shape @ Shape::UpperWithDiagonal), None) => shape,
             // Short rows lack either their diagonal or their last cells. The values that would
-            // lie on the diagonal decide between the two.
+            // lie on the diagonal decide: large ones cannot be times within a region.
             (Some(shape @ (Shape::NoDiagonal | Shape::Upper)), None) => {
-                match diagonal_as_placed(lines) {
+                match diagonal_as_placed(rows) {
                     Diagonal::Empty if shape == Shape::NoDiagonal => return Ok(()),
                     Diagonal::Small if shape == Shape::NoDiagonal => {
-                        return Err(unclear(&lines[0]));
+                        return Err(unclear(&rows[0]));
                     }
                     _ => shape,
                 }
             }
+            // The other shapes start in the first column, and rows without a shape stay as given.
             _ => return Ok(()),
         };
-        for line in lines {
+        for row in rows {
             let mut values = vec![String::new(); width];
-            let given =
-                std::mem::take(&mut line.values).into_iter().filter(|cell| !cell.is_empty());
-            for (index, value) in shape.columns(line, width).zip(given) {
+            let given = std::mem::take(&mut row.values).into_iter().filter(|cell| !cell.is_empty());
+            for (index, value) in shape.columns(row, width).zip(given) {
                 values[index] = value;
             }
-            line.values = values;
+            row.values = values;
         }
         Ok(())
     }
 }
 
-/// The cells that a matrix fills.
+/// The cells that a matrix fills. `Lower` and `Upper` are the triangles without the diagonal.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shape {
     Full,
@@ -326,9 +351,9 @@ impl Shape {
         Self::UpperWithDiagonal,
     ];
 
-    /// Returns the columns that `line` fills. A row without a column of its own fills them all.
-    fn columns(self, line: &MatrixRow, width: usize) -> impl Iterator<Item = usize> + use<> {
-        let diagonal = line.diagonal;
+    /// Returns the columns that `row` fills. A row without a column of its own fills them all.
+    fn columns(self, row: &MatrixRow, width: usize) -> impl Iterator<Item = usize> + use<> {
+        let diagonal = row.diagonal;
         (0..width).filter(move |&index| {
             diagonal.is_none_or(|diagonal| match self {
                 Self::Full => true,
@@ -344,30 +369,33 @@ impl Shape {
 
 /// The times within regions, compared with the times between regions.
 enum Diagonal {
+    /// The diagonal has no time above zero.
     Empty,
+    /// Every time on the diagonal is below all other times.
     Small,
+    /// Some time on the diagonal is not.
     Large,
 }
 
 /// Classifies the diagonal that results if no cell is moved to another column.
-fn diagonal_as_placed(lines: &[MatrixRow]) -> Diagonal {
-    let (mut within, mut between) = (0, u64::MAX);
-    for line in lines {
-        for (index, value) in line.values.iter().enumerate().filter(|(_, cell)| !is_missing(cell)) {
+fn diagonal_as_placed(rows: &[MatrixRow]) -> Diagonal {
+    let (mut within_max, mut between_min) = (0, u64::MAX);
+    for row in rows {
+        for (index, value) in row.values.iter().enumerate().filter(|(_, cell)| !is_missing(cell)) {
             let number = Number::parse(value, Decimal::Point)
                 .or_else(|| Number::parse(value, Decimal::Comma));
             let time =
                 number.and_then(|number| number.duration(Unit::Millisecond, Unit::Nanosecond));
-            if Some(index) == line.diagonal {
-                within = within.max(time.unwrap_or(0));
+            if Some(index) == row.diagonal {
+                within_max = within_max.max(time.unwrap_or(0));
             } else {
-                between = between.min(time.unwrap_or(u64::MAX));
+                between_min = between_min.min(time.unwrap_or(u64::MAX));
             }
         }
     }
-    match within {
+    match within_max {
         0 => Diagonal::Empty,
-        _ if within < between => Diagonal::Small,
+        _ if within_max < between_min => Diagonal::Small,
         _ => Diagonal::Large,
     }
 }
@@ -376,6 +404,7 @@ fn diagonal_as_placed(lines: &[MatrixRow]) -> Diagonal {
 fn parse_column_header(cell: &str) -> (String, Option<Unit>) {
     let name = label(cell);
     let parts = name.strip_suffix([')', ']']).and_then(|rest| rest.rsplit_once(['(', '[']));
+    // In `Ohio (US)`, the brackets hold a country and not microseconds.
     match parts
         .filter(|(_, unit)| *unit != "US")
         .map(|(name, unit)| (name.trim(), Unit::parse(unit)))
@@ -389,7 +418,7 @@ fn parse_column_header(cell: &str) -> (String, Option<Unit>) {
 fn is_corner(cell: &str) -> bool {
     words(cell).into_iter().all(|word| {
         FROM.iter().chain(&TO).chain(&CORNER).any(|known| *known == word)
-            || Unit::parse(&word).is_some() && word != "us"
+            || (Unit::parse(&word).is_some() && word != "us")
     })
 }
 

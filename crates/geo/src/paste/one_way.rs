@@ -7,6 +7,7 @@ pub(super) fn names_one_way(label: &str) -> bool {
     mentions(label, &["one way", "oneway", "1 way", "1way", "owd"])
 }
 
+/// Returns true if a label mentions round trips, or has a negation as in "not one-way".
 fn names_round_trip(label: &str) -> bool {
     mentions(label, &["round trip", "round trips", "roundtrip", "rtt", "rtts", "two way", "not"])
 }

@@ -1,4 +1,8 @@
 //! Finds the cells of a list in which each line has two regions and the time between them.
+//!
+//! An example is `Oslo,Rome,40`. The list may have a header, such as `from,to,rtt`, and further
+//! columns. [`score`] picks the separator and the first line. [`cells`] then finds the columns of
+//! the regions and of the time, by their headers or else by their content.
 
 use super::cells::{Cell, Cells, is_text, join_limited, label, name_key, rows, sample};
 use super::grid::TOTALS;
@@ -46,29 +50,44 @@ const NON_TIMES: [&str; 22] = [
     "stdev",
 ];
 
+/// The number of lines that count towards a table's score.
+const SCORED_LINES: usize = 100;
+/// The number of lines below a header within which the first pair must appear.
+const FIRST_PAIR_LINES: usize = 3;
+/// The score of one pair. It exceeds the score of any header, which therefore only breaks ties.
+const PAIR_SCORE: usize = 4;
+
 /// Returns `None` if no line has two names and a number.
 pub(super) fn read(text: &str) -> Option<Result<Cells, String>> {
     Table::find(text, score).map(|table| cells(&table))
 }
 
 /// Scores a table by its lines that look like pairs, then by having a header, and then by a header
-/// that names the source and the destination.
+/// that names the source and the destination. A score of 0 rejects the table.
 fn score(table: &Table<'_>) -> usize {
-    let (first, named) = (table.header(), endpoint_columns(table.header()).is_some());
+    let first = table.header();
+    let names_endpoints = endpoint_columns(first).is_some();
     let is_pair = |row: &&Row<'_>| {
         let has_time = row.cells.iter().any(|cell| is_number(unquote(cell)));
-        has_time && row.cells.len() == first.cells.len() && (named || name_columns(row).len() >= 2)
+        has_time
+            && row.cells.len() == first.cells.len()
+            && (names_endpoints || name_columns(row).len() >= 2)
     };
     if first.cells.len() < 3 {
         return 0;
     }
     let rows = sample(table);
-    let count = |limit| rows.iter().take(limit).filter(is_pair).count();
+    let pairs_within = |limit| rows.iter().take(limit).filter(is_pair).count();
     if !is_header(first) {
-        return if is_pair(&first) { 4 * (1 + count(99)) } else { 0 };
+        return if is_pair(&first) { PAIR_SCORE * (1 + pairs_within(SCORED_LINES - 1)) } else { 0 };
     }
+    // The first line is only a title if the real header follows it.
     let is_title = rows.first().is_some_and(|next| endpoint_columns(next).is_some());
-    if count(3) == 0 || is_title { 0 } else { 4 * count(100) + 1 + usize::from(named) }
+    if pairs_within(FIRST_PAIR_LINES) == 0 || is_title {
+        return 0;
+    }
+    let header_score = if names_endpoints { 2 } else { 1 };
+    PAIR_SCORE * pairs_within(SCORED_LINES) + header_score
 }
 
 fn is_header(row: &Row<'_>) -> bool {
@@ -94,14 +113,18 @@ fn name_columns(row: &Row<'_>) -> Vec<usize> {
     };
     let mut columns: Vec<_> = (0..row.cells.len()).filter(is_name).collect();
     if columns.len() > 2 {
+        // There are too many names, so those that start with a digit are taken as dates.
         columns
             .retain(|&index| !unquote(row.cell(index)).starts_with(|c: char| c.is_ascii_digit()));
     }
     columns
 }
 
+/// Collects the time of each pair. A line that resembles a pair but does not fit the columns is an
+/// error. Any other line is skipped as a note.
 fn cells(table: &Table<'_>) -> Result<Cells, String> {
-    let (mut cells, mut rows) = (Cells::new(table), rows(table)?);
+    let mut cells = Cells::new(table);
+    let mut rows = rows(table)?;
     let header = Some(table.header()).filter(|row| is_header(row));
     if header.is_none() {
         rows.insert(0, table.header().clone());
@@ -110,44 +133,47 @@ fn cells(table: &Table<'_>) -> Result<Cells, String> {
     let is_pair = |row: &&Row<'_>| {
         row.cells.len() == width && row.cells.iter().any(|cell| is_number(unquote(cell)))
     };
-    let first = rows.iter().find(is_pair).unwrap_or(table.header());
+    let first_pair = rows.iter().find(is_pair).unwrap_or(table.header());
     let endpoints =
-        header.and_then(endpoint_columns).or_else(|| name_columns(first).try_into().ok());
+        header.and_then(endpoint_columns).or_else(|| name_columns(first_pair).try_into().ok());
     let Some([from, to]) = endpoints else {
         return Err(format!(
             "Line {}: it is unclear which two cells are the regions. Add a header with the columns \
              from and to.",
-            first.line
+            first_pair.line
         ));
     };
     let has_numbers =
         |index: &usize| rows.iter().filter(is_pair).any(|row| is_number(unquote(row.cell(*index))));
     let numeric: Vec<_> =
         (0..width).filter(|index| ![from, to].contains(index)).filter(has_numbers).collect();
-    let time = time_column(header, &numeric, first)?;
-    let title = header.map(|header| label(header.cell(time))).unwrap_or_default();
+    let time_column = choose_time_column(header, &numeric, first_pair)?;
+    let title = header.map(|header| label(header.cell(time_column))).unwrap_or_default();
     cells.unit = Unit::in_label(title).or_else(|| Unit::parse(title));
     title.clone_into(&mut cells.heading);
     cells.list_description = Some(match title {
         "" => "list of pairs".to_owned(),
         _ => format!("list of pairs (column \"{}\")", quote(title)),
     });
-    let names_end = from.max(to);
-    repeat_sources(&mut rows, [from, to], time);
+    let last_name_column = from.max(to);
+    repeat_sources(&mut rows, [from, to], time_column);
     for row in &rows {
-        let text = unquote(row.cell(time));
+        let text = unquote(row.cell(time_column));
         let is_named = [from, to].iter().all(|&index| !name_key(row.cell(index)).is_empty());
         let is_regular = row.is_placed && row.cells.iter().skip(width).all(|cell| cell.is_empty());
         let is_known = |index| cells.has_region(row.cell(index));
         let has_time = row.cells.iter().any(|cell| is_number(unquote(cell)));
+        let resembles_pair = || {
+            let is_total = TOTALS.contains(&&*name_key(row.cell(0)));
+            has_time && !is_total && (is_number(text) || (is_known(from) && is_known(to)))
+        };
         if is_named && is_regular && (is_number(text) || is_known(from) || is_known(to)) {
             let (from, to) = (cells.region(row.cell(from)), cells.region(row.cell(to)));
-            let unit = Unit::parse(row.cell(time + 1)).filter(|_| time > names_end);
+            // The next cell may hold the unit, unless it could be a region's name.
+            let unit =
+                Unit::parse(row.cell(time_column + 1)).filter(|_| time_column > last_name_column);
             cells.cells.push(Cell { from, to, line: row.line, text: text.to_owned(), unit });
-        } else if has_time
-            && !TOTALS.contains(&&*name_key(row.cell(0)))
-            && (is_number(text) || is_known(from) && is_known(to))
-        {
+        } else if resembles_pair() {
             return Err(format!(
                 "Line {}: expected two regions and a time in {width} cells, found \"{}\".",
                 row.line,
@@ -161,21 +187,23 @@ fn cells(table: &Table<'_>) -> Result<Cells, String> {
 }
 
 /// Fills each empty source from the row above, as merged cells and pandas's groups imply.
-fn repeat_sources(rows: &mut [Row<'_>], [from, to]: [usize; 2], time: usize) {
+fn repeat_sources(rows: &mut [Row<'_>], [from, to]: [usize; 2], time_column: usize) {
     for index in 1..rows.len() {
         let (above, row) = (&rows[index - 1], &rows[index]);
         let is_continued = row.is_placed && row.cell(from).is_empty() && is_text(row.cell(to));
-        if from < to && is_continued && is_number(unquote(row.cell(time))) {
+        if from < to && is_continued && is_number(unquote(row.cell(time_column))) {
             rows[index].cells[from] = above.cells.get(from).cloned().unwrap_or_default();
         }
     }
 }
 
-/// Chooses the column of times among the `numeric` columns.
-fn time_column(
+/// Chooses the column of times among the `numeric` columns. If several could hold times, it tries
+/// each group of [`TIMES`], and then a unit in the first pair. The first of these tests that
+/// matches any column must match exactly one.
+fn choose_time_column(
     header: Option<&Row<'_>>,
     numeric: &[usize],
-    first: &Row<'_>,
+    first_pair: &Row<'_>,
 ) -> Result<usize, String> {
     let title = |index: usize| header.map_or("", |header| header.cell(index));
     let mut columns = numeric.to_vec();
@@ -187,20 +215,23 @@ fn time_column(
         return Ok(only);
     }
     columns.retain(|&index| !has_word(title(index), &EXTREMES));
-    let with_unit = |index: &usize| unquote(first.cell(*index)).ends_with('s');
-    let named = TIMES.iter().map(|words| {
+    // The symbol of every unit of time ends with `s`.
+    let has_unit = |index: &usize| unquote(first_pair.cell(*index)).ends_with('s');
+    let by_header = TIMES.iter().map(|words| {
         columns.iter().copied().filter(|&index| has_word(title(index), words)).collect()
     });
-    let mut choices = named.chain([columns.iter().copied().filter(with_unit).collect::<Vec<_>>()]);
+    let mut choices =
+        by_header.chain([columns.iter().copied().filter(has_unit).collect::<Vec<_>>()]);
     if let Some([only]) = choices.find(|found| !found.is_empty()).as_deref() {
         return Ok(*only);
     }
-    let found =
-        numeric.iter().map(|&index| format!("\"{}\"", quote(header.unwrap_or(first).cell(index))));
+    let found = numeric
+        .iter()
+        .map(|&index| format!("\"{}\"", quote(header.unwrap_or(first_pair).cell(index))));
     Err(format!(
         "Line {}: it is unclear which column holds the round-trip time ({}). Name that column rtt \
          in a header, or remove the others.",
-        header.unwrap_or(first).line,
+        header.unwrap_or(first_pair).line,
         join_limited(found, 6)
     ))
 }

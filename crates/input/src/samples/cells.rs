@@ -33,7 +33,8 @@ impl Samples {
 
     /// Returns a percentile in microseconds, by the nearest rank. 0 gives the minimum.
     pub fn percentile(&self, percent: usize) -> u64 {
-        self.sorted[(self.sorted.len() * percent.min(100)).div_ceil(100).max(1) - 1]
+        let rank = (self.sorted.len() * percent.min(100)).div_ceil(100).max(1);
+        self.sorted[rank - 1]
     }
 }
 
@@ -45,7 +46,7 @@ struct Skipped {
     quotation: String,
 }
 
-/// The cells that a reader has picked from a text.
+/// The cells that hold the latencies of a pasted text, before they are read as numbers.
 #[derive(Default)]
 pub(super) struct Cells<'a> {
     pub source: String,
@@ -90,14 +91,16 @@ impl Cells<'_> {
         if chosen_unit.is_none() && self.lacks_unit() {
             self.notes.push("Numbers without a unit are read as milliseconds.".to_owned());
         }
-        let (values, mut sorted) = (std::mem::take(&mut self.values), Vec::new());
-        for line in values.chunk_by(|a, b| a.0 == b.0) {
-            let before = sorted.len();
+        let values = std::mem::take(&mut self.values);
+        let mut samples_us = Vec::new();
+        for line in values.chunk_by(|(line, _), (next_line, _)| line == next_line) {
+            let count_before_line = samples_us.len();
             for (line_number, cell) in line {
                 match micros(cell, notation, unit) {
-                    Ok(us) => sorted.push(us),
+                    Ok(us) => samples_us.push(us),
                     Err(reason) => {
-                        sorted.truncate(before);
+                        // One invalid cell discards its whole line.
+                        samples_us.truncate(count_before_line);
                         self.skip(*line_number, cell, reason);
                         break;
                     }
@@ -107,32 +110,35 @@ impl Cells<'_> {
         self.skipped.sort_by_key(|skipped| skipped.first_line);
         let mut notes: Vec<_> = self.skipped.iter().map(Skipped::sentence).collect();
         let too_long = self.skipped.iter().find(|skipped| skipped.reason == TOO_LONG);
-        if let Some(skipped) = too_long.filter(|skipped| skipped.count > sorted.len()) {
+        if let Some(skipped) = too_long.filter(|skipped| skipped.count > samples_us.len()) {
             return Err(format!(
                 "Most values are above 60 s, such as \"{}\" in line {}. Check their unit.",
                 skipped.quotation, skipped.first_line
             ));
         }
-        if sorted.is_empty() {
+        if samples_us.is_empty() {
             notes.insert(0, "The text has no latency samples.".to_owned());
             return Err(notes.join(" "));
         }
-        sorted.sort_unstable();
+        samples_us.sort_unstable();
         notes.append(&mut self.notes);
         let skipped = self.skipped.iter().map(|skipped| skipped.count).sum();
-        Ok(Samples { sorted, source: self.source, skipped, notes })
+        Ok(Samples { sorted: samples_us, source: self.source, skipped, notes })
     }
 
-    /// Decides the decimal sign. Skipping a cell with two readings would bias the percentiles, so
-    /// such a cell makes the whole text invalid.
+    /// Decides the decimal sign. A cell that stays ambiguous, such as `1,250`, makes the whole text
+    /// invalid, because skipping it would bias the percentiles.
     fn notation(&mut self, unit: Unit) -> Result<Notation, String> {
         // `12.400` may well be twelve thousand in a table with semicolons, or in a small unit.
-        let may_group = self.separator == Some(Separator::Semicolon)
-            || self.separator != Some(Separator::Comma)
-                && matches!(unit, Unit::Microsecond | Unit::Nanosecond);
+        let point_may_group = match self.separator {
+            Some(Separator::Semicolon) => true,
+            Some(Separator::Comma) => false,
+            _ => matches!(unit, Unit::Microsecond | Unit::Nanosecond),
+        };
         let has_points = self.values.iter().any(|(_, cell)| cell.contains('.'));
-        // A whole number keeps the notation from assuming three decimals in every cell.
-        let extra_integer = (may_group && has_points).then_some("1");
+        // `Notation::of` assumes a decimal point if every number looks like `12.400`. Adding a
+        // whole number to its input turns that assumption off.
+        let extra_integer = (point_may_group && has_points).then_some("1");
         let cells = self.values.iter().map(|(_, cell)| &**cell).chain(extra_integer);
         let notation = Notation::of(cells, self.separator);
         for (line, cell) in &self.values {

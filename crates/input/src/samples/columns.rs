@@ -1,19 +1,35 @@
 //! Finds the column of a table that holds the latencies.
+//!
+//! 1. [`Columns::find`] picks the separator and the header that give the most *regular rows*: rows
+//!    that have a number and fit the columns of the first row. It inspects only the first lines.
+//! 2. [`Columns::options`] lists the *options* that the user can choose from. Option `i` is the
+//!    `i`th column of numbers, and one more option may read the whole text as a plain list.
+//! 3. [`Columns::likely_option`] guesses the option from the columns' names and values.
+//! 4. [`Columns::cells`] collects the cells of one option.
+//!
+//! Commas need care throughout, because `12,4` is either two columns or one decimal number.
 
 use super::cells::{Cells, lines};
 use super::list;
 use super::measurements::Measurements;
 use super::summaries::{ADVICE, is_statistic};
-use super::vocabulary::{DISTRIBUTION, OTHER, TIME, has_word, is_among, names_latency};
+use super::vocabulary::{DISTRIBUTION, OTHER_QUANTITIES, TIME, has_word, is_among, names_latency};
 use crate::number::{Decimal, Number, Unit, is_missing, is_number};
 use crate::table::{Row, Separator, Table, unquote};
 use crate::{quote, words};
 
 /// The number of lines from which the layout and the kinds of the columns are decided.
-const SAMPLE_LINES: usize = 60;
+const INSPECTED_LINES: usize = 60;
+/// The number of leading columns that are searched for numbers.
+const COLUMNS_MAX: usize = 60;
+/// The largest number of rows in a header, which may have names in one row and units in the next.
+const HEADER_ROWS_MAX: usize = 3;
+/// The smallest number of values that can show an order.
+const SEQUENCE_MIN: usize = 3;
 
 /// A column of numbers.
 struct Column {
+    /// The position among all columns of the table.
     index: usize,
     /// The header, which is empty if the table has none.
     name: String,
@@ -28,32 +44,40 @@ impl Column {
         has_word(&self.words, words)
     }
 
-    /// Returns the numbers in thousandths, if there are enough of them to show a trend.
-    fn trend(&self) -> Option<Vec<u64>> {
-        let value = |cell: &str| {
+    /// Returns the numbers in thousandths, for the tests of their order. Returns `None` if there
+    /// are too few, or if one has a unit. A negative or huge number becomes `u64::MAX`.
+    fn thousandths(&self) -> Option<Vec<u64>> {
+        let parse = |cell: &String| {
             let number =
-                Number::parse(cell, Decimal::Point).or(Number::parse(cell, Decimal::Comma));
-            number
-                .filter(|number| number.unit.is_none())?
-                .duration(Unit::Second, Unit::Millisecond)
-                .or(Some(u64::MAX))
+                Number::parse(cell, Decimal::Point).or(Number::parse(cell, Decimal::Comma))?;
+            // The conversion from seconds to milliseconds only serves to multiply by 1,000.
+            let scaled = number.duration(Unit::Second, Unit::Millisecond).unwrap_or(u64::MAX);
+            number.unit.is_none().then_some(scaled)
         };
-        self.numbers
-            .iter()
-            .map(|cell| value(cell))
-            .collect::<Option<Vec<_>>>()
-            .filter(|values| values.len() > 2)
+        let values: Vec<u64> = self.numbers.iter().map(parse).collect::<Option<_>>()?;
+        (values.len() >= SEQUENCE_MIN).then_some(values)
     }
 
-    /// Returns true if the column counts the rows.
+    /// Returns true if the column counts the rows with consecutive integers.
     fn is_counter(&self) -> bool {
-        let follows = |pair: &[u64]| {
-            pair[0].is_multiple_of(1_000) && pair[1].checked_sub(pair[0]) == Some(1_000)
-        };
-        self.trend().is_some_and(|values| values.windows(2).all(follows))
+        const ONE: u64 = 1_000;
+        let are_consecutive =
+            |pair: &[u64]| pair[0].is_multiple_of(ONE) && pair[1].checked_sub(pair[0]) == Some(ONE);
+        self.thousandths().is_some_and(|values| values.windows(2).all(are_consecutive))
     }
 
-    /// Returns true if the column holds Unix times.
+    fn is_sorted(&self) -> bool {
+        self.thousandths().is_some_and(|values| values.is_sorted())
+    }
+
+    /// Returns true if the column seems to identify the rows, and not to measure them.
+    fn is_index(&self) -> bool {
+        let rises_strictly =
+            |values: Vec<u64>| values.len() > SEQUENCE_MIN && values.is_sorted_by(|a, b| a < b);
+        self.is_counter() || self.is_timestamp() || self.thousandths().is_some_and(rises_strictly)
+    }
+
+    /// Returns true if the column holds Unix times, which have ten or more digits.
     fn is_timestamp(&self) -> bool {
         let digits = |cell: &str| cell.bytes().take_while(u8::is_ascii_digit).count();
         self.numbers.iter().all(|cell| digits(cell) >= 10 && cell.starts_with(['1', '2']))
@@ -68,6 +92,7 @@ impl Column {
         names_latency(&self.words)
     }
 
+    /// Returns true if the header names a time or a unit, or if every number has a unit.
     fn is_time(&self) -> bool {
         self.has_word(TIME)
             || Unit::in_label(&self.name).is_some()
@@ -87,62 +112,34 @@ impl Column {
 pub(super) struct Columns<'a> {
     text: &'a str,
     table: Table<'a>,
+    /// False if `table.header()` is already the first row of data.
     has_header: bool,
     numeric: Vec<Column>,
-    /// True if each row could also be one number with a comma.
-    is_one_number: bool,
+    /// True if most rows could also be one number with a comma, such as `12,4`.
+    rows_may_be_numbers: bool,
 }
 
 impl<'a> Columns<'a> {
     /// Returns the table in `text`, or `None` if the text is a plain list.
     pub fn find(text: &'a str) -> Option<Self> {
-        let window: Vec<_> = lines(text).take(SAMPLE_LINES).collect();
-        let end = window.last()?.0;
-        let table = Table::find(text, |table| score(table, end))?;
+        let inspected: Vec<_> = lines(text).take(INSPECTED_LINES).collect();
+        let &(last_line, _) = inspected.last()?;
+        let table = Table::find(text, |table| score(table, last_line))?;
         let has_header = !has_number(table.header());
-        let rows = regular_rows(&table, end);
-        let has_digit = |line: &str| line.contains(|c: char| c.is_ascii_digit());
-        let below =
-            window.iter().filter(|(line, text)| *line >= table.header().line || is_number(text));
-        // The text is a list if too few of its lines with numbers are regular rows of the table.
-        if rows.len() * 2 <= below.filter(|(_, text)| has_digit(text)).count() && !has_header
-            || rows.len() * 2 <= window.iter().filter(|(_, text)| is_number(text)).count()
-            || rows.len() < 2 && !has_header
-        {
+        let rows = regular_rows(&table, last_line);
+        if is_plain_list(&table, rows.len(), &inspected) {
             return None;
         }
-        // A header can have several rows, such as the names and then the units.
-        let header_rows = std::iter::once(table.header().clone()).chain(table.rows().flatten());
-        let header_rows: Vec<_> = header_rows.take(3).take_while(|row| !has_number(row)).collect();
-        let column = |index: usize| {
-            let name = column_name(header_rows.iter().map(|row| unquote(row.cell(index))));
-            let cells = rows.iter().filter_map(|row| row.cells.get(index));
-            let cells: Vec<_> = cells.filter(|cell| !is_missing(unquote(cell))).collect();
-            let numbers = cells.iter().map(|cell| unquote(cell)).filter(|cell| is_number(cell));
-            let numbers: Vec<_> = numbers.map(str::to_owned).collect();
-            let is_numeric = !numbers.is_empty() && (has_header || numbers.len() * 2 > cells.len());
-            is_numeric.then(|| Column { index, words: words(&name), name, numbers })
-        };
-        let numeric: Vec<_> =
-            (0..width(table.header()).min(SAMPLE_LINES)).filter_map(column).collect();
-        let is_one_number = !has_header
+        let numeric = numeric_columns(&table, &rows, has_header);
+        let rows_may_be_numbers = !has_header
             && table.separator() == Separator::Comma
             && rows.iter().filter(|row| is_number(row.text)).count() * 2 > rows.len();
-        let is_rising = |column: &Column| {
-            column
-                .trend()
-                .is_some_and(|values| values.len() > 3 && values.is_sorted_by(|a, b| a < b))
-        };
-        let has_index = numeric
-            .iter()
-            .any(|column| column.is_counter() || column.is_timestamp() || is_rising(column));
-        (!numeric.is_empty() && (has_index || !is_one_number)).then_some(Self {
-            text,
-            table,
-            has_header,
-            numeric,
-            is_one_number,
-        })
+        // Such rows are taken as decimal numbers, unless an index column suggests a table.
+        let is_decimal_list = rows_may_be_numbers && !numeric.iter().any(Column::is_index);
+        if numeric.is_empty() || is_decimal_list {
+            return None;
+        }
+        Some(Self { text, table, has_header, numeric, rows_may_be_numbers })
     }
 
     /// Describes each column of numbers. If the table has only numbers, a last option reads it as
@@ -150,10 +147,11 @@ impl<'a> Columns<'a> {
     pub fn options(&self) -> Vec<String> {
         let describe = |column: &Column| {
             let first: Vec<_> = column.numbers.iter().take(2).map(|cell| quote(cell)).collect();
-            format!("{}: {} …", column.label().replacen('c', "C", 1), first.join("; "))
+            let capitalized_label = column.label().replacen('c', "C", 1);
+            format!("{capitalized_label}: {} …", first.join("; "))
         };
         let mut options: Vec<_> = self.numeric.iter().map(describe).collect();
-        if self.is_one_number {
+        if self.rows_may_be_numbers {
             options.push("Whole lines, with a comma inside each number".to_owned());
         } else if self.numeric.len() == width(self.table.header()) {
             options.push("All columns".to_owned());
@@ -165,16 +163,14 @@ impl<'a> Columns<'a> {
     pub fn likely_option(&self) -> Option<usize> {
         let mut candidates: Vec<_> = self.numeric.iter().enumerate().collect();
         candidates.retain(|(_, column)| {
-            !column.has_word(OTHER) && !column.is_statistic() && !column.is_timestamp()
+            !column.has_word(OTHER_QUANTITIES) && !column.is_statistic() && !column.is_timestamp()
         });
         // Each preference narrows the candidates, unless it would leave none.
         let preferences: [fn(&Column) -> bool; 4] = [
             |column| !column.is_counter(),
             |column| column.is_latency(),
             // A rising `time` beside other numbers is probably the time of the measurement.
-            |column| {
-                !column.has_word(TIME) || !column.trend().is_some_and(|values| values.is_sorted())
-            },
+            |column| !(column.has_word(TIME) && column.is_sorted()),
             |column| column.is_time(),
         ];
         for is_preferred in preferences {
@@ -182,32 +178,33 @@ impl<'a> Columns<'a> {
                 candidates.retain(|(_, column)| is_preferred(column));
             }
         }
-        // In `a 12,4`, the comma could be a decimal sign.
-        let has_comma = |word: &str| word.contains(',') && is_number(word);
-        let is_ambiguous = self.table.separator() == Separator::Comma
-            && self.table.header().text.split_whitespace().any(has_comma)
-            && !self.numeric[0].is_timestamp();
         match candidates[..] {
-            [(index, _)]
-                if !is_ambiguous && (!self.is_one_number || self.numeric[0].is_timestamp()) =>
-            {
-                Some(index)
-            }
+            [(option, _)] if !self.comma_may_be_decimal() => Some(option),
             _ => None,
         }
     }
 
-    /// Returns the option that holds the values and the rows' measurements, if the rows are of
-    /// several measurements.
+    /// Returns true if the separator could be a decimal comma instead, as in `12,4` or `a 12,4`.
+    /// A timestamp as the first number rules that out.
+    fn comma_may_be_decimal(&self) -> bool {
+        let is_decimal = |word: &str| word.contains(',') && is_number(word);
+        let first_row_has_decimal = self.table.separator() == Separator::Comma
+            && self.table.header().text.split_whitespace().any(is_decimal);
+        (first_row_has_decimal || self.rows_may_be_numbers) && !self.numeric[0].is_timestamp()
+    }
+
+    /// Detects a table such as `metric,value`, whose rows measure different things. Returns the
+    /// option of the column of values, and the measurements.
     pub fn measurements(&self) -> Option<(usize, Measurements)> {
-        let named = self.numeric.iter().position(|column| column.has_word("value"));
-        let option = self.likely_option().or(named).filter(|_| self.has_header)?;
+        let named_value = self.numeric.iter().position(|column| column.has_word("value"));
+        let option = self.likely_option().or(named_value).filter(|_| self.has_header)?;
         let values = &self.numeric[option];
         let found = Measurements::find(&self.table, values.index, values.is_latency())?;
         Some((option, found))
     }
 
-    /// Returns the cells of one of the options, from the rows that `is_wanted` accepts.
+    /// Returns the cells of one of the options, from the rows that `is_wanted` accepts. Without an
+    /// option, the error asks the user to choose one.
     pub fn cells(
         &self,
         option: Option<usize>,
@@ -216,6 +213,7 @@ impl<'a> Columns<'a> {
         self.reject_distribution()?;
         let Some(option) = option else { return Err(self.ambiguity_message()) };
         let header = self.table.header();
+        // The option after the last column reads the text as a list.
         let Some(column) = self.numeric.get(option) else { return list::cells(self.text) };
         let mut cells = Cells::new(column.label());
         cells.separator = Some(self.table.separator());
@@ -223,13 +221,14 @@ impl<'a> Columns<'a> {
         for (line, title) in self.table.titles() {
             cells.skip(*line, title, "above the table");
         }
-        let first = (!self.has_header).then(|| Ok(header.clone()));
-        for row in first.into_iter().chain(self.table.rows()) {
+        let first_data_row = (!self.has_header).then(|| Ok(header.clone()));
+        for row in first_data_row.into_iter().chain(self.table.rows()) {
             let row = row.map_err(|error| format!("Line {}: {error}.", error.line))?;
-            let (cell, next) = (unquote(row.cell(column.index)), row.cell(column.index + 1));
-            if row.is_placed
-                && row.cells.iter().skip(header.cells.len()).any(|cell| is_number(cell))
-            {
+            let cell = unquote(row.cell(column.index));
+            let next = row.cell(column.index + 1);
+            let mut extra_cells = row.cells.iter().skip(header.cells.len());
+            // A row is placed if the column of each of its cells is known.
+            if row.is_placed && extra_cells.any(|cell| is_number(cell)) {
                 return Err(format!(
                     "Line {} has more cells than line {}, so its columns are unknown: \"{}\".",
                     row.line,
@@ -245,6 +244,7 @@ impl<'a> Columns<'a> {
             } else if is_missing(cell) {
                 cells.skip(row.line, row.text, "without a value");
             } else if Unit::parse(next).is_some() && !cell.ends_with(char::is_alphabetic) {
+                // The unit has a column of its own.
                 cells.values.push((row.line, format!("{cell} {next}").into()));
             } else {
                 cells.values.push((row.line, cell.to_owned().into()));
@@ -256,16 +256,18 @@ impl<'a> Columns<'a> {
     /// Returns the unit in the column's name or in a title. The load tester `hey` writes seconds.
     fn unit(&self, column: &Column) -> Option<Unit> {
         let is_hey = self.table.header().position("DNS+dialup").is_some();
-        let known = is_hey.then_some(Unit::Second);
+        let tool_default = is_hey.then_some(Unit::Second);
         let in_title =
             || self.table.titles().iter().rev().find_map(|(_, title)| Unit::in_label(title));
         let last_word = column.words.last().filter(|word| word.len() > 1 && column.words.len() > 1);
         let in_name = Unit::in_label(&column.name).or_else(|| Unit::parse(last_word?));
-        in_name.or_else(in_title).or(known)
+        in_name.or_else(in_title).or(tool_default)
     }
 
+    /// Fails if the table is a histogram or a list of percentiles.
     fn reject_distribution(&self) -> Result<(), String> {
         let header = self.table.header();
+        // A column such as `count` weights the rows, unless it numbers them or is always 1.
         let weights = self.numeric.iter().find(|column| {
             is_among(&column.name, DISTRIBUTION)
                 && !column.is_counter()
@@ -287,7 +289,7 @@ impl<'a> Columns<'a> {
         let first = if self.has_header { self.table.rows().flatten().next() } else { None };
         let Row { line, text, .. } = first.as_ref().unwrap_or(self.table.header());
         let text = quote(text);
-        if self.is_one_number {
+        if self.rows_may_be_numbers {
             format!("Line {line}: \"{text}\" could be one number or two columns. Choose a reading.")
         } else if let Some(column) = self.numeric.iter().find(|column| column.is_statistic()) {
             format!("The {} holds a statistic, and not samples. {ADVICE}", column.label())
@@ -299,6 +301,42 @@ impl<'a> Columns<'a> {
     }
 }
 
+/// Returns true if the table's `regular_rows` account for too few of the `inspected` lines.
+fn is_plain_list(table: &Table<'_>, regular_rows: usize, inspected: &[(usize, &str)]) -> bool {
+    let lone_numbers = inspected.iter().filter(|(_, text)| is_number(text)).count();
+    if regular_rows * 2 <= lone_numbers {
+        return true;
+    }
+    let has_header = !has_number(table.header());
+    if has_header {
+        return false;
+    }
+    // Without a header, most lines of data must be regular. Titles above the table are not data.
+    let data_lines = inspected
+        .iter()
+        .filter(|(line, text)| *line >= table.header().line || is_number(text))
+        .filter(|(_, text)| text.contains(|c: char| c.is_ascii_digit()));
+    regular_rows < 2 || regular_rows * 2 <= data_lines.count()
+}
+
+/// Returns the columns that have numbers in `rows`. Without a header, most of a column's cells must
+/// be numbers.
+fn numeric_columns(table: &Table<'_>, rows: &[Row<'_>], has_header: bool) -> Vec<Column> {
+    let all_rows = std::iter::once(table.header().clone()).chain(table.rows().flatten());
+    let header_rows: Vec<_> =
+        all_rows.take(HEADER_ROWS_MAX).take_while(|row| !has_number(row)).collect();
+    let column = |index: usize| {
+        let name = column_name(header_rows.iter().map(|row| unquote(row.cell(index))));
+        let cells = rows.iter().filter_map(|row| row.cells.get(index));
+        let cells: Vec<_> = cells.filter(|cell| !is_missing(unquote(cell))).collect();
+        let numbers = cells.iter().map(|cell| unquote(cell)).filter(|cell| is_number(cell));
+        let numbers: Vec<_> = numbers.map(str::to_owned).collect();
+        let is_numeric = !numbers.is_empty() && (has_header || numbers.len() * 2 > cells.len());
+        is_numeric.then(|| Column { index, words: words(&name), name, numbers })
+    };
+    (0..width(table.header()).min(COLUMNS_MAX)).filter_map(column).collect()
+}
+
 /// Joins the cells at the top of a column into its name. A cell such as `timeout` is not part of
 /// the name: it replaces a missing number in the first row of data.
 fn column_name<'a>(cells: impl Iterator<Item = &'a str>) -> String {
@@ -306,11 +344,11 @@ fn column_name<'a>(cells: impl Iterator<Item = &'a str>) -> String {
     for cell in cells {
         let cell_words = words(cell);
         let is_unit = Unit::in_label(cell).or(Unit::parse(cell)).is_some();
-        let is_name = (names_latency(&cell_words) || has_word(&cell_words, TIME))
-            && !has_word(&cell_words, OTHER)
-            && !names_latency(&words(&name));
-        if name.is_empty() || is_unit || is_name || cell_words.iter().any(|word| is_statistic(word))
-        {
+        let names_time = (names_latency(&cell_words) || has_word(&cell_words, TIME))
+            && !has_word(&cell_words, OTHER_QUANTITIES);
+        let completes_name = names_time && !names_latency(&words(&name));
+        let names_statistic = cell_words.iter().any(|word| is_statistic(word));
+        if name.is_empty() || is_unit || completes_name || names_statistic {
             name = format!("{name} {cell}").trim().to_owned();
         }
     }
@@ -331,11 +369,11 @@ fn has_number(row: &Row<'_>) -> bool {
     row.cells.iter().any(|cell| is_number(unquote(cell)))
 }
 
-/// Returns the rows up to line `end` that have a number and fit the table's first row.
-fn regular_rows<'a>(table: &Table<'a>, end: usize) -> Vec<Row<'a>> {
+/// Returns the rows up to `last_line` that have a number and fit the table's first row.
+fn regular_rows<'a>(table: &Table<'a>, last_line: usize) -> Vec<Row<'a>> {
     let header = table.header();
-    let rows = std::iter::once(header.clone()).chain(table.rows().take(SAMPLE_LINES).flatten());
-    // In aligned columns, a single number also fits under any line of several words.
+    let rows = std::iter::once(header.clone()).chain(table.rows().take(INSPECTED_LINES).flatten());
+    // With spaces as the separator, a lone number would fit under any line of several words.
     let min_cells = if table.separator().is_aligned() { 2 } else { 1 };
     let fits = |row: &Row<'_>| {
         row.is_placed
@@ -343,12 +381,13 @@ fn regular_rows<'a>(table: &Table<'a>, end: usize) -> Vec<Row<'a>> {
             && width(row) <= header.cells.len()
             && row.cells.iter().filter(|cell| !cell.is_empty()).count() >= min_cells
     };
-    rows.filter(|row| row.line <= end && fits(row) && has_number(row)).collect()
+    rows.filter(|row| row.line <= last_line && fits(row) && has_number(row)).collect()
 }
 
-/// Scores a reading by its regular rows, then by having a header, and then by its numbers.
-fn score(table: &Table<'_>, end: usize) -> usize {
-    let (header, rows) = (table.header(), regular_rows(table, end));
+/// Scores one choice of separator and header: by its regular rows, then by having a header, and
+/// then by a convincing separator. A score of 0 rejects the choice.
+fn score(table: &Table<'_>, last_line: usize) -> usize {
+    let (header, rows) = (table.header(), regular_rows(table, last_line));
     let Some(first) = rows.first().filter(|_| width(header) > 1) else { return 0 };
     let has_header = !has_number(header);
     // `Latency, ms` above `12,4` is the heading of a list.
@@ -358,12 +397,14 @@ fn score(table: &Table<'_>, end: usize) -> usize {
     if has_header && is_heading {
         return 0;
     }
-    // A comma is the weakest sign of a column, because it may belong to a number.
-    let is_clear = table.separator() != Separator::Comma
-        || !first.text.contains(['\t', ';', '|'])
-            && !first
-                .cells
-                .iter()
-                .any(|cell| cell.split(' ').filter(|word| is_number(word)).count() > 1);
-    rows.len() * 4 + usize::from(has_header) * 2 + usize::from(is_clear)
+    // A comma may belong to a number, so it is doubtful if the row has another separator too.
+    let has_spaced_numbers =
+        |cell: &str| cell.split(' ').filter(|word| is_number(word)).count() > 1;
+    let is_doubtful = table.separator() == Separator::Comma
+        && (first.text.contains(['\t', ';', '|'])
+            || first.cells.iter().any(|cell| has_spaced_numbers(cell)));
+    // Each weight exceeds the sum of the later ones, which therefore only break ties.
+    let header_score = if has_header { 2 } else { 0 };
+    let separator_score = usize::from(!is_doubtful);
+    rows.len() * 4 + header_score + separator_score
 }

@@ -9,21 +9,24 @@ use crate::table::unquote;
 pub(super) fn cells(text: &str) -> Result<Cells<'_>, String> {
     let split_lines: Vec<_> =
         lines(text).map(|(line_number, line)| (line_number, line, tokenize(line))).collect();
-    let has_digits = |token: &&str| token.trim_start_matches('"').starts_with(char::is_numeric);
-    let numeric = || {
+    let starts_with_digit =
+        |token: &&str| token.trim_start_matches('"').starts_with(char::is_numeric);
+    let numeric_lines = || {
         split_lines
             .iter()
             .map(|(_, _, tokens)| tokens)
-            .filter(|tokens| tokens.first().is_some_and(has_digits))
+            .filter(|tokens| tokens.first().is_some_and(starts_with_digit))
     };
-    let commas_separate = commas_separate(numeric().flatten().copied(), numeric().count() == 1);
+    let commas_separate =
+        commas_separate(numeric_lines().flatten().copied(), numeric_lines().count() == 1);
     let is_one_per_line =
-        numeric().filter(|tokens| tokens.len() == 1).count() * 2 > numeric().count();
+        numeric_lines().filter(|tokens| tokens.len() == 1).count() * 2 > numeric_lines().count();
     let mut cells = Cells::new("the list");
     for (line_number, line, mut tokens) in split_lines {
         if commas_separate {
             tokens = tokens.iter().flat_map(|token| token.split(',')).map(unquote).collect();
         } else if is_one_per_line && tokens.len() > 1 && is_number(line) {
+            // In a line such as `1 250`, the space could separate thousands.
             return Err(format!(
                 "Line {line_number}: \"{}\" could be one number or several; remove the space, or put \
                  each number on its own line.",
@@ -56,6 +59,7 @@ pub(super) fn cells(text: &str) -> Result<Cells<'_>, String> {
 fn commas_separate<'a>(tokens: impl Iterator<Item = &'a str>, is_one_line: bool) -> bool {
     let (mut between, mut within) = (0, 0);
     for token in tokens.filter(|token| token.contains(',')) {
+        // `100,200,300` is a valid number, but as the only line it is a list, unless it has a unit.
         let is_series = is_one_line && token.matches(',').count() > 1;
         if is_number(token) && (!is_series || token.ends_with(char::is_alphabetic)) {
             within += 1;
@@ -69,6 +73,7 @@ fn commas_separate<'a>(tokens: impl Iterator<Item = &'a str>, is_one_line: bool)
 /// Splits a line at spaces, semicolons and bars, and at commas that no digit follows. A unit stays
 /// with its number. The brackets of a JSON array are dropped.
 fn tokenize(line: &str) -> Vec<&str> {
+    // The start and the end of each token, in bytes.
     let mut spans: Vec<(usize, usize)> = Vec::new();
     let mut offset = 0;
     for part in line.split([' ', '\t', ';', '|', '[', ']']) {
@@ -76,7 +81,7 @@ fn tokenize(line: &str) -> Vec<&str> {
         let start = offset + part.find(word).unwrap_or(0);
         let is_unit = Unit::parse(word.split([',', '"']).next().unwrap_or_default()).is_some();
         match spans.last_mut() {
-            Some(last) if is_unit => last.1 = start + word.len(),
+            Some((_, previous_end)) if is_unit => *previous_end = start + word.len(),
             _ if word.is_empty() => {}
             _ => spans.push((start, start + word.len())),
         }
@@ -84,6 +89,7 @@ fn tokenize(line: &str) -> Vec<&str> {
     }
     let token = |(start, end): (usize, usize)| {
         let token: &str = &line[start..end];
+        // The outer quotes of `"1","2"` are not a pair. The caller unquotes each part.
         if token.contains("\",\"") { token } else { unquote(token) }
     };
     spans.into_iter().map(token).collect()

@@ -2,7 +2,7 @@
 //! output of k6. Durations, byte counts and request counts then share the column of values.
 
 use super::cells::Cells;
-use super::vocabulary::{OTHER, has_word, names_latency};
+use super::vocabulary::{OTHER_QUANTITIES, has_word, names_latency};
 use crate::number::{Unit, is_missing, is_number};
 use crate::table::{Row, Table, unquote};
 use crate::{quote, words};
@@ -37,9 +37,9 @@ impl Measurements {
             let is_declared = has_word(&words(header.cell(name_column)), HEADERS);
             let measurements = (is_declared || !are_latencies)
                 .then(|| Self::of(table, name_column, value_column))?;
-            let is_mixed =
-                (1..measurements.entries.len()).contains(&measurements.latencies().count());
-            (is_mixed || is_declared && measurements.entries.len() > 1).then_some(measurements)
+            let count = measurements.entries.len();
+            let only_some_are_latencies = (1..count).contains(&measurements.latencies().count());
+            (only_some_are_latencies || (is_declared && count > 1)).then_some(measurements)
         })
     }
 
@@ -49,18 +49,23 @@ impl Measurements {
             let (name, value) = (unquote(row.cell(name_column)), unquote(row.cell(value_column)));
             if entries.len() == MEASUREMENTS_MAX {
                 break;
-            } else if is_number(value) && entries.iter().all(|known| known.0 != name) {
+            } else if is_number(value) && entries.iter().all(|(known, _)| known != name) {
                 entries.push((name.to_owned(), value.to_owned()));
             }
         }
         Self { name_column, entries }
     }
 
+    fn name(&self, index: usize) -> &str {
+        let (name, _first_value) = &self.entries[index];
+        name
+    }
+
     /// Returns the indices of the measurements that are named like a latency.
     fn latencies(&self) -> impl Iterator<Item = usize> {
         (0..self.entries.len()).filter(|&index| {
-            let name = words(&self.entries[index].0);
-            names_latency(&name) && !has_word(&name, OTHER)
+            let name = words(self.name(index));
+            names_latency(&name) && !has_word(&name, OTHER_QUANTITIES)
         })
     }
 
@@ -82,7 +87,7 @@ impl Measurements {
 
     /// Explains why no measurement was picked.
     pub fn ambiguity_message(&self) -> String {
-        let [first, second] = [0, 1].map(|index| quote(&self.entries[index].0));
+        let [first, second] = [0, 1].map(|index| quote(self.name(index)));
         format!(
             "The rows hold different measurements, such as \"{first}\" and \"{second}\". Choose \
              the one that is the latency."
@@ -91,12 +96,12 @@ impl Measurements {
 
     /// Returns true if a row is of the measurement with this index.
     pub fn has_row(&self, index: usize, row: &Row<'_>) -> bool {
-        unquote(row.cell(self.name_column)) == self.entries[index].0
+        unquote(row.cell(self.name_column)) == self.name(index)
     }
 
     /// Gives the cells of a measurement its name, and the unit in that name.
     pub fn label<'a>(&self, index: usize, mut cells: Cells<'a>) -> Cells<'a> {
-        let name = &self.entries[index].0;
+        let name = self.name(index);
         cells.source = format!("the rows of \"{}\"", quote(name));
         cells.unit = Unit::in_label(name).or(cells.unit);
         cells

@@ -1,4 +1,8 @@
 //! Finds the round-trip times in the output of `ping` and similar tools.
+//!
+//! A *reply* is a line with exactly one time, usually in a field such as `time=1.21 ms`. If any
+//! reply comes from a ping tool, only those replies count. Any other log qualifies if most of its
+//! lines are replies. The lists of fping and the timings of psql are tried last.
 
 use super::cells::{Cells, lines};
 use super::summaries::is_statistic;
@@ -12,6 +16,10 @@ const TIME_FIELDS: &str = "time rtt zeit temps tiempo tempo durata tijd tid aika
 
 /// The translations of `ms`.
 const MILLISECONDS: [&str; 4] = ["мс", "мсек", "毫秒", "ミリ秒"];
+
+/// The number of bytes at the start of a line that are searched for ping's other fields. The search
+/// is repeated for each `=`, so a long line would otherwise take quadratic time.
+const SEARCHED_BYTES: usize = 300;
 
 /// The time in one line.
 struct Reply<'a> {
@@ -46,7 +54,7 @@ pub(super) fn find(text: &str) -> Option<Result<Cells<'_>, String>> {
         }
     }
     let mut cells = Cells::new(if is_ping { "ping replies" } else { "log lines" });
-    let mut bounds = Vec::new();
+    let mut bound_lines = Vec::new();
     for (line_number, line, reply) in parsed_lines {
         match reply.filter(|reply| reply.is_ping == is_ping) {
             None => cells.skip(line_number, line, "without a reply time"),
@@ -56,19 +64,19 @@ pub(super) fn find(text: &str) -> Option<Result<Cells<'_>, String>> {
             Some(Reply { number: digits, unit, is_bound, .. }) => {
                 let mut digits = digits.to_owned();
                 if is_ping && digits.contains(['.', ',']) {
-                    // Ping never groups thousands. A trailing 0 rules out that reading of `1,210`.
+                    // Ping never groups thousands. Trailing zeros rule out that reading of `1,210`.
                     digits = digits.replace(',', ".") + "0000";
                 }
                 cells.values.push((line_number, format!("{digits} {}", unit.symbol()).into()));
-                bounds.extend(is_bound.then_some(line_number));
+                bound_lines.extend(is_bound.then_some(line_number));
             }
         }
     }
-    if let Some(first) = bounds.first() {
+    if let Some(first) = bound_lines.first() {
         cells.notes.push(format!(
             "Replies with only an upper bound, such as \"<1ms\", count as that bound ({} of {}, \
              first at line {first}). The real latencies are lower.",
-            bounds.len(),
+            bound_lines.len(),
             cells.values.len()
         ));
     }
@@ -89,21 +97,22 @@ fn reply(line: &str) -> Option<Reply<'_>> {
 
 /// Reads a field such as `time=1.21 ms`, whose `operator` is at the byte offset `offset`.
 fn field<'a>(line: &'a str, offset: usize, operator: &str) -> Option<Reply<'a>> {
-    let (number, word) = number_and_word(&line[offset + 1..])?;
-    // Only the start of a line is searched, so that a long line takes linear time.
-    let start = line[..line.floor_char_boundary(300)].to_ascii_lowercase();
-    let has_marker =
+    let value = &line[offset + 1..];
+    let (number, word) = number_and_word(value)?;
+    let start = line[..line.floor_char_boundary(SEARCHED_BYTES)].to_ascii_lowercase();
+    let has_ping_field =
         ["ttl=", "hlim=", "seq=", "icmp_req="].iter().any(|marker| start.contains(marker));
-    // A console's code page can garble a translated `ms`.
-    let is_attached =
-        line[offset + 1..].strip_prefix(number).is_some_and(|rest| rest.starts_with(word));
+    // A console's code page can garble a translated `ms`. In a line with a TTL, any non-ASCII word
+    // that is attached to the number therefore counts as `ms`.
+    let is_attached = value.strip_prefix(number).is_some_and(|rest| rest.starts_with(word));
     let is_garbled = is_attached && !word.is_ascii() && start.contains("ttl=");
     let is_translated = is_garbled || MILLISECONDS.contains(&word);
     let unit = Unit::parse(word).or(is_translated.then_some(Unit::Millisecond))?;
     let before = line[..offset].trim_end();
     let name = before.rsplit(|c: char| c.is_whitespace() || ",;:\"=".contains(c)).next()?;
     let is_time = TIME_FIELDS.split(' ').any(|known| known == name.to_lowercase());
-    let is_ping = has_marker || is_time && before.contains([':', '：']);
+    // A reply may lack the other fields, as in `Reply from ::1: time<1ms`.
+    let is_ping = has_ping_field || (is_time && before.contains([':', '：']));
     Some(Reply { field: name, number, unit, is_bound: operator == "<", is_ping })
 }
 
@@ -112,12 +121,16 @@ fn unnamed_time(line: &str) -> Option<Reply<'_>> {
     let after = |marker: &str| line.rsplit_once(marker).map(|(_, rest)| rest);
     let begins = |start: &str| line.trim_start().starts_with(start);
     let time = if line.contains("], ") {
+        // fping -c: `host : [0], 64 bytes, 1.21 ms`
         after(" bytes, ")?
     } else if begins("Unicast reply from ") {
+        // arping: `Unicast reply from ADDRESS [MAC]  1.21ms`
         after("]")?
     } else if (begins("Reply from ") || begins("Connecting to ")) && !line.contains("(warmup)") {
+        // psping: `Reply from ADDRESS: 1.21ms`
         after(": ")?
     } else {
+        // fping -e: `host is alive (1.21 ms)`
         after(" is alive (")?
     };
     let (number, word) = number_and_word(time)?;
@@ -129,7 +142,8 @@ fn number_and_word(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_start();
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, '.' | ','));
     let number = &text[..text.len() - rest.len()];
-    let ends_word = |c: char| c == ' ' || c == '\t' || c.is_ascii_punctuation() && c != '/';
+    // A slash stays in the word, so that a rate such as `ms/op` is not a unit of time.
+    let ends_word = |c: char| c == ' ' || c == '\t' || (c.is_ascii_punctuation() && c != '/');
     let word = rest.trim_start().split(ends_word).next()?;
     Some((number, word)).filter(|_| is_number(number) && !word.is_empty())
 }
@@ -142,7 +156,7 @@ fn fping_lists(text: &str) -> Option<Cells<'_>> {
         let (host, times) = line.split_once(" : ")?;
         let times: Vec<_> = times.split_whitespace().collect();
         let is_time =
-            |token: &&str| *token == "-" || token.ends_with(char::is_numeric) && is_number(token);
+            |token: &&str| *token == "-" || (token.ends_with(char::is_numeric) && is_number(token));
         if times.len() < 2 || host.trim().contains(' ') || !times.iter().all(is_time) {
             return None;
         }
@@ -168,8 +182,8 @@ fn psql_timings(text: &str) -> Option<Cells<'_>> {
         let (name, rest) = line.split_once(':')?;
         let (number, word) = number_and_word(rest)?;
         let is_time = TIME_FIELDS.split(' ').any(|known| known == name.trim().to_lowercase());
-        let decimals = number.split_once(['.', ','])?.1.len();
-        (is_time && word == "ms" && decimals == 3).then(|| format!("{number} ms"))
+        let (_, decimals) = number.split_once(['.', ','])?;
+        (is_time && word == "ms" && decimals.len() == 3).then(|| format!("{number} ms"))
     };
     let mut cells = Cells::new("psql's timings");
     for (line_number, line) in lines(text) {

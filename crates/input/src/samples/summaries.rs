@@ -32,9 +32,11 @@ const PING: &str = "the summary of ping without its replies";
 const LOAD_TEST: &str = "the report of a load test, which has statistics";
 const STATISTICS: &str = "a list of statistics";
 
-/// Returns the reason to refuse `text` if it is a summary.
+/// Returns the reason to refuse `text` if it is a summary. That is so if one line matches one of
+/// the [`REPORTS`], or if most lines with digits are statistics, or hops of a traceroute.
 pub(super) fn rejection_reason(text: &str) -> Option<String> {
-    let (mut numeric_lines, mut statistics, mut hops) = (0, Vec::new(), Vec::new());
+    let mut numeric_lines = 0;
+    let (mut statistic_lines, mut hop_lines) = (Vec::new(), Vec::new());
     for (line_number, line) in lines(text) {
         numeric_lines += usize::from(line.contains(|c: char| c.is_ascii_digit()));
         if !line.contains(|c: char| c.is_alphabetic() || c == '%') {
@@ -48,18 +50,18 @@ pub(super) fn rejection_reason(text: &str) -> Option<String> {
         let mut words = line.split(|c: char| c.is_whitespace() || ",;:=|\"".contains(c));
         let first = words.find(|word| !word.is_empty()).unwrap_or_default();
         if is_statistic(first) && line.contains(|c: char| c.is_ascii_digit()) {
-            statistics.push(line_number);
+            statistic_lines.push(line_number);
         }
-        // A hop has its number, an address and three times.
+        // A hop has at least eight words: its number, an address, and three times with their `ms`.
         let words = || line.split_whitespace();
         if first.parse::<u8>().is_ok()
             && words().filter(|word| *word == "ms").count() == 3
             && words().count() > 7
         {
-            hops.push(line_number);
+            hop_lines.push(line_number);
         }
     }
-    [(STATISTICS, statistics), (ROUTE, hops)]
+    [(STATISTICS, statistic_lines), (ROUTE, hop_lines)]
         .into_iter()
         .find(|(_, lines)| lines.len() * 2 > numeric_lines)
         .map(|(report, lines)| rejection_message(report, lines[0]))
@@ -74,9 +76,10 @@ pub(super) fn is_statistic(word: &str) -> bool {
     const NAMES: &str = "avg average mean median min minimum max maximum stddev stdev std mdev sum \
                          total mittelwert durchschnitt summe moyenne promedio";
     let word = word.to_ascii_lowercase();
-    let rank = word.strip_prefix('p').filter(|rank| rank.starts_with(['5', '7', '9']));
-    let rank = rank.filter(|rank| rank.len() > 1);
-    let rank = rank.or(word.strip_suffix('%')).or(word.strip_suffix("th"));
+    // `p50`, `p75` and `p99` count as percentiles, but names such as `p1` and `p5` do not.
+    let after_p =
+        word.strip_prefix('p').filter(|rank| rank.starts_with(['5', '7', '9']) && rank.len() > 1);
+    let rank = after_p.or(word.strip_suffix('%')).or(word.strip_suffix("th"));
     let is_rank = |rank: &str| rank.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     rank.is_some_and(|rank| !rank.is_empty() && is_rank(rank))
         || NAMES.split(' ').any(|name| name == word)

@@ -6,7 +6,7 @@ const LATENCY: &str =
 /// Words of a header that name a latency or a point in time.
 pub(super) const TIME: &str = "time zeit temps tiempo tempo";
 /// Words of a header that name another quantity.
-pub(super) const OTHER: &str = "seq sequence id index n no nr number count ttl hop bytes size length status \
+pub(super) const OTHER_QUANTITIES: &str = "seq sequence id index n no nr number count ttl hop bytes size length status \
                      code port thread threads timestamp stamp ts epoch date start end offset loss \
                      jitter timeout";
 /// Headers that make a table a histogram or a list of percentiles.

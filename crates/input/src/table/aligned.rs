@@ -1,4 +1,14 @@
 //! Splits a line at spaces, and finds each cell's column from its position under the header.
+//!
+//! ```text
+//!            Oslo   New York
+//! Oslo              90 ms
+//! New York   91 ms
+//! ```
+//!
+//! A cell is a word or a *phrase*: a run of words that are one space apart. A row with one phrase
+//! for each column needs no positions. In other rows, the positions show which cells are empty. The
+//! header above has an *empty corner*: the column of the rows' names has no heading.
 
 use crate::number::{Unit, is_number};
 use std::borrow::Cow;
@@ -12,8 +22,10 @@ const CORNER_ROWS: usize = 3;
 /// One or more words of a line.
 #[derive(Clone, Copy, Debug)]
 struct Span {
-    /// The byte offsets of the start and the end.
-    bytes: (usize, usize),
+    /// The byte offset of the first character.
+    start: usize,
+    /// The byte offset after the last character.
+    end: usize,
     /// The screen column of the first character.
     left: usize,
     /// The screen column after the last character.
@@ -23,12 +35,19 @@ struct Span {
 }
 
 impl Span {
+    /// The header cell that represents an empty corner. No other span is empty.
+    const EMPTY_CORNER: Self = Self { start: 0, end: 0, left: 0, right: 1, follows_closely: false };
+
+    fn is_empty_corner(self) -> bool {
+        self.start == self.end
+    }
+
     fn text(self, line: &str) -> &str {
-        &line[self.bytes.0..self.bytes.1]
+        &line[self.start..self.end]
     }
 
     fn extend(&mut self, to: Self) {
-        (self.bytes.1, self.right) = (to.bytes.1, to.right);
+        (self.end, self.right) = (to.end, to.right);
     }
 
     /// Returns true if the spans share their left edge, their right edge or their centre.
@@ -37,6 +56,15 @@ impl Span {
             || self.right == other.right
             || (self.left + self.right).abs_diff(other.left + other.right) <= 1
     }
+}
+
+/// The condition under which a span belongs to a header cell.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fit {
+    /// Any overlap is enough.
+    Overlaps,
+    /// They must also share an edge or their centre.
+    LinesUp,
 }
 
 /// The positions of the header's cells.
@@ -58,10 +86,10 @@ impl Layout {
         let mut columns = spans(header);
         let indent = columns.first().map_or(0, |first| first.left);
         if indent > 0 {
+            // The corner is empty if some row's first cell ends before the header starts.
             let firsts = below.take(CORNER_ROWS).filter_map(|line| spans(line).first().copied());
             if firsts.map(|first| first.right).min().is_some_and(|right| right <= indent) {
-                let corner = Span { bytes: (0, 0), left: 0, right: 1, follows_closely: false };
-                columns.insert(0, corner);
+                columns.insert(0, Span::EMPTY_CORNER);
             }
         }
         let cells = texts(&columns, header);
@@ -76,35 +104,45 @@ impl Layout {
         if phrases.len() == width {
             return (texts(&phrases, line), true);
         }
-        // With one word for each column, only an exact alignment can show an empty cell.
-        let is_full = words.len() == width;
-        let placed = match phrases.len() {
-            1 if words.len() > 1 && words[0].left == 0 => None,
-            _ if is_full => self.assign_columns(&phrases, true),
-            _ => self.assign_columns(&phrases, false).or_else(|| self.assign_columns(&words, true)),
+        let has_word_per_column = words.len() == width;
+        // Single spaces from the left margin on show no sign of alignment.
+        let is_unaligned = phrases.len() == 1 && words.len() > 1 && words[0].left == 0;
+        let placed = if is_unaligned {
+            None
+        } else if has_word_per_column {
+            // Only an exact alignment can show that such a row has an empty cell.
+            self.assign_columns(&phrases, Fit::LinesUp)
+        } else {
+            self.assign_columns(&phrases, Fit::Overlaps)
+                .or_else(|| self.assign_columns(&words, Fit::LinesUp))
         };
         match placed {
             Some(cells) => {
                 let text = |cell: &Option<Span>| cell.map_or("", |span| span.text(line)).into();
                 (cells.iter().map(text).collect(), true)
             }
-            None if self.by_gaps && !is_full && phrases.len() > 1 => (texts(&phrases, line), false),
-            None => (texts(&words, line), is_full),
+            // The positions do not help, so the cells are returned in order.
+            None if self.by_gaps && !has_word_per_column && phrases.len() > 1 => {
+                (texts(&phrases, line), false)
+            }
+            None => (texts(&words, line), has_word_per_column),
         }
     }
 
     /// Puts each span into the one column that it overlaps. Returns `None` if a span overlaps no
     /// column or several, or if two spans share a column.
-    fn assign_columns(&self, spans: &[Span], must_line_up: bool) -> Option<Vec<Option<Span>>> {
+    fn assign_columns(&self, spans: &[Span], fit: Fit) -> Option<Vec<Option<Span>>> {
         let mut cells = vec![None; self.columns.len()];
         for &span in spans {
+            // The span overlaps the columns `first..end`.
             let first = self.columns.partition_point(|column| column.right <= span.left);
             let end = self.columns.partition_point(|column| column.left < span.right);
             // Under an empty corner, a row's name may be anywhere before the second column.
-            let is_name = end <= 1 && self.columns.first()?.bytes.1 == 0;
+            let is_name = end <= 1 && self.columns.first()?.is_empty_corner();
             let column = if is_name { 0 } else { first };
-            let fits = is_name
-                || end == first + 1 && (!must_line_up || span.lines_up(self.columns[first]));
+            let fits_one_column =
+                end == first + 1 && (fit == Fit::Overlaps || span.lines_up(self.columns[first]));
+            let fits = is_name || fits_one_column;
             if !fits || cells[column].replace(span).is_some() {
                 return None;
             }
@@ -141,9 +179,10 @@ fn words(line: &str) -> Vec<Span> {
             continue;
         }
         let text = &line[offset..offset + word_length(&line[offset..])];
-        let gap = words.last().map(|last| &line[last.bytes.1..offset]);
+        let gap = words.last().map(|last| &line[last.end..offset]);
         let word = Span {
-            bytes: (offset, offset + text.len()),
+            start: offset,
+            end: offset + text.len(),
             left: column,
             right: column + text.chars().count(),
             follows_closely: gap.is_some_and(|gap| gap != "\t" && gap.chars().nth(1).is_none()),
@@ -154,7 +193,7 @@ fn words(line: &str) -> Vec<Span> {
             }
             _ => words.push(word),
         }
-        (offset, column) = (word.bytes.1, word.right);
+        (offset, column) = (word.end, word.right);
     }
     words
 }
@@ -172,6 +211,7 @@ fn is_unit_of(word: &str, previous: &str) -> bool {
 
 /// Returns the length in bytes of the first word of `text`.
 fn word_length(text: &str) -> usize {
+    // Quotes and brackets count only in a word that starts with one. `#{` opens a set in EDN.
     let is_grouped = text.starts_with(['"', '[', '(', '{']) || text.starts_with("#{");
     let (mut depth, mut in_quotes, mut previous) = (0_usize, false, ' ');
     for (offset, c) in text.char_indices() {

@@ -20,12 +20,14 @@ pub(super) fn split(line: &str, delimiter: u8, width: usize) -> Option<Vec<Cow<'
             None => None,
         };
         let after = quoted.map_or(rest, |(_, after)| after);
+        // `plain` is the whole of an unquoted cell, or any text after the closing quote.
         let (plain, next) = after.split_at(end_of_cell(after));
         cells.push(match quoted {
             None => plain.trim().into(),
             Some((inside, _)) if plain.is_empty() && !inside.contains('"') => inside.trim().into(),
             Some((inside, _)) => (inside.replace("\"\"", "\"") + plain).trim().to_owned().into(),
         });
+        // `next` starts with the delimiter, or is empty at the end of the line.
         match next.get(1..) {
             Some(next) => rest = next,
             None => return Some(cells),
