@@ -1,5 +1,8 @@
 //! The macros that declare parameters, and the trait that they implement. The macros generate only
 //! glue code. The logic is in ordinary functions over `&[Spec]`.
+//!
+//! A *line* of a declaration is one field: a single parameter, or a group of them. A parameter's
+//! *index* is its place in `SPECS`, which omits hidden parameters. Its *position* counts them too.
 
 /// Declares a struct of parameters.
 ///
@@ -99,6 +102,10 @@
 /// ```
 #[macro_export]
 macro_rules! params {
+    // The last rule is the entry point. The rules that start with `@` are its helpers, and each
+    // handles one line. `$of` is the argument of a kind: a unit, an enum or a group's struct.
+
+    // The type of the field.
     (@type Switch) => { bool };
     (@type Duration) => { Time };
     (@type Share) => { Ratio };
@@ -106,13 +113,16 @@ macro_rules! params {
     (@type Group $group:ident) => { $group };
     (@type $kind:ident $($unit:literal)?) => { u64 };
 
+    // The `Kind` in the field's spec.
     (@kind Choice $options:ident) => { $crate::Kind::Choice($options::OPTIONS) };
     (@kind $kind:ident $unit:literal) => { $crate::Kind::$kind { unit: $unit } };
     (@kind $kind:ident) => { $crate::Kind::$kind };
 
+    // Applies one option to a spec. `in` is a keyword, so its method is called `range`.
     (@option $spec:ident in $range:expr) => { $spec.range($range) };
     (@option $spec:ident $option:ident $($value:expr)?) => { $spec.$option($($value)?) };
 
+    // The default of the field. The arguments are `KIND (OF) { MEMBER OVERRIDES } (DEFAULT)`.
     (@default Group ($group:ident) { $({ $id:literal $(= $default:expr)? })* } ()) => {{
         #[allow(unused_mut, reason = "a group may be taken as it is")]
         let mut group = $group::default();
@@ -125,36 +135,40 @@ macro_rules! params {
     (@default Share () {} ($default:expr)) => { Ratio::from($default) };
     (@default $kind:ident ($($of:tt)?) {} ($default:expr)) => { $default };
 
+    // Converts the field to a `u64`.
     (@value Choice $field:expr) => { $field as u64 };
     (@value $kind:ident $field:expr) => { u64::from($field) };
 
+    // Converts a `u64` to the field's type.
     (@from Switch () $value:ident) => { $value != 0 };
     (@from Duration () $value:ident) => { Time::from($value) };
     (@from Share () $value:ident) => { Ratio::from($value) };
     (@from Choice ($options:ident) $value:ident) => { $options::nearest($value) };
     (@from $kind:ident ($($unit:literal)?) $value:ident) => { $value };
 
-    // Expands to the specs of one line: a single spec, or all specs of a group.
+    // Expands to the specs of one line: a single spec, or all specs of a group. The arguments are
+    // `KIND (OF) { MEMBER OVERRIDES } [DOCS] (ID) FIELD (DEFAULT), OPTIONS`.
     (
         @specs Group ($group:ident)
-        { $({ $id:literal $(= $default:expr)? $(, $to:ident $($what:expr)?)* })* }
+        { $({ $id:literal $(= $default:expr)? $(, $member_option:ident $($member_value:expr)?)* })* }
         [$($doc:literal)*] () $field:ident () $(, $option:ident $($value:expr)?)*
     ) => {{
         const SPECS: [$crate::Spec; $group::SPECS.len()] = {
             let mut specs = $crate::with_heading($group::SPECS, stringify!($group));
-            let mut at = 0;
-            while at < specs.len() {
-                let spec = specs[at];
+            // The line's options apply to every member, and the overrides in braces come after.
+            let mut index = 0;
+            while index < specs.len() {
+                let spec = specs[index];
                 $( let spec = $crate::params!(@option spec $option $($value)?); )*
-                specs[at] = spec;
-                at += 1;
+                specs[index] = spec;
+                index += 1;
             }
             $(
-                let at = $crate::index_of(&specs, $id);
-                let spec = specs[at];
+                let index = $crate::index_of(&specs, $id);
+                let spec = specs[index];
                 $( let spec = spec.preset($default as u64); )?
-                $( let spec = $crate::params!(@option spec $to $($what)?); )*
-                specs[at] = spec;
+                $( let spec = $crate::params!(@option spec $member_option $($member_value)?); )*
+                specs[index] = spec;
             )*
             specs
         };
@@ -174,41 +188,46 @@ macro_rules! params {
         }]
     };
 
-    // Reads or writes the parameter at position `at` if it is in this line, and otherwise skips the
-    // line.
-    (@read $this:ident $at:ident $field:ident Group $group:ident) => {
-        if $at < $group::SPECS.len() {
-            return $this.$field.get($at);
+    // Reads or writes the parameter at `$position` and returns, if it is in this line. Otherwise
+    // subtracts the line's parameters, so that `$position` is relative to the next line.
+    (@read $this:ident $position:ident $field:ident Group $group:ident) => {
+        if $position < $group::SPECS.len() {
+            return $this.$field.get($position);
         }
-        $at -= $group::SPECS.len();
+        $position -= $group::SPECS.len();
     };
-    (@read $this:ident $at:ident $field:ident $kind:ident $($of:tt)?) => {
-        if $at == 0 {
+    (@read $this:ident $position:ident $field:ident $kind:ident $($of:tt)?) => {
+        if $position == 0 {
             return $crate::params!(@value $kind $this.$field);
         }
-        $at -= 1;
+        $position -= 1;
     };
-    (@write $this:ident $at:ident $value:ident $field:ident Group $group:ident) => {
-        if $at < $group::SPECS.len() {
-            return $crate::Parameters::set_unclamped(&mut $this.$field, $at, $value);
+    (@write $this:ident $position:ident $value:ident $field:ident Group $group:ident) => {
+        if $position < $group::SPECS.len() {
+            return $crate::Parameters::set_unclamped(&mut $this.$field, $position, $value);
         }
-        $at -= $group::SPECS.len();
+        $position -= $group::SPECS.len();
     };
-    (@write $this:ident $at:ident $value:ident $field:ident $kind:ident $($of:tt)?) => {
-        if $at == 0 {
+    (@write $this:ident $position:ident $value:ident $field:ident $kind:ident $($of:tt)?) => {
+        if $position == 0 {
             $this.$field = $crate::params!(@from $kind ($($of)?) $value);
             return;
         }
-        $at -= 1;
+        $position -= 1;
     };
 
+    // The entry point.
     (
         $(#[$meta:meta])*
         $vis:vis struct $name:ident {
             $(
                 $(#[doc = $doc:literal])*
                 $($id:literal)? $field:ident: $kind:ident $(($of:tt))?
-                $({ $( $other:literal $(= $otherwise:expr)? $(, $to:ident $($what:expr)?)*; )* })?
+                // Only a group has braces, which override the settings of its members.
+                $({ $(
+                    $member:literal $(= $member_default:expr)?
+                    $(, $member_option:ident $($member_value:expr)?)*;
+                )* })?
                 $(= $default:expr)? $(, $option:ident $($value:expr)?)*;
             )*
         }
@@ -223,7 +242,9 @@ macro_rules! params {
             fn default() -> Self {
                 Self { $(
                     $field: $crate::params!(
-                        @default $kind ($($of)?) { $($({ $other $(= $otherwise)? })*)? } ($($default)?)
+                        @default $kind ($($of)?)
+                        { $($({ $member $(= $member_default)? })*)? }
+                        ($($default)?)
                     ),
                 )* }
             }
@@ -231,12 +252,15 @@ macro_rules! params {
 
         const _: () = $crate::check($name::SPECS);
 
-        #[allow(dead_code, reason = "not every user needs every way to its parameters")]
+        #[allow(dead_code, reason = "not every declaration uses every accessor")]
         impl $name {
+            /// The specs of each line, including the hidden ones.
             const LINES: &'static [&'static [$crate::Spec]] = &[$(
                 $crate::params!(
                     @specs $kind ($($of)?)
-                    { $($({ $other $(= $otherwise)? $(, $to $($what)?)* })*)? }
+                    { $($({
+                        $member $(= $member_default)? $(, $member_option $($member_value)?)*
+                    })*)? }
                     [$($doc)*] ($($id)?) $field ($($default)?) $(, $option $($value)?)*
                 )
             ),*];
@@ -263,19 +287,20 @@ macro_rules! params {
         impl $crate::Parameters for $name {
             const SPECS: &'static [$crate::Spec] = $name::SPECS;
             const PLACES: &'static [usize] = {
-                const PLACES: [usize; $crate::visible_count($name::LINES)] = $crate::visible_positions($name::LINES);
+                const PLACES: [usize; $crate::visible_count($name::LINES)] =
+                    $crate::visible_positions($name::LINES);
                 &PLACES
             };
 
             #[allow(unused_assignments, reason = "nothing comes after the last line")]
-            fn read(&self, mut at: usize) -> u64 {
-                $( $crate::params!(@read self at $field $kind $($of)?); )*
+            fn read(&self, mut position: usize) -> u64 {
+                $( $crate::params!(@read self position $field $kind $($of)?); )*
                 0
             }
 
             #[allow(unused_assignments, reason = "nothing comes after the last line")]
-            fn write(&mut self, mut at: usize, value: u64) {
-                $( $crate::params!(@write self at value $field $kind $($of)?); )*
+            fn write(&mut self, mut position: usize, value: u64) {
+                $( $crate::params!(@write self position value $field $kind $($of)?); )*
             }
         }
     };
@@ -301,7 +326,7 @@ macro_rules! choice {
 
         const _: () = $crate::check_options($name::OPTIONS);
 
-        #[allow(dead_code, reason = "not every user needs every way to its options")]
+        #[allow(dead_code, reason = "not every declaration uses every accessor")]
         impl $name {
             /// Every value, in declaration order.
             pub const ALL: &'static [Self] = &[$(Self::$variant),+];
@@ -392,10 +417,10 @@ pub trait Parameters: Clone + Default + PartialEq {
     /// Returns a query string with the values of `self` that differ from `before`.
     #[must_use]
     fn diff_query(&self, before: &Self) -> String {
-        let changed = (0..Self::SPECS.len()).filter(|at| self.get(*at) != before.get(*at));
-        let pair = |at: usize| {
-            let spec = &Self::SPECS[at];
-            (spec.id.to_owned(), spec.text(self.get(at)))
+        let changed = (0..Self::SPECS.len()).filter(|index| self.get(*index) != before.get(*index));
+        let pair = |index: usize| {
+            let spec = &Self::SPECS[index];
+            (spec.id.to_owned(), spec.text(self.get(index)))
         };
         crate::Link { pairs: changed.map(pair).collect(), ..crate::Link::default() }.query()
     }

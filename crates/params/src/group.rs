@@ -1,6 +1,9 @@
 //! Compile-time helpers that let `params!` embed one struct of parameters in another as a group.
+//!
+//! A *line* of a declaration has the specs of one field: a single spec, or all specs of a group.
+//! The loops use `while`, because iterators are not available at compile time.
 
-use crate::spec::same;
+use crate::spec::str_eq;
 use crate::{Kind, Spec};
 
 /// Copies the specs of a group, and gives the heading `group` to each spec that has no heading.
@@ -8,13 +11,13 @@ use crate::{Kind, Spec};
 #[must_use]
 pub const fn with_heading<const N: usize>(specs: &[Spec], group: &'static str) -> [Spec; N] {
     let mut out = [EMPTY; N];
-    let mut at = 0;
-    while at < N {
-        out[at] = specs[at];
-        if out[at].group.is_empty() {
-            out[at].group = group;
+    let mut index = 0;
+    while index < N {
+        out[index] = specs[index];
+        if out[index].group.is_empty() {
+            out[index].group = group;
         }
-        at += 1;
+        index += 1;
     }
     out
 }
@@ -26,12 +29,12 @@ pub const fn with_heading<const N: usize>(specs: &[Spec], group: &'static str) -
 #[doc(hidden)]
 #[must_use]
 pub const fn index_of(specs: &[Spec], id: &str) -> usize {
-    let mut at = 0;
-    while at < specs.len() {
-        if same(specs[at].id, id) {
-            return at;
+    let mut index = 0;
+    while index < specs.len() {
+        if str_eq(specs[index].id, id) {
+            return index;
         }
-        at += 1;
+        index += 1;
     }
     panic!("the group has no parameter with this id")
 }
@@ -42,10 +45,12 @@ pub const fn index_of(specs: &[Spec], id: &str) -> usize {
 pub const fn visible_count(lines: &[&[Spec]]) -> usize {
     let (mut count, mut line) = (0, 0);
     while line < lines.len() {
-        let mut at = 0;
-        while at < lines[line].len() {
-            count += !lines[line][at].hidden as usize;
-            at += 1;
+        let mut index = 0;
+        while index < lines[line].len() {
+            if !lines[line][index].hidden {
+                count += 1;
+            }
+            index += 1;
         }
         line += 1;
     }
@@ -59,13 +64,13 @@ pub const fn visible_specs<const N: usize>(lines: &[&[Spec]]) -> [Spec; N] {
     let mut out = [EMPTY; N];
     let (mut count, mut line) = (0, 0);
     while line < lines.len() {
-        let mut at = 0;
-        while at < lines[line].len() {
-            if !lines[line][at].hidden {
-                out[count] = lines[line][at];
+        let mut index = 0;
+        while index < lines[line].len() {
+            if !lines[line][index].hidden {
+                out[count] = lines[line][index];
                 count += 1;
             }
-            at += 1;
+            index += 1;
         }
         line += 1;
     }
@@ -79,14 +84,14 @@ pub const fn visible_positions<const N: usize>(lines: &[&[Spec]]) -> [usize; N] 
     let mut out = [0; N];
     let (mut count, mut position, mut line) = (0, 0, 0);
     while line < lines.len() {
-        let mut at = 0;
-        while at < lines[line].len() {
-            if !lines[line][at].hidden {
+        let mut index = 0;
+        while index < lines[line].len() {
+            if !lines[line][index].hidden {
                 out[count] = position;
                 count += 1;
             }
             position += 1;
-            at += 1;
+            index += 1;
         }
         line += 1;
     }

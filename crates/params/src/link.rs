@@ -1,4 +1,9 @@
 //! The link to a run: `cap?v=1&seed=7&n=7&loss=2%25&ev=...&t=12.48&play`.
+//!
+//! The path names the diagram. The [`RESERVED`] keys have their own fields in [`Link`]: `v` is the
+//! format's version, `t` the time to show and `fp` a hash of the run. Any other key is a parameter,
+//! which stays unparsed here. Parsing first removes text that chat programs append, expands the
+//! compressed part, and applies the length limit.
 
 mod appended;
 mod compression;
@@ -10,7 +15,9 @@ use std::fmt;
 
 use percent_encoding::{percent_decode_str, percent_encode_byte};
 
-use crate::text::{decimal, duration, normalize, quote, switch};
+use crate::text::{
+    SECOND_DECIMALS, format_decimal, normalize, parse_duration, parse_switch, quote,
+};
 use crate::{LARGEST, Warning};
 
 /// A shareable link that identifies a run and, optionally, a time in that run.
@@ -88,12 +95,12 @@ impl Link {
             }
             let reserved =
                 RESERVED.iter().position(|reserved| key.trim().eq_ignore_ascii_case(reserved));
-            if let Some(reserved) = reserved {
-                if seen[reserved] {
-                    warnings.push(Warning::twice(RESERVED[reserved]));
+            if let Some(index) = reserved {
+                if seen[index] {
+                    warnings.push(Warning::twice(RESERVED[index]));
                 }
-                seen[reserved] = true;
-                match RESERVED[reserved] {
+                seen[index] = true;
+                match RESERVED[index] {
                     "fp" => fp = value,
                     key => warnings.extend(self.set_reserved(key, value)),
                 }
@@ -133,7 +140,7 @@ impl Link {
         }
         if let Some(moment) = self.moment {
             out.push_str("&t=");
-            out.push_str(&decimal(moment, 6));
+            out.push_str(&format_decimal(moment, SECOND_DECIMALS));
         }
         match self.play {
             Some(true) => out.push_str("&play"),
@@ -155,6 +162,7 @@ impl Link {
         if out == VERSION {
             out.clear();
         } else if appended::ends_in_punctuation(&out) {
+            // Parsing strips final punctuation. An ampersand after it protects the last value.
             out.push('&');
         }
         out
@@ -187,25 +195,26 @@ impl Link {
                 None
             }
             "play" => {
-                let on = switch(&normalize(&value));
+                let on = parse_switch(&normalize(&value));
                 self.play = Some(on.unwrap_or(false));
                 let message = format!("play: {} is not on or off; it stays off.", quote(&value));
                 on.is_none().then(|| warning(key, message))
             }
+            // Only a compression key that was not expanded gets here, such as an upper-case `Z`.
             _ => Some(warning(key, format!("The value of {key} is not valid, so it was ignored."))),
         }
     }
 
     fn parse_moment(&mut self, value: &str) -> Option<Warning> {
         let text = quote(value);
-        let Some(number) = duration(&normalize(value), 6) else {
+        let Some(number) = parse_duration(&normalize(value), SECOND_DECIMALS) else {
             self.moment = None;
             return Some(warning("t", format!("t: {text} is not a number of seconds.")));
         };
         let moment = number.value.min(LARGEST);
         self.moment = Some(moment);
         let is_valid = number.exact && !number.negative && number.value == moment;
-        let adjusted = decimal(moment, 6);
+        let adjusted = format_decimal(moment, SECOND_DECIMALS);
         (!is_valid).then(|| {
             warning(
                 "t",
@@ -213,9 +222,7 @@ impl Link {
             )
         })
     }
-}
 
-impl Link {
     /// Returns true if a page should start playback immediately. Without a `play` key, playback
     /// starts unless the link names a time.
     #[must_use]
@@ -254,7 +261,7 @@ fn strip_ampersands(key: &str) -> &str {
 /// query.
 fn split(text: &str) -> (&str, &str) {
     match text.find(['=', '?', '/']) {
-        Some(at) if text.as_bytes()[at] == b'=' => ("", text),
+        Some(offset) if text.as_bytes()[offset] == b'=' => ("", text),
         _ => text.split_once('?').unwrap_or((text, "")),
     }
 }
@@ -277,13 +284,13 @@ fn truncate<'a>(path: &'a str, query: &'a str, warnings: &mut Vec<Warning>) -> (
 
 /// Returns the diagram id, which is the last meaningful segment of a path or URL.
 fn diagram(path: &str) -> String {
-    let address = path.split_once(':').and_then(|(_, rest)| rest.strip_prefix("//"));
-    let path = match address {
-        Some(address) => address.split_once('/').map_or("", |(_, path)| path),
+    let after_scheme = path.split_once(':').and_then(|(_, rest)| rest.strip_prefix("//"));
+    let path = match after_scheme {
+        Some(after_scheme) => after_scheme.split_once('/').map_or("", |(_, path)| path),
         None => path,
     };
-    let named = |part: &String| !["", ".", "..", "index.html"].contains(&part.as_str());
-    path.rsplit('/').map(decode).find(named).unwrap_or_default()
+    let is_meaningful = |part: &String| !["", ".", "..", "index.html"].contains(&part.as_str());
+    path.rsplit('/').map(decode).find(is_meaningful).unwrap_or_default()
 }
 
 /// Decodes percent-encoding as browsers do in a query: a `%` without two hex digits is kept.

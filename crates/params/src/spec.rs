@@ -1,4 +1,7 @@
 //! The description of a parameter, and the compile-time checks of declarations.
+//!
+//! A parameter is set by its *control*, such as a slider, or by a *link*, such as `cap?n=5`. A link
+//! may allow larger values than the control does.
 
 use serde::Serialize;
 use std::ops::RangeInclusive;
@@ -111,26 +114,22 @@ impl Spec {
             Kind::Choice(options) => (options.len() as u64 - 1, 1),
             Kind::Seed => (LARGEST, 1),
         };
-        let help = crate::help(help);
-        let (scale, when) = (Scale::Linear, None);
-        let (label, min, link_max) = (id, 0, max);
-        let (group, hidden, fault, factor) = ("", false, false, false);
         Self {
             id,
-            label,
-            help,
+            label: id,
+            help: crate::help(help),
             kind,
             default,
-            min,
+            min: 0,
             max,
-            link_max,
+            link_max: max,
             step,
-            scale,
-            when,
-            group,
-            hidden,
-            fault,
-            factor,
+            scale: Scale::Linear,
+            when: None,
+            group: "",
+            hidden: false,
+            fault: false,
+            factor: false,
         }
     }
 
@@ -138,6 +137,7 @@ impl Spec {
     /// it.
     #[must_use]
     pub const fn range(mut self, range: RangeInclusive<u64>) -> Self {
+        // The two differ only if `link` has already set a limit, which then stays.
         if self.link_max == self.max {
             self.link_max = *range.end();
         }
@@ -266,16 +266,18 @@ pub const fn rate(count: u64) -> u64 {
 /// # Panics
 /// Panics if the declaration is invalid. The compiler shows the reason at the declaration.
 pub const fn check(specs: &[Spec]) {
-    let mut at = 0;
-    while at < specs.len() {
-        let spec = &specs[at];
+    let mut index = 0;
+    while index < specs.len() {
+        let spec = &specs[index];
         assert!(is_id(spec.id), "an id is written with a-z, 0-9 and -");
         assert!(
             !is_one_of(spec.id, &crate::link::RESERVED),
             "the id is one of the link's reserved keys"
         );
+        // A build without help texts has none, and any other build needs one.
+        let has_help = !spec.help.is_empty();
         assert!(
-            !spec.label.is_empty() && spec.help.is_empty() != crate::HELP,
+            !spec.label.is_empty() && has_help == crate::HELP,
             "label and doc comment are needed"
         );
         assert!(spec.link_max <= LARGEST, "counts, durations and rates need a range, to 2^53 - 1");
@@ -293,11 +295,11 @@ pub const fn check(specs: &[Spec]) {
             );
         }
         let mut earlier = 0;
-        while earlier < at {
-            assert!(!same(specs[earlier].id, spec.id), "two parameters have the same id");
+        while earlier < index {
+            assert!(!str_eq(specs[earlier].id, spec.id), "two parameters have the same id");
             earlier += 1;
         }
-        at += 1;
+        index += 1;
     }
 }
 
@@ -306,92 +308,96 @@ pub const fn check(specs: &[Spec]) {
 /// # Panics
 /// Panics if an id is malformed or repeated. The compiler shows the reason at the declaration.
 pub const fn check_options(options: &[Opt]) {
-    let mut at = 0;
-    while at < options.len() {
-        assert!(is_id(options[at].id), "an option's id is written with a-z, 0-9 and -");
+    let mut index = 0;
+    while index < options.len() {
+        assert!(is_id(options[index].id), "an option's id is written with a-z, 0-9 and -");
         let mut earlier = 0;
-        while earlier < at {
-            assert!(!same(options[earlier].id, options[at].id), "two options have the same id");
+        while earlier < index {
+            assert!(
+                !str_eq(options[earlier].id, options[index].id),
+                "two options have the same id"
+            );
             earlier += 1;
         }
-        at += 1;
+        index += 1;
     }
 }
 
 /// Returns true if the parameter `id` accepts each of the `|`-separated values.
 const fn accepts_all(specs: &[Spec], id: &str, values: &str) -> bool {
-    let mut at = 0;
-    while at < values.len() {
-        if values.as_bytes()[at] == b'|' {
-            let (first, rest) = values.split_at(at);
-            return accepts(specs, id, first) && accepts_all(specs, id, rest.split_at(1).1);
+    let mut index = 0;
+    while index < values.len() {
+        if values.as_bytes()[index] == b'|' {
+            let (first, from_bar) = values.split_at(index);
+            let (_bar, rest) = from_bar.split_at(1);
+            return accepts(specs, id, first) && accepts_all(specs, id, rest);
         }
-        at += 1;
+        index += 1;
     }
     accepts(specs, id, values)
 }
 
 const fn accepts(specs: &[Spec], id: &str, value: &str) -> bool {
-    let mut at = 0;
-    while at < specs.len() {
-        if same(specs[at].id, id) {
-            return match specs[at].kind {
+    let mut index = 0;
+    while index < specs.len() {
+        if str_eq(specs[index].id, id) {
+            return match specs[index].kind {
                 Kind::Switch => is_one_of(value, &["on", "off"]),
                 Kind::Choice(options) => has_option(options, value),
                 _ => false,
             };
         }
-        at += 1;
+        index += 1;
     }
     false
 }
 
 const fn has_option(options: &[Opt], id: &str) -> bool {
-    let mut at = 0;
-    while at < options.len() {
-        if same(options[at].id, id) {
+    let mut index = 0;
+    while index < options.len() {
+        if str_eq(options[index].id, id) {
             return true;
         }
-        at += 1;
+        index += 1;
     }
     false
 }
 
 const fn is_one_of(text: &str, list: &[&str]) -> bool {
-    let mut at = 0;
-    while at < list.len() {
-        if same(list[at], text) {
+    let mut index = 0;
+    while index < list.len() {
+        if str_eq(list[index], text) {
             return true;
         }
-        at += 1;
+        index += 1;
     }
     false
 }
 
 const fn is_id(text: &str) -> bool {
     let bytes = text.as_bytes();
-    let mut at = 0;
-    while at < bytes.len() {
-        if !matches!(bytes[at], b'a'..=b'z' | b'0'..=b'9' | b'-') {
+    let mut index = 0;
+    while index < bytes.len() {
+        if !matches!(bytes[index], b'a'..=b'z' | b'0'..=b'9' | b'-') {
             return false;
         }
-        at += 1;
+        index += 1;
     }
     !bytes.is_empty()
 }
 
 /// Compares two strings, because `==` on strings is not yet available at compile time.
-pub(crate) const fn same(left: &str, right: &str) -> bool {
+pub(crate) const fn str_eq(left: &str, right: &str) -> bool {
     let (left, right) = (left.as_bytes(), right.as_bytes());
     if left.len() != right.len() {
         return false;
     }
-    let mut at = 0;
-    while at < left.len() {
-        if left[at] != right[at] {
+    let mut index = 0;
+    while index < left.len() {
+        if left[index] != right[index] {
             return false;
         }
-        at += 1;
+        index += 1;
     }
     true
 }

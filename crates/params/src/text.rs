@@ -1,6 +1,19 @@
 //! Parsing and formatting of values for links, typed input and display, using only integers.
+//!
+//! Values are fixed-point numbers: 1.5 with three *decimals* is stored as 1500. *Normalized* text
+//! is the output of [`normalize`].
 
-use crate::{Kind, LARGEST, Spec, Warning};
+use crate::{Kind, LARGEST, Opt, Spec, Warning};
+
+/// The decimals of a duration, which is stored in microseconds, when it is written in each unit.
+const MILLISECOND_DECIMALS: u32 = 3;
+pub(crate) const SECOND_DECIMALS: u32 = 6;
+/// A share is stored in parts per million, and written in percent.
+const PERCENT_DECIMALS: u32 = 4;
+/// A rate is stored in thousandths.
+const RATE_DECIMALS: u32 = 3;
+/// A factor is a rate in percent, divided by 100.
+const FACTOR_DECIMALS: u32 = RATE_DECIMALS + 2;
 
 /// The reason why a text is not an allowed value of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,15 +33,15 @@ impl Spec {
     ///
     /// Spaces and case are ignored, and `2e3` means 2000. A comma is a decimal point unless it
     /// separates thousands, as in `1,000`. A value that is not allowed becomes the nearest allowed
-    /// value, and unparsable text yields `now`. Both cases also return a warning.
+    /// value, and unparsable text yields `fallback`. Both cases also return a warning.
     #[must_use]
-    pub fn parse(&self, text: &str, now: u64) -> (u64, Option<Warning>) {
+    pub fn parse(&self, text: &str, fallback: u64) -> (u64, Option<Warning>) {
         let error = match self.parse_strict(text) {
             Ok(value) => return (value, None),
             Err(error) => error,
         };
         let (value, correction) = match error {
-            InvalidValue::Malformed => (now, "stays"),
+            InvalidValue::Malformed => (fallback, "stays"),
             InvalidValue::TooSmall(value) | InvalidValue::TooLarge(value) => (value, "was set to"),
             InvalidValue::TooPrecise(value) => (value, "was rounded to"),
         };
@@ -42,7 +55,7 @@ impl Spec {
     /// # Errors
     /// Fails if the text is not an allowed value.
     pub fn parse_strict(&self, text: &str) -> Result<u64, InvalidValue> {
-        let number = self.number(&normalize(text)).ok_or(InvalidValue::Malformed)?;
+        let number = self.parse_unclamped(&normalize(text)).ok_or(InvalidValue::Malformed)?;
         let value = self.clamp(number.value);
         if number.negative || number.value < self.min {
             Err(InvalidValue::TooSmall(value))
@@ -73,14 +86,14 @@ impl Spec {
         match self.kind {
             Kind::Count { .. } | Kind::Seed => value.to_string(),
             Kind::Duration => {
-                let (decimals, unit) = magnitude(value);
-                decimal(value, decimals) + unit
+                let (decimals, unit) = duration_unit(value);
+                format_decimal(value, decimals) + unit
             }
-            Kind::Share => decimal(value, 4) + "%",
-            Kind::Rate { .. } => decimal(value, 3),
+            Kind::Share => format_decimal(value, PERCENT_DECIMALS) + "%",
+            Kind::Rate { .. } => format_decimal(value, RATE_DECIMALS),
             Kind::Switch => if value == 0 { "off" } else { "on" }.to_string(),
             Kind::Choice(options) => {
-                index(value).and_then(|at| options.get(at)).map_or("", |o| o.id).to_string()
+                option_at(options, value).map_or("", |option| option.id).to_string()
             }
         }
     }
@@ -91,19 +104,19 @@ impl Spec {
     pub fn display(&self, value: u64) -> String {
         match self.kind {
             Kind::Count { unit } => {
-                let one = (value == 1).then(|| singular(unit));
-                with_unit(value.to_string(), one.as_deref().unwrap_or(unit))
+                let singular_unit = (value == 1).then(|| singular(unit));
+                with_unit(value.to_string(), singular_unit.as_deref().unwrap_or(unit))
             }
             Kind::Duration => {
-                let (decimals, unit) = magnitude(value);
-                with_unit(decimal(value, decimals), if unit == "us" { "µs" } else { unit })
+                let (decimals, unit) = duration_unit(value);
+                with_unit(format_decimal(value, decimals), if unit == "us" { "µs" } else { unit })
             }
-            Kind::Share => decimal(value, 4) + " %",
-            Kind::Rate { .. } if self.factor => decimal(value, 5) + "×",
-            Kind::Rate { unit } => with_unit(decimal(value, 3), unit),
+            Kind::Share => format_decimal(value, PERCENT_DECIMALS) + " %",
+            Kind::Rate { .. } if self.factor => format_decimal(value, FACTOR_DECIMALS) + "×",
+            Kind::Rate { unit } => with_unit(format_decimal(value, RATE_DECIMALS), unit),
             Kind::Switch | Kind::Seed => self.text(value),
             Kind::Choice(options) => {
-                index(value).and_then(|at| options.get(at)).map_or("", |o| o.label).to_string()
+                option_at(options, value).map_or("", |option| option.label).to_string()
             }
         }
     }
@@ -119,27 +132,30 @@ impl Spec {
         }
     }
 
-    fn number(&self, text: &str) -> Option<Number> {
+    /// Parses normalized text as a value of this parameter's kind, without checking its range.
+    fn parse_unclamped(&self, text: &str) -> Option<Number> {
         match self.kind {
-            Kind::Count { unit } => number(without_unit(text, unit), 0),
-            Kind::Duration => duration(text, 3),
-            Kind::Share => number(text.strip_suffix('%').unwrap_or(text), 4),
-            Kind::Rate { unit } => match text.strip_suffix(['×', 'x']).filter(|_| self.factor) {
-                Some(factor) => number(factor, 5),
-                None => number(without_unit(text, unit), 3),
-            },
-            Kind::Switch => switch(text).map(u64::from).map(Number::exactly),
-            Kind::Choice(options) => {
-                let named = |o: &crate::Opt| o.id == text || normalize(o.label) == text;
-                options.iter().zip(0..).find(|(o, _)| named(o)).map(|(_, at)| Number::exactly(at))
+            Kind::Count { unit } => parse_fixed_point(without_unit(text, unit), 0),
+            Kind::Duration => parse_duration(text, MILLISECOND_DECIMALS),
+            Kind::Share => {
+                parse_fixed_point(text.strip_suffix('%').unwrap_or(text), PERCENT_DECIMALS)
             }
-            Kind::Seed => number(text, 0),
+            Kind::Rate { unit } => match text.strip_suffix(['×', 'x']).filter(|_| self.factor) {
+                Some(factor) => parse_fixed_point(factor, FACTOR_DECIMALS),
+                None => parse_fixed_point(without_unit(text, unit), RATE_DECIMALS),
+            },
+            Kind::Switch => parse_switch(text).map(u64::from).map(Number::exactly),
+            Kind::Choice(options) => {
+                let is_named = |option: &Opt| option.id == text || normalize(option.label) == text;
+                options.iter().position(is_named).map(|index| Number::exactly(index as u64))
+            }
+            Kind::Seed => parse_fixed_point(text, 0),
         }
     }
 
     /// Describes the expected input, for use in a warning.
     fn expected_input(&self) -> String {
-        let what = match self.kind {
+        let description = match self.kind {
             Kind::Count { .. } | Kind::Seed => "a whole number",
             Kind::Duration => "a duration like 250us, 20ms or 1.5s",
             Kind::Share => "a percentage like 2%",
@@ -151,7 +167,7 @@ impl Spec {
                 return "one of ".to_string() + &ids.join(", ");
             }
         };
-        what.to_string()
+        description.to_string()
     }
 }
 
@@ -161,7 +177,7 @@ impl Spec {
 /// # Errors
 /// Fails if the text is not a duration, is negative, or exceeds [`LARGEST`] microseconds.
 pub fn parse_duration_us(text: &str) -> Result<u64, String> {
-    duration(&normalize(text), 6)
+    parse_duration(&normalize(text), SECOND_DECIMALS)
         .filter(|number| !number.negative && number.value <= LARGEST)
         .map(|number| number.value)
         .ok_or_else(|| "expected a duration such as 20s, 1.5s, 200ms or 2min".to_owned())
@@ -197,14 +213,14 @@ fn has_thousands(text: &str) -> bool {
     let mut groups = text.trim_start_matches('-').split(',');
     let digits = |group: &str| group.bytes().take_while(u8::is_ascii_digit).count();
     let first = groups.next().unwrap_or_default();
-    let starts = (1..=3).contains(&first.len()) && digits(first) == first.len();
+    let has_short_first_group = (1..=3).contains(&first.len()) && digits(first) == first.len();
     let mut groups = groups.peekable();
-    let parts = groups.peek().is_some() && groups.all(|group| digits(group) == 3);
-    starts && parts && !first.starts_with('0')
+    let has_groups_of_three = groups.peek().is_some() && groups.all(|group| digits(group) == 3);
+    has_short_first_group && has_groups_of_three && !first.starts_with('0')
 }
 
 /// Parses normalized text as a switch. Empty text, which is a bare key in a link, means on.
-pub(crate) fn switch(text: &str) -> Option<bool> {
+pub(crate) fn parse_switch(text: &str) -> Option<bool> {
     match text {
         "" | "on" | "1" | "true" | "yes" => Some(true),
         "off" | "0" | "false" | "no" => Some(false),
@@ -212,55 +228,63 @@ pub(crate) fn switch(text: &str) -> Option<bool> {
     }
 }
 
-/// Parses normalized text as microseconds. A number without a unit counts 10^`bare` microseconds.
-pub(crate) fn duration(text: &str, bare: u32) -> Option<Number> {
+/// Parses normalized text as microseconds. `default_decimals` selects the unit of a bare number.
+pub(crate) fn parse_duration(text: &str, default_decimals: u32) -> Option<Number> {
     if let Some(count) = text.strip_suffix("min") {
-        let minutes = number(count, 6)?;
+        let minutes = parse_fixed_point(count, SECOND_DECIMALS)?;
         return Some(Number { value: minutes.value.saturating_mul(60), ..minutes });
     }
-    // Accept both the micro sign and the Greek letter mu.
-    for (unit, decimals) in [("us", 0), ("\u{b5}s", 0), ("\u{3bc}s", 0), ("ms", 3), ("s", 6)] {
+    // Accept both the micro sign and the Greek letter mu. `s` is last, because it ends every unit.
+    let units = [
+        ("us", 0),
+        ("\u{b5}s", 0),
+        ("\u{3bc}s", 0),
+        ("ms", MILLISECOND_DECIMALS),
+        ("s", SECOND_DECIMALS),
+    ];
+    for (unit, decimals) in units {
         if let Some(count) = text.strip_suffix(unit) {
-            return number(count, decimals);
+            return parse_fixed_point(count, decimals);
         }
     }
-    number(text, bare)
+    parse_fixed_point(text, default_decimals)
 }
 
 /// Parses normalized text such as `12`, `-0.5` or `2e3` into units of 10^-`decimals`.
-fn number(text: &str, decimals: u32) -> Option<Number> {
-    let minus = text.strip_prefix('-');
-    let digits = minus.or(text.strip_prefix('+')).unwrap_or(text);
+fn parse_fixed_point(text: &str, decimals: u32) -> Option<Number> {
+    let after_minus = text.strip_prefix('-');
+    let digits = after_minus.or(text.strip_prefix('+')).unwrap_or(text);
     let (digits, exponent) = digits.split_once('e').unwrap_or((digits, "0"));
     // The exponent shifts the decimal point. Cap the shift at 1,000 digits, which is more than
     // enough to overflow.
     let decimals = decimals.checked_add_signed(exponent.parse().ok()?)?.min(1_000);
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let mut all = whole.bytes().chain(fraction.bytes());
-    if (whole.is_empty() && fraction.is_empty()) || !all.all(|b| b.is_ascii_digit()) {
+    let mut bytes = whole.bytes().chain(fraction.bytes());
+    if (whole.is_empty() && fraction.is_empty()) || !bytes.all(|b| b.is_ascii_digit()) {
         return None;
     }
     let mut value = 0u64;
     let mut fraction = fraction.bytes().map(|b| u64::from(b - b'0'));
     let whole = whole.bytes().map(|b| u64::from(b - b'0'));
+    // Take exactly `decimals` digits of the fraction, padded with zeros. The rest is rounded.
     for digit in whole.chain((0..decimals).map(|_| fraction.next().unwrap_or(0))) {
         value = value.saturating_mul(10).saturating_add(digit);
     }
-    let first = fraction.next().unwrap_or(0);
-    let exact = first == 0 && fraction.all(|digit| digit == 0);
-    value = value.saturating_add(u64::from(first >= 5));
-    let negative = minus.is_some() && (value > 0 || !exact);
+    let first_dropped = fraction.next().unwrap_or(0);
+    let exact = first_dropped == 0 && fraction.all(|digit| digit == 0);
+    value = value.saturating_add(u64::from(first_dropped >= 5));
+    let negative = after_minus.is_some() && (value > 0 || !exact);
     Some(Number { value: if negative { 0 } else { value }, negative, exact })
 }
 
 /// Formats `value`, which is in units of 10^-`decimals`, without trailing zeros.
-pub(crate) fn decimal(value: u64, decimals: u32) -> String {
-    let one = 10u64.pow(decimals);
-    let mut text = (value / one).to_string();
-    let rest = value % one;
-    if rest > 0 {
+pub(crate) fn format_decimal(value: u64, decimals: u32) -> String {
+    let scale = 10u64.pow(decimals);
+    let mut text = (value / scale).to_string();
+    let fraction = value % scale;
+    if fraction > 0 {
         // A temporary leading 1 preserves the zeros after the decimal point.
-        let digits = (one + rest).to_string();
+        let digits = (scale + fraction).to_string();
         text.push('.');
         text.push_str(digits.strip_prefix('1').unwrap_or("").trim_end_matches('0'));
     }
@@ -279,13 +303,12 @@ pub(crate) fn quote(text: &str) -> String {
     quoted
 }
 
-/// Returns the unit for displaying a duration, preceded by the base-10 logarithm of its length in
-/// microseconds.
-fn magnitude(us: u64) -> (u32, &'static str) {
+/// Returns the decimals and the symbol of the unit in which a duration is written.
+fn duration_unit(us: u64) -> (u32, &'static str) {
     match us {
         1..1_000 => (0, "us"),
-        0 | 1_000..1_000_000 => (3, "ms"),
-        1_000_000.. => (6, "s"),
+        0 | 1_000..1_000_000 => (MILLISECOND_DECIMALS, "ms"),
+        1_000_000.. => (SECOND_DECIMALS, "s"),
     }
 }
 
@@ -310,6 +333,6 @@ fn without_unit<'a>(text: &'a str, unit: &str) -> &'a str {
     number.unwrap_or(text)
 }
 
-fn index(value: u64) -> Option<usize> {
-    usize::try_from(value).ok()
+fn option_at(options: &[Opt], value: u64) -> Option<&Opt> {
+    options.get(usize::try_from(value).ok()?)
 }

@@ -51,12 +51,12 @@ impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
     const PLACES: &'static [usize] = P::PLACES;
     const TEXTS: &'static [TextSpec] = T::ALL;
 
-    fn read(&self, place: usize) -> u64 {
-        self.values.read(place)
+    fn read(&self, position: usize) -> u64 {
+        self.values.read(position)
     }
 
-    fn write(&mut self, place: usize, value: u64) {
-        self.values.write(place, value);
+    fn write(&mut self, position: usize, value: u64) {
+        self.values.write(position, value);
     }
 
     fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<Warning>) {
@@ -73,18 +73,19 @@ impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
 
     fn to_pairs(&self) -> Vec<(String, String)> {
         let mut pairs = self.values.to_pairs();
-        for (index, text) in T::ALL.iter().enumerate() {
-            pairs.extend(self.texts.text(index).map(|value| (text.id.to_owned(), value)));
+        for (index, spec) in T::ALL.iter().enumerate() {
+            pairs.extend(self.texts.text(index).map(|value| (spec.id.to_owned(), value)));
         }
         pairs
     }
 
     fn diff_query(&self, before: &Self) -> String {
-        let mut pairs = Link::parse(&self.values.diff_query(&before.values)).0.pairs;
-        for (index, text) in T::ALL.iter().enumerate() {
+        let (numeric_diff, _warnings) = Link::parse(&self.values.diff_query(&before.values));
+        let mut pairs = numeric_diff.pairs;
+        for (index, spec) in T::ALL.iter().enumerate() {
             let value = self.texts.text(index);
             if value != before.texts.text(index) {
-                pairs.push((text.id.to_owned(), value.unwrap_or_default()));
+                pairs.push((spec.id.to_owned(), value.unwrap_or_default()));
             }
         }
         Link { pairs, ..Link::default() }.query()

@@ -3,6 +3,11 @@
 use crate::text::{normalize, quote};
 use crate::{Spec, Warning};
 
+/// The number of characters of an unknown key that its warning keeps.
+const REPORTED_KEY_MAX: usize = 40;
+/// The length in bytes above which a key is not taken for a misspelled id.
+const MISSPELLED_KEY_MAX: usize = 20;
+
 /// Parses `pairs` into one value for each spec, and returns warnings for invalid pairs. A missing
 /// key gets its default. If a key is repeated, its last value is used.
 #[must_use]
@@ -58,7 +63,7 @@ pub fn find(specs: &[Spec], key: &str) -> Result<usize, Warning> {
         } else {
             message.push('.');
         }
-        Warning { key: key.trim().chars().take(40).collect(), message }
+        Warning { key: key.trim().chars().take(REPORTED_KEY_MAX).collect(), message }
     })
 }
 
@@ -75,7 +80,7 @@ fn suggest_id(specs: &[Spec], key: &str) -> Option<&'static str> {
     if let Some(spec) = specs.iter().find(|spec| normalize(spec.label) == key) {
         return Some(spec.id);
     }
-    if key.len() > 20 {
+    if key.len() > MISSPELLED_KEY_MAX {
         return None;
     }
     let near = specs.iter().map(|spec| (edits(spec.id, key), spec.id));
@@ -86,14 +91,17 @@ fn suggest_id(specs: &[Spec], key: &str) -> Option<&'static str> {
 
 /// Returns the Levenshtein distance in bytes, counting insertions, deletions and replacements.
 fn edits(left: &str, right: &str) -> usize {
+    // `row[j]` is the distance from the part of `left` read so far to `right[..j]`.
     let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (above, l) in left.bytes().enumerate() {
-        let mut diagonal = above;
-        row[0] = above + 1;
-        for (at, r) in right.bytes().enumerate() {
-            let replaced = diagonal + usize::from(l != r);
-            diagonal = row[at + 1];
-            row[at + 1] = replaced.min(diagonal + 1).min(row[at] + 1);
+    for (i, left_byte) in left.bytes().enumerate() {
+        let mut diagonal = i;
+        row[0] = i + 1;
+        for (j, right_byte) in right.bytes().enumerate() {
+            let replaced = diagonal + usize::from(left_byte != right_byte);
+            let deleted = row[j + 1] + 1;
+            let inserted = row[j] + 1;
+            diagonal = row[j + 1];
+            row[j + 1] = replaced.min(deleted).min(inserted);
         }
     }
     row[right.len()]

@@ -17,13 +17,15 @@ pub(super) fn removed(text: &str) -> String {
     let is_tracking = |pair: &str| pair.split('=').next().is_some_and(is_tracking_key);
     // Some programs append `?fbclid=…` even to a link that has a query.
     let pairs = text.split('&').filter(|pair| !is_tracking(pair)).map(|pair| {
-        let mut marks = pair.match_indices('?').map(|(at, _)| at);
-        &pair[..marks.find(|at| is_tracking(&pair[at + 1..])).unwrap_or(pair.len())]
+        let mut question_marks = pair.match_indices('?').map(|(offset, _)| offset);
+        let tracking_start = question_marks.find(|offset| is_tracking(&pair[offset + 1..]));
+        &pair[..tracking_start.unwrap_or(pair.len())]
     });
     let mut pairs: Vec<&str> = pairs.collect();
     // A name may end in any character, and compressed data in an underscore.
-    let is_free = |pair: &str| ["names=", "z="].iter().any(|key| pair.starts_with(key));
-    if let Some(last) = pairs.last_mut().filter(|last| !is_free(super::strip_ampersands(last))) {
+    let keeps_ending = |pair: &str| ["names=", "z="].iter().any(|key| pair.starts_with(key));
+    if let Some(last) = pairs.last_mut().filter(|last| !keeps_ending(super::strip_ampersands(last)))
+    {
         *last = without_punctuation(last);
     }
     pairs.join("&")
@@ -31,11 +33,13 @@ pub(super) fn removed(text: &str) -> String {
 
 /// Removes the final punctuation of a pair, except the brackets that the pair has opened.
 fn without_punctuation(mut pair: &str) -> &str {
+    // Each closing bracket, with the number of its occurrences that have no opening bracket.
     let mut unopened = [('(', ')'), ('[', ']')].map(|(open, close)| {
         (close, pair.matches(close).count().saturating_sub(pair.matches(open).count()))
     });
     loop {
-        let bracket = unopened.iter_mut().find(|it| it.1 > 0 && pair.ends_with(it.0));
+        let bracket =
+            unopened.iter_mut().find(|(close, count)| *count > 0 && pair.ends_with(*close));
         if let Some((_, count)) = bracket {
             *count -= 1;
             pair = &pair[..pair.len() - 1];
@@ -49,5 +53,6 @@ fn without_punctuation(mut pair: &str) -> &str {
 
 /// Returns true if the end of a query would be taken for punctuation.
 pub(super) fn ends_in_punctuation(query: &str) -> bool {
-    !removed(query).ends_with(query.rsplit('&').next().unwrap_or_default())
+    let last_pair = query.rsplit('&').next().unwrap_or_default();
+    !removed(query).ends_with(last_pair)
 }

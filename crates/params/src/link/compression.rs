@@ -15,6 +15,7 @@ pub(super) const KEY: &str = "z";
 
 /// The value of a `key=value` piece, if its key is [`KEY`].
 fn value(piece: &str) -> Option<&str> {
+    // The `=` may have been percent-encoded.
     let encoded = piece.strip_prefix("z%3D").or_else(|| piece.strip_prefix("z%3d"));
     let plain = piece.split_once('=').unwrap_or((piece, ""));
     let (key, value) = encoded.map_or(plain, |value| (KEY, value));
@@ -24,6 +25,7 @@ fn value(piece: &str) -> Option<&str> {
 /// Returns the query with its compressed part expanded. If that part is missing or damaged, returns
 /// the rest of the query and adds a warning to `warnings`.
 pub(super) fn expanded(query: &str, fragment: &str, warnings: &mut Vec<Warning>) -> String {
+    // The last `z` counts, so the fragment's data overrides the bare key in the query.
     let Some(data) = query.split('&').chain(fragment.split('&')).rev().find_map(value) else {
         return query.to_owned();
     };
@@ -44,7 +46,7 @@ pub(super) fn expanded(query: &str, fragment: &str, warnings: &mut Vec<Warning>)
 fn unpack(value: &str) -> Option<String> {
     let is_base64 = |char: char| char.is_ascii_alphanumeric() || "-_".contains(char);
     let data = value.split(|char| !is_base64(char)).next()?;
-    // A final `-` or `_` is either data or punctuation.
+    // A final `-` or `_` is either data or punctuation, so up to three are removed in turn.
     let shortened = std::iter::successors(Some(data), |data| data.strip_suffix(['-', '_']));
     shortened.take(4).find_map(inflate)
 }
