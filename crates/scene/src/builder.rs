@@ -1,4 +1,7 @@
 //! Methods that add items and hit regions to a scene, and builders for their styles.
+//!
+//! A *scene* is a display list. A *hit region* is an area that the reader can point at, and its
+//! *target* identifies the object there. A *token* is a colour that is named by its role.
 
 use crate::item::{
     Anchor, Dash, Font, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape, Style, Token,
@@ -59,9 +62,12 @@ impl Scene {
 
     /// Adds the heading of a view: small and muted, in the top left corner of its area.
     pub fn heading(&mut self, area: Rect, text: &str) {
+        const LEFT_MARGIN: f32 = 16.0;
+        const RIGHT_MARGIN: f32 = 4.0;
+        const BASELINE: f32 = 25.0;
         let style = TextStyle::new(11.0).muted();
-        let text = ellipsize(text, style.font, area.w - 20.0);
-        self.text(Point::new(area.x + 16.0, area.y + 25.0), text, style);
+        let text = ellipsize(text, style.font, area.w - (LEFT_MARGIN + RIGHT_MARGIN));
+        self.text(Point::new(area.x + LEFT_MARGIN, area.y + BASELINE), text, style);
     }
 
     /// Adds a glyph that extends `size` pixels from `at` in each direction.
@@ -98,11 +104,11 @@ impl Scene {
 
     /// Returns the index for the next chart in the scene.
     pub(crate) fn next_chart(&self) -> u8 {
-        let last = self.items.iter().rev().find_map(|item| match item {
+        let after_last_chart = self.items.iter().rev().find_map(|item| match item {
             Item::Series(id) => Some(id.chart + 1),
             _ => None,
         });
-        last.unwrap_or_default()
+        after_last_chart.unwrap_or_default()
     }
 
     /// Adds a hit region on top of the existing ones.
@@ -115,6 +121,7 @@ impl Scene {
 #[must_use = "a path is added by `draw`"]
 pub struct PathBuilder<'a> {
     scene: &'a mut Scene,
+    /// The index of the path's first segment in the scene.
     start: usize,
 }
 
@@ -147,18 +154,19 @@ impl PathBuilder<'_> {
         self
     }
 
-    /// Draws a smooth curve through `points`, each tangent along its two neighbours (Catmull and
-    /// Rom 1974, with the usual tension of one sixth of the chord as Bézier handles).
+    /// Draws a smooth curve through `points` (Catmull and Rom 1974). The tangent at each point is
+    /// parallel to the chord between its neighbours, and each Bézier handle is a sixth of that
+    /// chord.
     pub fn smooth(mut self, points: &[Point]) -> Self {
         let Some(&first) = points.first() else { return self };
         self = self.move_to(first);
         for i in 1..points.len() {
-            let (p1, p2) = (points[i - 1], points[i]);
-            let p0 = if i >= 2 { points[i - 2] } else { p1 };
-            let p3 = points.get(i + 1).copied().unwrap_or(p2);
-            let a = Point::new(p1.x + (p2.x - p0.x) / 6.0, p1.y + (p2.y - p0.y) / 6.0);
-            let b = Point::new(p2.x - (p3.x - p1.x) / 6.0, p2.y - (p3.y - p1.y) / 6.0);
-            self = self.cubic_to(a, b, p2);
+            let (from, to) = (points[i - 1], points[i]);
+            let before = if i >= 2 { points[i - 2] } else { from };
+            let after = points.get(i + 1).copied().unwrap_or(to);
+            let a = Point::new(from.x + (to.x - before.x) / 6.0, from.y + (to.y - before.y) / 6.0);
+            let b = Point::new(to.x - (after.x - from.x) / 6.0, to.y - (after.y - from.y) / 6.0);
+            self = self.cubic_to(a, b, to);
         }
         self
     }

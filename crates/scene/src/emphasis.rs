@@ -1,4 +1,6 @@
 //! Directs the reader to parts of a finished scene, by framing them or by dimming the rest.
+//!
+//! The parts are *hit regions*: the rectangles and lines that the reader can point at.
 
 use crate::item::{Hit, Item, Point, Rect, Scene, Style, Token};
 use crate::validate::text_box;
@@ -11,19 +13,22 @@ const HIGHLIGHT_ALPHA: u8 = 190;
 const OVERLAY_ALPHA: u8 = 175;
 /// The width of a stripe, and the distance from its middle to the highlighted line.
 const STRIPE_WIDTH: f32 = 3.5;
+/// The distance by which a hole in the overlay, and a frame, extend beyond their region.
+const HOLE_PADDING: f32 = 1.0;
+const FRAME_PADDING: f32 = 3.0;
 /// The largest area of a merged rectangle, as a multiple of the summed areas of its two parts.
 const MERGED_AREA_MAX: f32 = 1.2;
 
 impl Scene {
-    /// Dims everything except the hit regions that `is_selected` selects. A translucent overlay has a hole
-    /// for each selected rectangle, and each selected line is redrawn on top.
+    /// Dims everything except the selected hit regions. A translucent overlay has a hole for each
+    /// selected rectangle, and each selected line is redrawn on top.
     pub fn dim_except(&mut self, is_selected: impl Fn(&Hit) -> bool) {
         let (mut holes, mut lines) = (Vec::new(), Vec::new());
         for hit in self.hits.iter().filter(|hit| is_selected(hit)) {
             let style = Style::stroke(Token::Ink, 1.25);
             match hit.line {
                 Some((from, to)) => lines.push(Item::Line { from, to, style }),
-                None => merge_into(&mut holes, hit.rect.inset(-1.0, -1.0)),
+                None => merge_into(&mut holes, hit.rect.inset(-HOLE_PADDING, -HOLE_PADDING)),
             }
         }
         self.draw_overlay(holes, OVERLAY_ALPHA);
@@ -31,12 +36,12 @@ impl Scene {
     }
 
     /// Covers the scene, except for `holes`, with the background colour at this opacity.
-    fn draw_overlay(&mut self, mut holes: Vec<Rect>, alpha: u8) {
-        // The outer outline winds in the opposite direction, so the non-zero rule leaves the holes
-        // unfilled.
-        holes.push(Rect::new(self.width, 0.0, -self.width, self.height));
+    fn draw_overlay(&mut self, holes: Vec<Rect>, alpha: u8) {
+        // A negative width makes this outline wind in the opposite direction from the holes, so the
+        // non-zero fill rule leaves them unfilled.
+        let whole_scene = Rect::new(self.width, 0.0, -self.width, self.height);
         let mut overlay = self.path();
-        for Rect { x, y, w, h } in holes {
+        for Rect { x, y, w, h } in holes.into_iter().chain([whole_scene]) {
             overlay = overlay.move_to(Point::new(x, y)).line_to(Point::new(x + w, y));
             overlay = overlay.line_to(Point::new(x + w, y + h)).line_to(Point::new(x, y + h));
         }
@@ -53,24 +58,25 @@ impl Scene {
         let mut items = Vec::new();
         for hit in self.hits.iter().filter(|hit| is_selected(hit)) {
             let Some((from, to)) = hit.line else {
-                merge_into(&mut frames, hit.rect.inset(-3.0, -3.0));
+                merge_into(&mut frames, hit.rect.inset(-FRAME_PADDING, -FRAME_PADDING));
                 continue;
             };
+            // The offset is perpendicular to the line, and one stripe wide.
             let scale = STRIPE_WIDTH / from.distance(to).max(1.0);
-            let (x, y) = ((from.y - to.y) * scale, (to.x - from.x) * scale);
+            let (dx, dy) = ((from.y - to.y) * scale, (to.x - from.x) * scale);
             let style = Style::stroke(Token::Yellow, STRIPE_WIDTH).alpha(HIGHLIGHT_ALPHA);
-            for (x, y) in [(x, y), (-x, -y)] {
-                items.push(Item::Line { from: from.offset(x, y), to: to.offset(x, y), style });
+            for (dx, dy) in [(dx, dy), (-dx, -dy)] {
+                items.push(Item::Line { from: from.offset(dx, dy), to: to.offset(dx, dy), style });
             }
         }
-        let (faint, clear): (Vec<Rect>, Vec<Rect>) =
+        let (across_text, clear_of_text): (Vec<Rect>, Vec<Rect>) =
             frames.into_iter().partition(|frame| self.has_text_across(*frame));
         let halo = Style::stroke(Token::Yellow, 5.0);
         let outline = Style::stroke(Token::Ink, 1.25);
         for (frames, style) in [
-            (&faint, halo.alpha(FAINT_ALPHA)),
-            (&clear, halo.alpha(HIGHLIGHT_ALPHA)),
-            (&clear, outline),
+            (&across_text, halo.alpha(FAINT_ALPHA)),
+            (&clear_of_text, halo.alpha(HIGHLIGHT_ALPHA)),
+            (&clear_of_text, outline),
         ] {
             items.extend(frames.iter().map(|&rect| Item::Rect { rect, radius: 6.0, style }));
         }
@@ -91,17 +97,18 @@ impl Scene {
 /// much larger than the two together.
 fn merge_into(rects: &mut Vec<Rect>, mut rect: Rect) {
     let area = |rect: Rect| rect.w * rect.h;
-    let mut at = 0;
-    while at < rects.len() {
-        let merged = rect.union(rects[at]);
-        if rect.overlaps(rects[at])
-            && area(merged) < MERGED_AREA_MAX * (area(rect) + area(rects[at]))
+    let mut index = 0;
+    while index < rects.len() {
+        let merged = rect.union(rects[index]);
+        if rect.overlaps(rects[index])
+            && area(merged) < MERGED_AREA_MAX * (area(rect) + area(rects[index]))
         {
-            rects.swap_remove(at);
+            rects.swap_remove(index);
             rect = merged;
-            at = 0;
+            // The larger rectangle may now overlap one that was already passed.
+            index = 0;
         } else {
-            at += 1;
+            index += 1;
         }
     }
     rects.push(rect);

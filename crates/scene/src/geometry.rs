@@ -46,8 +46,9 @@ impl Point {
     #[must_use]
     pub fn distance_to_line(self, from: Self, to: Self) -> f32 {
         let (dx, dy) = (to.x - from.x, to.y - from.y);
-        let along = (self.x - from.x) * dx + (self.y - from.y) * dy;
-        let share = along / (dx * dx + dy * dy).max(f32::MIN_POSITIVE);
+        // Project the point onto the segment. The `max` keeps an empty segment from dividing by 0.
+        let dot_product = (self.x - from.x) * dx + (self.y - from.y) * dy;
+        let share = dot_product / (dx * dx + dy * dy).max(f32::MIN_POSITIVE);
         self.distance(from.lerp(to, share.clamp(0.0, 1.0)))
     }
 }
@@ -84,7 +85,7 @@ impl Rect {
     }
 
     /// Shrinks the rectangle by `dx` on the left and right, and by `dy` at the top and bottom. The
-    /// size never becomes negative.
+    /// size never becomes negative. Negative arguments enlarge the rectangle.
     #[must_use]
     pub fn inset(self, dx: f32, dy: f32) -> Self {
         let (dx, dy) = (dx.min(self.w / 2.0), dy.min(self.h / 2.0));

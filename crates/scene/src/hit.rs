@@ -7,12 +7,19 @@ pub const REACH_MOUSE: f32 = 4.0;
 /// The hit tolerance for touch, in CSS pixels: half of a 44 px target (WCAG 2.5.5).
 pub const REACH_TOUCH: f32 = 22.0;
 
+/// The nearest hit region so far, and the distance that a nearer one must stay below.
+struct Nearest<'a> {
+    hit: Option<&'a Hit>,
+    distance: f32,
+}
+
 impl Scene {
     /// Returns the topmost rectangular hit region that contains `at`. Otherwise returns the nearest
     /// rectangle within `reach` pixels, or else the nearest line within that distance.
     #[must_use]
     pub fn hit_test(&self, at: Point, reach: f32) -> Option<&Hit> {
-        let (mut nearest_rect, mut nearest_line) = ((reach, None), (reach, None));
+        let mut nearest_rect = Nearest { hit: None, distance: reach };
+        let mut nearest_line = Nearest { hit: None, distance: reach };
         for hit in self.hits.iter().rev() {
             let (distance, best) = match hit.line {
                 Some((from, to)) => (at.distance_to_line(from, to), &mut nearest_line),
@@ -21,11 +28,11 @@ impl Scene {
             if distance <= 0.0 && hit.line.is_none() {
                 return Some(hit);
             }
-            if distance < best.0 {
-                *best = (distance, Some(hit));
+            if distance < best.distance {
+                *best = Nearest { hit: Some(hit), distance };
             }
         }
-        nearest_rect.1.or(nearest_line.1)
+        nearest_rect.hit.or(nearest_line.hit)
     }
 }
 

@@ -1,4 +1,4 @@
-//! The scene and its items.
+//! The scene: a list of items to paint in order, with the regions that the reader can point at.
 
 use crate::target::Target;
 
@@ -24,7 +24,8 @@ pub struct Rect {
     pub h: f32,
 }
 
-/// A design token: a colour named by its role. Each theme gives it a value.
+/// A design token: a colour named by its role. Each theme gives it a value. The comment on each hue
+/// lists the concepts that the diagrams draw in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
 pub enum Token {
@@ -46,7 +47,7 @@ pub enum Token {
     Red,
     /// 1-valent, flapping.
     Orange,
-    /// Decision, warning, expiring, waiting, floor: a fill with an ink outline.
+    /// Decision, warning, expiring, waiting, lower bound. It is used as a fill with an ink outline.
     Yellow,
     /// Bivalent, one-way.
     Purple,

@@ -2,6 +2,8 @@
 //!
 //! A browser would measure text differently on each machine, and a run's picture would then depend
 //! on the machine.
+//!
+//! A character's *advance* is its width in a line of text, in thousandths of the font's size.
 
 use crate::item::Font;
 
@@ -21,15 +23,15 @@ pub fn ellipsize(text: &str, font: Font, max: f32) -> String {
     }
     let room = max - text_width("…", font);
     let mut width = 0.0;
-    let mut kept = 0;
+    let mut kept_bytes = 0;
     for (index, c) in text.char_indices() {
         width += f32::from(advance(c, font.bold)) * font.size / 1000.0;
         if width > room {
             break;
         }
-        kept = index + c.len_utf8();
+        kept_bytes = index + c.len_utf8();
     }
-    let kept = text.get(..kept).unwrap_or_default().trim_end();
+    let kept = text.get(..kept_bytes).unwrap_or_default().trim_end();
     if kept.is_empty() { String::new() } else { [kept, "…"].concat() }
 }
 
@@ -39,7 +41,7 @@ pub fn is_measured(text: &str) -> bool {
     text.chars().all(|c| measured_advance(c, false).is_some())
 }
 
-/// Returns the distance that `c` moves the pen, in thousandths of the font's size.
+/// Returns the advance of `c` from the tables, or else an estimate for its script.
 fn advance(c: char, bold: bool) -> u16 {
     measured_advance(c, bold).unwrap_or(match c {
         // Other Latin letters, and the alphabets from Greek to Arabic.
@@ -58,12 +60,14 @@ fn advance(c: char, bold: bool) -> u16 {
 
 fn measured_advance(c: char, bold: bool) -> Option<u16> {
     let ascii = if bold { &BOLD } else { &REGULAR };
-    let index = (c as usize).wrapping_sub(0x20);
+    // A character before the start of a table wraps around to an index beyond its end.
+    let index = (c as usize).wrapping_sub(' ' as usize);
     if let Some(&advance) = ascii.get(index) {
         return Some(advance);
     }
-    if let Ok(index) = OTHERS.binary_search_by_key(&c, |other| other.0) {
-        return Some(if bold { OTHERS[index].2 } else { OTHERS[index].1 });
+    if let Ok(index) = OTHERS.binary_search_by_key(&c, |&(character, ..)| character) {
+        let (_, regular_advance, bold_advance) = OTHERS[index];
+        return Some(if bold { bold_advance } else { regular_advance });
     }
     match c {
         // Combining accents, invisible format characters and variation selectors.
@@ -71,7 +75,10 @@ fn measured_advance(c: char, bold: bool) -> Option<u16> {
         | '\u{200b}'..='\u{200f}'
         | '\u{2060}'..='\u{2064}'
         | '\u{fe00}'..='\u{fe0f}' => Some(0),
-        _ => LATIN.get((c as usize).wrapping_sub(0xa1)).map(|like| ascii[usize::from(like - 0x20)]),
+        _ => {
+            let similar = LATIN.get((c as usize).wrapping_sub('¡' as usize))?;
+            Some(ascii[usize::from(similar - b' ')])
+        }
     }
 }
 

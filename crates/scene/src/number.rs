@@ -36,6 +36,7 @@ pub fn seconds(us: u64, decimals: u32) -> String {
 #[must_use]
 pub fn duration(us: u64) -> String {
     let value = i64::try_from(us).unwrap_or(i64::MAX);
+    // The unit is 10^`scale` µs. Seconds start at 999.5 ms, which would round to `1000 ms`.
     let (scale, decimals, unit) = match us {
         0 => (0, 0, " s"),
         1..1_000 => (0, 0, " µs"),
@@ -73,31 +74,33 @@ pub fn push_pixels(out: &mut String, value: f32) {
     }
 }
 
-/// Formats a fixed-point `value` that has `scale` decimal places. The result is rounded to `places`
-/// decimal places, and has thousands separators.
-fn format_fixed_point(value: i64, scale: u32, places: u32) -> String {
-    let places = places.min(scale);
-    let unit = 10_u64.pow(scale - places);
-    let scaled = value.unsigned_abs().saturating_add(unit / 2) / unit;
-    let one = 10_u64.pow(places);
+/// Formats the number `value` / 10^`scale`, rounded to `decimals` places and with thousands
+/// separators.
+fn format_fixed_point(value: i64, scale: u32, decimals: u32) -> String {
+    let decimals = decimals.min(scale);
+    let rounding_unit = 10_u64.pow(scale - decimals);
+    // The rounded magnitude is `rounded / denominator`.
+    let rounded = value.unsigned_abs().saturating_add(rounding_unit / 2) / rounding_unit;
+    let denominator = 10_u64.pow(decimals);
     let mut out = String::new();
-    if value < 0 && scaled > 0 {
+    if value < 0 && rounded > 0 {
         out.push('−');
     }
     let mut whole = String::new();
-    push_digits(&mut whole, scaled / one);
+    push_digits(&mut whole, rounded / denominator);
+    let has_separators = whole.len() > 4;
     for (index, digit) in whole.chars().enumerate() {
-        if index > 0 && whole.len() > 4 && (whole.len() - index).is_multiple_of(3) {
+        if has_separators && index > 0 && (whole.len() - index).is_multiple_of(3) {
             out.push(THIN_SPACE);
         }
         out.push(digit);
     }
-    if places > 0 {
+    if decimals > 0 {
         out.push('.');
-        let mut place = one / 10;
-        while place > 0 {
-            out.push(digit(scaled / place % 10));
-            place /= 10;
+        let mut digit_weight = denominator / 10;
+        while digit_weight > 0 {
+            out.push(digit(rounded / digit_weight % 10));
+            digit_weight /= 10;
         }
     }
     out

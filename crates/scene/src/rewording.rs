@@ -1,4 +1,7 @@
 //! Replaces texts in a finished scene, and fits each new text into the room that it has.
+//!
+//! The *wordings* of a text are its possible replacements, best first: "Singapore", then "Sin". A
+//! *pill* is a box with round ends behind a text. It is the item just before that text.
 
 use crate::item::{Anchor, Item, Rect, Scene};
 use crate::validate::text_box;
@@ -44,6 +47,7 @@ impl Scene {
             let skips_first = pill.is_some() && wordings.len() > 1 && is_long(&wordings[0]);
             for wording in wordings.into_iter().skip(usize::from(skips_first)) {
                 let width = text_box(at, &wording, font, anchor).w;
+                // The width of the old text is always available, and the font never grows.
                 let size = font.size * (room.max(text_rect.w) / width).min(1.0);
                 if size >= SIZE_MIN
                     && let Item::Text { text, font, .. } = &mut self.items[index]
@@ -78,8 +82,8 @@ impl Scene {
         self.hits.iter_mut().filter(|hit| hit.rect == pill).for_each(|hit| hit.rect = wider);
     }
 
-    /// Returns how far the text at `index`, which occupies `text_rect`, may extend left and right. A
-    /// pill may cover shapes.
+    /// Returns the left and the right x up to which the text at `index` may extend from
+    /// `text_rect`. Circles and boxes do not limit a pill, which may cover them.
     fn room_around(&self, text_rect: Rect, index: usize, is_pill: bool) -> (f32, f32) {
         let (mut left, mut right) = (0.0_f32, self.width);
         for (other, item) in self.items.iter().enumerate() {
@@ -90,9 +94,9 @@ impl Scene {
                 }
                 Item::Circle { center, radius, .. } if !is_pill => {
                     // Half of the circle's chord at the text's farther edge.
-                    let rise = (center.y - text_rect.center().y).abs() + text_rect.h / 2.0;
-                    let half = libm::sqrtf((radius * radius - rise * rise).max(0.0));
-                    Rect::around(center, half, radius)
+                    let dy = (center.y - text_rect.center().y).abs() + text_rect.h / 2.0;
+                    let half_chord = libm::sqrtf((radius * radius - dy * dy).max(0.0));
+                    Rect::around(center, half_chord, radius)
                 }
                 Item::Rect { rect, .. } if !is_pill => rect,
                 Item::Clip(rect) if rect.covers(text_rect) => rect,
@@ -101,7 +105,9 @@ impl Scene {
             if rect.y >= text_rect.bottom() || rect.bottom() <= text_rect.y {
                 continue;
             }
-            // A neighbour's margin may already reach into `text_rect`, and then leaves no room.
+            // A shape limits the text with both of its sides, because it may enclose the text. A
+            // text beside it counts only with its near side, clamped because its margin may
+            // already reach into `text_rect`.
             let edges = match item {
                 Item::Text { .. } if rect.center().x < text_rect.x => {
                     [rect.right().min(text_rect.x); 2]

@@ -48,6 +48,7 @@ impl Shape {
 #[derive(Clone, Copy, Debug)]
 pub struct Pose {
     at: Point,
+    /// The cosine and the sine of the rotation, each multiplied by the size.
     cos: f32,
     sin: f32,
 }

@@ -100,6 +100,7 @@ impl Field<'_> for u64 {
 
     fn read(text: &str) -> Option<Self> {
         match text.as_bytes() {
+            // `write` never produces a leading zero.
             [] | [b'0', _, ..] => None,
             digits => digits.iter().try_fold(0, |number: Self, digit| {
                 let digit = char::from(*digit).to_digit(10)?;
@@ -138,7 +139,8 @@ pub fn join(kind: &str, fields: &[&dyn Field<'_>]) -> Target {
     Target(text)
 }
 
-/// Splits a target of the given kind into `fields`. The last field takes the rest of the text.
+/// Splits a target into `fields`, of which the last takes the rest of the text. Returns `None` if
+/// the target has another kind or too few fields.
 #[doc(hidden)]
 pub fn split<'a>(target: &'a Target, kind: &str, fields: &mut [&'a str]) -> Option<()> {
     let rest = target.0.strip_prefix(kind)?;
@@ -212,6 +214,11 @@ macro_rules! targets {
         }
     )+};
 
+    // The helper rules have one case for each number of fields, whose types are `$x`, `$y` and
+    // `$z`. The names `[a b c]` are passed in, because macro hygiene would otherwise hide the
+    // variables that `@pattern` binds from `@fields`.
+
+    // The pattern that binds a variant's fields.
     (@pattern $name:ident $variant:ident $names:tt) => { $name::$variant };
     (@pattern $name:ident $variant:ident [$a:ident $b:ident $c:ident] $x:ty) => {
         $name::$variant($a)
@@ -223,11 +230,13 @@ macro_rules! targets {
         $name::$variant($a, $b, $c)
     };
 
+    // The bound fields, as a slice for `join`.
     (@fields $names:tt) => { &[] };
     (@fields [$a:ident $b:ident $c:ident] $x:ty) => { &[&$a] };
     (@fields [$a:ident $b:ident $c:ident] $x:ty, $y:ty) => { &[&$a, &$b] };
     (@fields [$a:ident $b:ident $c:ident] $x:ty, $y:ty, $z:ty) => { &[&$a, &$b, &$c] };
 
+    // Returns from `decode` if the target is this variant, and otherwise falls through.
     (@decode $target:ident $variant:ident $kind:literal) => {
         if $crate::target::split($target, $kind, &mut []).is_some() {
             return Some(Self::$variant);
@@ -241,7 +250,9 @@ macro_rules! targets {
             return Some(typed);
         }
     };
+    // One empty string for each field gives `texts` its length.
     (@blank $field:ty) => { "" };
+    // Builds the variant if the text of every field is valid.
     (@read $texts:ident $variant:ident $x:ty) => {
         <$x as $crate::target::Field<'_>>::read($texts[0]).map(Self::$variant)
     };

@@ -1,6 +1,7 @@
 //! The token table, which gives the colour of each token in each theme.
 //!
-//! Painters and style sheets both read this table. No colour is defined anywhere else.
+//! A *token* is a colour that is named by its role, such as `Ink` for text. Painters and style
+//! sheets both read this table. No colour is defined anywhere else.
 
 use crate::item::Token;
 
@@ -26,13 +27,15 @@ pub fn color(token: Token, theme: Theme) -> Rgb {
         Theme::Light => light,
         Theme::Dark => dark,
     };
-    Rgb((value >> 16) as u8, (value >> 8) as u8, value as u8)
+    let [_, red, green, blue] = value.to_be_bytes();
+    Rgb(red, green, blue)
 }
 
 /// Returns the name of the token's CSS custom property, without the leading dashes.
 #[must_use]
 pub fn name(token: Token) -> &'static str {
-    TABLE[token as usize].0
+    let (name, ..) = TABLE[token as usize];
+    name
 }
 
 /// Returns the token for text on a background of `token`. The contrast is at least 4.5:1 in both
@@ -42,6 +45,8 @@ pub fn text_on(token: Token) -> Token {
     match token {
         Token::Ground | Token::Surface | Token::Line => Token::Ink,
         Token::Green | Token::Orange | Token::Yellow => Token::Night,
+        // The other colours are dark in the light theme and light in the dark one, except `Night`,
+        // which is meant only for text.
         _ => Token::Surface,
     }
 }
@@ -92,7 +97,7 @@ impl Rgb {
         let mut out = String::with_capacity(7);
         out.push('#');
         for channel in [self.0, self.1, self.2] {
-            for digit in [channel >> 4, channel & 15] {
+            for digit in [channel / 16, channel % 16] {
                 out.push(char::from(b"0123456789abcdef"[usize::from(digit)]));
             }
         }

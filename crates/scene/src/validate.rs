@@ -3,6 +3,9 @@
 use crate::item::{Anchor, Font, Item, Point, Rect, Scene, Segment, Style};
 use crate::metrics::text_width;
 
+/// The distance in pixels by which a text or a hit region may extend beyond the scene.
+const OVERHANG_MAX: f32 = 1.0;
+
 impl Scene {
     /// Checks that the scene is well formed.
     ///
@@ -14,42 +17,47 @@ impl Scene {
     /// Returns all problems, one per line.
     pub fn validate(&self) -> Result<(), String> {
         let mut problems = Vec::new();
-        let (mut clips, mut series) = (0_i32, 0_i32);
+        let (mut open_clips, mut open_series) = (0_i32, 0_i32);
         for (index, item) in self.items.iter().enumerate() {
             match item {
-                Item::Clip(_) => clips += 1,
-                Item::EndClip => clips -= 1,
-                Item::Series(_) => series += 1,
-                Item::EndSeries => series -= 1,
+                Item::Clip(_) => open_clips += 1,
+                Item::EndClip => open_clips -= 1,
+                Item::Series(_) => open_series += 1,
+                Item::EndSeries => open_series -= 1,
                 _ => {}
             }
-            if clips < 0 {
+            if open_clips < 0 {
                 problems.push(format!("item {index} ends a clip that never started"));
-                clips = 0;
+                open_clips = 0;
             }
-            if !(0..=1).contains(&series) {
+            // Clips may be nested, but series may not.
+            if !(0..=1).contains(&open_series) {
                 problems.push(format!("item {index} is a series in none or in another"));
-                series = 0;
+                open_series = 0;
             }
-            if let Some(problem) = self.check_item(item, clips > 0) {
+            if let Some(problem) = self.check_item(item, open_clips > 0) {
                 problems.push(format!("item {index} {problem}: {item:?}"));
             }
         }
-        if clips + series > 0 {
-            problems.push(format!("{clips} clips and {series} series never end"));
+        if open_clips + open_series > 0 {
+            problems.push(format!("{open_clips} clips and {open_series} series never end"));
         }
         for hit in &self.hits {
             if hit.target.is_empty() || hit.label.is_empty() {
                 problems.push(format!("a hit has no name: {hit:?}"));
             }
-            if !self.bounds().inset(-1.0, -1.0).covers(hit.rect) {
+            if !self.is_inside(hit.rect) {
                 problems.push(format!("a hit is not inside the scene: {hit:?}"));
             }
         }
         if problems.is_empty() { Ok(()) } else { Err(problems.join("\n")) }
     }
 
-    /// Returns the problem with one item, if it has one.
+    fn is_inside(&self, rect: Rect) -> bool {
+        self.bounds().inset(-OVERHANG_MAX, -OVERHANG_MAX).covers(rect)
+    }
+
+    /// Returns the problem with one item, if it has one. Text within a clip may be cut off.
     fn check_item(&self, item: &Item, clipped: bool) -> Option<&'static str> {
         match item {
             Item::Rect { rect, radius, style } => {
@@ -79,10 +87,7 @@ impl Scene {
                     .or_else(|| (font.size < 11.0).then_some("is under 11 pixels"))
                     .or_else(|| text.trim().is_empty().then_some("says nothing"))
                     .or_else(|| {
-                        let inside = self
-                            .bounds()
-                            .inset(-1.0, -1.0)
-                            .covers(text_box(*at, text, *font, *anchor));
+                        let inside = self.is_inside(text_box(*at, text, *font, *anchor));
                         (!clipped && !inside).then_some("is cut off at a side")
                     })
             }
@@ -93,11 +98,11 @@ impl Scene {
 }
 
 fn check_numbers(values: &[f32], style: Option<&Style>) -> Option<&'static str> {
-    let finite = values.iter().all(|value| value.is_finite());
-    let stroke = style.is_none_or(|style| {
+    let are_finite = values.iter().all(|value| value.is_finite());
+    let is_stroke_valid = style.is_none_or(|style| {
         style.stroke.is_none() || (style.width.is_finite() && style.width > 0.0)
     });
-    match (finite, stroke) {
+    match (are_finite, is_stroke_valid) {
         (false, _) => Some("has a number that is not finite"),
         (_, false) => Some("has a stroke without a width"),
         _ => None,

@@ -1,9 +1,16 @@
 //! The style sheet of a picture, with one CSS class for each style that it uses.
 //!
-//! A class name encodes its style: `f7a24` is fill token 7 with alpha 24. Every rule is scoped to
-//! the root element's class, so that pictures in one page cannot restyle each other.
+//! A class name encodes its style: `f7a24` is fill token 7 with alpha 24. A *token* is a colour
+//! that is named by its role. Widths and sizes are in hundredths of a pixel. The letters are:
+//!
+//! - for shapes: `f` fill, `s` stroke, `w` width, `d` dashed, `o` dotted, `a` alpha, `n` no paint;
+//! - for text: `t` size, `b` bold, `m` middle anchor, `e` end anchor, `c` colour;
+//! - for charts: `k0` is any series of chart 0, and `k0-1` is its series 1.
+//!
+//! Every rule is scoped to the root element's class, so that pictures in one page cannot restyle
+//! each other.
 
-use scene::number::push_pixels;
+use scene::number::push_pixels as push_number;
 use scene::tokens::{self, Theme};
 use scene::{Anchor, Dash, Font, SeriesId, Style, Token};
 
@@ -24,7 +31,7 @@ pub(crate) struct StyleSheet {
 struct Rule {
     class: String,
     declarations: String,
-    /// The colours that the dark media query overrides.
+    /// The colours that the dark media query overrides. It is empty if they are the same.
     dark: String,
 }
 
@@ -107,23 +114,15 @@ impl StyleSheet {
     /// Writes all rules.
     pub(crate) fn push_css(&self, out: &mut String) {
         let root = self.root_class();
-        for part in [
-            ".",
-            root,
-            "{stroke-linejoin:round;font-variant-numeric:tabular-nums}",
-            ".",
-            root,
-            " text{font-family:",
-        ] {
-            out.push_str(part);
-        }
-        out.push_str(tokens::FAMILY);
-        out.push('}');
+        out.extend([".", root, "{stroke-linejoin:round;font-variant-numeric:tabular-nums}"]);
+        out.extend([".", root, " text{font-family:", tokens::FAMILY, "}"]);
         for rule in &self.rules {
             out.extend([".", root, " .", &rule.class, "{", &rule.declarations, "}"]);
         }
+        // While a series' legend entry has the pointer or the focus, its chart's other series fade.
         for id in &self.series {
-            let (SeriesId { chart, series }, target) = (id, id.target());
+            let SeriesId { chart, series } = id;
+            let target = id.target();
             out.push_str(&format!(
                 ".{root}:has([data-target=\"{target}\"]:is(:hover,:focus)) .k{chart}:not(.k{chart}-{series}){{opacity:.2}}"
             ));
@@ -137,6 +136,7 @@ impl StyleSheet {
         }
     }
 
+    /// Writes a `class` attribute, and adds the class's rule on its first use.
     fn push_class(&mut self, out: &mut String, class: String, rule: impl FnOnce(&Self) -> Rule) {
         out.push_str(" class=\"");
         out.push_str(&class);
@@ -151,7 +151,7 @@ impl StyleSheet {
         let css = &mut rule.declarations;
         if style.stroke.is_some() {
             css.push_str(";stroke-width:");
-            push_pixels(css, style.width);
+            push_number(css, style.width);
             css.push_str(match style.dash {
                 Dash::Solid => "",
                 Dash::Dashed => ";stroke-dasharray:4 3",
@@ -162,7 +162,7 @@ impl StyleSheet {
             let painted = [(style.fill, ";fill-opacity:"), (style.stroke, ";stroke-opacity:")];
             for (_, property) in painted.into_iter().filter(|(token, _)| token.is_some()) {
                 css.push_str(property);
-                push_pixels(css, f32::from(style.alpha) / 255.0);
+                push_number(css, f32::from(style.alpha) / 255.0);
             }
         }
         rule
@@ -172,7 +172,7 @@ impl StyleSheet {
         let mut rule = self.color_rule(Some(token), None);
         let css = &mut rule.declarations;
         css.push_str(";font-size:");
-        push_pixels(css, font.size);
+        push_number(css, font.size);
         css.push_str("px");
         if font.bold {
             css.push_str(";font-weight:600");
@@ -207,7 +207,7 @@ impl StyleSheet {
 /// Writes one part of a class name, such as `f7`.
 fn push_key(out: &mut String, prefix: char, number: u32) {
     out.push(prefix);
-    push_pixels(out, number as f32);
+    push_number(out, number as f32);
 }
 
 fn hundredths(length: f32) -> u32 {

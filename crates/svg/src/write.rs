@@ -1,4 +1,7 @@
 //! Conversion of scene items to SVG elements.
+//!
+//! A *mark* is a small shape, such as a dot or an arrowhead. Consecutive lines or marks that look
+//! alike form a *batch*, which becomes one `path` element. Any other item is a batch of its own.
 
 use scene::metrics::{is_measured, text_width};
 use scene::number::push_pixels;
@@ -25,7 +28,7 @@ impl<'a> Body<'a> {
     /// Writes all items of a scene, each batch as one element.
     pub(crate) fn items(&mut self, scene: &Scene) {
         for batch in scene.batches() {
-            self.item(scene, batch);
+            self.batch(scene, batch);
         }
     }
 
@@ -39,7 +42,7 @@ impl<'a> Body<'a> {
         self.out.push_str("/>\n");
     }
 
-    fn item(&mut self, scene: &Scene, batch: &[Item]) {
+    fn batch(&mut self, scene: &Scene, batch: &[Item]) {
         match &batch[0] {
             Item::Rect { rect, radius, style } => self.rect(*rect, *radius, *style),
             Item::Circle { center, radius, style } => {
@@ -104,6 +107,7 @@ impl<'a> Body<'a> {
         self.open_path(style);
         for item in batch {
             let Item::Mark { at, size, turn, .. } = item else { continue };
+            // A circle has an empty outline, so the loop below adds nothing for it.
             if shape == Shape::Circle {
                 push_circle(&mut self.out, *at, *size);
             }
@@ -129,8 +133,8 @@ impl<'a> Body<'a> {
         self.sheet.push_text_style(&mut self.out, font, anchor, token);
         push_attribute(&mut self.out, "x", at.x);
         push_attribute(&mut self.out, "y", at.y);
-        // The layout used this width, and the reader's font may have another. An estimated width
-        // would stretch the glyphs.
+        // `textLength` forces the width that the layout used, whatever font the reader has. It is
+        // left out where that width is only an estimate, which would distort the glyphs.
         if text.len() > 1 && is_measured(text) {
             push_attribute(&mut self.out, "textLength", text_width(text, font));
             self.out.push_str(" lengthAdjust=\"spacingAndGlyphs\"");
@@ -172,20 +176,21 @@ pub(crate) fn push_box(out: &mut String, rect: Rect) {
 fn push_command(out: &mut String, command: char, points: &[Point]) {
     out.push(command);
     for (index, value) in points.iter().flat_map(|point| [point.x, point.y]).enumerate() {
-        let before = out.len();
+        let number_start = out.len();
         push_pixels(out, value);
         // A minus sign already separates two numbers.
-        if index > 0 && out.as_bytes().get(before) != Some(&b'-') {
-            out.insert(before, ' ');
+        if index > 0 && out.as_bytes().get(number_start) != Some(&b'-') {
+            out.insert(number_start, ' ');
         }
     }
 }
 
-/// Writes a circle as two arcs of a path.
+/// Writes a circle as two semicircles: from its leftmost point to the right, and back.
 fn push_circle(out: &mut String, at: Point, radius: f32) {
     push_command(out, 'M', &[at.offset(-radius, 0.0)]);
     for dx_in_radii in [2.0, -2.0] {
         push_command(out, 'a', &[Point::new(radius, radius)]);
+        // The arc's rotation, large-arc flag and sweep flag. Its relative end point follows.
         out.push_str(" 0 1 0 ");
         push_pixels(out, dx_in_radii * radius);
         out.push_str(" 0");

@@ -1,4 +1,8 @@
 //! Chart axes: their scales, ranges and ticks.
+//!
+//! A *round* step between ticks is 1, 2 or 5 times a power of ten. The plotters library chooses it:
+//! `key_points(BoldPoints(n))` returns at most `n` round positions on an axis. The constructors
+//! accept any range, and repair one that is empty, infinite or too narrow.
 
 use crate::number::fixed;
 use plotters::coord::combinators::{IntoLogRange, LogCoord};
@@ -43,6 +47,8 @@ const LOG_MIN: f64 = 1e-9;
 const VALUE_MAX: f64 = 1e12;
 /// The relative floating-point error that is ignored when values are compared with round numbers.
 const TOLERANCE: f64 = 1e-9;
+/// The smallest width of a range, relative to its lower end.
+const RELATIVE_SPAN_MIN: f64 = 1e-6;
 /// The padding at each end of a logarithmic axis, as a fraction of its length.
 const LOG_PADDING: f64 = 0.03;
 
@@ -69,7 +75,7 @@ impl Axis {
     pub fn log(title: impl Into<String>, (low, high): (f64, f64), ticks_max: usize) -> Self {
         let low = if low.is_finite() { low.clamp(LOG_MIN, VALUE_MAX) } else { 1.0 };
         let high = if high > low && high.is_finite() { high.min(VALUE_MAX) } else { low * 2.0 };
-        let high = high.max(low * (1.0 + 1e-6));
+        let high = high.max(low * (1.0 + RELATIVE_SPAN_MIN));
         // Pad the range, so that the outermost values are not on its edges.
         let padding = libm::pow(high / low, LOG_PADDING);
         let (low, high) = (low / padding, high * padding);
@@ -82,7 +88,8 @@ impl Axis {
     #[must_use]
     pub fn named(title: impl Into<String>, names: impl IntoIterator<Item = String>) -> Self {
         let names = names.into_iter().enumerate();
-        let ticks: Vec<_> = names.map(|(at, label)| Tick { value: at as f64, label }).collect();
+        let ticks: Vec<_> =
+            names.map(|(index, label)| Tick { value: index as f64, label }).collect();
         let (low, high) = (-0.5, ticks.len().max(1) as f64 - 0.5);
         Self { title: title.into(), scale: Scale::Named((low..high).into()), low, high, ticks }
     }
@@ -94,6 +101,7 @@ impl Axis {
     /// Moves the ticks to `values`, such as the measured points, if there is room for all of them.
     #[must_use]
     pub fn with_ticks_at(mut self, values: &[f64], ticks_max: usize) -> Self {
+        // Only relative distances matter, so any length will do.
         const LENGTH: i32 = 1000;
         let mut values = values.to_vec();
         values.sort_by(f64::total_cmp);
@@ -139,6 +147,7 @@ impl Axis {
 /// Formats a number with about three digits and no trailing zeros after the decimal point.
 #[must_use]
 pub fn format_short(value: f64) -> String {
+    // The limits are the values that round up to 100.0 and 10.00.
     let decimals = match value.abs() {
         99.95.. => 0,
         9.995.. => 1,
@@ -155,7 +164,7 @@ pub fn format_short(value: f64) -> String {
 fn normalize_range((low, high): (f64, f64)) -> (f64, f64) {
     let low = if low.is_finite() { low.clamp(-VALUE_MAX, VALUE_MAX) } else { 0.0 };
     let high = if high > low && high.is_finite() { high.min(VALUE_MAX) } else { low + 1.0 };
-    (low, high.max(low + STEP_MIN).max(low + 1e-6 * low.abs()))
+    (low, high.max(low + STEP_MIN).max(low + RELATIVE_SPAN_MIN * low.abs()))
 }
 
 /// Returns the smallest round step, as chosen by plotters, that covers the range in at most
@@ -166,6 +175,7 @@ fn round_step((low, high): (f64, f64), ticks_max: usize) -> f64 {
     // Ten times the span with ten times the ticks has the same step, and always more than one tick.
     // The tolerance keeps a rounding error at a round end from requiring another step.
     let axis = RangedCoordf64::from(0.0..10.0 * span * (1.0 - TOLERANCE));
+    // The first tick is at 0, so the second one equals the step.
     axis.key_points(BoldPoints(10 * steps_max)).get(1).copied().unwrap_or(span)
 }
 
@@ -177,10 +187,10 @@ fn ticks_within((low, high): (f64, f64), ticks_max: usize) -> Vec<Tick> {
 
 /// Returns ticks at the multiples of `step` from `first * step` to `last * step`.
 fn ticks(step: f64, first: f64, last: f64) -> Vec<Tick> {
-    let decimals = [1.0, 0.1, 0.01].iter().filter(|unit| step < **unit * (1.0 - TOLERANCE)).count();
+    let decimals = decimals_of(step);
     let count = (last - first).max(0.0) as usize;
-    let values = (0..=count).map(|at| (first + at as f64) * step);
-    values.map(|value| Tick { value, label: fixed(thousandths(value), decimals as u32) }).collect()
+    let values = (0..=count).map(|index| (first + index as f64) * step);
+    values.map(|value| Tick { value, label: fixed(thousandths(value), decimals) }).collect()
 }
 
 /// Returns ticks at 1, 2 and 5 times each power of ten, or only at the powers if that gives too
@@ -203,6 +213,7 @@ fn log_ticks((low, high): (f64, f64), ticks_max: usize) -> Vec<Tick> {
 /// Returns the values in the range that are 1 to 9 times a power of ten, each with its leading
 /// digit. They are plotters' key points for a logarithmic axis with unlimited room.
 fn multiples((low, high): (f64, f64)) -> Vec<(u32, f64)> {
+    // `start` and `end` become the powers of ten that enclose the range.
     let (mut start, mut decades) = (LOG_MIN, 0);
     while start * 10.0 <= low {
         start *= 10.0;
@@ -214,8 +225,10 @@ fn multiples((low, high): (f64, f64)) -> Vec<(u32, f64)> {
     // Plotters starts at the first power of ten in its range, so that range must include the power
     // below `low`. It yields nine points per decade when asked for 10 to 100 per decade.
     let axis = LogCoord::from((start * 0.999..high).log_scale());
-    let (mut power, mut out) = (start, Vec::<(u32, f64)>::new());
+    let mut power = start;
+    let mut out = Vec::<(u32, f64)>::new();
     for value in axis.key_points(BoldPoints(10 * (decades + 1))) {
+        // The value after 9 starts the next decade. Comparing with 9.5 tolerates rounding errors.
         if value > 9.5 * power {
             power *= 10.0;
         }
@@ -230,9 +243,12 @@ fn multiples((low, high): (f64, f64)) -> Vec<(u32, f64)> {
 
 /// Formats a round number without unnecessary decimals.
 fn tick_label(value: f64) -> String {
-    let decimals =
-        [1.0, 0.1, 0.01].iter().filter(|unit| value < **unit * (1.0 - TOLERANCE)).count();
-    fixed(thousandths(value), decimals as u32)
+    fixed(thousandths(value), decimals_of(value))
+}
+
+/// Returns the number of decimals that a round number needs, at most 3: 0 for 5, and 2 for 0.05.
+fn decimals_of(round: f64) -> u32 {
+    [1.0, 0.1, 0.01].iter().filter(|unit| round < **unit * (1.0 - TOLERANCE)).count() as u32
 }
 
 fn thousandths(value: f64) -> i64 {

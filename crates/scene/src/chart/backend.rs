@@ -1,9 +1,10 @@
 //! A plotters backend that draws into a scene.
 //!
 //! Plotters uses integer coordinates and colours, whereas a scene uses fractional pixels and
-//! tokens. One plotters unit is a twentieth of a pixel, so a 1.25 px hairline is a whole number of
-//! units. A plotters colour carries indices: the token in red, the dash pattern in green and the
-//! glyph in blue. No real colour appears here.
+//! *tokens*, which are colours named by their role. One plotters unit is a twentieth of a pixel, so
+//! a 1.25 px hairline is a whole number of units. A plotters colour carries indices instead of a
+//! real colour: the token in red, the dash pattern in green and the glyph (a point's shape) in
+//! blue. The `encode_` functions pack them, and the backend unpacks them when plotters calls it.
 
 use crate::builder::TextStyle;
 use crate::item::{Anchor, Dash, Font, Point, Rect, Scene, Shape, Style, Token};
@@ -42,8 +43,9 @@ pub fn point((x, y): BackendCoord) -> Point {
 
 /// Encodes a style for plotters. `glyph` is the shape that replaces plotters' circles. Without a
 /// glyph, circles are not drawn.
-pub fn pen(style: Style, glyph: Option<Shape>) -> ShapeStyle {
+pub fn encode_style(style: Style, glyph: Option<Shape>) -> ShapeStyle {
     let token = style.fill.or(style.stroke).map_or(0, |token| token as u8);
+    // The code 0 means no glyph.
     let glyph = glyph.map_or(0, |shape| shape as u8 + 1);
     let color = RGBAColor(token, style.dash as u8, glyph, f64::from(style.alpha) / 255.0);
     let stroke_width = units(style.width).unsigned_abs();
@@ -51,14 +53,14 @@ pub fn pen(style: Style, glyph: Option<Shape>) -> ShapeStyle {
 }
 
 /// Draws text at `at` with the given style and vertical alignment.
-pub fn write(scene: &mut Scene, at: Point, text: &str, (text_style, v_pos): (TextStyle, VPos)) {
+pub fn draw_text(scene: &mut Scene, at: Point, text: &str, (text_style, v_pos): (TextStyle, VPos)) {
     let style = encode_text_style(text_style, v_pos);
     let area = SceneBackend(scene).into_drawing_area();
-    done(&area.draw_text(text, &style, (units(at.x), units(at.y))));
+    assert_drawn(&area.draw_text(text, &style, (units(at.x), units(at.y))));
 }
 
 /// Consumes a drawing result, and asserts in debug builds that it is a success.
-pub fn done(result: &Result<(), DrawingAreaErrorKind<Infallible>>) {
+pub fn assert_drawn(result: &Result<(), DrawingAreaErrorKind<Infallible>>) {
     debug_assert!(result.is_ok(), "drawing into a scene cannot fail");
 }
 
@@ -76,23 +78,30 @@ fn encode_text_style(text_style: TextStyle, v_pos: VPos) -> PlottersTextStyle<'s
     PlottersTextStyle { font, color, pos: Pos { h_pos, v_pos } }
 }
 
-fn token(color: BackendColor) -> Token {
-    tokens::ALL[usize::from(color.rgb.0)]
+fn decode_token(color: BackendColor) -> Token {
+    let (token_index, _, _) = color.rgb;
+    tokens::ALL[usize::from(token_index)]
 }
 
-fn filled(style: &impl BackendStyle) -> Style {
+fn decode_glyph(color: BackendColor) -> Option<Shape> {
+    let (_, _, glyph_code) = color.rgb;
+    Shape::ALL.get(usize::from(glyph_code).checked_sub(1)?).copied()
+}
+
+fn decode_fill(style: &impl BackendStyle) -> Style {
     let color = style.color();
-    Style::fill(token(color)).alpha((color.alpha * 255.0).round() as u8)
+    Style::fill(decode_token(color)).alpha((color.alpha * 255.0).round() as u8)
 }
 
-fn stroked(style: &impl BackendStyle) -> Style {
-    let Style { fill, alpha, .. } = filled(style);
-    let dash = [Dash::Solid, Dash::Dashed, Dash::Dotted][usize::from(style.color().rgb.1)];
+fn decode_stroke(style: &impl BackendStyle) -> Style {
+    let Style { fill, alpha, .. } = decode_fill(style);
+    let (_, dash_index, _) = style.color().rgb;
+    let dash = [Dash::Solid, Dash::Dashed, Dash::Dotted][usize::from(dash_index)];
     let width = style.stroke_width() as f32 / UNITS_PER_PIXEL;
     Style { fill: None, stroke: fill, width, dash, alpha }
 }
 
-fn font(style: &impl BackendTextStyle) -> Font {
+fn decode_font(style: &impl BackendTextStyle) -> Font {
     let size = style.size() as f32 / UNITS_PER_PIXEL;
     Font { size, bold: matches!(style.style(), FontStyle::Bold) }
 }
@@ -122,7 +131,7 @@ impl DrawingBackend for SceneBackend<'_> {
         to: BackendCoord,
         style: &S,
     ) -> DrawResult {
-        self.0.line(point(from), point(to), stroked(style));
+        self.0.line(point(from), point(to), decode_stroke(style));
         Ok(())
     }
 
@@ -135,7 +144,8 @@ impl DrawingBackend for SceneBackend<'_> {
     ) -> DrawResult {
         let (from, to) = (point(upper_left), point(bottom_right));
         let rect = Rect::new(from.x, from.y, to.x - from.x, to.y - from.y);
-        self.0.rect(rect, CORNER_RADIUS, if fill { filled(style) } else { stroked(style) });
+        let style = if fill { decode_fill(style) } else { decode_stroke(style) };
+        self.0.rect(rect, CORNER_RADIUS, style);
         Ok(())
     }
 
@@ -144,7 +154,7 @@ impl DrawingBackend for SceneBackend<'_> {
         path: I,
         style: &S,
     ) -> DrawResult {
-        self.0.path().polyline(path.into_iter().map(point)).draw(stroked(style));
+        self.0.path().polyline(path.into_iter().map(point)).draw(decode_stroke(style));
         Ok(())
     }
 
@@ -156,9 +166,8 @@ impl DrawingBackend for SceneBackend<'_> {
         _fill: bool,
     ) -> DrawResult {
         let color = style.color();
-        let glyph = usize::from(color.rgb.2).checked_sub(1).and_then(|at| Shape::ALL.get(at));
-        if let Some(&shape) = glyph {
-            let style = super::glyph(shape, token(color));
+        if let Some(shape) = decode_glyph(color) {
+            let style = super::glyph(shape, decode_token(color));
             self.0.mark(point(center), shape, radius as f32 / UNITS_PER_PIXEL, style);
         }
         Ok(())
@@ -169,7 +178,7 @@ impl DrawingBackend for SceneBackend<'_> {
         vert: I,
         style: &S,
     ) -> DrawResult {
-        self.0.path().polyline(vert.into_iter().map(point)).close().draw(filled(style));
+        self.0.path().polyline(vert.into_iter().map(point)).close().draw(decode_fill(style));
         Ok(())
     }
 
@@ -182,18 +191,20 @@ impl DrawingBackend for SceneBackend<'_> {
         if text.is_empty() {
             return Ok(());
         }
-        let (font, Pos { h_pos, v_pos }) = (font(style), style.anchor());
+        let font = decode_font(style);
+        let Pos { h_pos, v_pos } = style.anchor();
         let anchor = match h_pos {
             HPos::Left => Anchor::Start,
             HPos::Center => Anchor::Middle,
             HPos::Right => Anchor::End,
         };
+        // `baseline_offset` is half the height of a capital.
         let baseline = match v_pos {
             VPos::Top => 2.0 * font.baseline_offset(),
             VPos::Center => font.baseline_offset(),
             VPos::Bottom => 0.0,
         };
-        let text_style = TextStyle { font, anchor, token: token(style.color()) };
+        let text_style = TextStyle { font, anchor, token: decode_token(style.color()) };
         self.0.text(point(at).offset(0.0, baseline), text, text_style);
         Ok(())
     }
@@ -205,9 +216,9 @@ impl DrawingBackend for SceneBackend<'_> {
         text: &str,
         style: &T,
     ) -> Result<(u32, u32), DrawingErrorKind<Infallible>> {
-        let font = font(style);
-        let size = (units(text_width(text, font)), units(2.0 * font.baseline_offset()));
-        Ok((size.0.unsigned_abs(), size.1.unsigned_abs()))
+        let font = decode_font(style);
+        let (width, height) = (units(text_width(text, font)), units(2.0 * font.baseline_offset()));
+        Ok((width.unsigned_abs(), height.unsigned_abs()))
     }
 }
 
@@ -223,9 +234,9 @@ mod tests {
             assert_eq!(shape as usize, number, "a glyph is encoded as its index");
         }
         let stroke = Style::stroke(Token::Orange, 1.25).dashed().alpha(77);
-        assert_eq!(stroked(&pen(stroke, None)), stroke);
+        assert_eq!(decode_stroke(&encode_style(stroke, None)), stroke);
         let fill = Style::fill(Token::Night).alpha(46);
-        assert_eq!(filled(&pen(fill, Some(Shape::Arrow))), fill);
+        assert_eq!(decode_fill(&encode_style(fill, Some(Shape::Arrow))), fill);
     }
 
     #[test]
@@ -233,11 +244,11 @@ mod tests {
         let mut scene = Scene::default();
         scene.clear(40.0, 40.0);
         let area = SceneBackend(&mut scene).into_drawing_area();
-        let line = pen(Style::stroke(Token::Blue, 2.0).dotted(), None);
+        let line = encode_style(Style::stroke(Token::Blue, 2.0).dotted(), None);
         area.draw(&PathElement::new([(0, 0), (400, 205)], line)).expect("a path");
         area.draw(&Polygon::new([(0, 0), (9, 0), (0, 9)], line)).expect("a polygon");
         for glyph in [None, Some(Shape::Diamond)] {
-            let style = pen(Style::fill(Token::Red), glyph);
+            let style = encode_style(Style::fill(Token::Red), glyph);
             area.draw(&Circle::new((20, 20), 110, style)).expect("a circle");
         }
         drop(area);

@@ -1,8 +1,12 @@
 //! Heat maps: a grid of numbers in which a larger number has a stronger background colour.
+//!
+//! The values are divided at round numbers into *classes*, such as "10 to 20", each with its own
+//! opacity. From top to bottom, the chart has a title, a note, a legend of the classes, the grid
+//! with its row labels, and the column labels.
 
-use super::backend::{pen, units, write};
+use super::backend::{draw_text, encode_style, units};
 use super::plane::{AxisCoord, Plane};
-use super::{Axis, HEAD, NOTE_OFFSET, SMALL, format_short};
+use super::{Axis, NOTE_OFFSET, SMALL, TITLE, Tick, format_short};
 use crate::item::{Hit, Point, Rect, Scene, Style, Token};
 use crate::metrics::{ellipsize, text_width};
 use crate::target::Target;
@@ -62,70 +66,89 @@ const LEGEND_INDENT: f32 = 20.0;
 const LEGEND_GAP: f32 = 16.0;
 /// The largest share of the width that the row labels may take.
 const ROW_LABEL_SHARE: f32 = 0.3;
+/// The gap between the row labels, or their title, and the grid.
+const ROW_LABEL_GAP: f32 = 8.0;
+/// The width that is reserved beside the widest row label.
+const ROW_LABEL_PADDING: f32 = 10.0;
+/// The smallest gap between two column labels.
+const COLUMN_LABEL_GAP: f32 = 4.0;
+/// The distance from the grid to the baseline of the column labels.
+const COLUMN_LABEL_OFFSET: f32 = 16.0;
+/// The space below the baseline of the column axis title.
+const BOTTOM_MARGIN: f32 = 4.0;
+/// The approximate number of classes.
+const CLASSES: usize = 5;
+
+/// The legend's entry for one class.
+struct LegendEntry {
+    /// The position relative to the first entry.
+    offset: Point,
+    alpha: u8,
+    label: String,
+}
 
 impl HeatMap<'_> {
     /// Returns the height that the heat map needs at the given width.
     #[must_use]
     pub fn height(&self, width: f32) -> f32 {
-        let (_, lines) = self.legend(width);
+        let (_, legend_lines) = self.legend(width);
         HEADER_HEIGHT
-            + lines * LEGEND_LINE_HEIGHT
+            + legend_lines * LEGEND_LINE_HEIGHT
             + self.rows.ticks().len() as f32 * ROW_HEIGHT
             + FOOTER_HEIGHT
     }
 
     /// Draws the heat map into `rect`.
     pub fn draw(&self, scene: &mut Scene, rect: Rect) {
-        let title_at = Point::new(rect.x, rect.y + HEAD.font.size);
-        scene.text(title_at, ellipsize(self.title, HEAD.font, rect.w), HEAD);
+        let title_at = Point::new(rect.x, rect.y + TITLE.font.size);
+        scene.text(title_at, ellipsize(self.title, TITLE.font, rect.w), TITLE);
         let note = ellipsize(self.note, SMALL.font, rect.w);
         scene.text(title_at.offset(0.0, NOTE_OFFSET), note, SMALL.muted());
-        let (legend, lines) = self.legend(rect.w);
-        for (at, alpha, label) in legend {
-            let at = Point::new(rect.x + at.x, rect.y + LEGEND_TOP + at.y);
+        let (legend, legend_lines) = self.legend(rect.w);
+        for LegendEntry { offset, alpha, label } in legend {
+            let at = Point::new(rect.x + offset.x, rect.y + LEGEND_TOP + offset.y);
             let swatch = Rect::around(at.offset(SWATCH_RADIUS, 0.0), SWATCH_RADIUS, SWATCH_RADIUS);
             scene.rect(swatch, 2.0, background(alpha));
             scene.text_middle(at.offset(LEGEND_INDENT, 0.0), label, SMALL);
         }
         let label_widths = self.rows.ticks().iter().map(|tick| text_width(&tick.label, SMALL.font));
-        let left = (label_widths.fold(0.0, f32::max) + 10.0).min(rect.w * ROW_LABEL_SHARE);
-        let (_, rest) = rect.split_top(HEADER_HEIGHT + lines * LEGEND_LINE_HEIGHT);
-        let area = Rect::new(rest.x + left, rest.y, rest.w - left, rest.h - FOOTER_HEIGHT);
+        let widest_label = label_widths.fold(0.0, f32::max);
+        let label_width = (widest_label + ROW_LABEL_PADDING).min(rect.w * ROW_LABEL_SHARE);
+        let (_, rest) = rect.split_top(HEADER_HEIGHT + legend_lines * LEGEND_LINE_HEIGHT);
+        let grid =
+            Rect::new(rest.x + label_width, rest.y, rest.w - label_width, rest.h - FOOTER_HEIGHT);
         let (columns, rows) =
             (AxisCoord::new(self.columns, 0.0, &[]), AxisCoord::new(self.rows, 0.0, &[]));
-        let plane = Plane::downwards(area, columns, rows);
-        self.draw_labels(scene, rect, area);
-        let classes = self.class_bounds();
-        plane.draw(scene, self.cells.iter().map(|cell| cell.background(&classes)));
+        let plane = Plane::downwards(grid, columns, rows);
+        self.draw_labels(scene, rect, grid);
+        let bounds = self.class_bounds();
+        plane.draw(scene, self.cells.iter().map(|cell| cell.background(&bounds)));
         for cell in self.cells {
             cell.draw_value(scene, &plane);
         }
     }
 
-    /// Lays out the legend. Returns the position, opacity and label of each class of values, and
-    /// the number of lines.
-    fn legend(&self, width: f32) -> (Vec<(Point, u8, String)>, f32) {
-        let classes = self.class_bounds();
+    /// Lays out the legend. Returns its entries and the number of its lines.
+    fn legend(&self, width: f32) -> (Vec<LegendEntry>, f32) {
+        let bounds = self.class_bounds();
         let mut out = Vec::new();
         let (mut x, mut line) = (0.0, 0.0);
-        for (at, pair) in classes.windows(2).enumerate() {
-            let label = format!("{} to {}", pair[0].1, pair[1].1);
+        for (class, pair) in bounds.windows(2).enumerate() {
+            let label = format!("{} to {}", pair[0].label, pair[1].label);
             let entry_width = LEGEND_INDENT + text_width(&label, SMALL.font) + LEGEND_GAP;
             if x > 0.0 && x + entry_width > width {
                 (x, line) = (0.0, line + 1.0);
             }
-            out.push((
-                Point::new(x, line * LEGEND_LINE_HEIGHT),
-                alpha(at, classes.len() - 1),
-                label,
-            ));
+            let offset = Point::new(x, line * LEGEND_LINE_HEIGHT);
+            out.push(LegendEntry { offset, alpha: alpha(class, bounds.len() - 1), label });
             x += entry_width;
         }
         (out, line + 1.0)
     }
 
-    /// Returns the round numbers that bound the classes of values, with their labels.
-    fn class_bounds(&self) -> Vec<(f64, String)> {
+    /// Returns the bounds of the classes, of which there is one more than there are classes. The
+    /// result is empty if no cell has a value.
+    fn class_bounds(&self) -> Vec<Tick> {
         let values = self.cells.iter().filter_map(|cell| cell.value);
         let (low, high) = values.fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), value| {
             (low.min(value), high.max(value))
@@ -133,32 +156,32 @@ impl HeatMap<'_> {
         if low > high {
             return Vec::new();
         }
-        let axis = Axis::linear("", (low, high), 5);
-        axis.ticks().iter().map(|tick| (tick.value, tick.label.clone())).collect()
+        Axis::linear("", (low, high), CLASSES).ticks().to_vec()
     }
 
-    fn draw_labels(&self, scene: &mut Scene, rect: Rect, area: Rect) {
+    fn draw_labels(&self, scene: &mut Scene, rect: Rect, grid: Rect) {
         let (columns, rows) = (self.columns.ticks(), self.rows.ticks());
-        let column_width = area.w / columns.len().max(1) as f32;
-        for (at, tick) in columns.iter().enumerate() {
-            let name = ellipsize(&tick.label, SMALL.font, column_width - 4.0);
+        let column_width = grid.w / columns.len().max(1) as f32;
+        for (index, tick) in columns.iter().enumerate() {
+            let name = ellipsize(&tick.label, SMALL.font, column_width - COLUMN_LABEL_GAP);
             if !name.is_empty() {
-                let x = area.x + (at as f32 + 0.5) * column_width;
-                scene.text(Point::new(x, area.bottom() + 16.0), name, SMALL.middle().muted());
+                let x = grid.x + (index as f32 + 0.5) * column_width;
+                let at = Point::new(x, grid.bottom() + COLUMN_LABEL_OFFSET);
+                scene.text(at, name, SMALL.middle().muted());
             }
         }
-        let left = area.x - rect.x;
-        for (at, tick) in rows.iter().enumerate() {
-            let name = ellipsize(&tick.label, SMALL.font, left - 8.0);
+        let label_width = grid.x - rect.x;
+        for (index, tick) in rows.iter().enumerate() {
+            let name = ellipsize(&tick.label, SMALL.font, label_width - ROW_LABEL_GAP);
             if !name.is_empty() {
-                let y = area.y + (at as f32 + 0.5) * area.h / rows.len() as f32;
-                scene.text_middle(Point::new(area.x - 8.0, y), name, SMALL.end().muted());
+                let y = grid.y + (index as f32 + 0.5) * grid.h / rows.len() as f32;
+                scene.text_middle(Point::new(grid.x - ROW_LABEL_GAP, y), name, SMALL.end().muted());
             }
         }
         let title = ellipsize(&self.rows.title, SMALL.font, rect.w);
-        scene.text(Point::new(rect.x, area.y - 8.0), title, SMALL);
-        let title = ellipsize(&self.columns.title, SMALL.font, area.w);
-        let at = Point::new(area.center().x, rect.bottom() - 4.0);
+        scene.text(Point::new(rect.x, grid.y - ROW_LABEL_GAP), title, SMALL);
+        let title = ellipsize(&self.columns.title, SMALL.font, grid.w);
+        let at = Point::new(grid.center().x, rect.bottom() - BOTTOM_MARGIN);
         scene.text(at, title, SMALL.middle());
     }
 }
@@ -171,13 +194,14 @@ impl Cell {
     }
 
     /// Returns the cell's background, or a dotted outline if it has no value.
-    fn background(&self, classes: &[(f64, String)]) -> Rectangle<(f64, f64)> {
+    fn background(&self, bounds: &[Tick]) -> Rectangle<(f64, f64)> {
         let style = self.value.map_or(Style::stroke(Token::Line, 1.25).dotted(), |value| {
-            let class = classes.iter().skip(1).filter(|(bound, _)| value >= *bound).count();
-            let last = classes.len().saturating_sub(2);
-            background(alpha(class.min(last), last + 1))
+            let class = bounds.iter().skip(1).filter(|upper| value >= upper.value).count();
+            // A value on the highest bound still belongs to the last class.
+            let last_class = bounds.len().saturating_sub(2);
+            background(alpha(class.min(last_class), last_class + 1))
         });
-        let mut out = Rectangle::new(self.corners(), pen(style, None));
+        let mut out = Rectangle::new(self.corners(), encode_style(style, None));
         let gap = units(GAP).unsigned_abs();
         out.set_margin(gap, gap, gap, gap);
         out
@@ -189,7 +213,7 @@ impl Cell {
         let number = self.value.map_or_else(|| "\u{2013}".to_owned(), format_short);
         let style = if self.value.is_some() { SMALL.middle() } else { SMALL.middle().muted() };
         let number = ellipsize(&number, SMALL.font, rect.w - 2.0 * GAP);
-        write(scene, rect.center(), &number, (style, VPos::Center));
+        draw_text(scene, rect.center(), &number, (style, VPos::Center));
         if !self.target.is_empty() {
             scene.add_hit(Hit::new(self.target.clone(), &*self.label, rect));
         }

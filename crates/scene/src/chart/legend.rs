@@ -20,6 +20,11 @@ pub struct LegendEntry<'a> {
 const LINE_HEIGHT: f32 = 24.0;
 /// Width of a series' line and glyph.
 const SAMPLE_WIDTH: f32 = 26.0;
+/// The part of that width that stays blank before the name.
+const SAMPLE_GAP: f32 = 7.0;
+const GLYPH_RADIUS: f32 = 5.5;
+/// The space after the name, within the entry.
+const NAME_PADDING: f32 = 4.0;
 /// The gap between entries on a line.
 const ENTRY_GAP: f32 = 12.0;
 
@@ -33,7 +38,7 @@ fn layout(width: f32, entries: &[LegendEntry<'_>]) -> Vec<Rect> {
     let (mut x, mut y) = (0.0, 0.0);
     let slot = |entry: &LegendEntry<'_>| {
         let entry_width =
-            (SAMPLE_WIDTH + text_width(&entry.series.name, SMALL.font) + 4.0).min(width);
+            (SAMPLE_WIDTH + text_width(&entry.series.name, SMALL.font) + NAME_PADDING).min(width);
         if x > 0.0 && x + entry_width > width {
             (x, y) = (0.0, y + LINE_HEIGHT);
         }
@@ -56,12 +61,13 @@ pub fn draw(scene: &mut Scene, from: Point, width: f32, entries: &[LegendEntry<'
 impl LegendEntry<'_> {
     fn draw(&self, scene: &mut Scene, rect: Rect) {
         let Series { name, trace, shape, token, .. } = self.series;
-        let (left, length) = (Point::new(rect.x, rect.center().y), SAMPLE_WIDTH - 7.0);
+        let left = Point::new(rect.x, rect.center().y);
+        let length = SAMPLE_WIDTH - SAMPLE_GAP;
         if let Some(line) = trace.line(*token) {
             scene.line(left, left.offset(length, 0.0), line);
         }
         if trace.has_glyphs() {
-            scene.mark(left.offset(length / 2.0, 0.0), *shape, 5.5, glyph(*shape, *token));
+            scene.mark(left.offset(length / 2.0, 0.0), *shape, GLYPH_RADIUS, glyph(*shape, *token));
         }
         let name = ellipsize(name, SMALL.font, rect.w - SAMPLE_WIDTH);
         if !name.is_empty() {

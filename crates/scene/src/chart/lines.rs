@@ -1,10 +1,15 @@
 //! Line charts, with confidence bands and theoretical curves.
+//!
+//! From top to bottom, a chart has a title, a note, a legend, the plot and the x axis. Throughout
+//! this file, `rect` is the whole chart and `area` is the plot. A [`Plane`] maps values to
+//! positions in the plot. On a *categorical* x axis, the series are side by side within each
+//! category.
 
-use super::backend::{pen, point, units, write};
+use super::backend::{draw_text, encode_style, point, units};
 use super::legend::{self, LegendEntry};
 use super::plane::{AxisCoord, Mesh, MeshLine, Plane};
 use super::series::{PlacedSeries, Series};
-use super::{Axis, HEAD, NOTE_OFFSET, SMALL};
+use super::{Axis, NOTE_OFFSET, SMALL, TITLE};
 use crate::item::{Point, Rect, Scene, SeriesId, Style, Token};
 use crate::metrics::{ellipsize, text_width};
 use plotters::style::text_anchor::VPos;
@@ -48,32 +53,50 @@ const LABEL_WIDTH_MIN: f32 = 18.0;
 const Y_LABEL_GAP: f32 = 8.0;
 /// The height that the label of a horizontal reference line needs.
 const RULE_LABEL_HEIGHT: f32 = 14.0;
+/// The gap between a reference line and its label.
+const RULE_LABEL_GAP: f32 = 4.0;
+/// The distance from the top of the plot to the baseline of a vertical reference line's label.
+const RULE_LABEL_BASELINE: f32 = 11.0;
+/// The gap between the legend and the plot.
+const LEGEND_GAP: f32 = 5.0;
+/// The space to the right of the plot, and below the baseline of the x axis title.
+const RIGHT_MARGIN: f32 = 8.0;
+const BOTTOM_MARGIN: f32 = 4.0;
+
+/// The values on each axis at which reference lines are drawn.
+#[derive(Default)]
+struct RuleValues {
+    x: Vec<f64>,
+    y: Vec<f64>,
+}
 
 impl LineChart<'_> {
     /// Draws the chart into `rect`.
     pub fn draw(&self, scene: &mut Scene, rect: Rect) {
         let area = self.area(rect);
-        let title_at = Point::new(rect.x, rect.y + HEAD.font.size);
-        let title = ellipsize(&self.y.title, HEAD.font, rect.w);
+        let title_at = Point::new(rect.x, rect.y + TITLE.font.size);
+        let title = ellipsize(&self.y.title, TITLE.font, rect.w);
         if !title.is_empty() {
-            scene.text(title_at, title, HEAD);
+            scene.text(title_at, title, TITLE);
         }
         let note = ellipsize(self.note, SMALL.font, rect.w);
         if !note.is_empty() {
             scene.text(title_at.offset(0.0, NOTE_OFFSET), note, SMALL.muted());
         }
-        let (chart, at) = (scene.next_chart(), Point::new(rect.x, rect.y + self.header_height()));
-        legend::draw(scene, at, rect.w, &self.legend_entries(chart));
-        let marked = self.rule_values();
-        let plane = self.plane(area, &marked);
+        let chart = scene.next_chart();
+        let legend_at = Point::new(rect.x, rect.y + self.header_height());
+        legend::draw(scene, legend_at, rect.w, &self.legend_entries(chart));
+        let rule_values = self.rule_values();
+        let plane = self.plane(area, &rule_values);
         self.draw_axes(scene, rect, (area, &plane));
         self.draw_rules(scene, (area, &plane));
         let placed: Vec<_> =
-            (0..self.series.len()).map(|at| self.place_series(area, &plane, at)).collect();
-        let targets: Vec<_> = placed.iter().flat_map(PlacedSeries::targets).collect();
+            (0..self.series.len()).map(|index| self.place_series(area, &plane, index)).collect();
+        let hit_points: Vec<_> = placed.iter().flat_map(PlacedSeries::targets).collect();
         for (series, placed) in (0..).zip(&placed) {
-            let draw = |scene: &mut Scene| placed.draw(scene, &targets);
+            let draw = |scene: &mut Scene| placed.draw(scene, &hit_points);
             let id = SeriesId { chart, series };
+            // Only a series with a legend entry is grouped, so that the other entries can dim it.
             if placed.series.name.is_empty() { draw(scene) } else { scene.series(id, draw) }
         }
     }
@@ -81,9 +104,10 @@ impl LineChart<'_> {
     /// Draws the chart without keyboard focus on its points. Use this when a table next to the
     /// chart gives keyboard access to the same data.
     pub fn draw_beside_a_table(&self, scene: &mut Scene, rect: Rect) {
-        let hits = scene.hits.len();
+        let earlier_hits = scene.hits.len();
         self.draw(scene, rect);
-        let points = scene.hits[hits..].iter_mut();
+        let points = scene.hits[earlier_hits..].iter_mut();
+        // The legend's entries stay focusable.
         let points = points.filter(|hit| SeriesId::from_target(&hit.target).is_none());
         points.for_each(|hit| hit.focusable = false);
     }
@@ -91,7 +115,7 @@ impl LineChart<'_> {
     /// Returns the position of a data point when the chart is drawn into `rect`, for annotations.
     #[must_use]
     pub fn point(&self, rect: Rect, x: f64, y: f64) -> Point {
-        self.plane(self.area(rect), &[vec![], vec![]]).point(x, y)
+        self.plane(self.area(rect), &RuleValues::default()).point(x, y)
     }
 
     fn legend_entries(&self, chart: u8) -> Vec<LegendEntry<'_>> {
@@ -113,14 +137,17 @@ impl LineChart<'_> {
     fn area(&self, rect: Rect) -> Rect {
         let widths = self.y.ticks().iter().map(|tick| text_width(&tick.label, SMALL.font));
         let left = widths.fold(0.0, f32::max) + Y_LABEL_GAP;
-        let top = self.header_height() + legend::height(rect.w, &self.legend_entries(0)) + 5.0;
+        // The chart's index does not affect the legend's height.
+        let legend_height = legend::height(rect.w, &self.legend_entries(0));
+        let top = self.header_height() + legend_height + LEGEND_GAP;
         let footer_height = if self.x.title.is_empty() { 22.0 } else { 40.0 };
-        Rect::new(rect.x + left, rect.y + top, rect.w - left - 8.0, rect.h - top - footer_height)
+        let width = rect.w - left - RIGHT_MARGIN;
+        Rect::new(rect.x + left, rect.y + top, width, rect.h - top - footer_height)
     }
 
-    fn plane<'a>(&'a self, area: Rect, marked: &'a [Vec<f64>; 2]) -> Plane<'a> {
-        let x = AxisCoord::new(self.x, INSET, &marked[0]);
-        Plane::upwards(area, x, AxisCoord::new(self.y, 0.0, &marked[1]))
+    fn plane<'a>(&'a self, area: Rect, rules: &'a RuleValues) -> Plane<'a> {
+        let x = AxisCoord::new(self.x, INSET, &rules.x);
+        Plane::upwards(area, x, AxisCoord::new(self.y, 0.0, &rules.y))
     }
 
     /// Positions the series at `index` in the plot area.
@@ -132,10 +159,11 @@ impl LineChart<'_> {
     ) -> PlacedSeries<'a> {
         let is_categorical = self.x.is_named();
         let from_middle = index as f32 - (self.series.len() as f32 - 1.0) / 2.0;
-        let column = self.category_width(area);
+        let category_width = self.category_width(area);
+        let spacing = (category_width / self.series.len() as f32).min(SERIES_SPACING_MAX);
+        // The offset is a value on the x axis, where one category has the width 1.
         let x_offset =
-            from_middle * (column / self.series.len() as f32).min(SERIES_SPACING_MAX) / column;
-        let x_offset = if is_categorical { f64::from(x_offset) } else { 0.0 };
+            if is_categorical { f64::from(from_middle * spacing / category_width) } else { 0.0 };
         let starts_at_zero = self.y.range().start.abs() < 1e-9;
         PlacedSeries {
             series: &self.series[index],
@@ -151,77 +179,95 @@ impl LineChart<'_> {
         area.inset(INSET, 0.0).w / self.x.ticks().len().max(1) as f32
     }
 
-    /// Returns the x values and the y values of the reference lines that lie within the axes.
-    fn rule_values(&self) -> [Vec<f64>; 2] {
-        let mut marked = [vec![], vec![]];
-        for rule in self.rules {
-            let (axis_index, axis, value) = rule.axis_and_value(self);
-            if (axis.range().start..=axis.range().end).contains(&value) {
-                marked[axis_index].push(value);
+    /// Returns the reference lines that lie within the axes.
+    fn visible_rules(&self) -> impl Iterator<Item = &Rule> {
+        self.rules.iter().filter(|rule| {
+            let (range, value) = match rule {
+                Rule::Moment(x, _) => (self.x.range(), x),
+                Rule::Level(y, _) => (self.y.range(), y),
+            };
+            (range.start..=range.end).contains(value)
+        })
+    }
+
+    fn rule_values(&self) -> RuleValues {
+        let mut values = RuleValues::default();
+        for rule in self.visible_rules() {
+            match *rule {
+                Rule::Moment(x, _) => values.x.push(x),
+                Rule::Level(y, _) => values.y.push(y),
             }
         }
-        marked
+        values
     }
 
     /// Draws the reference lines and their labels.
     fn draw_rules(&self, scene: &mut Scene, (area, plane): (Rect, &Plane<'_>)) {
-        let style = pen(Style::stroke(Token::Ink, 1.25).dashed(), None);
-        plane.mesh(scene, Mesh::Marked, &mut |backend, line| line.draw(backend, &style));
-        for rule in self.rules {
-            let (axis_index, axis, value) = rule.axis_and_value(self);
-            let (Rule::Level(_, label) | Rule::Moment(_, label)) = rule;
+        let style = encode_style(Style::stroke(Token::Ink, 1.25).dashed(), None);
+        plane.mesh(scene, Mesh::ReferenceLines, &mut |backend, line| line.draw(backend, &style));
+        for rule in self.visible_rules() {
+            let (Rule::Level(value, label) | Rule::Moment(value, label)) = rule;
             let label = ellipsize(label, SMALL.font, area.w);
-            if !(axis.range().start..=axis.range().end).contains(&value) || label.is_empty() {
+            if label.is_empty() {
                 continue;
             }
-            let (position, right) = (plane.point(value, value), area.right());
-            match axis_index {
-                0 => scene.text(Point::new(position.x + 4.0, area.y + 11.0), label, SMALL),
-                _ if position.y < area.y + RULE_LABEL_HEIGHT => {
-                    scene.text(
-                        Point::new(right, position.y + RULE_LABEL_HEIGHT),
-                        label,
-                        SMALL.end(),
-                    );
+            // Only the coordinate on the rule's own axis is used.
+            let Point { x, y } = plane.point(*value, *value);
+            match rule {
+                Rule::Moment(..) => {
+                    let at = Point::new(x + RULE_LABEL_GAP, area.y + RULE_LABEL_BASELINE);
+                    scene.text(at, label, SMALL);
                 }
-                _ => scene.text(Point::new(right, position.y - 4.0), label, SMALL.end()),
+                Rule::Level(..) => {
+                    let is_near_top = y < area.y + RULE_LABEL_HEIGHT;
+                    let baseline =
+                        if is_near_top { y + RULE_LABEL_HEIGHT } else { y - RULE_LABEL_GAP };
+                    scene.text(Point::new(area.right(), baseline), label, SMALL.end());
+                }
             }
         }
     }
 
     /// Draws the grid lines, the ticks, their labels and the title of the x axis.
     fn draw_axes(&self, scene: &mut Scene, rect: Rect, (area, plane): (Rect, &Plane<'_>)) {
-        let hairline = pen(Style::stroke(Token::Line, 1.25), None);
-        let tick = pen(Style::stroke(Token::Muted, 1.25), None);
-        let (is_categorical, mut positions) = (self.x.is_named(), [vec![], vec![]]);
+        let hairline = encode_style(Style::stroke(Token::Line, 1.25), None);
+        let tick_style = encode_style(Style::stroke(Token::Muted, 1.25), None);
+        let is_categorical = self.x.is_named();
+        // Plotters reports a grid line for each tick, which also gives the position of its label.
+        let (mut tick_xs, mut tick_ys) = (Vec::new(), Vec::new());
         plane.mesh(scene, Mesh::Ticks, &mut |backend, line| match line {
             MeshLine::XMesh(foot, ..) => {
-                positions[0].push(point(foot).x);
+                tick_xs.push(point(foot).x);
                 let end = (foot.0, foot.1 + units(TICK_LENGTH));
-                if is_categorical { Ok(()) } else { backend.draw_line(foot, end, &tick) }
+                if is_categorical { Ok(()) } else { backend.draw_line(foot, end, &tick_style) }
             }
             MeshLine::YMesh(left, ..) => {
-                positions[1].push(point(left).y);
+                tick_ys.push(point(left).y);
                 line.draw(backend, &hairline)
             }
         });
         let y_label_style = (SMALL.end().muted(), VPos::Center);
-        for (tick, y) in self.y.ticks().iter().zip(&positions[1]) {
-            write(scene, Point::new(area.x - Y_LABEL_GAP, *y), &tick.label, y_label_style);
+        for (tick, y) in self.y.ticks().iter().zip(&tick_ys) {
+            draw_text(scene, Point::new(area.x - Y_LABEL_GAP, *y), &tick.label, y_label_style);
         }
         let x_label_style = (SMALL.middle().muted(), VPos::Top);
-        for (label, x) in self.x_labels(rect, area, &positions[0]) {
-            write(scene, Point::new(x, area.bottom() + 2.0 * TICK_LENGTH), &label, x_label_style);
+        for (label, x) in self.x_labels(rect, area, &tick_xs) {
+            draw_text(
+                scene,
+                Point::new(x, area.bottom() + 2.0 * TICK_LENGTH),
+                &label,
+                x_label_style,
+            );
         }
         let title = ellipsize(&self.x.title, SMALL.font, area.w);
-        let at = Point::new(area.center().x, rect.bottom() - 4.0);
-        write(scene, at, &title, (SMALL.middle(), VPos::Bottom));
+        let at = Point::new(area.center().x, rect.bottom() - BOTTOM_MARGIN);
+        draw_text(scene, at, &title, (SMALL.middle(), VPos::Bottom));
     }
 
     /// Returns the x axis labels that fit, each with its x coordinate. `positions` has the
     /// coordinate of every tick.
     fn x_labels(&self, rect: Rect, area: Rect, positions: &[f32]) -> Vec<(String, f32)> {
-        let (mut free_from, is_categorical) = (rect.x, self.x.is_named());
+        let is_categorical = self.x.is_named();
         let category_width = self.category_width(area);
         // Short labels cannot be truncated further. If they do not fit, only every n-th is drawn.
         let width_max =
@@ -230,6 +276,7 @@ impl LineChart<'_> {
             self.x.ticks().iter().map(|tick| text_width(&tick.label, SMALL.font).min(width_max));
         let stride =
             if is_categorical { (widths.fold(0.0, f32::max) + GAP) / category_width } else { 1.0 };
+        let mut free_from = rect.x;
         let mut out = Vec::new();
         let ticks = self.x.ticks().iter().zip(positions);
         for (tick, x) in ticks.step_by(stride.ceil().max(1.0) as usize) {
@@ -241,15 +288,5 @@ impl LineChart<'_> {
             }
         }
         out
-    }
-}
-
-impl Rule {
-    /// Returns the index of the line's axis (0 for x, 1 for y), that axis, and the line's value.
-    fn axis_and_value<'a>(&self, chart: &LineChart<'a>) -> (usize, &'a Axis, f64) {
-        match *self {
-            Rule::Moment(value, _) => (0, chart.x, value),
-            Rule::Level(value, _) => (1, chart.y, value),
-        }
     }
 }

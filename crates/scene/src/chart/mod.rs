@@ -34,7 +34,7 @@ use crate::item::{Shape, Style, Token};
 const SMALL: TextStyle = TextStyle::new(11.5);
 
 /// The text style of a chart's title.
-const HEAD: TextStyle = TextStyle::new(13.0).bold();
+const TITLE: TextStyle = TextStyle::new(13.0).bold();
 
 /// The distance from the baseline of a chart's title to that of its note.
 const NOTE_OFFSET: f32 = 17.0;

@@ -1,7 +1,7 @@
 //! The plot area: a plotters coordinate system over a rectangle of a scene.
 
 use super::Axis;
-use super::backend::{self, DrawResult, SceneBackend, done, units};
+use super::backend::{self, DrawResult, SceneBackend, assert_drawn, units};
 use crate::item::{Point, Rect, Scene};
 use plotters::coord::CoordTranslate;
 use plotters::coord::cartesian::{self, Cartesian2d};
@@ -17,13 +17,14 @@ pub struct AxisCoord<'a> {
     /// The margin between each end of the axis and the end of the side, in plotters units.
     inset: i32,
     /// The values of the reference lines.
-    marked: &'a [f64],
+    reference_values: &'a [f64],
 }
 
 impl<'a> AxisCoord<'a> {
-    /// Creates a coordinate with margins of `inset` pixels and reference lines at `marked`.
-    pub fn new(axis: &'a Axis, inset: f32, marked: &'a [f64]) -> Self {
-        Self { axis, inset: units(inset), marked }
+    /// Creates a coordinate with margins of `inset` pixels and reference lines at
+    /// `reference_values`.
+    pub fn new(axis: &'a Axis, inset: f32, reference_values: &'a [f64]) -> Self {
+        Self { axis, inset: units(inset), reference_values }
     }
 }
 
@@ -36,11 +37,11 @@ impl Ranged for AxisCoord<'_> {
         self.axis.map(*value, (from + inset, to - inset))
     }
 
-    /// Returns the ticks, or the values of the reference lines for a fine mesh.
+    /// Returns the values of the grid lines. `hint` is a [`Mesh`].
     fn key_points<Hint: KeyPointHint>(&self, hint: Hint) -> Vec<f64> {
         match hint.weight() {
             KeyPointWeight::Bold => self.axis.ticks().iter().map(|tick| tick.value).collect(),
-            KeyPointWeight::Any => self.marked.to_vec(),
+            KeyPointWeight::Any => self.reference_values.to_vec(),
         }
     }
 
@@ -55,9 +56,10 @@ pub enum Mesh {
     /// The lines at the ticks.
     Ticks,
     /// The reference lines.
-    Marked,
+    ReferenceLines,
 }
 
+/// Plotters passes only a hint to an axis, so the hint's weight carries the choice of lines.
 impl KeyPointHint for Mesh {
     fn max_num_points(&self) -> usize {
         usize::MAX
@@ -66,7 +68,7 @@ impl KeyPointHint for Mesh {
     fn weight(&self) -> KeyPointWeight {
         match self {
             Mesh::Ticks => KeyPointWeight::Bold,
-            Mesh::Marked => KeyPointWeight::Any,
+            Mesh::ReferenceLines => KeyPointWeight::Any,
         }
     }
 }
@@ -107,7 +109,7 @@ impl<'a> Plane<'a> {
     {
         let area = self.drawing_area(scene);
         for element in elements {
-            done(&area.draw(&element));
+            assert_drawn(&area.draw(&element));
         }
     }
 
@@ -118,7 +120,7 @@ impl<'a> Plane<'a> {
         mesh: Mesh,
         draw: &mut dyn FnMut(&mut SceneBackend<'_>, MeshLine<'_, 'a>) -> DrawResult,
     ) {
-        done(&self.drawing_area(scene).draw_mesh(draw, mesh, mesh));
+        assert_drawn(&self.drawing_area(scene).draw_mesh(draw, mesh, mesh));
     }
 
     fn drawing_area<'s>(

@@ -1,6 +1,10 @@
 //! Chart series: their lines, bands, glyphs and hit regions.
+//!
+//! A *band* shades the confidence intervals along a line. A *glyph* is the shape that marks a
+//! point, and a *hit region* is the area in which the reader can point at it. Missing values break
+//! a series into *stretches*, which are drawn separately.
 
-use super::backend::{pen, units};
+use super::backend::{encode_style, units};
 use super::plane::Plane;
 use crate::item::{Hit, Point, Rect, Scene, Shape, Style, Token};
 use crate::target::Target;
@@ -93,6 +97,8 @@ const GLYPH_RADIUS: f32 = 5.5;
 const HIT_RADIUS_MAX: f32 = 22.0;
 /// The minimum of that distance.
 const HIT_RADIUS_MIN: f32 = 4.0;
+/// The distance in pixels up to which two coordinates count as equal.
+const SAME_POSITION: f32 = 0.5;
 /// The opacity of a confidence band, out of 255.
 const BAND_ALPHA: u8 = 46;
 
@@ -124,11 +130,11 @@ impl PlacedSeries<'_> {
         known.filter(|sample| !sample.target.is_empty()).map(|sample| self.position(sample))
     }
 
-    /// Draws the series. `targets` holds the positions of all the chart's points with hit regions.
-    pub fn draw(&self, scene: &mut Scene, targets: &[Point]) {
+    /// Draws the series. `hit_points` has the positions of all the chart's points with hit regions.
+    pub fn draw(&self, scene: &mut Scene, hit_points: &[Point]) {
         let samples = &self.series.samples;
-        let line = self.series.trace.line(self.series.token).filter(|_| !self.is_categorical);
-        let line = line.filter(|_| samples.len() > 1);
+        let is_connected = !self.is_categorical && samples.len() > 1;
+        let line = self.series.trace.line(self.series.token).filter(|_| is_connected);
         for stretch in
             samples.split(|sample| sample.value().is_none()).filter(|stretch| !stretch.is_empty())
         {
@@ -139,7 +145,7 @@ impl PlacedSeries<'_> {
             self.draw_glyphs(scene, stretch);
             for sample in stretch.iter().filter(|sample| !sample.target.is_empty()) {
                 let at = self.position(sample);
-                let (half_width, half_height) = hit_extent(at, targets);
+                let (half_width, half_height) = hit_extent(at, hit_points);
                 let rect = intersection(Rect::around(at, half_width, half_height), scene.bounds());
                 scene.add_hit(Hit::new(sample.target.clone(), &*sample.label, rect));
             }
@@ -150,26 +156,29 @@ impl PlacedSeries<'_> {
     fn draw_line(&self, scene: &mut Scene, stretch: &[Sample], line: Style) {
         let token = self.series.token;
         if stretch.iter().any(|sample| sample.band.is_some()) {
-            let upper = stretch.iter().map(|sample| (sample.x, interval(sample).1));
-            let lower = stretch.iter().rev().map(|sample| (sample.x, interval(sample).0));
+            let intervals = || stretch.iter().map(|sample| (sample.x, interval(sample)));
+            let upper = intervals().map(|(x, (_, high))| (x, high));
+            let lower = intervals().rev().map(|(x, (low, _))| (x, low));
             let outline: Vec<_> = upper.chain(lower).collect();
-            let fill = pen(Style::fill(token).alpha(BAND_ALPHA), None);
+            let fill = encode_style(Style::fill(token).alpha(BAND_ALPHA), None);
             self.plane.draw(scene, [Polygon::new(outline, fill)]);
         }
         let points = stretch.iter().map(|sample| self.coordinates(sample));
-        self.plane.draw(scene, LineSeries::new(points, pen(line, None)));
+        self.plane.draw(scene, LineSeries::new(points, encode_style(line, None)));
     }
 
     /// Draws the error bar of an unconnected point. A point without an interval gets a stem from
     /// zero instead, if the y axis starts there.
     fn draw_unconnected(&self, scene: &mut Scene, sample: &Sample) {
-        let ((x, y), token) = (self.coordinates(sample), self.series.token);
+        let (x, y) = self.coordinates(sample);
+        let token = self.series.token;
         if sample.band.is_some() {
-            let ((low, high), style) = (interval(sample), pen(Style::stroke(token, 1.25), None));
+            let (low, high) = interval(sample);
+            let style = encode_style(Style::stroke(token, 1.25), None);
             let width = 2 * units(GLYPH_RADIUS).unsigned_abs();
             self.plane.draw(scene, [ErrorBar::new_vertical(x, low, y, high, style, width)]);
         } else if self.starts_at_zero {
-            let style = pen(Style::stroke(token, 2.0), None);
+            let style = encode_style(Style::stroke(token, 2.0), None);
             self.plane.draw(scene, [PathElement::new([(x, 0.0), (x, y)], style)]);
         }
     }
@@ -182,7 +191,8 @@ impl PlacedSeries<'_> {
             SeriesStyle::Thin | SeriesStyle::Expected => &[],
         };
         let points = marked.iter().map(|sample| self.coordinates(sample));
-        let style: ShapeStyle = pen(Style::fill(token), Some(shape));
+        let style: ShapeStyle = encode_style(Style::fill(token), Some(shape));
+        // The backend replaces each circle with the shape that the style encodes.
         let circles = PointSeries::<_, _, Circle<_, _>, _>::new(points, units(GLYPH_RADIUS), style);
         self.plane.draw(scene, circles);
     }
@@ -204,15 +214,15 @@ fn interval(sample: &Sample) -> (f64, f64) {
 }
 
 /// Returns half the width and half the height of a point's hit region, which extends halfway to the
-/// nearest other point.
-fn hit_extent(at: Point, targets: &[Point]) -> (f32, f32) {
+/// nearest other point. Points with the same x limit its height, and all others limit its width.
+fn hit_extent(at: Point, hit_points: &[Point]) -> (f32, f32) {
     let (mut half_width, mut half_height) = (HIT_RADIUS_MAX, HIT_RADIUS_MAX);
-    for other in targets {
-        let (x, y) = ((other.x - at.x).abs(), (other.y - at.y).abs());
-        if x > 0.5 {
-            half_width = half_width.min(x / 2.0);
-        } else if y > 0.5 {
-            half_height = half_height.min(y / 2.0);
+    for other in hit_points {
+        let (dx, dy) = ((other.x - at.x).abs(), (other.y - at.y).abs());
+        if dx > SAME_POSITION {
+            half_width = half_width.min(dx / 2.0);
+        } else if dy > SAME_POSITION {
+            half_height = half_height.min(dy / 2.0);
         }
     }
     (half_width.max(HIT_RADIUS_MIN), half_height.max(HIT_RADIUS_MIN))

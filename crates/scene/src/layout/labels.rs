@@ -40,7 +40,9 @@ impl LabelRequest {
         let (dx, dy) =
             (self.toward.x * cos - self.toward.y * sin, self.toward.x * sin + self.toward.y * cos);
         // Take the shortest distance at which the label clears the gap horizontally or vertically.
-        let clearance = |part: f32, half: f32| (gap + half) / part.abs().max(1e-3);
+        // The `max` avoids a division by zero for a direction along an axis.
+        let clearance =
+            |component: f32, half_size: f32| (gap + half_size) / component.abs().max(1e-3);
         let distance = clearance(dx, self.width / 2.0).min(clearance(dy, self.height / 2.0));
         Rect::around(
             self.at.offset(dx * distance, dy * distance),
@@ -72,6 +74,8 @@ pub fn place_labels(bounds: Rect, requests: &[LabelRequest], taken: &[Rect]) -> 
 const TURNS: [i32; 8] = [0, 1, -1, 2, -2, 3, -3, 4];
 /// Line height as a share of the font's size.
 const LINE_HEIGHT: f32 = 1.2;
+/// The rounding error that is ignored in a distance, in pixels.
+const TOLERANCE: f32 = 0.01;
 
 fn first_free(bounds: Rect, request: &LabelRequest, taken: &[Rect]) -> Option<Rect> {
     if request.width > bounds.w || request.height > bounds.h {
@@ -80,7 +84,8 @@ fn first_free(bounds: Rect, request: &LabelRequest, taken: &[Rect]) -> Option<Re
     for gap in [request.gap, request.gap + request.height] {
         for turn in TURNS {
             let rect = moved_inside(request.candidate(turn, gap), bounds);
-            let keeps_gap = rect.distance(request.at) >= request.gap - 0.01;
+            // Moving the label inside may have pushed it towards its object.
+            let keeps_gap = rect.distance(request.at) >= request.gap - TOLERANCE;
             if keeps_gap && !taken.iter().any(|other| other.overlaps(rect)) {
                 return Some(rect);
             }

@@ -66,8 +66,9 @@ impl Lanes {
     /// power of ten.
     #[must_use]
     pub fn ticks(&self, spacing: f32) -> Vec<TimeTick> {
-        let step =
-            step_us(self.span_us() * f64::from(spacing.max(1.0)) / f64::from(self.rect.w.max(1.0)));
+        let spacing_us =
+            self.span_us() * f64::from(spacing.max(1.0)) / f64::from(self.rect.w.max(1.0));
+        let step = step_us(spacing_us);
         let mut ticks = Vec::new();
         let mut at_us = self.from_us.div_ceil(step) * step;
         while at_us <= self.to_us {
@@ -77,9 +78,11 @@ impl Lanes {
         ticks
     }
 
-    /// Formats a time in the window's unit, with as many decimals as the step needs.
+    /// Formats a time with as many decimals as the step needs. The unit is milliseconds if the
+    /// window ends within the first second.
     fn label(&self, at_us: u64, step_us: u64) -> String {
         let (mut text, unit) = if self.to_us < 1_000_000 {
+            // `fixed` takes thousandths, and a microsecond is a thousandth of this unit.
             (number::fixed(at_us.cast_signed(), decimals(step_us, 1_000)), " ms")
         } else {
             (number::seconds(at_us, decimals(step_us, 1_000_000)), " s")
@@ -108,13 +111,13 @@ fn step_us(minimum: f64) -> u64 {
 
 /// Returns the number of decimals that multiples of `step` need when expressed in `unit`.
 fn decimals(step: u64, unit: u64) -> u32 {
-    let mut places = 0;
-    let mut place = unit;
-    while step < place {
-        place /= 10;
-        places += 1;
+    let mut count = 0;
+    let mut resolution = unit;
+    while step < resolution {
+        resolution /= 10;
+        count += 1;
     }
-    places
+    count
 }
 
 #[cfg(test)]

@@ -41,18 +41,20 @@ pub fn ring(rect: Rect, count: usize) -> Ring {
             label_every: 1,
         };
     }
-    // Neighbours are at least `2 * (half_size - radius) * s` apart. Solve for the radius that is
-    // `NODE_SHARE` of that distance.
-    let s = sin_cos(PI / count as f32).0;
-    let radius =
-        (2.0 * NODE_SHARE * half_size * s / (1.0 + 2.0 * NODE_SHARE * s)).min(NODE_RADIUS_MAX);
+    // The chord between neighbours is at least `2 * (half_size - radius) * half_chord` long, where
+    // `half_chord` is measured on the unit circle. Solve for the radius that is `NODE_SHARE` of it.
+    let (half_chord, _) = sin_cos(PI / count as f32);
+    let radius = (2.0 * NODE_SHARE * half_size * half_chord
+        / (1.0 + 2.0 * NODE_SHARE * half_chord))
+        .min(NODE_RADIUS_MAX);
     let minor_radius = half_size - radius;
     let (rx, ry) = (
         (rect.w / 2.0 - radius).min(minor_radius * ASPECT_MAX),
         (rect.h / 2.0 - radius).min(minor_radius * ASPECT_MAX),
     );
-    let places = (0..count).map(|i| {
+    let slots = (0..count).map(|i| {
         let (sin, cos) = sin_cos(i as f32 * TAU / count as f32);
+        // A label extends away from the ring at its sides, and is centred near its top and bottom.
         let anchor = match sin {
             0.3.. => Anchor::Start,
             ..-0.3 => Anchor::End,
@@ -60,9 +62,9 @@ pub fn ring(rect: Rect, count: usize) -> Ring {
         };
         RingSlot { at: center.offset(rx * sin, -ry * cos), out: Point::new(sin, -cos), anchor }
     });
-    let spacing = (2.0 * minor_radius * s).max(0.1);
+    let spacing = (2.0 * minor_radius * half_chord).max(0.1);
     Ring {
-        slots: places.collect(),
+        slots: slots.collect(),
         radius,
         label_every: (LABEL_HEIGHT / spacing).ceil().max(1.0) as usize,
     }
