@@ -12,6 +12,8 @@ use sim::{Input, Intervention};
 
 /// The largest number of events in the second run, which is computed at once.
 const EVENTS_MAX: u64 = 100_000;
+/// The number of events that one call simulates.
+const EVENTS_PER_SLICE: u32 = 10_000;
 /// The width below which the stores are stacked, and the margins shrink.
 pub const NARROW_WIDTH: f32 = 560.0;
 /// The gap between two stores that are side by side.
@@ -38,7 +40,7 @@ impl OtherRun {
         let shared = inputs.iter().filter(applies).cloned().collect();
         let mut run = config_for(params, mode).run(shared, EVENTS_MAX);
         let mut monitor = ClusterMonitor::new(params.replicas);
-        while run.work(10_000) {}
+        while run.work(EVENTS_PER_SLICE) {}
         while monitor.check_run(&run, true) {}
         Self { inputs: inputs.to_vec(), run, monitor }
     }
@@ -53,6 +55,7 @@ pub fn draw(
     scene: &mut Scene,
 ) {
     let (inputs, now) = (context.run.inputs(), context.run.now());
+    // A new intervention invalidates the cached run.
     cache.take_if(|other| other.inputs != inputs);
     let other = cache.get_or_insert_with(|| OtherRun::new(context.params, inputs));
     other.run.seek(now);
@@ -68,6 +71,7 @@ pub fn draw(
         if mode == context.params.mode {
             draw_store(context.monitor, context.run, mode, (half, zoom), scene);
         } else if other.run.now() < now {
+            // The other run reached `EVENTS_MAX` before the playhead.
             let text = ["This run is too long to compare."];
             first_fit(scene, half, half.center(), &text, TextStyle::new(14.0).muted().middle());
         } else {

@@ -6,6 +6,7 @@ use super::compare::{self, OtherRun};
 use super::params::{Conflict, Mode, Params};
 use crate::kit::cluster::{
     ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run, raft_admin,
+    shared_view,
 };
 use figure::{Entry, Frame, Headline, MenuItem, Metric, Verdict};
 use machine::{NodeId, Time};
@@ -15,9 +16,6 @@ use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
 use scene::{Scene, Style, Target, Token, number};
 use sim::{Intervention, NodeNames};
-
-/// The index of the logs among the views that all store diagrams share.
-const SHARED_LOGS_VIEW: usize = 3;
 
 /// The CAP diagram.
 #[derive(Default)]
@@ -41,7 +39,7 @@ impl ClusterDiagram for Cap {
         match view {
             Some("logs") => context.monitor.draw(
                 context.run,
-                Frame { view: Some(SHARED_LOGS_VIEW), ..frame },
+                Frame { view: Some(shared_view::LOGS), ..frame },
                 scene,
             ),
             Some("compare") => {
@@ -50,6 +48,7 @@ impl ClusterDiagram for Cap {
                 let area = bounds.inset(side_margin, 8.0);
                 compare::draw(&mut self.other, &mut context, (area, frame.zoom), scene);
             }
+            // The other views have the same indices as the shared views.
             _ => context.monitor.draw(context.run, frame, scene),
         }
     }
@@ -65,6 +64,7 @@ impl ClusterDiagram for Cap {
     }
 
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {
+        // Only Raft, the left variant, accepts membership commands.
         raft_admin::menu(run, target, |state| match state {
             Either::Left(state) => Some(state),
             Either::Right(_) => None,
@@ -92,14 +92,14 @@ impl ClusterDiagram for Cap {
     }
 
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
-        let consistent = params.mode == Mode::Cp;
-        let overlap = params.read_quorum + params.write_quorum > params.replication;
-        let strict = !consistent && overlap && !params.sloppy;
+        let is_cp = params.mode == Mode::Cp;
+        let quorums_overlap = params.read_quorum + params.write_quorum > params.replication;
+        let has_strict_quorums = !is_cp && quorums_overlap && !params.sloppy;
         vec![
-            ("stale", !consistent && report.has_stale_read()),
-            ("refuse", consistent && report.smaller_side_refused()),
-            ("survive", consistent && report.survived_leader_crash()),
-            ("strict", strict && report.violates_linearizability()),
+            ("stale", !is_cp && report.has_stale_read()),
+            ("refuse", is_cp && report.smaller_side_refused()),
+            ("survive", is_cp && report.survived_leader_crash()),
+            ("strict", has_strict_quorums && report.violates_linearizability()),
         ]
     }
 }
@@ -171,8 +171,9 @@ impl NetworkModel for Params {
 
     fn homes(&self) -> Vec<NodeId> {
         let spare = if self.mode == Mode::Cp { self.spare } else { 0 };
-        let (members, count) = (self.replicas - spare, self.clients.count);
-        (0..count).map(|client| NodeId((client * members / count) as u8)).collect()
+        let members = self.replicas - spare;
+        let clients = self.clients.count;
+        (0..clients).map(|client| NodeId((client * members / clients) as u8)).collect()
     }
 
     fn network(&self, servers: usize, clients: usize) -> sim::Network {
@@ -181,10 +182,10 @@ impl NetworkModel for Params {
 }
 
 fn raft(params: &Params) -> Raft {
-    let election = params.election..=params.election * 2;
-    let heartbeat = params.heartbeat.min(params.election / 2);
     let mut raft = Raft::new(params.replicas as u8);
-    (raft.election, raft.heartbeat, raft.pre_vote) = (election, heartbeat, params.pre_vote);
+    raft.election = params.election..=params.election * 2;
+    raft.heartbeat = params.heartbeat.min(params.election / 2);
+    raft.pre_vote = params.pre_vote;
     raft.check_quorum = params.check_quorum;
     raft.with_administration(params.spare as u8)
 }
@@ -192,6 +193,7 @@ fn raft(params: &Params) -> Raft {
 fn dynamo(params: &Params) -> Dynamo {
     let round_trip =
         params.network.latency * 2 + params.network.jitter.of(params.network.latency * 2);
+    // A replica is suspected after 1.5 round trips, but within a third of the client's timeout.
     let suspect_after = (round_trip * 3 / 2).min(params.clients.timeout / 3).max(Time::ms(1));
     Dynamo {
         servers: params.replicas as u8,
@@ -207,6 +209,7 @@ fn dynamo(params: &Params) -> Dynamo {
         handoff: params.sloppy.then_some(Time::ms(100)),
         anti_entropy: (params.anti_entropy > Time::ZERO).then_some(params.anti_entropy),
         suspect_after,
+        // The coordinator gives up shortly before its client does.
         request_timeout: params.clients.timeout * 9 / 10,
         ..Dynamo::default()
     }

@@ -1,4 +1,8 @@
 //! Configures the replicated service, and provides its menus, verdicts, metrics and tasks.
+//!
+//! *Evidence* is a replica's permission to act: a lease, or the votes that made it leader. The
+//! *ledger* lists each piece of evidence, the periods in which its holder relied on it, and the
+//! holder's actions. An action is *late* if its evidence had already ended in real time.
 
 use super::draw::Picture;
 use super::params::{HolderClock, Params, Validator};
@@ -43,6 +47,12 @@ pub struct Evidence {
 /// The largest excess of actual over assumed drift that completes the task about drift.
 const DRIFT_EXCESS_MAX_PPM: u32 = 1_000;
 
+/// The clock rates that a server's menu offers, in percent: slow, fast and normal.
+const CLOCK_RATES: [u16; 3] = [50, 200, 100];
+
+/// The command that makes the lock service revoke the lock.
+const REVOKE_COMMAND: u32 = 0;
+
 fn store(params: &Params) -> Store {
     let replicas = params.replicas as u8;
     let lock = Lock {
@@ -58,17 +68,20 @@ fn store(params: &Params) -> Store {
         return Either::Left(lock);
     }
     let mut levels = Levels::new(replicas, params.network.latency * 2, Level::ReadIndex);
-    let Params { lease, detector, .. } = *params;
     levels.raft.heartbeat = params.renewal;
-    levels.raft.election = if params.checks == Validator::Leader {
-        (levels.level, levels.drift) = (Level::Lease, params.assumed);
+    let Params { lease, detector: election_timeout, .. } = *params;
+    if params.checks == Validator::Leader {
+        levels.level = Level::Lease;
+        levels.drift = params.assumed;
         // A leader counts its lease in heartbeats, as the holder of a lock does.
         levels.raft.heartbeat = lock.tick_interval();
-        lease..=detector.max(lease * 5 / 4)
+        // A follower must not start an election while its promise to the leader lasts.
+        levels.raft.election = lease..=election_timeout.max(lease * 5 / 4);
     } else {
-        let longest = if detector == Time::ZERO { lease } else { detector.max(params.renewal) };
-        longest / 2..=longest
-    };
+        let is_unset = election_timeout == Time::ZERO;
+        let longest = if is_unset { lease } else { election_timeout.max(params.renewal) };
+        levels.raft.election = longest / 2..=longest;
+    }
     Either::Right(levels)
 }
 
@@ -79,6 +92,7 @@ fn cluster_config(params: &Params) -> ClusterConfig<'_, Store> {
     let holders = if params.checks == Validator::Leader { 1 } else { params.replicas };
     let clock =
         |node| Clock { rate_ppm: if node < holders { -drift } else { drift }, ..Clock::default() };
+    // The process after the replicas is the lock service, if there is one.
     let clocks = (0..=params.replicas).map(clock).collect();
     ClusterConfig {
         server: store(params),
@@ -116,6 +130,7 @@ impl ClusterDiagram for Evidence {
         add_steady_traffic(params, inputs);
         let servers = params.servers();
         inputs.retain(|input| match input.intervention {
+            // Clients have the ids after the servers. A command to a server is a revocation.
             Intervention::Command { node, .. } => u64::from(node.0) >= servers,
             _ => true,
         });
@@ -182,13 +197,14 @@ impl ClusterDiagram for Evidence {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        let (names, service) = (cluster_config(params).names(), NodeId(params.replicas as u8));
+        let names = cluster_config(params).names();
+        let lock_service = NodeId(params.replicas as u8);
         let Some(RunTarget::Process(name)) = target.decode() else { return Vec::new() };
         let Some(node) = process_named(names, name) else { return Vec::new() };
-        let pace = |percent| Intervention::ClockRate { node, percent };
-        let clock_changes = [50, 200, 100].into_iter().filter(|_| node <= service).map(pace);
-        let revoke = Intervention::Command { node, code: 0 };
-        let can_revoke = node == service && !params.is_raft();
+        let set_rate = |percent| Intervention::ClockRate { node, percent };
+        let clock_changes = CLOCK_RATES.into_iter().filter(|_| node <= lock_service).map(set_rate);
+        let revoke = Intervention::Command { node, code: REVOKE_COMMAND };
+        let can_revoke = node == lock_service && !params.is_raft();
         let all = clock_changes.chain(can_revoke.then_some(revoke));
         all.map(|intervention| intervention_item(names, &intervention)).collect()
     }
@@ -208,8 +224,8 @@ impl ClusterDiagram for Evidence {
         let operation_index = |request| {
             report.operations().iter().position(|op| (op.id.client, op.id.number) == request)
         };
-        let acts = self.ledger.actions.iter().enumerate();
-        match (target.decode(), target.decode()) {
+        let actions = self.ledger.actions.iter().enumerate();
+        match (target.decode::<EvidenceTarget>(), target.decode::<RunTarget<'_>>()) {
             (Some(EvidenceTarget::Act(id)), _) => {
                 let Some(action) = self.ledger.actions.get(id) else { return Vec::new() };
                 let request = action
@@ -219,11 +235,11 @@ impl ClusterDiagram for Evidence {
                     .map(|index| RunTarget::Operation(index).into());
                 request.into_iter().chain([EvidenceTarget::Lease(action.evidence).into()]).collect()
             }
-            (Some(EvidenceTarget::Lease(id)), _) => acts
+            (Some(EvidenceTarget::Lease(id)), _) => actions
                 .filter(|(_, action)| action.evidence == id)
                 .map(|(index, _)| EvidenceTarget::Act(index).into())
                 .collect(),
-            (_, Some(RunTarget::Operation(id))) => acts
+            (_, Some(RunTarget::Operation(id))) => actions
                 .filter(|(_, action)| action.act.operation.and_then(operation_index) == Some(id))
                 .map(|(index, _)| EvidenceTarget::Act(index).into())
                 .collect(),
@@ -282,24 +298,22 @@ impl ClusterDiagram for Evidence {
         let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());
         let is_small_excess = (1..=DRIFT_EXCESS_MAX_PPM).contains(&excess);
         let first_write = ledger.actions.iter().find(|action| action.act.kind == ActionKind::Write);
-        // A deposed leader kept leading until it learned of the later term.
-        let late = ledger.reliance_time(None, report.now).1 > Time::ZERO;
-        let deposed = report.has_crash_or_pause() && late && params.checks == Validator::Majority;
         let mut reads = ledger.actions.iter().filter(|action| action.act.kind == ActionKind::Read);
+        // The ledger lists evidence in order of its grant, so a higher index is a later lease.
+        let write_outlived_lease =
+            first_write.is_some_and(|write| reads.any(|read| read.evidence > write.evidence));
+        // A deposed leader keeps leading until it learns of the later term.
+        let (_, time_after_end) = ledger.reliance_time(None, report.now);
+        let had_deposed_leader = report.has_crash_or_pause()
+            && time_after_end > Time::ZERO
+            && params.checks == Validator::Majority;
+        let old_holder_was_stopped = !ledger.refused.is_empty() || had_deposed_leader;
+        let had_two_holders = ledger.first_overlap.is_some();
         vec![
-            ("two", ledger.first_overlap.is_some()),
-            (
-                "harmless",
-                (!ledger.refused.is_empty() || deposed) && !report.violates_linearizability(),
-            ),
-            (
-                "drift",
-                is_small_excess && ledger.first_overlap.is_some() && !report.has_crash_or_pause(),
-            ),
-            (
-                "lasting",
-                first_write.is_some_and(|first| reads.any(|read| read.evidence > first.evidence)),
-            ),
+            ("two", had_two_holders),
+            ("harmless", old_holder_was_stopped && !report.violates_linearizability()),
+            ("drift", is_small_excess && had_two_holders && !report.has_crash_or_pause()),
+            ("lasting", write_outlived_lease),
         ]
     }
 
@@ -311,8 +325,8 @@ impl ClusterDiagram for Evidence {
 /// Returns the median latencies of reads and writes.
 fn median_latencies(report: &ClusterReport<'_>) -> [Metric; 2] {
     [("read", "median read latency", true), ("write", "median write latency", false)].map(
-        |(id, label, reads)| {
-            let latencies = report.latencies(|_, op| matches!(op, Op::Read(_)) == reads);
+        |(id, label, is_read)| {
+            let latencies = report.latencies(|_, op| matches!(op, Op::Read(_)) == is_read);
             Metric::ms(id, label, percentile(&latencies, Ratio::percent(50)).map(us)).decimals(1)
         },
     )
@@ -322,15 +336,15 @@ fn median_latencies(report: &ClusterReport<'_>) -> [Metric; 2] {
 fn majority_metrics(ledger: &Ledger, report: &ClusterReport<'_>) -> Vec<Metric> {
     let count = |id, label, count: usize| Metric::count(id, label, count as u64);
     let detection_time = report.longest_detection_time(&ledger.suspicions);
-    let (_, late) = ledger.reliance_time(None, report.now);
-    let first = [
+    let (_, time_deposed) = ledger.reliance_time(None, report.now);
+    let leader_metrics = [
         Metric::ms("trusted", "longest detection time", detection_time.map(us)),
         Metric::ms("nobody", "longest time without a leader", Some(us(ledger.longest_gap))),
-        Metric::ms("deposed", "time as a deposed leader", Some(us(late))),
+        Metric::ms("deposed", "time as a deposed leader", Some(us(time_deposed))),
         count("terms", "leaders elected", ledger.evidence.len()),
         count("certified", "entries stored by a majority", ledger.count(ActionKind::Write)),
     ];
-    first.into_iter().chain(median_latencies(report)).collect()
+    leader_metrics.into_iter().chain(median_latencies(report)).collect()
 }
 
 /// Returns the metrics of a run with leases.
@@ -355,14 +369,14 @@ fn lease_metrics(ledger: &Ledger, report: &ClusterReport<'_>) -> Vec<Metric> {
 /// Returns a verdict that holds unless there is a `violation`, given as its time and explanation.
 fn safety_verdict(
     (id, holds_label, violated_label): (&'static str, &str, &str),
-    why_holds: &str,
+    holds_explanation: &str,
     violation: Option<(Time, String)>,
 ) -> Verdict {
-    let (label, status, why, since) = match violation {
-        Some((at, why)) => (violated_label, VerdictStatus::Violated, why, Some(at)),
-        None => (holds_label, VerdictStatus::Holds, why_holds.to_owned(), None),
+    let (label, status, explanation, since) = match violation {
+        Some((at, explanation)) => (violated_label, VerdictStatus::Violated, explanation, Some(at)),
+        None => (holds_label, VerdictStatus::Holds, holds_explanation.to_owned(), None),
     };
-    Verdict::new(id, label, status, why).since(since)
+    Verdict::new(id, label, status, explanation).since(since)
 }
 
 fn expiry_verdict(ledger: &Ledger) -> Verdict {
@@ -370,10 +384,11 @@ fn expiry_verdict(ledger: &Ledger) -> Verdict {
         .late_actions()
         .next()
         .map(|action| (action.at, text::describe_action_in_detail(ledger, action)));
-    let why_holds = "Every action took effect while its evidence was valid in real time, which no \
-                process can observe. Leases expire, but the votes and acknowledgements of a \
-                majority do not.";
-    safety_verdict((IN_TIME.0, IN_TIME.1, "action on an expired lease"), why_holds, violation)
+    let holds_explanation = "Every action took effect while its evidence was valid in real time, \
+                             which no process can observe. Leases expire, but the votes and \
+                             acknowledgements of a majority do not.";
+    let (id, holds_label) = IN_TIME;
+    safety_verdict((id, holds_label, "action on an expired lease"), holds_explanation, violation)
         .waiting_unless(
             !ledger.actions.is_empty(),
             "No replica has acted on a lease or a vote yet.",
@@ -394,10 +409,10 @@ fn single_holder_verdict(ledger: &Ledger) -> Verdict {
             ),
         )
     });
-    let why_holds = "Two replicas never relied on a lease at the same real time.";
+    let holds_explanation = "Two replicas never relied on a lease at the same real time.";
     safety_verdict(
         ("one-holder", "one holder at a time", "two holders at once"),
-        why_holds,
+        holds_explanation,
         violation,
     )
     .waiting_unless(!ledger.reliances.is_empty(), "No replica has relied on a lease yet.")
@@ -407,17 +422,19 @@ fn token_order_verdict(ledger: &Ledger) -> Verdict {
     let violation = ledger.first_epoch_inversion.map(|(at, [high, low])| {
         (at, format!("The storage accepted token {low} after it had accepted token {high}."))
     });
-    let why_holds = "The storage never accepted a lower token after a higher one.";
-    let mut served =
+    let holds_explanation = "The storage never accepted a lower token after a higher one.";
+    // A `shared` action took place at the storage, and not in its holder's memory.
+    let mut leases_at_storage =
         ledger.actions.iter().filter(|action| action.act.shared).map(|action| action.evidence);
-    let tested = served.next().is_some_and(|first| served.any(|lease| lease != first));
+    let saw_two_leases =
+        leases_at_storage.next().is_some_and(|first| leases_at_storage.any(|lease| lease != first));
     safety_verdict(
         ("ascending", "tokens never decrease", "an old token was accepted"),
-        why_holds,
+        holds_explanation,
         violation,
     )
     .waiting_unless(
-        tested || !ledger.refused.is_empty(),
+        saw_two_leases || !ledger.refused.is_empty(),
         "The storage has not seen two tokens yet.",
     )
 }

@@ -1,4 +1,9 @@
 //! Lays out the views, and draws each lease as a bar in its holder's lane, with a mark per action.
+//!
+//! *Evidence* is a lease, or the votes that elected a Raft leader. The file has three parts: the
+//! symbols and their legend, [`Picture`], which selects a view, and [`LeaseLanes`], which draws the
+//! view "All leases". That view has a lane for each replica and, under a lock, two more lanes for
+//! the lock service and the storage.
 
 mod timeline;
 mod trust;
@@ -7,7 +12,7 @@ use super::diagram::Evidence;
 use super::params::Validator;
 use super::target::EvidenceTarget;
 use super::text;
-use crate::kit::cluster::{DrawContext, zoom_for_window};
+use crate::kit::cluster::{DrawContext, Outage, shared_view, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{self, MIDDLE, symbol};
@@ -69,7 +74,7 @@ const HATCH_SPACING: f32 = 6.0;
 const HIT_RADIUS: f32 = 7.0;
 
 /// Draws a lightly tinted box with a solid outline, on which ink text is legible in both themes.
-fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
+fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, stroke_width: f32) {
     let radius = (rect.h / 6.0).min(rect.w / 2.0);
     scene.rect(
         rect,
@@ -80,7 +85,7 @@ fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
         scene.rect(rect.inset(1.5, 1.5), radius, Style::stroke(token, 3.0));
     }
     let outline = if token == Token::Yellow { Token::Muted } else { token };
-    scene.rect(rect, radius, Style::stroke(outline, width));
+    scene.rect(rect, radius, Style::stroke(outline, stroke_width));
 }
 
 /// Draws a phase of a lease. The bar is hatched if the lease has ended.
@@ -93,7 +98,8 @@ fn draw_bar(scene: &mut Scene, rect: Rect, state: State) {
         State::Revoked => Token::Orange,
         State::Superseded => Token::Purple,
     };
-    if !matches!(state, State::Expired | State::Superseded) {
+    let is_hatched = matches!(state, State::Expired | State::Superseded);
+    if !is_hatched {
         let outline = if token == Token::Green { token } else { Token::Ink };
         let alpha = if state == State::Checked { 0 } else { 110 };
         scene.rect(rect, BAR_RADIUS, Style::fill(Token::Surface));
@@ -174,38 +180,31 @@ const TIMELINE_VIEW: usize = 0;
 const LEASES_VIEW: usize = 1;
 const CLUSTER_VIEW: usize = 2;
 
-// The indices of the views that all store diagrams share.
-const SHARED_CLUSTER_VIEW: usize = 0;
-const SHARED_MESSAGES_VIEW: usize = 1;
-const SHARED_HISTORY_VIEW: usize = 2;
-
 impl Picture<'_> {
     /// Draws the views that `frame` asks for.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-        let Some(view) = frame.view else {
-            let (cluster_width, leases_height) = (bounds.w * 0.38, bounds.h * 0.6);
-            let (left, right) = bounds.split_left(cluster_width.round());
-            let (top, bottom) = right.split_top(leases_height.round());
-            self.draw_view(LEASES_VIEW, top, frame.zoom, scene);
-            self.draw_view(CLUSTER_VIEW, left, frame.zoom, scene);
-            // The history shares the time axis of the leases.
-            let zoom = zoom_for_window(self.context.run, self.window(frame.zoom));
-            self.context.monitor.draw_view(
-                self.context.run,
-                (SHARED_HISTORY_VIEW, bottom, zoom),
-                scene,
-            );
-            let hairline = Style::stroke(Token::Line, 1.25);
-            scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), bounds.h), hairline);
-            return scene.line(
-                Point::new(right.x, bottom.y),
-                Point::new(bounds.w, bottom.y),
-                hairline,
-            );
-        };
-        self.draw_view(view, bounds, frame.zoom, scene);
+        match frame.view {
+            Some(view) => self.draw_view(view, bounds, frame.zoom, scene),
+            None => self.draw_side_by_side(bounds, frame.zoom, scene),
+        }
+    }
+
+    /// Draws the cluster on the left, and the leases above the client history on the right.
+    fn draw_side_by_side(&mut self, bounds: Rect, zoom: f32, scene: &mut Scene) {
+        let (cluster_width, leases_height) = (bounds.w * 0.38, bounds.h * 0.6);
+        let (left, right) = bounds.split_left(cluster_width.round());
+        let (top, bottom) = right.split_top(leases_height.round());
+        self.draw_view(LEASES_VIEW, top, zoom, scene);
+        self.draw_view(CLUSTER_VIEW, left, zoom, scene);
+        // The history shares the time axis of the leases.
+        let run = self.context.run;
+        let history_zoom = zoom_for_window(run, self.window(zoom));
+        self.context.monitor.draw_view(run, (shared_view::HISTORY, bottom, history_zoom), scene);
+        let hairline = Style::stroke(Token::Line, 1.25);
+        scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), bounds.h), hairline);
+        scene.line(Point::new(right.x, bottom.y), Point::new(bounds.w, bottom.y), hairline);
     }
 
     /// Returns the length of the period in the lanes.
@@ -225,11 +224,11 @@ impl Picture<'_> {
             }
             LEASES_VIEW => self.draw_lanes(area, self.window(zoom), scene),
             CLUSTER_VIEW => {
-                self.context.monitor.draw_view(run, (SHARED_CLUSTER_VIEW, area, zoom), scene);
+                self.context.monitor.draw_view(run, (shared_view::CLUSTER, area, zoom), scene);
             }
             _ => {
                 let zoom = zoom * MESSAGE_ZOOM;
-                self.context.monitor.draw_view(run, (SHARED_MESSAGES_VIEW, area, zoom), scene);
+                self.context.monitor.draw_view(run, (shared_view::MESSAGES, area, zoom), scene);
             }
         }
     }
@@ -278,7 +277,7 @@ impl Picture<'_> {
             }
             (0..self.ledger.evidence.len()).for_each(|index| plot.draw_evidence(scene, index));
             plot.draw_renewals(scene);
-            plot.draw_absences(scene);
+            plot.draw_outages(scene);
             if !is_raft {
                 plot.draw_storage(scene);
             }
@@ -294,19 +293,18 @@ impl Picture<'_> {
 
     /// Returns a lease's duration in real time. Drift shortens it: the grantor's clock runs fast.
     fn real_lease_duration(&self) -> Time {
-        let (params, million) = (self.context.params, 1_000_000);
-        params.lease * million / (million + u64::from(params.drift.as_ppm()))
+        const MILLION: u64 = 1_000_000;
+        let params = self.context.params;
+        params.lease * MILLION / (MILLION + u64::from(params.drift.as_ppm()))
     }
 
     /// Returns the states of the evidence at `index`. A lease is expiring in the last quarter of
     /// its duration, and votes never are.
     fn lifecycle(&self, index: usize) -> Vec<StateInterval> {
         let never_expires = self.ledger.evidence[index].kind == EvidenceKind::Votes;
-        self.ledger.lifecycle(
-            index,
-            if never_expires { Time::MAX } else { self.real_lease_duration() * 3 / 4 },
-            self.now,
-        )
+        let expiring_after =
+            if never_expires { Time::MAX } else { self.real_lease_duration() * 3 / 4 };
+        self.ledger.lifecycle(index, expiring_after, self.now)
     }
 }
 
@@ -349,10 +347,14 @@ impl LeaseLanes<'_> {
                 Style::stroke(Token::Line, 1.25),
             );
             let name = NodeId(lane as u8).to_string();
-            let role = ["Storage", "Lock service"].get(self.lanes.count - 1 - lane);
-            let label = role
-                .filter(|_| !self.picture.is_raft())
-                .map_or_else(|| format!("Replica {name}"), |role| (*role).to_owned());
+            let has_lock = !self.picture.is_raft();
+            let label = if has_lock && lane == self.storage_lane() {
+                "Storage".to_owned()
+            } else if has_lock && lane == self.lock_service_lane() {
+                "Lock service".to_owned()
+            } else {
+                format!("Replica {name}")
+            };
             let name_area = Rect::new(rect.x - NAMES_WIDTH, y - 12.0, NAMES_WIDTH - 6.0, 24.0);
             first_fit(
                 scene,
@@ -407,9 +409,9 @@ impl LeaseLanes<'_> {
     fn draw_renewals(&self, scene: &mut Scene) {
         let ledger = self.picture.ledger;
         let latest = ledger.renewals.iter().rev().take(ACTIONS_MAX);
-        for &(at, index) in latest.take_while(|(at, _)| at.as_us() >= self.lanes.from_us) {
+        for &(time, index) in latest.take_while(|(time, _)| time.as_us() >= self.lanes.from_us) {
             let y = self.lanes.y(ledger.evidence[index].holder.index()) - self.bar_height / 2.0;
-            let at = Point::new(self.x(at), y);
+            let at = Point::new(self.x(time), y);
             draw_renewal(scene, at);
             self.add_hit(scene, index, Rect::around(at, 2.0, 3.0), "renewed");
         }
@@ -428,19 +430,19 @@ impl LeaseLanes<'_> {
     }
 
     /// Marks the periods in which a process is paused or crashed.
-    fn draw_absences(&self, scene: &mut Scene) {
-        for (node, span, is_crashed) in
-            self.picture.context.run.record().record.outages(self.picture.now)
-        {
+    fn draw_outages(&self, scene: &mut Scene) {
+        let outages = self.picture.context.run.record().record.outages(self.picture.now);
+        for Outage { node, from, to, is_crash } in outages {
             if node.index() >= self.lanes.count {
                 continue;
             }
-            let Some(rect) = self.bar_rect(node.index(), span) else { continue };
+            let Some(rect) = self.bar_rect(node.index(), (from, to)) else { continue };
             let (shape, symbol) =
-                if is_crashed { (Shape::Cross, "crashed") } else { (Shape::Bars, "paused") };
+                if is_crash { (Shape::Cross, "crashed") } else { (Shape::Bars, "paused") };
+            // A thin rail above the bars spans the outage, with the symbol at its visible start.
             let rail = Rect { y: rect.y - 6.0, h: 3.0, ..rect };
             scene.rect(rail, 1.5, Style::fill(Token::Gray));
-            let at = Point::new(self.x(span.0).max(self.lanes.rect.x + 6.0), rail.y + 1.5);
+            let at = Point::new(self.x(from).max(self.lanes.rect.x + 6.0), rail.y + 1.5);
             let end = Point::new(rail.right(), at.y);
             scene.circle(at, 7.0, Style::fill(Token::Surface));
             scene.mark(at, shape, 4.0, Style::stroke(Token::Ink, 2.0));
@@ -461,8 +463,8 @@ impl LeaseLanes<'_> {
         if let Some(rect) = writes.next().and_then(|first| self.bar_rect(lane, (first.at, now))) {
             draw_permanent_evidence(scene, rect, "A stored write is evidence that never expires.");
         }
-        for (at, epoch) in &ledger.refused {
-            let at = Point::new(self.x(*at), self.lanes.y(lane));
+        for (time, epoch) in &ledger.refused {
+            let at = Point::new(self.x(*time), self.lanes.y(lane));
             symbols::lost_at(at, scene);
             let label =
                 format!("The storage rejects token {epoch}, because it has seen a higher token.");
@@ -474,9 +476,10 @@ impl LeaseLanes<'_> {
     }
 
     fn draw_actions(&self, scene: &mut Scene) {
-        let (actions, from) = (&self.picture.ledger.actions, self.lanes.from_us);
-        let first = actions.partition_point(|action| action.at.as_us() < from);
-        let first = first.max(actions.len().saturating_sub(ACTIONS_MAX));
+        let actions = &self.picture.ledger.actions;
+        let first_visible =
+            actions.partition_point(|action| action.at.as_us() < self.lanes.from_us);
+        let first = first_visible.max(actions.len().saturating_sub(ACTIONS_MAX));
         for (index, action) in actions.iter().enumerate().skip(first) {
             let Some(at) = self.action_position(action) else { continue };
             let late = action.late.is_some();

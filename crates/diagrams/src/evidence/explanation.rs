@@ -21,6 +21,7 @@ pub fn explanation(
 ) -> Option<Explanation> {
     let round_trip = params.network.latency * 2;
     let vacant = vacant_time(&report.evidence(), report.now);
+    // Leases count as the cause only if nobody held one for at least a quarter of the time.
     if params.is_raft() || vacant * 4 < report.now {
         return explain_failures(params, run, report);
     }

@@ -38,6 +38,7 @@ pub fn headline(report: &ClusterReport<'_>) -> Headline {
             format!("At {at}, {} and {} both relied on a lease.", old.holder, new.holder);
         return result(Tone::Violated, "Two lease holders", sentence, "one-holder");
     }
+    // A reliance that has not ended lasts until `Time::MAX`.
     let mut ongoing = ledger.reliances.iter().filter(|span| span.until == Time::MAX);
     let unnoticed = ongoing.find_map(|span| {
         let evidence = ledger.evidence[span.evidence];

@@ -40,6 +40,7 @@ pub fn sample(mut run: Run<Store>, length: Time) -> Sample {
 
 /// Returns the time up to `end` in which no replica relied on evidence that was still valid.
 pub fn vacant_time(ledger: &Ledger, end: Time) -> Time {
+    // Reliances can overlap, so each adds only the part that earlier ones have not covered.
     let (mut held, mut covered_until) = (Time::ZERO, Time::ZERO);
     for reliance in &ledger.reliances {
         let valid_until = ledger.evidence[reliance.evidence].end_time().unwrap_or(end);

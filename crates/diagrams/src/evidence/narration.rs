@@ -1,10 +1,14 @@
 //! Narrates the leases, the pauses and the actions that rely on leases, and answers "Why?".
+//!
+//! A *cue* is one sentence of the narration, with its time. The *ledger* lists the leases and the
+//! actions of their holders. An action is *late* if its lease had already ended, and `shared` if it
+//! took place at the storage.
 
 use super::diagram::Store;
 use super::params::Params;
 use super::target::EvidenceTarget;
 use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClusterReport, Narrator, Run};
+use crate::kit::cluster::{ClusterReport, Narrator, Outage, Run};
 use crate::kit::request_cues;
 use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
 use figure::{Cue, Reason};
@@ -14,17 +18,20 @@ use scene::number::duration;
 
 /// Returns the sentences that narrate a run.
 pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
-    let (narrator, ledger) = (Narrator::new(run, report), report.evidence());
+    let narrator = Narrator::new(run, report);
+    let ledger = report.evidence();
+    let outages = report.record.outages(report.now);
     let introduction = match params.is_raft() {
         true => "Only the elected leader may serve clients.",
         false => "Only the holder of a lease may write.",
     };
     let mut cues = vec![Cue::new(Time::ZERO, introduction)];
     let mut faults = narrator.faults();
-    for (node, (from, _), is_crashed) in report.record.outages(report.now) {
+    // The pause of a lease holder gets a more specific sentence than the shared one.
+    for &Outage { node, from, is_crash, .. } in &outages {
         let pause =
             faults.iter_mut().find(|cue| cue.at == from && cue.name == format!("{node} pauses"));
-        if let Some(cue) = pause.filter(|_| !is_crashed && holds_lease(&ledger, node, from)) {
+        if let Some(cue) = pause.filter(|_| !is_crash && holds_lease(&ledger, node, from)) {
             cue.text = format!("{node} pauses, so it cannot renew its lease.");
         }
     }
@@ -48,10 +55,8 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
             .actions
             .iter()
             .all(|action| action.act.kind != ActionKind::Write || action.at > operation.invoked);
-        let is_running =
-            report.record.outages(report.now).iter().all(|&(node, (from, to), _)| {
-                node != home || !(from..to).contains(&operation.invoked)
-            });
+        let is_running = !outages.iter().any(|outage| outage.covers(home, operation.invoked));
+        // Narrate the lease check of a write that enters the buffer, where a pause can delay it.
         if let Op::Write(key, value) = operation.op
             && !params.is_raft()
             && params.buffer > Time::ZERO
@@ -69,7 +74,7 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
         let response = narrator.response(operation).filter(|cue| !cue.name.is_empty());
         cues.extend(response.map(|cue| Cue { name: String::new(), ..cue.optional() }));
     }
-    // The bars grow all the time, so each sentence covers a good part of a lease.
+    // The picture's bars keep growing between events, so each cue lasts half a lease or a lease.
     let extend = |cue: Cue| {
         let until = cue.at + if cue.is_outcome { params.lease / 2 } else { params.lease };
         cue.until(until.min(params.length))
@@ -89,7 +94,8 @@ fn holds_lease(ledger: &Ledger, replica: NodeId, at: Time) -> bool {
 
 /// Returns the cues for the start and the end of a lease or a term.
 fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
-    let (holder, epoch, lease) = (evidence.holder, evidence.epoch, duration(params.lease.as_us()));
+    let Evidence { holder, epoch, .. } = *evidence;
+    let lease = duration(params.lease.as_us());
     let (text, name) = match evidence.kind {
         EvidenceKind::Lock => {
             (format!("{holder} gets a lease of {lease}, with token {epoch}."), "gets lease")
@@ -100,7 +106,8 @@ fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
         EvidenceKind::Votes => (format!("A majority elects {holder} for term {epoch}."), "elected"),
     };
     let grant = Cue::new(evidence.granted_at, text);
-    let grant = if epoch > 1 { grant.named(format!("{holder} {name}")).outcome() } else { grant };
+    let is_takeover = epoch > 1;
+    let grant = if is_takeover { grant.named(format!("{holder} {name}")).outcome() } else { grant };
     let end = match evidence.ends {
         Some((at, State::Expired)) => Some(Cue::new(at, format!("{holder}'s lease expires."))),
         Some((at, State::Revoked)) => {
@@ -125,7 +132,9 @@ fn written_value(report: &ClusterReport<'_>, action: &ActionRecord) -> String {
 
 /// Returns the cues for each lease's first stored write, first late action and first rejection.
 fn action_cues(report: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
-    let (mut cues, mut seen) = (Vec::new(), Vec::new());
+    let mut cues = Vec::new();
+    // The pairs of a lease and `is_late` that already have a cue.
+    let mut seen = Vec::new();
     for action in &ledger.actions {
         let (is_late, kind) = (action.late.is_some(), action.act.kind);
         let is_stored = kind == ActionKind::Write && action.act.shared;
@@ -175,7 +184,7 @@ fn action_cues(report: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
     cues
 }
 
-/// Returns the plain answer to "Why?". Its cases are those of the result, in the same order.
+/// Returns the plain answer to "Why?". Its cases are those of `headline`, in the same order.
 pub fn reason(report: &ClusterReport<'_>) -> Option<Reason> {
     let ledger = report.evidence();
     if let Some(index) = ledger.actions.iter().rposition(|action| action.late.is_some()) {
@@ -203,7 +212,8 @@ pub fn reason(report: &ClusterReport<'_>) -> Option<Reason> {
     let latest = vec![EvidenceTarget::Lease(ledger.evidence.len().checked_sub(1)?).into()];
     let has_two_holders = ledger.first_overlap.is_some() && !report.has_crash_or_pause();
     let is_unnoticed = ledger.reliances.iter().any(|reliance| {
-        reliance.until == Time::MAX && ledger.evidence[reliance.evidence].ends.is_some()
+        let is_ongoing = reliance.until == Time::MAX;
+        is_ongoing && ledger.evidence[reliance.evidence].ends.is_some()
     });
     let text = if has_two_holders || is_unnoticed {
         "Each replica decides by its own clock and messages whether it may still act. The old holder had not noticed that its turn had ended."

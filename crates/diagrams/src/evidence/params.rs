@@ -92,7 +92,7 @@ params! {
 }
 
 impl Params {
-    /// Returns the number of servers.
+    /// Returns the number of servers: the replicas and, under a lock, its service and the storage.
     pub fn servers(&self) -> u64 {
         self.replicas + if self.is_raft() { 0 } else { 2 }
     }

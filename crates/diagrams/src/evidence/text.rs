@@ -11,8 +11,16 @@ fn format_time(time: Time) -> String {
 
 /// Returns the id of a state's legend symbol.
 pub fn state_symbol(state: State) -> &'static str {
-    ["made", "checked", "active", "expiring", "renewed", "expired", "revoked", "superseded"]
-        [state as usize]
+    match state {
+        State::Issued => "made",
+        State::Checked => "checked",
+        State::Active => "active",
+        State::Expiring => "expiring",
+        State::Renewed => "renewed",
+        State::Expired => "expired",
+        State::Revoked => "revoked",
+        State::Superseded => "superseded",
+    }
 }
 
 /// Returns the name of a state as the reader sees it.

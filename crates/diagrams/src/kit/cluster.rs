@@ -39,6 +39,7 @@ mod menu;
 mod monitor;
 mod overview;
 pub mod raft_admin;
+pub mod shared_view;
 pub(crate) mod text;
 mod text_alternative;
 
@@ -51,12 +52,12 @@ pub use draw::{draw_partition_mark, message_style};
 pub use legend::LEGEND;
 pub use narration::Narrator;
 pub use record::HISTORY_MAX;
-pub use record::{Record, RecordWriter};
+pub use record::{Outage, Record, RecordWriter};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
 pub use snapshot::{EndedMessage, InFlightView, leaders};
 
 pub use monitor::{ClusterMonitor, VIEWS, zoom_for_window};
-pub use store::{Cluster, MessageKind, ObservableStore, Role, server};
+pub use store::{Cluster, MessageKind, NEVER_WRITTEN, ObservableStore, Role, SHOWN_KEY, server};
 pub use text::message;
 pub use trial::{HistoryRecorder, Trial};

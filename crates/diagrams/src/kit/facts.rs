@@ -1,6 +1,7 @@
 //! Converts the protocols' notes to [facts](Fact). The kinds, field names and values are part of
 //! the public interface, so they never come from displayed text.
 
+use super::cluster::NEVER_WRITTEN;
 use super::parts::text::key;
 use figure::Fact;
 use machine::{NodeId, NodeSet};
@@ -36,8 +37,10 @@ pub fn client(note: ClientNote) -> Fact {
         ClientNote::Invoked(_, Op::Write(name, value)) => {
             Fact::new("write-start").with("key", key(name)).with("value", value)
         }
-        ClientNote::Returned(_, Outcome::Read(0, _)) => Fact::new("read").with("value", "none"),
-        ClientNote::Returned(_, Outcome::Read(value, 0 | 1)) => {
+        ClientNote::Returned(_, Outcome::Read(NEVER_WRITTEN, _)) => {
+            Fact::new("read").with("value", "none")
+        }
+        ClientNote::Returned(_, Outcome::Read(value, siblings)) if siblings <= 1 => {
             Fact::new("read").with("value", value)
         }
         ClientNote::Returned(_, Outcome::Read(_, siblings)) => {

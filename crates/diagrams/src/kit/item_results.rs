@@ -23,6 +23,7 @@ impl ItemResult {
         let header = [self.item as u64, self.stamp, self.values.len() as u64];
         for mut value in header.into_iter().chain(self.values.iter().copied()) {
             while value >= BASE {
+                // Adding 1 makes the float negative even if the digit is 0.
                 out.push(-((value % BASE + 1) as f32));
                 value /= BASE;
             }
@@ -41,6 +42,7 @@ impl ItemResult {
     }
 }
 
+/// Decodes one integer, least significant digit first. Three digits cover 64 bits.
 fn integer(floats: &mut &[f32]) -> Option<u64> {
     let mut value = 0;
     for shift in [0, DIGIT_BITS, 2 * DIGIT_BITS] {

@@ -121,6 +121,7 @@ pub fn playhead(scene: &mut Scene, lanes: &Lanes, now: Time) {
 /// Returns the longest useful argument for [`span`] in a run of this length. Near the end of the
 /// run it exceeds the length, so that the window still includes the start.
 pub fn longest_span(length: Time, now: Time) -> Time {
+    // Only nine tenths of a window lie before `now`, so reaching time 0 takes 10/9 of `now`.
     length.max(now + now / 9)
 }
 

@@ -3,15 +3,19 @@
 
 /// Declares an enum `Protocol` of the given machines and implements `Machine` and `Consensus` for
 /// it. Also declares the matching enums `State`, `Disk`, `Msg` and `Timer`.
+///
+/// The call `one_of!(First(A), Second(B))` gives each enum the variants `First` and `Second`. Each
+/// method unwraps its arguments, calls the chosen machine, and wraps the results. All processes
+/// run the same protocol, so the wildcard arms in `step` and `crash` are never reached.
 macro_rules! one_of {
-    ($($name:ident($machine:ty)),+) => {
+    ($($variant:ident($machine:ty)),+) => {
         /// The chosen protocol. All processes run the same one.
         #[derive(Clone)]
-        pub enum Protocol { $($name($machine)),+ }
+        pub enum Protocol { $($variant($machine)),+ }
 
         /// The state of a process that is up.
         #[derive(Clone, PartialEq, Eq, Hash)]
-        pub enum State { $($name(<$machine as machine::Machine>::State)),+ }
+        pub enum State { $($variant(<$machine as machine::Machine>::State)),+ }
 
         /// The state that survives a crash.
         #[derive(Clone, PartialEq, Eq, Hash, Default)]
@@ -19,16 +23,16 @@ macro_rules! one_of {
             /// Nothing was ever written.
             #[default]
             Empty,
-            $($name(<$machine as machine::Machine>::Disk)),+
+            $($variant(<$machine as machine::Machine>::Disk)),+
         }
 
         /// A message.
         #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Msg { $($name(<$machine as machine::Machine>::Msg)),+ }
+        pub enum Msg { $($variant(<$machine as machine::Machine>::Msg)),+ }
 
         /// A timer.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Timer { $($name(<$machine as machine::Machine>::Timer)),+ }
+        pub enum Timer { $($variant(<$machine as machine::Machine>::Timer)),+ }
 
         impl machine::Machine for Protocol {
             type State = State;
@@ -39,12 +43,17 @@ macro_rules! one_of {
 
             fn boot(&self, me: machine::NodeId, disk: Disk, out: &mut machine::Effects<Self>) -> State {
                 match self {
-                    $(Self::$name(machine) => {
-                        let disk = if let Disk::$name(disk) = disk { disk } else { Default::default() };
-                        let mut inner = machine::Effects::<$machine>::default();
-                        let state = machine.boot(me, disk, &mut inner);
-                        inner.forward(out, Msg::$name, Timer::$name, Some);
-                        State::$name(state)
+                    $(Self::$variant(machine) => {
+                        // On a first boot, the disk is `Empty`.
+                        let disk = match disk {
+                            Disk::$variant(disk) => disk,
+                            _ => Default::default(),
+                        };
+                        let mut inner_effects = machine::Effects::<$machine>::default();
+                        let state = machine.boot(me, disk, &mut inner_effects);
+                        // All protocols share one type of note, so `Some` passes each note on.
+                        inner_effects.forward(out, Msg::$variant, Timer::$variant, Some);
+                        State::$variant(state)
                     })+
                 }
             }
@@ -58,18 +67,19 @@ macro_rules! one_of {
             ) {
                 use machine::Event;
                 match (self, state) {
-                    $((Self::$name(machine), State::$name(state)) => {
+                    $((Self::$variant(machine), State::$variant(state)) => {
                         let event = match event {
-                            Event::Message { from, msg: Msg::$name(msg) } => Event::Message { from, msg },
-                            Event::Timeout(Timer::$name(timer)) => Event::Timeout(timer),
+                            Event::Message { from, msg: Msg::$variant(msg) } => {
+                                Event::Message { from, msg }
+                            }
+                            Event::Timeout(Timer::$variant(timer)) => Event::Timeout(timer),
                             Event::Command(code) => Event::Command(code),
-                            Event::Chosen(pick) => Event::Chosen(pick),
-                            // No other protocol is in the system.
+                            Event::Chosen(choice) => Event::Chosen(choice),
                             _ => return,
                         };
-                        let mut inner = machine::Effects::<$machine>::default();
-                        machine.step(me, state, event, &mut inner);
-                        inner.forward(out, Msg::$name, Timer::$name, Some);
+                        let mut inner_effects = machine::Effects::<$machine>::default();
+                        machine.step(me, state, event, &mut inner_effects);
+                        inner_effects.forward(out, Msg::$variant, Timer::$variant, Some);
                     })+
                     _ => {}
                 }
@@ -77,7 +87,9 @@ macro_rules! one_of {
 
             fn crash(&self, state: State) -> Disk {
                 match (self, state) {
-                    $((Self::$name(machine), State::$name(state)) => Disk::$name(machine.crash(state)),)+
+                    $((Self::$variant(machine), State::$variant(state)) => {
+                        Disk::$variant(machine.crash(state))
+                    })+
                     _ => Disk::Empty,
                 }
             }
@@ -86,13 +98,13 @@ macro_rules! one_of {
         impl protocols::consensus::Consensus for Protocol {
             fn inputs(&self) -> &[protocols::consensus::Bit] {
                 match self {
-                    $(Self::$name(machine) => machine.inputs()),+
+                    $(Self::$variant(machine) => machine.inputs()),+
                 }
             }
 
             fn decision(state: &State) -> Option<protocols::consensus::Bit> {
                 match state {
-                    $(State::$name(state) => <$machine>::decision(state)),+
+                    $(State::$variant(state) => <$machine>::decision(state)),+
                 }
             }
         }
@@ -101,7 +113,7 @@ macro_rules! one_of {
         impl std::fmt::Display for Msg {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 match self {
-                    $(Self::$name(msg) => msg.fmt(f)),+
+                    $(Self::$variant(msg) => msg.fmt(f)),+
                 }
             }
         }
@@ -110,7 +122,7 @@ macro_rules! one_of {
         impl std::fmt::Display for State {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 match self {
-                    $(Self::$name(state) => state.fmt(f)),+
+                    $(Self::$variant(state) => state.fmt(f)),+
                 }
             }
         }

@@ -122,6 +122,7 @@ impl Plot {
         at: Point,
         toward: Point,
     ) {
+        // Try positions at increasing distances from the mark.
         let label_rect = [1.0, 2.2, 4.0].into_iter().find_map(|distance_factor| {
             let toward = Point::new(toward.x * distance_factor, toward.y * distance_factor);
             self.draw_label(scene, text, &[at], toward)

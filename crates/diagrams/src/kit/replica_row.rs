@@ -1,9 +1,13 @@
 //! Replicas in one row, in the order of their names, for pictures that have no room for a ring or
 //! that draw regions around the replicas.
+//!
+//! A replica is a circle with its name and value. A *tag* is a boxed word above it, such as
+//! "leader". A list of texts has alternatives, of which the first that fits is drawn.
 
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{
-    ClientOperation, ClusterMonitor, ObservableStore, Role, Run, process_name,
+    ClientOperation, ClusterMonitor, NEVER_WRITTEN, ObservableStore, Role, Run, SHOWN_KEY,
+    process_name,
 };
 use crate::kit::parts::label::{first_fit, is_free, labelled_box};
 use crate::kit::target::ClusterTarget;
@@ -44,6 +48,7 @@ impl ReplicaRow {
     pub fn inside(&self, lasso: &[Point]) -> NodeSet {
         let is_inside = |node: &NodeId| {
             let at = self.column(node.index()).center();
+            // True if a ray from `at` to the right crosses the edge from `a` to `b`.
             let crosses = |(a, b): &(&Point, &Point)| {
                 (a.y > at.y) != (b.y > at.y) && at.x < a.lerp(**b, (at.y - a.y) / (b.y - a.y)).x
             };
@@ -98,7 +103,7 @@ impl ReplicaRow {
             let has_second_line = has_details && radius >= TWO_LINE_RADIUS;
             let line_offset = if has_second_line { size * 0.55 } else { 0.0 };
             first_fit(scene, rect, at.offset(0.0, -line_offset), &[&name], style.bold());
-            let value = assignment(0, server.value);
+            let value = assignment(SHOWN_KEY, server.value);
             if has_second_line && !server.has_value {
                 let texts = [state, state.split_once(' ').map_or("", |(_, last)| last)];
                 let style = TextStyle::new(13.0).middle();
@@ -107,7 +112,7 @@ impl ReplicaRow {
                 let style = if stale { style.token(Token::Red) } else { style };
                 let [word, short] =
                     ["empty", "–"].map(|initial| text::value_or(server.value, initial));
-                let texts = [if server.value == 0 { &*word } else { &*value }, &*short];
+                let texts = [if server.value == NEVER_WRITTEN { &*word } else { &*value }, &*short];
                 first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
             }
             self.draw_tag(scene, column, tag, tag_token);
@@ -128,15 +133,16 @@ impl ReplicaRow {
         width_max: f32,
     ) -> Vec<(NodeId, Rect)> {
         let slot = (strip.w / clients.len().max(1) as f32).min(width_max);
-        let mut next = strip.x;
-        let place = |(index, id): (usize, NodeId)| {
+        let mut free_from = strip.x;
+        let place_client = |(index, id): (usize, NodeId)| {
             let home = self.column(monitor.snapshot().nodes[id.index()].home.index()).center();
-            let last = strip.right() - slot * (clients.len() - index) as f32;
-            let x = (home.x - slot / 2.0).max(next).min(last);
-            next = x + slot;
+            // Leave a slot for each client that follows.
+            let x_max = strip.right() - slot * (clients.len() - index) as f32;
+            let x = (home.x - slot / 2.0).max(free_from).min(x_max);
+            free_from = x + slot;
             (id, Rect { x, w: slot, ..strip }.inset(3.0, 0.0))
         };
-        clients.iter().enumerate().map(place).collect()
+        clients.iter().enumerate().map(place_client).collect()
     }
 
     fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str, token: Token) {
@@ -165,9 +171,9 @@ impl ReplicaRow {
             failed.retain(|link| !crosses(link));
             let Rect { x, y, h, .. } = self.column(index);
             let teeth = (h / TOOTH_HEIGHT).max(2.0) as u16;
-            let tooth = |index: u16| {
-                let swing = if index.is_multiple_of(2) { -4.0 } else { 4.0 };
-                Point::new(x + swing, y + h * f32::from(index) / f32::from(teeth))
+            let tooth = |corner: u16| {
+                let swing = if corner.is_multiple_of(2) { -4.0 } else { 4.0 };
+                Point::new(x + swing, y + h * f32::from(corner) / f32::from(teeth))
             };
             scene.path().polyline((0..=teeth).map(tooth)).draw(Style::stroke(Token::Red, 2.5));
             let (label, rect) = ("Network partition", Rect::new(x - 6.0, y, 12.0, h));
@@ -220,11 +226,14 @@ pub fn draw_client<S: ObservableStore>(
     let size = if rect.h < LARGE_FONT_HEIGHT { 13.0 } else { (rect.w / 8.5).clamp(13.0, 15.0) };
     let number = &(id.index() + 1 - snapshot.all_servers().len()).to_string();
     let style = TextStyle::new(size).token(token);
-    let width = if token == Token::Muted { 0.75 } else { 1.5 };
+    let is_idle = token == Token::Muted;
+    let width = if is_idle { 0.75 } else { 1.5 };
     let outline = Style::stroke(token, width).filled(Token::Surface);
     if rect.h < TWO_LINE_HEIGHT {
-        let [long, brief] = [0, 1].map(|index| format!("{name}: {}", labels[index]));
-        let brief = if labels[1].is_empty() { &name } else { &brief };
+        let [long_result, brief_result, _] = &labels;
+        let long = format!("{name}: {long_result}");
+        let brief =
+            if brief_result.is_empty() { &name } else { &format!("{name}: {brief_result}") };
         labelled_box(scene, rect, outline, &[(&[&long, brief, &name, number], style)]);
     } else {
         let lines: [(&[&str], TextStyle); 2] =
@@ -245,12 +254,13 @@ pub fn failed_link_labels(links: &[[NodeId; 2]]) -> [String; 2] {
 /// Returns true if the latest acknowledged write of x began after the write of `value` had ended.
 fn is_stale(operations: &[ClientOperation], value: Value, now: Time) -> bool {
     let begun = &operations[..operations.partition_point(|operation| operation.invoked <= now)];
-    let latest = begun
-        .iter()
-        .rfind(|operation| matches!(operation.op, Op::Write(0, _)) && operation.answered_by(now));
+    let latest = begun.iter().rfind(|operation| {
+        matches!(operation.op, Op::Write(SHOWN_KEY, _)) && operation.answered_by(now)
+    });
     latest.is_some_and(|latest| {
-        let value_write = || begun.iter().rfind(|operation| operation.op == Op::Write(0, value));
-        value == 0
+        let value_write =
+            || begun.iter().rfind(|operation| operation.op == Op::Write(SHOWN_KEY, value));
+        value == NEVER_WRITTEN
             || value_write().is_some_and(|value_write| value_write.answered_by(latest.invoked))
     })
 }

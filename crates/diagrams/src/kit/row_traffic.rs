@@ -26,7 +26,8 @@ pub struct RowTraffic<'a> {
     pub clients: &'a [(NodeId, Rect)],
     /// The vertical position of the arcs' flat part, above or below the row.
     pub lane: f32,
-    /// The replica whose incoming heartbeats are drawn. They then replace the votes.
+    /// The replica whose incoming heartbeats are drawn. If it is set, votes and requests for votes
+    /// are hidden.
     pub listener: Option<NodeId>,
 }
 
@@ -41,8 +42,10 @@ struct Route {
 impl Route {
     /// Returns the point at `share` of the route. An arc is a quartic curve, so its middle is flat.
     fn point(self, share: f32) -> Point {
-        let at = self.ends.0.lerp(self.ends.1, share);
-        let square = (2.0 * share - 1.0) * (2.0 * share - 1.0);
+        let (start, end) = self.ends;
+        let at = start.lerp(end, share);
+        let from_middle = 2.0 * share - 1.0;
+        let square = from_middle * from_middle;
         self.lane.map_or(at, |lane| Point::new(at.x, lane + (at.y - lane) * square * square))
     }
 
@@ -79,6 +82,8 @@ impl RowTraffic<'_> {
         self.row.column(replica.index()).center()
     }
 
+    /// Returns the route between two processes, or `None` for a message to the sender itself or
+    /// for a client without a box.
     fn route(&self, (from, to): (NodeId, NodeId)) -> Option<Route> {
         let is_replica = |node: NodeId| node.index() < self.row.count;
         if is_replica(from) && is_replica(to) {
@@ -86,28 +91,32 @@ impl RowTraffic<'_> {
             let ends = (self.centre(from).offset(0.0, rise), self.centre(to).offset(0.0, rise));
             return (from != to).then_some(Route { ends, lane: Some(self.lane) });
         }
-        let (client, replica) = (from.max(to), self.centre(from.min(to)));
+        // Clients have higher ids than replicas.
+        let client = from.max(to);
+        let replica = self.centre(from.min(to));
         let (_, rect) = self.clients.iter().find(|(id, _)| *id == client)?;
-        let outer = rect.inset((rect.w / 2.0).min(16.0), 0.0).nearest(replica);
-        let inner = replica.toward(outer, self.row.radius);
-        let ends = if from == client { (outer, inner) } else { (inner, outer) };
+        let at_client = rect.inset((rect.w / 2.0).min(16.0), 0.0).nearest(replica);
+        let at_replica = replica.toward(at_client, self.row.radius);
+        let ends = if from == client { (at_client, at_replica) } else { (at_replica, at_client) };
         Some(Route { ends, lane: None })
     }
 
-    /// Returns the share of its route after which a message is lost: at the first replica that the
-    /// sender cannot reach, or else halfway.
+    /// Returns the share of its route after which a message is lost: half a column before the first
+    /// replica that the sender cannot reach, or else halfway.
     fn loss_share(&self, (from, to): (NodeId, NodeId)) -> f32 {
-        let (blocked, distance) = (&self.monitor.snapshot().blocked_links, from.0.abs_diff(to.0));
-        let passed = |step: u8| NodeId(if from < to { from.0 + step } else { from.0 - step });
+        let blocked = &self.monitor.snapshot().blocked_links;
+        let distance = from.0.abs_diff(to.0);
+        let replica_at = |step: u8| NodeId(if from < to { from.0 + step } else { from.0 - step });
         let is_blocked = from.max(to).index() < self.row.count && blocked.is_blocked(from, to);
-        let first =
-            (1..=distance).find(|step| is_blocked && blocked.is_blocked(from, passed(*step)));
-        first.map_or(0.5, |step| (f32::from(step) - 0.5) / f32::from(distance))
+        let first_blocked =
+            (1..=distance).find(|step| is_blocked && blocked.is_blocked(from, replica_at(*step)));
+        first_blocked.map_or(0.5, |step| (f32::from(step) - 0.5) / f32::from(distance))
     }
 
     fn is_shown(&self, kind: MessageKind, ends: (NodeId, NodeId), sent: Time) -> bool {
+        let (_, receiver) = ends;
         match (kind, self.listener) {
-            (MessageKind::Heartbeat, Some(listener)) => ends.1 == listener,
+            (MessageKind::Heartbeat, Some(listener)) => receiver == listener,
             (MessageKind::Query | MessageKind::Vote, Some(_)) => false,
             _ => !self.monitor.snapshot().is_routine(kind, ends, sent),
         }
@@ -160,11 +169,12 @@ impl RowTraffic<'_> {
             let scale =
                 if message.will_be_lost { 2.0 * self.loss_share(message.ends) } else { 1.0 };
             let share = (message.progress(snapshot.at) * scale).min(1.0);
-            let token = appearance(message.kind).0;
+            let (token, _) = appearance(message.kind);
             route.draw(scene, share, Style::stroke(token, 1.25));
             scene.circle(route.point(share), 3.5, Style::fill(token));
             flights.push(Flight { id: message.id, kind: message.kind, route, share });
         }
+        // Only the first flights get labels, so heartbeats go last.
         machine::sort_by_key(&mut flights, |flight| {
             (flight.kind == MessageKind::Heartbeat, flight.id)
         });
@@ -183,7 +193,8 @@ impl RowTraffic<'_> {
             let text = ClusterMonitor::message_label(run, flight.id);
             let half_width =
                 metrics::text_width(&text, TextStyle::new(13.0).bold().font) / 2.0 + 10.0;
-            let (at, (token, filled)) = (flight.route.point(flight.share), appearance(flight.kind));
+            let at = flight.route.point(flight.share);
+            let (token, filled) = appearance(flight.kind);
             let middle = flight.route.point(0.5);
             let positions = match flight.route.lane {
                 Some(lane) => vec![Point::new(at.x, lane)],

@@ -1,5 +1,8 @@
 //! The sequence diagram of a run, shared by the stores and the consensus protocols. Each process
 //! has a named lane. Bands on a lane show its roles and requests, and messages are labelled arrows.
+//!
+//! Time runs to the right, and each arrow grows with the playhead. A *hit* is a region that the
+//! reader can point at.
 
 use super::lanes::{self, HAIRLINE, LOST, MessageStyle, SpaceTime};
 use super::parts::label::first_fit;
@@ -18,6 +21,8 @@ const LABELLED_MAX: usize = 64;
 const AREA_PER_LABEL: f32 = 11_000.0;
 /// The distance within which equal messages share one label.
 const REPEAT_DISTANCE: f32 = 45.0;
+/// The largest number of lanes at which different senders never share a label.
+const FEW_LANES: usize = 3;
 /// The distance within which a label could be mistaken for that of another arrow.
 const AMBIGUOUS_DISTANCE: f32 = 12.0;
 /// The height that a lane's name needs. If lanes are lower, only some of them are named.
@@ -92,7 +97,8 @@ impl Sequence {
         is_client: bool,
     ) -> Rect {
         let lanes = &self.plot.lanes;
-        let (y, half_height) = (lanes.y(lane), (lanes.height() / 2.0 - 1.0).clamp(0.5, 13.0));
+        let y = lanes.y(lane);
+        let half_height = (lanes.height() / 2.0 - 1.0).clamp(0.5, 13.0);
         let line = if is_client { HAIRLINE.dotted() } else { HAIRLINE };
         scene.line(Point::new(lanes.rect.x, y), Point::new(lanes.rect.right(), y), line);
         let name_box = Rect::new(left, y - half_height, width, 2.0 * half_height);
@@ -100,7 +106,8 @@ impl Sequence {
             let outline = Style::stroke(Token::Ink, if is_client { 1.0 } else { 1.5 });
             scene.rect(name_box, if is_client { 4.0 } else { half_height }, outline);
         }
-        if lane.is_multiple_of((NAME_HEIGHT / lanes.height()).ceil().max(1.0) as usize) {
+        let lanes_per_name = (NAME_HEIGHT / lanes.height()).ceil().max(1.0) as usize;
+        if lane.is_multiple_of(lanes_per_name) {
             let style = if is_client { TEXT } else { TEXT.bold() };
             scene.text_middle(name_box.center(), name, style.middle());
         }
@@ -152,9 +159,9 @@ impl Sequence {
         for index in 0..arrows.len() {
             let arrow = &arrows[if is_crowded { arrows.len() - 1 - index } else { index }];
             let text = label(arrow.message);
-            let repeats = labelled
-                .iter()
-                .any(|(other, other_text)| *other_text == text && self.is_near(arrow, other));
+            let repeats = labelled.iter().any(|(other, other_text)| {
+                *other_text == text && self.can_share_label(arrow, other)
+            });
             if text.is_empty() || repeats {
                 continue;
             }
@@ -196,9 +203,10 @@ impl Sequence {
 
     /// Returns true if two equal messages can share a label, because they leave at about the same
     /// time. Among few processes, each sender has its own label.
-    fn is_near(&self, arrow: &Arrow<'_>, other: &Arrow<'_>) -> bool {
-        let is_shared = self.plot.lanes.count > 3 || arrow.message.ends.0 == other.message.ends.0;
-        is_shared && (arrow.from.x - other.from.x).abs() < REPEAT_DISTANCE
+    fn can_share_label(&self, arrow: &Arrow<'_>, other: &Arrow<'_>) -> bool {
+        let ((sender, _), (other_sender, _)) = (arrow.message.ends, other.message.ends);
+        let senders_may_share = self.plot.lanes.count > FEW_LANES || sender == other_sender;
+        senders_may_share && (arrow.from.x - other.from.x).abs() < REPEAT_DISTANCE
     }
 
     fn has_been_lost(&self, message: &Message) -> bool {
@@ -228,17 +236,18 @@ impl Sequence {
         }
         for &(band, rect) in placed.iter().filter(|(_, rect)| rect.h >= TEXT.font.size) {
             let fits = |text: &&String| metrics::text_width(text, TEXT.font) + 4.0 <= rect.w;
-            let width = metrics::text_width(&band.texts[0], TEXT.font) + 8.0;
+            let full_text = &band.texts[0];
+            let width = metrics::text_width(full_text, TEXT.font) + 8.0;
             let before = Rect { x: rect.x - width - 1.0, w: width, ..rect };
-            let has_room = self.plot.lanes.rect.covers(before)
+            let has_room_before = self.plot.lanes.rect.covers(before)
                 && placed.iter().all(|(_, other)| !other.overlaps(before));
             // The full wording goes before a short band, if the lane is empty there.
             let (text, at) = match band.texts.iter().find(fits) {
-                Some(text) if *text == band.texts[0] || !has_room => (text, rect.center()),
-                None if !has_room => continue,
+                Some(text) if text == full_text || !has_room_before => (text, rect.center()),
+                None if !has_room_before => continue,
                 _ => {
                     scene.rect(before, 0.0, Style::fill(Token::Surface).alpha(230));
-                    (&band.texts[0], before.center())
+                    (full_text, before.center())
                 }
             };
             first_fit(scene, scene.bounds(), at, &[text], TEXT.middle());
@@ -248,7 +257,7 @@ impl Sequence {
     fn arrows(&self) -> Vec<Arrow<'_>> {
         let bands: Vec<Rect> = self.bands.iter().filter_map(|band| self.band_rect(band)).collect();
         // An arrow starts and ends at the edge of a band, which would otherwise hide its tip.
-        let outside = |at: Point, direction: f32| {
+        let move_to_band_edge = |at: Point, direction: f32| {
             let band = bands.iter().find(|band| band.inset(-1.0, 0.0).contains(at));
             at.offset(0.0, band.map_or(0.0, |band| direction * band.h / 2.0))
         };
@@ -257,13 +266,14 @@ impl Sequence {
             .iter()
             .filter(|message| message.id.is_multiple_of(self.plot.sample_interval));
         let arrows = sampled.filter_map(|message| {
-            let from = self.plot.position(message.ends.0, message.sent)?;
-            let to = self.plot.position(message.ends.1, message.until)?;
-            let down = (to.y - from.y).signum();
+            let (sender, receiver) = message.ends;
+            let from = self.plot.position(sender, message.sent)?;
+            let to = self.plot.position(receiver, message.until)?;
+            let direction = (to.y - from.y).signum();
             // A lost message ends between two lanes, so that its cross is not taken for a crash.
-            let short = to.offset(0.0, -down * self.plot.lanes.height() * LOSS_GAP);
-            let to = if message.lost { short } else { outside(to, -down) };
-            let from = outside(from, down);
+            let loss_point = to.offset(0.0, -direction * self.plot.lanes.height() * LOSS_GAP);
+            let to = if message.lost { loss_point } else { move_to_band_edge(to, -direction) };
+            let from = move_to_band_edge(from, direction);
             let delay = (message.until - message.sent).as_us().max(1) as f32;
             let elapsed = self.plot.now.saturating_sub(message.sent).as_us() as f32;
             let share = if message.until <= self.plot.now { 1.0 } else { elapsed / delay };
@@ -280,14 +290,15 @@ impl Sequence {
         let heights = (0..lanes.count).flat_map(|lane| {
             offsets.iter().map(move |offset| lanes.y(lane) + lanes.height() * offset)
         });
+        // The product is positive if `y` lies between the start and the tip, in either direction.
         let passed = heights.filter(|y| (y - arrow.from.y) * (arrow.tip.y - y) > 0.0);
         let points = passed.map(|y| arrow.from.lerp(arrow.to, (y - arrow.from.y) / rise));
         let mut points: Vec<Point> = points.filter(|at| at.x >= lanes.rect.x).collect();
         machine::sort_by_key(&mut points, |at| {
             let mut others = all.iter().filter(|other| other.from.distance(arrow.from) > 1.0);
-            let is_shared =
+            let is_ambiguous =
                 others.any(|other| at.distance_to_line(other.from, other.to) < AMBIGUOUS_DISTANCE);
-            (is_shared, at.distance(arrow.from) as u32)
+            (is_ambiguous, at.distance(arrow.from) as u32)
         });
         points
     }
@@ -299,7 +310,9 @@ impl Sequence {
             return;
         }
         let symbol = if self.has_been_lost(message) { LOST } else { message.style.symbol };
-        let from = from.lerp(tip, (rect.x - from.x).max(0.0) / (tip.x - from.x).max(0.001));
+        // Cut off the part left of the lanes. The minimum width avoids a division by zero.
+        let hidden_share = (rect.x - from.x).max(0.0) / (tip.x - from.x).max(0.001);
+        let from = from.lerp(tip, hidden_share);
         let bounds = Rect::around(from.lerp(tip, 0.5), 3.0, 3.0);
         let hit = Hit::pointer_only(RunTarget::Message(message.id), "message", bounds);
         scene.add_hit(hit.symbol(symbol).along(from, tip));

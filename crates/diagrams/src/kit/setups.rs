@@ -112,7 +112,7 @@ pub fn levels(sites: &Sites, level: Level, write_concern: WriteConcern) -> Level
 /// Returns a leaderless store with replicas at `sites`. Each key has `owners` replicas, and a read
 /// or write needs `quorum` responses.
 pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: bool) -> Dynamo {
-    let (servers, diameter) = (sites.servers.len() as u8, sites.diameter());
+    let (servers, longest_round_trip) = (sites.servers.len() as u8, sites.diameter());
     Dynamo {
         servers,
         n: owners.min(servers),
@@ -120,9 +120,13 @@ pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: 
         w: quorum.min(servers),
         conflict: dynamo::ConflictResolution::LastWriterWins,
         sloppy,
-        handoff: Some(diameter),
-        anti_entropy: Some(diameter * 4),
-        suspect_after: (diameter + diameter / 2).min(timeout / 3).max(Time::ms(1)),
+        handoff: Some(longest_round_trip),
+        anti_entropy: Some(longest_round_trip * 4),
+        // A replica is suspected after 1.5 round trips, but within a third of the client's timeout.
+        suspect_after: (longest_round_trip + longest_round_trip / 2)
+            .min(timeout / 3)
+            .max(Time::ms(1)),
+        // The coordinator gives up shortly before its client does.
         request_timeout: timeout * 9 / 10,
         ..Dynamo::default()
     }
@@ -141,15 +145,15 @@ fn with_wall_clock(store: &Dynamo, timeout: Time, completion: Completion) -> Any
     })
 }
 
-/// Returns a log with an in-sync replica set at `sites`. The controller stands for a quorum, so it
-/// is the middle server, which a partition of the first or last servers leaves in the majority. If
-/// the middle server is the leader, the controller is the server before it.
+/// Returns a log with an in-sync replica set at `sites`. Its one controller represents Kafka's
+/// quorum of controllers. It is therefore the middle server, which stays in the majority when the
+/// first or the last servers are partitioned.
 fn in_sync_log(sites: &Sites, settings: &InSync) -> IsrLog {
     let (servers, leader) = (sites.servers.len() as u8, sites.leader as u8);
     let middle = servers / 2;
     IsrLog {
         servers,
-        controller: NodeId(middle.saturating_sub(u8::from(middle == leader))),
+        controller: NodeId(if middle == leader { middle.saturating_sub(1) } else { middle }),
         first_leader: NodeId(leader),
         acks: match settings.acks {
             Acks::All => isr::Acks::All,
@@ -167,28 +171,30 @@ impl Setup {
     /// timeout, and `in_sync` applies only to [`Setup::Kafka`].
     pub fn store(self, sites: &Sites, timeout: Time, in_sync: &InSync) -> AnyStore {
         let (servers, diameter) = (sites.servers.len() as u8, sites.diameter());
-        let levels = |level, acknowledged| First(levels(sites, level, acknowledged));
-        let dynamo = |owners, quorum, sloppy| dynamo(sites, timeout, (owners, quorum), sloppy);
-        let clocked = |store, completion| with_wall_clock(&store, timeout, completion);
+        let levels = |level, write_concern| First(levels(sites, level, write_concern));
+        let strict = |owners, quorum| dynamo(sites, timeout, (owners, quorum), false);
+        let sloppy = |owners, quorum| dynamo(sites, timeout, (owners, quorum), true);
+        let wall_clock = |store, completion| with_wall_clock(&store, timeout, completion);
         match self {
             Self::Log => levels(Level::ReadIndex, WriteConcern::ByMajority),
             Self::Follower => levels(Level::Eventual, WriteConcern::ByMajority),
             Self::Session => levels(Level::ReadYourWrites, WriteConcern::ByMajority),
             Self::Leader => levels(Level::Primary, WriteConcern::ByLeader),
             Self::Timeline => Third(Pnuts::new(servers, diameter, ReadMode::Any)),
-            Self::Strict => Second(dynamo(3, 2, false)),
-            Self::Sloppy => Second(dynamo(3, 2, true)),
+            Self::Strict => Second(strict(3, 2)),
+            Self::Sloppy => Second(sloppy(3, 2)),
             // Every replica owns every key, so the nearest replica can answer.
-            Self::One => Second(dynamo(servers, 1, true)),
+            Self::One => Second(sloppy(servers, 1)),
             Self::Lease => levels(Level::Lease, WriteConcern::ByMajority),
-            Self::CassandraQuorum => clocked(dynamo(3, 2, false), Completion::BlockingRepair),
-            Self::CassandraOne => clocked(dynamo(servers, 1, false), Completion::Replies),
+            Self::CassandraQuorum => wall_clock(strict(3, 2), Completion::BlockingRepair),
+            Self::CassandraOne => wall_clock(strict(servers, 1), Completion::Replies),
             Self::Dynamo => {
                 let conflict = dynamo::ConflictResolution::Siblings;
-                clocked(Dynamo { conflict, ..dynamo(3, 2, true) }, Completion::Replies)
+                wall_clock(Dynamo { conflict, ..sloppy(3, 2) }, Completion::Replies)
             }
             Self::Cosmos => Third(Pnuts {
                 write_region: Some(NodeId(sites.leader as u8)),
+                // With 0, the master never moves.
                 moves_after: 0,
                 ..Pnuts::new(servers, diameter, ReadMode::Critical)
             }),
@@ -197,7 +203,7 @@ impl Setup {
                 levels(level, WriteConcern::ByMajority)
             }
             Self::Downgrade => {
-                clocked(dynamo(servers, servers / 2 + 1, false), Completion::Downgrading)
+                wall_clock(strict(servers, servers / 2 + 1), Completion::Downgrading)
             }
             Self::Kafka => Fourth(in_sync_log(sites, in_sync)),
         }

@@ -1,8 +1,16 @@
 //! Draws the timeline of the main picture: the leases and pauses of the latest holders, and the
 //! writes that reach the storage.
+//!
+//! Time runs to the right. The storage's lane lies between those of the first two replicas, and
+//! each write is an arrow to it. Raft has no storage lane. The last *late* action, which took
+//! effect after its lease had ended, and the last rejected request are annotated.
+//!
+//! A `lease` is an index into the ledger's evidence, and its epoch is its fencing token. An action
+//! is `shared` if it took place at the storage. A list of texts has alternatives, longest first.
 
 use super::{ACTIONS_MAX, LARGE_WIDTH, Picture, State, WINDOW_LEASES, draw_tinted_box, text};
 use crate::evidence::target::EvidenceTarget;
+use crate::kit::cluster::Outage;
 use crate::kit::cluster::text::assignment;
 use crate::kit::parts::label::first_fit;
 use check::analysis::evidence::{ActionKind, ActionRecord};
@@ -43,8 +51,9 @@ struct Timeline<'a> {
 /// Draws the timeline into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let params = picture.context.params;
-    let window = (params.lease * WINDOW_LEASES).max(Time::s(4)).as_us() as f32 * zoom;
-    let window = Time::us(window as u64).min(params.length).max(Time::ms(1));
+    let default_window = (params.lease * WINDOW_LEASES).max(Time::s(4));
+    let zoomed_us = default_window.as_us() as f32 * zoom;
+    let window = Time::us(zoomed_us as u64).min(params.length).max(Time::ms(1));
     let from = picture.now.saturating_sub(window);
     let is_large = area.h >= LARGE_HEIGHT && area.w >= LARGE_WIDTH;
     let replicas_max = if is_large || picture.is_raft() { 3 } else { 2 };
@@ -52,9 +61,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let names_width = if area.w < NARROW_WIDTH { 76.0 } else { 96.0 };
     let width = (area.w - names_width - RIGHT_MARGIN).max(1.0);
     let height = (area.h - AXIS_HEIGHT).max(1.0);
+    let storage_lanes = usize::from(!picture.is_raft());
     let lanes = Lanes {
         rect: Rect::new(area.x + names_width, area.y, width, height),
-        count: replicas.len().max(2) + usize::from(!picture.is_raft()),
+        count: replicas.len().max(2) + storage_lanes,
         from_us: from.as_us(),
         to_us: (from + window).as_us(),
     };
@@ -89,9 +99,10 @@ fn latest_holders(picture: &Picture<'_>, from: Time, count: usize) -> Vec<NodeId
         .rev()
         .filter(|reliance| reliance.until >= from)
         .map(|reliance| reliance.evidence);
-    let leases = late.into_iter().chain(ledger.evidence.len().checked_sub(1)).chain(relied);
+    let newest = ledger.evidence.len().checked_sub(1);
+    let by_priority = late.into_iter().chain(newest).chain(relied);
     let mut replicas = Vec::new();
-    for replica in leases.map(|lease| ledger.evidence[lease].holder) {
+    for replica in by_priority.map(|lease| ledger.evidence[lease].holder) {
         if replicas.len() < count && !replicas.contains(&replica) {
             replicas.insert(replicas.partition_point(|other| *other < replica), replica);
         }
@@ -108,7 +119,8 @@ impl Timeline<'_> {
     /// Returns the middle of a replica's lane, or `None` if the replica has no lane.
     fn replica_y(&self, replica: NodeId) -> Option<f32> {
         let index = self.replicas.iter().position(|other| *other == replica)?;
-        Some(self.y(index + usize::from(index > 0 && !self.picture.is_raft())))
+        let is_below_storage = index >= STORAGE_LANE && !self.picture.is_raft();
+        Some(self.y(if is_below_storage { index + 1 } else { index }))
     }
 
     /// Returns the position of a moment on the lane of a lease's holder, if it is in view.
@@ -170,7 +182,8 @@ impl Timeline<'_> {
     /// Draws a replica's leases, the periods in which it relied on a lease that had ended, and its
     /// pauses and crashes.
     fn draw_replica(&self, scene: &mut Scene, replica: NodeId) {
-        let (picture, Some(y)) = (self.picture, self.replica_y(replica)) else { return };
+        let Some(y) = self.replica_y(replica) else { return };
+        let picture = self.picture;
         self.draw_name(scene, y, &format!("Replica {replica}"), replica);
         let leases = picture.ledger.evidence.iter().enumerate();
         for (index, evidence) in leases.filter(|(_, evidence)| evidence.holder == replica) {
@@ -194,6 +207,7 @@ impl Timeline<'_> {
             else {
                 continue;
             };
+            // The lifecycle ends in that state if the holder still relied on the lease afterwards.
             let overrun = picture.lifecycle(index).pop().filter(|(last, ..)| *last == state);
             if let Some(rect) = overrun.and_then(|(.., until)| self.bar_rect(y, ended, until)) {
                 let name = text::state_name(state);
@@ -207,12 +221,12 @@ impl Timeline<'_> {
                 );
             }
         }
-        let absences = picture.context.run.record().record.outages(picture.now);
-        for (_, (from, to), crashed) in absences.into_iter().filter(|(node, ..)| *node == replica) {
+        let outages = picture.context.run.record().record.outages(picture.now);
+        for &Outage { from, to, is_crash, .. } in outages.iter().filter(|it| it.node == replica) {
             let Some(lane_bar) = self.bar_rect(y, from, to) else { continue };
             let h = (self.bar_height * 0.6).max(18.0);
             let rect = Rect { y: lane_bar.y - h - 3.0, h, ..lane_bar };
-            let status = if crashed { "crashed" } else { "paused" };
+            let status = if is_crash { "crashed" } else { "paused" };
             let label = format!("{status} for {}", number::duration((to - from).as_us()));
             draw_tinted_box(scene, rect, Token::Gray, 1.25);
             self.label(scene, rect, &[&label, status]);
@@ -244,7 +258,9 @@ impl Timeline<'_> {
     /// Draws the stored values, each until the next write.
     fn draw_storage(&self, scene: &mut Scene) {
         let (y, rect) = (self.y(STORAGE_LANE), self.lanes.rect);
-        self.draw_name(scene, y, "Storage", NodeId(self.picture.context.params.replicas as u8 + 1));
+        // The ids after the replicas belong to the lock service and the storage, in that order.
+        let storage = NodeId(self.picture.context.params.replicas as u8 + 1);
+        self.draw_name(scene, y, "Storage", storage);
         let mut until = self.picture.now;
         for (index, action) in self.writes() {
             if let Some(bar) = self.bar_rect(y, action.at, until) {
@@ -264,15 +280,15 @@ impl Timeline<'_> {
     }
 
     /// Draws an arrow from a replica's lane to the storage. Returns the position for its label.
-    fn draw_arrow(&self, scene: &mut Scene, from: Point, token: Token) -> Point {
+    fn draw_arrow(&self, scene: &mut Scene, from: Point, colour: Token) -> Point {
         // The offset from the middle of the storage's bar to the edge that faces the replica.
         let edge = (self.bar_height / 2.0).copysign(from.y - self.y(STORAGE_LANE));
         let (tail, tip) =
             (from.offset(0.0, -edge), Point::new(from.x, self.y(STORAGE_LANE) + edge));
-        scene.line(tail, tip.toward(tail, 4.0), Style::stroke(token, 2.0));
+        scene.line(tail, tip.toward(tail, 4.0), Style::stroke(colour, 2.0));
         let head_length = 8.0_f32.copysign(edge);
         let head = [tip, tip.offset(-5.0, head_length), tip.offset(5.0, head_length)];
-        scene.path().polyline(head).close().draw(Style::fill(token));
+        scene.path().polyline(head).close().draw(Style::fill(colour));
         tip.offset(0.0, ((self.lanes.height() - self.bar_height) / 2.0).copysign(edge))
     }
 
@@ -292,7 +308,8 @@ impl Timeline<'_> {
 
     /// Returns the positions of two lines of text around `at`.
     fn two_lines(&self, at: Point) -> [Point; 2] {
-        [-0.62, 0.62].map(|shift| at.offset(0.0, shift * self.text_style.font.size))
+        let half_spacing = 0.62 * self.text_style.font.size;
+        [at.offset(0.0, -half_spacing), at.offset(0.0, half_spacing)]
     }
 
     /// Returns the fencing token of an action, such as `token 2`.
@@ -313,9 +330,11 @@ impl Timeline<'_> {
 
     /// Marks the lease check for the write that reached the storage at `time`. The holder checks
     /// its lease when it receives the request, so a request that waited in a pause gets no mark.
+    /// Returns `None` if nothing is drawn.
     fn draw_check(&self, scene: &mut Scene, lease: usize, time: Time) -> Option<()> {
         let (run, holder) = (self.picture.context.run, self.picture.ledger.evidence[lease].holder);
         let arrived = || run.trail().messages().filter(|message| message.lost.is_none());
+        // Trace the write back from the storage to the request that caused it.
         let mut stored =
             arrived().filter(|message| message.from == holder && message.ended == time);
         let (write, sent): (OpId, Time) = stored.find_map(|message| match message.msg {
@@ -330,23 +349,25 @@ impl Timeline<'_> {
                 matches!(message.msg, WireMessage::Request(id, ..)
                 | WireMessage::Peer(Either::Left(PeerMessage::Forward(id, _))) if id == write)
             })?;
-        let absences = run.record().record.outages(self.picture.now);
-        let waited = absences
-            .iter()
-            .any(|(node, (from, to), _)| *node == holder && (*from..=*to).contains(&request.ended));
+        let outages = run.record().record.outages(self.picture.now);
+        let waited = outages.iter().any(|outage| {
+            outage.node == holder && (outage.from..=outage.to).contains(&request.ended)
+        });
         self.mark_check(scene, self.point(lease, request.ended).filter(|_| !waited)?);
         Some(())
     }
 
     /// Marks the lease check for the last write that a pause catches in the holder's buffer. The
     /// mark therefore appears before that write reaches the storage.
+    /// Returns `None` if nothing is drawn.
     fn draw_interrupted_check(&self, scene: &mut Scene) -> Option<()> {
         let (context, now) = (&self.picture.context, self.picture.now);
-        let buffer = Some(context.params.buffer)
+        let buffer_delay = Some(context.params.buffer)
             .filter(|delay| *delay > Time::ZERO && !self.picture.is_raft())?;
-        let absences = context.run.record().record.outages(now + buffer);
-        let (holder, (paused, _), _) =
-            absences.into_iter().rfind(|(.., is_crashed)| !is_crashed)?;
+        // Look ahead, so that the mark appears at the time of the check, before the pause begins.
+        let outages = context.run.record().record.outages(now + buffer_delay);
+        let Outage { node: holder, from: paused_at, .. } =
+            outages.into_iter().rfind(|outage| !outage.is_crash)?;
         let requests = context.run.trail().messages().filter(|message| {
             let is_write = matches!(
                 message.msg,
@@ -356,16 +377,18 @@ impl Timeline<'_> {
             is_write
                 && message.to == holder
                 && message.lost.is_none()
-                && message.ended < paused
-                && paused < message.ended + buffer
+                && message.ended < paused_at
+                && paused_at < message.ended + buffer_delay
         });
-        let at = requests.last()?.ended;
+        let checked_at = requests.last()?.ended;
         let ledger = self.picture.ledger;
-        let mut relied =
-            ledger.reliances.iter().filter(|reliance| reliance.from <= at && at < reliance.until);
+        let mut relied = ledger
+            .reliances
+            .iter()
+            .filter(|reliance| reliance.from <= checked_at && checked_at < reliance.until);
         let lease =
             relied.rfind(|reliance| ledger.evidence[reliance.evidence].holder == holder)?.evidence;
-        self.mark_check(scene, self.point(lease, at)?);
+        self.mark_check(scene, self.point(lease, checked_at)?);
         Some(())
     }
 
@@ -414,37 +437,27 @@ impl Timeline<'_> {
                 ActionKind::Load => "loads the data".to_owned(),
             };
             let delay = number::duration(action.late.unwrap_or(Time::ZERO).as_us());
-            let (red, token) = (bold.token(Token::Red), self.token(action));
+            let short_delay = format!("{delay} late");
+            let red = bold.token(Token::Red);
+            let token = self.token(action);
             let [upper, lower] = self.two_lines(at);
             if action.act.shared {
                 let short = format!("{}, {token}", self.value(action));
                 let short = if action.act.kind == ActionKind::Write { &short } else { &token };
                 self.annotate(scene, upper, &[&description, short, &token], red);
-                let late = [format!("accepted {delay} after expiry"), format!("{delay} late")];
-                self.annotate(scene, lower, &[&late[0], &late[1]], red);
+                let long_delay = format!("accepted {delay} after expiry");
+                self.annotate(scene, lower, &[&long_delay, &short_delay], red);
                 if let Some(newer) = self.newer_token(action.evidence, action.at) {
-                    let fix =
-                        ["If the storage checked tokens, it would reject this,", "A token check"];
-                    let reason = format!("because it has already seen {newer}");
-                    let long_text_width = 26.0 * self.text_style.font.size;
-                    let is_wide = upper.x - self.lanes.rect.x > long_text_width;
-                    let reason = if is_wide { &reason } else { "would reject it" };
-                    self.annotate_left(
-                        scene,
-                        upper,
-                        &[fix[usize::from(!is_wide)]],
-                        self.text_style,
-                    );
-                    self.annotate_left(scene, lower, &[reason], self.text_style);
+                    self.suggest_fencing(scene, [upper, lower], &newer);
                 }
                 self.draw_check(scene, action.evidence, action.at);
             } else {
-                let late = [format!("{description} {delay} after expiry"), format!("{delay} late")];
+                let long = format!("{description} {delay} after expiry");
                 let has_room_on_left = from.x - self.lanes.rect.x > 200.0;
                 if has_room_on_left {
-                    self.annotate_left(scene, at.offset(16.0, 0.0), &[&late[0], &late[1]], red);
+                    self.annotate_left(scene, at.offset(16.0, 0.0), &[&long, &short_delay], red);
                 } else {
-                    self.annotate(scene, at, &[&late[0], &late[1]], red);
+                    self.annotate(scene, at, &[&long, &short_delay], red);
                 }
             }
             let hit_area = Rect::around(from, 8.0, 8.0).union(Rect::around(at, 8.0, 8.0));
@@ -457,6 +470,19 @@ impl Timeline<'_> {
         }
     }
 
+    /// Notes on two lines that the storage could have rejected a late action by its token.
+    fn suggest_fencing(&self, scene: &mut Scene, [upper, lower]: [Point; 2], newer_token: &str) {
+        let long_text_width = 26.0 * self.text_style.font.size;
+        let reason = format!("because it has already seen {newer_token}");
+        let (first_line, second_line) = if upper.x - self.lanes.rect.x > long_text_width {
+            ("If the storage checked tokens, it would reject this,", reason.as_str())
+        } else {
+            ("A token check", "would reject it")
+        };
+        self.annotate_left(scene, upper, &[first_line], self.text_style);
+        self.annotate_left(scene, lower, &[second_line], self.text_style);
+    }
+
     /// Marks the last request that the storage rejected.
     fn draw_rejection(&self, scene: &mut Scene) {
         let (ledger, bold) = (self.picture.ledger, self.text_style.bold());
@@ -465,20 +491,23 @@ impl Timeline<'_> {
                 ledger.evidence.iter().rposition(|evidence| evidence.epoch == epoch)
             && let Some(from) = self.point(lease, time)
         {
+            // The cross stops just short of the storage's bar, on the side of the replica.
             let edge = (self.bar_height / 2.0).copysign(from.y - self.y(STORAGE_LANE));
             let at = Point::new(from.x, self.y(STORAGE_LANE) + edge + 12.0_f32.copysign(edge));
             scene.line(from, at, Style::stroke(Token::Ink, 2.0).dashed());
             scene.mark(at, Shape::Cross, 6.0, Style::stroke(Token::Ink, 2.5));
             let label = format!("Rejected: token {epoch} is too old");
             let [upper, lower] = self.two_lines(at.offset(4.0, 10.0_f32.copysign(edge)));
-            let first_lines = [format!("token {epoch} is rejected:"), format!("token {epoch}")];
             let newer = self.newer_token(lease, time).unwrap_or_else(|| "a newer one".to_owned());
             let long_text_width = 14.5 * self.text_style.font.size;
             let is_wide = scene.width - upper.x > long_text_width;
-            let reason =
-                if is_wide { &format!("the storage has seen {newer}") } else { "is rejected" };
-            self.annotate(scene, upper, &[&first_lines[usize::from(!is_wide)]], bold);
-            self.annotate(scene, lower, &[reason], bold);
+            let (first_line, second_line) = if is_wide {
+                (format!("token {epoch} is rejected:"), format!("the storage has seen {newer}"))
+            } else {
+                (format!("token {epoch}"), "is rejected".to_owned())
+            };
+            self.annotate(scene, upper, &[&first_line], bold);
+            self.annotate(scene, lower, &[&second_line], bold);
             self.draw_check(scene, lease, time);
             let hit = Hit::pointer_only(EvidenceTarget::Refused, label, Rect::around(at, 8.0, 8.0));
             scene.add_hit(hit.symbol("fenced"));

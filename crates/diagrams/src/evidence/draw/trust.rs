@@ -45,8 +45,8 @@ impl Picture<'_> {
                     if period.leader == heartbeat.from
                         && !suspected_since(period.last_heartbeat) =>
                 {
-                    (period.last_heartbeat, period.heartbeats) =
-                        (heartbeat.ended, period.heartbeats + 1);
+                    period.last_heartbeat = heartbeat.ended;
+                    period.heartbeats += 1;
                 }
                 _ => periods.push(TrustPeriod {
                     follower: heartbeat.to,
@@ -77,14 +77,14 @@ impl Picture<'_> {
 
     /// Returns the time at which the trusted leader crashed, was paused or was replaced.
     fn leader_lost_at(&self, period: &TrustPeriod) -> Option<Time> {
-        let absences = self.context.run.record().record.outages(self.now);
-        let absent = absences.into_iter().filter(|(node, ..)| *node == period.leader);
-        let absent =
-            absent.map(|(_, span, _)| span).filter(|(_, until)| *until > period.last_heartbeat);
+        let outages = self.context.run.record().record.outages(self.now);
+        let leader_outages = outages
+            .iter()
+            .filter(|outage| outage.node == period.leader && outage.to > period.last_heartbeat);
         let terms = self.ledger.evidence.iter().filter(|evidence| evidence.holder == period.leader);
         let replaced =
             terms.filter_map(Evidence::end_time).filter(|ended| *ended >= period.first_heartbeat);
-        absent.map(|(from, _)| from).chain(replaced).min()
+        leader_outages.map(|outage| outage.from).chain(replaced).min()
     }
 }
 
@@ -95,11 +95,10 @@ impl LeaseLanes<'_> {
         for (index, period) in periods.iter().enumerate() {
             // Trust ends when the follower suspects the leader or starts its next period.
             let next = periods[index + 1..].iter().find(|next| next.follower == period.follower);
+            let next_start = next.map(|next| next.first_heartbeat);
+            let suspected_at = self.picture.next_suspicion(period.follower, period.last_heartbeat);
             let until =
-                self.picture.next_suspicion(period.follower, period.last_heartbeat).into_iter();
-            let until =
-                until.chain(next.map(|next| next.first_heartbeat)).chain([self.picture.now]).min();
-            let until = until.unwrap_or(self.picture.now);
+                suspected_at.into_iter().chain(next_start).fold(self.picture.now, Time::min);
             let lost_at = self
                 .picture
                 .leader_lost_at(period)

@@ -25,7 +25,7 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
     pub fn event_cues(self, now: Time) -> Vec<Cue> {
         let record = self.record();
         let events = record.events_until(record.end_time().map_or(now, |end| end.min(now)));
-        let (mut faults, mut rounds, mut latest) = (Vec::new(), Vec::new(), 0);
+        let (mut faults, mut rounds, mut highest_round) = (Vec::new(), Vec::new(), 0);
         for event in events.iter().filter(|event| !record.byzantine.contains(event.node)) {
             let (at, node) = (event.at, event.node);
             match event.kind {
@@ -36,10 +36,10 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
                 EventKind::Restarted if faults.len() < FAULTS_MAX => {
                     faults.push(Cue::new(at, format!("{node} restarts.")));
                 }
-                EventKind::Noted(Note::EnteredRound(round)) if round > latest => {
-                    latest = round;
-                    let is_open = record.decisions(at).next().is_none();
-                    if at > Time::ZERO && rounds.len() < ROUNDS_MAX && is_open {
+                EventKind::Noted(Note::EnteredRound(round)) if round > highest_round => {
+                    highest_round = round;
+                    let is_undecided = record.decisions(at).next().is_none();
+                    if at > Time::ZERO && rounds.len() < ROUNDS_MAX && is_undecided {
                         let name = format!("{} {round}", self.round_noun);
                         let text = format!("No process has finished, and {node} begins {name}.");
                         rounds.push(Cue::new(at, text).named(name).optional());

@@ -1,5 +1,8 @@
 //! The sequence diagram of a consensus run. Each process has a lane with its proposal, its
 //! messages and its decision.
+//!
+//! `kit::sequence` draws the lanes and the arrows. This file adds the rounds behind them, and the
+//! symbols of the events on them. A *hit* is a region that the reader can point at.
 
 use super::record::{EventKind, RecordedEvent};
 use super::{Narrator, ObservableConsensus, glyph};
@@ -79,14 +82,15 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
         }
         lanes::limit_axis(scene, plot.now.saturating_sub(self.narrator.run.trail().span()));
         view.draw_gst(scene);
-        view.draw_bands(scene);
+        view.draw_rounds(scene);
         view.draw_names(scene);
         sequence.draw_arrows_and_bands(scene);
-        let first_event = scene.hits.len();
+        // The hits that the events add are the areas that the messages' labels must avoid.
+        let first_event_hit = scene.hits.len();
         view.draw_events(scene);
-        let events = scene.hits[first_event..].iter().map(|hit| hit.rect).collect();
+        let occupied = scene.hits[first_event_hit..].iter().map(|hit| hit.rect).collect();
         sequence.draw_omissions(scene, view.heartbeats);
-        sequence.draw_labels(scene, events, &|message| {
+        sequence.draw_labels(scene, occupied, &|message| {
             let found = view.contents.iter().rfind(|(id, _)| *id == message.id);
             found.map_or_else(String::new, |(_, content)| P::message_label(content))
         });
@@ -101,6 +105,7 @@ struct View<'a, P: ObservableConsensus> {
     contents: Vec<(u32, &'a P::Msg)>,
     /// The number of heartbeats in the window, which are not drawn.
     heartbeats: usize,
+    /// The start of the visible window.
     from: Time,
 }
 
@@ -109,6 +114,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let (run, world) = (input.narrator.run, input.narrator.run.playhead());
         let (from, to) = lanes::span(world.now(), input.window);
         let ended = run.trail().messages().filter(|it| it.ended >= from).map(|it| {
+            // A message to a crashed process is drawn all the way to that process's lane.
             let lost = it.lost.is_some_and(|loss| loss != sim::LossReason::Down);
             (it.id.0, (it.from, it.to), it.sent, it.ended, lost, &it.msg)
         });
@@ -134,6 +140,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         Self { input, sequence: Sequence { plot, messages, bands }, contents, heartbeats, from }
     }
 
+    /// Draws each lane with its name, its caption, and its proposal or the Byzantine mark.
     fn draw_names(&self, scene: &mut Scene) {
         let (lanes, record) = (&self.sequence.plot.lanes, self.input.narrator.record());
         let (rect, height) = (lanes.rect, lanes.height());
@@ -147,12 +154,12 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
                 self.sequence.draw_lane(scene, (lane, name_x, name_width), &name, false);
             let target = Target::from(RunTarget::Process(&name));
             let description = self.input.narrator.describe_process(node);
-            let along = Hit::pointer_only(
+            let lane_hit = Hit::pointer_only(
                 target.clone(),
                 description.clone(),
                 Rect::around(from, 3.0, 3.0),
             );
-            scene.add_hit(along.along(from, to).symbol("process"));
+            scene.add_hit(lane_hit.along(from, to).symbol("process"));
             let name_area = Rect::new(name_area.x, y - hit_height / 2.0, hit_width, hit_height);
             scene.add_hit(
                 Hit::new(target.clone(), description.clone(), name_area).symbol("process"),
@@ -185,22 +192,23 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     }
 
     /// Draws a band for each round, starting when the first honest process begins that round.
-    fn draw_bands(&self, scene: &mut Scene) {
-        let Some(first) = self.input.first_round else { return };
-        let (record, mut open) = (self.input.narrator.record(), (first, Time::ZERO));
+    fn draw_rounds(&self, scene: &mut Scene) {
+        let Some(mut current_round) = self.input.first_round else { return };
+        let mut round_start = Time::ZERO;
+        let record = self.input.narrator.record();
         for event in record.events_until(self.sequence.plot.now) {
             if let EventKind::Noted(Note::EnteredRound(round)) = event.kind
-                && round > open.0
+                && round > current_round
                 && !record.byzantine.contains(event.node)
             {
-                self.draw_band(scene, open, event.at);
-                open = (round, event.at);
+                self.draw_round(scene, current_round, round_start, event.at);
+                (current_round, round_start) = (round, event.at);
             }
         }
-        self.draw_band(scene, open, self.sequence.plot.now);
+        self.draw_round(scene, current_round, round_start, self.sequence.plot.now);
     }
 
-    fn draw_band(&self, scene: &mut Scene, (round, start): (u32, Time), end: Time) {
+    fn draw_round(&self, scene: &mut Scene, round: u32, start: Time, end: Time) {
         let lanes = &self.sequence.plot.lanes;
         let (left, right) =
             (lanes.x(start.max(self.from).as_us()), lanes.x(end.max(self.from).as_us()));
@@ -225,8 +233,9 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     /// Draws the global stabilization time, after which message delays are bounded.
     fn draw_gst(&self, scene: &mut Scene) {
         let Some(gst) = self.input.gst else { return };
-        let (rect, x) = (self.sequence.plot.lanes.rect, self.sequence.plot.lanes.x(gst.as_us()));
-        let x = x.min(rect.right());
+        let lanes = &self.sequence.plot.lanes;
+        let rect = lanes.rect;
+        let x = lanes.x(gst.as_us()).min(rect.right());
         if x > rect.x {
             let before = Rect::new(rect.x, rect.y, x - rect.x, rect.h);
             scene.rect(before, 0.0, UNBOUNDED);
@@ -251,14 +260,14 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     /// Draws the rounds, values, crashes and decisions on their lanes.
     fn draw_events(&self, scene: &mut Scene) {
         let record = self.input.narrator.record();
-        let until = record.events_until(self.sequence.plot.now);
-        let first = until.partition_point(|event| event.at < self.from);
+        let events = record.events_until(self.sequence.plot.now);
+        let first_visible = events.partition_point(|event| event.at < self.from);
         // An adopted value has no symbol in a protocol whose values are not shown.
         let is_shown = |(_, event): &(usize, &RecordedEvent)| {
             self.input.narrator.shows_values
                 || !matches!(event.kind, EventKind::Noted(Note::Adopted(_)))
         };
-        let visible = || until.iter().enumerate().skip(first).filter(is_shown);
+        let visible = || events.iter().enumerate().skip(first_visible).filter(is_shown);
         visible().for_each(|(_, event)| self.draw_event(scene, event));
         visible().for_each(|(index, event)| self.add_hit(scene, (index, event)));
         self.draw_decisions(scene);
@@ -344,7 +353,8 @@ fn crash_bands(events: &[RecordedEvent], now: Time) -> Vec<Band> {
         } else if *kind == EventKind::Restarted
             && let Some(band) = bands.iter_mut().rfind(|band| band.node == node)
         {
-            band.period.1 = at;
+            let (_, end) = &mut band.period;
+            *end = at;
         }
     }
     bands

@@ -27,6 +27,7 @@ pub struct Narrator<'a, P: ObservableConsensus> {
     pub format_time: fn(Time) -> String,
 }
 
+// Deriving these traits would require `P: Copy`, although the narrator only borrows the run.
 impl<P: ObservableConsensus> Clone for Narrator<'_, P> {
     fn clone(&self) -> Self {
         *self
@@ -45,9 +46,19 @@ pub struct MessageView<'a, P: ObservableConsensus> {
     pub sent: Time,
     /// The time of arrival or loss, which may be in the future.
     pub until: Time,
+    /// The words before that time in a description, such as `arrived`.
     outcome: &'static str,
     /// The content.
     pub msg: &'a P::Msg,
+}
+
+impl<P: ObservableConsensus> MessageView<'_, P> {
+    /// Returns true if `event` happened at the receiver at the time of arrival. The record has no
+    /// causal links, so this coincidence counts as one.
+    fn caused(&self, event: &RecordedEvent) -> bool {
+        let (_, receiver) = self.ends;
+        event.at == self.until && event.node == receiver
+    }
 }
 
 impl<'a, P: ObservableConsensus> Narrator<'a, P> {
@@ -69,7 +80,8 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             }
             EventKind::Noted(Note::Flipped(value)) => format!("{node} {} {value}", P::COIN),
             EventKind::Noted(Note::Decided(value)) => {
-                format!("{node} {}{}", self.decision_verb[0], self.value(*value))
+                let [decides, _] = self.decision_verb;
+                format!("{node} {decides}{}", self.value_suffix(*value))
             }
             EventKind::Noted(note) => format!("{node} {note}"),
             EventKind::Crashed => format!("{node} crashes"),
@@ -77,7 +89,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         }
     }
 
-    fn value(self, value: Bit) -> String {
+    fn value_suffix(self, value: Bit) -> String {
         if self.shows_values { format!(" {value}") } else { String::new() }
     }
 
@@ -91,12 +103,13 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         if record.byzantine.contains(node) {
             return format!("{node} is a Byzantine node");
         }
-        let decided = record.decisions(world.now()).find(|(_, decider, _)| *decider == node);
-        match (world.state(node), decided) {
+        let decision = record.decisions(world.now()).find(|(_, decider, _)| *decider == node);
+        match (world.state(node), decision) {
             (None, _) => format!("{subject}{and} has crashed"),
             (_, Some((at, _, value))) => {
                 let custom = self.run.setup().machine.describe_note(node, Note::Decided(value));
-                let (decided, value) = (self.decision_verb[1], self.value(value));
+                let [_, decided] = self.decision_verb;
+                let value = self.value_suffix(value);
                 let text = custom.unwrap_or_else(|| format!("{subject}{and} {decided}{value}"));
                 format!("{text} at {}", (self.format_time)(at))
             }
@@ -132,7 +145,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
 
     /// Finds a message by its id.
     pub fn message(self, id: u32) -> Option<MessageView<'a, P>> {
-        self.messages().find(|found| found.id == id)
+        self.messages().find(|message| message.id == id)
     }
 
     fn event(self, index: usize) -> Option<&'a RecordedEvent> {
@@ -148,7 +161,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     /// Returns the log lines for the events after `from`, up to and including `to`. The start of a
     /// round and the adoption of a value are marked as minor.
     pub fn log_lines(self, (from, to): (Time, Time)) -> Vec<LogLine> {
-        let new = self.record().events_until(to).iter().filter(|event| event.at > from);
+        let in_period = self.record().events_until(to).iter().filter(|event| event.at > from);
         let line = |event: &RecordedEvent| {
             let text = self.describe_event(event.node, &event.kind);
             match event.kind {
@@ -158,22 +171,20 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                 _ => LogLine::new(event.at, text),
             }
         };
-        new.map(line).collect()
+        in_period.map(line).collect()
     }
 
     /// Returns a log line for each message delivered or lost after `from`, up to and including
     /// `to`.
     pub fn detail_log_lines(self, (from, to): (Time, Time)) -> Vec<LogLine> {
-        let new = self
+        let in_period = self
             .run
             .trail()
             .messages()
             .filter(|message| message.ended > from && message.ended <= to);
         let line = |message: &sim::MessageRecord<P::Msg>| {
-            let (content, delay) = (
-                P::describe_message(&message.msg),
-                (self.format_time)(message.ended - message.sent),
-            );
+            let content = P::describe_message(&message.msg);
+            let delay = (self.format_time)(message.ended - message.sent);
             let text = match message.lost {
                 None => {
                     format!(
@@ -187,7 +198,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             };
             LogLine::minor(message.ended, text)
         };
-        new.map(line).collect()
+        in_period.map(line).collect()
     }
 
     /// Returns the full description of a message, an event or a process.
@@ -195,8 +206,8 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         match (target.decode(), target.decode()) {
             (Some(RunTarget::Message(id)), _) => self.message(id).map(
                 |MessageView { id, ends, sent, until, outcome, msg, .. }| {
-                    let (content, [sent, until]) =
-                        (P::describe_message(msg), [sent, until].map(self.format_time));
+                    let content = P::describe_message(msg);
+                    let [sent, until] = [sent, until].map(self.format_time);
                     let (from, to) = ends;
                     format!(
                         "{from} to {to}, #{id}: {content}. Sent at {sent}, {outcome} at {until}."
@@ -222,7 +233,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         match (target.decode(), target.decode()) {
             (Some(RunTarget::Message(id)), _) => self
                 .message(id)
-                .map_or_else(Vec::new, |found| message_jumps((found.sent, found.until))),
+                .map_or_else(Vec::new, |message| message_jumps((message.sent, message.until))),
             (_, Some(AgreementTarget::Event(id))) => {
                 self.event(id).map(|event| (event.at, "Go to this event")).into_iter().collect()
             }
@@ -233,19 +244,19 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     /// Returns the events that a message caused, or the messages that caused an event.
     pub fn related_targets(self, target: &Target) -> Vec<Target> {
         match (target.decode(), target.decode()) {
-            (Some(RunTarget::Message(id)), _) => self.message(id).map_or_else(Vec::new, |found| {
-                let events = self.record().events.iter().enumerate();
-                let caused = events
-                    .filter(|(_, event)| event.at == found.until && event.node == found.ends.1)
-                    .map(|(index, _)| AgreementTarget::Event(index).into());
-                caused.collect()
-            }),
+            (Some(RunTarget::Message(id)), _) => {
+                self.message(id).map_or_else(Vec::new, |message| {
+                    let events = self.record().events.iter().enumerate();
+                    let caused = events
+                        .filter(|(_, event)| message.caused(event))
+                        .map(|(index, _)| AgreementTarget::Event(index).into());
+                    caused.collect()
+                })
+            }
             (_, Some(AgreementTarget::Event(id))) => {
                 self.event(id).map_or_else(Vec::new, |event| {
-                    let causes = self
-                        .messages()
-                        .filter(|found| found.until == event.at && found.ends.1 == event.node);
-                    causes.map(|found| RunTarget::Message(found.id).into()).collect()
+                    let causes = self.messages().filter(|message| message.caused(event));
+                    causes.map(|message| RunTarget::Message(message.id).into()).collect()
                 })
             }
             _ => Vec::new(),

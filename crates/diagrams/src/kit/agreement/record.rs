@@ -161,7 +161,7 @@ impl Record {
     /// signatures in those messages.
     pub fn cost(&self, end: Time) -> (u64, u64) {
         let sent = &self.sent[..self.sent.partition_point(|(at, _)| *at < end)];
-        (sent.len() as u64, sent.last().map_or(0, |last| last.1))
+        (sent.len() as u64, sent.last().map_or(0, |&(_, signatures)| signatures))
     }
 
     /// Returns the highest round (or view, or ballot) that any process had begun by `now`.
@@ -177,32 +177,33 @@ impl Record {
     pub fn agreement(&self, now: Time) -> Verdict {
         let verdict = |label, status, reason| Verdict::new("agreement", label, status, reason);
         let mut decisions = self.decisions(now);
-        let Some((_, first, before)) = decisions.next() else {
+        let Some((_, first_node, first_value)) = decisions.next() else {
             return verdict("agreement", VerdictStatus::Holds, String::new())
                 .waiting_unless(false, NO_DECISION);
         };
-        if let Some((at, node, value)) = decisions.find(|(.., value)| *value != before) {
-            let reason = format!("{first} has decided {before}, and {node} decides {value}.");
-            let undone =
+        if let Some((at, node, value)) = decisions.find(|(.., value)| *value != first_value) {
+            let reason =
+                format!("{first_node} has decided {first_value}, and {node} decides {value}.");
+            let changed_own_decision =
                 self.decisions(at).any(|(_, decider, other)| decider == node && other != value);
-            let label = if undone { "a decision is undone" } else { "no agreement" };
+            let label = if changed_own_decision { "a decision is undone" } else { "no agreement" };
             return verdict(label, VerdictStatus::Violated, reason).since(Some(at));
         }
         let count = self.decisions(now).count();
-        let reason = format!("Every decision so far is {before} ({count} in total).");
+        let reason = format!("Every decision so far is {first_value} ({count} in total).");
         verdict("agreement", VerdictStatus::Holds, reason)
     }
 
     /// Checks validity: every value decided up to `now` is in `proposed`.
     pub fn validity(&self, now: Time, proposed: &[Option<Bit>]) -> Verdict {
+        let (id, label) = VALID;
         let mut decisions = self.decisions(now);
         if let Some((at, node, value)) = decisions.find(|(.., it)| !proposed.contains(&Some(*it))) {
             let reason = format!("{node} decides {value}, which no process proposed.");
-            return Verdict::new(VALID.0, "not valid", VerdictStatus::Violated, reason)
-                .since(Some(at));
+            return Verdict::new(id, "not valid", VerdictStatus::Violated, reason).since(Some(at));
         }
         let reason = "Every value decided so far was proposed by some process.";
-        Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, reason)
+        Verdict::new(id, label, VerdictStatus::Holds, reason)
             .waiting_unless(self.decisions(now).next().is_some(), NO_DECISION)
     }
 }
@@ -213,7 +214,7 @@ pub struct RecordWriter<P> {
     pub record: Record,
     state: WriterState,
     /// The protocol, if its messages and signatures are counted.
-    counted: Option<P>,
+    counted_protocol: Option<P>,
 }
 
 /// The state that the writer keeps between steps: the last round that all processes began together,
@@ -228,27 +229,27 @@ impl<P: ObservableConsensus> RecordWriter<P> {
     /// Creates a writer with an empty record, given the proposals and the Byzantine processes.
     pub fn new(proposals: Vec<Option<Bit>>, byzantine: NodeSet) -> Self {
         let record = Record { proposals, byzantine, ..Record::default() };
-        Self { record, state: WriterState::default(), counted: None }
+        Self { record, state: WriterState::default(), counted_protocol: None }
     }
 
     /// Makes the writer also count the messages and signatures of `protocol`.
     pub fn with_message_counts(self, protocol: P) -> Self {
-        Self { counted: Some(protocol), ..self }
+        Self { counted_protocol: Some(protocol), ..self }
     }
 
     fn record_sent(&mut self, sent: Time, flight: &InFlightMessage<P::Msg>) {
-        let (first_messages, purpose) =
-            (&mut self.record.first_messages, P::message_purpose(&flight.msg));
+        let first_messages = &mut self.record.first_messages;
+        let purpose = P::message_purpose(&flight.msg);
         if !P::is_heartbeat(&flight.msg)
             && first_messages.iter().all(|first| first.purpose != purpose)
         {
             let (due, sender, label) = (flight.due, flight.from, P::message_label(&flight.msg));
             first_messages.push(FirstMessage { sent, due, sender, label, purpose });
         }
-        if let Some(protocol) = &self.counted
+        if let Some(protocol) = &self.counted_protocol
             && !self.record.byzantine.contains(flight.from)
         {
-            let before = self.record.sent.last().map_or(0, |last| last.1);
+            let before = self.record.sent.last().map_or(0, |&(_, signatures)| signatures);
             self.record.sent.push((sent, before + u64::from(protocol.signatures(&flight.msg))));
         }
     }
@@ -275,9 +276,10 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
     /// Detects a round that begins in the same states as the previous round, apart from the round
     /// number.
     ///
-    /// The adversary acts the same way in the same state, so such a run repeats forever. States are
-    /// compared only when all processes have just begun the same round. The messages in flight are
-    /// then the reports that they have just sent, and one late message that its receiver ignores.
+    /// The adversarial scheduler acts the same way in the same state, so such a run repeats
+    /// forever. States are compared by their hash, and only when all processes have just begun the
+    /// same round. The messages in flight need no comparison: they are those that the processes
+    /// have just sent, and one late message that its receiver ignores.
     fn on_step(&mut self, world: &World<P>, _: NodeId) {
         let Some((round, hash)) = P::round_state_hash(world) else { return };
         if round == self.state.round {
@@ -295,8 +297,11 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
 /// A position in the record, to which the writer can be rewound.
 #[derive(Clone)]
 pub struct RecordPosition {
-    lengths: [usize; 4],
-    returned: Option<Recurrence>,
+    events_len: usize,
+    arrivals_len: usize,
+    sent_len: usize,
+    first_messages_len: usize,
+    recurrence: Option<Recurrence>,
     state: WriterState,
 }
 
@@ -305,22 +310,22 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
 
     fn position(&self) -> RecordPosition {
         let record = &self.record;
-        let lengths = [
-            record.events.len(),
-            record.arrivals.len(),
-            record.sent.len(),
-            record.first_messages.len(),
-        ];
-        RecordPosition { lengths, returned: record.recurrence, state: self.state.clone() }
+        RecordPosition {
+            events_len: record.events.len(),
+            arrivals_len: record.arrivals.len(),
+            sent_len: record.sent.len(),
+            first_messages_len: record.first_messages.len(),
+            recurrence: record.recurrence,
+            state: self.state.clone(),
+        }
     }
 
     fn rewind_to(&mut self, position: &RecordPosition) {
-        let [moments, arrivals, sent, first_messages] = position.lengths;
-        self.record.first_messages.truncate(first_messages);
-        self.record.sent.truncate(sent);
-        self.record.events.truncate(moments);
-        self.record.arrivals.truncate(arrivals);
-        self.record.recurrence = position.returned;
+        self.record.events.truncate(position.events_len);
+        self.record.arrivals.truncate(position.arrivals_len);
+        self.record.sent.truncate(position.sent_len);
+        self.record.first_messages.truncate(position.first_messages_len);
+        self.record.recurrence = position.recurrence;
         self.state = position.state.clone();
     }
 }

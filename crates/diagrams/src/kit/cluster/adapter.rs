@@ -1,4 +1,7 @@
 //! The adapter that turns a [`ClusterDiagram`] into a complete diagram.
+//!
+//! Most methods forward to the specific diagram, to the [`ClusterMonitor`], which implements the
+//! shared behaviour, or to both. An argument `at` bundles the parameters, the run and a time.
 
 use super::config::Run;
 use super::diagram::{ClusterDiagram, DrawContext};
@@ -47,6 +50,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     type Params = C::Params;
     type Run = Run<C::Store>;
     const MEASURE: Option<fn(&C::Params) -> Measure> = Some(C::measure);
+    /// The link keys of the sliders for latency, message loss and crashes.
     const CONDITIONS: &'static [&'static str] = &["lat", "loss", "crash"];
 
     fn make_steady(params: &mut C::Params, inputs: &mut Vec<Input>) {
@@ -113,8 +117,8 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     fn check_intervention(params: &C::Params, input: &Input) -> Result<(), String> {
         let Intervention::Command { node, code } = input.intervention else { return Ok(()) };
         let config = C::config(params);
-        let is_accepted =
-            u64::from(node.0) >= config.servers || config.server.accepts_command(node, code);
+        let is_client = u64::from(node.0) >= config.servers;
+        let is_accepted = is_client || config.server.accepts_command(node, code);
         is_accepted
             .then_some(())
             .ok_or_else(|| format!("The server {node} does not accept request {code}."))
@@ -203,6 +207,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         items
     }
 
+    /// Tries the diagram's own drag and loop gestures first, and then the loop that partitions.
     fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
         if let Some(dragged) = self.diagram.drag_action(at.params, trail) {
             return Some(dragged);

@@ -1,8 +1,13 @@
 //! Incremental analysis of a run's client history: linearizability, staleness and availability.
+//!
+//! A *witness* is a set of operations that proves a violation. *Siblings* are concurrent values
+//! that one read returns together. As in Jepsen, an operation ends with `ok`, with `fail` if it had
+//! no effect, or with `info` if its effect is unknown.
 
 mod tally;
 
 use super::record::{Connectivity, Record};
+use super::store::SHOWN_KEY;
 use super::text;
 use check::history::session::{Guarantee, SessionChecker, Verdict};
 use check::history::staleness::{ReadStaleness, staleness};
@@ -73,6 +78,7 @@ impl PropertyViolation {
 #[derive(Default)]
 pub struct HistoryAnalysis {
     checker: RegisterChecker,
+    /// The operations in order of invocation. The checker uses the same indices.
     operations: Vec<ClientOperation>,
     /// The number of history events consumed.
     consumed: usize,
@@ -91,6 +97,12 @@ pub struct HistoryAnalysis {
 /// The number of search steps in one call of [`HistoryAnalysis::work`].
 const SEARCH_STEPS: u64 = 4_000;
 
+/// The smallest number of new operations for which intermediate results are collected.
+const NEW_OPERATIONS_MIN: usize = 32;
+
+/// A read at its invocation. The value is a placeholder until the read returns.
+const PENDING_READ: RegisterOp = RegisterOp::Read(0);
+
 impl HistoryAnalysis {
     /// Creates an empty analysis for a run with `servers` servers.
     pub fn new(servers: u32) -> Self {
@@ -100,6 +112,7 @@ impl HistoryAnalysis {
     /// Consumes the newly recorded events and does a bounded amount of checking. Returns true if
     /// work remains. Until the record is `complete`, the results are updated only occasionally.
     pub fn work(&mut self, record: &Record, complete: bool) -> bool {
+        // A rewind may have removed consumed events, so the analysis starts again.
         if self.rewinds != record.rewinds {
             *self = Self { rewinds: record.rewinds, ..Self::new(self.servers) };
         }
@@ -122,9 +135,10 @@ impl HistoryAnalysis {
             return false;
         }
         // Collecting the results takes a pass over all operations, so wait until they have doubled.
-        let due = 2 * self.points.len() + 32;
+        let last_collected = self.points.len();
+        let collect_at = 2 * last_collected + NEW_OPERATIONS_MIN;
         if self.checker.advance(SEARCH_STEPS) == Progress::Done
-            && (complete || self.operations.len() >= due)
+            && (complete || self.operations.len() >= collect_at)
         {
             self.collect_results();
         }
@@ -203,7 +217,7 @@ impl HistoryAnalysis {
                 Op::Write(key, value) => (key, Some(RegisterOp::Write(value))),
             };
             if is_invocation {
-                let register_op = written.unwrap_or(RegisterOp::Read(0));
+                let register_op = written.unwrap_or(PENDING_READ);
                 history.invoke(at, operation.id.client.0.into(), key.into(), register_op);
                 continue;
             }
@@ -220,26 +234,30 @@ impl HistoryAnalysis {
     /// Returns true if `value` is a stale value of the first register. It is stale if a write that
     /// began after `value` was acknowledged had itself been acknowledged by `now`.
     pub fn is_stale(&self, value: Value, now: Time) -> bool {
-        let until = self.operations.partition_point(|operation| operation.invoked <= now);
-        let newest_first = self.operations[..until].iter().rev();
+        let invoked_count = self.operations.partition_point(|operation| operation.invoked <= now);
+        let newest_first = self.operations[..invoked_count].iter().rev();
         // Search backwards, because the write of `value` is usually recent.
-        let mut newest = Time::ZERO;
-        for write in newest_first.filter(|operation| matches!(operation.op, Op::Write(0, _))) {
-            if write.op == Op::Write(0, value) {
-                return write.answered_by(now) && write.ended.is_some_and(|ended| ended < newest);
+        let mut latest_acknowledged_start = Time::ZERO;
+        for write in
+            newest_first.filter(|operation| matches!(operation.op, Op::Write(SHOWN_KEY, _)))
+        {
+            if write.op == Op::Write(SHOWN_KEY, value) {
+                return write.answered_by(now)
+                    && write.ended.is_some_and(|ended| ended < latest_acknowledged_start);
             }
             if write.answered_by(now) {
-                newest = newest.max(write.invoked);
+                latest_acknowledged_start = latest_acknowledged_start.max(write.invoked);
             }
         }
-        newest > Time::ZERO
+        // No write has this value, so it is the initial one. Any acknowledged write outdates it.
+        latest_acknowledged_start > Time::ZERO
     }
 
     fn consume(&mut self, at: Time, note: ClientNote, record: &Record) {
         match note {
             ClientNote::Invoked(id, op) => {
                 let (key, register_op) = match op {
-                    Op::Read(key) => (key, RegisterOp::Read(0)),
+                    Op::Read(key) => (key, PENDING_READ),
                     Op::Write(key, value) => (key, RegisterOp::Write(value)),
                 };
                 self.checker.invoke(at, id.client.0.into(), key.into(), register_op);
@@ -298,8 +316,10 @@ impl HistoryAnalysis {
         let request = match op.data {
             RegisterOp::Write(value) => text::request(Op::Write(key, value)),
             RegisterOp::Read(value) => format!("read {}", text::register(key, value)),
+            // The simulated clients never issue a compare-and-set.
             RegisterOp::Cas(..) => text::request(Op::Read(key)),
         };
+        // Clients have the process ids after the servers, and are named from c1.
         let client = op.process + 1 - self.servers;
         format!("c{client}'s {request} ({} s)", number::seconds(op.invoked.as_us(), 2))
     }
@@ -332,6 +352,7 @@ impl HistoryAnalysis {
 
 /// Returns the connectivity at `now`.
 pub fn connectivity_at(record: &Record, now: Time) -> &Connectivity {
-    let index = record.connectivity_changes.partition_point(|connectivity| connectivity.at <= now);
-    &record.connectivity_changes[index.max(1) - 1]
+    let changes = &record.connectivity_changes;
+    let past_count = changes.partition_point(|connectivity| connectivity.at <= now);
+    &changes[past_count.saturating_sub(1)]
 }

@@ -1,4 +1,7 @@
 //! The configuration of a cluster, and the simulator runs that are built from it.
+//!
+//! Servers have the lowest process ids, and clients follow. Each client sends its requests to one
+//! server, its *home* replica, and is on that server's side of every partition.
 
 use super::param_groups::{Clients, Faults, Network as Links, Pace, Partition, Shape, Values};
 use super::record::RecordWriter;
@@ -58,15 +61,16 @@ impl NetworkModel for Links {
     fn network(&self, servers: usize, clients: usize) -> Network {
         let Self { latency, jitter, shape, loss, duplication } = *self;
         let spread = jitter.of(latency);
-        let (floor, typical) = (latency - spread, spread);
+        let floor = latency - spread;
         let delay = match shape {
             Shape::Fixed => Delay::Fixed(latency),
             Shape::Uniform => Delay::Uniform(floor, latency + spread),
-            Shape::Exponential => Delay::Exponential { floor, mean: typical },
-            Shape::LogNormal => Delay::LogNormal { floor, median: typical, sigma_milli: 1_000 },
+            Shape::Exponential => Delay::Exponential { floor, mean: spread },
+            Shape::LogNormal => Delay::LogNormal { floor, median: spread, sigma_milli: 1_000 },
         };
         let client_delay = Delay::Fixed((latency / 10).max(Time::us(1)));
         let nodes = servers + clients;
+        // A link has the index `from * nodes + to`, and its kind is an index into `delays`.
         let is_client_link = |link: usize| link / nodes >= servers || link % nodes >= servers;
         let kinds = (0..nodes * nodes).map(|link| u8::from(is_client_link(link))).collect();
         let delays = vec![delay, client_delay];
@@ -81,14 +85,15 @@ pub const TRAIL_WINDOWS: u64 = 4;
 /// Returns the ids of the writes among the interventions, in time order. A client numbers its
 /// requests from 1, and an odd code is a write.
 fn scripted_writes(servers: u64, inputs: &[Input]) -> Vec<OpId> {
-    let (mut requests, mut writes) = ([0; 256], Vec::new());
+    let mut requests_by_client = [0; u8::MAX as usize + 1];
+    let mut writes = Vec::new();
     for input in inputs {
         if let Intervention::Command { node: client, code } = input.intervention
             && u64::from(client.0) >= servers
         {
-            requests[client.index()] += 1;
+            requests_by_client[client.index()] += 1;
             if code % 2 == 1 {
-                writes.push(OpId { client, number: requests[client.index()] });
+                writes.push(OpId { client, number: requests_by_client[client.index()] });
             }
         }
     }
@@ -161,11 +166,11 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
 
     /// Returns the default time window: a few round trips, and fewer if there are many lanes.
     fn window(&self) -> Time {
-        let latencies = (160 / self.servers).clamp(3, 18);
+        let delays_per_window = (160 / self.servers).clamp(3, 18);
         // Manual requests are far apart, so they need a longer window.
         let shortest =
             if self.clients.pace == Pace::Manual { Time::ms(1_200) } else { Time::ms(50) };
-        (self.network.latency() * latencies).max(shortest).min(Time::s(20))
+        (self.network.latency() * delays_per_window).max(shortest).min(Time::s(20))
     }
 
     fn workload(&self) -> Workload {
@@ -202,7 +207,9 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         let homes = (0..nodes as u8).map(home).collect();
         let server = self.server.clone();
         let mut setup = Setup::new(System { server, workload }, nodes, self.seed, network);
-        (setup.colocated_with, setup.crashes, setup.plan) = (homes, self.crashes(), self.plan());
+        setup.colocated_with = homes;
+        setup.crashes = self.crashes();
+        setup.plan = self.plan();
         setup.clocks.clone_from(&self.clocks);
         setup
     }
@@ -256,6 +263,7 @@ fn servers_from<S: ObservableStore>(setup: &Setup<Cluster<S>>, first: u8) -> Nod
 }
 
 /// Returns the function that chooses a scheduled partition's interventions when it starts.
+/// [`Intervention::Partition`] separates each listed group from all other servers.
 fn partition_plan<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> {
     match partition {
         Partition::None => |_, _| Vec::new(),
@@ -266,6 +274,7 @@ fn partition_plan<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> 
         Partition::Middle => |_, setup| {
             let servers = setup.machine.workload.servers;
             let mut groups = vec![servers_from(setup, servers.div_ceil(2))];
+            // Isolate the middle server too, because it would give one half a majority.
             if servers % 2 == 1 {
                 groups.push([NodeId(servers / 2)].into_iter().collect());
             }
@@ -284,6 +293,7 @@ fn partition_plan<S: ObservableStore>(partition: Partition) -> PartitionPlan<S> 
             pairs.map(|(from, to)| Intervention::CutOneWay(from, to)).collect()
         },
         Partition::Bridge => |_, setup| {
+            // The middle server keeps its links to both halves.
             let middle = setup.machine.workload.servers / 2;
             let right = servers_from(setup, middle + 1);
             let pairs = right.iter().flat_map(|b| (0..middle).map(move |a| (NodeId(a), b)));

@@ -67,7 +67,8 @@ impl ClusterReport<'_> {
         let sides = connectivity_at(self.record, at).components.iter();
         let side = sides.copied().find(|side| side.contains(server)).unwrap_or_default();
         if up.contains(server) {
-            side.minus(NodeSet::first(self.servers()).minus(up))
+            let down = NodeSet::first(self.servers()).minus(up);
+            side.minus(down)
         } else {
             NodeSet::default()
         }

@@ -1,4 +1,8 @@
 //! The trait that a diagram of one replicated store implements.
+//!
+//! Only `config` and `headline` are required methods. A *target* is an object in the picture that
+//! a reader can point at. *Sampled* runs supply the curves on the sliders, and *auxiliary* runs
+//! supply a diagram's other measurements.
 
 use super::config::{ClusterConfig, Run};
 use super::monitor::ClusterMonitor;

@@ -13,6 +13,7 @@ mod zones;
 
 use super::analysis::{HistoryAnalysis, PartitionSide};
 use super::record::Record;
+use super::shared_view;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{MessageKind, Role};
 use crate::kit::lanes::MessageStyle;
@@ -56,17 +57,20 @@ pub struct ViewInput<'a> {
 }
 
 impl ViewInput<'_> {
-    /// Draws one view into `area`: the cluster (0), the messages (1), the client history (2) or the
-    /// logs (3). Returns the layout if the view is the cluster.
+    /// Draws a [`shared_view`] into `area`. Returns the layout if the view is the cluster, which is
+    /// also the fallback for an unknown index.
     pub fn draw_view(&self, view: usize, area: Rect, scene: &mut Scene) -> Option<Layout> {
         match view {
-            1 => lanes::draw(self, area, scene),
-            2 => strip::draw_alone(self, draw_title(scene, area, "CLIENT HISTORY"), scene),
-            3 => logs::draw(self, draw_title(scene, area, "LOGS"), scene),
+            shared_view::MESSAGES => lanes::draw(self, area, scene),
+            shared_view::HISTORY => {
+                strip::draw_alone(self, draw_title(scene, area, "CLIENT HISTORY"), scene);
+            }
+            shared_view::LOGS => logs::draw(self, draw_title(scene, area, "LOGS"), scene),
             _ => {
                 let mut body = draw_title(scene, area, "CLUSTER");
                 let clients = self.snapshot.nodes.len() - self.snapshot.servers;
-                if area.covers(scene.bounds()) && clients > 0 {
+                let is_only_view = area.covers(scene.bounds());
+                if is_only_view && clients > 0 {
                     let (top, bottom) = body.split_top(body.h - strip::height(clients, body.h));
                     strip::draw(self, bottom, scene);
                     body = top;
@@ -87,16 +91,17 @@ impl ViewInput<'_> {
         }
     }
 
+    /// Draws the cluster on the left, and the messages above the client history on the right.
     fn draw_side_by_side(&self, canvas: Rect, scene: &mut Scene) -> Option<Layout> {
         let (left, right) = canvas.split_left((canvas.w * 0.5).round());
         let rows = self.snapshot.nodes.len() - self.snapshot.servers;
         let (history_margins, row_height) = (76.0, 44.0);
-        let history_height =
-            (history_margins + row_height * rows as f32).max(canvas.h * 0.3).min(canvas.h * 0.5);
+        let needed_height = history_margins + row_height * rows as f32;
+        let history_height = needed_height.max(canvas.h * 0.3).min(canvas.h * 0.5);
         let (top, bottom) = right.split_top((canvas.h - history_height).round());
-        let layout = self.draw_view(0, left, scene);
-        self.draw_view(1, top, scene);
-        self.draw_view(2, bottom, scene);
+        let layout = self.draw_view(shared_view::CLUSTER, left, scene);
+        self.draw_view(shared_view::MESSAGES, top, scene);
+        self.draw_view(shared_view::HISTORY, bottom, scene);
         let hairline = Style::stroke(Token::Line, 1.25);
         scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), canvas.h), hairline);
         scene.line(Point::new(left.right(), bottom.y), Point::new(canvas.w, bottom.y), hairline);
@@ -207,7 +212,8 @@ fn draw_title(scene: &mut Scene, area: Rect, text: &str) -> Rect {
     draw_heading(scene, area, text);
     let top = if area.covers(scene.bounds()) { 0.0 } else { HEADING_HEIGHT.min(area.h) };
     let (margin_x, margin_y) = (if area.w < NARROW_WIDTH { 8.0 } else { 20.0 }, 8.0);
-    area.split_top(top).1.inset(margin_x, margin_y)
+    let (_, body) = area.split_top(top);
+    body.inset(margin_x, margin_y)
 }
 
 /// Returns the target of a process: `n:A`.

@@ -29,8 +29,9 @@ impl Elections {
     /// Computes the statistics of a run up to `now`.
     pub fn of(record: &Record, now: Time) -> Self {
         let mut statistics = Self::default();
+        // The flags of each term, indexed by its number.
         let mut terms = Vec::new();
-        let (mut leader, mut crashed) = (None, None);
+        let (mut leader, mut leader_crashed_at) = (None, None);
         for event in record.events.iter().take_while(|event| event.at <= now) {
             match event.kind {
                 EventKind::StartedElection(term) => {
@@ -41,14 +42,14 @@ impl Elections {
                     statistics.won += 1;
                     *term_flags(&mut terms, term) |= HAD_LEADER;
                     leader = Some(event.node);
-                    if let Some(at) = crashed.take() {
+                    if let Some(at) = leader_crashed_at.take() {
                         statistics.leaderless += event.at - at;
                         statistics.crashes += 1;
                     }
                 }
                 EventKind::Crashed if leader == Some(event.node) => {
                     leader = None;
-                    crashed = Some(event.at);
+                    leader_crashed_at = Some(event.at);
                 }
                 EventKind::SteppedDown | EventKind::Deposed(..) if leader == Some(event.node) => {
                     leader = None;
@@ -56,7 +57,7 @@ impl Elections {
                 _ => {}
             }
         }
-        statistics.terms = terms.iter().filter(|term| **term > 0).count() as u64;
+        statistics.terms = terms.iter().filter(|flags| **flags != 0).count() as u64;
         // The last term may yet be won.
         let finished = terms.iter().rev().skip(1);
         statistics.failed_terms = finished.filter(|flags| **flags == HAD_CANDIDATE).count() as u64;

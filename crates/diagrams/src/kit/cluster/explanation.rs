@@ -1,6 +1,7 @@
 //! Explains the failed requests that latency, message loss or random crashes have caused.
 //!
 //! The store diagrams share their parameter groups, so settings are looked up by their link keys.
+//! An explanation has a cause and may have a *cure*: a button that changes some settings.
 
 use super::analysis::ClientOperation;
 use super::config::{Run, latency};
@@ -18,13 +19,16 @@ const MANY_ATTEMPTS: u64 = 5;
 /// The downtime that is shorter than a client's timeout.
 const SHORT_DOWNTIME: Time = Time::ms(50);
 
+/// The multiple to which a suggested duration is rounded up, in microseconds.
+const ROUNDING_US: u64 = 100_000;
+
 /// The failed requests of a run, by their circumstances.
 #[derive(Default)]
 struct Failures {
     /// The number of requests that have finished.
     finished: usize,
     /// The number of requests that have failed.
-    all: usize,
+    failed: usize,
     /// The failed requests that got no answer. The others were refused.
     timeouts: usize,
     /// The failed requests during which no link was cut and no replica was down or paused.
@@ -35,8 +39,8 @@ struct Failures {
 
 impl Failures {
     fn of(report: &ClusterReport<'_>) -> Self {
-        let (outages, changes) =
-            (report.record.outages(report.now), &report.record.connectivity_changes);
+        let outages = report.record.outages(report.now);
+        let changes = &report.record.connectivity_changes;
         let mut failures = Self::default();
         for request in report.operations() {
             let (Some(outcome), Some(ended)) = (request.ended_by(report.now), request.ended) else {
@@ -48,17 +52,19 @@ impl Failures {
             }
             let ClientOperation { invoked, id, .. } = *request;
             let mut overlapping =
-                outages.iter().filter(|(_, span, _)| span.0 <= ended && span.1 >= invoked);
-            let first = changes.partition_point(|change| change.at <= invoked).saturating_sub(1);
-            let was_partitioned =
-                changes[first..].iter().any(|change| change.is_partitioned && change.at <= ended);
-            failures.all += 1;
+                outages.iter().filter(|outage| outage.from <= ended && outage.to >= invoked);
+            let change_at_invocation =
+                changes.partition_point(|change| change.at <= invoked).saturating_sub(1);
+            let was_partitioned = changes[change_at_invocation..]
+                .iter()
+                .any(|change| change.is_partitioned && change.at <= ended);
+            failures.failed += 1;
             failures.timeouts += usize::from(outcome == Outcome::Unknown);
             failures.without_fault +=
                 usize::from(!was_partitioned && overlapping.clone().next().is_none());
             let home = report.home(id.client);
             failures.at_crashed_replica +=
-                usize::from(overlapping.any(|(node, _, is_down)| *node == home && *is_down));
+                usize::from(overlapping.any(|outage| outage.node == home && outage.is_crash));
         }
         failures
     }
@@ -87,19 +93,22 @@ pub fn raise_duration(
     minimum: Time,
 ) -> Option<(&'static str, String)> {
     let (spec, _) = setting(params, key).filter(|(_, value)| *value < minimum.as_us())?;
-    Some((spec.id, spec.text(spec.clamp(minimum.as_us().next_multiple_of(100_000)))))
+    let raised = spec.clamp(minimum.as_us().next_multiple_of(ROUNDING_US));
+    Some((spec.id, spec.text(raised)))
 }
 
 /// Explains the main cause of a run's failed requests, unless that cause is a planned fault.
+/// It tries slow votes, slow requests, message loss and random crashes, in that order.
 pub fn explain_failures<S: ObservableStore>(
     params: &impl Parameters,
     run: &Run<S>,
     report: &ClusterReport<'_>,
 ) -> Option<Explanation> {
-    let (failures, round_trip) = (Failures::of(report), latency(run) * 2);
+    let failures = Failures::of(report);
+    let round_trip = latency(run) * 2;
     let loss = setting(params, "loss").filter(|(_, loss)| *loss > 0);
     let timeout = report.timeout;
-    if failures.all == 0 {
+    if failures.failed == 0 {
         return None;
     }
     if let Some(explanation) = explain_slow_votes(params, round_trip, report) {
@@ -107,14 +116,14 @@ pub fn explain_failures<S: ObservableStore>(
     }
     // A request needs up to four round trips. With loss, only a clear excess counts as the cause.
     let round_trips = if loss.is_some() { 2 } else { 4 };
-    if round_trip >= timeout || (failures.without_fault > 0 && round_trip * round_trips >= timeout)
-    {
+    let requests_are_too_slow = failures.without_fault > 0 && round_trip * round_trips >= timeout;
+    if round_trip >= timeout || requests_are_too_slow {
         let several = if round_trip < timeout { ", and a request needs several" } else { "" };
         let cause = format!(
             "A round trip between replicas takes {}{several}. Clients wait only {}, and {}.",
             duration(round_trip.as_us()),
             duration(timeout.as_us()),
-            failures.clause(failures.all, "fail"),
+            failures.clause(failures.failed, "fail"),
         );
         let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
         return Some(Explanation { cause, cure: cure("Raise the request timeout", settings) });
@@ -159,30 +168,34 @@ fn explain_slow_votes(
     round_trip: Time,
     report: &ClusterReport<'_>,
 ) -> Option<Explanation> {
-    let shortest = Time::us(setting(params, "et")?.1);
+    let (_, election_timeout_us) = setting(params, "et")?;
+    let election_timeout = Time::us(election_timeout_us);
     let elections = Elections::of(report.record, report.now);
-    if round_trip < shortest || elections.failed_terms <= elections.won {
+    if round_trip < election_timeout || elections.failed_terms <= elections.won {
         return None;
     }
     let cause = format!(
         "A vote takes {} to come back, but a candidate gives up after {} to {}. {} of {} terms end \
          without a leader.",
         duration(round_trip.as_us()),
-        duration(shortest.as_us()),
-        duration(shortest.as_us() * 2),
+        duration(election_timeout.as_us()),
+        duration(election_timeout.as_us() * 2),
         elections.terms - elections.won.min(elections.terms),
         elections.terms,
     );
-    let election_timeout = round_trip * 3;
+    let raised_timeout = round_trip * 3;
     // Clients start after three election timeouts.
-    let waits = longer_timeout_settings(params, round_trip, election_timeout * 3);
-    let settings = raise_duration(params, "et", election_timeout).into_iter().chain(waits);
+    let waits = longer_timeout_settings(params, round_trip, raised_timeout * 3);
+    let settings = raise_duration(params, "et", raised_timeout).into_iter().chain(waits);
     Some(Explanation { cause, cure: cure("Raise the election timeout", settings) })
 }
 
 /// Explains requests that fail because random crashes have hit their replicas.
 fn explain_crashes(params: &impl Parameters, failures: &Failures) -> Option<Explanation> {
-    setting(params, "crash").filter(|(_, rate)| *rate > 0 && failures.at_crashed_replica > 0)?;
+    let (_, crash_rate) = setting(params, "crash")?;
+    if crash_rate == 0 || failures.at_crashed_replica == 0 {
+        return None;
+    }
     let cause = format!(
         "Each client talks to one replica, so {} because that replica has crashed.",
         failures.clause(failures.at_crashed_replica, "fail"),

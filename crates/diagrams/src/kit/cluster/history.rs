@@ -3,6 +3,7 @@
 
 use super::analysis::ClientOperation;
 use super::record::Record;
+use super::store::NEVER_WRITTEN;
 use super::text;
 use figure::{Access, HistoryEvent, HistoryEventKind};
 use machine::Time;
@@ -12,6 +13,7 @@ use std::collections::BTreeMap;
 /// Returns the invocations and returns in time order. Clients are numbered from 0, by subtracting
 /// `servers` from their process ids.
 pub fn history(record: &Record, operations: &[ClientOperation], servers: u32) -> Vec<HistoryEvent> {
+    // In reverse order, the first operation with an id overwrites any later one in the map.
     let by_id: BTreeMap<_, _> = operations.iter().rev().map(|op| (op.id, op)).collect();
     let event = |(at, note): &(Time, ClientNote)| {
         let (ClientNote::Invoked(id, _) | ClientNote::Returned(id, _)) = note;
@@ -38,7 +40,7 @@ fn history_event(
         None => (HistoryEventKind::Invoke, written),
         Some(Outcome::Written) => (HistoryEventKind::Ok, written),
         Some(Outcome::Read(value, _)) => {
-            (HistoryEventKind::Ok, Some(value).filter(|value| *value != 0))
+            (HistoryEventKind::Ok, Some(value).filter(|value| *value != NEVER_WRITTEN))
         }
         Some(Outcome::Refused) => (HistoryEventKind::Fail, written),
         Some(Outcome::Unknown) => (HistoryEventKind::Info, written),

@@ -19,8 +19,9 @@ impl ClusterReport<'_> {
     pub(super) fn summarized_invariants(&self) -> Vec<Verdict> {
         let mut verdicts: Vec<Verdict> = self.invariants().collect();
         if self.is_raft() {
-            let logs = verdicts.split_off(1);
-            verdicts.push(self.log_safety(&logs));
+            // Election safety comes first, and the log invariants follow.
+            let log_verdicts = verdicts.split_off(1);
+            verdicts.push(self.log_safety(&log_verdicts));
         }
         verdicts
     }
@@ -43,16 +44,16 @@ impl ClusterReport<'_> {
             } else {
                 format!("violated: {}", invariant.name)
             };
-            let why = format!("{} {}.", invariant.sentence, violation.why);
-            return Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(*at));
+            let explanation = format!("{} {}.", invariant.sentence, violation.why);
+            return Verdict::new(id, label, VerdictStatus::Violated, explanation).since(Some(*at));
         }
         let holds = |label| {
-            let why = format!("{} Checked after every step.", invariant.sentence);
-            Verdict::new(id, label, VerdictStatus::Holds, why)
+            let explanation = format!("{} Checked after every step.", invariant.sentence);
+            Verdict::new(id, label, VerdictStatus::Holds, explanation)
         };
         if is_election && let Some(rivals) = self.rival_leaders() {
-            let why = format!("{rivals} Raft forbids two leaders only in the same term.");
-            return holds("two leaders, in different terms").waiting_unless(false, &why);
+            let explanation = format!("{rivals} Raft forbids two leaders only in the same term.");
+            return holds("two leaders, in different terms").waiting_unless(false, &explanation);
         }
         let (exercised, missing) = self.is_exercised(id);
         holds(if is_election { "one leader per term" } else { invariant.name })
@@ -80,23 +81,25 @@ impl ClusterReport<'_> {
     }
 
     /// Merges the verdicts on Raft's log invariants: the first violation, or else one summary.
-    fn log_safety(&self, logs: &[Verdict]) -> Verdict {
-        if let Some(violation) = logs.iter().find(|log| log.status == VerdictStatus::Violated) {
+    fn log_safety(&self, log_verdicts: &[Verdict]) -> Verdict {
+        if let Some(violation) =
+            log_verdicts.iter().find(|log| log.status == VerdictStatus::Violated)
+        {
             return violation.clone();
         }
-        let names: Vec<&str> = logs.iter().map(|log| log.label.as_str()).collect();
-        let why = format!(
+        let names: Vec<&str> = log_verdicts.iter().map(|log| log.label.as_str()).collect();
+        let explanation = format!(
             "{}: each checked after every step. (Ongaro 2014, figure 3.2)",
             names.join(", ")
         );
         let label = "no committed entries conflict";
-        let verdict = Verdict::new("log-safety", label, VerdictStatus::Holds, why);
+        let verdict = Verdict::new("log-safety", label, VerdictStatus::Holds, explanation);
         if let Some(rivals) = self.rival_leaders() {
-            let why = format!(
+            let explanation = format!(
                 "{rivals} Their logs may differ, but the two leaders have not committed different \
                  entries at the same index."
             );
-            return verdict.waiting_unless(false, &why);
+            return verdict.waiting_unless(false, &explanation);
         }
         let (exercised, missing) = self.is_exercised(verdict.id);
         verdict.waiting_unless(exercised, missing)
@@ -104,6 +107,7 @@ impl ClusterReport<'_> {
 
     /// Names two servers that both act as leader at `now`, if there are two.
     fn rival_leaders(&self) -> Option<String> {
+        // The current leaders with their terms, in order of their latest election.
         let mut leaders: Vec<(NodeId, u32)> = Vec::new();
         for (node, kind) in self.events() {
             if let EventKind::BecameLeader(term) = kind

@@ -10,6 +10,9 @@ use protocols::store::client::Key;
 use scene::Target;
 use sim::{Intervention, MsgId, NodeNames};
 
+/// The largest number of keys for which a client's menu offers requests.
+const KEYS_MAX: u8 = 3;
+
 /// Returns the actions for a process (`n:A`), a link (`l:AB`), a message (`m:4711`) or the whole
 /// network (the empty target). Other targets have no actions.
 pub fn items_for<S: ObservableStore>(
@@ -92,7 +95,7 @@ impl<S: ObservableStore> Menu<'_, S> {
     }
 
     fn client_items(&self, node: NodeId) -> Vec<MenuItem> {
-        let keys = self.run.setup().machine.workload.keys.min(3) as Key;
+        let keys = self.run.setup().machine.workload.keys.min(KEYS_MAX) as Key;
         let request = |code| self.item(&Intervention::Command { node, code });
         // The code `2 * key` reads a key, and the next code writes it.
         (0..keys)
@@ -105,7 +108,7 @@ impl<S: ObservableStore> Menu<'_, S> {
         if !self.run.playhead().in_flight_messages().any(|flight| flight.id == id) {
             return Vec::new();
         }
-        // The label shows whole milliseconds.
+        // Delay the message by five latencies, rounded up to whole milliseconds for the label.
         let by = Time::ms((config::latency(self.run) * 5).as_us().div_ceil(1_000));
         self.items(&[
             Intervention::Drop(id),

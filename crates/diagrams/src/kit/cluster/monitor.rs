@@ -23,6 +23,7 @@ pub use views::{VIEWS, zoom_for_window};
 pub struct ClusterMonitor {
     analysis: HistoryAnalysis,
     snapshot: Snapshot,
+    /// The positions in the most recently drawn cluster view, to which gestures refer.
     pub(super) layout: Layout,
     selected: NodeSet,
 }
@@ -81,7 +82,7 @@ impl ClusterMonitor {
         menu::items_for(run, self.selected, target)
     }
 
-    /// Returns the replicas inside a loop, using the most recently drawn cluster view.
+    /// Returns the replicas inside the loop that the pointer has drawn along `trail`.
     pub fn servers_inside(&self, trail: &[Point]) -> NodeSet {
         self.layout.inside(self.snapshot.servers, trail)
     }
@@ -123,6 +124,7 @@ impl ClusterMonitor {
             homes: &run.setup().colocated_with,
             invariants: store.invariants(),
             has_leaders: store.has_leaders(),
+            // The servers' states, and so their roles, are known only at the playhead.
             leaders: if now == run.playhead().now() {
                 super::snapshot::leaders(run)
             } else {

@@ -1,4 +1,7 @@
 //! The sentences that narrate a store's run: its faults, its elections and its requests.
+//!
+//! A *cue* is one sentence with its time. A request comes either from an *intervention*, which a
+//! reader or a script has made, or from the clients' steady traffic.
 
 use super::analysis::{ClientOperation, connectivity_at};
 use super::config::Run;
@@ -42,17 +45,19 @@ impl<'a> Narrator<'a> {
         let count = self.report.names.servers;
         let servers =
             if count == 1 { "One replica".to_owned() } else { format!("{count} replicas") };
-        let plural = |verb: &str| format!("{verb}{}", if count == 1 { "s" } else { "" });
+        let conjugate = |verb: &str| format!("{verb}{}", if count == 1 { "s" } else { "" });
         let mut events = self.report.record.events.iter();
         match events.find(|event| matches!(event.kind, EventKind::BecameLeader(_))) {
             Some(first) => {
-                let text = format!("{servers} {} without a leader.", plural("start"));
+                let text = format!("{servers} {} without a leader.", conjugate("start"));
                 Cue::new(Time::ZERO, text).until(first.at)
             }
             None if self.is_scripted => {
-                Cue::new(Time::ZERO, format!("{servers} {} for requests.", plural("wait")))
+                Cue::new(Time::ZERO, format!("{servers} {} for requests.", conjugate("wait")))
             }
-            None => Cue::new(Time::ZERO, format!("{servers} {} steady requests.", plural("serve"))),
+            None => {
+                Cue::new(Time::ZERO, format!("{servers} {} steady requests.", conjugate("serve")))
+            }
         }
     }
 
@@ -105,7 +110,10 @@ impl<'a> Narrator<'a> {
     /// has one cue.
     pub fn elections(&self) -> Vec<Cue> {
         let events = &self.report.record.events;
-        let (mut cues, mut in_election_series, mut had_leader) = (Vec::new(), false, false);
+        let mut cues = Vec::new();
+        // The introduction already covers the time before the first leader.
+        let mut had_leader = false;
+        let mut in_election_series = false;
         for (index, event) in events.iter().enumerate() {
             let (at, name) = (event.at, self.name(event.node));
             match event.kind {
@@ -136,6 +144,7 @@ impl<'a> Narrator<'a> {
                     let cue = Cue::new(at, format!("{name} steps down{cause}."));
                     cues.push(cue.named(format!("{name} steps down")));
                 }
+                // After a crash or a change of the network, the next election gets its own cue.
                 EventKind::ConnectivityChanged | EventKind::Crashed => in_election_series = false,
                 _ => {}
             }
@@ -177,13 +186,13 @@ impl<'a> Narrator<'a> {
         let pair = violation.and_then(|found| found.ordered_pair(self.report.operations()));
         let (mut cues, mut reported) = (Vec::new(), Vec::new());
         for (index, operation) in self.report.operations().iter().enumerate() {
-            let is_witness = pair.is_some_and(|(_, later)| later == index);
+            let completes_violation = pair.is_some_and(|(_, later)| later == index);
             if self.is_requested(operation) {
                 cues.extend(self.request(operation));
-            } else if is_witness || operation.stale.is_some() || has_failed(operation) {
-                let period = connectivity_at(self.report.record, operation.invoked).at;
-                let kind = (period, has_failed(operation));
-                if is_witness || !reported.contains(&kind) {
+            } else if completes_violation || operation.stale.is_some() || has_failed(operation) {
+                let last_network_change = connectivity_at(self.report.record, operation.invoked).at;
+                let kind = (last_network_change, has_failed(operation));
+                if completes_violation || !reported.contains(&kind) {
                     reported.push(kind);
                     cues.extend(self.response(operation));
                 }
@@ -208,17 +217,15 @@ impl<'a> Narrator<'a> {
         let home = self.report.home(operation.id.client);
         let until = operation.ended.unwrap_or(at);
         let invocation = match operation.op {
-            Op::Read(name) => {
-                Cue::new(at, format!("{client} asks {} for {}.", self.name(home), key(name)))
+            Op::Read(register) => {
+                Cue::new(at, format!("{client} asks {} for {}.", self.name(home), key(register)))
             }
-            Op::Write(name, value) => {
+            Op::Write(register, value) => {
                 let sides = &connectivity_at(self.report.record, at).components;
+                // This is `None` unless the network is partitioned.
                 let home_side =
                     sides.iter().find(|side| side.contains(home)).filter(|_| sides.len() > 1);
-                let leader = self
-                    .report
-                    .leader_before(at)
-                    .filter(|it| home_side.is_none_or(|home_side| home_side.contains(*it)));
+                let leader = self.report.leader_before(at);
                 let detail = match (leader, home_side) {
                     (_, Some(home_side)) => {
                         format!(", which can reach only {}", list(self.report.names, *home_side))
@@ -228,7 +235,10 @@ impl<'a> Narrator<'a> {
                     }
                     (None, None) => format!(" through replica {}", self.name(home)),
                 };
-                Cue::new(at, format!("{client} writes {}{detail}.", text::assignment(name, value)))
+                Cue::new(
+                    at,
+                    format!("{client} writes {}{detail}.", text::assignment(register, value)),
+                )
             }
         };
         match self.response(operation) {
@@ -244,8 +254,8 @@ impl<'a> Narrator<'a> {
         let cause = self.report.cause(operation).map(|it| format!(", because {it}"));
         let cause = cause.unwrap_or_default();
         let (text, name) = match (operation.op, operation.outcome?) {
-            (Op::Read(name), Outcome::Read(value, _)) => {
-                let value = text::assignment(name, value);
+            (Op::Read(register), Outcome::Read(value, _)) => {
+                let value = text::assignment(register, value);
                 if self.report.newer_value(operation).is_some() {
                     (
                         format!("{client} gets the old value {value}{cause}."),
@@ -285,8 +295,8 @@ fn after_heal(healed: Time, converged: Option<Time>, end: Time) -> Cue {
     match converged {
         Some(at) => Cue::new(at.max(healed), "The replicas have caught up, and agree again."),
         None => {
-            let later = healed + Time::us(end.saturating_sub(healed).as_us() / 2);
-            Cue::new(later, "The replicas have not caught up since the heal.")
+            let halfway = healed + Time::us(end.saturating_sub(healed).as_us() / 2);
+            Cue::new(halfway, "The replicas have not caught up since the heal.")
         }
     }
 }

@@ -1,4 +1,7 @@
 //! The causes of a store's stale reads and failed requests, in plain words.
+//!
+//! A client's *home* is the replica that it talks to. A [`Reason`] is a sentence with *targets*,
+//! the objects of the picture that the sentence refers to.
 
 use super::analysis::{ClientOperation, connectivity_at};
 use super::record::EventKind;
@@ -54,13 +57,16 @@ impl ClusterReport<'_> {
         let pair = self
             .linearizability_violation()
             .and_then(|violation| violation.ordered_pair(operations));
-        let witness =
+        let earlier_in_violation =
             pair.filter(|(_, later)| operations[*later].id == read.id).map(|(earlier, _)| earlier);
         let is_newer = |other: &ClientOperation| {
             other.answered_by(read.invoked)
                 && matches!(other.op, Op::Write(name, value) if name == key && value != old)
         };
-        let index = read.stale.and_then(|_| operations.iter().rposition(is_newer)).or(witness)?;
+        // A stale read missed a finished write. Another read may still contradict an earlier
+        // operation, which the violation of linearizability then names.
+        let missed_write = read.stale.and_then(|_| operations.iter().rposition(is_newer));
+        let index = missed_write.or(earlier_in_violation)?;
         match (operations[index].op, operations[index].outcome?) {
             (Op::Write(_, value), _) | (_, Outcome::Read(value, _)) => {
                 (value != old).then_some((index, value))
@@ -71,40 +77,42 @@ impl ClusterReport<'_> {
 
     /// Returns the cause of a stale read or a failed request as a clause, if the record shows one.
     pub fn cause(&self, operation: &ClientOperation) -> Option<String> {
-        let (home, at) = (self.home(operation.id.client), operation.ended?);
+        let home = self.home(operation.id.client);
+        let ended = operation.ended?;
         let side = self.side_of(home, operation.invoked);
         if let (Op::Read(key), Some((index, value))) = (operation.op, self.newer_value(operation)) {
-            let (newer, value) = (&self.operations()[index], text::assignment(key, value));
+            let newer = &self.operations()[index];
+            let value = text::assignment(key, value);
             let source = self.home(newer.id.client);
             let is_separated = |at| !self.side_of(home, at).contains(source);
-            return Some(if is_separated(newer.invoked) && is_separated(at) {
+            return Some(if is_separated(newer.invoked) && is_separated(ended) {
                 format!("{value} could not cross the partition")
             } else {
                 format!("its answer came from a copy without {value}")
             });
         }
-        if operation.answered_by(at) {
+        if operation.answered_by(ended) {
             return None;
         }
-        let is_down = self.record.outages(at).into_iter().any(|(node, (from, to), _)| {
-            node == home && from <= operation.invoked && operation.invoked < to
-        });
+        let outages = self.record.outages(ended);
+        let is_down = outages.iter().any(|outage| outage.covers(home, operation.invoked));
         if is_down {
             Some(format!("its replica {} is not running", self.name(home)))
         } else if operation.lost_in_network {
             Some("the request or its answer was lost".to_owned())
         } else if side.len() < self.names.servers.into() {
             let is_minority = 2 * side.len() <= self.names.servers.into();
-            let (names, verb) =
-                (list(self.names, side), if side.len() == 1 { "is" } else { "are" });
-            let lacks_leader = self.leader_before(at).is_none_or(|leader| !side.contains(leader));
+            let names = list(self.names, side);
+            let verb = if side.len() == 1 { "is" } else { "are" };
+            let lacks_leader =
+                self.leader_before(ended).is_none_or(|leader| !side.contains(leader));
             match (self.has_leaders, is_minority) {
                 (true, true) => Some(format!("{names} {verb} not a majority")),
                 (true, false) => lacks_leader.then(|| "its side has no leader yet".to_owned()),
                 (false, _) => Some(format!("its side of the partition has only {names}")),
             }
         } else {
-            let is_leaderless = self.has_leaders && self.leader_before(at).is_none();
+            let is_leaderless = self.has_leaders && self.leader_before(ended).is_none();
             is_leaderless.then(|| "there is no leader".to_owned())
         }
     }
@@ -113,8 +121,10 @@ impl ClusterReport<'_> {
     pub fn reason(&self, headline: &Headline) -> Option<Reason> {
         let operations = self.operations();
         match (headline.verdict?, headline.tone) {
-            ("linearizable", Tone::Violated) => self
-                .stale_read_reason(self.linearizability_violation()?.ordered_pair(operations)?.1),
+            ("linearizable", Tone::Violated) => {
+                let (_, later) = self.linearizability_violation()?.ordered_pair(operations)?;
+                self.stale_read_reason(later)
+            }
             ("available", Tone::Violated) => {
                 let has_failed = |op: &ClientOperation| {
                     !op.lost_in_network

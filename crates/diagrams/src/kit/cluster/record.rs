@@ -12,7 +12,7 @@ pub use writer::{HISTORY_MAX, RecordWriter};
 /// The data that checks and views need from a cluster's run, in time order.
 #[derive(Clone, Debug, Default)]
 pub struct Record {
-    /// The values of each read that returned several siblings.
+    /// The values of each read that returned several siblings (concurrent values).
     pub siblings: Vec<(OpId, [Value; 4])>,
     /// The clients' invocations and returns.
     pub history: Vec<(Time, ClientNote)>,
@@ -41,28 +41,45 @@ impl Record {
         Ledger::from_events(&self.evidence[..self.evidence.partition_point(|(at, _)| *at <= now)])
     }
 
-    /// Returns the periods in which a process was paused or down, truncated at `now`. The flag is
-    /// true if the process was down.
-    pub fn outages(&self, now: Time) -> Vec<(NodeId, (Time, Time), bool)> {
-        let mut outages: Vec<(NodeId, (Time, Time), bool)> = Vec::new();
+    /// Returns the periods in which a process was paused or down, truncated at `now`.
+    pub fn outages(&self, now: Time) -> Vec<Outage> {
+        let mut outages: Vec<Outage> = Vec::new();
         for event in self.events.iter().take_while(|event| event.at <= now) {
-            let open =
-                outages.iter_mut().rfind(|(node, (_, end), _)| *node == event.node && *end == now);
-            match event.kind {
-                EventKind::Crashed
-                | EventKind::Paused
-                | EventKind::Restarted(_)
-                | EventKind::Resumed => {
-                    open.into_iter().for_each(|(_, (_, end), _)| *end = event.at);
-                }
-                _ => {}
+            let stops = matches!(event.kind, EventKind::Crashed | EventKind::Paused);
+            let continues = matches!(event.kind, EventKind::Restarted(_) | EventKind::Resumed);
+            // An outage lasts until `now`, unless an event ends it. A crash ends a pause.
+            let is_open = |outage: &&mut Outage| outage.node == event.node && outage.to == now;
+            if (stops || continues)
+                && let Some(open) = outages.iter_mut().rfind(is_open)
+            {
+                open.to = event.at;
             }
-            if let EventKind::Crashed | EventKind::Paused = event.kind {
-                let is_down = event.kind == EventKind::Crashed;
-                outages.push((event.node, (event.at, now), is_down));
+            if stops {
+                let is_crash = event.kind == EventKind::Crashed;
+                outages.push(Outage { node: event.node, from: event.at, to: now, is_crash });
             }
         }
         outages
+    }
+}
+
+/// A period in which a process was paused or down.
+#[derive(Clone, Copy, Debug)]
+pub struct Outage {
+    /// The process.
+    pub node: NodeId,
+    /// The start of the period.
+    pub from: Time,
+    /// The end of the period.
+    pub to: Time,
+    /// True for a crash, and false for a pause.
+    pub is_crash: bool,
+}
+
+impl Outage {
+    /// Returns true if this outage kept `node` from running at the time `at`.
+    pub fn covers(&self, node: NodeId, at: Time) -> bool {
+        self.node == node && (self.from..self.to).contains(&at)
     }
 }
 

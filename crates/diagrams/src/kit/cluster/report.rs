@@ -127,21 +127,21 @@ impl ClusterReport<'_> {
         self.record.connectivity_changes.iter().any(|connectivity| connectivity.is_partitioned)
     }
 
-    /// Counts the operations invoked during each partition: first those on the side with the most
-    /// replicas, then those on all other sides.
+    /// Counts the operations invoked after each change of connectivity: first those on the side
+    /// with the most replicas, then those on all other sides. Without a partition, both are empty.
     fn side_tallies(&self) -> Vec<(Tally, Tally)> {
         let changes = &self.record.connectivity_changes;
         let mut tallies = vec![<(Tally, Tally)>::default(); changes.len()];
         for operation in self.analysis.operations() {
-            let index =
-                changes.partition_point(|connectivity| connectivity.at <= operation.invoked).max(1)
-                    - 1;
+            let past_count = changes.partition_point(|change| change.at <= operation.invoked);
+            let index = past_count.saturating_sub(1);
             if changes[index].is_partitioned {
                 let home = self.home(operation.id.client);
-                let larger =
+                let is_on_larger_side =
                     changes[index].components.first().is_some_and(|side| side.contains(home));
                 let (in_larger, in_others) = &mut tallies[index];
-                if larger { in_larger } else { in_others }.count(operation, self.now);
+                let tally = if is_on_larger_side { in_larger } else { in_others };
+                tally.count(operation, self.now);
             }
         }
         tallies
@@ -172,22 +172,22 @@ impl ClusterReport<'_> {
     /// Returns true if a leader crashed after a write was acknowledged, a new leader was elected,
     /// and no acknowledged write was lost.
     pub fn survived_leader_crash(&self) -> bool {
-        let (mut leader, mut crashed) = (None, None);
+        let (mut leader, mut crashed_at) = (None, None);
         let written = |by: Time| self.has_acknowledged_write(by);
-        let mut survived = false;
+        let mut was_replaced = false;
         for event in self.record.events.iter().filter(|event| event.at <= self.now) {
             match event.kind {
-                EventKind::BecameLeader(_) if crashed.is_some_and(|at| at < event.at) => {
-                    survived = true
+                EventKind::BecameLeader(_) if crashed_at.is_some_and(|at| at < event.at) => {
+                    was_replaced = true;
                 }
                 EventKind::BecameLeader(_) => leader = Some(event.node),
                 EventKind::Crashed if leader == Some(event.node) && written(event.at) => {
-                    crashed = Some(event.at);
+                    crashed_at = Some(event.at);
                 }
                 _ => {}
             }
         }
-        survived && self.lost_writes().is_empty()
+        was_replaced && self.lost_writes().is_empty()
     }
 
     /// Returns the timeline marks for the run's partitions, heals, crashes, restarts and elections.

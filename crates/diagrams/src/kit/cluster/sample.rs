@@ -51,6 +51,7 @@ pub fn request_measure() -> Measure {
 pub fn make_steady(servers: u64, params: &mut impl Parameters, inputs: &mut Vec<Input>) {
     add_steady_traffic(params, inputs);
     inputs.retain(|input| match input.intervention {
+        // A command to a client is a scripted request. Clients have the ids after the servers.
         Intervention::Command { node, .. } => u64::from(node.0) < servers,
         _ => true,
     });
@@ -100,7 +101,7 @@ fn finished(history: &History<RegisterOp>) -> u64 {
     history.ops().iter().filter(|op| op.end != OpStatus::Pending).count() as u64
 }
 
-/// Returns a number for the result of each request that has finished.
+/// Encodes the result of each finished request as a number, so that runs can be compared.
 pub(super) fn request_results(report: &ClusterReport<'_>) -> Vec<u64> {
     let results = report.operations().iter().filter_map(|op| op.ended_by(report.now));
     let number = |outcome| match outcome {

@@ -75,6 +75,7 @@ impl Snapshot {
         match kind {
             MessageKind::Heartbeat | MessageKind::Gossip => true,
             MessageKind::Ack => {
+                // An acknowledgement is sent at the moment at which the message it answers arrives.
                 let later = &self.ended_messages
                     [self.ended_messages.partition_point(|message| message.ended < sent)..];
                 let mut causes = later.iter().take_while(|message| message.ended == sent);
@@ -149,7 +150,8 @@ pub struct InFlightView {
 }
 
 impl InFlightView {
-    /// Returns the fraction of its path that the message has covered at `now`.
+    /// Returns the fraction of its path that the message has covered at `now`. A message that will
+    /// be lost gets only halfway.
     pub fn progress(&self, now: Time) -> f32 {
         let delay = self.due.saturating_sub(self.sent).as_us().max(1) as f32;
         let elapsed = now.saturating_sub(self.sent).as_us() as f32 / delay;
@@ -204,8 +206,8 @@ fn process_view<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
     let election_timer =
         run.setup().machine.server.election_timer().filter(|_| has_timer).and_then(
             |(timer, longest)| {
-                let left = world.timer(id, Timer::Server(timer))?.saturating_sub(world.now());
-                Some((left.as_us() as f32 / longest.as_us().max(1) as f32).min(1.0))
+                let remaining = world.timer(id, Timer::Server(timer))?.saturating_sub(world.now());
+                Some((remaining.as_us() as f32 / longest.as_us().max(1) as f32).min(1.0))
             },
         );
     let home = run.setup().colocated_with[id.index()];

@@ -24,6 +24,12 @@ use protocols::store::client::{
 };
 use sim::ProcessState;
 
+/// The key of the first register, x. Pictures show only this register's value.
+pub const SHOWN_KEY: Key = 0;
+
+/// The value of a register before its first write.
+pub const NEVER_WRITTEN: Value = 0;
+
 /// A write, as its operation id, key and value.
 pub type Write = (OpId, Key, Value);
 
@@ -183,7 +189,7 @@ pub struct ServerView {
     pub role: Role,
     /// True if the server holds a copy of the first register.
     pub has_value: bool,
-    /// The value of the first register, or 0 if it was never written.
+    /// The value of the first register, or [`NEVER_WRITTEN`].
     pub value: Value,
     /// The number of concurrent values (siblings) that the server holds.
     pub siblings: u8,

@@ -1,8 +1,11 @@
 //! The text for a cluster's operations, messages and events.
+//!
+//! Labels appear in pictures, and descriptions in the event log and in tooltips. `Outcome::Read`
+//! has the value and the number of concurrent values (siblings) that the read found.
 
 use super::analysis::ClientOperation;
 use super::record::{Connectivity, EventKind};
-use super::store::{Msg, ObservableStore};
+use super::store::{Msg, NEVER_WRITTEN, ObservableStore};
 use machine::{NodeId, Time};
 use protocols::store::client::{Key, Op, OpId, Outcome, Value, WireMessage};
 use protocols::store::modes::Mode;
@@ -61,7 +64,7 @@ pub fn op(op: Op) -> String {
 pub fn describe_response(client: &str, outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => format!("{client}'s write is acknowledged"),
-        Outcome::Read(read @ 0, _) | Outcome::Read(read, 0 | 1) => {
+        Outcome::Read(read, siblings) if read == NEVER_WRITTEN || siblings <= 1 => {
             format!("{client} reads {}", value_or(read, "nothing"))
         }
         Outcome::Read(read, siblings) => format!(
@@ -140,7 +143,7 @@ pub fn request_label(op: Op) -> String {
 /// Returns the label of a message that reports a value: `value 3` or `empty`.
 pub fn value_label(value: Value) -> String {
     let text = value_or(value, "empty");
-    if value == 0 { text } else { format!("value {text}") }
+    if value == NEVER_WRITTEN { text } else { format!("value {text}") }
 }
 
 /// Returns the label of a response in a picture: `done` or `value 3`.
@@ -177,7 +180,7 @@ pub fn loss(loss: LossReason) -> &'static str {
 pub fn outcome(outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => "written".to_owned(),
-        Outcome::Read(read @ 0, _) | Outcome::Read(read, 0 | 1) => {
+        Outcome::Read(read, siblings) if read == NEVER_WRITTEN || siblings <= 1 => {
             format!("read {}", value_or(read, "nothing"))
         }
         Outcome::Read(read, siblings) => format!("read {} and {} more", value(read), siblings - 1),

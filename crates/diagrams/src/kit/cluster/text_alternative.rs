@@ -3,7 +3,7 @@
 use super::analysis::{HistoryAnalysis, connectivity_at};
 use super::record::Record;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
-use super::store::Role;
+use super::store::{Role, SHOWN_KEY};
 use super::text;
 use figure::TextAlternative;
 use machine::NodeId;
@@ -30,7 +30,7 @@ pub fn text_alternative(
             names.name(id),
             role_name(index < snapshot.servers, node).to_owned(),
             if node.server.has_value {
-                text::register(0, node.server.value)
+                text::register(SHOWN_KEY, node.server.value)
             } else {
                 node.pending_op.map_or_else(|| "nothing".to_owned(), text::request)
             },

@@ -50,26 +50,29 @@ impl HistoryRecorder {
         match note {
             ClientNote::Invoked(id, op) => {
                 let (key, register_op) = match op {
+                    // The value of a read is a placeholder until the read returns.
                     Op::Read(key) => (key, RegisterOp::Read(0)),
                     Op::Write(key, value) => (key, RegisterOp::Write(value)),
                 };
-                let number = self.history.invoke(at, id.client.0.into(), key.into(), register_op);
-                self.pending.push((id, op, number));
+                let history_index =
+                    self.history.invoke(at, id.client.0.into(), key.into(), register_op);
+                self.pending.push((id, op, history_index));
             }
             ClientNote::Returned(id, outcome) => {
                 let Some(index) = self.pending.iter().position(|(other, ..)| *other == id) else {
                     return;
                 };
-                let (_, op, number) = self.pending.swap_remove(index);
+                let (_, op, history_index) = self.pending.swap_remove(index);
                 match (op, outcome) {
                     (Op::Write(_, value), Outcome::Written) => {
-                        self.history.ok(number, at, RegisterOp::Write(value));
+                        self.history.ok(history_index, at, RegisterOp::Write(value));
                     }
                     (Op::Read(_), Outcome::Read(value, _)) => {
-                        self.history.ok(number, at, RegisterOp::Read(value));
+                        self.history.ok(history_index, at, RegisterOp::Read(value));
                     }
-                    (_, Outcome::Refused) => self.history.fail(number, at),
-                    _ => self.history.info(number, at),
+                    (_, Outcome::Refused) => self.history.fail(history_index, at),
+                    // As in Jepsen, `info` means that the operation may or may not take effect.
+                    _ => self.history.info(history_index, at),
                 }
             }
         }

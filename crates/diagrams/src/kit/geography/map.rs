@@ -1,4 +1,7 @@
 //! The world map: coastlines, their projection, and great-circle routes between places.
+//!
+//! A location is first converted to *map coordinates*, in degrees from the map's upper left corner.
+//! A [`Projection`] then shifts and scales those to pixels.
 
 use geo::Coordinates;
 use scene::{Point, Rect, Scene, Style, Token};
@@ -31,6 +34,7 @@ pub struct Map {
 
 impl Default for Map {
     fn default() -> Self {
+        // The path data is the quoted attribute that starts with a move command, `M`.
         let path = LAND.split('"').find(|part| part.starts_with('M')).unwrap_or_default();
         let coasts = path.split('M').filter(|part| !part.is_empty()).map(parse_coast).collect();
         Self { coasts }
@@ -41,10 +45,11 @@ impl Default for Map {
 fn parse_coast(path: &str) -> Vec<Point> {
     let numbers = path.split([' ', 'l', 'z', '\n']).filter_map(|number| number.parse::<i16>().ok());
     let numbers: Vec<i16> = numbers.collect();
-    let mut at = (0, 0);
-    let step = |pair: &[i16]| {
-        at = (at.0 + pair[0], at.1 + pair[1]);
-        Point::new(f32::from(at.0) / UNITS_PER_DEGREE, f32::from(at.1) / UNITS_PER_DEGREE)
+    let (mut x, mut y) = (0, 0);
+    let step = |offset: &[i16]| {
+        x += offset[0];
+        y += offset[1];
+        Point::new(f32::from(x) / UNITS_PER_DEGREE, f32::from(y) / UNITS_PER_DEGREE)
     };
     numbers.chunks_exact(2).map(step).collect()
 }
@@ -80,8 +85,11 @@ impl Projection {
             let high = points.iter().map(coordinate).fold(f32::MIN, f32::max);
             (f32::midpoint(low, high), (high - low) * MARGIN_FACTOR)
         };
-        let ((x, w), (y, h)) = (range(|point| point.x), range(|point| point.y));
-        let scale = (area.w / (w * LONGITUDE_SCALE).max(1.0)).min(area.h / h.max(DEGREES_MIN));
+        let (x, width) = range(|point| point.x);
+        let (y, height) = range(|point| point.y);
+        let scale_for_width = area.w / (width * LONGITUDE_SCALE).max(1.0);
+        let scale_for_height = area.h / height.max(DEGREES_MIN);
+        let scale = scale_for_width.min(scale_for_height);
         let corner =
             Point::new(x - area.w / scale / LONGITUDE_SCALE / 2.0, y - area.h / scale / 2.0);
         Self { area, corner, scale }
@@ -122,7 +130,8 @@ impl Projection {
     pub fn route(&self, ends: (Coordinates, Coordinates)) -> Vec<Vec<Point>> {
         let (mut parts, mut last) = (vec![Vec::new()], to_map(ends.0));
         for at in sample_fractions().map(route_curve(ends)) {
-            if (at.x - last.x).abs() > 180.0 {
+            let wraps_around = (at.x - last.x).abs() > 180.0;
+            if wraps_around {
                 parts.push(Vec::new());
             }
             last = at;
@@ -163,6 +172,7 @@ fn route_curve((from, to): (Coordinates, Coordinates)) -> impl Fn(f32) -> Point 
     let rise = f32::midpoint(start.y, end.y) - POLAR_MARGIN;
     move |fraction| {
         if is_polar {
+            // 4t(1 - t) is 0 at both ends and 1 in the middle.
             start.lerp(end, fraction).offset(0.0, -4.0 * fraction * (1.0 - fraction) * rise)
         } else {
             great_circle(fraction)

@@ -1,5 +1,8 @@
 //! The map view of a run: the replicas in their regions, the messages in flight, and the messages
 //! that the last response waited for.
+//!
+//! One client, labelled "You", belongs to the reader. The *critical path* of its request is the
+//! chain of messages that the response waited for. `locations` is indexed by region.
 
 use super::{Map, Projection, Sites};
 use crate::kit::cluster::{
@@ -20,7 +23,8 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 /// The legend symbols that the map adds to those of the cluster views.
 pub const LEGEND: &[LegendSymbol] = &[
     symbol("region", "region without a replica", |scene| {
-        scene.mark(MIDDLE, REGION.0, REGION.1, REGION.2);
+        let (shape, size, style) = REGION;
+        scene.mark(MIDDLE, shape, size, style);
     }),
     symbol("waited", "message that your last request waited for", |scene| {
         scene.line(Point::new(2.0, 13.0), Point::new(26.0, 5.0), AWAITED_ROUTE);
@@ -91,7 +95,8 @@ impl<S: ObservableStore> MapView<'_, S> {
         let took = operation.ended.map_or(Time::ZERO, |ended| ended - operation.invoked);
         let verb = if matches!(operation.op, Op::Read(_)) { "read" } else { "write" };
         let hops = critical_path.iter().filter(|message| {
-            self.sites.region_of(message.ends.0) != self.sites.region_of(message.ends.1)
+            let (sender, receiver) = message.ends;
+            self.sites.region_of(sender) != self.sites.region_of(receiver)
         });
         let (took, hops) = (number::duration(took.as_us()), hops.count());
         let brief = format!("Your last {verb} took {took}");
@@ -115,43 +120,29 @@ impl<S: ObservableStore> MapView<'_, S> {
         locations: &[Coordinates],
         scene: &mut Scene,
     ) {
-        let ends =
-            |(from, to): (NodeId, NodeId)| (self.sites.region_of(from), self.sites.region_of(to));
-        let crosses_regions = |(from, to): &(usize, usize)| from != to;
-        let snapshot = self.monitor.snapshot();
-        if let Some((operation, critical_path)) = self.last_request() {
-            let during = snapshot.ended_messages.iter().filter(|message| {
-                message.sent >= operation.invoked
-                    && operation.ended.is_some_and(|ended| message.sent <= ended)
-            });
-            let waited =
-                |message: &EndedMessage| critical_path.iter().any(|other| other.id == message.id);
-            let mut drawn: Vec<(usize, usize)> = Vec::new();
-            for pair in during
-                .filter(|message| !waited(message))
-                .map(|message| ends(message.ends))
-                .filter(crosses_regions)
-            {
-                if !drawn.contains(&pair) && !drawn.contains(&(pair.1, pair.0)) {
-                    drawn.push(pair);
-                    self.draw_route(
-                        projection,
-                        (locations[pair.0], locations[pair.1]),
-                        MapTarget::OtherRoute,
-                        scene,
-                    );
-                }
+        let Some((operation, critical_path)) = self.last_request() else { return };
+        // The regions of a message's sender and receiver, if they differ.
+        let route = |message: &EndedMessage| {
+            let (sender, receiver) = message.ends;
+            let (from, to) = (self.sites.region_of(sender), self.sites.region_of(receiver));
+            (from != to).then_some((from, to))
+        };
+        let other_messages = self.monitor.snapshot().ended_messages.iter().filter(|message| {
+            message.sent >= operation.invoked
+                && operation.ended.is_some_and(|ended| message.sent <= ended)
+                && critical_path.iter().all(|awaited| awaited.id != message.id)
+        });
+        let mut drawn = Vec::new();
+        for (from, to) in other_messages.filter_map(route) {
+            if !drawn.contains(&(from, to)) && !drawn.contains(&(to, from)) {
+                drawn.push((from, to));
+                let ends = (locations[from], locations[to]);
+                self.draw_route(projection, ends, MapTarget::OtherRoute, scene);
             }
-            for pair in
-                critical_path.iter().map(|message| ends(message.ends)).filter(crosses_regions)
-            {
-                self.draw_route(
-                    projection,
-                    (locations[pair.0], locations[pair.1]),
-                    MapTarget::AwaitedRoute,
-                    scene,
-                );
-            }
+        }
+        for (from, to) in critical_path.iter().filter_map(route) {
+            let ends = (locations[from], locations[to]);
+            self.draw_route(projection, ends, MapTarget::AwaitedRoute, scene);
         }
     }
 
@@ -172,7 +163,9 @@ impl<S: ObservableStore> MapView<'_, S> {
         }
         let home = self.sites.home(self.sites.own_client_index);
         machine::sort_by_key(&mut labelled, |(_, flight)| {
-            (flight.ends.0 != home && flight.ends.1 != home, flight.id)
+            let (sender, receiver) = flight.ends;
+            let involves_home = sender == home || receiver == home;
+            (!involves_home, flight.id)
         });
         for (at, flight) in labelled.into_iter().take(LABELS_MAX) {
             let label = ClusterMonitor::message_label(self.run, flight.id);
@@ -230,6 +223,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         }
     }
 
+    /// Draws the regions without a replica, the replicas, the reader's client and the names.
     fn draw_regions(
         &self,
         projection: &Projection,

@@ -49,7 +49,8 @@ pub fn draw_views<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
         match view {
             CHART => chart(area, scene),
             MAP if map_view(&*monitor).draw(area, scene) => {}
-            // If a region has no coordinates, the cluster's first view replaces the map.
+            // The shared views have no chart, so their indices are one lower. If a region has no
+            // coordinates, the map draws nothing, and the shared cluster view replaces it.
             view => monitor.draw_view(run, (view - 1, area, frame.zoom), scene),
         }
     };

@@ -31,6 +31,11 @@ const LEADER: usize = 2;
 const OWN_CLIENT: usize = 3;
 const CLIENTS: usize = 4;
 
+/// Returns a parameter's index in [`Regions::region_ids`], which has no slot for the matrix.
+fn slot(parameter: usize) -> usize {
+    parameter - REPLICAS
+}
+
 /// The region parameters of a link, and the placement that results from them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Regions {
@@ -66,13 +71,13 @@ impl TextParams for Regions {
     fn text(&self, index: usize) -> Option<String> {
         match index {
             MATRIX => self.custom_matrix.as_ref().map(Matrix::to_link),
-            _ => Some(self.region_ids[index - 1].clone()).filter(|ids| !ids.is_empty()),
+            _ => Some(self.region_ids[slot(index)].clone()).filter(|ids| !ids.is_empty()),
         }
     }
 
     fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String> {
         if index != MATRIX {
-            self.region_ids[index - 1] = text.trim().to_owned();
+            self.region_ids[slot(index)] = text.trim().to_owned();
             return Ok(());
         }
         let (custom_matrix, warnings) = Matrix::from_link(text);
@@ -110,7 +115,7 @@ impl Regions {
         let mut sites = Sites::default_placement(matrix);
         let mut find = |index: usize| {
             let mut found = Vec::new();
-            for name in self.region_ids[index - 1].split('.').filter(|name| !name.is_empty()) {
+            for name in self.region_ids[slot(index)].split('.').filter(|name| !name.is_empty()) {
                 match sites.matrix.find(name) {
                     Some(region) if found.contains(&region) => {}
                     Some(region) if found.len() < SERVERS_MAX => found.push(region),
@@ -139,10 +144,11 @@ impl Regions {
         let region = |name: &String| sites.matrix.find(name).filter(|_| !name.is_empty());
         let [_, leader_id, own_client_id, _] = &self.region_ids;
         let [leader, own_client] = [leader_id, own_client_id].map(region);
-        match leader.map(|region| sites.servers.iter().position(|server| *server == region)) {
-            Some(Some(server)) => sites.leader = server,
+        let replica_in = |region| sites.servers.iter().position(|server| *server == region);
+        match leader.and_then(replica_in) {
+            Some(server) => sites.leader = server,
             None if leader_id.is_empty() => {}
-            _ => warn(LEADER, format!("There is no replica in {leader_id}.")),
+            None => warn(LEADER, format!("There is no replica in {leader_id}.")),
         }
         match own_client {
             Some(region) => sites.place_own_client(region),
@@ -150,6 +156,7 @@ impl Regions {
             None => warn(OWN_CLIENT, format!("{own_client_id} is not an available region.")),
         }
         sites.jitter = jitter;
+        // Rewrite the link's values, without the ignored ids and the defaults.
         self.region_ids = sites.region_ids(client_placement);
         self.sites = sites;
         warnings

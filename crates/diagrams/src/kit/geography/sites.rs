@@ -1,4 +1,7 @@
 //! The placement of replicas and clients in regions, and the network between them.
+//!
+//! A region is an index into the matrix of round-trip times. The *own* client is the one that
+//! represents the reader. Replicas have the lowest process ids, and clients follow.
 
 use super::ClientPlacement;
 use super::conditions::UNSCALED;
@@ -14,6 +17,12 @@ use sim::{Delay, Network};
 
 /// The largest number of replicas that a reader can place.
 pub const SERVERS_MAX: usize = 7;
+
+/// The number of replicas below which the menu removes none.
+const SERVERS_MIN: usize = 2;
+
+/// The largest default number of replicas in a topology that lacks the default regions.
+const DEFAULT_SERVERS_MAX: usize = 5;
 
 /// The default regions of the replicas in the worldwide topology.
 const DEFAULT_REGIONS: [&str; 3] = ["iad", "dub", "sin"];
@@ -44,8 +53,9 @@ impl Sites {
     /// Returns the default placement.
     pub(super) fn default_placement(matrix: Matrix) -> Self {
         let known: Vec<usize> = DEFAULT_REGIONS.iter().filter_map(|id| matrix.find(id)).collect();
-        let all = (0..matrix.regions().len().min(5)).collect();
-        let servers = if known.len() == DEFAULT_REGIONS.len() { known } else { all };
+        let first_regions = (0..matrix.regions().len().min(DEFAULT_SERVERS_MAX)).collect();
+        let servers = if known.len() == DEFAULT_REGIONS.len() { known } else { first_regions };
+        // Start without replicas or clients.
         let mut sites = Self::round_robin(matrix, (0, 0), Ratio::ZERO);
         sites.place_replicas(servers);
         sites
@@ -55,7 +65,8 @@ impl Sites {
     /// `clients` clients evenly over the replicas.
     pub fn round_robin(matrix: Matrix, (servers, clients): (usize, usize), jitter: Ratio) -> Self {
         let regions = matrix.regions().len();
-        let clients = (0..clients).map(|client| client * servers / clients % regions).collect();
+        let home_replica = |client| client * servers / clients;
+        let clients = (0..clients).map(|client| home_replica(client) % regions).collect();
         let servers = (0..servers).map(|server| server % regions).collect();
         Self {
             matrix,
@@ -82,7 +93,7 @@ impl Sites {
         self.servers = regions.to_vec();
     }
 
-    /// Puts the reader's client into a region.
+    /// Makes the client in `region` the reader's client, and adds one if the region has none.
     pub(super) fn place_own_client(&mut self, region: usize) {
         let known = self.clients.iter().position(|client| *client == region);
         self.own_client_index = known.unwrap_or(self.clients.len());
@@ -103,8 +114,8 @@ impl Sites {
     pub fn latency(&self, client: usize, closed_form: impl Fn(NodeId) -> Latency) -> Latency {
         let home = self.home(client);
         let local = self.round_trip(home, home);
-        let (actual, Latency { read, write }) =
-            (self.client_round_trip(client, home), closed_form(home));
+        let actual = self.client_round_trip(client, home);
+        let Latency { read, write } = closed_form(home);
         Latency { read: read - local + actual, write: write - local + actual }
     }
 
@@ -133,7 +144,8 @@ impl Sites {
         NodeId((self.servers.len() + self.own_client_index) as u8)
     }
 
-    /// Returns the link values for the replicas, leader and clients. Defaults are empty.
+    /// Returns the link's values for the replicas, the leader, the reader's client and all clients.
+    /// A value is empty if it is the default, so that the link can omit it.
     pub(super) fn region_ids(&self, client_placement: ClientPlacement) -> [String; 4] {
         let default = Self::default_placement(self.matrix.clone());
         let id = |region: usize| self.matrix.regions()[region].id.clone();
@@ -150,12 +162,17 @@ impl Sites {
         let mut implied = Self { clients: implied_clients.clone(), ..default.clone() };
         implied.place_own_client(self.clients[self.own_client_index]);
         let clients_are_implied = implied.clients == self.clients;
-        let last = if clients_are_implied { implied_clients.len() } else { self.clients.len() } - 1;
+        // By default, the reader's client is the last one that the link lists or implies.
+        let listed_clients = if clients_are_implied { implied_clients } else { &self.clients };
+        let default_own_client = listed_clients.len() - 1;
         let unless = |is_default: bool, text: String| if is_default { String::new() } else { text };
         [
             unless(default.servers == self.servers, replicas),
             unless(self.leader == 0, id(self.servers[self.leader])),
-            unless(self.own_client_index == last, id(self.clients[self.own_client_index])),
+            unless(
+                self.own_client_index == default_own_client,
+                id(self.clients[self.own_client_index]),
+            ),
             unless(clients_are_implied, ids(&self.clients)),
         ]
     }
@@ -235,8 +252,9 @@ impl Sites {
                 (index < self.matrix.regions().len()).then_some(index)
             }
             (_, Some(RunTarget::Process(name))) => {
-                let letter = name.bytes().next()?.checked_sub(b'A')?;
-                self.servers.get(usize::from(letter)).copied().filter(|_| name.len() == 1)
+                // Replicas are named A, B, C and so on.
+                let server = name.bytes().next()?.checked_sub(b'A')?;
+                self.servers.get(usize::from(server)).copied().filter(|_| name.len() == 1)
             }
             _ => None,
         }
@@ -276,7 +294,7 @@ impl Sites {
     fn toggle_replica_query(&self, region: usize) -> Option<String> {
         let mut servers = self.servers.clone();
         match servers.iter().position(|server| *server == region) {
-            Some(index) if servers.len() > 2 => _ = servers.remove(index),
+            Some(index) if servers.len() > SERVERS_MIN => _ = servers.remove(index),
             None if servers.len() < SERVERS_MAX => servers.push(region),
             _ => return None,
         }
@@ -307,6 +325,7 @@ impl NetworkModel for Sites {
         let client_sites: Vec<usize> =
             self.clients.iter().map(|region| site_of_region(*region)).collect();
         let site_count = sites.len();
+        // Both tables are row-major: a link has the index `from * count + to`.
         let one_way = |link: usize| {
             let (from, to) = (sites[link / site_count], sites[link % site_count]);
             let delay = self.one_way(from, to);

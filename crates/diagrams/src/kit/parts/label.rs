@@ -56,7 +56,8 @@ pub fn labelled_box(scene: &mut Scene, rect: Rect, style: Style, lines: &[(&[&st
     let line_height = lines.iter().map(|(_, style)| style.font.size).fold(0.0, f32::max) + 3.0;
     let count = lines.len().min((rect.h / line_height) as usize);
     for (index, (texts, style)) in lines.iter().take(count).enumerate() {
-        let at = rect.center().offset(0.0, line_height * (index as f32 - (count - 1) as f32 / 2.0));
+        let lines_from_middle = index as f32 - (count - 1) as f32 / 2.0;
+        let at = rect.center().offset(0.0, line_height * lines_from_middle);
         first_fit(scene, rect.inset(3.0, -1.0), at, texts, style.middle());
     }
 }

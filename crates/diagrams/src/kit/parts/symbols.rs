@@ -14,7 +14,7 @@ pub const LOST_MESSAGE: LegendSymbol = symbol(lanes::LOST, "lost message", lost)
 pub const CURRENT_TIME: LegendSymbol =
     symbol("playhead", "current time", |scene| vertical_line(scene, lanes::PLAYHEAD));
 
-/// Creates a legend entry. Its name goes through [`words`], and so stays out of a diagram's
+/// Creates a legend entry. Its name goes through [`page_text`], and so stays out of a diagram's
 /// WebAssembly module.
 pub const fn symbol(id: &'static str, name: &'static str, draw: fn(&mut Scene)) -> LegendSymbol {
     LegendSymbol { id, name: page_text(name), draw }

@@ -17,7 +17,8 @@ pub fn key(key: Key) -> String {
     }
 }
 
-/// Formats a register's value so that an author can name it. Every text must write values this way.
+/// Formats a register's value with markers, so that a page's author can replace it with a name.
+/// Every text must write values this way.
 pub fn value(value: Value) -> String {
     marked(&value.to_string())
 }
@@ -62,11 +63,12 @@ pub fn intervention(names: NodeNames, action: &Intervention) -> String {
         Intervention::Drop(id) => format!("drop message {}", id.0),
         Intervention::Delay { id, by } => format!("delay message {} by {} s", id.0, by),
         Intervention::Deliver(id) => format!("deliver message {} now", id.0),
-        // The lock service is the only server that accepts a command.
+        // Raft's commands are described in `raft_admin`, so this one is for the lock service.
         Intervention::Command { node, .. } if node.0 < names.servers => {
             format!("make {} revoke the lock", name(node))
         }
         Intervention::Command { node, code } => {
+            // The code `2 * key` reads a key, and the next code writes it.
             let verb = if code % 2 == 0 { "read" } else { "write" };
             format!("make {} {verb} {}", name(node), key((code / 2) as Key))
         }
@@ -102,6 +104,7 @@ fn partition_groups(names: NodeNames, groups: &[NodeSet]) -> String {
         return format!("{count} replicas");
     }
     let lists: Vec<String> = groups.iter().map(|group| list(names, *group)).collect();
+    // The caller appends "from the others", which gives "A from B and from the others".
     lists.join(" from ") + if groups.len() > 1 { " and" } else { "" }
 }
 

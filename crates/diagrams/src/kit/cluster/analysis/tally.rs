@@ -63,19 +63,19 @@ impl Tally {
         self.answered + self.refused + self.unanswered
     }
 
-    /// Classifies one side of a partition by its counts. `refused` and `stale` are true if any side
-    /// refused a request or returned a stale value. `consistent` is true if the whole history is
-    /// linearizable so far, and `majority` if this side has most of the voters.
+    /// Returns the colour and the title for the side of a partition that has these counts.
+    /// `is_linearizable` refers to the whole history so far.
     fn classify(
         &self,
-        (refused, stale): (bool, bool),
-        consistent: bool,
-        majority: bool,
+        (any_side_refused, any_side_stale): (bool, bool),
+        is_linearizable: bool,
+        has_majority: bool,
     ) -> (Option<Token>, &'static str) {
         let failed = self.refused + self.unanswered;
-        match (failed > 0, self.stale > 0) {
+        let (has_failures, has_stale_reads) = (failed > 0, self.stale > 0);
+        match (has_failures, has_stale_reads) {
             (true, true) => (Some(Token::Gray), "neither: refusals and stale reads"),
-            (true, false) if !consistent => (Some(Token::Gray), "neither: some refusals"),
+            (true, false) if !is_linearizable => (Some(Token::Gray), "neither: some refusals"),
             (true, false) if self.refused == 0 && self.answered > failed => {
                 (None, "some requests time out")
             }
@@ -86,11 +86,14 @@ impl Tally {
                 (None, "waiting for an answer")
             }
             (false, false) if self.answered == 0 => (None, "no requests yet"),
-            (false, false) if stale => (Some(Token::Green), "AP: answers"),
-            (false, false) if refused && consistent && majority => {
+            // This side served every request correctly, so the other sides show the store's choice.
+            (false, false) if any_side_stale => (Some(Token::Green), "AP: answers"),
+            (false, false) if any_side_refused && is_linearizable && has_majority => {
                 (Some(Token::Blue), "CP: serves (has a majority)")
             }
-            (false, false) if refused && consistent => (Some(Token::Blue), "CP: serves"),
+            (false, false) if any_side_refused && is_linearizable => {
+                (Some(Token::Blue), "CP: serves")
+            }
             (false, false) => (None, "answers"),
         }
     }
@@ -129,11 +132,13 @@ impl HistoryAnalysis {
             .map(|side| self.tally(homes, *side, (connectivity.at, Time::MAX), now))
             .collect();
         let anywhere = |count: fn(&Tally) -> u32| tallies.iter().any(|tally| count(tally) > 0);
-        let (refused, stale) = (anywhere(|tally| tally.refused), anywhere(|tally| tally.stale));
-        let consistent = self.violation_at(now).is_none();
+        let (any_side_refused, any_side_stale) =
+            (anywhere(|tally| tally.refused), anywhere(|tally| tally.stale));
+        let is_linearizable = self.violation_at(now).is_none();
         let describe_side = |(side, tally): (&NodeSet, &Tally)| {
-            let majority = 2 * side.intersection(voters).len() > voters.len();
-            let (token, title) = tally.classify((refused, stale), consistent, majority);
+            let has_majority = 2 * side.intersection(voters).len() > voters.len();
+            let (token, title) =
+                tally.classify((any_side_refused, any_side_stale), is_linearizable, has_majority);
             let pending = match tally.pending {
                 0 => String::new(),
                 pending => format!(", {pending} pending"),
@@ -148,10 +153,11 @@ impl HistoryAnalysis {
     /// Counts the operations that clients with a home replica in `side` invoked in the period
     /// `during`, by their outcome at `now`.
     pub fn tally(&self, homes: &[NodeId], side: NodeSet, during: (Time, Time), now: Time) -> Tally {
+        let (from, to) = during;
         let mut tally = Tally::default();
         for operation in &self.operations {
             let is_on_side = side.contains(homes[operation.id.client.index()]);
-            if is_on_side && operation.invoked >= during.0 && operation.invoked < during.1 {
+            if is_on_side && (from..to).contains(&operation.invoked) {
                 tally.count(operation, now);
             }
         }

@@ -1,5 +1,8 @@
 //! The view "Messages" of a cluster. It selects the lanes, messages and bands that `kit::sequence`
 //! draws.
+//!
+//! Each process has a horizontal *lane*. A *band* is a labelled period on a lane: a server's role,
+//! an outage, or a client's request. Routine messages, such as heartbeats, are only counted.
 
 use super::strip::bar_symbol;
 use super::{ViewInput, message_style};
@@ -73,8 +76,10 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     sequence.draw_omissions(scene, routine.len());
     // The band of a client's request already describes its two messages.
     sequence.draw_labels(scene, Vec::new(), &|message| {
-        let is_internal = message.ends.0.max(message.ends.1).index() < snapshot.servers;
-        if is_internal { (input.label)(message.id) } else { String::new() }
+        let (sender, receiver) = message.ends;
+        let is_between_servers =
+            sender.index() < snapshot.servers && receiver.index() < snapshot.servers;
+        if is_between_servers { (input.label)(message.id) } else { String::new() }
     });
 }
 
@@ -115,13 +120,15 @@ fn window(input: &ViewInput<'_>, messages: &[(Message, bool)], width: f32) -> (T
     let arrivals =
         messages.iter().filter(|(_, is_routine)| !is_routine).map(|(message, _)| message.until);
     let (events, history) = (&input.record.events, &input.record.history);
-    let event =
+    let last_event =
         events[..events.partition_point(|event| event.at <= now)].last().map(|event| event.at);
-    let request =
+    let last_request =
         history[..history.partition_point(|(at, _)| *at <= now)].last().map(|(at, _)| *at);
-    let latest = arrivals.chain(event).chain(request).max();
-    let latest = latest.filter(|latest| latest.saturating_sub(span) >= input.messages_since);
-    lanes::span(latest.map_or(now, |latest| now.min(latest + span / 5)), span)
+    let last_activity = arrivals.chain(last_event).chain(last_request).max();
+    // The window can wait only while the run still keeps the messages in it.
+    let wait_at = last_activity.filter(|at| at.saturating_sub(span) >= input.messages_since);
+    let margin = span / 5;
+    lanes::span(wait_at.map_or(now, |at| now.min(at + margin)), span)
 }
 
 /// Returns a band for each period since `from` in which a replica is a candidate or a leader, and
@@ -130,10 +137,12 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
     let now = input.snapshot.at;
     // For each process, the start of its unfinished band and the event that gave it that role.
     let mut open: Vec<Option<(Time, &EventKind)>> = vec![None; input.snapshot.nodes.len()];
-    let (mut before_pause, mut bands) = (open.clone(), Vec::new());
+    // The band that each pause has interrupted. Its role continues when the process resumes.
+    let mut before_pause = open.clone();
+    let mut bands = Vec::new();
     for event in input.record.events.iter().take_while(|event| event.at <= now) {
         let index = event.node.index();
-        let next = match event.kind {
+        let next_role = match event.kind {
             EventKind::StartedElection(_) | EventKind::BecameLeader(_) | EventKind::Crashed => {
                 Some(&event.kind)
             }
@@ -145,6 +154,7 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
             EventKind::SteppedDown | EventKind::Deposed(..) | EventKind::Restarted(_) => None,
             _ => continue,
         };
+        // Close this process's band, and the bands of the candidates that the event defeats.
         for (node, period) in open.iter_mut().enumerate() {
             let ended =
                 period.take_if(|(_, role)| node == index || ends_election(&event.kind, role));
@@ -152,7 +162,7 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
                 bands.push(role_band(input, NodeId(node as u8), (start, event.at), role));
             }
         }
-        open[index] = next.map(|role| (event.at, role));
+        open[index] = next_role.map(|role| (event.at, role));
     }
     for (index, open) in open.into_iter().enumerate() {
         let node = NodeId(index as u8);
@@ -220,6 +230,7 @@ fn draw_partitions(input: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
         }
         let shade = Rect { x: left, w: right - left, ..rect };
         scene.rect(shade, 0.0, Style::fill(Token::Red).alpha(14));
+        // The first component is the largest. All others count as cut off from it.
         let cut_off = change.components.iter().skip(1).flat_map(|side| side.iter());
         let names: Vec<String> = cut_off.map(|node| input.names.name(node)).collect();
         let long = match names.len() {

@@ -1,5 +1,8 @@
 //! The picture of a cluster: its zones, the jagged line of a partition, the links and the clients.
 //! The modules `replicas` and `messages` draw the rest.
+//!
+//! A *zone* is a tinted rectangle around neighbouring replicas on one side of a partition. Without
+//! a partition there is one zone. A *hit* is a region that the reader can point at.
 
 use super::zones::{TITLE_HEIGHT, ZoneLayout};
 use super::{Layout, ViewInput, target};
@@ -80,12 +83,13 @@ impl LargeCluster<'_> {
         let noun = if voters.len() == servers { "replicas" } else { "voters" };
         let sides = self.input.sides;
         for (rect, members) in zones {
+            // A side may be drawn as several zones. Each title counts the voters of the whole side.
             let index = sides.iter().position(|it| !it.side.intersection(*members).is_empty());
             let side = index.map_or(*members, |index| sides[index].side);
             let alpha = if tint == Token::Gray { 20 } else { 32 };
             scene.rect(*rect, 8.0, Style::fill(tint).alpha(alpha));
-            let count = side.intersection(voters).len();
-            let name = match (2 * count).cmp(&voters.len()) {
+            let side_voters = side.intersection(voters).len();
+            let name = match (2 * side_voters).cmp(&voters.len()) {
                 _ if !self.input.snapshot.blocked_links.any() => "No partition",
                 _ if zones.len() == 1 => "Partial partition",
                 std::cmp::Ordering::Greater => "Majority",
@@ -96,7 +100,7 @@ impl LargeCluster<'_> {
                 let noun = if voters.len() == servers { "replica" } else { "server" };
                 format!("{name}: {servers} {noun}{}", if servers == 1 { "" } else { "s" })
             } else {
-                format!("{name}: {count} of {} {noun}", voters.len())
+                format!("{name}: {side_voters} of {} {noun}", voters.len())
             };
             let title_indent = 11.0;
             let at = Point::new(rect.x + title_indent, rect.y + TITLE_HEIGHT / 2.0 + 2.0);
@@ -116,11 +120,13 @@ impl LargeCluster<'_> {
     fn draw_partition(&self, scene: &mut Scene, left: (Rect, NodeSet), right: (Rect, NodeSet)) {
         let ((left, left_members), (right, right_members)) = (left, right);
         let gap = Rect { x: left.right(), w: right.x - left.right(), ..left };
-        let (x, teeth) = (gap.center().x, (gap.h / TOOTH_HEIGHT).max(2.0) as u16);
+        let x = gap.center().x;
+        let teeth = (gap.h / TOOTH_HEIGHT).max(2.0) as u16;
         let tooth = |index: u16| {
             let swing = gap.w * if index.is_multiple_of(2) { -TOOTH_SWING } else { TOOTH_SWING };
             Point::new(x + swing, gap.y + gap.h * f32::from(index) / f32::from(teeth))
         };
+        // The shortest link across the boundary decides whether it is labelled as one-way.
         let pairs = left_members.iter().flat_map(|a| right_members.iter().map(move |b| (a, b)));
         let nearest =
             pairs.min_by_key(|(a, b)| self.position(*a).distance(self.position(*b)) as u32);
@@ -150,8 +156,9 @@ impl LargeCluster<'_> {
         };
         if snapshot.servers <= LINKED_MAX {
             for (a, b) in pairs(snapshot.all_servers()) {
-                let within = zones.iter().any(|(_, side)| side.contains(a) && side.contains(b));
-                self.draw_link(scene, a, b, within);
+                let is_within_zone =
+                    zones.iter().any(|(_, side)| side.contains(a) && side.contains(b));
+                self.draw_link(scene, a, b, is_within_zone);
             }
         } else if snapshot.blocked_links.any() {
             let all = zones.iter().flat_map(|(_, side)| pairs(*side));
@@ -161,8 +168,9 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Draws a link. A failed link is dashed, and has a cross if it lies `within` one zone.
-    fn draw_link(&self, scene: &mut Scene, a: NodeId, b: NodeId, within: bool) {
+    /// Draws a link. A failed link is dashed and crossed within a zone, and faint between zones. A
+    /// link that works in one direction is an arrow in that direction.
+    fn draw_link(&self, scene: &mut Scene, a: NodeId, b: NodeId, is_within_zone: bool) {
         let (links, names) = (&self.input.snapshot.blocked_links, self.input.names);
         let from = self.position(a).toward(self.position(b), self.layout.radius);
         let to = self.position(b).toward(self.position(a), self.layout.radius);
@@ -175,13 +183,13 @@ impl LargeCluster<'_> {
                 scene.line(
                     from,
                     to,
-                    if within { HAIRLINE.dashed() } else { HAIRLINE.dotted().alpha(70) },
+                    if is_within_zone { HAIRLINE.dashed() } else { HAIRLINE.dotted().alpha(70) },
                 );
-                if within {
+                if is_within_zone {
                     symbols::lost_at(from.lerp(to, 0.5), scene);
                 }
                 // Between two zones, the boundary is the symbol of the partition.
-                if within { "cut" } else { "" }
+                if is_within_zone { "cut" } else { "" }
             }
             (forward_fails, _) => {
                 let (start, tip) = if forward_fails { (to, from) } else { (from, to) };
@@ -193,6 +201,7 @@ impl LargeCluster<'_> {
         let label = format!("Link {} to {}", names.name(a), names.name(b));
         let rect = Rect::around(from.lerp(to, LINK_HIT_SHARE), 6.0, 6.0);
         let hit = Hit::new(RunTarget::Link(ServerPair(a, b)), label, rect).along(from, to);
+        // The keyboard reaches only the links between a selected and an unselected replica.
         let focusable = self.input.selected.contains(a) != self.input.selected.contains(b);
         scene.add_hit(Hit { focusable, ..hit.symbol(symbol) });
     }
@@ -222,7 +231,8 @@ impl LargeCluster<'_> {
             (&result.each_ref().map(String::as_str), TextStyle::new(size).token(token)),
         ];
         let style = Style::stroke(token, 1.5).filled(Token::Surface);
-        labelled_box(scene, rect, style, &lines[..=usize::from(latest.is_some())]);
+        let line_count = if latest.is_some() { 2 } else { 1 };
+        labelled_box(scene, rect, style, &lines[..line_count]);
         let activity = if latest.is_some() { &result[0] } else { "idle" };
         let label = format!("Client {short}, connected to {}, {activity}", names.name(home));
         scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));

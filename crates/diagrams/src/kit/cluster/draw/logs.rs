@@ -1,11 +1,14 @@
 //! The view "Logs": a table with a row for each replica. Its columns are the entries of the logs
 //! or, if the store has no logs, the writes whose values a replica may store.
+//!
+//! A row has the replica's name and role, then its cells, then a remark such as its commit index.
+//! A legend below the table explains the cells. A list of texts has alternatives, longest first.
 
 use super::entries::{describe_log, draw_entry_box, entry_labels};
 use super::{NARROW_WIDTH, ViewInput, server, state_symbol, target};
 use crate::kit::cluster::record::EventKind;
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::kit::cluster::store::{LogView, Role};
+use crate::kit::cluster::store::{LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::kit::cluster::text;
 use crate::kit::lanes::HAIRLINE;
 use crate::kit::parts::label::first_fit;
@@ -16,20 +19,21 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
 
-/// The heights of the column headers and of the key, and the range of a row's height.
+/// The heights of the column headers and of the legend, and the range of a row's height.
 const HEADER_HEIGHT: f32 = 38.0;
-const KEY_HEIGHT: f32 = 26.0;
+const LEGEND_HEIGHT: f32 = 26.0;
 const ROW_MIN: f32 = 22.0;
 const ROW_MAX: f32 = 84.0;
 
 /// The width of the cells' area below which nothing is drawn.
 const GRID_WIDTH_MIN: f32 = 40.0;
+const COLUMNS_MIN: usize = 3;
 const CELL_MARGIN: f32 = 3.0;
 const CELL_HEIGHT_MAX: f32 = 44.0;
 
-/// The distances from the cells to the remarks, and to the middle of the key.
+/// The distances from the cells to the remarks, and to the middle of the legend.
 const REMARK_GAP: f32 = 12.0;
-const KEY_OFFSET: f32 = 16.0;
+const LEGEND_OFFSET: f32 = 16.0;
 
 /// The distance between two lines of text, and the height of a box that can hold both.
 const LINE_HEIGHT: f32 = 16.0;
@@ -52,7 +56,7 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let (names_width, remarks_width) =
         if area.w < NARROW_WIDTH { (98.0, 0.0) } else { (160.0, 170.0) };
     let (width, height) =
-        (area.w - names_width - remarks_width, area.h - HEADER_HEIGHT - KEY_HEIGHT);
+        (area.w - names_width - remarks_width, area.h - HEADER_HEIGHT - LEGEND_HEIGHT);
     if width < GRID_WIDTH_MIN || height < ROW_MIN {
         return;
     }
@@ -76,22 +80,25 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let columns_max = ((width / column_width_min) as usize).clamp(1, LogView::ENTRIES_MAX as usize);
     let elections =
         input.record.events.iter().filter(|it| matches!(it.kind, EventKind::BecameLeader(_)));
-    let columns = (writes.take(columns_max).count() + elections.take(columns_max).count()).max(3);
-    let columns = (columns + usize::from(snapshot.has_logs)).min(columns_max);
+    // Each write adds an entry, and so does each new leader. A log also gets one spare column.
+    let entries = writes.take(columns_max).count() + elections.take(columns_max).count();
+    let spare_columns = usize::from(snapshot.has_logs);
+    let columns = (entries.max(COLUMNS_MIN) + spare_columns).min(columns_max);
     let table = Table { input, area, grid, rows, row_height, columns };
     (0..table.rows.len()).for_each(|row| table.draw_name(scene, row));
-    let key = if snapshot.has_logs { table.draw_logs(scene) } else { table.draw_versions(scene) };
+    let legend =
+        if snapshot.has_logs { table.draw_logs(scene) } else { table.draw_versions(scene) };
     if table.rows.len() < total {
         let text = format!("{} more replicas are not shown.", total - table.rows.len());
-        let at = Point::new(area.x, grid.bottom() + KEY_OFFSET);
+        let at = Point::new(area.x, grid.bottom() + LEGEND_OFFSET);
         first_fit(scene, area, at, &[&text], SMALL.muted());
     } else {
-        table.draw_key(scene, key);
+        table.draw_legend(scene, legend);
     }
 }
 
 /// The kinds of cell in a table: the meaning, the colour, and true for a filled cell.
-type Key = &'static [(&'static str, Token, bool)];
+type Legend = &'static [(&'static str, Token, bool)];
 
 impl Table<'_> {
     fn node(&self, row: usize) -> &ProcessView {
@@ -143,10 +150,13 @@ impl Table<'_> {
         };
         let term = node.log.as_ref().map(|log| format!("{} {}", log.term_name, log.term));
         let sides = self.input.sides;
+        // The first side is the largest.
         let is_cut_off = sides.len() > 1 && !sides[0].side.contains(id);
-        let short =
-            term.clone().unwrap_or_else(|| if is_cut_off { "cut off" } else { "" }.to_owned());
-        let long = term.filter(|_| is_cut_off).map(|term| term + ", cut off").unwrap_or_default();
+        let (long, short) = match (term, is_cut_off) {
+            (Some(term), true) => (format!("{term}, cut off"), term),
+            (None, true) => (String::new(), "cut off".to_owned()),
+            (term, false) => (String::new(), term.unwrap_or_default()),
+        };
         let style = if is_cut_off { SMALL.token(Token::Red) } else { SMALL.muted() };
         let bounds = Rect { w: self.grid.x - rect.x, ..rect };
         let lines: [(&[&str], TextStyle); 2] = [(&[role], SMALL), (&[&long, &short], style)];
@@ -180,10 +190,10 @@ impl Table<'_> {
         first_fit(scene, self.grid, at, texts, SMALL.muted());
     }
 
-    fn draw_key(&self, scene: &mut Scene, key: Key) {
+    fn draw_legend(&self, scene: &mut Scene, legend: Legend) {
         let (indent, text_offset, item_spacing) = (10.0, 14.0, 36.0);
-        let mut at = Point::new(self.area.x + indent, self.grid.bottom() + KEY_OFFSET);
-        for &(meaning, token, filled) in key {
+        let mut at = Point::new(self.area.x + indent, self.grid.bottom() + LEGEND_OFFSET);
+        for &(meaning, token, filled) in legend {
             let text_at = at.offset(text_offset, 0.0);
             if first_fit(scene, self.area, text_at, &[meaning], SMALL.muted()).is_some() {
                 draw_entry_box(scene, Rect::around(at, 9.0, 6.0), token, filled);
@@ -192,7 +202,8 @@ impl Table<'_> {
         }
     }
 
-    fn draw_logs(&self, scene: &mut Scene) -> Key {
+    /// Draws a column for each of the last indices of the longest log.
+    fn draw_logs(&self, scene: &mut Scene) -> Legend {
         let nodes = &self.input.snapshot.nodes;
         let last = nodes.iter().filter_map(|node| Some(node.log.as_ref()?.last)).max().unwrap_or(0);
         let first = last.saturating_sub(self.columns as u32) + 1;
@@ -231,7 +242,9 @@ impl Table<'_> {
         for entry in log.entries.iter().filter(|entry| entry.index >= first) {
             let conflicts = leader.is_some_and(|leader| {
                 let leader_entry = leader.entries.iter().find(|it| it.index == entry.index);
+                // Past the end of the leader's log, an entry of an older term will be overwritten.
                 let is_surplus = entry.index > leader.last && entry.term < leader.term;
+                // A replica in a later term does not follow this leader.
                 log.term <= leader.term
                     && leader_entry.map_or(is_surplus, |it| it.term != entry.term)
             });
@@ -275,11 +288,11 @@ impl Table<'_> {
     }
 
     /// Draws a column for each of the latest writes, with a cell for each replica that stores it.
-    fn draw_versions(&self, scene: &mut Scene) -> Key {
+    fn draw_versions(&self, scene: &mut Scene) -> Legend {
         let (all, now) = (self.input.analysis.operations(), self.input.snapshot.at);
         let begun = all[..all.partition_point(|op| op.invoked <= now)].iter().rev();
         let writes = begun.filter_map(|it| match it.op {
-            Op::Write(0, value) => Some((value, it.ended_by(now))),
+            Op::Write(SHOWN_KEY, value) => Some((value, it.ended_by(now))),
             _ => None,
         });
         let mut writes: Vec<(Value, Option<Outcome>)> = writes.take(self.columns).collect();
@@ -291,7 +304,7 @@ impl Table<'_> {
                 Some(Outcome::Refused) => "refused",
                 Some(_) => "timed out",
             };
-            let short = text::assignment(0, *value);
+            let short = text::assignment(SHOWN_KEY, *value);
             let long = format!("write {short}");
             let lines: [(&[&str], TextStyle); 2] =
                 [(&[&long, &short], SMALL.bold().middle()), (&[state], SMALL.muted().middle())];
@@ -307,12 +320,12 @@ impl Table<'_> {
         let (node, now) = (self.node(row), self.input.snapshot.at);
         let server = &node.server;
         let is_stored = |value: &Value| {
-            server.has_value && *value == server.value || node.siblings.contains(value)
+            (server.has_value && *value == server.value) || node.siblings.contains(value)
         };
         let is_stale = server.has_value && self.input.analysis.is_stale(server.value, now);
         let token = if is_stale { Token::Red } else { Token::Blue };
         for (column, value) in values.iter().enumerate().filter(|(_, value)| is_stored(value)) {
-            let (rect, text) = (self.cell(row, column), text::assignment(0, *value));
+            let (rect, text) = (self.cell(row, column), text::assignment(SHOWN_KEY, *value));
             draw_entry_box(scene, rect, token, true);
             let note = if server.siblings > 1 {
                 "concurrent"
@@ -328,14 +341,18 @@ impl Table<'_> {
             scene.add_hit(hit.symbol("version"));
         }
         if !values.iter().any(is_stored) {
-            let older = format!("older value: {}", text::assignment(0, server.value));
-            let text = if server.value == 0 { text::value_or(0, "no value") } else { older };
+            let older = format!("older value: {}", text::assignment(SHOWN_KEY, server.value));
+            let text = if server.value == NEVER_WRITTEN {
+                text::value_or(NEVER_WRITTEN, "no value")
+            } else {
+                older
+            };
             self.draw_placeholder(scene, row, &[&text]);
         }
         let at = Point::new(self.grid.right() + REMARK_GAP, self.row(row).center().y);
         let texts = [&*format!("version {}", server.version), &server.version];
         // Only a version in angle brackets needs the word "version" before it.
-        let texts = &texts[usize::from(!server.version.starts_with('\u{27e8}'))..];
+        let texts = if server.version.starts_with('\u{27e8}') { &texts[..] } else { &texts[1..] };
         if let Some(bounds) = first_fit(scene, self.area, at, texts, SMALL.muted()) {
             let label = format!("{}: {}", server.version, server.version_help);
             scene.add_hit(

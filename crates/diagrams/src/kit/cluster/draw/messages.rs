@@ -1,5 +1,8 @@
 //! The messages in the picture of a cluster. A message travels as a labelled pill where there is
 //! room, and as a small symbol elsewhere. A lost message ends in a cross.
+//!
+//! A *pill* is a short text in a rounded outline. A *boundary* is the line of a partition between
+//! two zones of replicas. *Routine* messages, such as heartbeats, have no label and no trail.
 
 use super::large_cluster::LargeCluster;
 use super::{ViewInput, glyph, message_symbol};
@@ -47,7 +50,8 @@ pub struct Flight {
 
 impl Flight {
     fn position(&self) -> Point {
-        self.path.0.lerp(self.path.1, self.progress)
+        let (start, end) = self.path;
+        start.lerp(end, self.progress)
     }
 
     /// Returns the colour of the label, and true if the message is a request.
@@ -69,16 +73,26 @@ pub struct Loss {
     path: (Point, Point),
 }
 
+/// The position at which a pill was drawn.
+#[derive(Clone, Copy)]
+struct PlacedPill {
+    rect: Rect,
+    /// True if the pill replaces the message's symbol, and false if it is beside that symbol.
+    is_on_path: bool,
+}
+
 impl LargeCluster<'_> {
     /// Returns the horizontal position of each boundary between two zones.
     fn boundaries(&self) -> impl Iterator<Item = f32> {
-        self.layout.zones.windows(2).map(|pair| f32::midpoint(pair[0].0.right(), pair[1].0.x))
+        let rects = self.layout.zones.iter().map(|(rect, _)| rect);
+        rects.clone().zip(rects.skip(1)).map(|(left, right)| f32::midpoint(left.right(), right.x))
     }
 
     /// Returns the path of a message. A lost message ends at the first boundary that it meets, or
     /// else halfway.
     fn path(&self, (from, to): (NodeId, NodeId), lost: bool) -> (Point, Point) {
         let snapshot = self.input.snapshot;
+        // The point of `node`'s outline that faces `other`. Clients follow the servers' ids.
         let edge = |node: NodeId, other: NodeId| match node.index().checked_sub(snapshot.servers) {
             Some(client) => self.layout.clients[client].nearest(self.position(other)),
             None => self.position(node).toward(self.position(other), self.layout.radius),
@@ -93,13 +107,13 @@ impl LargeCluster<'_> {
         (start, start.lerp(end, share))
     }
 
-    /// Places the messages in flight, oldest first.
+    /// Places the messages in flight. If they get labels, the oldest comes first.
     pub fn flights(&self) -> Vec<Flight> {
         let snapshot = self.input.snapshot;
         let to_flight = |message: &InFlightView| {
             let is_routine = snapshot.is_routine(message.kind, message.ends, message.sent);
-            let is_reply = is_routine && message.kind == MessageKind::Ack;
-            let kind = if is_reply { MessageKind::Heartbeat } else { message.kind };
+            let is_heartbeat_ack = is_routine && message.kind == MessageKind::Ack;
+            let kind = if is_heartbeat_ack { MessageKind::Heartbeat } else { message.kind };
             Flight {
                 message: InFlightView { kind, ..*message },
                 path: self.path(message.ends, message.will_be_lost),
@@ -136,9 +150,8 @@ impl LargeCluster<'_> {
             }
             // After a heal, the cross of a message that left before it would look like a new fault.
             let network = connectivity_at(self.input.record, snapshot.at);
-            if (network.is_partitioned || message.sent >= network.at)
-                && !links.contains(&message.ends)
-            {
+            let predates_heal = !network.is_partitioned && message.sent < network.at;
+            if !predates_heal && !links.contains(&message.ends) {
                 links.push(message.ends);
                 losses.push(Loss { id: message.id, path: self.path(message.ends, true) });
             }
@@ -189,24 +202,25 @@ impl LargeCluster<'_> {
         let mut pills: Vec<(NodeId, String, Rect)> = Vec::new();
         let mut symbols = Vec::new();
         for flight in flights {
-            let (InFlightView { id, ends: (from, to), kind, .. }, at) =
-                (flight.message, flight.position());
+            let InFlightView { id, ends: (from, to), kind, .. } = flight.message;
+            let at = flight.position();
             let pill_text = if flight.is_labelled { label(id) } else { String::new() };
             let pill = self.draw_pill(scene, flight, &pill_text, &pills);
-            if pill.is_none_or(|(_, on_path)| !on_path) {
+            if pill.is_none_or(|pill| !pill.is_on_path) {
                 symbols.push((at, kind));
             }
             let text = format!("Message from {} to {}", names.name(from), names.name(to));
             let symbol = Rect::around(at, HIT_REACH, HIT_REACH);
             let bounds = match pill {
-                Some((rect, true)) => rect,
-                Some((rect, false)) => rect.union(symbol),
+                Some(pill) if pill.is_on_path => pill.rect,
+                Some(pill) => pill.rect.union(symbol),
                 None => symbol,
             };
             let hit = Hit::new(RunTarget::Message(id), text, bounds);
+            // The keyboard reaches only the messages that enter or leave the selection.
             let focusable = selected.contains(from) != selected.contains(to);
             scene.add_hit(Hit { focusable, ..hit.symbol(message_symbol(kind)) });
-            pills.extend(pill.map(|(rect, _)| (from, pill_text, rect)));
+            pills.extend(pill.map(|pill| (from, pill_text, pill.rect)));
         }
         // A symbol passes behind the pills and the replicas.
         for (at, kind) in symbols {
@@ -220,17 +234,17 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Draws a message's pill on its path, or else beside it. Returns the pill's rectangle, and
-    /// true if it is on the path. A pill never overlaps a partition's boundary, because the message
-    /// would seem to cross it.
+    /// Draws a message's pill on its path, or else beside it, if there is room. A pill never
+    /// overlaps a partition's boundary, because the message would seem to cross it.
     fn draw_pill(
         &self,
         scene: &mut Scene,
         flight: &Flight,
         text: &str,
         earlier: &[(NodeId, String, Rect)],
-    ) -> Option<(Rect, bool)> {
-        let ((start, end), (token, filled)) = (flight.path, flight.label_style());
+    ) -> Option<PlacedPill> {
+        let (start, end) = flight.path;
+        let (token, filled) = flight.label_style();
         let length = start.distance(end);
         if text.is_empty() || length < 1.0 {
             return None;
@@ -252,7 +266,7 @@ impl LargeCluster<'_> {
         if length > 2.0 * margin && is_free(scene, on_path) {
             let rect = pill(scene, on_path, text, token, filled)?;
             scene.arrow_head(start, on_path.toward(end, reach + 8.0), 5.0, Style::fill(token));
-            return Some((rect, true));
+            return Some(PlacedPill { rect, is_on_path: true });
         }
         // One pill is enough for all messages of a broadcast.
         let (sender, _) = flight.message.ends;
@@ -273,6 +287,6 @@ impl LargeCluster<'_> {
             offsets.into_iter().map(|(x, y)| at.offset(x, y)).find(|at| is_free(scene, *at))?;
         let rect = pill(scene, center, text, token, filled)?;
         scene.line(at, rect.nearest(at), Style::stroke(token, 1.0));
-        Some((rect, false))
+        Some(PlacedPill { rect, is_on_path: false })
     }
 }

@@ -1,12 +1,16 @@
 //! The replicas in the picture of a cluster, with their values, roles, logs, election timers and
 //! quorum counts.
+//!
+//! A replica is a circle with its name and value. A *tag* is a boxed word on its rim, such as
+//! "leader", and a *note* is two lines of text beside it. Each annotation tries several positions,
+//! and is left out if none is free.
 
 use super::entries::{describe_log, draw_entry_box, entry_labels};
 use super::large_cluster::LargeCluster;
 use super::zones::LOG_HEIGHT;
 use super::{ViewInput, countdown, server, state_symbol, target};
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::kit::cluster::store::{EntryContent, Role};
+use crate::kit::cluster::store::{EntryContent, NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::kit::cluster::text;
 use crate::kit::parts::label::{first_fit, labelled_box};
 use crate::kit::target::ClusterTarget;
@@ -21,6 +25,13 @@ const CAPTION_WIDTH: f32 = 24.0;
 
 /// The share of the longest election timeout below which a timer is about to expire.
 const EXPIRING: f32 = 0.25;
+
+/// The share of that timeout below which a follower's visible timer gets a note.
+const TIMER_NOTE_SHARE: f32 = 0.5;
+
+/// The vertical directions from a replica, as factors of an offset.
+const ABOVE: f32 = -1.0;
+const BELOW: f32 = 1.0;
 
 /// The smallest radius of a replica that has tags and notes.
 const ANNOTATED_MIN: f32 = 13.0;
@@ -54,10 +65,11 @@ impl LargeCluster<'_> {
             return;
         }
         let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
-        let timers: Vec<NodeId> = running().filter(|id| self.draw_timer(scene, *id)).collect();
+        let with_timer: Vec<NodeId> = running().filter(|id| self.draw_timer(scene, *id)).collect();
         all.iter().for_each(|id| self.draw_role(scene, id));
         for id in all.iter() {
-            if !(self.layout.has_logs && self.draw_log(scene, id)) {
+            let shows_log = self.layout.has_logs && self.draw_log(scene, id);
+            if !shows_log {
                 self.draw_uncommitted(scene, id);
             }
         }
@@ -65,9 +77,9 @@ impl LargeCluster<'_> {
         let note = ["election timer", "is running out"];
         let is_timing_out = |node: &ProcessView| {
             node.server.role == Role::Follower
-                && node.election_timer.is_some_and(|remaining| remaining < 0.5)
+                && node.election_timer.is_some_and(|remaining| remaining < TIMER_NOTE_SHARE)
         };
-        let mut followers = timers.iter().filter(|id| is_timing_out(self.node(**id)));
+        let mut followers = with_timer.iter().filter(|id| is_timing_out(self.node(**id)));
         // Only the first follower that has room gets the note.
         followers.any(|id| self.draw_note(scene, *id, note, Token::Orange));
     }
@@ -86,13 +98,13 @@ impl LargeCluster<'_> {
         server.has_value && self.input.analysis.is_stale(server.value, self.input.snapshot.at)
     }
 
-    /// Returns -1 if a replica's log belongs above it, and 1 if it belongs below.
-    fn log_side(&self, id: NodeId) -> f32 {
+    /// Returns the direction from a replica to its log, which faces away from the picture's middle.
+    fn log_direction(&self, id: NodeId) -> f32 {
         let tolerance = 12.0;
         if self.layout.has_logs && self.position(id).y < self.area.center().y - tolerance {
-            -1.0
+            ABOVE
         } else {
-            1.0
+            BELOW
         }
     }
 
@@ -120,14 +132,12 @@ impl LargeCluster<'_> {
         if has_value {
             let style = if self.is_stale(id) { style.token(Token::Red) } else { style };
             let value = node.server.value;
-            let texts = [
-                &text::assignment(0, value),
-                &text::register(0, value),
-                &text::value_or(value, "empty"),
-            ];
-            let texts =
-                if value == 0 { [texts[2].as_str(), "", ""] } else { texts.map(String::as_str) };
-            first_fit(scene, rect.inset(radius * 0.1, 0.0), at.offset(0.0, shift), &texts, style);
+            let long = text::assignment(SHOWN_KEY, value);
+            let short = text::register(SHOWN_KEY, value);
+            let bare = text::value_or(value, "empty");
+            let texts: &[&str] =
+                if value == NEVER_WRITTEN { &[&bare] } else { &[&long, &short, &bare] };
+            first_fit(scene, rect.inset(radius * 0.1, 0.0), at.offset(0.0, shift), texts, style);
         }
         let hit = Hit::new(target(*names, id), server::label(self.input, id), rect);
         scene.add_hit(hit.symbol(state_symbol(node)));
@@ -158,12 +168,14 @@ impl LargeCluster<'_> {
 
     /// Tags a replica that is down, has a special role, or stores a stale value.
     fn draw_role(&self, scene: &mut Scene, id: NodeId) {
-        let (node, side) = (self.node(id), -self.log_side(id));
+        let node = self.node(id);
+        let opposite_log = -self.log_direction(id);
         let server = &node.server;
         let (word, token) = match (node.status, server.role) {
             (ProcessStatus::Crashed, _) => ("crashed", Token::Muted),
             (ProcessStatus::Paused, _) => ("paused", Token::Muted),
             _ if !server.special_role.is_empty() => (server.special_role, Token::Ink),
+            // In a store without logs, the leader is the holder of the lock.
             (_, Role::Leader) if node.log.is_none() => ("holder", Token::Ink),
             (_, Role::Leader) => ("leader", Token::Ink),
             (_, Role::Candidate) => ("candidate", Token::Ink),
@@ -176,7 +188,8 @@ impl LargeCluster<'_> {
             .then(|| format!("{word}, {}", term.as_ref().unwrap_or(&server.version)));
         let long = long.filter(|_| self.layout.radius >= TERM_RADIUS_MIN);
         let mut texts = long.as_deref().into_iter().chain([word]);
-        let Some(rect) = texts.find_map(|text| self.draw_tag(scene, (id, side), text, token))
+        let Some(rect) =
+            texts.find_map(|text| self.draw_tag(scene, (id, opposite_log), text, token))
         else {
             return;
         };
@@ -193,8 +206,9 @@ impl LargeCluster<'_> {
     fn draw_log(&self, scene: &mut Scene, id: NodeId) -> bool {
         let Some(log) = &self.node(id).log else { return false };
         let reach = self.layout.radius + LOG_HEIGHT - 11.0;
-        let at = self.position(id).offset(0.0, self.log_side(id) * reach);
+        let at = self.position(id).offset(0.0, self.log_direction(id) * reach);
         let bounds = self.group_area(id).inset(3.0, 0.0);
+        // Reserve the widest row that is free, with slots for three, two or one entries.
         let row = |slots: usize| {
             let half_width = f32::midpoint(CAPTION_WIDTH, ENTRY_WIDTH * slots as f32);
             let x = at.x.min(bounds.right() - half_width).max(bounds.x + half_width);
@@ -232,7 +246,7 @@ impl LargeCluster<'_> {
     /// has no majority.
     fn draw_uncommitted(&self, scene: &mut Scene, id: NodeId) {
         let (node, voters) = (self.node(id), self.input.snapshot.voters());
-        let mut sides = self.input.sides.iter().map(|zone| zone.side);
+        let mut sides = self.input.sides.iter().map(|it| it.side);
         if let Some(log) = &node.log
             && log.last > log.commit
             && sides.any(|side| {
@@ -240,7 +254,9 @@ impl LargeCluster<'_> {
             })
         {
             let text = format!("{} uncommitted", log.last - log.commit);
-            if let Some(rect) = self.draw_tag(scene, (id, self.log_side(id)), &text, Token::Red) {
+            if let Some(rect) =
+                self.draw_tag(scene, (id, self.log_direction(id)), &text, Token::Red)
+            {
                 let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
                 scene.add_hit(hit.symbol(state_symbol(node)));
             }
@@ -272,7 +288,7 @@ impl LargeCluster<'_> {
         // The note goes left or right of the replica, at three heights, or else beyond its log.
         let across = self.layout.radius + NOTE_GAP + half_width;
         let down = self.layout.radius + LOG_HEIGHT + (NOTE_LINE_HEIGHT + 2.0);
-        let outward = if at.y < self.area.center().y { -1.0 } else { 1.0 };
+        let outward = if at.y < self.area.center().y { ABOVE } else { BELOW };
         let offsets = [1.0, 0.0, -1.0].into_iter().flat_map(|rise| {
             [across, -across].map(|x| (x, rise * outward * self.layout.radius * 0.7))
         });
@@ -286,36 +302,38 @@ impl LargeCluster<'_> {
         let snapshot = self.input.snapshot;
         let clients = (snapshot.servers..snapshot.nodes.len()).map(|client| NodeId(client as u8));
         let linked = members.iter().chain(clients.filter(|client| self.node(*client).home == id));
-        let ends: Vec<Point> =
+        let link_ends: Vec<Point> =
             linked.filter(|other| *other != id).map(|other| self.position(other)).collect();
         let crossings = |rect: &Rect| {
             let crosses = |end: &&Point| {
                 let sample = |step| at.lerp(**end, f32::from(step) / f32::from(LINK_SAMPLES));
                 (1..LINK_SAMPLES).any(|step| rect.contains(sample(step)))
             };
-            ends.iter().filter(crosses).count()
+            link_ends.iter().filter(crosses).count()
         };
         let free =
             candidates.filter(|rect| zone.covers(*rect) && self.has_room(scene, *rect, None));
         let Some(rect) = free.min_by_key(crossings) else { return false };
         scene.text_middle(rect.center().offset(0.0, -NOTE_LINE_HEIGHT / 2.0), lines[0], style);
-        let emphasis = if token == Token::Orange { style } else { style.bold() };
+        let is_timer_note = token == Token::Orange;
+        let emphasis = if is_timer_note { style } else { style.bold() };
         scene.text_middle(rect.center().offset(0.0, NOTE_LINE_HEIGHT / 2.0), lines[1], emphasis);
         true
     }
 
-    /// Draws a tag on a replica's rim, preferably above it if `side` is -1 and below it if `side`
-    /// is 1. Returns the tag's rectangle if there was room.
+    /// Draws a tag on a replica's rim, preferably in `direction`, which is [`ABOVE`] or [`BELOW`].
+    /// Returns the tag's rectangle if there was room.
     fn draw_tag(
         &self,
         scene: &mut Scene,
-        (id, side): (NodeId, f32),
+        (id, direction): (NodeId, f32),
         word: &str,
         token: Token,
     ) -> Option<Rect> {
         let half_width = metrics::text_width(word, SMALL.font) / 2.0 + TAG_PADDING;
         let (at, radius) = (self.position(id), self.layout.radius);
-        let (down, across) = (side * (radius + 4.0).max(TAG_OFFSET_MIN), radius + half_width - 2.0);
+        let down = direction * (radius + 4.0).max(TAG_OFFSET_MIN);
+        let across = radius + half_width - 2.0;
         let offsets = [(0.0, down), (across, 0.0), (-across, 0.0), (0.0, -down)];
         let candidates =
             offsets.map(|(x, y)| Rect::around(at.offset(x, y), half_width, TAG_HEIGHT / 2.0));

@@ -1,8 +1,8 @@
-//! The symbol of a replica, which is used on the ring and on the world map.
+//! The small symbol of a replica, as on the world map, and the accessible name of any replica.
 
 use super::{ViewInput, state_symbol, target};
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::kit::cluster::store::Role;
+use crate::kit::cluster::store::{Role, SHOWN_KEY};
 use crate::kit::cluster::text;
 use crate::kit::parts::label::first_fit;
 use machine::NodeId;
@@ -93,7 +93,11 @@ fn describe_state(node: &ProcessView) -> String {
                 Role::Candidate => "candidate",
                 Role::Leader => "leader",
             };
-            format!("{role}, {} {}", text::register(0, node.server.value), node.server.version)
+            format!(
+                "{role}, {} {}",
+                text::register(SHOWN_KEY, node.server.value),
+                node.server.version
+            )
         }
     }
 }

@@ -1,5 +1,9 @@
 //! The history strip of a main picture: the latest operations of each client on a time axis. After
 //! a violation of linearizability, the strip keeps the violation in view and annotates it.
+//!
+//! Each client has a lane, and each operation is a bar from its invocation to its response. The
+//! *witness* is the set of operations that proves the violation. An arrow joins two of them: one
+//! that had finished, and a later one that contradicts it.
 
 use super::ViewInput;
 use crate::kit::cluster::analysis::ClientOperation;
@@ -48,7 +52,8 @@ const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// Returns the height that the strip needs for `clients` clients in a picture `total` pixels high.
 pub fn height(clients: usize, total: f32) -> f32 {
-    let (lane_height, height_max) = ((total * 0.088).clamp(26.0, 42.0), total * 0.45);
+    let lane_height = (total * 0.088).clamp(26.0, 42.0);
+    let height_max = total * 0.45;
     (NOTE_HEIGHT + AXIS_HEIGHT + lane_height * clients as f32).min(height_max)
 }
 
@@ -57,7 +62,7 @@ struct Strip<'a> {
     area: Rect,
     lanes: Lanes,
     /// The two operations of the violation whose order is annotated, by index.
-    pair: Option<(usize, usize)>,
+    annotated_pair: Option<(usize, usize)>,
 }
 
 /// Draws the strip into `area`.
@@ -89,11 +94,13 @@ fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> St
     let (above_axis, _) = below_note.split_top((below_note.h - AXIS_HEIGHT).max(0.0));
     let (_, rect) = above_axis.split_left(NAMES_WIDTH);
     let operations_per_lane = (rect.w / OPERATION_WIDTH).max(2.0) as usize;
-    let (from, to) = window(input, operations_per_lane * count.min(3));
+    let capacity = operations_per_lane * count.min(3);
+    let (from, to) = window(input, capacity);
     let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
     let violation = input.analysis.violation_at(snapshot.at);
-    let pair = violation.and_then(|violation| violation.ordered_pair(input.analysis.operations()));
-    let strip = Strip { input, area, lanes, pair };
+    let annotated_pair =
+        violation.and_then(|violation| violation.ordered_pair(input.analysis.operations()));
+    let strip = Strip { input, area, lanes, annotated_pair };
     strip.draw_lanes(scene);
     let band = strip.draw_partitions(scene);
     if (from..=to).contains(&snapshot.at) {
@@ -123,20 +130,22 @@ fn window(input: &ViewInput<'_>, capacity: usize) -> (Time, Time) {
     };
     let latest = operations.iter().rev().take(capacity.max(1));
     let end = latest.filter_map(|op| op.ended).fold(last.invoked, Time::max);
-    let whole = end.saturating_sub(first.invoked);
-    let (mut from, mut span) = (first.invoked, whole.max(input.window / 2));
+    let history_length = end.saturating_sub(first.invoked);
+    let span_min = input.window / 2;
+    let mut from = first.invoked;
+    let mut span = history_length.max(span_min);
     if operations.len() > capacity {
-        let violation = input.analysis.violation_at(Time::MAX).and_then(|violation| {
-            Some((
-                operations.get(*violation.ops.iter().min()? as usize)?.invoked,
-                violation.violated_at,
-            ))
+        // A violation after the playhead counts too, so that the span never changes.
+        let witness_period = input.analysis.violation_at(Time::MAX).and_then(|violation| {
+            let earliest = operations.get(*violation.ops.iter().min()? as usize)?;
+            Some((earliest.invoked, violation.violated_at))
         });
-        let needed = violation.map_or(Time::ZERO, |(start, end)| end.saturating_sub(start));
-        span =
-            (whole * capacity as u64 / operations.len() as u64).max(needed).max(input.window / 2);
+        let witness_span =
+            witness_period.map_or(Time::ZERO, |(start, end)| end.saturating_sub(start));
+        let capacity_span = history_length * capacity as u64 / operations.len() as u64;
+        span = capacity_span.max(witness_span).max(span_min);
         from = now.saturating_sub(span).max(from);
-        from = violation.map_or(from, |(start, _)| from.min(start));
+        from = witness_period.map_or(from, |(start, _)| from.min(start));
     }
     // Leave a margin at both ends.
     let from = from.saturating_sub(span / 25);
@@ -206,16 +215,17 @@ impl Strip<'_> {
 
     /// Draws an arrow from the operation that finished first to the one that contradicts it.
     fn draw_order(&self, scene: &mut Scene) {
-        let Some((earlier, later)) = self.pair else { return };
+        let Some((earlier, later)) = self.annotated_pair else { return };
         let operations = self.input.analysis.operations();
         let (first, second) = (&operations[earlier], &operations[later]);
         let end = Time::us(self.lanes.to_us).min(self.input.snapshot.at);
         let mut after = operations[earlier + 1..].iter().take_while(|op| op.invoked <= end);
         let lane_is_empty = after.all(|op| op.id.client != first.id.client);
         // The arrow may follow the lane if no bar and no label is in its way.
-        let (bar, [_, label, _]) = (self.bar(first), text::operation_labels(first, end));
-        let direct = lane_is_empty && metrics::text_width(&label, LABEL.font) + 7.0 <= bar.w;
-        let [.., bend, tip] = order_line(scene, bar, self.bar(second), direct);
+        let bar = self.bar(first);
+        let [_, label, _] = text::operation_labels(first, end);
+        let follows_lane = lane_is_empty && metrics::text_width(&label, LABEL.font) + 7.0 <= bar.w;
+        let [.., bend, tip] = order_line(scene, bar, self.bar(second), follows_lane);
         scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
         let gap = second.invoked.saturating_sub(first.ended.unwrap_or(second.invoked));
         let gap = number::duration(gap.as_us());
@@ -230,10 +240,11 @@ impl Strip<'_> {
         let short = format!("finished before the {second_noun} began");
         let style = if self.area.w < NARROW_STRIP_WIDTH { SMALL } else { LABEL }.token(Token::Red);
         let width = metrics::text_width(&long, style.font);
+        // The annotation goes on the arrow if there is room, and otherwise above the lanes.
         let on_arrow = Point::new(bar.right() + 12.0, bend.y - 11.0);
         let x = (bar.right() + width).min(self.area.right() - 1.0);
         let above = Point::new(x, self.area.y + NOTE_HEIGHT / 2.0);
-        let has_room = direct && tip.y > bend.y && self.lanes.height() >= ANNOTATED_LANE_MIN;
+        let has_room = follows_lane && tip.y > bend.y && self.lanes.height() >= ANNOTATED_LANE_MIN;
         let bounds = has_room.then(|| first_fit(scene, self.area, on_arrow, &[&long], style));
         let bounds = bounds.flatten();
         if let Some(bounds) =
@@ -270,6 +281,7 @@ impl Strip<'_> {
         let visible = begun.filter(|(_, op)| op.ended.is_none_or(|ended| ended > from));
         let witness =
             self.input.analysis.violation_at(now).map_or(&[][..], |violation| &violation.ops);
+        // For each lane, the x at which the free space after its latest bar begins.
         let mut free_from = vec![self.lanes.rect.x; self.lanes.count];
         for (count, (index, op)) in visible.enumerate() {
             let in_witness = witness.contains(&(index as u32));
@@ -277,11 +289,14 @@ impl Strip<'_> {
                 continue;
             }
             let (rect, outcome) = (self.bar(op), op.ended_by(now));
+            let is_stale = outcome.is_some() && op.stale.is_some();
+            let is_violating = self.annotated_pair.map_or(in_witness, |(_, later)| later == index);
             let failed = matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
-                || outcome.is_some() && op.stale.is_some()
-                || self.pair.map_or(in_witness, |(_, later)| later == index);
+                || is_stale
+                || is_violating;
             let token = if failed { Token::Red } else { Token::Ink };
-            let is_emphasized = failed || self.pair.is_some_and(|(earlier, _)| earlier == index);
+            let is_emphasized =
+                failed || self.annotated_pair.is_some_and(|(earlier, _)| earlier == index);
             let outline = Style::stroke(token, if is_emphasized { 2.0 } else { 1.0 });
             let outline = if outcome.is_none() { outline.dashed() } else { outline };
             scene.rect(rect, 5.0_f32.min(rect.w / 2.0), outline.filled(Token::Surface));
@@ -298,11 +313,12 @@ impl Strip<'_> {
             let before = Rect { x: left, w: rect.x - left, ..rect };
             let after = Rect { x: rect.right(), w: right - rect.right() - NEIGHBOUR_GAP, ..rect };
             let inside = rect.inset(3.0, 0.0);
+            let (full_texts, last_resort) = texts.split_at(2);
             let candidates = [
-                (inside, middle, &texts[..2], style.middle()),
-                (before, Point::new(rect.x - LABEL_GAP, middle.y), &texts[..2], style.end()),
-                (after, Point::new(rect.right() + LABEL_GAP, middle.y), &texts[..2], style),
-                (inside, middle, &texts[2..], style.middle()),
+                (inside, middle, full_texts, style.middle()),
+                (before, Point::new(rect.x - LABEL_GAP, middle.y), full_texts, style.end()),
+                (after, Point::new(rect.right() + LABEL_GAP, middle.y), full_texts, style),
+                (inside, middle, last_resort, style.middle()),
             ];
             let label = candidates
                 .into_iter()

@@ -1,5 +1,13 @@
 //! The layout of the cluster. Each group of replicas is a ring with its clients, and the
 //! neighbouring groups on one side of a partition form a zone.
+//!
+//! A *group* is a set of replicas that the run's partitions do not split. The layout has four
+//! steps:
+//!
+//! 1. Give each group a column, whose width grows with the group's size.
+//! 2. Divide each column into the ring's area and up to two *strips* for clients.
+//! 3. Choose the largest replica radius that fits in every ring.
+//! 4. Place each client in its strip, near its home replica.
 
 use super::groups::groups;
 use super::{NARROW_WIDTH, ViewInput};
@@ -43,6 +51,9 @@ const WIDE_ASPECT: f32 = 1.05;
 /// The smallest distance between the centres of neighbouring replicas, in radii.
 const SPACING_MIN: f32 = 2.4;
 
+/// The distance from an axis of the unit circle within which a replica counts as on that axis.
+const AXIS_TOLERANCE: f32 = 0.01;
+
 /// The positions of the processes in the most recently drawn cluster view.
 #[derive(Clone, Debug, Default)]
 pub struct Layout {
@@ -60,6 +71,7 @@ impl Layout {
 
     /// Returns the servers inside a closed curve, by the even-odd rule.
     pub fn inside(&self, servers: usize, curve: &[Point]) -> NodeSet {
+        // True if a ray from `at` to the right crosses the edge from `a` to `b`.
         let crosses = |at: Point, a: Point, b: Point| {
             (a.y > at.y) != (b.y > at.y) && at.x < (b.x - a.x) * (at.y - a.y) / (b.y - a.y) + a.x
         };
@@ -95,9 +107,9 @@ struct Ring {
     /// Each replica, with its position on the unit circle.
     members: Vec<(NodeId, Point)>,
     /// The strips before and after `area`, with the clients that each one holds.
-    margins: [(Rect, Vec<usize>); 2],
+    strips: [(Rect, Vec<usize>); 2],
     /// True if the clients are left and right of the ring, and false if they are above and below.
-    wide: bool,
+    is_wide: bool,
 }
 
 impl ZoneLayout {
@@ -106,7 +118,9 @@ impl ZoneLayout {
         let snapshot = input.snapshot;
         let groups = groups(&input.record.connectivity_changes, snapshot.at);
         let count = groups.len() as f32;
-        let gap = (area.w * 0.06).min(30.0).min(area.w / (3.0 * count));
+        let preferred_gap = (area.w * 0.06).min(30.0);
+        // All gaps together take less than a third of the width.
+        let gap = preferred_gap.min(area.w / (3.0 * count));
         let units = snapshot.servers as f32 + GROUP_BASE_UNITS * count;
         let unit = (area.w - gap * (count - 1.0)) / units;
         let has_logs = snapshot.has_logs
@@ -115,7 +129,9 @@ impl ZoneLayout {
             && snapshot.servers <= LOGS_SERVERS_MAX
             && groups.iter().all(|group| group.len() <= LOGS_GROUP_MAX);
         let connectivity = connectivity_at(input.record, snapshot.at);
-        let (mut zones, mut rings, mut x) = (Vec::<(Rect, NodeSet)>::new(), Vec::new(), area.x);
+        let mut zones: Vec<(Rect, NodeSet)> = Vec::new();
+        let mut rings = Vec::new();
+        let mut x = area.x;
         let mut columns = Vec::new();
         for group in groups {
             let rect = Rect { x, w: unit * (group.len() as f32 + GROUP_BASE_UNITS), ..area };
@@ -141,32 +157,40 @@ impl ZoneLayout {
             for (node, at) in ring.positions(radius) {
                 layout.positions[node.index()] = at;
             }
-            for (strip, clients) in &ring.margins {
-                layout.place_clients(input, *strip, clients, ring.wide);
+            for (strip, clients) in &ring.strips {
+                layout.place_clients(input, *strip, clients, ring.is_wide);
             }
         }
         layout
     }
 
     /// Places clients along a strip, each as near to its home replica as the others allow.
-    fn place_clients(&mut self, input: &ViewInput<'_>, strip: Rect, clients: &[usize], wide: bool) {
+    fn place_clients(
+        &mut self,
+        input: &ViewInput<'_>,
+        strip: Rect,
+        clients: &[usize],
+        is_wide: bool,
+    ) {
         let snapshot = input.snapshot;
+        // Sort the clients by the coordinate of their home replica along the strip.
         let home = |client: &usize| {
             let at = self.positions[snapshot.nodes[*client].home.index()];
-            ((if wide { at.y } else { at.x }) as i32, *client)
+            ((if is_wide { at.y } else { at.x }) as i32, *client)
         };
         let mut homes: Vec<(i32, usize)> = clients.iter().map(home).collect();
         machine::sort(&mut homes);
-        let (mut start, end, slot_max) = if wide {
+        let (mut start, end, slot_max) = if is_wide {
             (strip.y, strip.bottom(), SLOT_HEIGHT_MAX)
         } else {
             (strip.x, strip.right(), SLOT_WIDTH_MAX)
         };
         let slot = ((end - start) / clients.len().max(1) as f32).min(slot_max);
         for (index, (home, client)) in homes.into_iter().enumerate() {
+            // Leave a slot for each client that follows.
             let start_max = end - slot * (clients.len() - index) as f32;
             start = (home as f32 - slot / 2.0).max(start).min(start_max);
-            let rect = if wide {
+            let rect = if is_wide {
                 Rect { y: start, h: slot, ..strip }.inset(0.0, slot * 0.06)
             } else {
                 Rect { x: start, w: slot, ..strip }.inset(2.0, 0.0)
@@ -181,73 +205,90 @@ impl ZoneLayout {
 impl Ring {
     /// Arranges one group, with a free `margin` above and below its replicas.
     ///
-    /// The ring is turned so that the first client's home replica faces that
-    /// client, which is at the bottom of a narrow zone and at the outer edge of a wide one.
+    /// The ring is turned so that the first client's home replica faces that client, which is at
+    /// the bottom of a narrow column and at the outer edge of a wide one.
     fn new(
         input: &ViewInput<'_>,
-        (zone, margin): (Rect, f32),
-        side: NodeSet,
-        leftmost: bool,
+        (column, margin): (Rect, f32),
+        group: NodeSet,
+        is_leftmost: bool,
     ) -> Self {
         let nodes = &input.snapshot.nodes;
         let clients = (input.snapshot.servers..nodes.len())
-            .filter(|client| side.contains(nodes[*client].home));
-        let (padding_x, padding_y) = ((zone.w * 0.04).min(22.0), 7.0);
-        let inner = zone.split_top(TITLE_HEIGHT).1.inset(padding_x, padding_y);
-        let wide = zone.w > WIDE_ASPECT * zone.h;
+            .filter(|client| group.contains(nodes[*client].home));
+        let (padding_x, padding_y) = ((column.w * 0.04).min(22.0), 7.0);
+        let (_, below_title) = column.split_top(TITLE_HEIGHT);
+        let inner = below_title.inset(padding_x, padding_y);
+        let is_wide = column.w > WIDE_ASPECT * column.h;
         let first_home = clients.clone().next().map(|client| nodes[client].home);
-        let first = side.iter().position(|node| Some(node) == first_home).unwrap_or(0);
-        let stacked_pair_height = if wide { 70.0 } else { 150.0 };
+        let first_home_index = group.iter().position(|node| Some(node) == first_home).unwrap_or(0);
+        let stacked_pair_height = if is_wide { 70.0 } else { 150.0 };
+        let outward = if is_leftmost { PI } else { 0.0 };
+        let downward = FRAC_PI_2;
         // The angle of the first home replica, clockwise from the right. Four replicas form an
         // upright square, and two are side by side only if there is no room to stack them.
-        let facing = match (wide, side.len()) {
-            (_, 2) if inner.h < stacked_pair_height => PI * f32::from(leftmost),
-            (false, 4) => FRAC_PI_2 + FRAC_PI_4,
-            (true, 4) => PI * f32::from(leftmost) + FRAC_PI_4,
-            (false, _) | (true, 2) => FRAC_PI_2,
-            (true, _) => PI * f32::from(leftmost),
+        let facing = match (is_wide, group.len()) {
+            (_, 2) if inner.h < stacked_pair_height => outward,
+            (false, 4) => downward + FRAC_PI_4,
+            (true, 4) => outward + FRAC_PI_4,
+            (false, _) | (true, 2) => downward,
+            (true, _) => outward,
         };
         let member = |(index, node): (usize, NodeId)| {
-            let turn = (index as f32 - first as f32) / side.len() as f32;
+            let turn = (index as f32 - first_home_index as f32) / group.len() as f32;
             let (sin, cos) = scene::sin_cos(facing + TAU * turn);
             (node, Point::new(cos, sin))
         };
-        let members: Vec<(NodeId, Point)> = side.iter().enumerate().map(member).collect();
+        let members: Vec<(NodeId, Point)> = group.iter().enumerate().map(member).collect();
         // Each client joins the strip nearer to its home. Ties go to the outer or the lower strip.
-        let mut strip_clients = [Vec::new(), Vec::new()];
+        let (mut clients_before, mut clients_after) = (Vec::new(), Vec::new());
         for client in clients {
             let home = members.iter().find(|(node, _)| *node == nodes[client].home);
             let direction = home.map_or(Point::new(0.0, 0.0), |(_, direction)| *direction);
-            let bias = if leftmost { 0.01 } else { -0.01 };
-            strip_clients[usize::from(if wide { direction.x > bias } else { direction.y > -0.01 })]
-                .push(client);
+            let bias = if is_leftmost { AXIS_TOLERANCE } else { -AXIS_TOLERANCE };
+            let is_after = if is_wide { direction.x > bias } else { direction.y > -AXIS_TOLERANCE };
+            let strip = if is_after { &mut clients_after } else { &mut clients_before };
+            strip.push(client);
         }
+        Self::with_strips(members, [clients_before, clients_after], (inner, margin), is_wide)
+    }
+
+    /// Divides `inner` into a strip of clients, the ring's area and another strip. A strip without
+    /// clients takes no room.
+    fn with_strips(
+        members: Vec<(NodeId, Point)>,
+        strip_clients: [Vec<usize>; 2],
+        (inner, margin): (Rect, f32),
+        is_wide: bool,
+    ) -> Self {
         // The length that the ring and the strips share, a strip's size, and its gap to the ring.
-        let (length, size, gap) = if wide {
+        let (length, size, gap) = if is_wide {
             (inner.w, (inner.w * 0.36).clamp(76.0, 118.0), (inner.w * 0.08).min(60.0))
         } else {
             (inner.h, 38.0_f32, (inner.h * 0.07).min(20.0))
         };
-        let used = strip_clients.iter().filter(|clients| !clients.is_empty()).count() as f32;
-        let size = size.min(length * CLIENTS_SHARE_MAX / used.max(1.0));
+        let used_strips = strip_clients.iter().filter(|clients| !clients.is_empty()).count() as f32;
+        let size = size.min(length * CLIENTS_SHARE_MAX / used_strips.max(1.0));
         let [before, after] = strip_clients
             .each_ref()
             .map(|clients| if clients.is_empty() { 0.0 } else { size + gap });
         // A ring that is much wider than high is hard to read, so the spare width stays outside.
-        let aspect = if side.len() > 3 { 1.9 } else { 1.3 };
-        let spare = if wide { (length - before - after - inner.h * aspect).max(0.0) } else { 0.0 };
+        let aspect = if members.len() > 3 { 1.9 } else { 1.3 };
+        let spare =
+            if is_wide { (length - before - after - inner.h * aspect).max(0.0) } else { 0.0 };
         let inner = inner.inset(spare / 2.0, 0.0);
         let part = |start: f32, size: f32| {
-            if wide {
+            if is_wide {
                 Rect { x: inner.x + start, w: size, ..inner }
             } else {
                 Rect { y: inner.y + start, h: size, ..inner }
             }
         };
-        let ([first, second], length) = (strip_clients, length - spare);
-        let margins = [(part(0.0, size), first), (part(length - size, size), second)];
+        let length = length - spare;
+        let [first, second] = strip_clients;
+        let strips = [(part(0.0, size), first), (part(length - size, size), second)];
         let area = part(before, length - before - after).inset(0.0, margin);
-        Self { area, members, margins, wide }
+        Self { area, members, strips, is_wide }
     }
 
     /// Returns the centres of the replicas, stretched to fill the ring's area.
@@ -267,6 +308,7 @@ impl Ring {
     fn has_room(&self, radius: f32) -> bool {
         let positions = self.positions(radius);
         let mut pairs = positions.iter().zip(positions.iter().cycle().skip(1));
+        // A single replica is its own neighbour, and needs no gap.
         2.0 * radius <= self.area.w.min(self.area.h)
             && pairs
                 .all(|((a, at), (b, next))| a == b || at.distance(*next) >= SPACING_MIN * radius)

@@ -16,9 +16,10 @@ const LOG_EVENTS_MAX: usize = 1_000;
 
 /// Returns the latest events after `from`, up to and including `to`. `events` is in time order.
 fn latest<T>(events: &[T], time_of: impl Fn(&T) -> Time, (from, to): (Time, Time)) -> &[T] {
-    let first = events.partition_point(|event| time_of(event) <= from);
-    let last = events.partition_point(|event| time_of(event) <= to);
-    &events[first.max(last.saturating_sub(LOG_EVENTS_MAX)).min(last)..last]
+    let start = events.partition_point(|event| time_of(event) <= from);
+    let end = events.partition_point(|event| time_of(event) <= to);
+    let count = end.saturating_sub(start).min(LOG_EVENTS_MAX);
+    &events[end - count..end]
 }
 
 /// Describes an event. For a change of connectivity, the details come from the record.

@@ -1,5 +1,8 @@
 //! The details of the server, message or operation that a reader points at: its description, its
 //! related targets and its times.
+//!
+//! A message is either in flight at the playhead, or in the run's *trail*, which keeps the recently
+//! delivered and lost messages.
 
 use super::ClusterMonitor;
 use crate::kit::cluster::analysis::ClientOperation;
@@ -33,9 +36,8 @@ struct MessageView<'a, S: ObservableStore> {
 
 impl<S: ObservableStore> MessageView<'_, S> {
     fn describe(&self, names: NodeNames) -> String {
-        let (from, to) = (names.name(self.ends.0), names.name(self.ends.1));
-        let (sent, until) = (self.times.0.as_us(), self.times.1.as_us());
-        let (sent, until) = (number::seconds(sent, 3), number::seconds(until, 3));
+        let [from, to] = <[NodeId; 2]>::from(self.ends).map(|node| names.name(node));
+        let [sent, until] = <[Time; 2]>::from(self.times).map(|at| number::seconds(at.as_us(), 3));
         let content = text::message::<S>(self.msg);
         format!(
             "{from} to {to}, #{}: {content}. Sent {sent} s, {} {until} s.",
@@ -182,12 +184,13 @@ impl ClusterMonitor {
         let mut next =
             answer.and_then(|answer| arrived().find(|message| message.id == answer.id.0));
         let mut path = Vec::new();
+        // Walk backwards from the response.
         while let Some(message) = next.filter(|_| path.len() < CRITICAL_PATH_MAX) {
             path.push(*message);
+            let (sender, _) = message.ends;
             let is_cause = |other: &&EndedMessage| {
-                other.ends.1 == message.ends.0
-                    && other.ended == message.sent
-                    && other.sent >= operation.invoked
+                let (_, receiver) = other.ends;
+                receiver == sender && other.ended == message.sent && other.sent >= operation.invoked
             };
             next = arrived().find(is_cause);
         }

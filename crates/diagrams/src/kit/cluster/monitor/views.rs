@@ -20,19 +20,24 @@ pub const VIEWS: &[View] = &[
     ),
 ];
 
+/// The length of the shortest time window.
+const WINDOW_MIN_US: u64 = 1_000;
+/// The preferred length of the sequence diagram's window, in one-way message delays.
+const MESSAGE_WINDOW_DELAYS: u64 = 14;
+
 /// Returns the length of the views' time window: the default length scaled by `zoom`, but at most
 /// the whole run.
 fn zoomed_window<S: ObservableStore>(run: &Run<S>, zoom: f32, now: Time) -> Time {
     let default_us = run.trail().span().as_us() / config::TRAIL_WINDOWS;
     let end = run.known_end().unwrap_or_else(|| run.computed_until());
-    let end = longest_span(end, now).as_us().max(1_000);
-    let zoomed_us = (default_us as f32 * zoom).min(end as f32) as u64;
-    Time::us(zoomed_us.max(1_000))
+    let longest_us = longest_span(end, now).as_us().max(WINDOW_MIN_US);
+    let zoomed_us = (default_us as f32 * zoom).min(longest_us as f32) as u64;
+    Time::us(zoomed_us.max(WINDOW_MIN_US))
 }
 
 /// Returns the zoom factor at which the arrows of the sequence diagram have a readable slant.
 fn message_zoom<S: ObservableStore>(run: &Run<S>) -> f32 {
-    let span = config::latency(run) * 14;
+    let span = config::latency(run) * MESSAGE_WINDOW_DELAYS;
     zoom_for_window(run, span).clamp(0.1, 1.0)
 }
 
@@ -52,8 +57,7 @@ impl ClusterMonitor {
         }
     }
 
-    /// Draws one view into `area`: the cluster (0), the messages (1), the client history (2) or the
-    /// logs (3).
+    /// Draws a [`shared_view`](crate::kit::cluster::shared_view) into `area`.
     pub fn draw_view<S: ObservableStore>(
         &mut self,
         run: &Run<S>,

@@ -1,5 +1,12 @@
 //! The observer that writes the record, and checks invariants, convergence and durability while the
 //! run is simulated.
+//!
+//! - Invariants are checked after every step.
+//! - When a partition heals, the store derives a *goal* from the replicas' states. They have
+//!   converged once they reach that goal.
+//! - An acknowledged write is lost once no server *holds* it, that is, stores it or a later write
+//!   that was made with knowledge of it. To keep this check cheap, a client's successive writes to
+//!   a key are merged, and only the newest is monitored.
 
 use super::{Connectivity, EventKind, Record, RecordedEvent};
 use crate::kit::cluster::store::{self, Cluster, ObservableStore, World, Write};
@@ -27,11 +34,12 @@ pub struct RecordWriter<S: ObservableStore> {
 /// The state that the writer keeps between steps.
 #[derive(Clone)]
 struct WriterState<S: ObservableStore> {
+    /// The history variables that the store's invariants need.
     ghost: S::Ghost,
     /// The convergence goal of the latest heal, until the replicas reach it.
     goal: Option<S::Goal>,
     /// The writes that are waiting for a response, at most one for each client.
-    writes: Vec<Write>,
+    pending_writes: Vec<Write>,
     /// The acknowledged writes that are monitored for loss.
     acknowledged: Vec<AcknowledgedWrite>,
     /// The requests that reached a server and have had no successful response yet.
@@ -65,7 +73,7 @@ impl<S: ObservableStore> RecordWriter<S> {
         let state = WriterState {
             ghost: store.ghost(),
             goal: None,
-            writes: Vec::new(),
+            pending_writes: Vec::new(),
             acknowledged: Vec::new(),
             owed: Vec::new(),
             healed: None,
@@ -85,23 +93,27 @@ impl<S: ObservableStore> RecordWriter<S> {
         self.record.history.push((at, note));
         let state = &mut self.state;
         match note {
-            ClientNote::Invoked(id, Op::Write(key, value)) => state.writes.push((id, key, value)),
+            ClientNote::Invoked(id, Op::Write(key, value)) => {
+                state.pending_writes.push((id, key, value));
+            }
             ClientNote::Returned(id, outcome) => {
+                // If no server owes a response, the network lost the request or the response.
                 if outcome == Outcome::Unknown && !state.owed.contains(&id) {
                     self.record.lost_in_network.push(self.record.history.len() as u32 - 1);
                 }
                 // A client never has two requests at a time.
                 state.owed.retain(|owed| owed.client != id.client);
-                let Some(index) = state.writes.iter().position(|write| write.0 == id) else {
+                let Some(index) =
+                    state.pending_writes.iter().position(|&(write_id, ..)| write_id == id)
+                else {
                     return;
                 };
-                let write = state.writes.swap_remove(index);
+                let write = state.pending_writes.swap_remove(index);
                 if outcome == Outcome::Written {
-                    let old = state
-                        .acknowledged
-                        .iter_mut()
-                        .filter(|old| old.has_client_and_key(id, write.1));
-                    old.for_each(|old| old.is_superseded = true);
+                    let (_, key, _) = write;
+                    for old in &mut state.acknowledged {
+                        old.is_superseded |= old.has_client_and_key(id, key);
+                    }
                     state.acknowledged.push(AcknowledgedWrite {
                         write,
                         since: id.number,
@@ -142,6 +154,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             self.state.goal = None;
         }
         self.record.connectivity_changes.push(Connectivity { at, is_partitioned, components });
+        // This event belongs to no process, so its node is a placeholder.
         self.record_event(at, NodeId(0), EventKind::ConnectivityChanged);
     }
 
@@ -168,7 +181,7 @@ impl<S: ObservableStore> RecordWriter<S> {
     /// Records each acknowledged write that no server holds any more.
     fn detect_lost_writes(&mut self, world: &World<S>) {
         let (servers, ghost) = (self.servers, &self.state.ghost);
-        let held = |writes: &[Write]| {
+        let one_server_holds = |writes: &[Write]| {
             let holds_all = |node| {
                 writes
                     .iter()
@@ -177,10 +190,10 @@ impl<S: ObservableStore> RecordWriter<S> {
             servers.iter().any(holds_all)
         };
         let acknowledged = &mut self.state.acknowledged;
-        merge_superseded(acknowledged, &held);
+        merge_superseded(acknowledged, &one_server_holds);
         let mut index = 0;
         while let Some(&AcknowledgedWrite { write, since, .. }) = acknowledged.get(index) {
-            if held(&[write]) {
+            if one_server_holds(&[write]) {
                 index += 1;
                 continue;
             }
@@ -192,7 +205,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             // still held takes its place.
             let mut before = written_before(&self.record.history, write, since);
             let newest_held = before.by_ref().find(|&earlier| {
-                let is_held = held(&[earlier]);
+                let is_held = one_server_holds(&[earlier]);
                 if !is_held {
                     record_loss(earlier);
                 }
@@ -207,13 +220,21 @@ impl<S: ObservableStore> RecordWriter<S> {
 }
 
 /// Merges each superseded write into its client's next write to the key, once a server holds both.
-fn merge_superseded(acknowledged: &mut Vec<AcknowledgedWrite>, held: &dyn Fn(&[Write]) -> bool) {
+fn merge_superseded(
+    acknowledged: &mut Vec<AcknowledgedWrite>,
+    one_server_holds: &dyn Fn(&[Write]) -> bool,
+) {
     let mut index = 0;
     while let Some(&old) = acknowledged.get(index) {
         let (id, key, _) = old.write;
-        let mut next = acknowledged[index + 1..].iter_mut().filter(|_| old.is_superseded);
-        match next.find(|new| new.has_client_and_key(id, key)) {
-            Some(next) if held(&[old.write, next.write]) => {
+        let mut later = acknowledged[index + 1..].iter_mut();
+        let next = if old.is_superseded {
+            later.find(|new| new.has_client_and_key(id, key))
+        } else {
+            None
+        };
+        match next {
+            Some(next) if one_server_holds(&[old.write, next.write]) => {
                 next.since = old.since;
                 acknowledged.remove(index);
             }
@@ -266,6 +287,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
                 }
             }
             SimEvent::Crashed(node) => {
+                // A crashed server stops relying on its lease or votes, if the store uses any.
                 if !self.record.evidence.is_empty() {
                     self.record.evidence.push((at, Event::Resigned(*node)));
                 }
@@ -312,7 +334,17 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
 /// writer's own state.
 #[derive(Clone)]
 pub struct RecordPosition<S: ObservableStore> {
-    lengths: [usize; 9],
+    history_len: usize,
+    events_len: usize,
+    connectivity_changes_len: usize,
+    heals_len: usize,
+    lost_writes_len: usize,
+    violations_len: usize,
+    siblings_len: usize,
+    lost_in_network_len: usize,
+    evidence_len: usize,
+    /// True if the last heal had no convergence time yet. That time is filled in later, so
+    /// truncating the list does not remove it.
     is_converging: bool,
     state: WriterState<S>,
 }
@@ -327,17 +359,15 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
     fn position(&self) -> RecordPosition<S> {
         let record = &self.record;
         RecordPosition {
-            lengths: [
-                record.history.len(),
-                record.events.len(),
-                record.connectivity_changes.len(),
-                record.heals.len(),
-                record.lost_writes.len(),
-                record.violations.len(),
-                record.siblings.len(),
-                record.lost_in_network.len(),
-                record.evidence.len(),
-            ],
+            history_len: record.history.len(),
+            events_len: record.events.len(),
+            connectivity_changes_len: record.connectivity_changes.len(),
+            heals_len: record.heals.len(),
+            lost_writes_len: record.lost_writes.len(),
+            violations_len: record.violations.len(),
+            siblings_len: record.siblings.len(),
+            lost_in_network_len: record.lost_in_network.len(),
+            evidence_len: record.evidence.len(),
             is_converging: record.heals.last().is_some_and(|(_, converged)| converged.is_none()),
             state: self.state.clone(),
         }
@@ -345,26 +375,15 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
 
     fn rewind_to(&mut self, position: &RecordPosition<S>) {
         let record = &mut self.record;
-        let [
-            history,
-            events,
-            changes,
-            heals,
-            lost,
-            violations,
-            siblings,
-            lost_in_network,
-            evidence,
-        ] = position.lengths;
-        record.history.truncate(history);
-        record.events.truncate(events);
-        record.connectivity_changes.truncate(changes);
-        record.heals.truncate(heals);
-        record.lost_writes.truncate(lost);
-        record.violations.truncate(violations);
-        record.siblings.truncate(siblings);
-        record.lost_in_network.truncate(lost_in_network);
-        record.evidence.truncate(evidence);
+        record.history.truncate(position.history_len);
+        record.events.truncate(position.events_len);
+        record.connectivity_changes.truncate(position.connectivity_changes_len);
+        record.heals.truncate(position.heals_len);
+        record.lost_writes.truncate(position.lost_writes_len);
+        record.violations.truncate(position.violations_len);
+        record.siblings.truncate(position.siblings_len);
+        record.lost_in_network.truncate(position.lost_in_network_len);
+        record.evidence.truncate(position.evidence_len);
         if let Some((_, converged)) = record.heals.last_mut().filter(|_| position.is_converging) {
             *converged = None;
         }

@@ -103,8 +103,8 @@ impl ClusterReport<'_> {
     ) -> Vec<Time> {
         let answered =
             self.analysis.operations().iter().filter(|operation| operation.answered_by(self.now));
-        let filter = answered.filter(|operation| filter(operation.id.client, operation.op));
+        let selected = answered.filter(|operation| filter(operation.id.client, operation.op));
         // Heapsort compiles to a tenth of the code of the standard library's other sorts.
-        filter.filter_map(time).collect::<BinaryHeap<Time>>().into_sorted_vec()
+        selected.filter_map(time).collect::<BinaryHeap<Time>>().into_sorted_vec()
     }
 }

@@ -1,4 +1,7 @@
 //! The verdicts on linearizability, availability, durability and convergence.
+//!
+//! A verdict that holds is *waiting* if the run has not tested its property yet.
+//! `waiting_unless(tested, text)` sets that state, and `text` then names the missing event.
 
 use super::{CONVERGED, ClusterReport, NO_WRITE};
 use crate::kit::cluster::analysis::{ClientOperation, connectivity_at};
@@ -28,17 +31,17 @@ impl ClusterReport<'_> {
                 1 => "this operation".to_owned(),
                 count => format!("these {count} operations"),
             };
-            let why = format!(
+            let explanation = format!(
                 "No valid order of {these} respects real time, whatever the other operations did: {}.",
                 violation.why
             );
             let label = "not linearizable".to_owned();
-            return Verdict::new(id, label, VerdictStatus::Violated, why)
+            return Verdict::new(id, label, VerdictStatus::Violated, explanation)
                 .since(Some(violation.violated_at));
         }
         let total = self.total();
         let ended = total.ended() + total.lost_in_network;
-        let (status, why) = if self.analysis.checked_until() <= self.now {
+        let (status, explanation) = if self.analysis.checked_until() <= self.now {
             (VerdictStatus::Unknown, "The history is still being checked.".to_owned())
         } else if self.analysis.limit().is_some() {
             (
@@ -46,12 +49,12 @@ impl ClusterReport<'_> {
                 "The check stopped at its limit on steps or memory.".to_owned(),
             )
         } else {
-            let why = format!(
+            let explanation = format!(
                 "One order explains every finished operation ({ended} in all) and respects real time."
             );
-            (VerdictStatus::Holds, why)
+            (VerdictStatus::Holds, explanation)
         };
-        Verdict::new(id, "linearizable", status, why)
+        Verdict::new(id, "linearizable", status, explanation)
             .waiting_unless(total.reads > 0, "No read has returned a value yet.")
     }
 
@@ -64,14 +67,14 @@ impl ClusterReport<'_> {
         };
         let mut faults: Vec<&RecordedEvent> = self.record.events.iter().filter(is_fault).collect();
         machine::sort_by_key(&mut faults, |fault| fault.node);
-        let failed = |operation: &&ClientOperation| {
+        let is_failure = |operation: &&ClientOperation| {
             let outcome = operation.ended_by(self.now);
             matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
                 && !operation.lost_in_network
                 && !self.home_was_down(operation, &faults)
         };
         let failed: Vec<&ClientOperation> =
-            self.analysis.operations().iter().filter(failed).collect();
+            self.analysis.operations().iter().filter(is_failure).collect();
         let total = self.total();
         let loss_note = match total.lost_in_network {
             0 => String::new(),
@@ -81,18 +84,18 @@ impl ClusterReport<'_> {
         };
         let Some(first) = failed.iter().min_by_key(|operation| operation.ended) else {
             let label = "no request failed at a live replica";
-            let why = format!(
+            let explanation = format!(
                 "Every finished request that reached a live replica was answered in time ({} in all).{loss_note}",
                 total.answered
             );
-            let verdict = Verdict::new(id, label, VerdictStatus::Holds, why);
+            let verdict = Verdict::new(id, label, VerdictStatus::Holds, explanation);
             return match self.missing_answer(&faults) {
                 Some(missing) => verdict.waiting_unless(false, &(missing + &loss_note)),
                 None => verdict,
             };
         };
         let refused = first.outcome == Some(Outcome::Refused);
-        let why = format!(
+        let explanation = format!(
             "Requests that reached live replicas and failed: {}. The first, {} by {}, was {}.{loss_note}",
             failed.len(),
             text::request(first.op),
@@ -100,7 +103,7 @@ impl ClusterReport<'_> {
             if refused { "refused" } else { "not answered in time" },
         );
         let label = "not every request answered".to_owned();
-        Verdict::new(id, label, VerdictStatus::Violated, why).since(first.ended)
+        Verdict::new(id, label, VerdictStatus::Violated, explanation).since(first.ended)
     }
 
     /// Explains why availability is still in doubt: no request has been answered yet, or a request
@@ -135,11 +138,13 @@ impl ClusterReport<'_> {
     /// `faults` has every crash and restart, sorted by node and then by time.
     fn home_was_down(&self, operation: &ClientOperation, faults: &[&RecordedEvent]) -> bool {
         let home = self.home(operation.id.client);
-        let after = |at: Time| faults.partition_point(|fault| (fault.node, fault.at) <= (home, at));
-        // The last fault before the request, and all faults during it.
-        let first = after(operation.invoked).saturating_sub(1);
-        let last = after(operation.ended.map_or(self.now, |ended| ended.min(self.now)));
-        let mut relevant = faults[first..last].iter().filter(|fault| fault.node == home);
+        let first_fault_after =
+            |at: Time| faults.partition_point(|fault| (fault.node, fault.at) <= (home, at));
+        // The last fault before the request, and all faults during it. The first of them belongs to
+        // another node if the home replica had no earlier fault.
+        let first = first_fault_after(operation.invoked).saturating_sub(1);
+        let end = first_fault_after(operation.ended.map_or(self.now, |ended| ended.min(self.now)));
+        let mut relevant = faults[first..end].iter().filter(|fault| fault.node == home);
         relevant.any(|fault| matches!(fault.kind, EventKind::Crashed))
     }
 
@@ -149,8 +154,8 @@ impl ClusterReport<'_> {
         let lost = self.lost_writes();
         let Some((at, write, value)) = lost.first() else {
             let label = "no acknowledged write lost".to_owned();
-            let why = "Every acknowledged write is still stored, or was replaced by a write that had seen it or that came later at a strict quorum.".to_owned();
-            return Verdict::new(id, label, VerdictStatus::Holds, why)
+            let explanation = "Every acknowledged write is still stored, or was replaced by a write that had seen it or that came later at a strict quorum.".to_owned();
+            return Verdict::new(id, label, VerdictStatus::Holds, explanation)
                 .waiting_unless(self.has_acknowledged_write(self.now), NO_WRITE);
         };
         let writes = if lost.len() == 1 { "write" } else { "writes" };
@@ -160,18 +165,19 @@ impl ClusterReport<'_> {
         } else {
             ""
         };
-        let why = format!(
+        let explanation = format!(
             "The write of {} by {} was acknowledged, but the store has kept neither that value nor a later write that had seen it.{rule}",
             text::value(*value),
             self.names.name(write.client),
         );
         let label = format!("{} acknowledged {writes} {verb}", lost.len());
-        Verdict::new(id, label, VerdictStatus::Violated, why).since(Some(*at))
+        Verdict::new(id, label, VerdictStatus::Violated, explanation).since(Some(*at))
     }
 
     fn convergence(&self) -> Verdict {
-        let verdict = |label: &str, status, why: String, since| {
-            Verdict::new(CONVERGED.0, label, status, why).since(since)
+        let (id, converged_label) = CONVERGED;
+        let verdict = |label: &str, status, explanation: String, since| {
+            Verdict::new(id, label, status, explanation).since(since)
         };
         if connectivity_at(self.record, self.now).is_partitioned {
             return verdict(
@@ -190,13 +196,14 @@ impl ClusterReport<'_> {
             ),
             Some((healed, Some(converged))) if *converged <= self.now => {
                 let duration = number::duration((*converged - *healed).as_us());
-                let why = format!(
+                let explanation = format!(
                     "Within {duration} of the heal, every running replica had all surviving writes."
                 );
-                verdict(CONVERGED.1, VerdictStatus::Holds, why, Some(*converged)).waiting_unless(
-                    self.has_acknowledged_write(*healed),
-                    "No write had been acknowledged when the partition healed.",
-                )
+                verdict(converged_label, VerdictStatus::Holds, explanation, Some(*converged))
+                    .waiting_unless(
+                        self.has_acknowledged_write(*healed),
+                        "No write had been acknowledged when the partition healed.",
+                    )
             }
             Some(_) => verdict(
                 "converging",

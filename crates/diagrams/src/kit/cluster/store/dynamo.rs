@@ -1,8 +1,13 @@
 //! `ObservableStore` for Dynamo.
+//!
+//! A *dot* identifies a write by its coordinator and a counter. A key's versions are its *siblings*
+//! (concurrent values) and a *context*, the version vector of the writes that they have seen. Under
+//! last-writer-wins, the dot is a timestamp and the context is empty, so [`Lineage`] must remember
+//! which value replaced which. No value is written twice, so a value also identifies its write.
 
 use super::{
-    EventKind, InvariantViolation, MessageKind, ObservableStore, Role, ServerData, ServerView,
-    Servers, Write,
+    EventKind, InvariantViolation, MessageKind, NEVER_WRITTEN, ObservableStore, Role, SHOWN_KEY,
+    ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
@@ -18,16 +23,23 @@ use protocols::store::dynamo::{
 pub struct Lineage {
     /// The latest writes, oldest first.
     origins: Vec<WriteOrigin>,
-    /// The sorted values of those writes. With `dots`, they identify a new write without a linear
-    /// search.
+    /// The values of those writes, sorted, so that a binary search recognizes a known write.
     values: Vec<Value>,
+    /// The dots seen so far. Only a dot that this vector covers can have been reused.
     dots: VersionVector,
     /// The dots that identify two writes, because a server lost its disk and restarted its counter.
     reused_dots: Vec<(Key, Dot)>,
     /// The value that each server last held for each key.
-    last: Vec<(NodeId, Key, Value)>,
+    last_held: Vec<HeldValue>,
     /// True if the server that is being observed creates [ordered](WriteOrigin::is_ordered) writes.
     creates_ordered: bool,
+}
+
+#[derive(Clone, Copy)]
+struct HeldValue {
+    node: NodeId,
+    key: Key,
+    value: Value,
 }
 
 #[derive(Clone, Copy)]
@@ -35,6 +47,7 @@ struct WriteOrigin {
     value: Value,
     key: Key,
     dot: Dot,
+    /// The value that the creating server held before this write.
     replaced: Value,
     /// True if the write has a wall-clock timestamp and a quorum that every read quorum overlaps.
     /// Such writes take effect in timestamp order, so one overwrites another without losing it.
@@ -49,9 +62,8 @@ impl Lineage {
     /// was created on that server.
     fn observe(&mut self, node: NodeId, key: Key, versions: &Versions) {
         let (value, _) = versions.read();
-        let entry =
-            self.last.iter().position(|&(server, held_key, _)| (server, held_key) == (node, key));
-        let replaced = entry.map_or(0, |index| self.last[index].2);
+        let entry = self.last_held.iter().position(|held| held.node == node && held.key == key);
+        let replaced = entry.map_or(NEVER_WRITTEN, |index| self.last_held[index].value);
         if replaced == value {
             return;
         }
@@ -60,18 +72,20 @@ impl Lineage {
             self.add(WriteOrigin { value: sibling.value, key, dot, replaced, is_ordered });
         }
         match entry {
-            Some(index) => self.last[index].2 = value,
-            None => self.last.push((node, key, value)),
+            Some(index) => self.last_held[index].value = value,
+            None => self.last_held.push(HeldValue { node, key, value }),
         }
     }
 
+    /// Remembers a write unless it is known, and forgets the oldest write if the list is full.
     fn add(&mut self, new: WriteOrigin) {
         let Err(index) = self.values.binary_search(&new.value) else { return };
         self.values.insert(index, new.value);
-        if self.origins.len() >= ORIGINS_MAX
-            && let Ok(oldest) = self.values.binary_search(&self.origins.remove(0).value)
-        {
-            self.values.remove(oldest);
+        if self.origins.len() >= ORIGINS_MAX {
+            let oldest = self.origins.remove(0);
+            if let Ok(index) = self.values.binary_search(&oldest.value) {
+                self.values.remove(index);
+            }
         }
         let version = (new.key, new.dot);
         if self.dots.covers(new.dot)
@@ -95,7 +109,7 @@ impl Lineage {
             later.is_ordered && later.key == key && later.dot.stamp() > write.dot.stamp()
         };
         disk.stored_versions(key).any(|versions| self.is_in_versions(versions, write))
-            || write.is_ordered && self.origins.iter().rev().any(overwrites)
+            || (write.is_ordered && self.origins.iter().rev().any(overwrites))
     }
 
     /// Returns true if `versions` hold the write, or a later write made with knowledge of it.
@@ -104,20 +118,23 @@ impl Lineage {
         if live().any(|value| value == write.value) {
             return true;
         }
+        let is_last_writer_wins = versions.context().dots().is_empty();
         // If a dot identifies two writes, a context that covers the dot proves nothing.
-        let is_reused = || self.reused_dots.contains(&(write.key, write.dot));
-        versions.context().covers(write.dot) && !is_reused()
-            || versions.context().dots().is_empty()
-                && live().any(|value| self.descends(value, write.value))
+        let is_in_context = versions.context().covers(write.dot)
+            && !self.reused_dots.contains(&(write.key, write.dot));
+        is_in_context
+            || (is_last_writer_wins && live().any(|value| self.descends(value, write.value)))
     }
 
     /// Returns true if `value` replaced `ancestor`, directly or through a chain of writes.
     fn descends(&self, mut value: Value, ancestor: Value) -> bool {
-        let Some(oldest) = self.origins.iter().rposition(|origin| origin.value == ancestor) else {
+        let Some(ancestor_index) = self.origins.iter().rposition(|origin| origin.value == ancestor)
+        else {
+            // A forgotten write is never reported as lost.
             return true;
         };
         // A replaced value is older than its replacement, so the search only moves backwards.
-        let mut later = &self.origins[oldest + 1..];
+        let mut later = &self.origins[ancestor_index + 1..];
         while let Some(index) = later.iter().rposition(|origin| origin.value == value) {
             value = later[index].replaced;
             if value == ancestor {
@@ -133,6 +150,12 @@ impl Lineage {
 /// the network healed.
 #[derive(Clone)]
 pub struct Goal(Vec<(Key, Versions)>);
+
+/// Returns the value that a read of `versions` gives.
+fn read_value(versions: &Versions) -> Value {
+    let (value, _sibling_count) = versions.read();
+    value
+}
 
 impl ObservableStore for Dynamo {
     type Ghost = Lineage;
@@ -153,6 +176,7 @@ impl ObservableStore for Dynamo {
         self.conflict == ConflictResolution::LastWriterWins
     }
 
+    /// Only updates the lineage, because no invariant is checked for Dynamo.
     fn check_invariants(
         &self,
         ghost: &mut Lineage,
@@ -160,13 +184,18 @@ impl ObservableStore for Dynamo {
         node: NodeId,
     ) -> Vec<InvariantViolation> {
         let Some(state) = servers(node) else { return Vec::new() };
+        let may_downgrade =
+            self.completion == Completion::Downgrading && !state.suspected().is_empty();
         ghost.creates_ordered = self.discards_concurrent_writes()
             && self.timestamps == Timestamps::WallClock
             && !self.sloppy
             && self.r + self.w > self.n
-            && (self.completion != Completion::Downgrading || state.suspected().is_empty());
+            && !may_downgrade;
         // A server that has lost its disk no longer knows the values that it held.
-        ghost.last.retain(|(other, key, _)| *other != node || state.known_versions(*key).is_some());
+        ghost
+            .last_held
+            .retain(|held| held.node != node || state.known_versions(held.key).is_some());
+        // A server can know a key both as an owner and as a coordinator. Observe the join of both.
         for (key, versions) in state.all_known_versions() {
             let mut duplicates =
                 state.all_known_versions().filter(|(other, _)| *other == key).skip(1).peekable();
@@ -182,8 +211,8 @@ impl ObservableStore for Dynamo {
     }
 
     fn server_view(state: &State) -> ServerView {
-        let hint = state.hints().iter().find(|hint| hint.key == 0);
-        let stored = state.versions(0).or(hint.map(|hint| &hint.versions));
+        let hint = state.hints().iter().find(|hint| hint.key == SHOWN_KEY);
+        let stored = state.versions(SHOWN_KEY).or(hint.map(|hint| &hint.versions));
         let Some(versions) = stored else { return ServerView::default() };
         let (value, siblings) = versions.read();
         let mut version = match versions.siblings() {
@@ -191,10 +220,11 @@ impl ObservableStore for Dynamo {
             _ => versions.context().to_string(),
         };
         if !version.is_empty() {
+            // Put the version in angle brackets.
             version = format!("\u{27e8}{version}\u{27e9}");
         }
         let mut version_help = "the coordinator of this write, and its write counter or timestamp";
-        if let (None, Some(hint)) = (state.versions(0), hint) {
+        if let (None, Some(hint)) = (state.versions(SHOWN_KEY), hint) {
             version = format!("hint for {}", hint.owner);
             version_help = "this value is kept until that replica can be reached";
         }
@@ -210,7 +240,7 @@ impl ObservableStore for Dynamo {
     }
 
     fn sibling_values(state: &State) -> Vec<Value> {
-        state.versions(0).iter().flat_map(|it| it.siblings()).map(|it| it.value).collect()
+        state.versions(SHOWN_KEY).iter().flat_map(|it| it.siblings()).map(|it| it.value).collect()
     }
 
     fn message_kind(message: &PeerMessage) -> MessageKind {
@@ -235,7 +265,7 @@ impl ObservableStore for Dynamo {
     }
 
     fn message_label(message: &PeerMessage) -> String {
-        let value = |key: &Key, versions: &Versions| text::assignment(*key, versions.read().0);
+        let value = |key: &Key, versions: &Versions| text::assignment(*key, read_value(versions));
         match message {
             PeerMessage::Put { key, versions, owner: None, .. } => {
                 format!("store {}", value(key, versions))
@@ -245,7 +275,7 @@ impl ObservableStore for Dynamo {
             }
             PeerMessage::PutAck { .. } | PeerMessage::HandoffAck { .. } => "stored".to_owned(),
             PeerMessage::Get { key, .. } => format!("read {}", text::key(*key)),
-            PeerMessage::Got { versions, .. } => text::value_label(versions.read().0),
+            PeerMessage::Got { versions, .. } => text::value_label(read_value(versions)),
             PeerMessage::Repair { key, versions } => format!("repair {}", value(key, versions)),
             PeerMessage::Handoff { key, versions } => format!("hand off {}", value(key, versions)),
             PeerMessage::Compare(_) => "compare values".to_owned(),
@@ -254,7 +284,7 @@ impl ObservableStore for Dynamo {
     }
 
     fn describe_message(message: &PeerMessage) -> String {
-        let value = |key: &Key, versions: &Versions| text::register(*key, versions.read().0);
+        let value = |key: &Key, versions: &Versions| text::register(*key, read_value(versions));
         match message {
             PeerMessage::Put { key, versions, owner: None, .. } => {
                 format!("put {}", value(key, versions))
@@ -264,7 +294,7 @@ impl ObservableStore for Dynamo {
             }
             PeerMessage::PutAck { key, .. } => format!("stored {}", text::key(*key)),
             PeerMessage::Get { key, .. } => format!("get {}", text::key(*key)),
-            PeerMessage::Got { versions, .. } => format!("has {}", versions.read().0),
+            PeerMessage::Got { versions, .. } => format!("has {}", read_value(versions)),
             PeerMessage::Repair { key, versions } => format!("repair {}", value(key, versions)),
             PeerMessage::Handoff { key, versions } => format!("hand off {}", value(key, versions)),
             PeerMessage::HandoffAck { key, .. } => format!("handoff of {} stored", text::key(*key)),
@@ -331,8 +361,9 @@ impl ObservableStore for Dynamo {
     }
 
     fn has_converged(&self, goal: &Goal, servers: &Servers<'_, Self>) -> bool {
-        let newest =
-            |versions: &Versions| versions.siblings().iter().map(|last| last.dot.stamp()).max();
+        let newest = |versions: &Versions| {
+            versions.siblings().iter().map(|sibling| sibling.dot.stamp()).max()
+        };
         goal.0.iter().all(|(key, target)| {
             self.owners(*key).filter_map(servers).all(|state| {
                 let Some(versions) = state.versions(*key) else { return false };

@@ -1,5 +1,9 @@
 //! `ObservableStore` for the enums of several stores, so that a diagram can offer a choice of
 //! store.
+//!
+//! Every method forwards to the chosen store. The same enum wraps that store's states, messages and
+//! other associated types. All values in a run have the same variant, so the wildcard arms, which
+//! match a mix of variants, only return a neutral result.
 
 use super::{
     EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore,
@@ -10,31 +14,32 @@ use machine::{NodeId, Time};
 use protocols::store::any::{Either, OneOfFive, OneOfFour, OneOfThree};
 use protocols::store::client::{OpId, Value};
 
-/// The servers, all of which are of this side.
-macro_rules! those {
-    ($name:ident, $side:ident, $servers:expr) => {
-        &|at| match $servers(at) {
-            Some($name::$side(state)) => Some(state),
+/// Narrows a [`Servers`] function to the state inside the given variant.
+macro_rules! unwrap_servers {
+    ($wrapper:ident, $variant:ident, $servers:expr) => {
+        &|node| match $servers(node) {
+            Some($wrapper::$variant(state)) => Some(state),
             _ => None,
         }
     };
 }
 
-macro_rules! watched {
-    ($name:ident<$($of:ident),+>; $($side:ident $mine:ident),+) => {
-        impl<$($of: ObservableStore),+> ObservableStore for $name<$($of),+> {
-            type Ghost = $name<$($of::Ghost),+>;
-            type Goal = $name<$($of::Goal),+>;
+/// Implements the trait for an enum, given its type parameters and each variant's store type.
+macro_rules! impl_observable_store {
+    ($wrapper:ident<$($param:ident),+>; $($variant:ident $store_type:ident),+) => {
+        impl<$($param: ObservableStore),+> ObservableStore for $wrapper<$($param),+> {
+            type Ghost = $wrapper<$($param::Ghost),+>;
+            type Goal = $wrapper<$($param::Goal),+>;
 
             fn invariants(&self) -> &'static [InvariantInfo] {
                 match self {
-                    $(Self::$side(it) => it.invariants(),)+
+                    $(Self::$variant(store) => store.invariants(),)+
                 }
             }
 
             fn ghost(&self) -> Self::Ghost {
                 match self {
-                    $(Self::$side(it) => $name::$side(it.ghost()),)+
+                    $(Self::$variant(store) => $wrapper::$variant(store.ghost()),)+
                 }
             }
 
@@ -45,8 +50,9 @@ macro_rules! watched {
                 node: NodeId,
             ) -> Vec<InvariantViolation> {
                 match (self, ghost) {
-                    $((Self::$side(store), $name::$side(ghost)) => {
-                        store.check_invariants(ghost, those!($name, $side, servers), node)
+                    $((Self::$variant(store), $wrapper::$variant(ghost)) => {
+                        let servers = unwrap_servers!($wrapper, $variant, servers);
+                        store.check_invariants(ghost, servers, node)
                     })+
                     _ => Vec::new(),
                 }
@@ -54,28 +60,29 @@ macro_rules! watched {
 
             fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Self::Goal {
                 match self {
-                    $(Self::$side(store) => {
-                        $name::$side(store.convergence_goal(those!($name, $side, servers)))
+                    $(Self::$variant(store) => {
+                        let servers = unwrap_servers!($wrapper, $variant, servers);
+                        $wrapper::$variant(store.convergence_goal(servers))
                     })+
                 }
             }
 
             fn has_converged(&self, goal: &Self::Goal, servers: &Servers<'_, Self>) -> bool {
                 match (self, goal) {
-                    $((Self::$side(store), $name::$side(goal)) => {
-                        store.has_converged(goal, those!($name, $side, servers))
+                    $((Self::$variant(store), $wrapper::$variant(goal)) => {
+                        store.has_converged(goal, unwrap_servers!($wrapper, $variant, servers))
                     })+
                     _ => false,
                 }
             }
 
-            fn holds_write(ghost: &Self::Ghost, kept: ServerData<'_, Self>, write: Write) -> bool {
-                match (ghost, kept) {
-                    $(($name::$side(ghost), ServerData::Up($name::$side(state))) => {
-                        $mine::holds_write(ghost, ServerData::Up(state), write)
+            fn holds_write(ghost: &Self::Ghost, data: ServerData<'_, Self>, write: Write) -> bool {
+                match (ghost, data) {
+                    $(($wrapper::$variant(ghost), ServerData::Up($wrapper::$variant(state))) => {
+                        $store_type::holds_write(ghost, ServerData::Up(state), write)
                     }
-                    ($name::$side(ghost), ServerData::Down($name::$side(disk))) => {
-                        $mine::holds_write(ghost, ServerData::Down(disk), write)
+                    ($wrapper::$variant(ghost), ServerData::Down($wrapper::$variant(disk))) => {
+                        $store_type::holds_write(ghost, ServerData::Down(disk), write)
                     })+
                     _ => false,
                 }
@@ -83,114 +90,117 @@ macro_rules! watched {
 
             fn has_leaders(&self) -> bool {
                 match self {
-                    $(Self::$side(it) => it.has_leaders(),)+
+                    $(Self::$variant(store) => store.has_leaders(),)+
                 }
             }
 
             fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
                 match self {
-                    $(Self::$side(store) => store.leader(those!($name, $side, servers)),)+
+                    $(Self::$variant(store) => {
+                        store.leader(unwrap_servers!($wrapper, $variant, servers))
+                    })+
                 }
             }
 
             fn discards_concurrent_writes(&self) -> bool {
                 match self {
-                    $(Self::$side(it) => it.discards_concurrent_writes(),)+
+                    $(Self::$variant(store) => store.discards_concurrent_writes(),)+
                 }
             }
 
             fn election_timer(&self) -> Option<(Self::Timer, Time)> {
                 match self {
-                    $(Self::$side(store) => {
-                        store.election_timer().map(|(timer, most)| ($name::$side(timer), most))
+                    $(Self::$variant(store) => {
+                        let (timer, longest) = store.election_timer()?;
+                        Some(($wrapper::$variant(timer), longest))
                     })+
                 }
             }
 
             fn has_logs(&self) -> bool {
                 match self {
-                    $(Self::$side(it) => it.has_logs(),)+
+                    $(Self::$variant(store) => store.has_logs(),)+
                 }
             }
 
             fn log_view(&self, state: &Self::State) -> Option<LogView> {
                 match (self, state) {
-                    $((Self::$side(store), $name::$side(it)) => store.log_view(it),)+
+                    $((Self::$variant(store), $wrapper::$variant(state)) => store.log_view(state),)+
                     _ => None,
                 }
             }
 
             fn sibling_values(state: &Self::State) -> Vec<Value> {
                 match state {
-                    $($name::$side(it) => $mine::sibling_values(it),)+
+                    $($wrapper::$variant(state) => $store_type::sibling_values(state),)+
                 }
             }
 
             fn describe_state(state: &Self::State) -> String {
                 match state {
-                    $($name::$side(it) => $mine::describe_state(it),)+
+                    $($wrapper::$variant(state) => $store_type::describe_state(state),)+
                 }
             }
 
             fn server_view(state: &Self::State) -> ServerView {
                 match state {
-                    $($name::$side(it) => $mine::server_view(it),)+
+                    $($wrapper::$variant(state) => $store_type::server_view(state),)+
                 }
             }
 
             fn evidence(node: NodeId, note: &Self::Note) -> Option<Event> {
                 match note {
-                    $($name::$side(it) => $mine::evidence(node, it),)+
+                    $($wrapper::$variant(note) => $store_type::evidence(node, note),)+
                 }
             }
 
             fn siblings(note: &Self::Note) -> Option<(OpId, [Value; 4])> {
                 match note {
-                    $($name::$side(it) => $mine::siblings(it),)+
+                    $($wrapper::$variant(note) => $store_type::siblings(note),)+
                 }
             }
 
             fn event_kind(note: &Self::Note) -> Option<EventKind> {
                 match note {
-                    $($name::$side(it) => $mine::event_kind(it),)+
+                    $($wrapper::$variant(note) => $store_type::event_kind(note),)+
                 }
             }
 
             #[cfg(feature = "files")]
             fn fact(note: &Self::Note) -> Option<figure::Fact> {
                 match note {
-                    $($name::$side(it) => $mine::fact(it),)+
+                    $($wrapper::$variant(note) => $store_type::fact(note),)+
                 }
             }
 
-            fn message_kind(peer: &Self::Peer) -> MessageKind {
-                match peer {
-                    $($name::$side(it) => $mine::message_kind(it),)+
+            fn message_kind(message: &Self::Peer) -> MessageKind {
+                match message {
+                    $($wrapper::$variant(message) => $store_type::message_kind(message),)+
                 }
             }
 
-            fn operation(peer: &Self::Peer) -> Option<OpId> {
-                match peer {
-                    $($name::$side(it) => $mine::operation(it),)+
+            fn operation(message: &Self::Peer) -> Option<OpId> {
+                match message {
+                    $($wrapper::$variant(message) => $store_type::operation(message),)+
                 }
             }
 
-            fn message_label(peer: &Self::Peer) -> String {
-                match peer {
-                    $($name::$side(it) => $mine::message_label(it),)+
+            fn message_label(message: &Self::Peer) -> String {
+                match message {
+                    $($wrapper::$variant(message) => $store_type::message_label(message),)+
                 }
             }
 
-            fn describe_message(peer: &Self::Peer) -> String {
-                match peer {
-                    $($name::$side(it) => $mine::describe_message(it),)+
+            fn describe_message(message: &Self::Peer) -> String {
+                match message {
+                    $($wrapper::$variant(message) => $store_type::describe_message(message),)+
                 }
             }
         }
     };
 }
 
-watched!(Either<L, R>; Left L, Right R);
-watched!(OneOfThree<A, B, C>; First A, Second B, Third C);
-watched!(OneOfFour<A, B, C, D>; First A, Second B, Third C, Fourth D);
-watched!(OneOfFive<A, B, C, D, E>; First A, Second B, Third C, Fourth D, Fifth E);
+impl_observable_store!(Either<L, R>; Left L, Right R);
+impl_observable_store!(OneOfThree<A, B, C>; First A, Second B, Third C);
+impl_observable_store!(OneOfFour<A, B, C, D>; First A, Second B, Third C, Fourth D);
+impl_observable_store!(OneOfFive<A, B, C, D, E>; First A, Second B, Third C, Fourth D, Fifth E);

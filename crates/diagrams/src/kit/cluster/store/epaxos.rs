@@ -4,8 +4,8 @@
 //! The model checker tests them, and a diagram checks the client history instead.
 
 use super::{
-    EventKind, InvariantViolation, MessageKind, ObservableStore, ServerData, ServerView, Servers,
-    Write,
+    EventKind, InvariantViolation, MessageKind, ObservableStore, SHOWN_KEY, ServerData, ServerView,
+    Servers, Write,
 };
 use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
@@ -54,7 +54,7 @@ impl ObservableStore for EPaxos {
     }
 
     fn server_view(state: &State) -> ServerView {
-        let value = state.log().value(0);
+        let value = state.log().value(SHOWN_KEY);
         ServerView { has_value: true, value, siblings: 1, ..ServerView::default() }
     }
 

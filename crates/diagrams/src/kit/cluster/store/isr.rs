@@ -1,8 +1,11 @@
-//! `ObservableStore` for the log with an in-sync replica set.
+//! `ObservableStore` for the log with an in-sync replica set, as in Kafka.
+//!
+//! A controller elects a leader for each *epoch*. The *high watermark* is the number of committed
+//! entries. An *unclean* election chooses a leader that may lack some of them.
 
 use super::{
     EntryContent, EventKind, InvariantViolation, LogEntry, LogView, MessageKind, ObservableStore,
-    Role, ServerData, ServerView, Servers, Write,
+    Role, SHOWN_KEY, ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
 use machine::NodeId;
@@ -36,6 +39,7 @@ impl ObservableStore for IsrLog {
         InheritedLog::default()
     }
 
+    /// Only records the log of a new leader, because no invariant is checked for this store.
     fn check_invariants(
         &self,
         inherited: &mut InheritedLog,
@@ -59,7 +63,8 @@ impl ObservableStore for IsrLog {
     /// unclean election can lower the goal, because it discards committed entries.
     fn has_converged(&self, goal: &Offset, servers: &Servers<'_, Self>) -> bool {
         let Some(leader) = self.leader(servers).and_then(servers) else { return false };
-        let (log, goal) = (&leader.disk.log, leader.disk.high_watermark.min(*goal));
+        let log = &leader.disk.log;
+        let goal = leader.disk.high_watermark.min(*goal);
         let mut replicas = self.replicas().iter().filter_map(servers);
         replicas.all(|replica| {
             log.has_prefix(replica.disk.log.end()) && replica.disk.high_watermark >= goal
@@ -90,7 +95,7 @@ impl ObservableStore for IsrLog {
         ServerView {
             role: if state.is_leader() { Role::Leader } else { Role::Follower },
             has_value: true,
-            value: disk.log.value(0, disk.high_watermark),
+            value: disk.log.value(SHOWN_KEY, disk.high_watermark),
             siblings: 1,
             version: format!("epoch {}, #{}", disk.metadata.epoch, disk.high_watermark),
             version_help: "the leader epoch, and the number of committed entries (the high watermark)",

@@ -1,8 +1,8 @@
 //! `ObservableStore` for lazy replication.
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, Role, ServerData,
-    ServerView, Servers, Write,
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, Role, SHOWN_KEY,
+    ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
@@ -47,11 +47,11 @@ impl ObservableStore for LazyReplication {
     }
 
     fn has_converged(&self, goal: &Vec<(Key, Stamp)>, servers: &Servers<'_, Self>) -> bool {
-        let has = |state: &State, (key, stamp): &(Key, Stamp)| {
+        let has_reached = |state: &State, (key, stamp): &(Key, Stamp)| {
             state.entry(*key).is_some_and(|entry| entry.stamp >= *stamp)
         };
         let mut running = NodeSet::first(self.servers.into()).iter().filter_map(servers);
-        running.all(|state| goal.iter().all(|version| has(state, version)))
+        running.all(|state| goal.iter().all(|version| has_reached(state, version)))
     }
 
     /// Always returns true. A later timestamp replaces a write by design, and the invariants check
@@ -61,7 +61,7 @@ impl ObservableStore for LazyReplication {
     }
 
     fn server_view(state: &State) -> ServerView {
-        let Some(entry) = state.entry(0) else {
+        let Some(entry) = state.entry(SHOWN_KEY) else {
             return ServerView { has_value: true, ..ServerView::default() };
         };
         let version =
@@ -79,13 +79,13 @@ impl ObservableStore for LazyReplication {
         }
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Notable(format!("deletes {}, which has expired", text::key(*note))))
+    fn event_kind(expired_key: &Note) -> Option<EventKind> {
+        Some(EventKind::Notable(format!("deletes {}, which has expired", text::key(*expired_key))))
     }
 
     #[cfg(feature = "files")]
-    fn fact(note: &Note) -> Option<figure::Fact> {
-        Some(figure::Fact::new("delete").with("key", text::key(*note)))
+    fn fact(expired_key: &Note) -> Option<figure::Fact> {
+        Some(figure::Fact::new("delete").with("key", text::key(*expired_key)))
     }
 
     fn message_kind(message: &PeerMessage) -> MessageKind {

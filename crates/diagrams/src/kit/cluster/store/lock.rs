@@ -1,9 +1,12 @@
 //! `ObservableStore` for replicas that serve requests under a leased lock. The servers are the
 //! replicas, the lock service and the storage.
+//!
+//! A lease's *epoch* is its fencing token. The holder sends `Act` to the storage, either with a
+//! write or, for a read, with `None` to have only its token checked.
 
 use super::{
-    EventKind, InvariantViolation, MessageKind, ObservableStore, Role, ServerData, ServerView,
-    Servers, Write,
+    EventKind, InvariantViolation, MessageKind, ObservableStore, Role, SHOWN_KEY, ServerData,
+    ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
 use check::analysis::evidence::{self, Event};
@@ -52,6 +55,8 @@ impl ObservableStore for Lock {
         }
     }
 
+    /// Returns the holder according to the lock service, or else a replica that believes that it
+    /// holds the lock.
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
         let service = servers(self.service());
         let holder = service.and_then(|state| match state {
@@ -71,7 +76,7 @@ impl ObservableStore for Lock {
             State::Replica(replica) => {
                 let lease = replica.lease();
                 let role = if lease.is_some() { Role::Leader } else { Role::Follower };
-                let cached = replica.versioned_value(0);
+                let cached = replica.versioned_value(SHOWN_KEY);
                 let version =
                     lease.map_or_else(String::new, |lease| format!("token {}", lease.epoch));
                 let value = cached.unwrap_or_default().value;
@@ -93,7 +98,8 @@ impl ObservableStore for Lock {
                 ..ServerView::default()
             },
             State::Storage(storage) => {
-                let (value, version) = (storage.versioned_value(0).value, "storage".to_owned());
+                let (value, version) =
+                    (storage.versioned_value(SHOWN_KEY).value, "storage".to_owned());
                 let version_help = "it stores the data, and checks tokens only if fencing is on";
                 ServerView {
                     role: Role::Peer,
@@ -160,6 +166,8 @@ impl ObservableStore for Lock {
         crate::kit::facts::lock(note)
     }
 
+    /// Chooses the kind by its symbol: lock traffic looks like heartbeats and votes, and storage
+    /// traffic looks like replication.
     fn message_kind(message: &PeerMessage) -> MessageKind {
         match message {
             PeerMessage::Acquire(_) => MessageKind::Heartbeat,

@@ -1,4 +1,7 @@
 //! `ObservableStore` for the wrapper that adds operating modes to another store.
+//!
+//! Each server chooses its mode from the heartbeats that it receives. The methods forward to the
+//! wrapped store, and add only the wrapper's own heartbeats and notes.
 
 use super::{
     EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore,

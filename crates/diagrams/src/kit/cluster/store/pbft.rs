@@ -31,19 +31,19 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
 
     fn check_invariants(
         &self,
-        first: &mut Self::Ghost,
+        first_decision: &mut Self::Ghost,
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
         let honest = servers(node).filter(|_| !self.0.byzantine.contains(node));
         let Some(value) = honest.and_then(Pbft::decision) else { return Vec::new() };
-        let (other, decided) = *first.get_or_insert((node, value));
-        if decided == value {
+        let (first_node, first_value) = *first_decision.get_or_insert((node, value));
+        if first_value == value {
             return Vec::new();
         }
         vec![InvariantViolation {
             id: INVARIANTS[0].id,
-            why: format!("{other} decided {decided}, {node} decided {value}"),
+            why: format!("{first_node} decided {first_value}, {node} decided {value}"),
         }]
     }
 

@@ -1,8 +1,8 @@
 //! `ObservableStore` for PNUTS, which provides per-record timeline consistency.
 
 use super::{
-    EventKind, InvariantViolation, MessageKind, ObservableStore, Role, ServerData, ServerView,
-    Servers, Write,
+    EventKind, InvariantViolation, MessageKind, ObservableStore, Role, SHOWN_KEY, ServerData,
+    ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
@@ -57,10 +57,10 @@ impl ObservableStore for Pnuts {
     }
 
     fn server_view(state: &State) -> ServerView {
-        let Some(record) = state.disk().record(0) else { return ServerView::default() };
+        let Some(record) = state.disk().record(SHOWN_KEY) else { return ServerView::default() };
         let version = format!("version {} of {}", record.version, record.master);
-        let (value, version_help) =
-            (record.value, "the version number, which the record's master assigns");
+        let value = record.value;
+        let version_help = "the version number, which the record's master assigns";
         ServerView {
             role: Role::Peer,
             has_value: true,

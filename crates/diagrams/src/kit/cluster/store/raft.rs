@@ -1,8 +1,10 @@
-//! `ObservableStore` for Raft.
+//! `ObservableStore` for Raft: the checks of its five safety properties, and the display of its
+//! states, notes and messages. A *note* is an event that a server reports to observers, and the
+//! *ghost* holds the history variables of the checks.
 
 use super::{
     EntryContent, EventKind, InvariantInfo, InvariantViolation, LogEntry, LogView, MessageKind,
-    ObservableStore, Role, ServerData, ServerView, Servers, Write,
+    ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text::{self, register};
 use check::analysis::evidence::Event;
@@ -64,7 +66,8 @@ impl ObservableStore for Raft {
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
-        if node.0 >= self.servers {
+        let is_client = node.0 >= self.servers;
+        if is_client {
             return Vec::new();
         }
         let violations = ghost.observe_at(node, &RaftServers { servers, count: self.servers });
@@ -128,7 +131,7 @@ impl ObservableStore for Raft {
         } else {
             "it counts toward no quorum"
         };
-        let value = state.value(0);
+        let value = state.value(SHOWN_KEY);
         ServerView {
             role,
             has_value: true,
@@ -176,14 +179,9 @@ impl ObservableStore for Raft {
             || format!("No vote in term {term}."),
             |node| format!("In term {term} it voted for {node}."),
         );
-        let list_progress =
-            |select: &dyn Fn((NodeId, raft::Index, raft::Index)) -> (NodeId, raft::Index)| {
-                let items =
-                    state.progress().map(select).map(|(node, index)| format!("{node} {index}"));
-                items.collect::<Vec<_>>().join(", ")
-            };
         let mut text = format!("Log of {last} entries, {commit} committed. {vote}");
-        if state.members() != Members::default() {
+        let has_non_voters = state.members() != Members::default();
+        if has_non_voters {
             text += " Non-voters in its latest configuration:";
             for node in (0..raft::ADMINISTERED_MAX).map(NodeId) {
                 if !state.members().is_voter(node) {
@@ -193,8 +191,13 @@ impl ObservableStore for Raft {
             text.push('.');
         }
         if state.role() == raft::Role::Leader {
-            let matched = list_progress(&|(node, matched, _)| (node, matched));
-            let next = list_progress(&|(node, _, next)| (node, next));
+            let (matched, next): (Vec<_>, Vec<_>) = state
+                .progress()
+                .map(|(node, matched, next)| {
+                    (format!("{node} {matched}"), format!("{node} {next}"))
+                })
+                .unzip();
+            let (matched, next) = (matched.join(", "), next.join(", "));
             text += &format!(
                 " Last replicated entry (matchIndex): {matched}. Next entry to send (nextIndex): {next}."
             );
@@ -286,10 +289,12 @@ impl ObservableStore for Raft {
                     format!("append {}", text::assignment(command.key, command.value))
                 }
                 [Entry { change: Some(change), .. }] => change.to_string(),
+                // This is the empty entry with which a leader begins its term.
                 [_] => format!("I lead term {}", append.term),
                 entries => format!("append {} entries", entries.len()),
             },
             Message::Appended { .. } => "stored".to_owned(),
+            // Logs cannot differ at index 0, so this rejects the sender's outdated term.
             Message::Rejected { term, prev: 0, .. } => format!("No (term {term})"),
             Message::Rejected { .. } => "my log differs".to_owned(),
             Message::InstallSnapshot { .. } => "snapshot".to_owned(),

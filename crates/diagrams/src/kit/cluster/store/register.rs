@@ -1,8 +1,8 @@
 //! `ObservableStore` for the register of Attiya, Bar-Noy and Dolev (ABD).
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, Role, ServerData,
-    ServerView, Servers, Write,
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, Role, SHOWN_KEY,
+    ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
 use machine::{NodeId, NodeSet};
@@ -65,6 +65,7 @@ impl ObservableStore for Abd {
         node: NodeId,
     ) -> Vec<InvariantViolation> {
         let Some(state) = servers(node) else { return Vec::new() };
+        // Remember the version of each value, so that `holds_write` can look it up.
         for stored in state.keys().map(|key| (key, state.versioned_value(key))) {
             if !ghost.iter().rev().any(|seen| *seen == stored) {
                 if ghost.len() == VERSIONS_MAX {
@@ -74,14 +75,17 @@ impl ObservableStore for Abd {
             }
         }
         let servers = server_states(self, servers);
-        let is_violated = |invariant: &&&Invariant| (invariant.check)(self, &servers).is_some();
-        let violation = |invariant: &&Invariant| InvariantViolation {
+        let violated =
+            CHECKED.into_iter().filter(|invariant| (invariant.check)(self, &servers).is_some());
+        let violation = |invariant: &Invariant| InvariantViolation {
             id: invariant.id,
             why: describe_violation(invariant).to_owned(),
         };
-        CHECKED.iter().filter(is_violated).map(violation).collect()
+        violated.map(violation).collect()
     }
 
+    /// Returns true if the server has the write's version or a higher one, or if the ghost does not
+    /// remember the write.
     fn holds_write(
         ghost: &Vec<(Key, VersionedValue)>,
         data: ServerData<'_, Self>,
@@ -105,20 +109,20 @@ impl ObservableStore for Abd {
         goal: &Vec<(Key, VersionedValue)>,
         servers: &Servers<'_, Self>,
     ) -> bool {
-        let has =
+        let has_reached_goal =
             |state: &State| goal.iter().all(|(key, stored)| state.versioned_value(*key) >= *stored);
-        server_states(self, servers).into_iter().flatten().all(has)
+        server_states(self, servers).into_iter().flatten().all(has_reached_goal)
     }
 
     fn server_view(state: &State) -> ServerView {
-        let stored = state.versioned_value(0);
+        let stored = state.versioned_value(SHOWN_KEY);
         let version = if stored == VersionedValue::default() {
             String::new()
         } else {
             stored.version.to_string()
         };
-        let (value, version_help) =
-            (stored.value, "the sequence number and the writer; the higher version is newer");
+        let value = stored.value;
+        let version_help = "the sequence number and the writer; the higher version is newer";
         ServerView {
             role: Role::Peer,
             has_value: true,

@@ -1,5 +1,9 @@
 //! `ObservableStore` for a graph of services. The views show the first store, but all stores are
 //! checked.
+//!
+//! A store identifies a write by an *idempotency key*, which has the type `OpId`. One operation has
+//! up to `KEYS` of them: the client's own, and those that gateways generate. `operation_id` maps a
+//! key back to its operation.
 
 use super::{
     EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore,
@@ -26,9 +30,9 @@ macro_rules! store {
 pub struct Ghost {
     raft: <Levels as ObservableStore>::Ghost,
     /// The index up to which the committed log has been read.
-    read: Index,
+    scanned_until: Index,
     /// The last idempotency key that was executed, by client.
-    executed: Vec<u32>,
+    last_key_by_client: Vec<u32>,
 }
 
 impl Ghost {
@@ -36,18 +40,18 @@ impl Ghost {
     /// idempotency key, if there is one.
     fn find_duplicate_write(&mut self, raft: &raft::State) -> Option<Op> {
         let mut repeated = None;
-        while self.read < raft.commit_index() {
-            self.read += 1;
-            let Some(write) = raft.log().entry(self.read).and_then(|it| it.command) else {
+        while self.scanned_until < raft.commit_index() {
+            self.scanned_until += 1;
+            let Some(write) = raft.log().entry(self.scanned_until).and_then(|it| it.command) else {
                 continue;
             };
             let client = write.id.client.index();
-            self.executed.resize(self.executed.len().max(client + 1), 0);
-            let last = OpId { number: self.executed[client], ..write.id };
-            if last < write.id && operation_id(last) == operation_id(write.id) {
+            self.last_key_by_client.resize(self.last_key_by_client.len().max(client + 1), 0);
+            let last_key = OpId { number: self.last_key_by_client[client], ..write.id };
+            if last_key < write.id && operation_id(last_key) == operation_id(write.id) {
                 repeated = Some(Op::Write(write.key, write.value));
             }
-            self.executed[client] = last.number.max(write.id.number);
+            self.last_key_by_client[client] = last_key.number.max(write.id.number);
         }
         repeated
     }
@@ -71,7 +75,8 @@ impl ObservableStore for Services {
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
-        let (mut violations, state) = (Vec::new(), servers(node));
+        let mut violations = Vec::new();
+        let state = servers(node);
         for (index, store) in self.stores.iter().enumerate() {
             let ghost = &mut ghost[index];
             violations.append(&mut store.check_invariants(
@@ -176,7 +181,7 @@ impl ObservableStore for Services {
     }
 
     fn describe_message(message: &PeerMessage) -> String {
-        Levels::describe_message(&message.msg)
-            + ["", " (second store)", " (third store)"][usize::from(message.store)]
+        let suffix_by_store = ["", " (second store)", " (third store)"];
+        Levels::describe_message(&message.msg) + suffix_by_store[usize::from(message.store)]
     }
 }
