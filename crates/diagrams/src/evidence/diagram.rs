@@ -11,7 +11,6 @@ use super::{ENTRY, measure, narration, pause, text};
 use crate::kit::cluster::sample::add_steady_traffic;
 use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
 use crate::kit::parts::menu::{intervention_item, process_named};
-use crate::kit::target::FigureTarget;
 use check::analysis::evidence::{ActionKind, Ledger};
 use check::analysis::statistics::percentile;
 use figure::curves::{Measure, Sample};
@@ -111,6 +110,8 @@ impl ClusterDiagram for Evidence {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = Store;
+    /// The main picture shows only some of the servers.
+    const HAS_PARTITION_BUTTON: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
         cluster_config(params)
@@ -207,17 +208,6 @@ impl ClusterDiagram for Evidence {
         let can_revoke = node == lock_service && !params.is_raft();
         let all = clock_changes.chain(can_revoke.then_some(revoke));
         all.map(|intervention| intervention_item(names, &intervention)).collect()
-    }
-
-    /// Shows no button for a partition, because the main picture shows only some servers.
-    fn shared_menu(target: &Target, default: impl Fn(&Target) -> Vec<MenuItem>) -> Vec<MenuItem> {
-        let wants_more = target.decode() == Some(FigureTarget::MoreActions);
-        if !wants_more && !target.is_empty() {
-            return default(target);
-        }
-        let mut items = default(&Target::default());
-        items.retain(|item| item.label.starts_with("Partition") == wants_more);
-        items
     }
 
     fn related_targets(&self, report: &ClusterReport<'_>, target: &Target) -> Vec<Target> {

@@ -105,7 +105,7 @@ impl ReplicaRow {
             first_fit(scene, rect, at.offset(0.0, -line_offset), &[&name], style.bold());
             let value = assignment(SHOWN_KEY, server.value);
             if has_second_line && !server.has_value {
-                let texts = [state, state.split_once(' ').map_or("", |(_, last)| last)];
+                let texts = [state, &server.short_version];
                 let style = TextStyle::new(13.0).middle();
                 first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
             } else if has_second_line {

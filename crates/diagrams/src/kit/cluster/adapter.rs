@@ -8,7 +8,7 @@ use super::diagram::{ClusterDiagram, DrawContext};
 use super::legend::LEGEND;
 use super::monitor::{ClusterMonitor, VIEWS};
 use super::report::{CONVERGED, ClusterReport};
-use super::sample;
+use super::{menu, sample};
 use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
@@ -197,9 +197,15 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut items = self.diagram.menu(at.params, target);
-        items.extend(C::shared_menu(target, |target| self.monitor.menu(at.run, target)));
+        items.extend(self.monitor.menu(at.run, target));
+        if !C::HAS_PARTITION_BUTTON
+            && let Some(partition) = self.monitor.partition_button(at.run)
+        {
+            menu::hide_button(&mut items, target, partition);
+        }
         if !C::DRAWS_SERVERS {
-            super::menu::hide_partition(&mut items, target, Self::notation(at.params));
+            let partition = menu::minority_partition_item(Self::notation(at.params));
+            menu::hide_button(&mut items, target, partition);
         }
         if let Some(commands) = C::server_commands(at.run, target) {
             items.extend(commands);

@@ -33,11 +33,7 @@ impl ClusterReport<'_> {
     /// Returns the number of calls up to `now` that had the given outcome.
     pub fn count_calls(&self, outcome: CallOutcome) -> u64 {
         let events = self.record.events.iter().take_while(|event| event.at <= self.now);
-        events
-            .filter(
-                |event| matches!(&event.kind, EventKind::Routine(text) if text == outcome.description()),
-            )
-            .count() as u64
+        events.filter(|event| event.kind == EventKind::Called(outcome)).count() as u64
     }
 
     /// Returns the times up to `now` at which reachability changed, in order. A change is a

@@ -36,6 +36,8 @@ pub trait ClusterDiagram: Default + 'static {
     type Store: ObservableStore;
     /// True if the main picture draws the servers, so that the figure's buttons may name them.
     const DRAWS_SERVERS: bool = true;
+    /// False if the figure has no button for a partition, even after the reader selects servers.
+    const HAS_PARTITION_BUTTON: bool = true;
 
     /// Returns the configuration of the run.
     fn config(params: &Self::Params) -> ClusterConfig<'_, Self::Store>;
@@ -216,11 +218,6 @@ pub trait ClusterDiagram: Default + 'static {
     fn menu(&self, params: &Self::Params, target: &Target) -> Vec<MenuItem> {
         let _ = (params, target);
         Vec::new()
-    }
-
-    /// Selects the shared actions for a target. `default` returns the usual actions for any target.
-    fn shared_menu(target: &Target, default: impl Fn(&Target) -> Vec<MenuItem>) -> Vec<MenuItem> {
-        default(target)
     }
 
     /// Returns the commands for a server, which follow the shared actions in its menu.

@@ -67,9 +67,7 @@ impl ClusterReport<'_> {
             let elected = self.events().any(|(_, kind)| matches!(kind, EventKind::BecameLeader(_)));
             (elected, "No leader has been elected yet.")
         } else if id == "agreement" {
-            let decided = self.events().any(
-                |(_, kind)| matches!(kind, EventKind::Notable(text) if text.starts_with("decides")),
-            );
+            let decided = self.events().any(|(_, kind)| matches!(kind, EventKind::Decided(_)));
             (decided, "No replica has decided yet.")
         } else if id == NOTHING_FORGED.id {
             (self.has_answered_read(), "No read has returned a value yet.")

@@ -3,6 +3,7 @@
 use super::config::{self, Run};
 use super::store::ObservableStore;
 use crate::kit::parts::menu;
+use crate::kit::target::FigureTarget;
 use figure::RunTarget;
 use figure::action::{Action, MenuItem};
 use machine::{NodeId, NodeSet, Time};
@@ -31,18 +32,24 @@ pub fn items_for<S: ObservableStore>(
     }
 }
 
-/// Returns the intervention that partitions the last servers, fewer than half, from the others.
-fn minority_partition(servers: u8) -> Intervention {
-    Intervention::Partition(vec![(servers / 2 + 1..servers).map(NodeId).collect()])
+/// Returns the partition among the actions for the whole network, if there is one.
+pub fn partition_button<S: ObservableStore>(run: &Run<S>, selected: NodeSet) -> Option<MenuItem> {
+    Menu { run, names: config::names(run), selected }.partition_item()
 }
 
-/// Removes the button that partitions a minority. An embedding page can still select that action.
-pub fn hide_partition(items: &mut Vec<MenuItem>, target: &Target, names: NodeNames) {
-    let partition = menu::intervention_item(names, &minority_partition(names.servers));
-    match target.as_str() {
-        "" => items.retain(|choice| *choice != partition),
-        "more-actions" => items.push(partition),
-        _ => {}
+/// Returns the action that partitions the last servers, fewer than half, from the others.
+pub fn minority_partition_item(names: NodeNames) -> MenuItem {
+    let minority = (names.servers / 2 + 1..names.servers).map(NodeId).collect();
+    menu::intervention_item(names, &Intervention::Partition(vec![minority]))
+}
+
+/// Moves `button` from the figure's buttons (the empty target) to the further actions, which an
+/// embedding page can still select. `items` are the actions for `target`.
+pub fn hide_button(items: &mut Vec<MenuItem>, target: &Target, button: MenuItem) {
+    if target.is_empty() {
+        items.retain(|item| *item != button);
+    } else if target.decode() == Some(FigureTarget::MoreActions) {
+        items.push(button);
     }
 }
 
@@ -88,6 +95,12 @@ impl<S: ObservableStore> Menu<'_, S> {
         is_group.then(|| self.item(&Intervention::Partition(vec![self.selected])))
     }
 
+    /// Returns the partition of the selected group, or else of a minority if the cluster is whole.
+    fn partition_item(&self) -> Option<MenuItem> {
+        let minority = || (!self.is_partitioned()).then(|| minority_partition_item(self.names));
+        self.partition_selection_item().or_else(minority)
+    }
+
     /// Returns true if the servers are split into several sides.
     fn is_partitioned(&self) -> bool {
         let servers = NodeSet::first(self.servers().into());
@@ -120,10 +133,7 @@ impl<S: ObservableStore> Menu<'_, S> {
     /// Returns at most two actions: partition the selected group or a minority, heal the partition,
     /// and clear the selection.
     fn network_items(&self) -> Vec<MenuItem> {
-        let mut items: Vec<MenuItem> = self.partition_selection_item().into_iter().collect();
-        if items.is_empty() && !self.is_partitioned() {
-            items.push(self.item(&minority_partition(self.servers())));
-        }
+        let mut items: Vec<MenuItem> = self.partition_item().into_iter().collect();
         if self.run.playhead().blocked_links().any() {
             items.push(self.item(&Intervention::Heal));
         }

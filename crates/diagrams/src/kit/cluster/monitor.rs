@@ -82,6 +82,11 @@ impl ClusterMonitor {
         menu::items_for(run, self.selected, target)
     }
 
+    /// Returns the partition among the actions for the whole network, if there is one.
+    pub fn partition_button<S: ObservableStore>(&self, run: &Run<S>) -> Option<MenuItem> {
+        menu::partition_button(run, self.selected)
+    }
+
     /// Returns the replicas inside the loop that the pointer has drawn along `trail`.
     pub fn servers_inside(&self, trail: &[Point]) -> NodeSet {
         self.layout.inside(self.snapshot.servers, trail)

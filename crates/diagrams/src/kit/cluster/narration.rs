@@ -169,7 +169,7 @@ impl<'a> Narrator<'a> {
         const NOTES_MAX: usize = 12;
         let mut cues: Vec<Cue> = Vec::new();
         for event in &self.report.record.events {
-            if cues.len() < NOTES_MAX && matches!(event.kind, EventKind::Notable(_)) {
+            if cues.len() < NOTES_MAX && event.kind.is_notable() {
                 let text = text::describe_event(self.report.names, event.node, &event.kind) + ".";
                 if cues.iter().all(|cue| cue.text != text) {
                     cues.push(Cue::new(event.at, text).optional());

@@ -4,8 +4,10 @@ mod writer;
 
 use check::analysis::evidence::{Event, Ledger};
 use machine::{NodeId, NodeSet, Time};
+use protocols::consensus::Bit;
 use protocols::store::client::{ClientNote, OpId, Value};
 use protocols::store::modes::Mode;
+use protocols::store::modes::breaker::CallOutcome;
 
 pub use writer::{HISTORY_MAX, RecordWriter};
 
@@ -142,7 +144,13 @@ pub enum EventKind {
     /// The service with this index in front of the server changed its mode, based on the outcomes
     /// of its calls.
     ServiceModeChanged(u8, Mode),
-    /// An event that is only described in the event log.
+    /// A call through the services in front of the server had this outcome.
+    Called(CallOutcome),
+    /// The server removed entries from the end of its log. The text is the store's description.
+    Truncated(String),
+    /// The server decided this value in a consensus protocol.
+    Decided(Bit),
+    /// Any other event that is worth describing to the reader.
     Notable(String),
     /// A routine event, such as a read repair. It is a minor line in the event log.
     Routine(String),
@@ -151,6 +159,11 @@ pub enum EventKind {
 impl EventKind {
     /// Returns true if the event is a minor line in the event log.
     pub fn is_minor(&self) -> bool {
-        matches!(self, Self::Siblings(..) | Self::Routine(_))
+        matches!(self, Self::Siblings(..) | Self::Called(_) | Self::Routine(_))
+    }
+
+    /// Returns true if the narration may quote the event's line from the event log.
+    pub fn is_notable(&self) -> bool {
+        matches!(self, Self::Truncated(_) | Self::Decided(_) | Self::Notable(_))
     }
 }

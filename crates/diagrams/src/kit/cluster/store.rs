@@ -193,9 +193,12 @@ pub struct ServerView {
     pub value: Value,
     /// The number of concurrent values (siblings) that the server holds.
     pub siblings: u8,
-    /// The version of the value, in the protocol's own notation.
+    /// The version of the value, in the protocol's own notation. A server without a value may give
+    /// its state instead, such as `decided 1`.
     pub version: String,
-    /// An explanation of that notation.
+    /// A shorter form of that state, such as `1`. Empty if there is none.
+    pub short_version: String,
+    /// An explanation of `version`.
     pub version_help: &'static str,
     /// The function of a server that is not a replica, such as "lock service". Empty for a replica.
     pub special_role: &'static str,

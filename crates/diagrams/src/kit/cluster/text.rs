@@ -110,7 +110,11 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
             format!("service {} in front of {name} {behaviour}", service + 1)
         }
         EventKind::ConnectivityChanged => "a link fails or heals".to_owned(),
-        EventKind::Notable(text) | EventKind::Routine(text) => format!("{name} {text}"),
+        EventKind::Called(outcome) => format!("{name} {}", outcome.description()),
+        EventKind::Decided(value) => format!("{name} decides {value}"),
+        EventKind::Truncated(text) | EventKind::Notable(text) | EventKind::Routine(text) => {
+            format!("{name} {text}")
+        }
     }
 }
 

@@ -280,10 +280,9 @@ impl Table<'_> {
     fn latest_truncation(&self, id: NodeId) -> Option<String> {
         let events = &self.input.record.events;
         let past = &events[..events.partition_point(|event| event.at <= self.input.snapshot.at)];
-        let event = past.iter().rfind(|event| {
-            event.node == id
-                && matches!(&event.kind, EventKind::Notable(text) if text.starts_with("truncates"))
-        })?;
+        let event = past
+            .iter()
+            .rfind(|event| event.node == id && matches!(event.kind, EventKind::Truncated(_)))?;
         Some(format!("truncated at {} s", number::seconds(event.at.as_us(), 2)))
     }
 

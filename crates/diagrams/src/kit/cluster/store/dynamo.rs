@@ -235,7 +235,7 @@ impl ObservableStore for Dynamo {
             siblings,
             version,
             version_help,
-            special_role: "",
+            ..ServerView::default()
         }
     }
 

@@ -99,7 +99,7 @@ impl ObservableStore for IsrLog {
             siblings: 1,
             version: format!("epoch {}, #{}", disk.metadata.epoch, disk.high_watermark),
             version_help: "the leader epoch, and the number of committed entries (the high watermark)",
-            special_role: "",
+            ..ServerView::default()
         }
     }
 
@@ -132,7 +132,10 @@ impl ObservableStore for IsrLog {
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Notable(note.to_string()))
+        Some(match note {
+            Note::Truncated(_) => EventKind::Truncated(note.to_string()),
+            _ => EventKind::Notable(note.to_string()),
+        })
     }
 
     #[cfg(feature = "files")]

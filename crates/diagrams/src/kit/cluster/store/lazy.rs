@@ -75,7 +75,7 @@ impl ObservableStore for LazyReplication {
             siblings: 1,
             version,
             version_help,
-            special_role: "",
+            ..ServerView::default()
         }
     }
 

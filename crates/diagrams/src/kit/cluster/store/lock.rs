@@ -87,6 +87,7 @@ impl ObservableStore for Lock {
                     value,
                     siblings: 1,
                     version,
+                    short_version: lease.map_or_else(String::new, |lease| lease.epoch.to_string()),
                     version_help,
                     special_role: "",
                 }
@@ -109,6 +110,7 @@ impl ObservableStore for Lock {
                     version,
                     version_help,
                     special_role: "storage",
+                    ..ServerView::default()
                 }
             }
         }

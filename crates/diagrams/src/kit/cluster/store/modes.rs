@@ -103,9 +103,7 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
             modes::Note::Entered(mode, reachable) => {
                 Some(EventKind::ModeChanged(*mode, *reachable))
             }
-            modes::Note::Gated(outcome) => {
-                Some(EventKind::Routine(outcome.description().to_owned()))
-            }
+            modes::Note::Gated(outcome) => Some(EventKind::Called(*outcome)),
             modes::Note::CallerEntered(service, mode) => {
                 Some(EventKind::ServiceModeChanged(*service, *mode))
             }

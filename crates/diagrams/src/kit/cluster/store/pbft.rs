@@ -59,21 +59,19 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
     }
 
     fn server_view(state: &State) -> ServerView {
-        let version = ["undecided", "decided 0", "decided 1"];
-        let version = version[Pbft::decision(state).map_or(0, |value| usize::from(value) + 1)];
-        ServerView {
-            version: version.to_owned(),
-            version_help: "its decision",
-            ..ServerView::default()
-        }
+        let (version, short_version) = match Pbft::decision(state) {
+            Some(value) => (format!("decided {value}"), value.to_string()),
+            None => ("undecided".to_owned(), String::new()),
+        };
+        ServerView { version, short_version, version_help: "its decision", ..ServerView::default() }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Notable(match note {
-            Note::EnteredRound(view) => format!("changes to view {view}"),
-            Note::Decided(value) => format!("decides {value}"),
-            _ => return None,
-        }))
+        match note {
+            Note::EnteredRound(view) => Some(EventKind::Notable(format!("changes to view {view}"))),
+            Note::Decided(value) => Some(EventKind::Decided(*value)),
+            _ => None,
+        }
     }
 
     #[cfg(feature = "files")]

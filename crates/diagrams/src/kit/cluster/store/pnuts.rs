@@ -68,7 +68,7 @@ impl ObservableStore for Pnuts {
             siblings: 1,
             version,
             version_help,
-            special_role: "",
+            ..ServerView::default()
         }
     }
 

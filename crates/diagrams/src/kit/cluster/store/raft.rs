@@ -140,6 +140,7 @@ impl ObservableStore for Raft {
             version,
             version_help,
             special_role,
+            ..ServerView::default()
         }
     }
 
@@ -245,7 +246,7 @@ impl ObservableStore for Raft {
                 EventKind::Notable(format!("starts a pre-vote for term {term}"))
             }
             Note::Truncated { from } => {
-                EventKind::Notable(format!("truncates its log from entry {from}"))
+                EventKind::Truncated(format!("truncates its log from entry {from}"))
             }
             Note::InstalledSnapshot { index } => {
                 EventKind::Notable(format!("installs a snapshot up to entry {index}"))

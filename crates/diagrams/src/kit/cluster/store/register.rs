@@ -130,7 +130,7 @@ impl ObservableStore for Abd {
             siblings: 1,
             version,
             version_help,
-            special_role: "",
+            ..ServerView::default()
         }
     }
 
