@@ -7,7 +7,8 @@
 //! ◇S promises no more than that (Chandra and Toueg 1996, section 2.4: strong completeness,
 //! eventual weak accuracy).
 //!
-//! Configurations are stored as first found, and identified by a canonical key: see [`key`].
+//! The model checker sees only a configuration's canonical [`key`], which is called `encoded` in
+//! the trait methods. The game stores the first configuration that it finds for each key.
 
 use super::execution::Execution;
 use super::fault_model::{FaultModel, FaultModelView, ProcessState};
@@ -27,12 +28,22 @@ use std::collections::BTreeMap;
 /// remaining processes wait for each other.
 const ROUND_LEAD_MAX: u32 = 1;
 
+/// Added to a recent timestamp in a key, to keep it apart from the ranks of old timestamps. At most
+/// three processes and six messages carry a timestamp, so ranks stay below this offset.
+const RECENT_STAMP_OFFSET: u32 = 16;
+
+/// Set in the first word of an undecided key, so that it differs from every set of decided values.
+const UNDECIDED_TAG: u32 = 8;
+
 /// The game for Chandra and Toueg's protocol, whose moves are deliveries and suspicions.
 pub struct DetectorGame {
+    /// One machine for each input vector.
     starts: Vec<FaultModel<ChandraToueg>>,
+    /// The process that crashed before its first step, if any.
     dead: Option<NodeId>,
+    /// [`ROUND_LEAD_MAX`], or `None` if the game needs no bound.
     max_lead: Option<u32>,
-    found: BTreeMap<Vec<u32>, Config>,
+    configs_by_key: BTreeMap<Vec<u32>, Config>,
 }
 
 /// A message in flight, as sender, receiver and message.
@@ -58,7 +69,7 @@ enum ProcessEvent {
 }
 
 impl ProcessEvent {
-    fn to(self) -> NodeId {
+    fn process(self) -> NodeId {
         match self {
             Self::Deliver((_, to, _)) | Self::Suspect(to) => to,
         }
@@ -102,7 +113,7 @@ impl DetectorGame {
         };
         let starts = models::input_vectors(PROCESSES).into_iter().map(start).collect();
         let max_lead = dead.is_none().then_some(ROUND_LEAD_MAX);
-        Self { starts, dead, max_lead, found: BTreeMap::new() }
+        Self { starts, dead, max_lead, configs_by_key: BTreeMap::new() }
     }
 
     /// Returns a machine for taking steps. Any will do, because inputs are read only at boot.
@@ -120,40 +131,43 @@ impl DetectorGame {
         if config.decided() != 0 {
             return Vec::new();
         }
-        let now = config
+        let deliverable = config
             .messages
             .iter()
             .filter(|sent| config.message_disposition(sent) == Disposition::Now);
-        let mut all: Vec<ProcessEvent> = now.copied().map(ProcessEvent::Deliver).collect();
+        let mut events: Vec<ProcessEvent> =
+            deliverable.copied().map(ProcessEvent::Deliver).collect();
         let trusted = self.trusted();
         for node in (0..PROCESSES).map(NodeId) {
             let Some(state) = config.state(node) else { continue };
             let coordinator = self.machine().inner.coordinator(state.round());
-            let is_safe = config.accurate && Some(coordinator) == trusted;
-            if state.waits_for_coordinator() && !is_safe {
-                all.push(ProcessEvent::Suspect(node));
+            let is_trusted = config.accurate && Some(coordinator) == trusted;
+            if state.waits_for_coordinator() && !is_trusted {
+                events.push(ProcessEvent::Suspect(node));
             }
         }
-        all
+        events
     }
 
-    /// Returns the enabled events that respect the bound on rounds, with their successors.
+    /// Returns the enabled events that respect the bound on rounds, with their successors. The
+    /// model checker's action numbers are indices into this list.
     fn allowed(&self, config: &Config) -> Vec<(ProcessEvent, Config)> {
-        let each = self.enabled_events(config).into_iter();
-        let each = each.map(|process_event| (process_event, self.successor(config, process_event)));
+        let moves = self.enabled_events(config).into_iter();
+        let moves =
+            moves.map(|process_event| (process_event, self.successor(config, process_event)));
         let within_bound =
             |next: &Config| self.max_lead.is_none_or(|max_lead| next.round_lead() <= max_lead);
-        each.filter(|(_, next)| within_bound(next)).collect()
+        moves.filter(|(_, next)| within_bound(next)).collect()
     }
 
     fn successor(&self, config: &Config, process_event: ProcessEvent) -> Config {
         let mut next = config.clone();
-        let me = process_event.to();
+        let me = process_event.process();
         let mut events = Vec::new();
         match process_event {
-            ProcessEvent::Deliver(sent) => {
+            ProcessEvent::Deliver(sent @ (from, _, msg)) => {
                 next.messages.retain(|other| *other != sent);
-                events.push(Event::Message { from: sent.0, msg: sent.2 });
+                events.push(Event::Message { from, msg });
             }
             ProcessEvent::Suspect(_) => {
                 let commands =
@@ -173,7 +187,7 @@ impl DetectorGame {
     fn push(&mut self, config: Config, by: Actor, out: &mut Successors) {
         let key = key(&config);
         out.push(&key, by);
-        self.found.entry(key).or_insert(config);
+        self.configs_by_key.entry(key).or_insert(config);
     }
 }
 
@@ -196,27 +210,38 @@ fn send(config: &mut Config, me: NodeId, mut out: Effects<FaultModel<ChandraToue
 /// Rounds are counted from the slowest process, in whole rotations so that the coordinator stays
 /// the same. An estimate's timestamp matters only by its order relative to other timestamps and to
 /// future rounds, so old timestamps are replaced by their rank.
+///
+/// A decision ends the game, so the key of a decided configuration is just the decided values. Any
+/// other key has one word for the detector, one for each process and one for each message:
+///
+/// | Bits    | 16 and up | 8 to 15   | 4 to 7           | 1 to 3 | 0     |
+/// |---------|-----------|-----------|------------------|--------|-------|
+/// | Process | round     | timestamp | phase, from 1    |        | value |
+/// | Message | round     | timestamp | sender, receiver | kind   | value |
+///
+/// The word of the crashed process is 0.
 fn key(config: &Config) -> Vec<u32> {
     let decided = u32::from(config.decided());
     if decided != 0 {
         return vec![decided];
     }
-    let least = config.states().map(State::round).min().unwrap_or(1);
-    let base = (least - 1) / u32::from(PROCESSES) * u32::from(PROCESSES);
-    let stamps = config.states().map(|state| state.estimate().1);
-    let sent = config.messages.iter().filter_map(|(_, _, msg)| match msg {
+    let slowest_round = config.states().map(State::round).min().unwrap_or(1);
+    // The last round of the last rotation that every process has completed.
+    let base = (slowest_round - 1) / u32::from(PROCESSES) * u32::from(PROCESSES);
+    let stamps = config.states().map(State::estimate).map(|(_, since)| since);
+    let message_stamps = config.messages.iter().filter_map(|(_, _, msg)| match msg {
         Message::Estimate(_, _, since) => Some(*since),
         _ => None,
     });
-    let mut old: Vec<u32> = stamps.chain(sent).filter(|since| *since <= base).collect();
-    old.sort_unstable();
-    old.dedup();
-    // At most three processes and six messages carry a timestamp, so ranks stay below 16.
-    let stamp = |since: u32| match old.iter().position(|own| *own == since) {
+    let mut old_stamps: Vec<u32> =
+        stamps.chain(message_stamps).filter(|since| *since <= base).collect();
+    old_stamps.sort_unstable();
+    old_stamps.dedup();
+    let stamp = |since: u32| match old_stamps.iter().position(|old_stamp| *old_stamp == since) {
         Some(rank) => rank as u32,
-        None => since - base + 16,
+        None => since - base + RECENT_STAMP_OFFSET,
     };
-    let process = |process_state: &ProcessState<ChandraToueg>| {
+    let encode_process = |process_state: &ProcessState<ChandraToueg>| {
         let Some(alive) = process_state else { return 0 };
         let (value, since) = alive.state.estimate();
         let phase = alive.state.phase() as u32 + 1;
@@ -233,10 +258,11 @@ fn key(config: &Config) -> Vec<u32> {
         let pair = u32::from(from.0) << 2 | u32::from(to.0);
         (round - base) << 16 | since << 8 | pair << 4 | kind << 1 | u32::from(value)
     };
-    let mut encoded = vec![8 | u32::from(config.accurate)];
-    encoded.extend(config.processes.iter().map(process));
+    let mut encoded = vec![UNDECIDED_TAG | u32::from(config.accurate)];
+    encoded.extend(config.processes.iter().map(encode_process));
     encoded.extend(config.messages.iter().map(encode_message));
-    encoded[1 + usize::from(PROCESSES)..].sort_unstable();
+    let first_message = 1 + usize::from(PROCESSES);
+    encoded[first_message..].sort_unstable();
     encoded
 }
 
@@ -251,23 +277,25 @@ impl Model for DetectorGame {
                 config.processes.push(machine.boot(node, Default::default(), &mut effects));
                 sent.push((node, effects));
             }
+            // `send` reads the receiver's state, so all processes must have booted first.
             sent.into_iter().for_each(|(node, effects)| send(&mut config, node, effects));
             self.push(config, Actor::ENVIRONMENT, out);
         }
     }
 
     fn expand(&mut self, encoded: &[u32], out: &mut Successors) {
-        let config = self.found[encoded].clone();
+        let config = self.configs_by_key[encoded].clone();
         for (process_event, next) in self.allowed(&config) {
-            self.push(next, Actor::process(process_event.to().0), out);
+            self.push(next, Actor::process(process_event.process().0), out);
         }
+        // One more action, after the allowed events, makes the detector accurate.
         if !config.accurate && config.decided() == 0 {
             self.push(Config { accurate: true, ..config }, Actor::ENVIRONMENT, out);
         }
     }
 
     fn inspect(&mut self, encoded: &[u32]) -> StateInfo {
-        let decided = self.found[encoded].decided();
+        let decided = self.configs_by_key[encoded].decided();
         StateInfo { decided, holds: 0, end: decided != 0 }
     }
 
@@ -279,8 +307,9 @@ impl Model for DetectorGame {
         self.delivery(encoded, action).payload
     }
 
+    /// Returns the status of action `event` after action `taken` has happened first.
     fn action_status(&mut self, encoded: &[u32], taken: u32, event: u32) -> ActionStatus {
-        let config = self.found[encoded].clone();
+        let config = self.configs_by_key[encoded].clone();
         let allowed = self.allowed(&config);
         let (Some((taken, next)), Some((event, _))) =
             (allowed.get(taken as usize), allowed.get(event as usize))
@@ -290,7 +319,7 @@ impl Model for DetectorGame {
         let is_pending = |process_event: &ProcessEvent| match process_event {
             ProcessEvent::Deliver(sent) => next.messages.contains(sent),
             // After the process has taken a step, it would suspect a different coordinator.
-            ProcessEvent::Suspect(node) => taken.to() != *node,
+            ProcessEvent::Suspect(node) => taken.process() != *node,
         };
         match self.allowed(next).iter().position(|(process_event, _)| process_event == event) {
             _ if taken == event => ActionStatus::Unknown,
@@ -303,7 +332,8 @@ impl Model for DetectorGame {
 
 impl Game for DetectorGame {
     fn delivery(&mut self, encoded: &[u32], action: u32) -> Delivery {
-        let config = &self.found[encoded];
+        let config = &self.configs_by_key[encoded];
+        // The only action beyond the allowed events is the one that makes the detector accurate.
         let clock = || Delivery::clock(NodeId(0));
         self.allowed(config).get(action as usize).map_or_else(clock, |(process_event, _)| {
             match process_event {
@@ -313,16 +343,17 @@ impl Game for DetectorGame {
                 ProcessEvent::Suspect(to) => {
                     let round = config.state(*to).map_or(1, State::round);
                     let suspect = self.machine().inner.coordinator(round);
-                    let has =
+                    let truth =
                         if self.dead == Some(suspect) { "has crashed" } else { "has not crashed" };
-                    let payload = format!("{} {has}", name(suspect));
+                    let payload = format!("{} {truth}", name(suspect));
                     Delivery { to: *to, from: detector(suspect), outcome: 0, payload }
                 }
             }
         })
     }
 
-    fn completed_rounds(&mut self, _words: &[u32]) -> u32 {
+    /// Rounds are not counted: this game's probability curves count deliveries instead.
+    fn completed_rounds(&mut self, _encoded: &[u32]) -> u32 {
         0
     }
 

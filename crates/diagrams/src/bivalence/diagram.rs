@@ -1,4 +1,8 @@
 //! The `Diagram` implementation of the undecided run, and its view state.
+//!
+//! The run exists only once the search of the state graph is complete. Until then,
+//! [`Schedule::played`] is `None`, and most methods return nothing. One second of playback is one
+//! delivery, also called a *step*.
 
 use super::ENTRY;
 use super::draw::{Camera, DragRegions, ExplanationTab, LEVELS, Picture};
@@ -21,8 +25,12 @@ use machine::Time;
 use params::Warning;
 use scene::{Point, Scene, Target};
 
-/// The approximate cost of one auxiliary run, in events of a work slice.
-const RUN_EVENTS: u32 = 500;
+/// The approximate cost, in simulator events, of one random run for the probability curves.
+const EVENTS_PER_MEASURED_RUN: u32 = 500;
+
+/// The range of [`ViewState::levels`].
+const LEVELS_MIN: u32 = 3;
+const LEVELS_MAX: u32 = 40;
 
 /// The diagram's state apart from the run: the current snapshot and the view settings.
 pub struct Bivalence {
@@ -34,7 +42,9 @@ pub struct Bivalence {
 /// View settings that the user can change without changing the run.
 #[derive(Clone, Copy)]
 struct ViewState {
+    /// The number of recent configurations that the tree shows.
     levels: u32,
+    /// True if the tree also shows the deliveries that were not chosen.
     siblings: bool,
     /// The selected explanation tab. With `None`, the diagram picks one.
     tab: Option<ExplanationTab>,
@@ -117,21 +127,21 @@ impl Diagram for Bivalence {
 
     fn sync_to_playhead(&mut self, _params: &Params, run: &mut Schedule) {
         let step = run.step_now();
-        self.view.picked = self.view.picked.filter(|(at, _)| *at == step);
-        let shown = (self.view.levels, self.view.picked.map(|(_, pair)| pair));
+        self.view.picked = self.view.picked.filter(|(picked_step, _)| *picked_step == step);
+        let picked = self.view.picked.map(|(_, endpoints)| endpoints);
         if let Some((state_graph, played, _)) = run.parts() {
-            self.snapshot = state_graph.snapshot(&played.run, step, shown);
+            self.snapshot = state_graph.snapshot(&played.run, step, (self.view.levels, picked));
         }
     }
 
+    /// Computes the probability curves, a few runs at a time. Returns true if more work remains.
     fn work_auxiliary(&mut self, params: &Params, run: &mut Schedule, events: u32) -> bool {
         let Some((state_graph, played, _)) = run.parts() else { return false };
         if played.curves.is_none() {
             played.curves = UndecidedCurves::of(state_graph, &played.layers, params);
         }
-        let measured = played.curves.as_mut();
-        measured.is_some_and(|curves| {
-            curves.measure(state_graph, params, events.div_ceil(RUN_EVENTS) as usize)
+        played.curves.as_mut().is_some_and(|curves| {
+            curves.measure(state_graph, params, events.div_ceil(EVENTS_PER_MEASURED_RUN) as usize)
         })
     }
 
@@ -142,17 +152,17 @@ impl Diagram for Bivalence {
         let view = &mut self.view;
         match (command, argument) {
             ("at", step) => run.seek(Time::s(step.parse().unwrap_or(0))),
-            ("why", code) => {
-                if let Some(UserChoice::Deliver(to, from)) = play::read(code) {
+            ("why", delivery) => {
+                if let Some(UserChoice::Deliver(to, from)) = play::read(delivery) {
                     view.picked = Some((run.step_now(), (to, from)));
                     view.tab = Some(ExplanationTab::Delay);
                 }
             }
             ("lens", name) => view.tab = Some(ExplanationTab::from_id(name)),
-            ("levels", "more") => view.levels = (view.levels * 2).min(40),
-            ("levels", "less") => view.levels = (view.levels / 2).max(3),
+            ("levels", "more") => view.levels = (view.levels * 2).min(LEVELS_MAX),
+            ("levels", "less") => view.levels = (view.levels / 2).max(LEVELS_MIN),
             ("zoom", direction) => view.camera = view.camera.zoomed(direction == "in"),
-            ("pan", by) => view.camera = self.drag_regions.panned(view.camera, by),
+            ("pan", offset) => view.camera = self.drag_regions.panned(view.camera, offset),
             ("siblings", _) => view.siblings = !view.siblings,
             _ => return Err(format!("There is no {code}.")),
         }
@@ -193,8 +203,7 @@ impl Diagram for Bivalence {
         if at.run.played().is_none() {
             return Vec::new();
         }
-        let shown = (self.view.levels, self.view.siblings);
-        super::menu::choices(&self.snapshot, shown, target)
+        super::menu::choices(&self.snapshot, (self.view.levels, self.view.siblings), target)
     }
 
     fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
@@ -207,7 +216,7 @@ impl Diagram for Bivalence {
             return;
         };
         // Where the theorem does not apply, the interesting question is how soon a run decides.
-        let first = if at.params.has_coin_or_oracle() {
+        let default_tab = if at.params.has_coin_or_oracle() {
             ExplanationTab::Probability
         } else {
             ExplanationTab::Delay
@@ -218,7 +227,7 @@ impl Diagram for Bivalence {
             has_rounds: at.params.has_rounds(),
             state_graph: &at.run.state_graph,
             layers: &played.layers,
-            tab: self.view.tab.unwrap_or(first),
+            tab: self.view.tab.unwrap_or(default_tab),
             camera: self.view.camera,
             siblings: self.view.siblings,
             is_users_turn: at.run.is_users_turn(),
@@ -263,8 +272,8 @@ impl Diagram for Bivalence {
             run: &played.run,
             now,
         };
-        let touched = at.run.choice_count() > 0;
-        tasks.all().map(|(id, done)| (id, touched && done)).to_vec()
+        let has_user_choices = at.run.choice_count() > 0;
+        tasks.all().map(|(id, done)| (id, has_user_choices && done)).to_vec()
     }
 
     fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {

@@ -14,14 +14,20 @@ use super::probability::UndecidedCurves;
 use super::snapshot::Snapshot;
 use super::state_graph::StateGraph;
 pub use processes::draw_message_mark;
-pub use tree::{PENDING, taken};
+pub use tree::{PENDING, taken_style};
 pub use viewport::{Camera, DragRegions};
 
 use figure::Frame;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
-/// The number of levels of the path that are shown at first.
+/// The number of recent configurations that the tree shows at first.
 pub const LEVELS: u32 = 5;
+
+/// Indices into the views of the diagram's `Entry`. The remaining view is the tree of all branches.
+const PATH_VIEW: usize = 0;
+const PROCESSES_VIEW: usize = 2;
+const EXPLANATION_VIEW: usize = 3;
+const GRAPH_VIEW: usize = 4;
 
 /// The left margin of a view's heading and captions.
 const MARGIN: f32 = 16.0;
@@ -80,32 +86,32 @@ impl ExplanationTab {
 impl Picture<'_> {
     /// Draws the views that `frame` asks for. Returns the regions that can be dragged.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> DragRegions {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         let mut drag_regions = DragRegions::default();
         match frame.view {
-            Some(0) => path::draw(self, all, scene),
-            Some(2) => processes::draw(self, all, scene),
-            Some(3) => explanation::draw(self, all, scene),
-            Some(4) => drag_regions.graph = Some(graph::draw(self, all, scene)),
-            Some(_) => drag_regions.tree = Some(tree::draw(self, all, scene)),
-            None => drag_regions = self.draw_side_by_side(all, scene),
+            Some(PATH_VIEW) => path::draw(self, canvas, scene),
+            Some(PROCESSES_VIEW) => processes::draw(self, canvas, scene),
+            Some(EXPLANATION_VIEW) => explanation::draw(self, canvas, scene),
+            Some(GRAPH_VIEW) => drag_regions.graph = Some(graph::draw(self, canvas, scene)),
+            Some(_) => drag_regions.tree = Some(tree::draw(self, canvas, scene)),
+            None => drag_regions = self.draw_side_by_side(canvas, scene),
         }
         drag_regions
     }
 
-    fn draw_side_by_side(&self, all: Rect, scene: &mut Scene) -> DragRegions {
+    fn draw_side_by_side(&self, canvas: Rect, scene: &mut Scene) -> DragRegions {
         let (tree_share, middle_share, processes_share) = (0.47, 0.32, 0.53);
-        let (left, rest) = all.split_left((all.w * tree_share).round());
-        let (middle, right) = rest.split_left((all.w * middle_share).round());
-        let (top, bottom) = middle.split_top((all.h * processes_share).round());
+        let (left, rest) = canvas.split_left((canvas.w * tree_share).round());
+        let (middle, right) = rest.split_left((canvas.w * middle_share).round());
+        let (top, bottom) = middle.split_top((canvas.h * processes_share).round());
         let tree = Some(tree::draw(self, left, scene));
         processes::draw(self, top, scene);
         explanation::draw(self, bottom, scene);
         let graph = Some(graph::draw(self, right, scene));
         let hairline = Style::stroke(Token::Line, 1.25);
         for x in [middle.x, right.x] {
-            scene.line(Point::new(x, 0.0), Point::new(x, all.h), hairline);
+            scene.line(Point::new(x, 0.0), Point::new(x, canvas.h), hairline);
         }
         scene.line(Point::new(middle.x, bottom.y), Point::new(middle.right(), bottom.y), hairline);
         DragRegions { tree, graph }
@@ -114,10 +120,10 @@ impl Picture<'_> {
 
 /// Draws a placeholder while the graph is searched.
 pub fn placeholder(frame: Frame, states: u32, scene: &mut Scene) {
-    let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-    scene.rect(all, 0.0, Style::fill(Token::Surface));
+    let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
+    scene.rect(canvas, 0.0, Style::fill(Token::Surface));
     let text = format!("Searching all schedules: {states} configurations");
-    scene.text_middle(all.center(), text, TextStyle::new(13.0).muted().middle());
+    scene.text_middle(canvas.center(), text, TextStyle::new(13.0).muted().middle());
 }
 
 /// Draws a view's heading.

@@ -11,6 +11,9 @@ use machine::{Effect, Effects, Event, Machine, NodeId};
 use protocols::consensus::{Consensus, Note, bit_symbol};
 use std::hash::{Hash, Hasher};
 
+/// The coin outcome to pass for a step that is not a delivery, and so has none.
+const NO_TOSS: u32 = 0;
+
 /// The state of a process, formatted for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProcessSummary {
@@ -43,17 +46,27 @@ pub struct PendingMessage {
     pub is_ready: bool,
 }
 
+/// A message in the network. [`PendingMessage`] is its form for display.
+#[derive(Clone)]
+struct InFlight {
+    id: u32,
+    from: NodeId,
+    to: NodeId,
+    msg: Msg,
+    sent_step: u32,
+}
+
 /// The states of all processes and the messages in flight, at one step of a run.
 #[derive(Clone)]
 pub struct Execution {
     machine: FaultModel<Protocol>,
     view: FaultModelView<ProtocolView>,
     states: Vec<ProcessState<Protocol>>,
-    sent: Vec<Option<Msg>>,
-    /// The messages in flight, as sender, receiver, message and `(since, id)`. See
-    /// [`PendingMessage::since`] and [`PendingMessage::id`].
-    messages: Vec<(NodeId, NodeId, Msg, (u32, u32))>,
-    count: u32,
+    /// The last message that each node sent.
+    last_sent: Vec<Option<Msg>>,
+    /// The messages in flight, oldest first.
+    messages: Vec<InFlight>,
+    next_id: u32,
     notes: Vec<(NodeId, Note)>,
 }
 
@@ -64,48 +77,49 @@ impl Execution {
         view: FaultModelView<ProtocolView>,
         nodes: usize,
     ) -> Self {
-        let mut run = Self {
+        let mut execution = Self {
             view,
             states: Vec::new(),
-            sent: vec![None; nodes],
+            last_sent: vec![None; nodes],
             messages: Vec::new(),
-            count: 0,
+            next_id: 0,
             notes: Vec::new(),
             machine,
         };
         for node in (0..nodes as u8).map(NodeId) {
             let mut out = Effects::default();
-            let state = run.machine.boot(node, Disk::default(), &mut out);
-            run.states.push(state);
-            run.apply_effects(node, out, (0, 0));
+            let state = execution.machine.boot(node, Disk::default(), &mut out);
+            execution.states.push(state);
+            execution.apply_effects(node, out, NO_TOSS, 0);
         }
-        run
+        execution
     }
 
-    /// Returns the index of the message that a delivery refers to. If no text matches because the
-    /// graph numbers rounds differently, returns the message that the receiver would process now.
+    /// Returns true if the receiver would process the message now rather than in a later phase.
+    fn is_ready(&self, InFlight { from, to, msg, .. }: &InFlight) -> bool {
+        self.view.disposition(*to, &self.states[to.index()], *from, msg) == Disposition::Now
+    }
+
+    /// Returns the index of the message that a delivery of the graph refers to.
+    ///
+    /// That is the ready message with the delivery's text, once its round is lowered by `shift`.
+    /// If the graph numbers rounds in another way and no text matches, it is the first ready
+    /// message between the same two nodes.
     pub fn find(&self, delivery: &Delivery, shift: u32) -> Option<usize> {
-        let own = |(from, to): (&NodeId, &NodeId)| (*from, *to) == (delivery.from, delivery.to);
-        let matching = self.messages.iter().position(|(from, to, msg, _)| {
-            let mut shifted = msg.clone();
+        let same_endpoints =
+            |message: &InFlight| (message.from, message.to) == (delivery.from, delivery.to);
+        let same_text = self.messages.iter().position(|message| {
+            let mut shifted = message.msg.clone();
             if shift > 0 {
                 self.view.shift(&mut shifted, shift);
             }
-            own((from, to)) && self.view.describe_message(&shifted) == delivery.payload
+            same_endpoints(message) && self.view.describe_message(&shifted) == delivery.payload
         });
-        let is_ready = |to: &NodeId, from, msg: &Msg| {
-            self.view.disposition(*to, &self.states[to.index()], from, msg) == Disposition::Now
-        };
-        matching
-            .filter(|at| {
-                let (from, to, msg, _) = &self.messages[*at];
-                is_ready(to, *from, msg)
-            })
-            .or_else(|| {
-                self.messages
-                    .iter()
-                    .position(|(from, to, msg, _)| own((from, to)) && is_ready(to, *from, msg))
-            })
+        same_text.filter(|index| self.is_ready(&self.messages[*index])).or_else(|| {
+            self.messages
+                .iter()
+                .position(|message| same_endpoints(message) && self.is_ready(message))
+        })
     }
 
     /// Makes a process suspect the coordinator that it is waiting for.
@@ -115,31 +129,38 @@ impl Execution {
         for code in commands.into_iter().flatten() {
             let mut out = Effects::default();
             self.machine.step(me, &mut self.states[me.index()], Event::Command(code), &mut out);
-            self.apply_effects(me, out, (0, step));
+            self.apply_effects(me, out, NO_TOSS, step);
         }
     }
 
     /// Applies the effects of a step, and drops obsolete messages, whose delivery changes nothing.
+    /// A coin toss is answered at once with `coin_outcome`, which can cause further effects.
     fn apply_effects(
         &mut self,
         me: NodeId,
         mut out: Effects<FaultModel<Protocol>>,
-        at: (u32, u32),
+        coin_outcome: u32,
+        step: u32,
     ) {
-        let (outcome, step) = at;
         let mut effects: Vec<_> = out.drain().collect();
         while !effects.is_empty() {
             for effect in std::mem::take(&mut effects) {
                 match effect {
                     Effect::Send { to, msg } => {
-                        self.sent[me.index()] = Some(msg.clone());
-                        self.messages.push((me, to, msg, (step, self.count)));
-                        self.count += 1;
+                        self.last_sent[me.index()] = Some(msg.clone());
+                        self.messages.push(InFlight {
+                            id: self.next_id,
+                            from: me,
+                            to,
+                            msg,
+                            sent_step: step,
+                        });
+                        self.next_id += 1;
                     }
                     Effect::Choose { .. } => {
                         let mut out = Effects::default();
                         let state = &mut self.states[me.index()];
-                        self.machine.step(me, state, Event::Chosen(outcome), &mut out);
+                        self.machine.step(me, state, Event::Chosen(coin_outcome), &mut out);
                         effects.extend(out.drain());
                     }
                     Effect::Note(note) => self.notes.push((me, note)),
@@ -148,7 +169,8 @@ impl Execution {
             }
         }
         let (view, states) = (&self.view, &self.states);
-        self.messages.retain(|(from, to, msg, _)| {
+        self.messages.retain(|InFlight { from, to, msg, .. }| {
+            // During `start`, the receiver may not have booted yet.
             let state = states.get(to.index());
             state.is_none_or(|state| view.disposition(*to, state, *from, msg) != Disposition::Never)
         });
@@ -166,12 +188,12 @@ impl Execution {
         if suspected(delivery.from).is_some() {
             return self.suspect(delivery.to, step);
         }
-        let Some(at) = self.find(delivery, shift) else { return };
-        let (from, to, msg, _) = self.messages.remove(at);
+        let Some(index) = self.find(delivery, shift) else { return };
+        let InFlight { from, to, msg, .. } = self.messages.remove(index);
         let mut out = Effects::default();
         let state = &mut self.states[to.index()];
         self.machine.step(to, state, Event::Message { from, msg }, &mut out);
-        self.apply_effects(to, out, (delivery.outcome, step));
+        self.apply_effects(to, out, delivery.outcome, step);
     }
 
     /// Returns a summary of each process.
@@ -195,22 +217,21 @@ impl Execution {
                 dead: false,
             }
         };
-        self.states.iter().zip(&self.sent).take(usize::from(PROCESSES)).map(summary).collect()
+        // The dealer of a common coin is a further node, but not a process.
+        self.states.iter().zip(&self.last_sent).take(usize::from(PROCESSES)).map(summary).collect()
     }
 
     /// Returns the messages that can still be processed, oldest first.
     pub fn messages(&self) -> Vec<PendingMessage> {
-        let message =
-            |(from, to, msg, (since, id)): &(NodeId, NodeId, Msg, (u32, u32))| PendingMessage {
-                id: *id,
-                from: *from,
-                to: *to,
-                payload: display_text(&self.view.describe_message(msg)),
-                since: *since,
-                is_ready: self.view.disposition(*to, &self.states[to.index()], *from, msg)
-                    == Disposition::Now,
-            };
-        self.messages.iter().map(message).collect()
+        let pending = |message: &InFlight| PendingMessage {
+            id: message.id,
+            from: message.from,
+            to: message.to,
+            payload: display_text(&self.view.describe_message(&message.msg)),
+            since: message.sent_step,
+            is_ready: self.is_ready(message),
+        };
+        self.messages.iter().map(pending).collect()
     }
 
     /// Returns the notes that the processes emitted in the last step.
@@ -223,8 +244,11 @@ impl Execution {
         let mut hasher = machine::StableHasher::default();
         self.states.hash(&mut hasher);
         // No process can observe the order of this list, so it must not affect the hash.
-        let mut messages: Vec<_> =
-            self.messages.iter().map(|it| (it.0, it.1, &it.2, it.3.0)).collect();
+        let mut messages: Vec<_> = self
+            .messages
+            .iter()
+            .map(|message| (message.from, message.to, &message.msg, message.sent_step))
+            .collect();
         machine::sort(&mut messages);
         messages.hash(&mut hasher);
         hasher.finish()

@@ -32,12 +32,12 @@ pub struct RunningProcess<S> {
 
 impl<M: Machine> FaultModel<M> {
     /// Forwards the effects of the inner machine, which has no timers of its own.
-    fn forward_effects(from: &mut Effects<M>, to: &mut Effects<Self>) {
-        for effect in from.drain() {
+    fn forward_effects(inner: &mut Effects<M>, out: &mut Effects<Self>) {
+        for effect in inner.drain() {
             match effect {
-                Effect::Send { to: receiver, msg } => to.send(receiver, msg),
-                Effect::Choose { of } => to.choose(of),
-                Effect::Note(note) => to.note(note),
+                Effect::Send { to, msg } => out.send(to, msg),
+                Effect::Choose { of } => out.choose(of),
+                Effect::Note(note) => out.note(note),
                 Effect::SetTimer(..) | Effect::CancelTimer(_) => {}
             }
         }
@@ -58,6 +58,7 @@ impl<M: Machine> Machine for FaultModel<M> {
             return None;
         }
         if self.synchronous.is_some() {
+            // The clock may become reliable at any time.
             out.set_timer((), Time::ZERO..=Time::MAX);
         }
         let mut effects = Effects::default();
@@ -79,6 +80,7 @@ impl<M: Machine> Machine for FaultModel<M> {
                 alive.synchronous = true;
                 return;
             }
+            // The other events only change their type, from `Event<Self>` to `Event<M>`.
             Event::Message { from, msg } => Event::Message { from, msg },
             Event::Command(code) => Event::Command(code),
             Event::Chosen(choice) => Event::Chosen(choice),

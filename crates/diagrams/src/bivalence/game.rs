@@ -1,4 +1,10 @@
 //! The protocols as scheduling games, in which each move delivers one pending message.
+//!
+//! The model checker stores a configuration as `encoded` words, and numbers the *actions* that are
+//! possible in it. A game translates those actions into [`Delivery`] values.
+//!
+//! Node ids name the processes first, then the dealer of the common coin, and then one
+//! *pseudo-sender* for each process, so that a suspicion can be treated as a delivery.
 
 use super::detector_game::DetectorGame;
 use super::execution::Execution;
@@ -61,7 +67,8 @@ pub struct Delivery {
 }
 
 impl Delivery {
-    /// Returns the move in which the clock of `node` becomes reliable. It delivers no message.
+    /// Returns the move in which the clock of `node` becomes reliable. It delivers no message, and
+    /// is recognized by having the same sender and receiver.
     #[must_use]
     pub fn clock(node: NodeId) -> Self {
         Self { to: node, from: node, outcome: 0, payload: String::new() }
@@ -105,16 +112,18 @@ pub fn open(params: &Params) -> Box<dyn Game> {
         params::Protocol::ChandraToueg => return Box::new(DetectorGame::new(dead)),
         params::Protocol::BenOr => {
             let coin = coin(params.toss);
-            let starts: Vec<BenOr> = inputs.map(|inputs| BenOr::new(inputs, 1, coin)).collect();
+            let tolerated_crashes = 1;
+            let starts: Vec<BenOr> =
+                inputs.map(|inputs| BenOr::new(inputs, tolerated_crashes, coin)).collect();
             // Reliable clocks reveal a crash, so a process can wait for all correct processes.
             let quorum = PROCESSES - u8::from(dead.is_some());
             let synchronous = |start: &BenOr| Protocol::BenOr(BenOr { quorum, ..start.clone() });
             let synchronous = params.clocks.then(|| starts.iter().map(synchronous).collect());
-            let (nodes, view) =
-                (starts[0].nodes(), ben_or::system(PROCESSES, 1, coin).view().clone());
+            let nodes = starts[0].nodes();
+            let view = ben_or::system(PROCESSES, tolerated_crashes, coin).view().clone();
             let starts = starts.into_iter().map(Protocol::BenOr).collect();
             // After a crash, the two remaining processes wait for each other and need no bound.
-            let needs_bound = unbounded(params.toss) && dead.is_none();
+            let needs_bound = has_infinite_graph(params.toss) && dead.is_none();
             return Box::new(
                 MachineGame::new(starts, nodes, ProtocolView::BenOr(view), dead)
                     .with_clocks(synchronous)
@@ -143,7 +152,7 @@ fn coin(toss: CoinRule) -> Coin {
 }
 
 /// Returns true if this coin's graph is infinite without a bound on rounds.
-fn unbounded(toss: CoinRule) -> bool {
+fn has_infinite_graph(toss: CoinRule) -> bool {
     matches!(toss, CoinRule::Local | CoinRule::Own | CoinRule::Pid)
 }
 
@@ -164,6 +173,7 @@ struct MachineGame {
     system: System<FaultModel<Protocol>, FaultModelView<ProtocolView>>,
     /// The number of rounds by which a process may lead the slowest one, if there is a bound.
     max_lead: Option<u32>,
+    /// One machine for each input vector.
     starts: Vec<FaultModel<Protocol>>,
     nodes: usize,
     view: FaultModelView<ProtocolView>,
@@ -202,7 +212,8 @@ impl MachineGame {
 
 impl MachineGame {
     /// Returns the number of unreliable clocks. Their actions come last among a state's actions.
-    fn clocks(&self, encoded: &[u32]) -> usize {
+    /// Each such clock is a pending timer, and the processes have no other timers.
+    fn unreliable_clocks(&self, encoded: &[u32]) -> usize {
         let timers = |process: &Process<FaultModel<Protocol>>| match process {
             Process::Up(_, timers) => timers.len(),
             Process::Down(_) => 0,
@@ -219,21 +230,24 @@ impl MachineGame {
         least.zip(most).is_none_or(|(least, most)| most - least <= max_lead)
     }
 
-    /// Returns the indices of the system's actions that the game allows.
+    /// Returns the indices of the system's actions that respect the bound on rounds, and leaves all
+    /// of the system's successors in `out`.
     fn allowed(&mut self, encoded: &[u32], out: &mut Successors) -> Vec<u32> {
         out.clear();
         self.system.expand(encoded, out);
         let mut allowed: Vec<u32> = Vec::new();
         let mut first = 0;
         while first < out.len() {
+            // `first..end` is one delivery, with an action for each outcome of its coin toss. The
+            // scheduler cannot choose the outcome, so the game allows all of them or none.
             let mut end = first + 1;
             while end < out.len() && out.actor(end).is_outcome() {
                 end += 1;
             }
-            let close = |at| {
-                self.max_lead.is_none_or(|max_lead| self.within_bound(out.state(at), max_lead))
+            let is_within_bound = |action| {
+                self.max_lead.is_none_or(|max_lead| self.within_bound(out.state(action), max_lead))
             };
-            if (first..end).all(close) {
+            if (first..end).all(is_within_bound) {
                 allowed.extend(first as u32..end as u32);
             }
             first = end;
@@ -248,17 +262,18 @@ impl Model for MachineGame {
     }
 
     fn expand(&mut self, state: &[u32], out: &mut Successors) {
-        let clocks = self.clocks(state);
-        if self.max_lead.is_none() && clocks == 0 {
+        let unreliable_clocks = self.unreliable_clocks(state);
+        if self.max_lead.is_none() && unreliable_clocks == 0 {
             return self.system.expand(state, out);
         }
-        let mut all = Successors::default();
-        for action in self.allowed(state, &mut all) {
+        let mut successors = Successors::default();
+        for action in self.allowed(state, &mut successors) {
             let action = action as usize;
-            let is_clock = action + clocks >= all.len();
+            // A clock that becomes reliable does not count as a step of its process.
+            let is_clock = action + unreliable_clocks >= successors.len();
             out.push(
-                all.state(action),
-                if is_clock { Actor::ENVIRONMENT } else { all.actor(action) },
+                successors.state(action),
+                if is_clock { Actor::ENVIRONMENT } else { successors.actor(action) },
             );
         }
     }
@@ -276,6 +291,7 @@ impl Model for MachineGame {
     }
 
     fn action_status(&mut self, state: &[u32], taken: u32, event: u32) -> explore::ActionStatus {
+        // The bound removes actions, so the game's action numbers are not the system's.
         if self.max_lead.is_some() {
             return explore::ActionStatus::Unknown;
         }
@@ -285,6 +301,7 @@ impl Model for MachineGame {
 
 impl Game for MachineGame {
     fn delivery(&mut self, encoded: &[u32], action: u32) -> Delivery {
+        // Translate the game's action number into the system's.
         let action = match self.max_lead {
             None => action,
             Some(_) => self.allowed(encoded, &mut Successors::default())[action as usize],
@@ -303,7 +320,10 @@ impl Game for MachineGame {
         // Skip the coin dealer, which comes after the processes and may lag behind them.
         let processes = self.system.processes(encoded).into_iter().take(PROCESSES.into());
         let states = processes.filter_map(|process| process.state());
-        states.filter_map(|state| self.view.round(state)).min().map_or(0, |first| first - 1)
+        states
+            .filter_map(|state| self.view.round(state))
+            .min()
+            .map_or(0, |slowest_round| slowest_round - 1)
     }
 
     fn max_round_lead(&self) -> Option<u32> {

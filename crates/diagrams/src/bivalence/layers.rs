@@ -11,7 +11,7 @@ pub struct GraphLayers {
     /// The layer of each reachable state, and its index in that layer.
     positions: Vec<Option<(u32, u32)>>,
     /// The number of edges that lead to an earlier layer.
-    pub back: u32,
+    pub back_edges: u32,
     /// The total number of edges.
     pub edges: u32,
 }
@@ -23,9 +23,9 @@ impl GraphLayers {
         let graph = state_graph.search().graph();
         let mut positions = vec![None; graph.states() as usize];
         positions[start as usize] = Some((0, 0));
-        let (mut layers, mut back, mut edges) = (vec![vec![start]], 0, 0);
+        let (mut layers, mut back_edges, mut edges) = (vec![vec![start]], 0, 0);
         loop {
-            let at = layers.len() as u32;
+            let next_layer = layers.len() as u32;
             let mut next: Vec<u32> = Vec::new();
             for state in &layers[layers.len() - 1] {
                 for edge in graph.actions(*state) {
@@ -33,27 +33,31 @@ impl GraphLayers {
                     let target = &mut positions[edge.to as usize];
                     match target {
                         None => {
-                            *target = Some((at, next.len() as u32));
+                            *target = Some((next_layer, next.len() as u32));
                             next.push(edge.to);
                         }
-                        Some((layer, _)) if *layer + 1 < at => back += 1,
+                        // `state` itself is in layer `next_layer - 1`.
+                        Some((layer, _)) if *layer + 1 < next_layer => back_edges += 1,
                         Some(_) => {}
                     }
                 }
             }
             if next.is_empty() {
-                return Self { layers, positions, back, edges };
+                return Self { layers, positions, back_edges, edges };
             }
+            // Order the layer from left to right by valency.
             let side = |state: &u32| match state_graph.valency(*state) {
                 Valency::Zero => 0,
                 Valency::One => 2,
                 _ => 1,
             };
             next = (0..3)
-                .flat_map(|own| next.iter().copied().filter(move |state| side(state) == own))
+                .flat_map(|wanted_side| {
+                    next.iter().copied().filter(move |state| side(state) == wanted_side)
+                })
                 .collect();
             for (index, state) in next.iter().enumerate() {
-                positions[*state as usize] = Some((at, index as u32));
+                positions[*state as usize] = Some((next_layer, index as u32));
             }
             layers.push(next);
         }

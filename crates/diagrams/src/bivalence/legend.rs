@@ -2,7 +2,7 @@
 
 use super::draw::{self, glyph};
 use super::play::Chooser;
-use super::snapshot::ConfigStatus;
+use super::snapshot::{BOTH_DECIDED, ConfigStatus, ZERO_DECIDED};
 use crate::kit::parts::symbols::{MIDDLE, horizontal_line, symbol};
 use explore::valency::Valency;
 use figure::LegendSymbol;
@@ -22,12 +22,14 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("none", "blocked: no decision is possible", |scene| {
         draw_configuration(scene, Valency::Undecidable, 0);
     }),
-    symbol("decided", "a process has decided", |scene| draw_configuration(scene, Valency::Zero, 1)),
+    symbol("decided", "a process has decided", |scene| {
+        draw_configuration(scene, Valency::Zero, ZERO_DECIDED);
+    }),
     symbol("split", "two processes decided differently", |scene| {
-        draw_configuration(scene, Valency::Bivalent, 3);
+        draw_configuration(scene, Valency::Bivalent, BOTH_DECIDED);
     }),
     symbol("pending", "message that can be delivered next", |scene| {
-        horizontal_line(scene, draw::PENDING)
+        horizontal_line(scene, draw::PENDING);
     }),
     symbol("now", "current configuration", |scene| {
         scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.75));
@@ -36,10 +38,10 @@ pub const LEGEND: &[LegendSymbol] = &[
         scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.0).dotted());
     }),
     symbol("taken", "delivery chosen by the adversary or by you", |scene| {
-        horizontal_line(scene, draw::taken(Chooser::Adversary));
+        horizontal_line(scene, draw::taken_style(Chooser::Adversary));
     }),
     symbol("drawn", "delivery chosen at random", |scene| {
-        horizontal_line(scene, draw::taken(Chooser::Random));
+        horizontal_line(scene, draw::taken_style(Chooser::Random));
     }),
     symbol("avoided", "shortest branch that would have settled the outcome", |scene| {
         horizontal_line(scene, Style::stroke(Token::Gray, 1.5));
@@ -52,6 +54,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     }),
 ];
 
+/// Draws a configuration. `decided` is the bit set of decided values, so 0 means no decision.
 fn draw_configuration(scene: &mut Scene, valency: Valency, decided: u8) {
     glyph::draw(
         scene,

@@ -1,5 +1,6 @@
 //! The menu entries for each target and for the run as a whole.
 
+use super::draw::LEVELS;
 use super::play::{self, ScheduleInput};
 use super::snapshot::{Level, Snapshot};
 use super::target::{BivalenceTarget, Deliverable};
@@ -28,7 +29,7 @@ pub fn choices(
             ]
         }
         Some(BivalenceTarget::Configuration(step)) if step == snapshot.step => {
-            current(snapshot, (levels, siblings))
+            current_menu(snapshot, (levels, siblings))
         }
         Some(BivalenceTarget::Configuration(step)) => {
             direct_view_item(&format!("at:{step}"), format!("Go to delivery {step}"))
@@ -50,25 +51,28 @@ pub fn choices(
             let set = Action::Set(format!("inputs={digits}"));
             vec![MenuItem::direct(set, format!("Start with inputs {digits}"))]
         }
-        None if target.is_empty() && snapshot.levels.last().is_some_and(is_open) => {
-            vec![choice_item("a"), choice_item("c")]
+        // The empty target is the run as a whole.
+        None if target.is_empty() && snapshot.levels.last().is_some_and(has_deliveries) => {
+            let (adversary, random) = ("a", "c");
+            vec![choice_item(adversary), choice_item(random)]
         }
         None if target.decode() == Some(FigureTarget::MoreActions) => {
-            current(snapshot, (levels, siblings))
+            current_menu(snapshot, (levels, siblings))
         }
         _ => Vec::new(),
     }
 }
 
-fn is_open(level: &Level) -> bool {
+fn has_deliveries(level: &Level) -> bool {
     !level.branches.is_empty()
 }
 
 /// Returns the menu of the current configuration.
-fn current(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem> {
-    let mut all = Vec::new();
+fn current_menu(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem> {
+    let mut items = Vec::new();
     let now = snapshot.levels.last();
-    if now.is_some_and(is_open) {
+    if now.is_some_and(has_deliveries) {
+        // Offer the shortest schedule to each value that can still be decided.
         for value in 0..2u8 {
             let is_reachable = now.is_some_and(|level| {
                 let only = if value == 0 { Valency::Zero } else { Valency::One };
@@ -76,7 +80,7 @@ fn current(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem
                     && (level.status.valency == Valency::Bivalent || level.status.valency == only)
             });
             if is_reachable {
-                all.push(choice_item(&format!("d{value}")));
+                items.push(choice_item(&format!("d{value}")));
             }
         }
     }
@@ -85,14 +89,14 @@ fn current(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem
     } else {
         "Show the alternatives in All branches"
     };
-    all.push(view_item("siblings", siblings_label));
+    items.push(view_item("siblings", siblings_label));
     if snapshot.step >= levels {
-        all.push(view_item("levels:more", "Show more of the path"));
+        items.push(view_item("levels:more", "Show more of the path"));
     }
-    if levels > 5 {
-        all.push(view_item("levels:less", "Show less of the path"));
+    if levels > LEVELS {
+        items.push(view_item("levels:less", "Show less of the path"));
     }
-    all
+    items
 }
 
 /// Describes the choice that a link code represents.

@@ -1,4 +1,7 @@
-//! Narrates a run, and answers "Why?". Delivery n takes effect at second n.
+//! Narrates a run, and answers "Why?".
+//!
+//! A *cue* is one sentence of narration. Step n is the configuration after n deliveries, and is
+//! shown at second n. A *threat* is a possible delivery that would settle the outcome.
 
 use super::game::{event, name, suspected};
 use super::params::Protocol;
@@ -42,22 +45,25 @@ fn describe_outcomes(valency: Valency) -> &'static str {
 impl ReportInput<'_> {
     /// Returns the narration of the whole run.
     pub fn narration(&self) -> Vec<Cue> {
-        let mut cues: Vec<_> = (0..=self.run.len()).filter_map(|step| self.event(step)).collect();
+        let mut cues: Vec<_> =
+            (0..=self.run.len()).filter_map(|step| self.event_cue(step)).collect();
+        // Introduce each stretch of deliveries by one scheduler, at steps that have no cue yet.
         let mut start = 0;
         for turns in self.run.turns.chunk_by(|a, b| a.by == b.by) {
             let end = start + turns.len() as u32;
-            let mut added = if turns[0].by == Chooser::Adversary {
-                self.strategy(start, end)
+            let mut scheduler_cues = if turns[0].by == Chooser::Adversary {
+                self.adversary_cues(start, end)
             } else {
                 vec![cue(start + 1, self.delivery_and_outcomes(start + 1))]
             };
-            added.retain(|new| cues.iter().all(|cue| cue.at != new.at));
-            cues.extend(added);
+            scheduler_cues.retain(|new| cues.iter().all(|cue| cue.at != new.at));
+            cues.extend(scheduler_cues);
             start = end;
         }
         machine::sort_by_key(&mut cues, |cue| cue.at);
-        // Every delivery changes the picture, so no stretch of the run is skipped. An action pauses
-        // at the end of an outcome, so an outcome stays an instant.
+        // Every delivery changes the picture, so a cue lasts until the next one, and playback skips
+        // nothing. An outcome cue stays an instant, because playback after a reader's action
+        // pauses at its end.
         let mut next = Time::s(self.run.len().into());
         for cue in cues.iter_mut().rev() {
             cue.until = if cue.is_outcome { cue.at } else { next };
@@ -75,8 +81,9 @@ impl ReportInput<'_> {
         format!("{}. {}", delivery(turn), describe_outcomes(self.valency(step)))
     }
 
-    /// Returns the cue for a step that starts the run, changes its outlook or is the reader's move.
-    fn event(&self, step: u32) -> Option<Cue> {
+    /// Returns the cue for a notable step: the start, a decision, stabilization, a change of
+    /// valency, or the reader's move.
+    fn event_cue(&self, step: u32) -> Option<Cue> {
         let (valency, decided) =
             (self.valency(step), self.state_graph.decided(self.run.state(step)));
         let Some(before) = step.checked_sub(1) else {
@@ -116,9 +123,9 @@ impl ReportInput<'_> {
         Some(if turn.by == Chooser::User { cue.outcome() } else { cue })
     }
 
-    /// Returns the receiver of a possible delivery that would settle the outcome after `step`, and
-    /// that outcome, if the run's next delivery avoids it.
-    fn avoided(&self, step: u32) -> Option<(NodeId, Valency)> {
+    /// Returns a threat at `step` that the run's next delivery avoids: its receiver, and the
+    /// valency to which it would lead.
+    fn avoided_threat(&self, step: u32) -> Option<(NodeId, Valency)> {
         if self.valency(step + 1) != Valency::Bivalent || self.state_graph.tosses_coins() {
             return None;
         }
@@ -129,9 +136,10 @@ impl ReportInput<'_> {
         results.find(|(_, valency)| matches!(valency, Valency::Zero | Valency::One))
     }
 
-    /// Returns the cues that explain the adversary's deliveries between two steps.
-    fn strategy(&self, start: u32, end: u32) -> Vec<Cue> {
-        let mut threats = (start..end).filter_map(|step| Some((step, self.avoided(step)?)));
+    /// Returns the cues that explain the adversary's deliveries between two steps: the first
+    /// threat, its avoidance, a later threat, and the first repeated state.
+    fn adversary_cues(&self, start: u32, end: u32) -> Vec<Cue> {
+        let mut threats = (start..end).filter_map(|step| Some((step, self.avoided_threat(step)?)));
         let Some((step, (receiver, valency))) = threats.next() else {
             let mut cues = vec![cue(start + 1, self.delivery_and_outcomes(start + 1))];
             if self.state_graph.tosses_coins() && self.valency(end) == Valency::Bivalent {
@@ -152,19 +160,21 @@ impl ReportInput<'_> {
                 "The adversary delivers other messages first, so both values stay possible.",
             ),
         ];
+        // The adversary took over in mid-run, well before the threat, so narrate its first move.
         if start > 0 && step > start + 1 {
             cues.push(cue(start + 1, self.delivery_and_outcomes(start + 1)));
         }
         let cycle = self.cycle(step + 2, end);
-        let again = threats.find(|(later, _)| *later > step + 1).map(|(later, _)| later);
-        if let Some(again) = again.filter(|again| cycle.is_none_or(|(_, last)| *again < last)) {
+        let next_threat = threats.find(|(later, _)| *later > step + 1).map(|(later, _)| later);
+        let precedes_repeat = |threat: &u32| cycle.is_none_or(|(_, last)| *threat < last);
+        if let Some(next_threat) = next_threat.filter(precedes_repeat) {
             let text = match self.params.protocol {
                 Protocol::BenOr => {
                     "No process can wait for a delayed vote, because its sender might have crashed."
                 }
                 _ => "The adversary delays every delivery that would settle the outcome.",
             };
-            cues.push(cue(again, text));
+            cues.push(cue(next_threat, text));
         }
         if let Some((first, last)) = cycle {
             let text = format!(
@@ -180,10 +190,11 @@ impl ReportInput<'_> {
     /// Returns the first two steps in a range that have the same bivalent state. There are none
     /// if a coin or a timeout will eventually break the cycle.
     fn cycle(&self, start: u32, end: u32) -> Option<(u32, u32)> {
-        let is_open = |step: &u32| self.valency(*step) == Valency::Bivalent;
+        let is_bivalent = |step: &u32| self.valency(*step) == Valency::Bivalent;
         let steps =
-            (start..=end).take_while(|step| is_open(step) && !self.params.has_coin_or_oracle());
-        let earlier = |last| (start..last).find(|it| self.run.state(*it) == self.run.state(last));
+            (start..=end).take_while(|step| is_bivalent(step) && !self.params.has_coin_or_oracle());
+        let earlier =
+            |last| (start..last).find(|first| self.run.state(*first) == self.run.state(last));
         steps.into_iter().find_map(|last| Some((earlier(last)?, last)))
     }
 
@@ -192,7 +203,7 @@ impl ReportInput<'_> {
         let (now, valency) = (self.now, self.valency(self.now));
         let state = |step| BivalenceTarget::Configuration(step).into();
         let by = now.checked_sub(1).map(|last| self.run.turns[last as usize].by);
-        let since = (0..=now).find(|step| self.valency(*step) == valency).unwrap_or(now);
+        let settled_step = (0..=now).find(|step| self.valency(*step) == valency).unwrap_or(now);
         let cause = if self.state_graph.decided(self.run.state(now)) == BOTH_DECIDED {
             "Two processes received different messages first, and decided different values. \
              Neither waited for enough messages to rule out the other value."
@@ -203,11 +214,11 @@ impl ReportInput<'_> {
                 .to_owned()
         } else if valency == Valency::Bivalent {
             format!("No delivery has settled the outcome so far. {}", describe_outcomes(valency))
-        } else if since == 0 {
+        } else if settled_step == 0 {
             format!("The protocol and its start fixed the outcome. {}", describe_outcomes(valency))
         } else {
-            format!("Delivery {since} settled the outcome. {}", describe_outcomes(valency))
+            format!("Delivery {settled_step} settled the outcome. {}", describe_outcomes(valency))
         };
-        Reason::new(cause, vec![state(now), state(since)])
+        Reason::new(cause, vec![state(now), state(settled_step)])
     }
 }

@@ -135,7 +135,8 @@ impl Params {
     /// does not apply then, and the question is how soon the processes decide.
     #[must_use]
     pub fn has_coin_or_oracle(&self) -> bool {
-        let coin = matches!(self.toss, CoinRule::Local | CoinRule::Common | CoinRule::Early);
-        self.stabilization_step().is_some() || self.protocol == Protocol::BenOr && coin
+        let is_random = matches!(self.toss, CoinRule::Local | CoinRule::Common | CoinRule::Early);
+        let has_coin = self.protocol == Protocol::BenOr && is_random;
+        has_coin || self.stabilization_step().is_some()
     }
 }

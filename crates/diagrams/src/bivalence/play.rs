@@ -1,5 +1,9 @@
 //! Builds a run, one delivery at a time, from the choices of the user, the adversary or a random
 //! scheduler. Also reads and writes the user's choices in links.
+//!
+//! Each delivery follows an edge of the state graph, and is repeated on the real state machines (an
+//! [`Execution`]). The graph stays finite by subtracting completed rounds on some edges. A turn's
+//! `shift` is the total that has been subtracted so far.
 
 use super::execution::Execution;
 use super::game::{Delivery, PROCESSES, event};
@@ -12,6 +16,10 @@ use std::collections::VecDeque;
 
 /// The maximum number of deliveries in a run.
 pub const TURNS_MAX: u32 = 5_000;
+
+/// Salts that separate the two random draws of a step. Each draw hashes the seed and the step.
+const SCHEDULER_SALT: u8 = 0;
+const COIN_SALT: u8 = 1;
 
 /// A choice of the user, with the step at which it applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,8 +35,8 @@ pub struct ScheduleInput {
 pub enum UserChoice {
     /// Delivers a message, given as receiver and sender. The user also chooses the next delivery.
     ///
-    /// In a link, `12` delivers to p1 from p2. `25` makes p2 suspect p1, and `36` makes p3 suspect
-    /// p2.
+    /// In a link, `12` delivers to p1 from p2. Sender 4 is the coin dealer, and senders 5 to 7 mean
+    /// a suspicion of p1 to p3: `25` makes p2 suspect p1.
     Deliver(NodeId, NodeId),
     /// Hands the run to a scheduler: `a` (adversary), `c` (random) or `h` (the user) in a link.
     Play(Player),
@@ -79,7 +87,7 @@ pub struct Run {
     /// The reason why that choice was impossible.
     pub rejection: Option<String>,
     /// The scheduler that is in control at the end of the run.
-    pub turn: Player,
+    pub player: Player,
 }
 
 impl Run {
@@ -106,9 +114,9 @@ impl Run {
     #[must_use]
     pub fn waits(&self, step: u32) -> [u32; PROCESSES as usize] {
         let mut waits = [step; PROCESSES as usize];
-        for (at, turn) in self.turns.iter().take(step as usize).enumerate() {
+        for (index, turn) in self.turns.iter().take(step as usize).enumerate() {
             if let Some(wait) = waits.get_mut(turn.delivery.to.index()) {
-                *wait = step - at as u32 - 1;
+                *wait = step - index as u32 - 1;
             }
         }
         waits
@@ -133,7 +141,7 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
             executions: vec![state_graph.game().start(inputs)],
             applied_choices: 0,
             rejection: None,
-            turn: params.player,
+            player: params.player,
         },
         state_graph,
         seed: params.seed,
@@ -144,8 +152,7 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
     let mut choices = choices.iter().peekable();
     loop {
         let step = builder.run.len();
-        let own = choices.next_if(|input| input.at == step);
-        if let Some(input) = own {
+        if let Some(input) = choices.next_if(|input| input.at == step) {
             if let Err(reason) = builder.apply_choice(input.choice, params.length as u32) {
                 builder.run.rejection =
                     Some(format!("{} at delivery {step}: {reason}", write(input.choice)));
@@ -155,8 +162,8 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
             continue;
         }
         // If choices remain for later steps, the scheduler must continue until it reaches them.
-        let continues = choices.peek().map_or(step < builder.until, |_| step < TURNS_MAX);
-        if !continues || !builder.schedule_next() {
+        let limit = if choices.peek().is_some() { TURNS_MAX } else { builder.until };
+        if step >= limit || !builder.schedule_next() {
             if let Some(input) = choices.peek() {
                 let choice = write(input.choice);
                 builder.run.rejection =
@@ -186,7 +193,7 @@ impl RunBuilder<'_> {
         self.run.state(self.run.len())
     }
 
-    /// Applies a choice of the user.
+    /// Applies a choice of the user. A scheduler that takes over makes up to `length` deliveries.
     fn apply_choice(&mut self, choice: UserChoice, length: u32) -> Result<(), String> {
         self.plan.clear();
         match choice {
@@ -199,10 +206,10 @@ impl RunBuilder<'_> {
                     return Err(format!("{} cannot happen there", event(to, from)));
                 };
                 self.deliver(&found, Chooser::User);
-                self.run.turn = Player::User;
+                self.run.player = Player::User;
             }
             UserChoice::Play(player) => {
-                self.run.turn = player;
+                self.run.player = player;
                 self.until = self.run.len() + length;
             }
             UserChoice::Decide(value) => {
@@ -210,13 +217,13 @@ impl RunBuilder<'_> {
                 let valencies = self.state_graph.valencies();
                 let path =
                     valencies.and_then(|valencies| valencies.to_decision(graph, state, value));
-                let by_messages = |path: &Schedule| {
+                let has_only_deliveries = |path: &Schedule| {
                     path.steps.iter().all(|step| step.by.acting_process().is_some())
                 };
-                let Some(path) = path.filter(by_messages) else {
+                let Some(path) = path.filter(has_only_deliveries) else {
                     return Err(format!("{value} cannot be decided any more"));
                 };
-                self.run.turn = Player::User;
+                self.run.player = Player::User;
                 self.plan = path.steps.into_iter().map(|step| (step, Chooser::Shortcut)).collect();
                 self.until = self.run.len() + self.plan.len() as u32;
             }
@@ -228,7 +235,7 @@ impl RunBuilder<'_> {
     /// if it is the user's turn.
     fn schedule_next(&mut self) -> bool {
         let state = self.state();
-        if self.plan.is_empty() && self.run.turn == Player::Adversary {
+        if self.plan.is_empty() && self.run.player == Player::Adversary {
             self.plan_adversary(state);
         }
         if let Some((step, by)) = self.plan.pop_front() {
@@ -241,7 +248,7 @@ impl RunBuilder<'_> {
             );
             return true;
         }
-        let by = match self.run.turn {
+        let by = match self.run.player {
             Player::User => return false,
             Player::Adversary => Chooser::Adversary,
             Player::Random => Chooser::Random,
@@ -261,6 +268,7 @@ impl RunBuilder<'_> {
         }
         let waits = self.run.waits(self.run.len());
         let mut order: Vec<u8> = (0..PROCESSES).collect();
+        // Longest wait first.
         machine::sort_by_key(&mut order, |process| u32::MAX - waits[usize::from(*process)]);
         let path =
             order.into_iter().find_map(|process| self.state_graph.bivalent_move(state, process));
@@ -269,50 +277,60 @@ impl RunBuilder<'_> {
     }
 
     /// Picks a move for the random scheduler, or for an adversary that has no plan.
+    /// The adversary takes the best mean score over the coin's outcomes. In a tie, it prefers the
+    /// receiver that has waited longest.
     fn pick(&self, moves: &[Move], by: Chooser) -> Option<usize> {
         if by == Chooser::Random {
-            let random = stable_hash(&(self.seed, self.run.len(), 0u8));
+            let random = stable_hash(&(self.seed, self.run.len(), SCHEDULER_SALT));
             return (!moves.is_empty()).then(|| (random % moves.len() as u64) as usize);
         }
         let waits = self.run.waits(self.run.len());
         let mut best: Option<(usize, f64, u32)> = None;
-        for (at, candidate) in moves.iter().enumerate() {
+        for (index, candidate) in moves.iter().enumerate() {
             let sum: f64 =
-                candidate.edges.iter().map(|edge| self.state_graph.undecided(edge.to)).sum();
-            let probability = sum / candidate.edges.len() as f64;
+                candidate.edges.iter().map(|edge| self.state_graph.adversary_score(edge.to)).sum();
+            let score = sum / candidate.edges.len() as f64;
             let wait = waits.get(candidate.delivery.to.index()).copied().unwrap_or(0);
-            let better = best.is_none_or(|(_, most, longest)| {
-                probability > most || (probability >= most && wait > longest)
+            let better = best.is_none_or(|(_, best_score, best_wait)| {
+                score > best_score || (score >= best_score && wait > best_wait)
             });
             if better {
-                best = Some((at, probability, wait));
+                best = Some((index, score, wait));
             }
         }
-        best.map(|(at, ..)| at)
+        best.map(|(index, ..)| index)
     }
 
+    /// Performs a move, and tosses its coin if it has one.
     fn deliver(&mut self, candidate: &Move, by: Chooser) {
-        let random = stable_hash(&(self.seed, self.run.len(), 1u8));
+        let random = stable_hash(&(self.seed, self.run.len(), COIN_SALT));
         let outcome = (random % candidate.edges.len() as u64) as u32;
         let edge = candidate.edge(outcome);
         let delivery = Delivery { outcome, ..candidate.delivery.clone() };
         self.push_turn(delivery, (edge.to, edge.by.rounds()), by);
     }
 
-    fn push_turn(&mut self, delivery: Delivery, (to, rounds): (u32, u32), by: Chooser) {
-        let before = self.run.turns.last().map_or(0, |turn| turn.shift);
+    fn push_turn(&mut self, delivery: Delivery, (to, subtracted_rounds): (u32, u32), by: Chooser) {
+        let shift = self.run.turns.last().map_or(0, |turn| turn.shift);
         let mut execution = self.run.executions[self.run.turns.len()].clone();
         let step = self.run.len() + 1;
-        execution.deliver(&delivery, before, step);
+        execution.deliver(&delivery, shift, step);
         let stabilized = self.gst == Some(step);
         let to = if stabilized { self.state_graph.stabilized(to) } else { to };
         if stabilized {
+            // Stabilization changes the state, so the planned path no longer starts here.
             self.plan.clear();
             (0..PROCESSES)
                 .for_each(|node| execution.deliver(&Delivery::clock(NodeId(node)), 0, step));
         }
         self.run.executions.push(execution);
-        self.run.turns.push(Turn { delivery, by, to, stabilized, shift: before + rounds });
+        self.run.turns.push(Turn {
+            delivery,
+            by,
+            to,
+            stabilized,
+            shift: shift + subtracted_rounds,
+        });
     }
 }
 
@@ -365,8 +383,8 @@ pub fn read_all(text: &str) -> (Vec<ScheduleInput>, Vec<String>) {
 /// Encodes choices as a link's `ev` value.
 #[must_use]
 pub fn write_all(choices: &[ScheduleInput]) -> String {
-    let candidate = |input: &ScheduleInput| format!("{}@{}", write(input.choice), input.at);
-    choices.iter().map(candidate).collect::<Vec<_>>().join(",")
+    let encode = |input: &ScheduleInput| format!("{}@{}", write(input.choice), input.at);
+    choices.iter().map(encode).collect::<Vec<_>>().join(",")
 }
 
 /// Describes a valency.

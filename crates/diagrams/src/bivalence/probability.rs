@@ -1,4 +1,7 @@
 //! The probability that a run is still undecided, computed exactly and measured over many runs.
+//!
+//! *Stabilization* (`gst`, the global stabilization time) is the delivery from which clocks or
+//! failure detectors are reliable. If the protocol has neither, the curves count rounds instead.
 
 use super::layers::GraphLayers;
 use super::params::{Params, Player};
@@ -16,19 +19,20 @@ const ROUNDS: u32 = 8;
 const LENGTH: u64 = 200;
 /// An upper bound on the deliveries from stabilization to a decision, for clocks and detectors.
 const STABILIZED_MAX: u32 = 200;
+/// The measurement of a run without a decision, which is later than any real decision.
+const NEVER: u32 = u32::MAX;
 
 /// The probability that a run is undecided after 0, 1, 2, ... rounds or deliveries.
 #[derive(Clone, Debug, PartialEq)]
 pub struct UndecidedCurves {
     /// The unit that indexes the curves.
-    pub after: CurveUnit,
+    pub unit: CurveUnit,
     /// The exact probabilities under a random scheduler.
     pub random: Vec<f64>,
     /// The exact probabilities under an adversary that sees everything, including coin tosses, and
     /// only tries to delay the decision.
     pub adversary: Vec<f64>,
-    /// For each random run, the round or delivery of its first decision, or `u32::MAX` if it had
-    /// none.
+    /// For each random run, the round or delivery of its first decision, or [`NEVER`].
     measured: Vec<u32>,
 }
 
@@ -47,7 +51,7 @@ impl UndecidedCurves {
     /// if the protocol has no rounds.
     pub fn of(state_graph: &mut StateGraph, layers: &GraphLayers, params: &Params) -> Option<Self> {
         let start = state_graph.start(params.inputs as u32);
-        let (after, (random, adversary)) = match params.stabilization_step() {
+        let (unit, (random, adversary)) = match params.stabilization_step() {
             _ if !params.has_rounds() => return None,
             None => (CurveUnit::Rounds, by_rounds(state_graph, start)?),
             Some(gst) => (
@@ -55,7 +59,7 @@ impl UndecidedCurves {
                 since_stabilization(state_graph, (layers, start), gst)?,
             ),
         };
-        Some(Self { after, random, adversary, measured: Vec::new() })
+        Some(Self { unit, random, adversary, measured: Vec::new() })
     }
 
     /// Measures up to `runs` more runs on the real state machines. Returns true if more remain.
@@ -69,9 +73,10 @@ impl UndecidedCurves {
             let run = play::play(state_graph, &params, &[]);
             let decided = run.decided_at(state_graph);
             self.measured.push(match (decided, gst) {
-                (None, _) => u32::MAX,
-                (Some(at), Some(gst)) => at.saturating_sub(gst),
-                (Some(at), None) => run.rounds(state_graph, at.saturating_sub(1)) + 1,
+                (None, _) => NEVER,
+                (Some(step), Some(gst)) => step.saturating_sub(gst),
+                // The round that the slowest process was in just before the deciding delivery.
+                (Some(step), None) => run.rounds(state_graph, step.saturating_sub(1)) + 1,
             });
         }
         self.measured.len() < RUNS
@@ -86,13 +91,13 @@ impl UndecidedCurves {
     /// Returns the number of measured runs that were undecided after `after` rounds or deliveries.
     #[must_use]
     pub fn undecided(&self, after: usize) -> usize {
-        self.measured.iter().filter(|first| **first as usize > after).count()
+        self.measured.iter().filter(|decided_at| **decided_at as usize > after).count()
     }
 
     /// Returns the table row for `after` rounds or deliveries.
     #[must_use]
     pub fn row(&self, after: usize) -> Vec<String> {
-        let label = match self.after {
+        let label = match self.unit {
             CurveUnit::Rounds => format!("undecided after {after} rounds"),
             CurveUnit::SinceStabilization => {
                 format!("undecided {} after stabilization", text::deliveries(after as u32))
@@ -108,8 +113,8 @@ impl UndecidedCurves {
     /// decides.
     #[must_use]
     pub fn at_most(&self) -> Option<(usize, u32)> {
-        let most = self.adversary.iter().position(|probability| *probability == 0.0)?;
-        Some((most, self.measured.iter().copied().max().unwrap_or(0)))
+        let worst_case = self.adversary.iter().position(|probability| *probability == 0.0)?;
+        Some((worst_case, self.measured.iter().copied().max().unwrap_or(0)))
     }
 }
 
@@ -134,23 +139,29 @@ fn since_stabilization(
     gst: u32,
 ) -> Option<ExactCurves> {
     let graph = state_graph.search().graph();
+    // The adversary's curve is the maximum over all states in which stabilization could happen.
+    // After n calls of `advance`, `undecided` has each state's probability for n more deliveries.
     let mut undecided = graph.undecided(Scheduler::Adversary)?;
-    let before = |state: &u32| state_graph.clocks(*state) == state_graph.clocks(start);
-    let states = layers.layers.iter().flatten().copied().filter(before);
-    let ends: Vec<u32> = states.map(|state| state_graph.stabilized(state)).collect();
+    let is_before_stabilization =
+        |state: &u32| state_graph.clocks(*state) == state_graph.clocks(start);
+    let states = layers.layers.iter().flatten().copied().filter(is_before_stabilization);
+    let stabilized_states: Vec<u32> = states.map(|state| state_graph.stabilized(state)).collect();
     let mut adversary = Vec::new();
     while adversary.last() != Some(&0.0) && adversary.len() <= STABILIZED_MAX as usize {
         let probabilities = undecided.probabilities();
-        adversary.push(ends.iter().map(|end| probabilities[*end as usize]).fold(0.0, f64::max));
+        adversary.push(
+            stabilized_states.iter().map(|end| probabilities[*end as usize]).fold(0.0, f64::max),
+        );
         undecided.advance();
     }
-    let mut spread = StateDistribution::at(state_graph, start);
-    (0..gst).for_each(|_| spread.advance());
-    spread.stabilize();
-    let mut random = vec![spread.undecided()];
+    // The random curve follows `gst` random deliveries from the start, and stabilizes there.
+    let mut distribution = StateDistribution::at(state_graph, start);
+    (0..gst).for_each(|_| distribution.advance());
+    distribution.stabilize();
+    let mut random = vec![distribution.undecided()];
     while random.len() < adversary.len() {
-        spread.advance();
-        random.push(spread.undecided());
+        distribution.advance();
+        random.push(distribution.undecided());
     }
     Some((random, adversary))
 }
@@ -168,7 +179,8 @@ impl<'a> StateDistribution<'a> {
         Self { state_graph, shares }
     }
 
-    /// Advances the distribution by one delivery.
+    /// Advances the distribution by one delivery. All moves are equally likely, and so are the
+    /// outcomes of a move's coin toss.
     fn advance(&mut self) {
         let graph = self.state_graph.search().graph();
         let mut next = vec![0.0; self.shares.len()];
@@ -176,14 +188,15 @@ impl<'a> StateDistribution<'a> {
             let edges =
                 graph.actions(state as u32).filter(|edge| edge.by.acting_process().is_some());
             let edges: Vec<_> = edges.collect();
+            // An `is_outcome` edge is a further coin outcome of the move before it.
             let moves = edges.iter().filter(|edge| !edge.by.is_outcome()).count();
             if self.state_graph.decided(state as u32) != 0 || moves == 0 {
                 next[state] += share; // A decided or blocked state is absorbing.
                 continue;
             }
             for outcomes in edges.chunk_by(|_, next| next.by.is_outcome()) {
-                let each = share / (moves * outcomes.len()) as f64;
-                outcomes.iter().for_each(|edge| next[edge.to as usize] += each);
+                let edge_share = share / (moves * outcomes.len()) as f64;
+                outcomes.iter().for_each(|edge| next[edge.to as usize] += edge_share);
             }
         }
         self.shares = next;
@@ -199,9 +212,9 @@ impl<'a> StateDistribution<'a> {
     }
 
     fn undecided(&self) -> f64 {
-        let open = |(state, share): (usize, &f64)| {
+        let undecided_share = |(state, share): (usize, &f64)| {
             if self.state_graph.decided(state as u32) == 0 { *share } else { 0.0 }
         };
-        self.shares.iter().enumerate().map(open).sum()
+        self.shares.iter().enumerate().map(undecided_share).sum()
     }
 }

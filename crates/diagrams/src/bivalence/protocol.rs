@@ -13,6 +13,7 @@ use protocols::consensus::naive::NaiveConsensus;
 use protocols::detector;
 use std::cmp::Ordering;
 
+// Defines the enums `Protocol`, `State` and `Msg`, each with one variant for each protocol.
 one_of!(Naive(NaiveConsensus), BenOr(BenOr), ChandraToueg(ChandraToueg));
 
 impl Protocol {
@@ -91,6 +92,7 @@ impl View<Protocol> for ProtocolView {
             (_, State::ChandraToueg(state), Msg::ChandraToueg(msg)) => {
                 message_disposition(state, msg)
             }
+            // Only the naive protocols remain.
             _ if Protocol::decision(state).is_some() => Disposition::Never,
             _ => Disposition::Now,
         }
@@ -135,7 +137,8 @@ impl View<Protocol> for ProtocolView {
     }
 }
 
-/// Classifies a message by its stage. At most one message per sender can be processed at a time.
+/// Classifies a message by its round and phase: obsolete, current or early for this receiver. At
+/// most one message per sender can be processed at a time.
 pub fn message_disposition(
     state: &chandra_toueg::State,
     msg: &chandra_toueg::Message,

@@ -1,10 +1,11 @@
-//! The verdicts, metrics and timeline marks of a run.
+//! The verdicts, metrics and timeline marks of a run. A step is a number of deliveries, and step n
+//! is shown at second n.
 
 use super::game::{PROCESSES, name, suspected};
 use super::params::{CrashedProcess, Params, Player, Protocol};
 use super::play::{Chooser, Run, describe_valency};
 use super::probability::{CurveUnit, UndecidedCurves};
-use super::snapshot::{BOTH_DECIDED, Snapshot};
+use super::snapshot::{BOTH_DECIDED, Snapshot, decided_value};
 use super::state_graph::StateGraph;
 use super::text;
 use explore::valency::Valency;
@@ -14,6 +15,10 @@ use protocols::consensus::Note;
 
 /// The most deliveries that a process may wait for its next step in a fair run.
 const FAIR_WAIT_MAX: u32 = 12;
+
+/// The input vectors in which all processes propose the same value, with one bit per process.
+const ALL_ZEROS: u32 = 0b000;
+const ALL_ONES: u32 = 0b111;
 
 /// The data from which verdicts, metrics and marks are computed.
 pub struct ReportInput<'a> {
@@ -46,7 +51,7 @@ impl ReportInput<'_> {
     /// Returns the main result, given the verdicts from [`Self::verdicts`].
     pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
         let [decided, agreement, validity, _] = verdicts else { return Headline::default() };
-        let count = text::deliveries(self.now);
+        let deliveries = text::deliveries(self.now);
         if agreement.status == VerdictStatus::Violated {
             let sentence = "One process has decided 0, and another has decided 1.";
             return Headline::of(agreement, "Processes disagree", sentence);
@@ -65,14 +70,14 @@ impl ReportInput<'_> {
             return Headline::of(decided, format!("Decided {value}"), sentence);
         }
         if self.is_blocked() {
-            let sentence = format!("After {count}, the running processes wait forever.");
+            let sentence = format!("After {deliveries}, the running processes wait forever.");
             return Headline::of(decided, "Blocked", sentence);
         }
         let valency = self.state_graph.valency(self.run.state(self.now));
         let can_run_forever =
             self.snapshot.fair_cycle_length.is_some() && !self.params.has_coin_or_oracle();
         let cycle_note = if can_run_forever { " A run without a decision exists." } else { "" };
-        let sentence = format!("After {count}, {}.{cycle_note}", describe_valency(valency));
+        let sentence = format!("After {deliveries}, {}.{cycle_note}", describe_valency(valency));
         let title = if valency == Valency::Bivalent { "Still bivalent" } else { "Not decided yet" };
         let tone = if self.now == 0 { Tone::Waiting } else { Tone::Measured };
         Headline::new(tone, title, sentence).explained_by(decided.id)
@@ -91,7 +96,9 @@ impl ReportInput<'_> {
         if !is_flp || self.began_bivalent() {
             return None;
         }
-        let Some(start) = self.snapshot.inputs.iter().position(|it| *it == Valency::Bivalent)
+        // The snapshot lists the initial valencies by input vector, so the index is the vector.
+        let Some(start) =
+            self.snapshot.inputs.iter().position(|valency| *valency == Valency::Bivalent)
         else {
             let cause = "No inputs are bivalent under this rule. It does not refute FLP, because \
                          one crash can keep it from deciding.";
@@ -113,15 +120,15 @@ impl ReportInput<'_> {
 
     /// Returns the step and the value of the first decision up to the playhead.
     fn first_decision(&self) -> Option<(u32, u8)> {
-        let at = self.run.decided_at(self.state_graph).filter(|at| *at <= self.now)?;
-        Some((at, self.state_graph.decided(self.run.state(at)) >> 1 & 1))
+        let step = self.run.decided_at(self.state_graph).filter(|step| *step <= self.now)?;
+        Some((step, decided_value(self.state_graph.decided(self.run.state(step)))))
     }
 
-    /// Returns the round of the first decision. A process that decides begins the next round at
-    /// once.
-    fn round(&self) -> Option<u32> {
-        let (at, _) = self.first_decision()?;
-        let mut notes = self.run.executions.get(at as usize)?.notes().iter();
+    /// Returns the round of the first decision. A process that decides enters the next round in
+    /// the same step, so the result is one less than the round in the note that follows.
+    fn decision_round(&self) -> Option<u32> {
+        let (step, _) = self.first_decision()?;
+        let mut notes = self.run.executions.get(step as usize)?.notes().iter();
         let (process, _) = notes.find(|(_, note)| matches!(note, Note::Decided(_)))?;
         let began = notes.filter(|(node, _)| node == process).find_map(|(_, note)| match note {
             Note::EnteredRound(round) => Some(*round),
@@ -132,11 +139,11 @@ impl ReportInput<'_> {
 
     fn decided(&self) -> Verdict {
         let id = "decided";
-        let count = text::deliveries(self.now);
-        if let Some((at, value)) = self.first_decision() {
+        let deliveries = text::deliveries(self.now);
+        if let Some((step, value)) = self.first_decision() {
             let reason =
-                format!("After {}, the first process decided {value}.", text::deliveries(at));
-            let since = Some(Time::s(at.into()));
+                format!("After {}, the first process decided {value}.", text::deliveries(step));
+            let since = Some(Time::s(step.into()));
             return Verdict::new(id, format!("decided {value}"), VerdictStatus::Holds, reason)
                 .since(since);
         }
@@ -149,17 +156,17 @@ impl ReportInput<'_> {
         let state = self.run.state(self.now);
         let reason = match self.snapshot.fair_cycle_length {
             Some(_) if self.params.stabilization_step().is_some() => format!(
-                "No process has decided after {count}. As long as {} cannot be trusted, the run can stay undecided.",
+                "No process has decided after {deliveries}. As long as {} cannot be trusted, the run can stay undecided.",
                 self.state_graph.game().oracle_name()
             ),
             Some(cycle) => {
                 format!(
-                    "No process has decided after {count}. The run can reach a cycle of {} through bivalent configurations, in which every process takes a step. It can repeat that cycle forever.",
+                    "No process has decided after {deliveries}. The run can reach a cycle of {} through bivalent configurations, in which every process takes a step. It can repeat that cycle forever.",
                     text::deliveries(cycle)
                 )
             }
             None => format!(
-                "No process has decided after {count}: {}.",
+                "No process has decided after {deliveries}: {}.",
                 describe_valency(self.state_graph.valency(state))
             ),
         };
@@ -170,9 +177,9 @@ impl ReportInput<'_> {
         let id = "agreement";
         let split = (0..=self.now)
             .find(|step| self.state_graph.decided(self.run.state(*step)) == BOTH_DECIDED);
-        if let Some(at) = split {
+        if let Some(step) = split {
             let reason = "One process has decided 0 and another 1. A process that waits for only one other input cannot know the third.".to_owned();
-            let since = Some(Time::s(at.into()));
+            let since = Some(Time::s(step.into()));
             let label = "two decided differently".to_owned();
             return Verdict::new(id, label, VerdictStatus::Violated, reason).since(since);
         }
@@ -183,9 +190,11 @@ impl ReportInput<'_> {
     fn validity(&self) -> Verdict {
         let id = "validity";
         let inputs = self.run.inputs;
-        let proposed = |value: u8| if value == 0 { inputs != 7 } else { inputs != 0 };
+        let proposed =
+            |value: u8| if value == 0 { inputs != ALL_ONES } else { inputs != ALL_ZEROS };
         let decided = self.state_graph.decided(self.run.state(self.now));
-        let wrong = (0..2u8).find(|value| decided >> value & 1 == 1 && !proposed(*value));
+        let is_decided = |value: u8| (decided >> value) & 1 == 1;
+        let wrong = (0..2u8).find(|value| is_decided(*value) && !proposed(*value));
         if let Some(value) = wrong {
             let reason =
                 format!("A process decided {value}, but the inputs are {}.", text::inputs(inputs));
@@ -197,13 +206,15 @@ impl ReportInput<'_> {
         Verdict::new(id, "validity", VerdictStatus::Holds, reason)
     }
 
+    /// Checks that the scheduler does not starve the process that has been idle longest.
     fn fair(&self) -> Verdict {
         let id = "fair";
         let alive = |index: &usize| !self.snapshot.summaries[*index].dead;
-        let longest =
-            (0..usize::from(PROCESSES)).filter(alive).max_by_key(|at| self.snapshot.waits[*at]);
-        let (process, wait) = longest.map_or((0, 0), |at| (at, self.snapshot.waits[at]));
-        let oldest = self.oldest();
+        let longest = (0..usize::from(PROCESSES))
+            .filter(alive)
+            .max_by_key(|index| self.snapshot.waits[*index]);
+        let (process, wait) = longest.map_or((0, 0), |index| (index, self.snapshot.waits[index]));
+        let oldest_message_age = self.oldest_message_age();
         let process_name = name(NodeId(process as u8));
         let stopped = self.snapshot.summaries[process].decided.is_some() || self.is_blocked();
         if wait > FAIR_WAIT_MAX && !stopped {
@@ -216,22 +227,23 @@ impl ReportInput<'_> {
         let reason = format!(
             "Crashes: {crashes}. Lost messages: 0. No process is waiting longer than {}, and the oldest relevant message is {} old. An obsolete message counts as delivered at once and is ignored.",
             text::deliveries(wait),
-            text::deliveries(oldest)
+            text::deliveries(oldest_message_age)
         );
         Verdict::new(id, "fair so far", VerdictStatus::Holds, reason)
     }
 
     /// Returns the age of the oldest message, in deliveries.
-    fn oldest(&self) -> u32 {
+    fn oldest_message_age(&self) -> u32 {
         let ages = self.snapshot.messages.iter().map(|message| self.now - message.since);
         ages.max().unwrap_or(0)
     }
 
     /// Returns the metrics.
     pub fn metrics(&self) -> Vec<Metric> {
-        let undecided = self.first_decision().map_or(self.now, |(at, _)| at);
-        let kept = self.snapshot.trail.iter().skip(1);
-        let kept = kept.take_while(|valency| **valency == Valency::Bivalent).count();
+        let undecided = self.first_decision().map_or(self.now, |(step, _)| step);
+        let bivalent_steps = self.snapshot.trail.iter().skip(1);
+        let bivalent_steps =
+            bivalent_steps.take_while(|valency| **valency == Valency::Bivalent).count();
         let by_user = self.run.turns.iter().take(self.now as usize);
         let by_user = by_user.filter(|turn| turn.by == Chooser::User).count();
         let crashes = u32::from(self.params.crashed != CrashedProcess::None);
@@ -239,11 +251,12 @@ impl ReportInput<'_> {
         let of = format!("of {}", self.run.len());
         let mut metrics = vec![
             count("undecided", "deliveries without a decision", undecided).note(of),
-            count("bivalent", "time spent bivalent", kept as u32).unit("deliveries"),
+            count("bivalent", "time spent bivalent", bivalent_steps as u32).unit("deliveries"),
             count("hand", "delivered by you", by_user as u32),
             count("crashes", "crashes", crashes),
             count("losses", "messages lost", 0),
-            count("oldest", "age of the oldest message", self.oldest()).unit("deliveries"),
+            count("oldest", "age of the oldest message", self.oldest_message_age())
+                .unit("deliveries"),
         ];
         if self.params.protocol == Protocol::ChandraToueg {
             let [all, wrong] = self.suspicions().map(|count| count as u32);
@@ -251,16 +264,16 @@ impl ReportInput<'_> {
             metrics.push(count("mistakes", "false suspicions", wrong).note("exact"));
         }
         if self.params.protocol == Protocol::BenOr {
-            let round = self.round().map(f64::from);
+            let round = self.decision_round().map(f64::from);
             metrics.push(Metric::new("round", "round of first decision", round));
         }
         let states = self.state_graph.search().graph().states();
-        let all = if self.state_graph.game().max_round_lead().is_some() {
+        let scope = if self.state_graph.game().max_round_lead().is_some() {
             "processes at most one round apart"
         } else {
             "complete search"
         };
-        metrics.push(count("states", "configurations", states).note(all));
+        metrics.push(count("states", "configurations", states).note(scope));
         self.add_probability_metrics(&mut metrics);
         metrics
     }
@@ -280,19 +293,21 @@ impl ReportInput<'_> {
         let Some(curves) = self.curves else { return };
         // If the game bounds the lead in rounds, both schedulers choose only within that bound.
         let is_bounded = self.state_graph.game().max_round_lead().is_some();
-        let among = if is_bounded { "processes at most one round apart" } else { "exact" };
+        let scope = if is_bounded { "processes at most one round apart" } else { "exact" };
         let runs = curves.runs();
-        if let (CurveUnit::SinceStabilization, Some((most, measured))) =
-            (curves.after, curves.at_most())
+        if let (CurveUnit::SinceStabilization, Some((worst_case, measured))) =
+            (curves.unit, curves.at_most())
         {
             let count = |id, label, count| Metric::count(id, label, count).unit("deliveries");
-            metrics.push(count("settled", "time to decide, worst case", most as u64).note(among));
+            metrics.push(
+                count("settled", "time to decide, worst case", worst_case as u64).note(scope),
+            );
             let measured = count("measured", "time to decide, longest measured", measured.into());
             metrics.push(measured.note(format!("in {runs} runs")));
             return;
         }
         let exact = |id, label, share: f64| {
-            Metric::new(id, label, Some(share * 100.0)).unit("%").note(among)
+            Metric::new(id, label, Some(share * 100.0)).unit("%").note(scope)
         };
         let measured = (curves.undecided(4) as u64, runs as u64);
         let measured = Metric::percent("measured", "undecided after 4 rounds, measured", measured);
@@ -318,11 +333,11 @@ impl ReportInput<'_> {
             let label = text::status(self.state_graph.status(self.run.state(at)));
             marks.push(Mark { at: Time::s(at.into()), kind: MarkKind::Election, label });
         }
-        for (at, turn) in self.run.turns.iter().enumerate() {
+        for (index, turn) in self.run.turns.iter().enumerate() {
             if turn.stabilized {
                 let oracle = self.state_graph.game().oracle_name();
                 let label = format!("{oracle} can be trusted from here");
-                marks.push(Mark { at: Time::s(at as u64 + 1), kind: MarkKind::Heal, label });
+                marks.push(Mark { at: Time::s(index as u64 + 1), kind: MarkKind::Heal, label });
             }
         }
         marks
@@ -331,9 +346,9 @@ impl ReportInput<'_> {
     /// Returns the timeline marks of the deliveries that the user chose.
     pub fn user_marks(&self) -> Vec<Mark> {
         let turns = self.run.turns.iter().enumerate();
-        let chosen = turns.filter(|(_, turn)| turn.by == Chooser::User).map(|(at, turn)| {
+        let chosen = turns.filter(|(_, turn)| turn.by == Chooser::User).map(|(index, turn)| {
             let label = super::game::event(turn.delivery.to, turn.delivery.from);
-            Mark { at: Time::s(at as u64 + 1), kind: MarkKind::Act, label }
+            Mark { at: Time::s(index as u64 + 1), kind: MarkKind::Act, label }
         });
         chosen.collect()
     }

@@ -23,8 +23,9 @@ pub struct Schedule {
     pub state_graph: StateGraph,
     params: Params,
     choices: Vec<ScheduleInput>,
+    /// `None` until the search of the graph is complete.
     played: Option<PlayedRun>,
-    at: Time,
+    playhead: Time,
 }
 
 /// The run and its derived data, which exist once the search is complete.
@@ -46,7 +47,7 @@ impl Schedule {
             params: params.clone(),
             choices,
             played: None,
-            at: Time::ZERO,
+            playhead: Time::ZERO,
         };
         schedule.explore(INITIAL_STATES);
         schedule
@@ -84,13 +85,13 @@ impl Schedule {
 
     /// Returns the playhead, in deliveries.
     pub fn step_now(&self) -> u32 {
-        step_of(self.at)
+        step_of(self.playhead)
     }
 
     /// Returns true if the user chooses the next delivery.
     pub fn is_users_turn(&self) -> bool {
         let awaits_user = |played: &PlayedRun| {
-            played.run.turn == Player::User && self.step_now() == played.run.len()
+            played.run.player == Player::User && self.step_now() == played.run.len()
         };
         self.played.as_ref().is_some_and(awaits_user)
     }
@@ -132,7 +133,8 @@ impl Schedule {
     /// Rebuilds the run, and clamps the playhead to its end.
     fn play(&mut self) {
         let run = play::play(&mut self.state_graph, &self.params, &self.choices);
-        self.at = self.at.min(Time::s(run.len().into()));
+        self.playhead = self.playhead.min(Time::s(run.len().into()));
+        // The layout and the curves depend on the processes' inputs, but not on the choices.
         let (layers, curves) = match self.played.take() {
             Some(played) if played.run.inputs == run.inputs => (played.layers, played.curves),
             _ => (GraphLayers::of(&self.state_graph, run.start), None),
@@ -140,6 +142,7 @@ impl Schedule {
         self.played = Some(PlayedRun { run, layers, curves });
     }
 
+    /// Returns the reason why one of the choices was impossible, if any was.
     fn rejection(&self) -> Option<&String> {
         self.played.as_ref()?.run.rejection.as_ref()
     }
@@ -161,7 +164,7 @@ impl RunTrait for Schedule {
     }
 
     fn now(&self) -> Time {
-        self.at
+        self.playhead
     }
 
     fn known_end(&self) -> Option<Time> {
@@ -180,7 +183,7 @@ impl RunTrait for Schedule {
     }
 
     fn seek(&mut self, to: Time) {
-        self.at = to.min(self.computed_until());
+        self.playhead = to.min(self.computed_until());
     }
 
     fn step(&mut self, forward: bool) {
@@ -201,22 +204,25 @@ impl RunTrait for Schedule {
         &self.choices
     }
 
-    /// Applies a choice before a delivery, and rebuilds the rest of the run.
+    /// Applies a choice after `at` deliveries, and rebuilds the rest of the run. An impossible
+    /// choice is rolled back.
     fn intervene(&mut self, ScheduleInput { at, choice }: ScheduleInput) -> Result<(), String> {
         if self.played.is_none() {
             return Err("The graph is still being searched.".to_owned());
         }
         let delivers = matches!(choice, UserChoice::Deliver(..));
-        let (before, moment) = (self.choices.clone(), self.at);
+        let (old_choices, old_playhead) = (self.choices.clone(), self.playhead);
+        // The choice replaces all choices from its step on, except that a delivery keeps a change
+        // of scheduler at the same step.
         self.choices.retain(|input| {
-            input.at < at
-                || (delivers && input.at == at && matches!(input.choice, UserChoice::Play(_)))
+            let is_handover_here = input.at == at && matches!(input.choice, UserChoice::Play(_));
+            input.at < at || (delivers && is_handover_here)
         });
         self.choices.push(ScheduleInput { at, choice });
-        self.at = Time::s(at.into());
+        self.playhead = Time::s(at.into());
         self.play();
         if let Some(reason) = self.rejection().cloned() {
-            (self.choices, self.at) = (before, moment);
+            (self.choices, self.playhead) = (old_choices, old_playhead);
             self.play();
             return Err(format!("{reason}."));
         }
@@ -262,6 +268,7 @@ impl Notation for ScheduleNotation {
         play::write_all(choices)
     }
 
+    /// Parses a choice. Its step defaults to the playhead, and cannot be later.
     fn read(&self, code: &str, now: Time) -> Result<ScheduleInput, String> {
         let (choice, at) = code.split_once('@').unwrap_or((code, ""));
         let now = step_of(now);

@@ -7,8 +7,17 @@ use super::state_graph::{Move, StateGraph};
 use explore::valency::Valency;
 use machine::NodeId;
 
+/// The bit set of decided values when only 0 has been decided. The empty set is 0.
+pub const ZERO_DECIDED: u8 = 0b01;
+/// The bit set of decided values when only 1 has been decided.
+pub const ONE_DECIDED: u8 = 0b10;
 /// The bit set of decided values when processes have decided both 0 and 1.
 pub const BOTH_DECIDED: u8 = 0b11;
+
+/// Returns the value in a non-empty bit set of decided values, or 1 if the set has both.
+pub fn decided_value(decided: u8) -> u8 {
+    u8::from(decided & ONE_DECIDED != 0)
+}
 
 /// The receiver and the sender of a delivery, in that order.
 pub type Endpoints = (NodeId, NodeId);
@@ -84,15 +93,16 @@ impl Branch {
     }
 }
 
-/// The reason why a delivery may have to be delayed to keep the run bivalent (Lemma 3).
+/// The reason why a delivery may have to be delayed to keep the run bivalent (Lemma 3 of FLP).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DelayExplanation {
     /// The delivery.
     pub pair: Endpoints,
     /// The status that would result from delivering it now.
-    pub now: ConfigStatus,
+    pub if_delivered: ConfigStatus,
     /// The deliveries that keep the run bivalent, each with the resulting status. Unless `late` is
     /// set, the explained delivery is the last of them.
+    /// The path is empty if no delay is needed, or if none helps.
     pub path: Vec<(Endpoints, ConfigStatus)>,
     /// True if the delayed message arrives too late to be processed.
     pub late: bool,
@@ -123,7 +133,8 @@ impl StateGraph {
         let moves = self.moves(state);
         let branch = |candidate: Move| Branch {
             status: ConfigStatus {
-                valency: self.effect(&candidate),
+                valency: self.valency_after(&candidate),
+                // Before a coin toss, no decision is shown, because its outcome is open.
                 decided: if candidate.edges.len() == 1 {
                     self.decided(candidate.edges[0].to)
                 } else {
@@ -151,14 +162,14 @@ impl StateGraph {
         let state = run.state(step);
         let pending = levels.last().map_or(&[][..], |level| &level.branches);
         let delay = self.explain_delay(state, pending, picked);
-        let around = delay.as_ref().map(|delay| delay.pair);
+        let selected = delay.as_ref().map(|delay| delay.pair);
         Snapshot {
             step,
             trail: (0..=step).map(|at| self.valency(run.state(at))).collect(),
             summaries: execution.summaries(),
             messages: execution.messages(),
             waits: run.waits(step),
-            diamond: self.diamond(state, around),
+            diamond: self.diamond(state, selected),
             inputs: (0..1 << PROCESSES).map(|inputs| self.valency(self.start(inputs))).collect(),
             start: run.inputs,
             fair_cycle_length: self.fair_cycle_length(state),
@@ -170,64 +181,72 @@ impl StateGraph {
     /// Returns the length in deliveries of a fair bivalent cycle, if one is reachable.
     fn fair_cycle_length(&self, state: u32) -> Option<u32> {
         let path = self.valencies()?.bivalent_lasso(self.search().graph(), state, PROCESSES)?;
-        Some((path.steps.len() - path.cycle?) as u32)
+        let cycle_start = path.cycle?;
+        Some((path.steps.len() - cycle_start) as u32)
     }
 
-    fn level(&mut self, run: &Run, step: u32, last: bool) -> Level {
+    fn level(&mut self, run: &Run, step: u32, is_current: bool) -> Level {
         let state = run.state(step);
         let branches = self.branches(state);
-        let turn = run.turns.get(step as usize).filter(|_| !last);
+        let turn = run.turns.get(step as usize).filter(|_| !is_current);
         let taken = turn.and_then(|turn| {
             let pair = (turn.delivery.to, turn.delivery.from);
-            branches.iter().position(|branch| branch.pair() == pair).map(|at| (at, turn.by))
+            branches.iter().position(|branch| branch.pair() == pair).map(|index| (index, turn.by))
         });
         Level { step, state, status: self.status(state), branches, taken }
     }
 
+    /// Explains the `picked` delivery, or else the first that ends bivalence, or else the first.
     fn explain_delay(
         &mut self,
         state: u32,
         pending: &[Branch],
         picked: Option<Endpoints>,
     ) -> Option<DelayExplanation> {
-        let waits = |branch: &&Branch| branch.status.valency != Valency::Bivalent;
-        let own = picked.and_then(|pair| pending.iter().find(|branch| branch.pair() == pair));
-        let branch = own.or_else(|| pending.iter().find(waits)).or_else(|| pending.first())?;
+        let ends_bivalence = |branch: &&Branch| branch.status.valency != Valency::Bivalent;
+        let picked_branch =
+            picked.and_then(|pair| pending.iter().find(|branch| branch.pair() == pair));
+        let branch = picked_branch
+            .or_else(|| pending.iter().find(ends_bivalence))
+            .or_else(|| pending.first())?;
         let pair = branch.pair();
         let mut delay =
-            DelayExplanation { pair, now: branch.status, path: Vec::new(), late: false };
-        if !waits(&branch) || self.valency(state) != Valency::Bivalent || branch.tossed {
+            DelayExplanation { pair, if_delivered: branch.status, path: Vec::new(), late: false };
+        if !ends_bivalence(&branch) || self.valency(state) != Valency::Bivalent || branch.tossed {
             return Some(delay);
         }
+        // Without a coin toss, the move has exactly one edge.
         let event = self.find(state, &branch.delivery)?.edges[0].action;
-        let waits = self.bivalent_extension(state, event)?;
-        for (from, step) in waits.schedule.moves().collect::<Vec<_>>() {
+        let extension = self.bivalent_extension(state, event)?;
+        for (from, step) in extension.schedule.moves().collect::<Vec<_>>() {
             let delivery = self.delivery(from, step);
             delay.path.push(((delivery.to, delivery.from), self.status(step.to)));
         }
         // A clock that becomes reliable is not a message that could be delivered first.
-        let kept = |(pair, status): &(Endpoints, ConfigStatus)| {
-            pair.0 != pair.1 && status.valency == Valency::Bivalent
+        let is_bivalent_delivery = |((to, from), status): &(Endpoints, ConfigStatus)| {
+            let is_clock = to == from;
+            !is_clock && status.valency == Valency::Bivalent
         };
-        if !delay.path.iter().all(kept) {
+        if !delay.path.iter().all(is_bivalent_delivery) {
             delay.path.clear();
         }
-        delay.late = waits.late;
+        delay.late = extension.late;
         Some(delay)
     }
 
-    /// Finds two events that commute, including `around` if possible.
-    fn diamond(&mut self, state: u32, around: Option<Endpoints>) -> Option<Diamond> {
+    /// Finds two events that commute, including `selected` if possible.
+    /// Only moves without a coin toss qualify, so each move has exactly one edge.
+    fn diamond(&mut self, state: u32, selected: Option<Endpoints>) -> Option<Diamond> {
         let moves = self.moves(state);
-        let plain: Vec<&Move> =
+        let coinless: Vec<&Move> =
             moves.iter().filter(|candidate| candidate.edges.len() == 1).collect();
         let is_selected =
-            |candidate: &&&Move| around == Some((candidate.delivery.to, candidate.delivery.from));
-        let preferred = plain
+            |candidate: &&&Move| selected == Some((candidate.delivery.to, candidate.delivery.from));
+        let preferred = coinless
             .iter()
             .filter(is_selected)
-            .chain(plain.iter().filter(|candidate| !is_selected(candidate)));
-        let pairs = preferred.flat_map(|a| plain.iter().map(move |b| (*a, *b)));
+            .chain(coinless.iter().filter(|candidate| !is_selected(candidate)));
+        let pairs = preferred.flat_map(|a| coinless.iter().map(move |b| (*a, *b)));
         for (a, b) in pairs.filter(|(a, b)| a.delivery.to != b.delivery.to) {
             let (left, right) = (a.edges[0].to, b.edges[0].to);
             let (Some(then_b), Some(then_a)) =

@@ -1,4 +1,8 @@
 //! The state graph of a game, with the values that can still be decided from each state.
+//!
+//! States are numbered. An edge with an acting process is a *delivery*. An edge without one makes a
+//! *clock* reliable; the term covers failure detectors too. A delivery that tosses a coin has one
+//! edge for each outcome. Those edges are adjacent, and all but the first are `is_outcome`.
 
 use super::game::{Delivery, Game};
 use explore::valency::{BivalentExtension, Scheduler, Valencies, Valency};
@@ -9,6 +13,8 @@ use machine::Progress;
 const STATES_MAX: u32 = 400_000;
 /// The number of states that [`StateGraph::nearest`] expands, which bounds the time of a frame.
 const NEARBY_MAX: usize = 300;
+/// The bit set that contains the values 0 and 1.
+const BOTH_VALUES: u8 = 0b11;
 
 /// The adversary's lookahead against random coins, in deliveries.
 const LOOKAHEAD: u32 = 48;
@@ -18,8 +24,8 @@ pub struct StateGraph {
     search: Search<Box<dyn Game>>,
     valencies: Option<Valencies>,
     /// For games with clocks: the values that deliveries alone can lead to from each state, as a
-    /// bit set.
-    reach: Vec<u8>,
+    /// bit set. Empty for other games.
+    decidable: Vec<u8>,
     /// The adversary's score for each state. With coins, it is the probability of being undecided
     /// [`LOOKAHEAD`] deliveries later. With clocks and no coins, it is the largest number of
     /// deliveries, up to [`LOOKAHEAD`], for which the run can stay undecided while no clock changes.
@@ -47,7 +53,7 @@ impl StateGraph {
     /// Creates the graph of a game, without starting the search.
     pub fn new(game: Box<dyn Game>) -> Self {
         let search = Search::new(game, Limits::keeping_states(STATES_MAX));
-        Self { search, valencies: None, reach: Vec::new(), scores: Vec::new() }
+        Self { search, valencies: None, decidable: Vec::new(), scores: Vec::new() }
     }
 
     /// Searches up to `states` more states. Returns true if more remain.
@@ -60,7 +66,7 @@ impl StateGraph {
         }
         self.valencies = Some(Valencies::of(self.search.graph()));
         if self.has_clocks() {
-            self.reach = reach_by_messages(self.search.graph());
+            self.decidable = decidable_by_deliveries(self.search.graph());
         }
         if self.tosses_coins() {
             self.scores = undecided_probabilities(self.search.graph());
@@ -104,7 +110,7 @@ impl StateGraph {
 
     /// Returns the valency after a delivery, over all outcomes of the coin.
     #[must_use]
-    pub fn effect(&self, candidate: &Move) -> Valency {
+    pub fn valency_after(&self, candidate: &Move) -> Valency {
         let outcomes = candidate.edges.iter().map(|edge| self.valency(edge.to));
         outcomes
             .reduce(|all, next| if all == next { all } else { union(all, next) })
@@ -155,13 +161,15 @@ impl StateGraph {
     #[must_use]
     pub fn bivalent_move(&self, state: u32, process: u8) -> Option<Schedule> {
         let (valencies, graph) = (self.valencies.as_ref()?, self.search.graph());
-        if self.reach.is_empty() {
+        if !self.has_clocks() {
             return valencies.bivalent_move(graph, state, process);
         }
-        let own = self.clocks(state);
-        let open = |to: u32| self.reach[to as usize] == 3 && self.clocks(to) == own;
-        graph.shortest_path_to_edge(state, open, |_, edge| {
-            edge.by.acting_process() == Some(process) && open(edge.to)
+        // The adversary cannot make a clock reliable, so deliveries alone must keep both values.
+        let clocks = self.clocks(state);
+        let stays_bivalent =
+            |to: u32| self.decidable[to as usize] == BOTH_VALUES && self.clocks(to) == clocks;
+        graph.shortest_path_to_edge(state, stays_bivalent, |_, edge| {
+            edge.by.acting_process() == Some(process) && stays_bivalent(edge.to)
         })
     }
 
@@ -169,11 +177,12 @@ impl StateGraph {
     /// that state. The search gives up after [`NEARBY_MAX`] states.
     #[must_use]
     pub fn nearest(&self, state: u32, valency: Valency) -> Option<(u32, u32)> {
+        // Breadth-first search. Nothing leaves the queue, so it is also the set of visited states.
         let mut queue = vec![(0, state)];
         for index in 0..NEARBY_MAX {
             let (length, from) = *queue.get(index)?;
             for edge in
-                self.search.graph().actions(from).filter(|it| it.by.acting_process().is_some())
+                self.search.graph().actions(from).filter(|edge| edge.by.acting_process().is_some())
             {
                 let found = self.valency(edge.to);
                 if found == valency {
@@ -190,7 +199,8 @@ impl StateGraph {
     /// Returns true if the game has clocks or failure detectors that can become reliable.
     #[must_use]
     pub fn has_clocks(&self) -> bool {
-        self.clocks(0) > 0
+        let initial_state = 0;
+        self.clocks(initial_state) > 0
     }
 
     /// Returns the number of clocks or failure detectors that are not yet reliable.
@@ -204,6 +214,7 @@ impl StateGraph {
     #[must_use]
     pub fn stabilized(&self, mut state: u32) -> u32 {
         let graph = self.search.graph();
+        // The loop ends, because a reliable clock never becomes unreliable again.
         while let Some(edge) = graph.actions(state).find(|edge| edge.by.acting_process().is_none())
         {
             state = edge.to;
@@ -222,9 +233,9 @@ impl StateGraph {
     /// omniscient adversary, or the time for which the run can stay undecided. Without coins and
     /// clocks, the score is 1 for an undecided state and otherwise 0.
     #[must_use]
-    pub fn undecided(&self, state: u32) -> f64 {
-        let open = f64::from(u8::from(self.decided(state) == 0));
-        self.scores.get(state as usize).copied().unwrap_or(open)
+    pub fn adversary_score(&self, state: u32) -> f64 {
+        let default_score = f64::from(u8::from(self.decided(state) == 0));
+        self.scores.get(state as usize).copied().unwrap_or(default_score)
     }
 
     /// Returns the deliveries that must precede `event` for the run to stay bivalent (Lemma 3).
@@ -252,12 +263,12 @@ fn longest_undecided(graph: &Graph) -> Vec<f64> {
     for _ in 0..LOOKAHEAD {
         let after = |state: u32| {
             let edges = graph.actions(state).filter(|edge| edge.by.acting_process().is_some());
-            let most = edges.map(|edge| longest[edge.to as usize]).reduce(f64::max);
-            // A blocked state stays undecided forever.
+            let longest_next = edges.map(|edge| longest[edge.to as usize]).reduce(f64::max);
             if graph.decided(state) != 0 {
                 0.0
             } else {
-                most.map_or(f64::from(LOOKAHEAD), |most| most + 1.0)
+                // A state without deliveries is blocked, and stays undecided forever.
+                longest_next.map_or(f64::from(LOOKAHEAD), |longest_next| longest_next + 1.0)
             }
         };
         longest = (0..graph.states()).map(after).collect();
@@ -266,20 +277,22 @@ fn longest_undecided(graph: &Graph) -> Vec<f64> {
 }
 
 /// Returns the values that deliveries alone can lead to from each state, as bit sets.
-fn reach_by_messages(graph: &Graph) -> Vec<u8> {
-    let mut reach: Vec<u8> = (0..graph.states()).map(|state| graph.decided(state) & 3).collect();
+fn decidable_by_deliveries(graph: &Graph) -> Vec<u8> {
+    let mut decidable: Vec<u8> =
+        (0..graph.states()).map(|state| graph.decided(state) & BOTH_VALUES).collect();
+    // Propagate the decisions backwards along the deliveries, up to a fixed point.
     let mut changed = true;
     while changed {
         changed = false;
         for state in (0..graph.expanded()).rev() {
-            let before = reach[state as usize];
+            let before = decidable[state as usize];
             let edges = graph.actions(state).filter(|edge| edge.by.acting_process().is_some());
-            let after = edges.fold(before, |all, edge| all | reach[edge.to as usize]);
+            let after = edges.fold(before, |all, edge| all | decidable[edge.to as usize]);
             changed |= after != before;
-            reach[state as usize] = after;
+            decidable[state as usize] = after;
         }
     }
-    reach
+    decidable
 }
 
 /// Returns the union of two different valencies.

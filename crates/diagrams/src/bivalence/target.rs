@@ -111,15 +111,18 @@ impl TargetContext<'_> {
                 },
             );
         }
-        let to = |process: NodeId| {
+        let messages_to = |process: NodeId| {
             self.snapshot.messages.iter().filter(move |message| message.to == process)
         };
-        let message = |message: &PendingMessage| Target::from(RunTarget::Message(message.id));
+        let target_of = |message: &PendingMessage| Target::from(RunTarget::Message(message.id));
         match target.decode() {
-            Some(BivalenceTarget::Process(process)) => to(NodeId(process)).map(message).collect(),
+            Some(BivalenceTarget::Process(process)) => {
+                messages_to(NodeId(process)).map(target_of).collect()
+            }
             Some(BivalenceTarget::Pending(Deliverable(receiver, sender))) => {
-                let own = to(receiver).filter(|message| message.from == sender && message.is_ready);
-                own.map(message).chain([BivalenceTarget::Process(receiver.0).into()]).collect()
+                let ready = messages_to(receiver)
+                    .filter(|message| message.from == sender && message.is_ready);
+                ready.map(target_of).chain([BivalenceTarget::Process(receiver.0).into()]).collect()
             }
             _ => Vec::new(),
         }
@@ -148,16 +151,16 @@ impl TargetContext<'_> {
     }
 
     fn process(&self, index: usize) -> Option<String> {
-        let (summary, own) = (self.snapshot.summaries.get(index)?, name(NodeId(index as u8)));
+        let (summary, process) = (self.snapshot.summaries.get(index)?, name(NodeId(index as u8)));
         if summary.dead {
-            return Some(format!("{own} crashed before its first step."));
+            return Some(format!("{process} crashed before its first step."));
         }
         let state = summary.decided.map_or_else(
             || format!("is in {}, {}", summary.phase, summary.value),
             |value| format!("has decided {value}"),
         );
         let wait = text::deliveries(self.snapshot.waits[index]);
-        Some(format!("{own} {state}. It last received a message {wait} ago."))
+        Some(format!("{process} {state}. It last received a message {wait} ago."))
     }
 
     fn in_flight(&self, id: u32) -> Option<&PendingMessage> {
@@ -168,12 +171,12 @@ impl TargetContext<'_> {
         let message = self.in_flight(id)?;
         let (from, to) = (name(message.from), name(message.to));
         let age = text::deliveries(self.snapshot.step - message.since);
-        let now = if message.is_ready {
+        let readiness = if message.is_ready {
             "It can arrive now.".to_owned()
         } else {
             format!("{to} processes it in a later phase.")
         };
         let payload = text::paraphrase(&message.payload);
-        Some(format!("Message from {from} to {to}: {payload}. In flight for {age}. {now}"))
+        Some(format!("Message from {from} to {to}: {payload}. In flight for {age}. {readiness}"))
     }
 }

@@ -5,16 +5,19 @@ use super::game::{event, name, suspected};
 use super::params::Player;
 use super::play::{Chooser, Run, UserChoice};
 use super::probability::{CurveUnit, UndecidedCurves};
-use super::snapshot::{BOTH_DECIDED, Branch, ConfigStatus, DelayExplanation, Endpoints};
+use super::snapshot::{
+    BOTH_DECIDED, Branch, ConfigStatus, DelayExplanation, Endpoints, ONE_DECIDED, ZERO_DECIDED,
+    decided_value,
+};
 use super::state_graph::StateGraph;
 use explore::valency::Valency;
 use protocols::consensus::Note;
 use scene::number;
 
-/// Formats an input vector: `1 1 0`.
+/// Formats an input vector, whose highest of three bits belongs to p1: `0b110` is `1 1 0`.
 #[must_use]
-pub fn inputs(start: u32) -> String {
-    let digit = |at: u32| if start >> (2 - at) & 1 == 1 { "1" } else { "0" };
+pub fn inputs(vector: u32) -> String {
+    let digit = |process: u32| if (vector >> (2 - process)) & 1 == 1 { "1" } else { "0" };
     (0..3).map(digit).collect::<Vec<_>>().join(" ")
 }
 
@@ -54,7 +57,9 @@ pub fn status(status: ConfigStatus) -> String {
     match status.decided {
         0 => possible_decisions(status.valency).to_owned(),
         BOTH_DECIDED => "two decided differently".to_owned(),
-        decided => format!("{} is decided, {}", decided >> 1, possible_decisions(status.valency)),
+        decided => {
+            format!("{} is decided, {}", decided_value(decided), possible_decisions(status.valency))
+        }
     }
 }
 
@@ -65,17 +70,17 @@ pub fn effect(branch: &Branch) -> String {
         return "a coin is tossed, and the outcome depends on it".to_owned();
     }
     let coin = if branch.tossed { "a coin is tossed, and " } else { "" };
-    let does = match (branch.status.decided, branch.status.valency) {
+    let result = match (branch.status.decided, branch.status.valency) {
         (BOTH_DECIDED, _) => "two processes decide differently",
-        (1, _) => "0 is decided",
-        (2, _) => "1 is decided",
+        (ZERO_DECIDED, _) => "0 is decided",
+        (ONE_DECIDED, _) => "1 is decided",
         (_, Valency::Bivalent) => "both decisions stay possible",
         (_, Valency::Zero) => "only 0 stays possible",
         (_, Valency::One) => "only 1 stays possible",
         (_, Valency::Undecidable) => "no decision stays possible",
         (_, Valency::Unknown) => "unknown",
     };
-    [coin, does].concat()
+    [coin, result].concat()
 }
 
 /// Returns a noun phrase for a pending event: `p2 → p1` or `p2's suspicion`.
@@ -89,13 +94,15 @@ pub fn noun((to, from): Endpoints) -> String {
 
 /// Returns a two-line caption on why an event must be delayed, or on its effect.
 #[must_use]
-pub fn delay_caption(delay: &DelayExplanation, now: ConfigStatus) -> [String; 2] {
-    let name = event(delay.pair.0, delay.pair.1);
-    let verb = if suspected(delay.pair.1).is_some() { "Made" } else { "Delivered" };
-    let only = short(delay.now.valency);
-    match (now.valency, delay.now.valency) {
-        _ if delay.now.decided != 0 && delay.path.is_empty() => {
-            [format!("{verb} now, {name} decides {}.", delay.now.decided >> 1), String::new()]
+pub fn delay_caption(delay: &DelayExplanation, current: ConfigStatus) -> [String; 2] {
+    let (to, from) = delay.pair;
+    let name = event(to, from);
+    let verb = if suspected(from).is_some() { "Made" } else { "Delivered" };
+    let only = short(delay.if_delivered.valency);
+    match (current.valency, delay.if_delivered.valency) {
+        _ if delay.if_delivered.decided != 0 && delay.path.is_empty() => {
+            let value = decided_value(delay.if_delivered.decided);
+            [format!("{verb} now, {name} decides {value}."), String::new()]
         }
         (Valency::Bivalent, Valency::Bivalent) => {
             [format!("{verb} now, both decisions stay possible:"), "no delay is needed.".to_owned()]
@@ -104,10 +111,11 @@ pub fn delay_caption(delay: &DelayExplanation, now: ConfigStatus) -> [String; 2]
             [format!("{verb} now, it leaves {only} possible."), String::new()]
         }
         (Valency::Bivalent, _) => {
-            let first: Vec<String> =
+            let path: Vec<String> =
                 delay.path.iter().map(|((to, from), _)| event(*to, *from)).collect();
-            let first = if delay.late { &first[..] } else { &first[..first.len() - 1] };
-            let first = match first {
+            // The path ends with the delayed event itself, unless that arrives too late.
+            let earlier = if delay.late { &path[..] } else { &path[..path.len() - 1] };
+            let first = match earlier {
                 [] => "Another message".to_owned(),
                 [earliest] => earliest.clone(),
                 [earliest, rest @ ..] => format!("{earliest} and {} more", rest.len()),
@@ -124,17 +132,19 @@ pub fn delay_caption(delay: &DelayExplanation, now: ConfigStatus) -> [String; 2]
     }
 }
 
-/// Returns a two-line caption for the chain of input vectors.
+/// Returns a two-line caption for a chain of input vectors, in which neighbours differ in one
+/// process. The valency first changes between `order[first_change]` and the next vector.
 #[must_use]
-pub fn chain(order: &[u32], valencies: &[Valency], turning: Option<usize>) -> [String; 2] {
+pub fn chain(order: &[u32], valencies: &[Valency], first_change: Option<usize>) -> [String; 2] {
     let bivalent = valencies.iter().filter(|valency| **valency == Valency::Bivalent).count();
-    let Some(at) = turning else {
+    let Some(index) = first_change else {
         return [
             "All inputs have the same valency:".to_owned(),
             "the decision does not depend on them.".to_owned(),
         ];
     };
-    let (a, b) = (order[at], order[at + 1]);
+    let (a, b) = (order[index], order[index + 1]);
+    // Bit 0 belongs to p3, and bit 2 to p1.
     let process = 3 - (a ^ b).trailing_zeros();
     let first = format!("{} and {} differ only in p{process}.", inputs(a), inputs(b));
     let second = match bivalent {
@@ -149,9 +159,9 @@ pub fn chain(order: &[u32], valencies: &[Valency], turning: Option<usize>) -> [S
 #[must_use]
 pub fn probability_caption(curves: &UndecidedCurves) -> [String; 2] {
     let last = curves.adversary.len() - 1;
-    match (curves.after, curves.at_most()) {
-        (CurveUnit::SinceStabilization, Some((most, measured))) => [
-            format!("Every schedule decides within {}.", deliveries(most as u32)),
+    match (curves.unit, curves.at_most()) {
+        (CurveUnit::SinceStabilization, Some((worst_case, measured))) => [
+            format!("Every schedule decides within {}.", deliveries(worst_case as u32)),
             format!("Of {} runs the longest took {measured}.", curves.runs()),
         ],
         _ => {
@@ -162,10 +172,10 @@ pub fn probability_caption(curves: &UndecidedCurves) -> [String; 2] {
             );
             let second = match percent(end) {
                 _ if end >= 1.0 => "With an adversary, all runs are.".to_owned(),
-                kept if end >= half => {
-                    format!("With an adversary, {kept} are, as many as after {} rounds.", last / 2)
+                share if end >= half => {
+                    format!("With an adversary, {share} are, as many as after {} rounds.", last / 2)
                 }
-                kept => format!("With an adversary, {kept} are, and falling."),
+                share => format!("With an adversary, {share} are, and falling."),
             };
             [first, second]
         }
@@ -178,7 +188,7 @@ pub fn probability_caption(curves: &UndecidedCurves) -> [String; 2] {
 pub fn paraphrase(payload: &str) -> String {
     let parts = payload.strip_suffix(')').and_then(|rest| rest.split_once('('));
     let Some((kind, rest)) = parts else { return payload.to_owned() };
-    let (round, value) = rest.split_once(',').map_or((rest, ""), |(a, b)| (a, b.trim()));
+    let (first_argument, value) = rest.split_once(',').map_or((rest, ""), |(a, b)| (a, b.trim()));
     match (kind, value) {
         ("R", _) => format!("its value is {value}"),
         ("P", "\u{22a5}") => "it proposes nothing".to_owned(),
@@ -189,7 +199,8 @@ pub fn paraphrase(payload: &str) -> String {
         }
         ("ack", _) => "it accepts the proposal".to_owned(),
         ("nack", _) => "it refuses the proposal".to_owned(),
-        ("D", _) => format!("{round} is decided"),
+        // A decision has no round, so its first argument is the value.
+        ("D", _) => format!("{first_argument} is decided"),
         _ => payload.to_owned(),
     }
 }

@@ -37,7 +37,7 @@ pub fn text_alternative(snapshot: &Snapshot, curves: Option<&UndecidedCurves>) -
         ]);
     }
     rows.extend(
-        curves.iter().flat_map(|curves| (0..curves.adversary.len()).map(|at| curves.row(at))),
+        curves.iter().flat_map(|curves| (0..curves.adversary.len()).map(|index| curves.row(index))),
     );
     let status = now.map_or_else(String::new, |level| text::status(level.status));
     TextAlternative {

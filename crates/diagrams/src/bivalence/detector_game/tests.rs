@@ -58,7 +58,7 @@ fn the_round_bound_preserves_valencies() {
     for (value, only) in [(0, Valency::Zero), (1, Valency::One)] {
         let univalent = (0..).zip(&encoded).filter(|(state, _)| valencies.of_state(*state) == only);
         let mut open: Vec<Config> =
-            univalent.map(|(_, encoded)| game.found[encoded].clone()).collect();
+            univalent.map(|(_, encoded)| game.configs_by_key[encoded].clone()).collect();
         let mut seen: BTreeSet<Vec<u32>> = open.iter().map(key).collect();
         let (mut locked, mut outside) = (0, 0);
         while let Some(config) = open.pop() {
@@ -99,7 +99,11 @@ fn equal_keys_have_equal_successors() {
         let each = game.allowed(config).into_iter();
         let mut all: Vec<_> = each
             .map(|(process_event, next)| {
-                (process_event.to(), matches!(process_event, ProcessEvent::Suspect(_)), key(&next))
+                (
+                    process_event.process(),
+                    matches!(process_event, ProcessEvent::Suspect(_)),
+                    key(&next),
+                )
             })
             .collect();
         all.sort();
@@ -107,9 +111,9 @@ fn equal_keys_have_equal_successors() {
     };
     let (mut far, mut renamed) = (0, 0);
     for walk in 0..400u32 {
-        let mut config = game.found[&starts[walk as usize % starts.len()]].clone();
+        let mut config = game.configs_by_key[&starts[walk as usize % starts.len()]].clone();
         for step in 0..80u32 {
-            let canonical = &game.found[&key(&config)];
+            let canonical = &game.configs_by_key[&key(&config)];
             renamed += u32::from(canonical.messages != config.messages);
             assert_eq!(successors(&config), successors(canonical), "walk {walk}, step {step}");
             let mut all = game.allowed(&config);

@@ -1,5 +1,10 @@
-//! The explanation view, which illustrates the steps of the proof: a delivery that must be delayed,
-//! two deliveries that commute, and the bivalent initial configurations.
+//! The explanation view, which illustrates the steps of the FLP proof in four panels:
+//!
+//! - *Inputs*: the eight initial configurations in a row, some of which are bivalent.
+//! - *Diamond*: two deliveries that commute, as two paths from the top to the bottom.
+//! - *Delay*: a delivery that would end bivalence now, beside a *detour* that delivers other
+//!   messages first and stays bivalent.
+//! - *Probability*: a chart, which the module `probability` draws.
 
 use super::{ExplanationTab, MARGIN, Picture, glyph, heading};
 use crate::bivalence::game::event;
@@ -27,7 +32,7 @@ const EDGE_GAP: f32 = 3.0;
 const LABEL_DX: f32 = 10.0;
 const LABEL_RISE: f32 = 3.0;
 /// The vertical distance between configurations above which every edge has a label.
-const LABELLED_RISE_MIN: f32 = 24.0;
+const LABELLED_ROW_MIN: f32 = 24.0;
 
 /// Draws all steps side by side if `area` is large enough, and otherwise the chosen step.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
@@ -104,19 +109,20 @@ pub(super) fn draw_caption(scene: &mut Scene, area: Rect, lines: [String; 2]) {
 }
 
 /// Returns the radius of a configuration, which grows with the height of the illustration.
-fn glyph_size(area: Rect) -> f32 {
+fn glyph_radius(area: Rect) -> f32 {
     ((area.h - RESERVED_HEIGHT) * 0.1).clamp(14.0, 18.0)
 }
 
 fn draw_delay(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let levels = &picture.snapshot.levels;
-    let now = levels.last().map(|level| level.status);
-    let (Some(delay), Some(now)) = (&picture.snapshot.delay, now) else {
+    let current = levels.last().map(|level| level.status);
+    let (Some(delay), Some(current)) = (&picture.snapshot.delay, current) else {
         heading(scene, area, "Delaying a message");
         let lines = ["No message is left to deliver.".to_owned(), String::new()];
         return draw_caption(scene, area, lines);
     };
-    let name = event(delay.pair.0, delay.pair.1);
+    let (receiver, sender) = delay.pair;
+    let name = event(receiver, sender);
     let must_wait = !delay.path.is_empty();
     let noun = text::noun(delay.pair);
     let title = if must_wait {
@@ -125,81 +131,86 @@ fn draw_delay(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         format!("Must {noun} be delayed?")
     };
     heading(scene, area, &title);
-    let size = glyph_size(area);
-    let top = Point::new(area.center().x, area.y + HEADING_HEIGHT + size);
+    let radius = glyph_radius(area);
+    let top = Point::new(area.center().x, area.y + HEADING_HEIGHT + radius);
     if must_wait {
-        draw_detour(scene, area, (top, now, size), delay);
+        draw_detour(scene, area, (top, current, radius), delay);
     } else {
         let end = Point::new(top.x, area.y + area.h * 0.62);
-        step(scene, (top, end, size), (&name, true));
-        glyph::draw(scene, end, delay.now, (size, glyph::OPAQUE));
+        draw_edge(scene, (top, end, radius), (&name, true));
+        glyph::draw(scene, end, delay.if_delivered, (radius, glyph::OPAQUE));
     }
-    glyph::draw(scene, top, now, (size, glyph::OPAQUE));
-    draw_caption(scene, area, text::delay_caption(delay, now));
+    glyph::draw(scene, top, current, (radius, glyph::OPAQUE));
+    draw_caption(scene, area, text::delay_caption(delay, current));
 }
 
 /// Draws the immediate delivery on the right, and the path that stays bivalent on the left.
 fn draw_detour(
     scene: &mut Scene,
     area: Rect,
-    (top, now, size): (Point, ConfigStatus, f32),
+    (top, current, radius): (Point, ConfigStatus, f32),
     delay: &DelayExplanation,
 ) {
-    let name = event(delay.pair.0, delay.pair.1);
-    let bottom = area.bottom() - CAPTION_HEIGHT - size;
+    let (receiver, sender) = delay.pair;
+    let name = event(receiver, sender);
+    let bottom = area.bottom() - CAPTION_HEIGHT - radius;
     let (detour_share, immediate_share) = (0.27, 0.74);
     let right = Point::new(area.x + area.w * immediate_share, top.y + (bottom - top.y) * 0.5);
-    step(scene, (top, right, size), (&name, false));
-    glyph::draw(scene, right, delay.now, (size, glyph::OPAQUE));
-    let text = text::short(delay.now.valency);
-    scene.text_middle(right.offset(size + 8.0, 0.0), text, TextStyle::new(13.0));
+    draw_edge(scene, (top, right, radius), (&name, false));
+    glyph::draw(scene, right, delay.if_delivered, (radius, glyph::OPAQUE));
+    let text = text::short(delay.if_delivered.valency);
+    scene.text_middle(right.offset(radius + 8.0, 0.0), text, TextStyle::new(13.0));
     // A message that arrives too late is drawn as an extra step that changes nothing.
     let mut path: Vec<(String, ConfigStatus)> =
         delay.path.iter().map(|((to, from), status)| (event(*to, *from), *status)).collect();
     if delay.late {
-        let last = path.last().map_or(now, |(_, status)| *status);
+        let last = path.last().map_or(current, |(_, status)| *status);
         path.push((format!("{name}, late, ignored"), last));
     }
-    let rise = (bottom - top.y) / path.len() as f32;
-    let fitting_size = (rise * 0.42).max(5.0);
-    let size = size.min(fitting_size);
+    let row_height = (bottom - top.y) / path.len() as f32;
+    let fitting_radius = (row_height * 0.42).max(5.0);
+    let radius = radius.min(fitting_radius);
     let x = area.x + area.w * detour_share;
     let mut from = top;
-    let shown = path.len();
+    let length = path.len();
     for (index, (label, status)) in path.into_iter().enumerate() {
-        let to = Point::new(x, top.y + rise * (index as f32 + 1.0));
+        let to = Point::new(x, top.y + row_height * (index as f32 + 1.0));
         let style = Style::stroke(Token::Red, 2.25);
-        scene.line(from.toward(to, size + EDGE_GAP), to.toward(from, size + EDGE_GAP), style);
+        scene.line(from.toward(to, radius + EDGE_GAP), to.toward(from, radius + EDGE_GAP), style);
         let at = from.lerp(to, 0.5);
         let text_style = TextStyle::new(13.0).bold().token(Token::Red);
         if index == 0 {
             scene.text_middle(at.offset(-LABEL_DX, -LABEL_RISE), label, text_style.end());
-        } else if rise > LABELLED_RISE_MIN || index + 1 == shown {
+        } else if row_height > LABELLED_ROW_MIN || index + 1 == length {
             scene.text_middle(at.offset(12.0, 0.0), label, text_style);
         }
-        glyph::draw(scene, to, status, (size, glyph::OPAQUE));
+        glyph::draw(scene, to, status, (radius, glyph::OPAQUE));
         from = to;
     }
 }
 
 /// Draws a labelled edge between two configurations: red if chosen, and otherwise dashed.
-fn step(scene: &mut Scene, (from, to, size): (Point, Point, f32), (name, is_chosen): (&str, bool)) {
+fn draw_edge(
+    scene: &mut Scene,
+    (from, to, radius): (Point, Point, f32),
+    (name, is_chosen): (&str, bool),
+) {
     let style = if is_chosen {
         Style::stroke(Token::Red, 2.25)
     } else {
         Style::stroke(Token::Gray, 1.5).dashed()
     };
-    scene.line(from.toward(to, size + EDGE_GAP), to.toward(from, size + EDGE_GAP), style);
+    scene.line(from.toward(to, radius + EDGE_GAP), to.toward(from, radius + EDGE_GAP), style);
     let text_style = if is_chosen {
         TextStyle::new(13.0).bold().token(Token::Red)
     } else {
         TextStyle::new(13.0).muted()
     };
     let at = from.lerp(to, 0.5);
-    let left = to.x < from.x;
-    let text_style = if left { text_style.end() } else { text_style };
+    let points_left = to.x < from.x;
+    let text_style = if points_left { text_style.end() } else { text_style };
     scene.text_middle(
-        at.offset(if left { -LABEL_DX } else { LABEL_DX }, -LABEL_RISE),
+        at.offset(if points_left { -LABEL_DX } else { LABEL_DX }, -LABEL_RISE),
         name,
         text_style,
     );
@@ -207,15 +218,15 @@ fn step(scene: &mut Scene, (from, to, size): (Point, Point, f32), (name, is_chos
 
 fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     heading(scene, area, "Two deliveries commute");
-    let now = picture.snapshot.levels.last().map(|level| level.status);
-    let (Some(diamond), Some(now)) = (&picture.snapshot.diamond, now) else {
+    let current = picture.snapshot.levels.last().map(|level| level.status);
+    let (Some(diamond), Some(current)) = (&picture.snapshot.diamond, current) else {
         let lines =
             ["No two pending deliveries go to".to_owned(), "different processes here.".to_owned()];
         return draw_caption(scene, area, lines);
     };
     let Diamond { events, sides, end, same } = diamond;
-    let size = glyph_size(area);
-    let (top, bottom) = (area.y + 38.0 + size, area.bottom() - CAPTION_HEIGHT - size);
+    let radius = glyph_radius(area);
+    let (top, bottom) = (area.y + 38.0 + radius, area.bottom() - CAPTION_HEIGHT - radius);
     let middle = (top + bottom) / 2.0;
     let x = area.center().x;
     let half_width = (area.w * 0.25).min(110.0);
@@ -229,7 +240,7 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         (right, down, &names[0]),
     ] {
         let style = Style::stroke(Token::Gray, 1.75);
-        scene.line(from.toward(to, size + EDGE_GAP), to.toward(from, size + EDGE_GAP), style);
+        scene.line(from.toward(to, radius + EDGE_GAP), to.toward(from, radius + EDGE_GAP), style);
         let at = from.lerp(to, 0.5);
         let outside = if at.x < x { -9.0 } else { 9.0 };
         let text_style = TextStyle::new(13.0);
@@ -237,8 +248,8 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         let away_from_middle = if at.y < middle { -4.0 } else { 4.0 };
         scene.text_middle(at.offset(outside, away_from_middle), name.as_str(), text_style);
     }
-    for (at, status) in [(up, now), (left, sides[0]), (right, sides[1]), (down, *end)] {
-        glyph::draw(scene, at, status, (size, glyph::OPAQUE));
+    for (at, status) in [(up, current), (left, sides[0]), (right, sides[1]), (down, *end)] {
+        glyph::draw(scene, at, status, (radius, glyph::OPAQUE));
     }
     let lines = if *same {
         ["Both orders lead to the same configuration:", "no process can tell which came first."]
@@ -248,23 +259,27 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     draw_caption(scene, area, lines.map(str::to_owned));
 }
 
-/// The input vectors in Gray code order, so that neighbours differ in one process.
+/// The input vectors, one bit per process, ordered so that neighbours differ in one process.
 const CHAIN: [u32; 8] = [0, 1, 3, 2, 6, 4, 5, 7];
 
+/// Draws the initial configurations as a chain. The first link that changes the valency is bold,
+/// and a ring marks this run's inputs.
 fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     heading(scene, area, "Some inputs are bivalent");
-    let inputs = &picture.snapshot.inputs;
+    let valencies = &picture.snapshot.inputs;
     let margin = 20.0;
-    let step = (area.w - 2.0 * margin) / CHAIN.len() as f32;
-    let size = (step * 0.36).min(17.0);
+    let pitch = (area.w - 2.0 * margin) / CHAIN.len() as f32;
+    let radius = (pitch * 0.36).min(17.0);
     let body_top = area.y + 36.0;
     let y = body_top + (area.h - RESERVED_HEIGHT) * 0.42;
-    let x = |at: usize| area.x + margin + step * (at as f32 + 0.5);
-    let valency = |at: usize| inputs.get(CHAIN[at] as usize).copied().unwrap_or(Valency::Unknown);
-    let first_change = (0..CHAIN.len() - 1).find(|at| valency(*at) != valency(at + 1));
-    for at in 0..CHAIN.len() - 1 {
-        let (from, to) = (Point::new(x(at) + size + 2.0, y), Point::new(x(at + 1) - size - 2.0, y));
-        let changes_valency = first_change == Some(at);
+    let x = |index: usize| area.x + margin + pitch * (index as f32 + 0.5);
+    let valency =
+        |index: usize| valencies.get(CHAIN[index] as usize).copied().unwrap_or(Valency::Unknown);
+    let first_change = (0..CHAIN.len() - 1).find(|index| valency(*index) != valency(index + 1));
+    for index in 0..CHAIN.len() - 1 {
+        let (from, to) =
+            (Point::new(x(index) + radius + 2.0, y), Point::new(x(index + 1) - radius - 2.0, y));
+        let changes_valency = first_change == Some(index);
         let style = if changes_valency {
             Style::stroke(Token::Ink, 2.25)
         } else {
@@ -273,29 +288,32 @@ fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         scene.line(from, to, style);
     }
     let (ring_gap, digits_gap) = (5.0, 18.0);
-    for (at, start) in CHAIN.into_iter().enumerate() {
-        let position = Point::new(x(at), y);
-        if start == picture.snapshot.start {
+    for (index, inputs) in CHAIN.into_iter().enumerate() {
+        let position = Point::new(x(index), y);
+        if inputs == picture.snapshot.start {
             scene.circle(
                 position,
-                size * glyph::DIAMOND_SCALE + ring_gap,
+                radius * glyph::DIAMOND_SCALE + ring_gap,
                 Style::stroke(Token::Ink, 1.5),
             );
         }
         glyph::draw(
             scene,
             position,
-            ConfigStatus { valency: valency(at), decided: 0 },
-            (size.max(glyph::LABELLED_SIZE), glyph::OPAQUE),
+            ConfigStatus { valency: valency(index), decided: 0 },
+            (radius.max(glyph::LABELLED_SIZE), glyph::OPAQUE),
         );
-        let digits = text::inputs(start).replace(' ', "");
-        let below = position.offset(0.0, size * glyph::DIAMOND_SCALE + digits_gap);
+        let digits = text::inputs(inputs).replace(' ', "");
+        let below = position.offset(0.0, radius * glyph::DIAMOND_SCALE + digits_gap);
         scene.text_middle(below, digits.clone(), TextStyle::new(13.0).middle());
-        let label =
-            format!("Inputs {}: {}", text::inputs(start), text::possible_decisions(valency(at)));
+        let label = format!(
+            "Inputs {}: {}",
+            text::inputs(inputs),
+            text::possible_decisions(valency(index))
+        );
         // The hit region covers the symbol and the digits below it.
-        let rect = Rect::around(position.offset(0.0, 8.0), (step / 2.0 - 1.0).min(22.0), 26.0);
+        let rect = Rect::around(position.offset(0.0, 8.0), (pitch / 2.0 - 1.0).min(22.0), 26.0);
         scene.add_hit(Hit::new(BivalenceTarget::Inputs(&digits), label, rect));
     }
-    draw_caption(scene, area, text::chain(&CHAIN, inputs, first_change));
+    draw_caption(scene, area, text::chain(&CHAIN, valencies, first_change));
 }

@@ -1,6 +1,6 @@
 //! The symbols for valencies, as in the chapter. Each valency has a shape, a colour and a label.
 
-use crate::bivalence::snapshot::{BOTH_DECIDED, ConfigStatus};
+use crate::bivalence::snapshot::{BOTH_DECIDED, ConfigStatus, ONE_DECIDED, ZERO_DECIDED};
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text;
 use explore::valency::Valency;
@@ -36,12 +36,12 @@ pub fn of(valency: Valency) -> (Shape, Token, &'static str) {
 /// Draws a configuration. A ring marks a decision, and a cross marks two conflicting decisions.
 pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, (size, alpha): (f32, u8)) {
     let (shape, token, label) = of(status.valency);
-    let radius = if status.decided == 0 { size } else { size + RING_WIDTH };
+    let hit_radius = if status.decided == 0 { size } else { size + RING_WIDTH };
     let symbol = symbol_id(status);
     let hit = Hit::pointer_only(
         BivalenceTarget::Valency(symbol),
         text::status(status),
-        Rect::around(at, radius, radius),
+        Rect::around(at, hit_radius, hit_radius),
     );
     scene.add_hit(hit.symbol(symbol));
     if status.decided != 0 {
@@ -75,7 +75,7 @@ pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, (size, alpha): (
 pub fn symbol_id(status: ConfigStatus) -> &'static str {
     match (status.decided, status.valency) {
         (BOTH_DECIDED, _) => "split",
-        (1 | 2, _) => "decided",
+        (ZERO_DECIDED | ONE_DECIDED, _) => "decided",
         (_, Valency::Bivalent) => "both",
         (_, Valency::Zero) => "zero",
         (_, Valency::One) => "one",

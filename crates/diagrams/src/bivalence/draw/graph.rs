@@ -1,4 +1,6 @@
-//! The graph view: all configurations reachable from the run's initial state, in layers.
+//! The graph view: all configurations reachable from the run's initial state. Each *layer* is a
+//! centred row of the states at one distance from the initial state, which is at the top. Edges are
+//! drawn first, then a mark for each state, and then the run's path in red.
 
 use super::viewport::Viewport;
 use super::{MARGIN, Picture, glyph, heading};
@@ -36,14 +38,14 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
     );
     // The position of a state, in fractions of the graph's width and height.
     let relative_position = |state: u32| {
-        let (layer, at) = picture.layers.position(state)?;
+        let (layer, index) = picture.layers.position(state)?;
         let count = layers[layer as usize].len() as f32;
-        let step = (1.0 / count).min(STATE_PITCH_MAX / body.w);
+        let pitch = (1.0 / count).min(STATE_PITCH_MAX / body.w);
         let y = (layer as f32 + 0.5) / layers.len() as f32;
-        Some(Point::new(0.5 + step * (at as f32 + 0.5 - count / 2.0), y))
+        Some(Point::new(0.5 + pitch * (index as f32 + 0.5 - count / 2.0), y))
     };
-    let present = picture.snapshot.levels.last().and_then(|level| relative_position(level.state));
-    let view = picture.camera.view(body, present.unwrap_or(Point::new(0.5, 0.5)));
+    let current = picture.snapshot.levels.last().and_then(|level| relative_position(level.state));
+    let view = picture.camera.view(body, current.unwrap_or(Point::new(0.5, 0.5)));
     let position = |state| Some(view.at(relative_position(state)?));
     let label = "All reachable configurations, starting at the top. The red line is this run.";
     scene.add_hit(Hit::pointer_only(BivalenceTarget::Graph, label, view.visible()));
@@ -70,7 +72,8 @@ fn draw_graph(
     draw_edges(picture, scene, view, position);
     let widest = layers.iter().map(Vec::len).max().unwrap_or(1) as f32;
     let (size_min, size_max) = (1.3, (3.0 + view.zoom).min(6.0));
-    let size = (view.body.w * view.zoom / widest * 0.5).max(size_min).min(size_max);
+    let fitting_size = view.body.w * view.zoom / widest * 0.5;
+    let size = fitting_size.max(size_min).min(size_max);
     // Draw one colour at a time, so that equal marks can be painted in one batch.
     let order =
         [Valency::Zero, Valency::One, Valency::Undecidable, Valency::Unknown, Valency::Bivalent];
@@ -143,14 +146,17 @@ fn draw_edges(
             if !view.visible().contains(from) && !view.visible().contains(to) {
                 continue;
             }
-            let back = picture.layers.position(edge.to).is_some_and(|(to, _)| to as usize <= layer);
+            let is_back_edge = picture
+                .layers
+                .position(edge.to)
+                .is_some_and(|(to_layer, _)| to_layer as usize <= layer);
             let style = if both_bivalent {
                 Style::stroke(Token::Purple, 1.0).alpha(70)
             } else {
                 Style::stroke(Token::Line, 0.75).alpha(110)
             };
-            if back {
-                // A back edge closes a cycle, and curves away from the layers.
+            if is_back_edge {
+                // An edge to the same or an earlier layer is curved.
                 let bend = if from.x + to.x > 2.0 * scene.width { -16.0 } else { 16.0 };
                 let path = scene.path().move_to(from);
                 path.cubic_to(from.offset(bend, -6.0), to.offset(bend, 6.0), to).draw(style);
@@ -181,13 +187,13 @@ fn caption(picture: &Picture<'_>, room: f32) -> Vec<String> {
     let reached = layers.layers.iter().flatten();
     let bivalent =
         reached.filter(|state| picture.state_graph.valency(**state) == Valency::Bivalent).count();
-    let counts = [layers.states() as i64, bivalent as i64, layers.back.into()];
-    let [all, bivalent, back] = counts.map(number::integer);
-    let mut lines = vec![format!("{all} configurations, {bivalent} bivalent")];
+    let counts = [layers.states() as i64, bivalent as i64, layers.back_edges.into()];
+    let [total, bivalent, back_edges] = counts.map(number::integer);
+    let mut lines = vec![format!("{total} configurations, {bivalent} bivalent")];
     if metrics::text_width(&lines[0], CAPTION.font) > room {
-        lines = vec![format!("{all} configurations,"), format!("{bivalent} of them bivalent")];
+        lines = vec![format!("{total} configurations,"), format!("{bivalent} of them bivalent")];
     }
-    lines.push(format!("{back} edges to earlier rows"));
+    lines.push(format!("{back_edges} edges to earlier rows"));
     if picture.snapshot.fair_cycle_length.is_some() && !picture.state_graph.has_clocks() {
         lines.push("a run can loop forever".to_owned());
     }

@@ -1,10 +1,14 @@
-//! The main picture: the run's path through the configuration tree, from left to right. Each
-//! valency has a labelled band, and branches show the shortest ways out of the bivalent band.
+//! The main picture: the run's path through the configuration tree, from left to right.
+//!
+//! Each valency has a horizontal *band*. Each recent configuration of the run (a [`Level`]) has a
+//! column, and lies in the band of its valency. Thick arrows are the run's deliveries. Thin *exits*
+//! show the shortest ways out of the bivalent band, which the run avoided. A last column holds the
+//! *pending* deliveries, which can happen next.
 
-use super::{LEVELS, PENDING, Picture, glyph, taken};
+use super::{LEVELS, PENDING, Picture, glyph, taken_style};
 use crate::bivalence::game::{self, Delivery, event, suspected};
 use crate::bivalence::play::Chooser;
-use crate::bivalence::snapshot::{BOTH_DECIDED, ConfigStatus, Level};
+use crate::bivalence::snapshot::{BOTH_DECIDED, ConfigStatus, Level, decided_value};
 use crate::bivalence::target::{BivalenceTarget, Deliverable};
 use crate::bivalence::text;
 use crate::kit::parts::label::first_fit;
@@ -41,8 +45,9 @@ const DOT_SPACING_MIN: f32 = 7.0;
 const PENDING_ROW_MAX: f32 = 38.0;
 const LABELLED_ROW_MIN: f32 = 14.0;
 
+/// Returns the index of a valency's band. An unknown valency goes into the last band.
 fn band_of(valency: Valency) -> usize {
-    BANDS.iter().position(|band| band.0 == valency).unwrap_or(BANDS.len() - 1)
+    BANDS.iter().position(|(band_valency, ..)| *band_valency == valency).unwrap_or(BANDS.len() - 1)
 }
 
 /// Names a delivery without symbols: `p2 to p1`.
@@ -61,17 +66,18 @@ struct PathView<'a> {
     /// The horizontal position of the first configuration, and the distance to the next.
     left: f32,
     pitch: f32,
-    /// The radius of a configuration on the path, and the size of ordinary text.
+    /// The radius of a configuration on the path.
     radius: f32,
-    size: f32,
+    text_size: f32,
     narrow: bool,
 }
 
 /// Draws the main picture into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let all = &picture.snapshot.levels;
-    let Some(now) = all.last() else { return };
-    let (narrow, large) = (area.w < NARROW_WIDTH, area.w >= LARGE_WIDTH && area.h >= LARGE_HEIGHT);
+    let recent = &picture.snapshot.levels;
+    let Some(current) = recent.last() else { return };
+    let narrow = area.w < NARROW_WIDTH;
+    let large = area.w >= LARGE_WIDTH && area.h >= LARGE_HEIGHT;
     let body = Rect::new(
         area.x + SIDE_MARGIN,
         area.y + TOP_MARGIN,
@@ -80,7 +86,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     );
     let band_labels_width = if narrow { 122.0 } else { 196.0 };
     let left = body.x + band_labels_width;
-    let has_suspicions = now.branches.iter().any(|it| suspected(it.delivery.from).is_some());
+    let has_suspicions =
+        current.branches.iter().any(|branch| suspected(branch.delivery.from).is_some());
     let pending_labels_width = if has_suspicions { 112.0 } else { 76.0 };
     let right = body.right() - pending_labels_width;
     let pitch_min = if large {
@@ -90,10 +97,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     } else {
         100.0
     };
-    let fitting = ((right - left) / pitch_min).max(1.0) as usize;
+    let columns_max = ((right - left) / pitch_min).max(1.0) as usize;
     // The columns keep their places while the first deliveries fill them.
-    let columns = fitting.min(all.len().max(LEVELS as usize));
-    let levels = &all[all.len().saturating_sub(fitting)..];
+    let columns = columns_max.min(recent.len().max(LEVELS as usize));
+    let levels = &recent[recent.len().saturating_sub(columns_max)..];
     let view = PathView {
         picture,
         levels,
@@ -101,12 +108,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         left,
         pitch: ((right - left) / columns as f32).clamp(1.0, PITCH_MAX),
         radius: if large { 31.0 } else { 24.0 },
-        size: if large { 15.0 } else { 13.0 },
+        text_size: if large { 15.0 } else { 13.0 },
         narrow,
     };
     view.draw_bands(scene);
     // Pending deliveries come first among the hits, so that the number keys reach them.
-    view.draw_pending(scene, now);
+    view.draw_pending(scene, current);
     for column in 0..levels.len() {
         view.draw_step(scene, column);
     }
@@ -115,26 +122,29 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     }
     view.draw_notes(scene, area);
     if large {
-        view.draw_explanations(scene, now);
+        view.draw_explanations(scene, current);
     }
 }
 
-/// Divides the body into bands. The current configuration's band is the tallest, and the band of
-/// blocked configurations appears only when it is needed.
+/// Divides the body's height among the bands, by weight. The current configuration's band gets
+/// extra weight, and every band weighs at least 1 for each pending delivery that leads into it. The
+/// band of blocked configurations has no height unless it is needed.
 fn layout_bands(body: Rect, levels: &[Level]) -> [Rect; 4] {
-    let mut counts = [0.0_f32; 4];
+    let mut pending_counts = [0.0_f32; 4];
     let (min_weight, bivalent_weight, current_weight) = (3.0, 4.0, 7.0);
     let mut weights = [min_weight, bivalent_weight, min_weight, 0.0];
-    if let Some(now) = levels.last() {
-        weights[band_of(now.status.valency)] = current_weight;
-        for branch in &now.branches {
-            counts[band_of(branch.status.valency)] += 1.0;
+    if let Some(current) = levels.last() {
+        weights[band_of(current.status.valency)] = current_weight;
+        for branch in &current.branches {
+            pending_counts[band_of(branch.status.valency)] += 1.0;
         }
     }
-    for (weight, count) in weights.iter_mut().zip(counts).filter(|(_, count)| *count > 0.0) {
+    for (weight, count) in weights.iter_mut().zip(pending_counts).filter(|(_, count)| *count > 0.0)
+    {
         *weight = count.max(*weight).max(min_weight);
     }
-    let (unit, mut y) = (body.h / weights.iter().sum::<f32>(), body.y);
+    let unit = body.h / weights.iter().sum::<f32>();
+    let mut y = body.y;
     weights.map(|weight| {
         y += weight * unit;
         Rect::new(body.x, y - weight * unit, body.w, weight * unit)
@@ -157,16 +167,18 @@ impl PathView<'_> {
             if band.h < visible_height_min {
                 continue;
             }
-            scene.rect(band.inset(0.0, 1.5), 8.0, Style::fill(glyph::of(valency).1).alpha(28));
-            let (style, line) = (TextStyle::new(self.size), self.size + 2.0);
+            let (_, colour, _) = glyph::of(valency);
+            scene.rect(band.inset(0.0, 1.5), 8.0, Style::fill(colour).alpha(28));
+            let style = TextStyle::new(self.text_size);
+            let line_height = self.text_size + 2.0;
             let label_width = if self.narrow { 80.0 } else { 118.0 };
             let lines = metrics::wrap(meaning, style.font, label_width);
             let padding = if self.narrow { 6.0 } else { 14.0 };
             let x = band.x + padding;
-            let mut at = Point::new(x, band.center().y - line * lines.len() as f32 / 2.0);
-            scene.text_middle(at, name, TextStyle::new(self.size * 1.15).bold());
+            let mut at = Point::new(x, band.center().y - line_height * lines.len() as f32 / 2.0);
+            scene.text_middle(at, name, TextStyle::new(self.text_size * 1.15).bold());
             for text in lines {
-                at.y += line;
+                at.y += line_height;
                 scene.text_middle(at.offset(0.0, 1.0), text, style);
             }
         }
@@ -180,10 +192,10 @@ impl PathView<'_> {
             self.draw_exit(scene, column, Valency::Zero);
             self.draw_exit(scene, column, Valency::One);
         }
-        let by = level.taken.map_or(Chooser::Random, |(_, by)| by);
+        let chooser = level.taken.map_or(Chooser::Random, |(_, chooser)| chooser);
         let (from, to) = (self.point(column), self.point(column + 1));
-        let (tip, style) = (to.toward(from, self.radius * 1.25), taken(by));
-        let token = style.stroke.unwrap_or(Token::Red);
+        let tip = to.toward(from, self.radius * 1.25);
+        let token = taken_style(chooser).stroke.unwrap_or(Token::Red);
         scene.line(from, tip.toward(from, 6.0), Style::stroke(token, 4.0));
         scene.arrow_head(from, tip, 7.0, Style::fill(token));
         let (is_horizontal, label_rise) = ((from.y - to.y).abs() < 1.0, 19.0);
@@ -198,11 +210,8 @@ impl PathView<'_> {
         let label = format!("Delivery {}", next.step);
         let hit =
             Hit::pointer_only(BivalenceTarget::Turn(next.step), label, Rect::around(tip, 4.0, 4.0));
-        scene.add_hit(hit.along(from, tip).symbol(if by == Chooser::Random {
-            "drawn"
-        } else {
-            "taken"
-        }));
+        let symbol = if chooser == Chooser::Random { "drawn" } else { "taken" };
+        scene.add_hit(hit.along(from, tip).symbol(symbol));
     }
 
     /// Draws the shortest branch from a bivalent configuration to one with the given valency.
@@ -216,14 +225,16 @@ impl PathView<'_> {
         let to = Point::new(from.x + self.pitch * 0.55, band.center().y);
         let radius = self.radius * 0.62;
         let tip = to.toward(from, radius + 3.0);
-        let edge = if valency == Valency::Zero { band.bottom() } else { band.y };
-        let first = from.toward(to, self.radius);
-        let last = from.lerp(to, (edge - from.y) / (to.y - from.y));
-        let spacing = first.distance(last) / length as f32;
+        // The configurations on the way are still bivalent, so their dots must fit between the
+        // start of the branch and the point where it crosses into the other band.
+        let border_y = if valency == Valency::Zero { band.bottom() } else { band.y };
+        let start = from.toward(to, self.radius);
+        let crossing = from.lerp(to, (border_y - from.y) / (to.y - from.y));
+        let spacing = start.distance(crossing) / length as f32;
         scene.line(from, tip, if spacing < DOT_SPACING_MIN { BRANCH.dotted() } else { BRANCH });
         scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
         for step in (1..length).filter(|_| spacing >= DOT_SPACING_MIN) {
-            let at = first.lerp(last, step as f32 / length as f32);
+            let at = start.lerp(crossing, step as f32 / length as f32);
             glyph::dot(scene, at, Valency::Bivalent, (spacing * 0.36).min(7.0));
         }
         let label =
@@ -235,6 +246,7 @@ impl PathView<'_> {
 
     fn draw_configuration(&self, scene: &mut Scene, column: usize) {
         let (level, at) = (&self.levels[column], self.point(column));
+        // A dotted stub represents the earlier deliveries that do not fit.
         if column == 0 && level.step > 0 && !self.narrow {
             let end = at.offset(-self.radius, 0.0);
             let stub_length = 24.0;
@@ -252,33 +264,38 @@ impl PathView<'_> {
         if level.status.decided != 0 && column + 1 == self.levels.len() {
             let label = match level.status.decided {
                 BOTH_DECIDED => "0 and 1 decided".to_owned(),
-                decided => format!("decided {}", decided >> 1),
+                decided => format!("decided {}", decided_value(decided)),
             };
-            let style = TextStyle::new(self.size).bold().middle();
+            let style = TextStyle::new(self.text_size).bold().middle();
             let below = at.offset(0.0, self.radius + 18.0);
             scene.text_middle(below, label, style);
         }
     }
 
     /// Draws the deliveries that can happen next, each in the band that it leads to.
-    fn draw_pending(&self, scene: &mut Scene, now: &Level) {
+    fn draw_pending(&self, scene: &mut Scene, current: &Level) {
         let (from, x) = (self.point(self.levels.len() - 1), self.x(self.levels.len()));
-        for (index, branch) in now.branches.iter().enumerate() {
+        for (index, branch) in current.branches.iter().enumerate() {
             let band = band_of(branch.status.valency);
-            let count = |end: usize| {
-                now.branches[..end].iter().filter(|it| band_of(it.status.valency) == band).count()
+            // The deliveries that lead into one band are stacked around its middle.
+            let in_band_before = |end: usize| {
+                current.branches[..end]
+                    .iter()
+                    .filter(|branch| band_of(branch.status.valency) == band)
+                    .count()
             };
-            let (rect, total) = (self.bands[band], count(now.branches.len()) as f32);
-            let row = ((rect.h - 6.0) / total).clamp(1.0, PENDING_ROW_MAX);
-            let y = rect.center().y + row * (count(index) as f32 - (total - 1.0) / 2.0);
-            let (to, radius) = (Point::new(x, y), (row * 0.36).min(11.0));
+            let (rect, total) = (self.bands[band], in_band_before(current.branches.len()) as f32);
+            let row_height = ((rect.h - 6.0) / total).clamp(1.0, PENDING_ROW_MAX);
+            let y =
+                rect.center().y + row_height * (in_band_before(index) as f32 - (total - 1.0) / 2.0);
+            let (to, radius) = (Point::new(x, y), (row_height * 0.36).min(11.0));
             scene.line(from, to, PENDING);
             draw_node(scene, to, branch.status, radius);
             let name = event(branch.delivery.to, branch.delivery.from);
             let (short, style) = (message_name(&branch.delivery), TextStyle::new(13.0));
             let (label_gap, hit_padding, hit_left) = (8.0, 26.0, x - 16.0);
             let width = radius + hit_padding + metrics::text_width(&short, style.font);
-            if row >= LABELLED_ROW_MIN {
+            if row_height >= LABELLED_ROW_MIN {
                 scene.text_middle(to.offset(radius + label_gap, 0.0), short, style);
             }
             let target =
@@ -286,22 +303,29 @@ impl PathView<'_> {
             let label = format!("{name}: {}", text::effect(branch));
             let line = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
             scene.add_hit(line.along(from, to).symbol("pending"));
-            scene.add_hit(Hit::new(target, label, Rect::new(hit_left, y - row / 2.0, width, row)));
+            scene.add_hit(Hit::new(
+                target,
+                label,
+                Rect::new(hit_left, y - row_height / 2.0, width, row_height),
+            ));
         }
     }
 
     /// Explains the branches, in the outer bands if their right ends are empty.
-    fn draw_explanations(&self, scene: &mut Scene, now: &Level) {
-        if now.status.valency != Valency::Bivalent || self.levels.len() < 2 {
+    fn draw_explanations(&self, scene: &mut Scene, current: &Level) {
+        if current.status.valency != Valency::Bivalent || self.levels.len() < 2 {
             return;
         }
         let notes = [
-            (0, ["\u{201c}p2 to p1\u{201d} is a message", "from process p2 to p1"]),
-            (2, ["Thin branches are message", "orders that were not taken"]),
+            (
+                band_of(Valency::Zero),
+                ["\u{201c}p2 to p1\u{201d} is a message", "from process p2 to p1"],
+            ),
+            (band_of(Valency::One), ["Thin branches are message", "orders that were not taken"]),
         ];
         let (line_offsets, padding) = ([-9.0, 9.0], 14.0);
         for (band, lines) in notes {
-            if now.branches.iter().all(|branch| band_of(branch.status.valency) != band) {
+            if current.branches.iter().all(|branch| band_of(branch.status.valency) != band) {
                 let rect = self.bands[band];
                 for (line, dy) in lines.into_iter().zip(line_offsets) {
                     let at = Point::new(rect.right() - padding, rect.center().y + dy);
@@ -313,21 +337,23 @@ impl PathView<'_> {
 
     /// Draws the line that explains the path above the bands, and the axis below them.
     fn draw_notes(&self, scene: &mut Scene, area: Rect) {
-        let Some(now) = self.levels.last() else { return };
-        let by = self.levels.iter().rev().find_map(|level| level.taken).map(|(_, by)| by);
-        let open = now.status.valency == Valency::Bivalent && now.status.decided == 0;
-        let began_open = self.picture.snapshot.trail.first() == Some(&Valency::Bivalent);
-        let note = match by {
-            Some(Chooser::Adversary) if !began_open && area.w < LARGE_WIDTH => {
+        let Some(current) = self.levels.last() else { return };
+        let chooser =
+            self.levels.iter().rev().find_map(|level| level.taken).map(|(_, chooser)| chooser);
+        let is_still_bivalent =
+            current.status.valency == Valency::Bivalent && current.status.decided == 0;
+        let began_bivalent = self.picture.snapshot.trail.first() == Some(&Valency::Bivalent);
+        let note = match chooser {
+            Some(Chooser::Adversary) if !began_bivalent && area.w < LARGE_WIDTH => {
                 "These inputs were never bivalent"
             }
-            Some(Chooser::Adversary) if !began_open => {
+            Some(Chooser::Adversary) if !began_bivalent => {
                 "These inputs were never bivalent, so the adversary had no two outcomes to keep open"
             }
-            Some(Chooser::Adversary) if open && area.w < LARGE_WIDTH => {
+            Some(Chooser::Adversary) if is_still_bivalent && area.w < LARGE_WIDTH => {
                 "The adversary keeps both outcomes possible"
             }
-            Some(Chooser::Adversary) if open => {
+            Some(Chooser::Adversary) if is_still_bivalent => {
                 "An adversary chooses which message arrives next, and keeps both outcomes open"
             }
             Some(Chooser::Adversary) => "The adversary could not keep both outcomes",
@@ -337,20 +363,22 @@ impl PathView<'_> {
             }
             None => "Each shape is a state of the whole system",
         };
-        let token = by.filter(|by| *by != Chooser::Random).map_or(Token::Ink, |_| Token::Red);
-        let style = TextStyle::new(self.size + 1.0).bold().middle().token(token);
+        let token = chooser
+            .filter(|chooser| *chooser != Chooser::Random)
+            .map_or(Token::Ink, |_| Token::Red);
+        let style = TextStyle::new(self.text_size + 1.0).bold().middle().token(token);
         scene.text_middle(Point::new(area.center().x, area.y + 16.0), note, style);
-        let (y, style) = (area.bottom() - 15.0, TextStyle::new(self.size.min(14.0)));
+        let (y, style) = (area.bottom() - 15.0, TextStyle::new(self.text_size.min(14.0)));
         let title = if self.narrow { "Deliveries" } else { "Messages delivered" };
         scene.text_middle(Point::new(area.x + 12.0, y), title, style.muted());
         for (column, level) in self.levels.iter().enumerate() {
             let (label, style) = match level.step {
-                step if step == now.step => (format!("{step} (now)"), style.bold()),
+                step if step == current.step => (format!("{step} (now)"), style.bold()),
                 step => (step.to_string(), style),
             };
             scene.text_middle(Point::new(self.x(column), y), label, style.middle());
         }
-        if !now.branches.is_empty() {
+        if !current.branches.is_empty() {
             let label = if self.picture.is_users_turn { "your choice" } else { "next message" };
             let below_labels_x = self.x(self.levels.len()) + 26.0;
             let at = Point::new(below_labels_x, y);
@@ -365,18 +393,19 @@ fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
     if status.decided != 0 {
         scene.circle(at, radius * 1.2, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
     }
-    let diamond = shape == Shape::Diamond;
+    let is_diamond = shape == Shape::Diamond;
     scene.mark(
         at,
         shape,
-        if diamond { radius } else { radius * glyph::NON_DIAMOND_SCALE },
+        if is_diamond { radius } else { radius * glyph::NON_DIAMOND_SCALE },
         Style::fill(token),
     );
-    let fits_label = !diamond && radius >= 10.0 || radius >= 20.0;
+    // A diamond needs more room, because its label is longer.
+    let fits_label = if is_diamond { radius >= 20.0 } else { radius >= 10.0 };
     if fits_label {
-        let fits_large_text = radius >= 18.0 && !diamond || radius > 30.0;
+        let fits_large_text = if is_diamond { radius > 30.0 } else { radius >= 18.0 };
         let style = TextStyle::new(if fits_large_text { 15.0 } else { 13.0 });
-        let label = if diamond { "0 or 1" } else { label };
+        let label = if is_diamond { "0 or 1" } else { label };
         scene.text_middle(at, label, style.bold().middle().token(tokens::text_on(token)));
     }
     let symbol = glyph::symbol_id(status);

@@ -25,7 +25,7 @@ pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     };
     let (chart, _) = area.split_top(area.h - CAPTION_HEIGHT);
     let last = curves.adversary.len() - 1;
-    let title = match curves.after {
+    let title = match curves.unit {
         CurveUnit::Rounds => "Undecided runs (%) by round",
         CurveUnit::SinceStabilization => "Undecided runs (%) by delivery",
     };
@@ -47,10 +47,10 @@ fn exact(
     (trace, token): (SeriesStyle, Token),
     shares: &[f64],
 ) -> Series {
-    let sample = |(at, share): (usize, &f64)| Sample {
-        label: curves.row(at).join(", "),
-        target: BivalenceTarget::Probability(at).into(),
-        ..Sample::at(at as f64, 100.0 * share)
+    let sample = |(index, share): (usize, &f64)| Sample {
+        label: curves.row(index).join(", "),
+        target: BivalenceTarget::Probability(index).into(),
+        ..Sample::at(index as f64, 100.0 * share)
     };
     let samples = shares.iter().enumerate().map(sample).collect();
     Series { name: name.to_owned(), trace, shape: Shape::Diamond, token, samples }
@@ -59,14 +59,14 @@ fn exact(
 /// Returns the series measured under the random scheduler, with confidence intervals.
 fn measured(curves: &UndecidedCurves) -> Series {
     let runs = curves.runs().max(1);
-    let sample = |at: usize| {
-        let count = curves.undecided(at);
+    let sample = |index: usize| {
+        let count = curves.undecided(index);
         let (low, high) = wilson_interval(count, runs);
         Sample {
             band: Some((100.0 * low, 100.0 * high)),
-            label: curves.row(at).join(", "),
-            target: BivalenceTarget::Probability(at).into(),
-            ..Sample::at(at as f64, 100.0 * count as f64 / runs as f64)
+            label: curves.row(index).join(", "),
+            target: BivalenceTarget::Probability(index).into(),
+            ..Sample::at(index as f64, 100.0 * count as f64 / runs as f64)
         }
     };
     let samples = (0..curves.adversary.len()).map(sample).collect();

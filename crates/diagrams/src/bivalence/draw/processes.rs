@@ -30,7 +30,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let card_width = (body.w * 0.36).min(230.0);
     let (cards, inboxes) = body.split_left(card_width);
     let arrow_width = if area.w >= WIDE { 44.0 } else { 16.0 };
-    let inboxes = inboxes.split_left(arrow_width).1;
+    let (_, inboxes) = inboxes.split_left(arrow_width);
     let style = TextStyle::new(if area.w >= WIDE { 15.0 } else { 13.0 });
     for (x, titles) in
         [(cards.x, ["Process", ""]), (inboxes.x, ["Messages on their way to it", "Messages"])]
@@ -44,9 +44,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
                 .inset(0.0, height / 16.0)
         };
         let (node, card, inbox) = (NodeId(index as u8), row(cards), row(inboxes));
-        let wait = (snapshot.step > 0).then_some(snapshot.waits[index]);
-        draw_card(scene, (card, style), (node, summary), wait);
-        let messages: Vec<_> = snapshot.messages.iter().filter(|it| it.to == node).collect();
+        let idle_for = (snapshot.step > 0).then_some(snapshot.waits[index]);
+        draw_card(scene, (card, style), (node, summary), idle_for);
+        let messages: Vec<_> =
+            snapshot.messages.iter().filter(|message| message.to == node).collect();
         if !messages.is_empty() {
             let [from, to] =
                 [inbox.x - 3.0, card.right() + 3.0].map(|x| Point::new(x, card.center().y));
@@ -61,9 +62,9 @@ fn draw_card(
     scene: &mut Scene,
     (card, style): (Rect, TextStyle),
     (node, summary): (NodeId, &ProcessSummary),
-    wait: Option<u32>,
+    idle_for: Option<u32>,
 ) {
-    let (process, activity) = (name(node), activity(wait));
+    let (process, activity) = (name(node), activity(idle_for));
     let value = summary.value.replace("x = ", "prefers ");
     let (state, fill, style) = match summary.decided {
         _ if summary.dead => ("has crashed".to_owned(), Token::Surface, style.muted()),
@@ -71,18 +72,21 @@ fn draw_card(
         None => (value, Token::Surface, style),
     };
     let (title, small) = (format!("{process} {state}"), TextStyle::new(13.0).token(style.token));
+    // The phase reads like `round 3, report`.
     let round = summary.phase.split(',').next().unwrap_or_default();
+    // Each line lists its alternative texts, longest first.
     let lines: [(&[&str], _); 3] =
         [(&[&title, &process], style.bold()), (&[round], style), (&[&activity], small)];
-    let shown = if summary.dead { 1 } else { 3 };
-    labelled_box(scene, card, Style::stroke(Token::Ink, 1.5).filled(fill), &lines[..shown]);
+    let line_count = if summary.dead { 1 } else { 3 };
+    labelled_box(scene, card, Style::stroke(Token::Ink, 1.5).filled(fill), &lines[..line_count]);
     let label =
         if summary.dead { title } else { format!("{process}: {}, {activity}", summary.phase) };
     scene.add_hit(Hit::pointer_only(BivalenceTarget::Process(node.0), label, card));
 }
 
-fn activity(wait: Option<u32>) -> String {
-    match wait {
+/// Describes the number of deliveries since a process's last step: `None` before the run begins.
+fn activity(idle_for: Option<u32>) -> String {
+    match idle_for {
         None => "has not taken a step yet".to_owned(),
         Some(0) => "received the last delivery".to_owned(),
         Some(count) => format!("has been idle for {}", text::deliveries(count)),
@@ -97,7 +101,8 @@ fn draw_inbox(
     step: u32,
 ) {
     let columns = ((area.w / CELL_WIDTH_MIN) as usize).max(1);
-    let rows = messages.len().div_ceil(columns).min((area.h / CELL_HEIGHT_MIN) as usize).max(1);
+    let rows_max = (area.h / CELL_HEIGHT_MIN) as usize;
+    let rows = messages.len().div_ceil(columns).min(rows_max).max(1);
     let (width, height) = (area.w / columns as f32, (area.h / rows as f32).min(CELL_HEIGHT_MAX));
     let top = area.center().y - height * rows as f32 / 2.0;
     let cell = |index: usize| {

@@ -1,5 +1,9 @@
-//! The schedule view: the run's path through the tree of schedules, with the alternatives at each
-//! step.
+//! The view "All branches": the run's path through the tree of schedules, from the top down.
+//!
+//! Each row holds one configuration of the run (a [`Level`]), among its *siblings*: the
+//! configurations to which the other possible deliveries would have led. The last row holds the
+//! *pending* deliveries, which can happen next. The *valency meter*, at the top right, has one
+//! small mark for each configuration so far.
 
 use super::{MARGIN, Picture, glyph, heading};
 use crate::bivalence::game::event;
@@ -43,18 +47,17 @@ const CAPTION_WIDTH: f32 = 96.0;
 const METER_PITCH: f32 = 10.0;
 
 /// Returns the line style of a delivery that the given scheduler chose.
-pub fn taken(by: Chooser) -> Style {
-    Style::stroke(if by == Chooser::Random { Token::Gray } else { Token::Red }, 2.25)
+pub fn taken_style(chooser: Chooser) -> Style {
+    Style::stroke(if chooser == Chooser::Random { Token::Gray } else { Token::Red }, 2.25)
 }
 
 /// The positions and sizes of the tree's rows.
 struct TreeLayout {
     area: Rect,
     top: f32,
-    row: f32,
-    /// The radius of a configuration on the path. `small` is the radius of an alternative.
-    large: f32,
-    small: f32,
+    row_height: f32,
+    path_radius: f32,
+    sibling_radius: f32,
     /// The total width reserved at both sides for the labels of deliveries.
     labels_width: f32,
 }
@@ -62,28 +65,37 @@ struct TreeLayout {
 impl TreeLayout {
     fn new(area: Rect, levels: &[Level]) -> Self {
         let top = area.y + TOP_MARGIN;
-        let row = ((area.h - TOP_MARGIN - BOTTOM_MARGIN) / levels.len().max(1) as f32)
+        let row_height = ((area.h - TOP_MARGIN - BOTTOM_MARGIN) / levels.len().max(1) as f32)
             .min(ROW_HEIGHT_MAX);
-        let large = (row * 0.24).min(17.0);
-        let taken = levels.iter().filter_map(|level| Some(&level.branches[level.taken?.0]));
+        let path_radius = (row_height * 0.24).min(17.0);
+        let taken =
+            levels.iter().filter_map(|level| level.taken.map(|(index, _)| &level.branches[index]));
         let widths = taken.map(|branch| metrics::text_width(&taken_name(branch), NAME.font));
         let labels_width = 2.0 * widths.fold(LABEL_WIDTH_MIN, f32::max);
-        Self { area, top, row, large, small: (row * 0.17).min(11.0), labels_width }
+        Self {
+            area,
+            top,
+            row_height,
+            path_radius,
+            sibling_radius: (row_height * 0.17).min(11.0),
+            labels_width,
+        }
     }
 
     fn y(&self, row: usize) -> f32 {
-        self.top + self.row * row as f32
+        self.top + self.row_height * row as f32
     }
 
-    /// Returns the x coordinate of branch `at` of `count`, leaving room for labels at both sides.
-    fn x(&self, at: usize, count: usize) -> f32 {
-        self.spread(at, count, self.labels_width)
+    /// Returns the x coordinate of branch `index` of `count`, leaving room for labels at both
+    /// sides.
+    fn x(&self, index: usize, count: usize) -> f32 {
+        self.spread(index, count, self.labels_width)
     }
 
-    /// Returns the x coordinate of item `at` of `count`, with total side margins of `margins`.
-    fn spread(&self, at: usize, count: usize, margins: f32) -> f32 {
-        let step = ((self.area.w - margins) / count.max(1) as f32).min(COLUMN_WIDTH_MAX);
-        self.area.center().x + (at as f32 - (count as f32 - 1.0) / 2.0) * step
+    /// Returns the x coordinate of item `index` of `count`, with total side margins of `margins`.
+    fn spread(&self, index: usize, count: usize, margins: f32) -> f32 {
+        let pitch = ((self.area.w - margins) / count.max(1) as f32).min(COLUMN_WIDTH_MAX);
+        self.area.center().x + (index as f32 - (count as f32 - 1.0) / 2.0) * pitch
     }
 }
 
@@ -92,12 +104,13 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> (Rect, f32)
     heading(scene, area, "All branches");
     let levels = &picture.snapshot.levels;
     let layout = TreeLayout::new(area, levels);
+    // The position of each level. Its x follows from the branch that the previous level took.
     let mut positions = vec![Point::new(area.center().x, layout.y(0))];
     for (row, level) in levels.iter().enumerate() {
-        let position = level.taken.map(|(at, _)| {
+        let position = level.taken.map(|(index, _)| {
             let count = if picture.siblings { level.branches.len() } else { 1 };
-            let at = if picture.siblings { at } else { 0 };
-            Point::new(layout.x(at, count), layout.y(row + 1))
+            let index = if picture.siblings { index } else { 0 };
+            Point::new(layout.x(index, count), layout.y(row + 1))
         });
         positions.extend(position);
     }
@@ -109,21 +122,21 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> (Rect, f32)
         for row in (0..levels.len()).rev() {
             draw_level(picture, scene, &layout, (row, &positions));
         }
-        draw_before(picture, scene, positions[0], layout.large);
+        draw_earlier_stub(picture, scene, positions[0], layout.path_radius);
     });
     draw_captions(picture, scene, &layout, &positions);
-    (area, layout.row)
+    (area, layout.row_height)
 }
 
 /// Draws the stub that represents the deliveries before the first visible level.
-fn draw_before(picture: &Picture<'_>, scene: &mut Scene, first: Point, size: f32) {
+fn draw_earlier_stub(picture: &Picture<'_>, scene: &mut Scene, first: Point, radius: f32) {
     let hidden = picture.snapshot.levels.first().map_or(0, |level| level.step);
     if hidden == 0 {
         return;
     }
     let stub_length = 14.0;
-    let top = first.offset(0.0, -size - stub_length);
-    scene.line(top, first.offset(0.0, -size), Style::stroke(Token::Red, 2.25).dashed());
+    let top = first.offset(0.0, -radius - stub_length);
+    scene.line(top, first.offset(0.0, -radius), Style::stroke(Token::Red, 2.25).dashed());
     let text =
         if hidden == 1 { "1 earlier delivery".to_owned() } else { format!("{hidden} earlier") };
     scene.text_middle(top.offset(10.0, 2.0), text, TextStyle::new(11.0).muted());
@@ -137,11 +150,10 @@ fn draw_level(
     picture: &Picture<'_>,
     scene: &mut Scene,
     layout: &TreeLayout,
-    at: (usize, &[Point]),
+    (row, positions): (usize, &[Point]),
 ) {
-    let (row, positions) = at;
     let (level, position) = (&picture.snapshot.levels[row], positions[row]);
-    if let Some((chosen, by)) = level.taken {
+    if let Some((chosen, chooser)) = level.taken {
         for (index, branch) in level.branches.iter().enumerate() {
             if index != chosen && picture.siblings {
                 let to = Point::new(layout.x(index, level.branches.len()), layout.y(row + 1));
@@ -149,12 +161,12 @@ fn draw_level(
             }
         }
         let to = positions[row + 1];
-        let style = taken(by);
-        let tip = to.offset(0.0, -layout.large - 4.0);
-        curve(scene, position.offset(0.0, layout.large), tip, style);
+        let style = taken_style(chooser);
+        let tip = to.offset(0.0, -layout.path_radius - 4.0);
+        curve(scene, position.offset(0.0, layout.path_radius), tip, style);
         scene.arrow_head(tip.offset(0.0, -8.0), tip, 5.0, style);
-        label_taken(scene, layout, (position, to), (&level.branches[chosen], by));
-        let symbol = if by == Chooser::Random { "drawn" } else { "taken" };
+        label_taken(scene, layout, (position, to), (&level.branches[chosen], chooser));
+        let symbol = if chooser == Chooser::Random { "drawn" } else { "taken" };
         let hit = Hit::pointer_only(
             BivalenceTarget::Turn(level.step + 1),
             taken_name(&level.branches[chosen]),
@@ -162,24 +174,24 @@ fn draw_level(
         );
         scene.add_hit(hit.symbol(symbol).along(position, tip));
     }
-    let current = row + 1 == picture.snapshot.levels.len();
-    if current {
-        let reach = layout.large * glyph::DIAMOND_SCALE + RING_GAP;
-        scene.circle(position, reach, Style::stroke(Token::Ink, 1.75));
+    let is_current = row + 1 == picture.snapshot.levels.len();
+    if is_current {
+        let ring_radius = layout.path_radius * glyph::DIAMOND_SCALE + RING_GAP;
+        scene.circle(position, ring_radius, Style::stroke(Token::Ink, 1.75));
         let hit = Hit::pointer_only(
             RunTarget::Playhead,
             "Current configuration",
-            Rect::around(position, reach, reach),
+            Rect::around(position, ring_radius, ring_radius),
         );
         scene.add_hit(hit.symbol("now"));
     }
-    glyph::draw(scene, position, level.status, (layout.large, glyph::OPAQUE));
+    glyph::draw(scene, position, level.status, (layout.path_radius, glyph::OPAQUE));
     let target = BivalenceTarget::Configuration(level.step);
     let label = format!("After {}: {}", text::deliveries(level.step), text::status(level.status));
     scene.add_hit(Hit::new(
         target,
         label,
-        Rect::around(position, layout.large + 4.0, layout.large + 4.0),
+        Rect::around(position, layout.path_radius + 4.0, layout.path_radius + 4.0),
     ));
 }
 
@@ -188,16 +200,16 @@ fn label_taken(
     scene: &mut Scene,
     layout: &TreeLayout,
     (from, to): (Point, Point),
-    (branch, by): (&Branch, Chooser),
+    (branch, chooser): (&Branch, Chooser),
 ) {
-    let token = if by == Chooser::Random { Token::Muted } else { Token::Red };
+    let token = if chooser == Chooser::Random { Token::Muted } else { Token::Red };
     let text_style = NAME.token(token);
     // Put the label on the side away from the arrow.
-    let left = to.x < from.x;
-    let text_style = if left { text_style.end() } else { text_style };
-    let dx = if left { -layout.large - 6.0 } else { layout.large + 6.0 };
-    if layout.row >= LABELLED_ROW_MIN {
-        scene.text_middle(to.offset(dx, -layout.large - 4.0), taken_name(branch), text_style);
+    let points_left = to.x < from.x;
+    let text_style = if points_left { text_style.end() } else { text_style };
+    let dx = if points_left { -layout.path_radius - 6.0 } else { layout.path_radius + 6.0 };
+    if layout.row_height >= LABELLED_ROW_MIN {
+        scene.text_middle(to.offset(dx, -layout.path_radius - 4.0), taken_name(branch), text_style);
     }
 }
 
@@ -212,11 +224,11 @@ fn draw_sibling(
     (from, to): (Point, Point),
     (level, branch): (&Level, &Branch),
 ) {
-    let end = to.offset(0.0, -layout.small - 2.0);
-    curve(scene, from.offset(0.0, layout.large), end, Style::stroke(Token::Line, 1.25));
+    let end = to.offset(0.0, -layout.sibling_radius - 2.0);
+    curve(scene, from.offset(0.0, layout.path_radius), end, Style::stroke(Token::Line, 1.25));
     // A bivalent alternative would have served the adversary equally well. The others are faded.
     let alpha = if branch.status.valency == Valency::Bivalent { glyph::OPAQUE } else { FADED };
-    glyph::draw(scene, to, branch.status, (layout.small, alpha));
+    glyph::draw(scene, to, branch.status, (layout.sibling_radius, alpha));
     let (receiver, sender) = branch.pair();
     let input = ScheduleInput { at: level.step, choice: UserChoice::Deliver(receiver, sender) };
     let label = format!(
@@ -225,7 +237,7 @@ fn draw_sibling(
         level.step + 1,
         text::status(branch.status)
     );
-    let rect = Rect::around(to, layout.small + 4.0, layout.small + 4.0);
+    let rect = Rect::around(to, layout.sibling_radius + 4.0, layout.sibling_radius + 4.0);
     scene.add_hit(Hit::pointer_only(BivalenceTarget::Alternative(input), label, rect));
 }
 
@@ -238,36 +250,38 @@ fn draw_pending(
     let count = now.branches.len();
     for (index, branch) in now.branches.iter().enumerate() {
         let to = Point::new(layout.spread(index, count, PENDING_MARGINS), layout.y(row));
-        let end = to.offset(0.0, -layout.small - 5.0);
-        let start = from.offset(0.0, layout.large * glyph::DIAMOND_SCALE + RING_GAP);
+        let end = to.offset(0.0, -layout.sibling_radius - 5.0);
+        let start = from.offset(0.0, layout.path_radius * glyph::DIAMOND_SCALE + RING_GAP);
         curve(scene, start, end, PENDING);
         let picked =
             picture.snapshot.delay.as_ref().is_some_and(|delay| delay.pair == branch.pair());
         if picked {
             let ring = Style::stroke(Token::Ink, 1.0).dotted();
-            let reach = layout.small * glyph::DIAMOND_SCALE + 5.0;
-            scene.circle(to, reach, ring);
-            let position = Rect::around(to, reach, reach);
+            let ring_radius = layout.sibling_radius * glyph::DIAMOND_SCALE + 5.0;
+            scene.circle(to, ring_radius, ring);
+            let rect = Rect::around(to, ring_radius, ring_radius);
             let label = "The delivery that Proof steps explains.";
             scene.add_hit(
-                Hit::pointer_only(BivalenceTarget::Explained, label, position).symbol("picked"),
+                Hit::pointer_only(BivalenceTarget::Explained, label, rect).symbol("picked"),
             );
         }
         glyph::draw(
             scene,
             to,
             branch.status,
-            (layout.small.max(glyph::LABELLED_SIZE), glyph::OPAQUE),
+            (layout.sibling_radius.max(glyph::LABELLED_SIZE), glyph::OPAQUE),
         );
         let (receiver, sender) = branch.pair();
         let name = event(receiver, sender);
-        let below =
-            to.offset(0.0, layout.small.max(glyph::LABELLED_SIZE) * glyph::DIAMOND_SCALE + 12.0);
+        let below = to.offset(
+            0.0,
+            layout.sibling_radius.max(glyph::LABELLED_SIZE) * glyph::DIAMOND_SCALE + 12.0,
+        );
         let width = ((layout.area.w - PENDING_MARGINS) / count as f32).min(COLUMN_WIDTH_MAX);
         draw_name(scene, below, (&name, width));
         let target = BivalenceTarget::Pending(Deliverable(receiver, sender));
         let label = format!("{name}: {}", text::effect(branch));
-        for (from, to) in along(start, end) {
+        for (from, to) in hit_segments(start, end) {
             let hit = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
             scene.add_hit(hit.symbol("pending").along(from, to));
         }
@@ -305,8 +319,9 @@ fn control_points(from: Point, to: Point) -> (Point, Point) {
 }
 
 /// Approximates a branch by three straight segments, for hit testing.
-fn along(from: Point, to: Point) -> [(Point, Point); 3] {
+fn hit_segments(from: Point, to: Point) -> [(Point, Point); 3] {
     let (first, second) = control_points(from, to);
+    // De Casteljau's algorithm for a point on the curve.
     let at = |share: f32| {
         let (a, b, c) =
             (from.lerp(first, share), first.lerp(second, share), second.lerp(to, share));
@@ -329,6 +344,7 @@ fn draw_captions(
     let Some(now) = snapshot.levels.last() else { return };
     let x = area.x + MARGIN;
     let (clearance, title_rise, detail_drop) = (20.0, 8.0, 9.0);
+    // A caption must fit to the left of the row's leftmost configuration.
     let has_room = |row: usize| {
         let count = row.checked_sub(1).map_or(1, |before| snapshot.levels[before].branches.len());
         let shown = if picture.siblings { count } else { 1 };
@@ -360,7 +376,7 @@ fn draw_captions(
         scene.text_middle(Point::new(x, y - title_rise), text, TextStyle::new(13.0).bold());
         scene.text_middle(Point::new(x, y + detail_drop), pending, TextStyle::new(13.0).muted());
     } else if now.branches.is_empty() {
-        let below = positions[row].offset(0.0, layout.large + 26.0);
+        let below = positions[row].offset(0.0, layout.path_radius + 26.0);
         scene.text_middle(below, pending, TextStyle::new(13.0).muted().middle());
     }
 }
@@ -372,8 +388,8 @@ fn draw_meter(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let capacity = ((area.w - reserved_for_text) / METER_PITCH).max(4.0) as usize;
     let right = area.right() - 18.0;
     let shown = trail.len().min(capacity);
-    for (back, valency) in trail.iter().rev().take(shown).enumerate() {
-        let at = Point::new(right - back as f32 * METER_PITCH, y);
+    for (age, valency) in trail.iter().rev().take(shown).enumerate() {
+        let at = Point::new(right - age as f32 * METER_PITCH, y);
         glyph::dot(scene, at, *valency, 3.6);
     }
     let bivalent = trail.iter().filter(|valency| **valency == Valency::Bivalent).count();

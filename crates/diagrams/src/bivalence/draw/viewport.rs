@@ -7,7 +7,7 @@ use scene::{Point, Rect};
 const ZOOM_MAX: u8 = 16;
 
 /// The distance by which a mark may extend beyond the graph's rectangle.
-const EDGE: f32 = 8.0;
+const OVERHANG: f32 = 8.0;
 
 /// The zoom and centre that the user has chosen for the graph view.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,15 +33,15 @@ impl Camera {
         Self { zoom, middle: self.middle.filter(|_| zoom > 1) }
     }
 
-    /// Returns the viewport for `body`. `present` is the position of the current configuration.
+    /// Returns the viewport for `body`. `current` is the position of the current configuration.
     #[must_use]
-    pub fn view(self, body: Rect, present: Point) -> Viewport {
+    pub fn view(self, body: Rect, current: Point) -> Viewport {
         let zoom = f32::from(self.zoom);
-        let edge = 0.5 / zoom;
+        let half_extent = 0.5 / zoom;
         // Keep the view within the graph.
-        let inside = |at: f32| at.max(edge).min(1.0 - edge);
-        let middle = self.middle.unwrap_or(present);
-        Viewport { body, zoom, middle: Point::new(inside(middle.x), inside(middle.y)) }
+        let clamp = |at: f32| at.max(half_extent).min(1.0 - half_extent);
+        let middle = self.middle.unwrap_or(current);
+        Viewport { body, zoom, middle: Point::new(clamp(middle.x), clamp(middle.y)) }
     }
 }
 
@@ -59,15 +59,15 @@ impl Viewport {
     /// Returns the rectangle in which marks are visible.
     #[must_use]
     pub fn visible(&self) -> Rect {
-        self.body.inset(-EDGE, -EDGE)
+        self.body.inset(-OVERHANG, -OVERHANG)
     }
 
     /// Converts graph coordinates to canvas coordinates.
     #[must_use]
     pub fn at(&self, position: Point) -> Point {
         let (body, zoom) = (self.body, self.zoom);
-        let by = Point::new(position.x - self.middle.x, position.y - self.middle.y);
-        body.center().offset(by.x * zoom * body.w, by.y * zoom * body.h)
+        let from_middle = Point::new(position.x - self.middle.x, position.y - self.middle.y);
+        body.center().offset(from_middle.x * zoom * body.w, from_middle.y * zoom * body.h)
     }
 }
 
@@ -81,25 +81,32 @@ pub struct DragRegions {
 }
 
 impl DragRegions {
-    /// Returns the view command for the last move of a drag, given the trail from its start.
+    /// Returns the view command for the last move of a drag. `trail` holds the pointer's positions
+    /// since the drag began, and `step` is the playhead, in deliveries.
     ///
     /// The tree scrolls through the deliveries by whole rows. A zoomed graph pans by whole pixels,
     /// possibly zero. Distances are measured from the start, so that rounding loses no movement.
     #[must_use]
     pub fn dragged(&self, step: u32, trail: &[Point]) -> Option<String> {
         let [from, .., to] = *trail else { return None };
-        let before = trail[trail.len() - 2];
-        let moved = |to: f32, before: f32, from: f32, unit: f32| {
-            ((to - from) / unit) as i32 - ((before - from) / unit) as i32
+        let previous = trail[trail.len() - 2];
+        // The whole units that the last move adds to the drag, along one axis.
+        let moved = |to: f32, previous: f32, from: f32, unit: f32| {
+            ((to - from) / unit) as i32 - ((previous - from) / unit) as i32
         };
-        if let Some((_, row)) = self.tree.filter(|(area, _)| area.contains(from)) {
-            let rows = moved(to.y, before.y, from.y, row);
+        if let Some((_, row_height)) = self.tree.filter(|(area, _)| area.contains(from)) {
+            let rows = moved(to.y, previous.y, from.y, row_height);
+            // Dragging down reveals earlier deliveries.
             let target_step = (i64::from(step) - i64::from(rows)).max(0);
             return (rows != 0).then(|| format!("at:{target_step}"));
         }
-        self.graph.filter(|view| view.zoom > 1.0 && view.body.contains(from))?;
-        let x = moved(to.x, before.x, from.x, 1.0);
-        Some(format!("pan:{x},{}", moved(to.y, before.y, from.y, 1.0)))
+        let pans_graph = self.graph.is_some_and(|view| view.zoom > 1.0 && view.body.contains(from));
+        if !pans_graph {
+            return None;
+        }
+        let x = moved(to.x, previous.x, from.x, 1.0);
+        let y = moved(to.y, previous.y, from.y, 1.0);
+        Some(format!("pan:{x},{y}"))
     }
 
     /// Pans the camera by a pixel offset such as `12,-3`.
@@ -119,17 +126,17 @@ mod tests {
     use super::*;
 
     const BODY: Rect = Rect::new(100.0, 50.0, 200.0, 400.0);
-    const PRESENT: Point = Point { x: 0.5, y: 0.25 };
+    const CURRENT: Point = Point { x: 0.5, y: 0.25 };
 
     fn drag_regions(camera: Camera) -> DragRegions {
         let tree = Some((Rect::new(0.0, 0.0, 90.0, 500.0), 40.0));
-        DragRegions { tree, graph: Some(camera.view(BODY, PRESENT)) }
+        DragRegions { tree, graph: Some(camera.view(BODY, CURRENT)) }
     }
 
     #[test]
     fn unzoomed_graph_fills_the_view_and_cannot_pan() {
         let whole = Camera::default();
-        let view = whole.view(BODY, PRESENT);
+        let view = whole.view(BODY, CURRENT);
         assert_eq!(view.at(Point::new(0.0, 0.0)), Point::new(100.0, 50.0));
         assert_eq!(view.at(Point::new(1.0, 1.0)), Point::new(300.0, 450.0));
         let trail = [BODY.center(), BODY.center().offset(30.0, 0.0)];
@@ -139,7 +146,7 @@ mod tests {
     #[test]
     fn zoom_centres_on_the_current_state_within_the_graph() {
         let zoomed = Camera::default().zoomed(true);
-        assert_eq!(zoomed.view(BODY, PRESENT).at(PRESENT), BODY.center());
+        assert_eq!(zoomed.view(BODY, CURRENT).at(CURRENT), BODY.center());
         let first = zoomed.view(BODY, Point::new(0.5, 0.0));
         assert_eq!(first.at(Point::new(0.5, 0.0)), Point::new(200.0, 50.0));
     }
@@ -152,7 +159,7 @@ mod tests {
         // A touch captures the graph before it moves.
         assert_eq!(drag_regions(zoomed).dragged(5, &[trail[0]; 2]).as_deref(), Some("pan:0,0"));
         let moved = drag_regions(zoomed).panned(zoomed, "12,24");
-        let shown = moved.view(BODY, PRESENT).at(PRESENT);
+        let shown = moved.view(BODY, CURRENT).at(CURRENT);
         assert!(shown.distance(BODY.center().offset(12.0, 24.0)) < 0.01, "{shown:?}");
         // Zooming out fully resets the centre.
         assert_eq!(moved.zoomed(false).zoomed(false), Camera::default());
