@@ -98,13 +98,13 @@ impl Assumption {
     }
 
     /// Keeps it or gives it up.
-    pub fn set_kept(self, params: &mut Params, on: bool) {
+    pub fn set_kept(self, params: &mut Params, is_kept: bool) {
         match self {
-            Self::Asynchrony => params.asynchrony = on,
-            Self::Crash => params.crash = on,
-            Self::Determinism => params.deterministic = on,
-            Self::Safety => params.safety = on,
-            Self::Liveness => params.termination = on,
+            Self::Asynchrony => params.asynchrony = is_kept,
+            Self::Crash => params.crash = is_kept,
+            Self::Determinism => params.deterministic = is_kept,
+            Self::Safety => params.safety = is_kept,
+            Self::Liveness => params.termination = is_kept,
         }
     }
 }
@@ -118,7 +118,7 @@ impl GivenUp {
             Witness::WaitAll => Self::Crash,
             Witness::Undecided => Self::Liveness,
             Witness::WaitOne | Witness::AlwaysZero => Self::Safety,
-            Witness::Middle => Self::Nothing,
+            Witness::Impossible => Self::Nothing,
         }
     }
 
@@ -151,7 +151,7 @@ pub enum Witness {
     AlwaysZero,
     /// All five assumptions, in the middle of the triangle. No protocol exists, and the run is the
     /// same as for `Undecided`.
-    Middle,
+    Impossible,
 }
 
 /// The result that the diagram states for a witness.
@@ -164,13 +164,13 @@ pub struct Claim {
     pub source: &'static str,
     /// The expected outcome of the witness's run: true for each of agreement, validity and
     /// termination that holds.
-    pub run: [bool; 3],
+    pub expected_to_hold: [bool; 3],
 }
 
 impl Witness {
     /// Returns true if the witness runs Ben-Or's protocol, with or without a random coin.
     pub fn is_ben_or(self) -> bool {
-        matches!(self, Self::Coin | Self::Undecided | Self::Middle)
+        matches!(self, Self::Coin | Self::Undecided | Self::Impossible)
     }
 
     /// Returns the witness for these parameters.
@@ -197,12 +197,12 @@ impl Witness {
                 DroppedProperty::Validity => Self::AlwaysZero,
             }
         } else {
-            Self::Middle
+            Self::Impossible
         }
     }
 
     /// Explains the choice of witness if several assumptions are given up.
-    pub fn rule(params: &Params) -> &'static str {
+    pub fn choice_note(params: &Params) -> &'static str {
         let dropped =
             Assumption::ALL.into_iter().filter(|assumption| !assumption.holds(params)).count();
         if dropped < 2 {
@@ -218,6 +218,7 @@ impl Witness {
             Self::WaitAll => {
                 "Several properties are given up. The absence of crashes is enough: this protocol meets the others."
             }
+            // Only `Undecided` remains: any other pair of dropped assumptions is matched above.
             _ => {
                 "Safety and liveness are both given up. Giving up liveness is enough: no wrong decision is made."
             }
@@ -231,7 +232,7 @@ impl Witness {
             Self::AfterGst => "Paxos",
             Self::Rounds => "FloodSet",
             Self::WaitAll => "\"wait for all\"",
-            Self::Undecided | Self::Middle => "a safe protocol",
+            Self::Undecided | Self::Impossible => "a safe protocol",
             Self::WaitOne => "\"wait for one\"",
             Self::AlwaysZero => "\"always decide 0\"",
         }
@@ -244,20 +245,20 @@ impl Witness {
             Self::AfterGst => "Messages are slow at first, then timely",
             Self::Rounds => "Every message arrives within its round",
             Self::WaitAll => "Each process waits for every input",
-            Self::Undecided | Self::Middle => "Processes vote in rounds",
+            Self::Undecided | Self::Impossible => "Processes vote in rounds",
             Self::WaitOne => "Each process waits for one other input",
             Self::AlwaysZero => "Each process ignores its input",
         }
     }
 
     /// Returns the protocol's word for a round.
-    pub fn step(self) -> &'static str {
+    pub fn round_noun(self) -> &'static str {
         if self == Self::AfterGst { "ballot" } else { "round" }
     }
 
     /// Returns true if an adversary delays some messages in the run.
     pub fn has_adversary(self) -> bool {
-        matches!(self, Self::Undecided | Self::WaitOne | Self::Middle)
+        matches!(self, Self::Undecided | Self::WaitOne | Self::Impossible)
     }
 
     /// Returns the result that the witness demonstrates.
@@ -267,49 +268,49 @@ impl Witness {
                 title: "Possible with a coin: Ben-Or",
                 sentence: "Agreement and validity hold in every run. All processes decide with probability 1, though in no fixed number of rounds.",
                 source: "Ben-Or, PODC 1983; Aguilera & Toueg 2012",
-                run: [true; 3],
+                expected_to_hold: [true; 3],
             },
             Self::AfterGst => Claim {
                 title: "Possible with timeouts: Paxos",
                 sentence: "Paxos is safe under any timing. Once messages are timely, all processes trust one correct leader, and they decide if a majority is up.",
                 source: "Dwork, Lynch & Stockmeyer 1988; Lamport 1998",
-                run: [true; 3],
+                expected_to_hold: [true; 3],
             },
             Self::Rounds => Claim {
                 title: "Possible in rounds: FloodSet",
                 sentence: "With messages always on time and at most f crashes, f + 1 rounds are enough: 2 rounds for one crash. With at least f + 2 processes, fewer rounds are not enough.",
                 source: "Lynch 1996, sec. 6.2.1; Aguilera & Toueg 1999",
-                run: [true; 3],
+                expected_to_hold: [true; 3],
             },
             Self::WaitAll => Claim {
                 title: "Possible without crashes: wait for all",
                 sentence: "Every input arrives eventually, so all processes decide the smallest input.",
                 source: "cf. Fischer, Lynch & Paterson 1985, Theorem 2",
-                run: [true; 3],
+                expected_to_hold: [true; 3],
             },
             Self::Undecided => Claim {
                 title: "Possible without liveness: Ben-Or without a coin",
                 sentence: "Agreement and validity hold in every run. In this run an adversary orders the messages, and no process ever decides.",
                 source: "Fischer, Lynch & Paterson 1985, Theorem 1",
-                run: [true, true, false],
+                expected_to_hold: [true, true, false],
             },
             Self::WaitOne => Claim {
                 title: "Possible without agreement: wait for one",
                 sentence: "Each process waits for one other input and decides the smaller of the two. They decide despite a crash, but may disagree.",
                 source: "cf. Chaudhuri 1993 (k-set agreement)",
-                run: [false, true, true],
+                expected_to_hold: [false, true, true],
             },
             Self::AlwaysZero => Claim {
                 title: "Possible without validity: always decide 0",
                 sentence: "All processes decide 0 at once, so they agree. In this run they all proposed 1.",
                 source: "Fischer, Lynch & Paterson 1985",
-                run: [true, false, true],
+                expected_to_hold: [true, false, true],
             },
-            Self::Middle => Claim {
+            Self::Impossible => Claim {
                 title: "Impossible: no protocol has all five properties",
                 sentence: "Any protocol with the other four properties has a run that never decides. Here an adversary produces that run in Ben-Or's protocol without a coin, only by delaying messages.",
                 source: "Fischer, Lynch & Paterson 1985, Theorem 1",
-                run: [true, true, false],
+                expected_to_hold: [true, true, false],
             },
         }
     }

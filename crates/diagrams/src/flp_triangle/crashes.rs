@@ -1,4 +1,6 @@
 //! Keeps the parameter `crashes` equal to the number of crashes that the other settings schedule.
+//!
+//! That total is the example's *own* crash, which `victim` selects, plus `extra_crashes`.
 
 use super::claim::Witness;
 use super::params::{Params, Victim};
@@ -9,7 +11,7 @@ const EXTRA_MAX: u64 = 2;
 /// Returns true if the example crashes a process to show that its protocol tolerates the crash. The
 /// adversary's endless run needs no crash.
 pub fn has_own_crash(params: &Params) -> bool {
-    params.crash && !matches!(Witness::of(params), Witness::Undecided | Witness::Middle)
+    params.crash && !matches!(Witness::of(params), Witness::Undecided | Witness::Impossible)
 }
 
 /// Returns the number of scheduled crashes. One process always stays up.

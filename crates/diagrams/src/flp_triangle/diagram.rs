@@ -1,5 +1,6 @@
 //! The `Diagram` implementation of the FLP triangle. It handles changes to the assumptions,
-//! dragging of the knob, and crashes and restarts.
+//! dragging of the *knob* (the marker on the triangle that selects the kept corners), and crashes
+//! and restarts.
 
 use super::claim::{Assumption, Witness};
 use super::draw::{KnobPosition, Picture, TriangleLayout};
@@ -31,7 +32,7 @@ const GRAB_RADIUS: f32 = 28.0;
 pub struct Triangle {
     layout: TriangleLayout,
     /// The position of the knob while it is being dragged.
-    held: Option<Point>,
+    dragged_knob: Option<Point>,
 }
 
 fn report_input(at: RunAt<'_, Triangle>) -> ReportInput<'_> {
@@ -48,6 +49,7 @@ impl Diagram for Triangle {
     type Run = Run;
     const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
 
+    /// Sets the length of a run that is sampled for the sliders' curves.
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         let last = inputs.last().map_or(Time::ZERO, |input| input.at);
         params.length = (last + measure::sampled_length(params)).min(Time::s(60));
@@ -77,9 +79,10 @@ impl Diagram for Triangle {
         Self::default()
     }
 
-    /// The switches determine `give`. A link that switches nothing off may use `give` instead.
+    /// Reconciles the five switches with `given_up`, the one choice that summarizes them. The
+    /// switches win, unless a link leaves them all on.
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        if Witness::of(params) == Witness::Middle {
+        if Witness::of(params) == Witness::Impossible {
             params.given_up.apply(params);
         }
         params.given_up = GivenUp::of(params);
@@ -87,9 +90,12 @@ impl Diagram for Triangle {
         Vec::new()
     }
 
+    /// Applies a change of `given_up` to the switches, or a change of the switches to `given_up`.
     fn propagate_change(before: &Params, after: &mut Params) {
-        let unchanged = Assumption::ALL.into_iter().all(|it| it.holds(before) == it.holds(after));
-        if unchanged && after.given_up != before.given_up {
+        let same_switches = Assumption::ALL
+            .into_iter()
+            .all(|assumption| assumption.holds(before) == assumption.holds(after));
+        if same_switches && after.given_up != before.given_up {
             after.given_up.apply(after);
         }
         after.given_up = GivenUp::of(after);
@@ -107,7 +113,7 @@ impl Diagram for Triangle {
         }
     }
 
-    /// `hold:120,85` draws the knob where it is dragged, `hold` where it is.
+    /// `hold:120,85` draws the knob at that point during a drag. A bare `hold` ends the drag.
     fn change_view(&mut self, _run: &mut Run, code: &str) -> Result<(), String> {
         let (command, position) = code.split_once(':').unwrap_or((code, ""));
         if command != "hold" {
@@ -115,7 +121,7 @@ impl Diagram for Triangle {
         }
         let position =
             position.split_once(',').and_then(|(x, y)| Some((x.parse().ok()?, y.parse().ok()?)));
-        self.held = position.map(|(x, y)| Point::new(x, y));
+        self.dragged_knob = position.map(|(x, y)| Point::new(x, y));
         Ok(())
     }
 
@@ -144,7 +150,8 @@ impl Diagram for Triangle {
     }
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        let found = match (target.decode(), target.decode()) {
+        // The target is decoded twice: as this diagram's type, and as the shared type.
+        let item = match (target.decode(), target.decode()) {
             (Some(TriangleTarget::Assumption(assumption)), _) => {
                 Some(toggle_item(at.params, assumption))
             }
@@ -159,20 +166,21 @@ impl Diagram for Triangle {
             _ if target.is_malformed::<TriangleTarget>() => None,
             _ => restore_all_item(at.params),
         };
-        found.into_iter().collect()
+        item.into_iter().collect()
     }
 
     /// Moves the knob to the end of a drag that started on it.
     fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
         let (from, last) = (trail.first()?, trail.last()?);
-        let held = from.distance(self.layout.knob) < GRAB_RADIUS;
-        let position = self.layout.nearest(*last).filter(|_| held)?;
-        Some(move_knob(at.params, position.0))
+        let starts_on_knob = from.distance(self.layout.knob) < GRAB_RADIUS;
+        let KnobPosition(position) = self.layout.nearest(*last).filter(|_| starts_on_knob)?;
+        Some(move_knob(at.params, position))
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let window = run::window(at.params, (at.run, frame.zoom));
-        let picture = Picture { params: at.params, run: at.run, window, held: self.held };
+        let picture =
+            Picture { params: at.params, run: at.run, window, dragged_knob: self.dragged_knob };
         if let Some(layout) = picture.draw(frame, into) {
             self.layout = layout;
         }
@@ -237,11 +245,11 @@ fn toggle_item(params: &Params, assumption: Assumption) -> MenuItem {
 }
 
 fn restore_all_item(params: &Params) -> Option<MenuItem> {
-    let missing = Assumption::ALL.into_iter().any(|assumption| !assumption.holds(params));
+    let is_any_dropped = Assumption::ALL.into_iter().any(|assumption| !assumption.holds(params));
     let action = set(params, |params| {
         Assumption::ALL.into_iter().for_each(|assumption| assumption.set_kept(params, true));
     });
-    missing.then(|| MenuItem::direct(action, "Restore all properties"))
+    is_any_dropped.then(|| MenuItem::direct(action, "Restore all properties"))
 }
 
 /// Offers to restart a crashed process, or to crash a process if none has crashed yet.

@@ -20,6 +20,9 @@ use scene::{Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 pub use example_run::draw_tag;
 pub use triangle::{KnobPosition, TriangleLayout};
 
+/// The index of the space-time diagram among the views.
+const RUN_VIEW: usize = 1;
+
 /// The smallest canvas on which the example run appears beside the triangle.
 const SIDE_BY_SIDE_WIDTH: f32 = 640.0;
 const SIDE_BY_SIDE_HEIGHT: f32 = 280.0;
@@ -72,26 +75,26 @@ pub struct Picture<'a> {
     /// The length of time that the space-time diagram shows.
     pub window: Time,
     /// The position of the knob while it is being dragged.
-    pub held: Option<Point>,
+    pub dragged_knob: Option<Point>,
 }
 
 impl Picture<'_> {
     /// Draws the views that `frame` asks for. Returns the triangle's layout if it is drawn.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<TriangleLayout> {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         match frame.view {
-            Some(1) => {
-                self.draw_run(all, scene);
+            Some(RUN_VIEW) => {
+                self.draw_run(canvas, scene);
                 None
             }
-            Some(_) => Some(self.draw_main(all, scene)),
+            Some(_) => Some(self.draw_main(canvas, scene)),
             None => {
                 let triangle_share = 0.46;
-                let (left, right) = all.split_left((all.w * triangle_share).round());
+                let (left, right) = canvas.split_left((canvas.w * triangle_share).round());
                 let layout = triangle::draw(self, left.inset(8.0, 12.0), scene);
                 self.draw_run(right, scene);
-                let (top, bottom) = (Point::new(right.x, 0.0), Point::new(right.x, all.h));
+                let (top, bottom) = (Point::new(right.x, 0.0), Point::new(right.x, canvas.h));
                 scene.line(top, bottom, Style::stroke(Token::Line, 1.25));
                 Some(layout)
             }
@@ -99,25 +102,27 @@ impl Picture<'_> {
     }
 
     /// Draws the triangle with the example run beside it, or with a summary of the run below it.
-    fn draw_main(&self, all: Rect, scene: &mut Scene) -> TriangleLayout {
-        let rule = Style::stroke(Token::Line, 1.0);
-        if all.w >= SIDE_BY_SIDE_WIDTH && all.h >= SIDE_BY_SIDE_HEIGHT {
-            let triangle_share = if all.w < WIDE_WIDTH { 0.55 } else { 0.54 };
-            let (left, right) = all.inset(14.0, 12.0).split_left((all.w * triangle_share).round());
-            let (gap_before_rule, gap_after_rule) = (12.0, 14.0);
-            let layout = triangle::draw(self, Rect { w: left.w - gap_before_rule, ..left }, scene);
-            scene.line(Point::new(right.x, right.y), Point::new(right.x, right.bottom()), rule);
-            example_run::draw(self, right.split_left(gap_after_rule).1, scene);
+    fn draw_main(&self, canvas: Rect, scene: &mut Scene) -> TriangleLayout {
+        let divider = Style::stroke(Token::Line, 1.0);
+        if canvas.w >= SIDE_BY_SIDE_WIDTH && canvas.h >= SIDE_BY_SIDE_HEIGHT {
+            let triangle_share = if canvas.w < WIDE_WIDTH { 0.55 } else { 0.54 };
+            let (left, right) =
+                canvas.inset(14.0, 12.0).split_left((canvas.w * triangle_share).round());
+            let (gap_before_divider, gap_after_divider) = (12.0, 14.0);
+            let layout =
+                triangle::draw(self, Rect { w: left.w - gap_before_divider, ..left }, scene);
+            scene.line(Point::new(right.x, right.y), Point::new(right.x, right.bottom()), divider);
+            example_run::draw(self, right.split_left(gap_after_divider).1, scene);
             return layout;
         }
         let has_inboxes =
-            self.params.processes as usize == inboxes::PROCESSES && all.h >= INBOXES_HEIGHT;
+            self.params.processes as usize == inboxes::PROCESSES && canvas.h >= INBOXES_HEIGHT;
         let example_height = if has_inboxes { 116.0 } else { 62.0 };
-        let (triangle_height_min, gap_before_rule) = (60.0, 5.0);
+        let (triangle_height_min, gap_before_divider) = (60.0, 5.0);
         let (top, bottom) =
-            all.inset(4.0, 2.0).split_top((all.h - example_height).max(triangle_height_min));
-        let layout = triangle::draw(self, Rect { h: top.h - gap_before_rule, ..top }, scene);
-        scene.line(Point::new(bottom.x, bottom.y), Point::new(bottom.right(), bottom.y), rule);
+            canvas.inset(4.0, 2.0).split_top((canvas.h - example_height).max(triangle_height_min));
+        let layout = triangle::draw(self, Rect { h: top.h - gap_before_divider, ..top }, scene);
+        scene.line(Point::new(bottom.x, bottom.y), Point::new(bottom.right(), bottom.y), divider);
         if has_inboxes {
             example_run::draw_compact(self, bottom, scene);
         } else {
@@ -129,10 +134,12 @@ impl Picture<'_> {
     /// Draws the full space-time diagram.
     fn draw_run(&self, area: Rect, scene: &mut Scene) {
         let (params, witness) = (self.params, Witness::of(self.params));
-        let adversary = witness.has_adversary();
-        let title = if adversary { "Red arrows: held back by the adversary" } else { "Messages" };
-        let message_style =
-            |_: &Msg, delay: Time| if adversary && delay > params.latency { LATE } else { MESSAGE };
+        let has_adversary = witness.has_adversary();
+        let title =
+            if has_adversary { "Red arrows: held back by the adversary" } else { "Messages" };
+        let message_style = |_: &Msg, delay: Time| {
+            if has_adversary && delay > params.latency { LATE } else { MESSAGE }
+        };
         let partial = witness == Witness::AfterGst && params.timing == Timing::Partial;
         let gst = partial.then_some(params.gst);
         let narrator = text::narrator(params, self.run);

@@ -3,7 +3,7 @@
 use super::claim::Witness;
 use super::diagram::Triangle;
 use super::params::Params;
-use super::report::ReportInput;
+use super::report::{AGREEMENT, ReportInput, TERMINATION, VALIDITY};
 use figure::curves::sampling::CompletedRun;
 use figure::curves::{Measure, Sample, Series, Unit, occurred};
 use figure::diagram::RunPlan;
@@ -45,50 +45,59 @@ pub fn sample(plan: RunPlan<'_, Triangle>) -> Sample {
     let Some(completed) = CompletedRun::of(plan) else { return Sample::new() };
     let at = completed.at_end();
     let verdicts = ReportInput { params: at.params, run: at.run, now: at.now }.verdicts();
-    let is_unsafe = verdicts[..2].iter().any(|it| it.status == VerdictStatus::Violated);
-    let is_decided = verdicts[2].status == VerdictStatus::Holds;
+    let is_violated = |index: usize| verdicts[index].status == VerdictStatus::Violated;
+    let is_unsafe = is_violated(AGREEMENT) || is_violated(VALIDITY);
+    let is_decided = verdicts[TERMINATION].status == VerdictStatus::Holds;
     vec![occurred(!is_unsafe && !is_decided), occurred(is_unsafe)]
 }
 
-/// Explains an outcome that differs from the protocol's claim.
+/// Explains an outcome that differs from the protocol's claim, and offers the setting that restores
+/// it. The cause is message loss, too many crashes or too short a run.
 pub fn explanation(report: &ReportInput<'_>) -> Option<Explanation> {
     let (params, witness) = (report.params, Witness::of(report.params));
     let verdicts = report.verdicts();
     let holds = |index: usize| verdicts[index].status == VerdictStatus::Holds;
-    let is_proven = holds(2) || verdicts[2].status == VerdictStatus::Violated;
-    if is_proven && (0..3).all(|index| holds(index) == witness.claim().run[index]) {
+    let is_decided = holds(TERMINATION);
+    let is_conclusive = is_decided || verdicts[TERMINATION].status == VerdictStatus::Violated;
+    let expected = witness.claim().expected_to_hold;
+    if is_conclusive && [AGREEMENT, VALIDITY, TERMINATION].map(holds) == expected {
         return None;
     }
-    let is_endless = !witness.claim().run[2];
-    let tolerated = u64::from(params.crash && !is_endless);
-    let fewer_crashes = ("crashes", tolerated.to_string());
-    let (cause, label, setting) = if u64::from(params.loss) > 0 && params.crashes <= tolerated {
-        (
-            lost_messages(params, witness, holds(2)),
-            "Remove the message loss",
-            ("loss", "0%".to_owned()),
-        )
-    } else if params.crashes > tolerated {
-        let label = if tolerated == 0 { "Crash no process" } else { "Crash only one process" };
-        (crashes(params, witness, holds(2))?, label, fewer_crashes)
-    } else if !is_proven && params.length < sampled_length(params) && report.run.inputs().is_empty()
-    {
-        let cause = format!(
-            "Each message takes about {}, so this run of {} ends before the outcome is known.",
-            duration(params.latency.as_us()),
-            duration(params.length.as_us()),
-        );
-        let length = format!("{}ms", sampled_length(params).as_us() / 1_000);
-        (cause, "Lengthen the run", ("len", length))
-    } else {
-        return None;
-    };
+    // The adversary's endless run has no crash. Other examples have one, if crashes are allowed.
+    let is_endless = !expected[TERMINATION];
+    let expected_crashes = u64::from(params.crash && !is_endless);
+    let fewer_crashes = ("crashes", expected_crashes.to_string());
+    let (cause, label, setting) =
+        if u64::from(params.loss) > 0 && params.crashes <= expected_crashes {
+            (
+                loss_cause(params, witness, is_decided),
+                "Remove the message loss",
+                ("loss", "0%".to_owned()),
+            )
+        } else if params.crashes > expected_crashes {
+            let label =
+                if expected_crashes == 0 { "Crash no process" } else { "Crash only one process" };
+            (crash_cause(params, witness, is_decided)?, label, fewer_crashes)
+        } else if !is_conclusive
+            && params.length < sampled_length(params)
+            && report.run.inputs().is_empty()
+        {
+            let cause = format!(
+                "Each message takes about {}, so this run of {} ends before the outcome is known.",
+                duration(params.latency.as_us()),
+                duration(params.length.as_us()),
+            );
+            let length = format!("{}ms", sampled_length(params).as_us() / 1_000);
+            (cause, "Lengthen the run", ("len", length))
+        } else {
+            return None;
+        };
     Some(Explanation { cause, cure: Some(Cure { label, settings: vec![setting] }) })
 }
 
-fn lost_messages(params: &Params, witness: Witness, is_decided: bool) -> String {
+fn loss_cause(params: &Params, witness: Witness, is_decided: bool) -> String {
     let loss = Unit::Percent.format(params.loss.as_f64() * 100.0);
-    if is_decided && matches!(witness, Witness::Middle | Witness::Undecided) {
+    if is_decided && matches!(witness, Witness::Impossible | Witness::Undecided) {
         return format!(
             "With {loss} message loss, the adversary lacks a vote that it needs to prevent the \
              decision. FLP needs only one run that never ends."
@@ -103,13 +112,13 @@ fn lost_messages(params: &Params, witness: Witness, is_decided: bool) -> String 
     )
 }
 
-fn crashes(params: &Params, witness: Witness, is_decided: bool) -> Option<String> {
+fn crash_cause(params: &Params, witness: Witness, is_decided: bool) -> Option<String> {
     let Params { crashes, processes, .. } = *params;
     Some(match witness {
         Witness::WaitAll => "Each process waits for every input, so a process that crashes before \
                              sending its input blocks all the others."
             .to_owned(),
-        Witness::Middle | Witness::Undecided if is_decided => {
+        Witness::Impossible | Witness::Undecided if is_decided => {
             "After a crash, the others must wait for each other, so they see the same votes. FLP \
              needs only the possibility of a crash."
                 .to_owned()

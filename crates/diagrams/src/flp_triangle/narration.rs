@@ -16,19 +16,21 @@ impl ReportInput<'_> {
         let (witness, latency) = (Witness::of(self.params), self.params.latency);
         let narrator = text::narrator(self.params, self.run);
         let opening = format!("{} processes must agree on 0 or 1.", self.params.processes);
-        let has_adversary = matches!(witness, Witness::Middle | Witness::Undecided);
-        let rule = match has_adversary {
+        let is_endless = matches!(witness, Witness::Impossible | Witness::Undecided);
+        let rule = match is_endless {
             true => "One may crash, so none can wait for every vote.",
             false => rule(witness),
         };
         let mut cues = vec![Cue::new(Time::ZERO, format!("{opening} {rule}"))];
         cues[0].until = latency / 2;
-        let undisturbed = self.undisturbed_until();
-        if has_adversary && undisturbed > latency {
-            cues.extend(self.adversary_cues().into_iter().filter(|cue| cue.at < undisturbed));
-        } else if !has_adversary {
+        // The endless run has a fixed script, which is true only until a fault disturbs the run.
+        // All other cues are generated from the recorded messages and events.
+        let undisturbed_until = self.undisturbed_until();
+        if is_endless && undisturbed_until > latency {
+            cues.extend(self.adversary_cues().into_iter().filter(|cue| cue.at < undisturbed_until));
+        } else if !is_endless {
             cues.extend(
-                narrator.message_cues(self.now).into_iter().filter(|it| it.at > Time::ZERO),
+                narrator.message_cues(self.now).into_iter().filter(|cue| cue.at > Time::ZERO),
             );
         }
         let partial = self.params.timing == super::params::Timing::Partial;
@@ -36,7 +38,7 @@ impl ReportInput<'_> {
             let text = format!("From now on, every message arrives within {}.", text::ms(latency));
             cues.push(Cue::new(self.params.gst, text).named("delays bounded"));
         }
-        let from = if has_adversary { undisturbed } else { Time::ZERO };
+        let from = if is_endless { undisturbed_until } else { Time::ZERO };
         cues.extend(narrator.event_cues(self.now).into_iter().filter(|cue| cue.at >= from));
         cues
     }
@@ -47,8 +49,8 @@ impl ReportInput<'_> {
             return Time::ZERO;
         }
         let events = self.run.record().record.events.iter();
-        let crashes = events.filter(|it| it.kind == EventKind::Crashed).map(|it| it.at);
-        crashes.chain(self.run.inputs().iter().map(|it| it.at)).min().unwrap_or(Time::MAX)
+        let crashes = events.filter(|event| event.kind == EventKind::Crashed).map(|event| event.at);
+        crashes.chain(self.run.inputs().iter().map(|input| input.at)).min().unwrap_or(Time::MAX)
     }
 
     /// Narrates the adversary's rounds. Each of a round's two phases takes one latency.
@@ -62,13 +64,13 @@ impl ReportInput<'_> {
             Cue::new(latency / 2, held).until(latency).named("vote held back"),
             Cue::new(latency, alone).until(latency * 2),
         ];
-        if let Some(returned) = self.run.record().record.recurrence {
+        if let Some(recurrence) = self.run.record().record.recurrence {
+            let (_, repeating_round) = recurrence.rounds;
             let again = format!(
-                "C hears of no majority in time, and falls back to 0. Round {} starts with the same votes.",
-                returned.rounds.1
+                "C hears of no majority in time, and falls back to 0. Round {repeating_round} starts with the same votes."
             );
-            let later = returned.at + latency * 2;
-            cues.push(Cue::new(returned.at, again).until(later).named("same votes"));
+            let later = recurrence.at + latency * 2;
+            cues.push(Cue::new(recurrence.at, again).until(later).named("same votes"));
             let forever = "The held messages arrive too late to count (red dots). The adversary can repeat this forever.";
             cues.push(Cue::new(later, forever).until(later + latency * 6).named("no decision"));
         }
@@ -84,8 +86,8 @@ impl ReportInput<'_> {
         let has_decided = record.last_decision_time(self.now).is_some();
         let text = if self.repeats() {
             let flights = self.run.playhead().in_flight_messages();
-            let held = flights.filter(|it| it.due - it.sent > self.params.latency);
-            targets.extend(held.map(|it| Target::from(RunTarget::Message(it.id.0))));
+            let held = flights.filter(|flight| flight.due - flight.sent > self.params.latency);
+            targets.extend(held.map(|flight| Target::from(RunTarget::Message(flight.id.0))));
             "In every round, the adversary holds back the vote that would give B a majority. B must \
              go on without it, because a slow process looks exactly like a crashed one."
                 .to_owned()
@@ -102,7 +104,9 @@ impl ReportInput<'_> {
 /// Returns the rule by which a witness's processes decide, in one sentence.
 fn rule(witness: Witness) -> &'static str {
     match witness {
-        Witness::Middle | Witness::Undecided => "To decide, two of them must each hear a majority.",
+        Witness::Impossible | Witness::Undecided => {
+            "To decide, two of them must each hear a majority."
+        }
         Witness::Coin => "They vote in rounds, and toss coins whenever a round finds no majority.",
         Witness::AfterGst => {
             "In Paxos, timeouts choose a leader, which needs a majority's support."

@@ -12,6 +12,7 @@ use protocols::consensus::rounds::Rounds;
 use sim::World;
 use std::hash::{Hash, Hasher};
 
+// Defines the enums `Protocol`, `State` and `Msg`, each with one variant for each protocol.
 one_of!(Naive(NaiveConsensus), Paxos(Paxos), FloodSet(Rounds<FloodSet>), BenOr(BenOr));
 
 impl ObservableConsensus for Protocol {
@@ -35,7 +36,7 @@ impl ObservableConsensus for Protocol {
                 Payload::Proposal(None) => format!("proposal of round {}: none", msg.round),
                 Payload::CoinRequest | Payload::Coin(_) => msg.to_string(),
             },
-            Msg::Paxos(msg) => paxos(msg),
+            Msg::Paxos(msg) => describe_paxos(msg),
         }
     }
 
@@ -87,39 +88,41 @@ impl ObservableConsensus for Protocol {
     }
 
     fn describe_state(state: &State) -> String {
-        let State::BenOr(own) = state else { return state.to_string() };
-        let [zeros, ones, none] = own.counts;
-        match own.phase {
+        let State::BenOr(ben_or) = state else { return state.to_string() };
+        let [zeros, ones, none] = ben_or.counts;
+        match ben_or.phase {
             Phase::Report => format!(
                 "round {}, it reported {} and has {zeros} reports of 0 and {ones} of 1",
-                own.round, own.value
+                ben_or.round, ben_or.value
             ),
             Phase::Propose => format!(
                 "round {}, it has {zeros} proposals of 0, {ones} of 1 and {none} without a value",
-                own.round
+                ben_or.round
             ),
             Phase::Flip | Phase::Stop => state.to_string(),
         }
     }
 
+    /// Returns the round and a hash of the states, if all Ben-Or processes are undecided and at the
+    /// start of the same round. The hash omits the round, so equal hashes show that a run repeats.
     fn round_state_hash(world: &World<Self>) -> Option<(u32, u64)> {
         let mut hasher = machine::StableHasher::default();
-        let mut common = None;
+        let mut common_round = None;
         for node in NodeSet::first(world.size()).iter() {
             let Some(State::BenOr(state)) = world.state(node) else { return None };
-            let begun = state.phase == Phase::Report && state.buffered.is_empty();
-            let round = *common.get_or_insert(state.round);
-            if !begun || state.decided.is_some() || round != state.round {
+            let is_at_round_start = state.phase == Phase::Report && state.buffered.is_empty();
+            let round = *common_round.get_or_insert(state.round);
+            if !is_at_round_start || state.decided.is_some() || round != state.round {
                 return None;
             }
             (state.value, state.counts).hash(&mut hasher);
         }
-        Some((common?, hasher.finish()))
+        Some((common_round?, hasher.finish()))
     }
 }
 
 /// Describes a Paxos message.
-fn paxos(msg: &Message) -> String {
+fn describe_paxos(msg: &Message) -> String {
     match msg {
         Message::Prepare(ballot) => format!("asks for a promise in ballot {ballot}"),
         Message::Promise(ballot, None) => format!("promises ballot {ballot}, with no earlier vote"),

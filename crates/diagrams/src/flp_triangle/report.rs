@@ -1,4 +1,7 @@
 //! The verdicts, metrics, task results and timeline marks of a run.
+//!
+//! The *witness* is the protocol that runs under the chosen assumptions. A finite run disproves
+//! termination only by a *recurrence*: a round that begins exactly as an earlier round did.
 
 use super::claim::{Assumption, Witness};
 use super::params::Params;
@@ -9,6 +12,13 @@ use figure::metric::us;
 use figure::run::Run as _;
 use figure::{Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
 use machine::Time;
+
+/// The index of the verdict on agreement in [`ReportInput::verdicts`].
+pub const AGREEMENT: usize = 0;
+/// The index of the verdict on validity.
+pub const VALIDITY: usize = 1;
+/// The index of the verdict on termination.
+pub const TERMINATION: usize = 2;
 
 /// The data from which verdicts, metrics, task results and marks are computed.
 pub struct ReportInput<'a> {
@@ -29,7 +39,7 @@ impl ReportInput<'_> {
         Witness::of(self.params)
     }
 
-    /// Returns the three verdicts, in the order of [`super::claim::Claim::run`].
+    /// Returns the verdicts on agreement, validity and termination, in that order.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = vec![
             self.record().agreement(self.now),
@@ -47,7 +57,9 @@ impl ReportInput<'_> {
             }
         }
         if let Some(note) = self.outside_model() {
-            for verdict in verdicts.iter_mut().filter(|it| it.status != VerdictStatus::Holds) {
+            for verdict in
+                verdicts.iter_mut().filter(|verdict| verdict.status != VerdictStatus::Holds)
+            {
                 verdict.explanation = format!("{} {note}.", verdict.explanation);
             }
         }
@@ -56,9 +68,10 @@ impl ReportInput<'_> {
 
     /// Returns a note if the run has faults that the protocol's guarantees do not cover.
     pub fn outside_model(&self) -> Option<&'static str> {
+        let crashes_allowed = usize::from(self.params.crash);
         if u64::from(self.params.loss) > 0 {
             Some("Message loss is outside the model")
-        } else if self.record().down_at(self.now).iter().count() > usize::from(self.params.crash) {
+        } else if self.record().down_at(self.now).iter().count() > crashes_allowed {
             Some("Too many crashes for the model")
         } else {
             None
@@ -67,7 +80,8 @@ impl ReportInput<'_> {
 
     /// Returns true if a process is undecided, and no message or timer can change that.
     fn is_stalled(&self) -> bool {
-        !matches!(self.witness(), Witness::AfterGst | Witness::Rounds)
+        let has_timers = matches!(self.witness(), Witness::AfterGst | Witness::Rounds);
+        !has_timers
             && self.now > Time::ZERO
             && self.run.playhead().in_flight() == 0
             && !self.record().undecided(self.now).is_empty()
@@ -84,10 +98,10 @@ impl ReportInput<'_> {
         let violated = |index: usize| self.verdicts()[index].status == VerdictStatus::Violated;
         let value = record.decisions(self.now).next().map(|(.., value)| value);
         match (value, record.last_decision_time(self.now)) {
-            _ if violated(0) => "Two processes decide differently".to_owned(),
-            (Some(value), _) if violated(1) => format!("No process proposed {value}"),
+            _ if violated(AGREEMENT) => "Two processes decide differently".to_owned(),
+            (Some(value), _) if violated(VALIDITY) => format!("No process proposed {value}"),
             (Some(value), Some(at)) => format!("Agreement on {value} after {}", text::ms(at)),
-            _ if violated(2) => {
+            _ if violated(TERMINATION) => {
                 let rounds = record.rounds(self.now).unwrap_or(1).saturating_sub(1);
                 let plural = if rounds == 1 { "" } else { "s" };
                 format!("{rounds} round{plural}, no decision")
@@ -107,8 +121,9 @@ impl ReportInput<'_> {
         for (verdict, title) in [(agreement, "Processes disagree"), (validity, "Invalid decision")]
         {
             if verdict.status == VerdictStatus::Violated {
-                let first = verdict.explanation.split_inclusive('.').next().unwrap_or_default();
-                return Headline::of(verdict, title, format!("{first}{note}"));
+                let first_sentence =
+                    verdict.explanation.split_inclusive('.').next().unwrap_or_default();
+                return Headline::of(verdict, title, format!("{first_sentence}{note}"));
             }
         }
         if termination.status == VerdictStatus::Violated {
@@ -122,7 +137,7 @@ impl ReportInput<'_> {
                                 block the other processes forever.";
                 return Headline::of(termination, "Consensus only by luck", sentence);
             }
-            let lucky = matches!(self.witness(), Witness::Middle | Witness::Undecided);
+            let lucky = matches!(self.witness(), Witness::Impossible | Witness::Undecided);
             let note = if lucky && note.is_empty() { " Other runs never end." } else { &note };
             let sentence = format!("Every running process decided within {}.{note}", text::ms(at));
             return Headline::of(termination, "Consensus in this run", sentence);
@@ -141,29 +156,31 @@ impl ReportInput<'_> {
     }
 
     fn termination(&self) -> Verdict {
+        let (id, decided_label) = DECIDED;
         let verdict = |label: String, status, reason, since| {
-            Verdict::new(DECIDED.0, label, status, reason).since(since)
+            Verdict::new(id, label, status, reason).since(since)
         };
         if let Some(at) = self.record().last_decision_time(self.now) {
             let reason = "Every process that has not crashed has decided.".to_owned();
-            return verdict(DECIDED.1.to_owned(), VerdictStatus::Holds, reason, Some(at));
+            return verdict(decided_label.to_owned(), VerdictStatus::Holds, reason, Some(at));
         }
         let delivered = self.record().arrivals_until(self.now).len();
         let messages = if delivered == 1 { "message" } else { "messages" };
         let label = format!("undecided after {delivered} {messages}");
-        let returned = self.record().recurrence.filter(|returned| returned.at <= self.now);
-        if let Some(returned) = returned.filter(|_| self.is_undisturbed()) {
-            let (a, b) = returned.rounds;
+        let recurrence = self.record().recurrence.filter(|recurrence| recurrence.at <= self.now);
+        if let Some(recurrence) = recurrence.filter(|_| self.is_undisturbed()) {
+            let (earlier, later) = recurrence.rounds;
             let reason = format!(
-                "Round {b} begins as round {a} began: every process holds the same value and \
-                 waits for the same messages. The protocol is deterministic and the adversary \
-                 repeats its delays, so this run continues forever, although every message arrives."
+                "Round {later} begins as round {earlier} began: every process holds the same \
+                 value and waits for the same messages. The protocol is deterministic and the \
+                 adversary repeats its delays, so this run continues forever, although every \
+                 message arrives."
             );
             return verdict(
                 "never decided".to_owned(),
                 VerdictStatus::Violated,
                 reason,
-                Some(returned.at),
+                Some(recurrence.at),
             );
         }
         let names: Vec<String> =
@@ -183,11 +200,12 @@ impl ReportInput<'_> {
 
     /// Returns the metrics.
     pub fn metrics(&self) -> Vec<Metric> {
-        let (record, ended) = (self.record(), self.record().last_decision_time(self.now));
+        let (record, decided_at) = (self.record(), self.record().last_decision_time(self.now));
         let arrived = record.arrivals_until(self.now);
-        let open = record.arrivals_until(ended.map_or(self.now, |ended| ended.min(self.now)));
+        let before_decision = record
+            .arrivals_until(decided_at.map_or(self.now, |decided_at| decided_at.min(self.now)));
         let slowest = arrived.iter().map(|(_, delay)| us(*delay)).reduce(f64::max);
-        let rounds = record.rounds(ended.unwrap_or(self.now)).map(f64::from);
+        let rounds = record.rounds(decided_at.unwrap_or(self.now)).map(f64::from);
         let crashes = Metric::count("crashes", "crashes", record.crashes(self.now) as u64);
         vec![
             Metric::count("delivered", "messages delivered", arrived.len() as u64),
@@ -197,22 +215,24 @@ impl ReportInput<'_> {
                 "the model allows none"
             }),
             Metric::new("rounds", "latest round or ballot", rounds),
-            Metric::ms("decided", "time to the last decision", ended.map(us)).decimals(1),
+            Metric::ms("decided", "time to the last decision", decided_at.map(us)).decimals(1),
             Metric::ms("slowest", "slowest message", slowest).decimals(1),
-            Metric::count("undecided", "messages before the last decision", open.len() as u64),
+            Metric::count(
+                "undecided",
+                "messages before the last decision",
+                before_decision.len() as u64,
+            ),
         ]
     }
 
-    /// Returns the state of each task.
+    /// Returns each task's id, and true if the task is completed.
     pub fn tasks(&self) -> Vec<(&'static str, bool)> {
-        let middle = self.witness() == Witness::Middle;
+        let keeps_all = self.witness() == Witness::Impossible;
+        let all_decided = self.record().last_decision_time(self.now).is_some();
         let rounds = self.record().rounds(self.now).unwrap_or(0);
         let mut tasks = vec![
-            (
-                "fifty",
-                middle && self.record().last_decision_time(self.now).is_none() && rounds >= 50,
-            ),
-            ("end", middle && self.record().last_decision_time(self.now).is_some()),
+            ("fifty", keeps_all && !all_decided && rounds >= 50),
+            ("end", keeps_all && all_decided),
         ];
         let assumptions = Assumption::ALL.into_iter();
         tasks.extend(assumptions.map(|dropped| {
@@ -231,7 +251,7 @@ impl ReportInput<'_> {
     /// Returns true if the verdicts match the claim about the witness.
     fn matches_claim(&self) -> bool {
         let verdicts = self.verdicts();
-        verdicts.iter().zip(self.witness().claim().run).all(|(verdict, holds)| {
+        verdicts.iter().zip(self.witness().claim().expected_to_hold).all(|(verdict, holds)| {
             verdict.status == if holds { VerdictStatus::Holds } else { VerdictStatus::Violated }
         })
     }
@@ -240,17 +260,17 @@ impl ReportInput<'_> {
     pub fn marks(&self) -> Vec<Mark> {
         let record = self.record();
         let mut marks = Vec::new();
-        for moment in &record.events {
-            let kind = match moment.kind {
+        for event in &record.events {
+            let kind = match event.kind {
                 EventKind::Crashed => MarkKind::Crash,
                 EventKind::Restarted => MarkKind::Restart,
                 _ => continue,
             };
             marks.push(Mark {
-                at: moment.at,
+                at: event.at,
                 kind,
                 label: text::narrator(self.params, self.run)
-                    .describe_event(moment.node, &moment.kind),
+                    .describe_event(event.node, &event.kind),
             });
         }
         marks

@@ -1,4 +1,8 @@
-//! Configures the simulation of a witness: its protocol, network, crash and adversary.
+//! Configures the simulation of a *witness*, the protocol that demonstrates the result for the
+//! chosen assumptions: its state machine, network, crash and adversary.
+//!
+//! With an adversary, every message takes exactly one latency, so the processes move through their
+//! *phases* in lockstep. At the start of each phase, the adversary holds back some messages.
 
 use super::claim::Witness;
 use super::crashes::has_own_crash;
@@ -44,10 +48,10 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
 pub fn window(params: &Params, (run, zoom): (&Run, f32)) -> Time {
     let length = run.known_end().unwrap_or(params.length);
     let whole = longest_span(length, run.playhead().now()).as_us() as f32;
-    let wanted = (params.latency * if Witness::of(params).has_adversary() { 4 } else { 7 }).as_us()
-        as f32
-        * zoom;
-    Time::us(wanted.min(whole).max(1_000.0) as u64)
+    let latencies = if Witness::of(params).has_adversary() { 4 } else { 7 };
+    let wanted = (params.latency * latencies).as_us() as f32 * zoom;
+    let shortest_us = 1_000.0;
+    Time::us(wanted.min(whole).max(shortest_us) as u64)
 }
 
 /// Returns each process's proposal: 1 for a bare majority, and 0 for the others. Without validity,
@@ -67,7 +71,7 @@ fn protocol(witness: Witness, params: &Params) -> Protocol {
     let naive = |rule, inputs| Protocol::Naive(NaiveConsensus { rule, inputs });
     match witness {
         Witness::Coin => ben_or(inputs, Coin::Local),
-        Witness::Undecided | Witness::Middle => ben_or(inputs, Coin::Zero),
+        Witness::Undecided | Witness::Impossible => ben_or(inputs, Coin::Zero),
         Witness::WaitAll => naive(Rule::WaitAll, inputs),
         Witness::WaitOne => naive(Rule::WaitOne, inputs),
         Witness::AlwaysZero => naive(Rule::AlwaysZero, inputs),
@@ -85,7 +89,8 @@ fn protocol(witness: Witness, params: &Params) -> Protocol {
 }
 
 fn ben_or(inputs: Vec<Bit>, coin: Coin) -> Protocol {
-    Protocol::BenOr(BenOr::new(inputs, 1, coin))
+    let tolerated_crashes = 1;
+    Protocol::BenOr(BenOr::new(inputs, tolerated_crashes, coin))
 }
 
 /// Returns the network. Asynchronous delays have an exponential tail. Bounded delays are uniform up
@@ -102,20 +107,21 @@ fn network(witness: Witness, params: &Params) -> Network {
     }
     let least = latency - params.spread.of(latency);
     let network = Network::uniform(Delay::Uniform(least, latency));
-    let before = Delay::Exponential { floor: half, mean: latency * 5 };
-    let unstable = UnstablePeriod { until: params.gst, delay: before };
+    let delay_before_gst = Delay::Exponential { floor: half, mean: latency * 5 };
+    let unstable = UnstablePeriod { until: params.gst, delay: delay_before_gst };
     let partial = params.timing == super::params::Timing::Partial;
     Network { unstable: partial.then_some(unstable), ..network }
 }
 
+/// Chooses interventions when their planned time comes, from the state of the world then.
 type InterventionFn = fn(&World<Protocol>, &Setup<Protocol>) -> Vec<Intervention>;
 
 /// Returns the planned interventions: the crashes, and the adversary's move in each phase.
 fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>> {
     let mut plan = Vec::new();
     if witness.has_adversary() {
-        let times = params.length.as_us() / params.latency.as_us().max(1);
-        let phases = (0..=times).map(|phase| params.latency * phase);
+        let phase_count = params.length.as_us() / params.latency.as_us().max(1);
+        let phases = (0..=phase_count).map(|phase| params.latency * phase);
         plan.extend(phases.map(|at| PlannedIntervention { at, choose: delay_messages }));
     }
     if let Some(choose) = crash(witness, params).filter(|_| has_own_crash(params)) {
@@ -141,14 +147,15 @@ fn crash_last(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervent
 /// Crashes the last process that is up before its messages leave.
 fn crash_last_silently(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
     let crash = crash_last(world, setup);
-    let unsent =
-        world.in_flight_messages().filter(|it| crash.contains(&Intervention::Crash(it.from)));
+    let unsent = world
+        .in_flight_messages()
+        .filter(|flight| crash.contains(&Intervention::Crash(flight.from)));
     let drops: Vec<_> = unsent.map(|flight| Intervention::Drop(flight.id)).collect();
     [drops, crash].concat()
 }
 
-/// Returns the example's crash. The worst case crashes the leader, or the only process that knows a
-/// 0.
+/// Returns the example's crash. The worst case crashes A, the first leader. In FloodSet, it crashes
+/// the last process instead, whose input is 0.
 fn crash(witness: Witness, params: &Params) -> Option<InterventionFn> {
     Some(match params.victim {
         Victim::WorstCase if witness == Witness::Rounds => |world, setup| {
@@ -188,8 +195,10 @@ fn delayed_vote(
     votes: &dyn Fn(NodeId, Bit) -> bool,
 ) -> Option<NodeId> {
     let all = NodeSet::first(nodes);
+    // The first process that votes 1 misses a 0, so it sees the majority. The others miss a 1.
     let sees_majority = all.iter().find(|&node| votes(node, 1)) == Some(receiver);
-    all.iter().find(|&node| node != receiver && votes(node, Bit::from(!sees_majority)))
+    let hidden_value = Bit::from(!sees_majority);
+    all.iter().find(|&node| node != receiver && votes(node, hidden_value))
 }
 
 /// Returns true if the adversary delays a message, given all messages sent in the same phase.
@@ -216,21 +225,22 @@ fn is_held(
         Some(Msg::BenOr(msg)) => matches!(msg.payload, Payload::Proposal(Some(_))),
         _ => false,
     };
-    let first = |of: &dyn Fn(NodeId) -> bool, except: NodeId| {
-        NodeSet::first(nodes).iter().find(|&node| node != except && of(node))
+    let first_sender = |matches: &dyn Fn(NodeId) -> bool| {
+        NodeSet::first(nodes).iter().find(|&node| node != flight.to && matches(node))
     };
     match &flight.msg {
         Msg::Naive(_) => reports(flight.to, 1) && reports(flight.from, 0),
         Msg::BenOr(msg) => match msg.payload {
             Payload::Report(_) => delayed_vote(nodes, flight.to, &reports) == Some(flight.from),
             Payload::Proposal(_) => {
-                let blind = flight.to.index() > nodes / 2;
-                let hidden = if blind {
-                    first(&proposes, flight.to)
+                // The minority misses the proposal of 1. The majority misses an empty proposal.
+                let is_in_minority = flight.to.index() > nodes / 2;
+                let hidden_sender = if is_in_minority {
+                    first_sender(&proposes)
                 } else {
-                    first(&|node| !proposes(node), flight.to)
+                    first_sender(&|node| !proposes(node))
                 };
-                hidden == Some(flight.from)
+                hidden_sender == Some(flight.from)
             }
             Payload::CoinRequest | Payload::Coin(_) => false,
         },

@@ -40,13 +40,13 @@ impl Field<'_> for Assumption {
 pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
     let narrator = text::narrator(params, run);
     if let Some(RunTarget::Message(id)) = target.decode() {
-        let found = narrator.message(id)?;
-        let late = (found.until - found.sent).saturating_sub(params.latency);
-        let held = Witness::of(params).has_adversary() && late > Time::ZERO;
-        let reason = match held {
+        let message = narrator.message(id)?;
+        let extra_delay = (message.until - message.sent).saturating_sub(params.latency);
+        let is_held = Witness::of(params).has_adversary() && extra_delay > Time::ZERO;
+        let reason = match is_held {
             true => format!(
                 " The adversary delayed it by {}, so its receiver continues without it.",
-                ms(late)
+                ms(extra_delay)
             ),
             false => String::new(),
         };

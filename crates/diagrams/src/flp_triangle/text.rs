@@ -12,7 +12,7 @@ use scene::number;
 pub fn narrator<'a>(params: &Params, run: &'a Run) -> Narrator<'a, Protocol> {
     Narrator {
         run,
-        round_noun: Witness::of(params).step(),
+        round_noun: Witness::of(params).round_noun(),
         decision_verb: DECIDES,
         shows_values: true,
         format_time: ms,

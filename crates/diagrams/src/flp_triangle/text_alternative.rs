@@ -33,7 +33,7 @@ pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
             "{}. {} {} At {} s",
             claim.title,
             claim.sentence,
-            Witness::rule(params),
+            Witness::choice_note(params),
             world.now()
         ),
         header: ["property or process", "description", "state"].map(str::to_owned).into(),

@@ -1,7 +1,10 @@
 //! Draws the messages of three processes in motion. Each row has one process in the middle, and the
 //! messages from the other two travel towards it. The adversary stops a message at a barrier.
+//!
+//! In Ben-Or's protocol, the picture calls a report a *vote*. A proposal states whether its sender
+//! heard a majority of equal votes.
 
-use super::example_run::{draw_tag, outcome, process_hit};
+use super::example_run::{StatusTag, draw_tag, outcome, process_hit};
 use super::{Picture, round};
 use crate::flp_triangle::claim::Witness;
 use crate::flp_triangle::protocol::{Msg, Protocol, State};
@@ -23,6 +26,10 @@ const TEXT: TextStyle = TextStyle::new(13.0).middle();
 const TALL_ROW: f32 = 58.0;
 /// The length from which a link has room for the full label of a report.
 const LONG_LINK: f32 = 140.0;
+/// The share of a link at which a message is held back or lost.
+const HALFWAY: f32 = 0.5;
+/// The index, in a Ben-Or state's `counts`, of the proposals without a value.
+const EMPTY_PROPOSALS: usize = 2;
 
 /// The link from one sender to the process in the middle of a row.
 struct Link {
@@ -39,9 +46,10 @@ impl Link {
     }
 }
 
-/// Returns the current round and its phase as text, or the protocol's method if it has no rounds.
+/// Returns the round and phase of the first undecided Ben-Or process, or else a generic heading.
 pub fn heading(picture: &Picture<'_>) -> String {
-    let mut states = NodeSet::first(PROCESSES).iter().filter_map(|it| ben_or_state(picture, it));
+    let mut states =
+        NodeSet::first(PROCESSES).iter().filter_map(|node| ben_or_state(picture, node));
     match states.find(|state| state.decided.is_none()) {
         Some(state) if state.phase == Phase::Report => format!("Round {}: the votes", state.round),
         Some(state) => format!("Round {}: who heard a majority?", state.round),
@@ -66,10 +74,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         let senders = NodeSet::first(PROCESSES).iter().filter(|sender| *sender != receiver);
         let (name_inset, name_gap, arrow_head_length) = (11.0, 9.0, 7.0);
         for (sender, side) in senders.zip([-1.0, 1.0]) {
-            let name = middle.offset(side * (row.w / 2.0 - name_inset), 0.0);
-            scene.text_middle(name, sender.to_string(), TEXT.bold().muted());
+            let name_at = middle.offset(side * (row.w / 2.0 - name_inset), 0.0);
+            scene.text_middle(name_at, sender.to_string(), TEXT.bold().muted());
             let (from, to) =
-                (name.offset(-side * name_gap, 0.0), middle.offset(side * half_width, 0.0));
+                (name_at.offset(-side * name_gap, 0.0), middle.offset(side * half_width, 0.0));
             scene.line(from, to, HAIRLINE);
             scene.arrow_head(from, to, 3.5, Style::fill(Token::Muted));
             let link =
@@ -92,14 +100,15 @@ fn draw_process(picture: &Picture<'_>, node: NodeId, (rect, row): (Rect, Rect), 
     let value = history.values.last().copied().unwrap_or_default();
     let (mut symbol, mut ink) = ("value", Token::Ink);
     let (long, short) = match (outcome(&history), ben_or_state(picture, node)) {
-        (Some((text, _, outcome_symbol, token)), _) => {
+        (Some(StatusTag { long: text, symbol: outcome_symbol, ink: token, .. }), _) => {
             (symbol, ink) = (outcome_symbol, token);
             (text.clone(), text)
         }
         (_, Some(state)) if state.phase == Phase::Report => {
             (format!("votes {value}, and waits for one more vote"), format!("votes {value}"))
         }
-        (_, Some(state)) if state.counts[2] == 0 => {
+        // While a process waits for one more proposal, it has counted only its own.
+        (_, Some(state)) if state.counts[EMPTY_PROPOSALS] == 0 => {
             (format!("heard {value} and {value}: a majority"), format!("heard {value} and {value}"))
         }
         (_, Some(_)) => ("heard 1 and 0: no majority".to_owned(), "heard 1 and 0".to_owned()),
@@ -124,18 +133,23 @@ fn draw_process(picture: &Picture<'_>, node: NodeId, (rect, row): (Rect, Rect), 
 fn draw_messages(picture: &Picture<'_>, ends: (NodeId, NodeId), link: &Link, scene: &mut Scene) {
     let world = picture.run.playhead();
     let mut flights: Vec<&InFlightMessage<Msg>> = (world.in_flight_messages())
-        .filter(|it| (it.from, it.to) == ends && !Protocol::is_heartbeat(&it.msg))
+        .filter(|message| {
+            (message.from, message.to) == ends && !Protocol::is_heartbeat(&message.msg)
+        })
         .collect();
     machine::sort_by_key(&mut flights, |flight| std::cmp::Reverse(flight.id.0));
     for flight in flights {
         draw_message(picture, flight, link, scene);
     }
+    // A loss stays marked for half a latency. A crashed receiver loses the message on arrival.
     let since = world.now().saturating_sub(picture.params.latency / 2);
     let mut ended = picture.run.trail().messages();
-    let lost = ended.find(|it| it.ended > since && (it.from, it.to) == ends && it.lost.is_some());
+    let lost = ended.find(|message| {
+        message.ended > since && (message.from, message.to) == ends && message.lost.is_some()
+    });
     if let Some(lost) = lost {
-        let covered = if lost.lost == Some(sim::LossReason::Down) { 1.0 } else { 0.5 };
-        let at = link.point(covered, 4.0);
+        let progress = if lost.lost == Some(sim::LossReason::Down) { 1.0 } else { HALFWAY };
+        let at = link.point(progress, 4.0);
         symbols::lost_at(at, scene);
         let rect = Rect::around(at, 6.0, 6.0);
         scene.add_hit(Hit::pointer_only(RunTarget::Message(lost.id.0), LOST, rect).symbol(LOST));
@@ -154,10 +168,10 @@ fn draw_message(
     let is_held = Witness::of(picture.params).has_adversary() && delay > latency;
     let is_released = is_held && elapsed >= latency;
     // A held message waits halfway until its receiver has gone on without it.
-    let covered = match (is_held, is_released) {
-        (_, true) => 0.5 + share(elapsed - latency, delay - latency) / 2.0,
-        (true, _) => share(elapsed, latency).min(0.5),
-        _ => share(elapsed, delay) * if flight.loss.is_some() { 0.5 } else { 1.0 },
+    let progress = match (is_held, is_released) {
+        (_, true) => HALFWAY + share(elapsed - latency, delay - latency) / 2.0,
+        (true, _) => share(elapsed, latency).min(HALFWAY),
+        _ => share(elapsed, delay) * if flight.loss.is_some() { HALFWAY } else { 1.0 },
     };
     let label = match &flight.msg {
         Msg::BenOr(msg) if link.from.distance(link.to) < LONG_LINK => match msg.payload {
@@ -175,11 +189,12 @@ fn draw_message(
         draw_barrier(link, half_width, is_deciding, scene);
     }
     let token = if is_held { Token::Red } else { Token::Blue };
+    // A released message is only a dot, and so is a message whose label has no room.
     let labelled = (!is_released).then(|| {
-        pill(scene, link.point(covered, half_width), &label, token, is_deciding || !is_held)
+        pill(scene, link.point(progress, half_width), &label, token, is_deciding || !is_held)
     });
     let rect = labelled.flatten().unwrap_or_else(|| {
-        let at = link.point(covered, 0.0);
+        let at = link.point(progress, 0.0);
         scene.circle(at, 4.0, Style::fill(token).alpha(150));
         Rect::around(at, 6.0, 6.0)
     });
@@ -197,7 +212,7 @@ fn is_deciding_vote(picture: &Picture<'_>, flight: &InFlightMessage<Msg>) -> boo
 
 /// Draws the adversary's barrier just in front of a label of this half width that waits halfway.
 fn draw_barrier(link: &Link, half_width: f32, is_deciding: bool, scene: &mut Scene) {
-    let middle = link.point(0.5, half_width);
+    let middle = link.point(HALFWAY, half_width);
     let (gap, half_height) = (3.0, 12.0);
     let at = middle.toward(link.to, half_width + gap);
     scene.line(

@@ -21,15 +21,20 @@ pub struct History {
 pub fn last_shown(picture: &Picture<'_>) -> Option<u32> {
     let (record, now) = (&picture.run.record().record, picture.run.playhead().now());
     let until = record.last_decision_time(now).unwrap_or(now);
-    Witness::of(picture.params).is_ben_or().then(|| record.rounds(until).unwrap_or(1).max(2) - 1)
+    Witness::of(picture.params).is_ben_or().then(|| {
+        let latest_entered = record.rounds(until).unwrap_or(1);
+        // Round 1 is shown even before it is complete.
+        latest_entered.saturating_sub(1).max(1)
+    })
 }
 
 /// Returns the history of `node`.
 pub fn history(picture: &Picture<'_>, node: NodeId) -> History {
     let (record, now) = (&picture.run.record().record, picture.run.playhead().now());
     let mut values: Vec<Bit> = record.proposals[node.index()].into_iter().collect();
-    let (mut decision, has_rounds) = (None, last_shown(picture).is_some());
-    for event in record.events_until(now).iter().filter(|it| it.node == node) {
+    let has_rounds = last_shown(picture).is_some();
+    let mut decision = None;
+    for event in record.events_until(now).iter().filter(|event| event.node == node) {
         match event.kind {
             EventKind::Noted(Note::Decided(value)) => decision = Some(value),
             EventKind::Noted(Note::Adopted(value)) if has_rounds => values.push(value),

@@ -1,5 +1,8 @@
 //! The triangle of safety, liveness and asynchrony. Each edge gives up the opposite corner. The
 //! theorem's two other assumptions, one crash and determinism, appear below the triangle.
+//!
+//! The *knob* marks the reader's choice. It is at the centre if all corners are kept, and otherwise
+//! in the middle of an edge.
 
 use super::{EDGE, LINE_GAP, Picture, WRAP_WIDTH_MIN, glyph, inside, write_lines};
 use crate::flp_triangle::claim::{Assumption, Witness};
@@ -37,6 +40,10 @@ pub struct KnobPosition(pub u8);
 
 /// The top, left and right corners.
 const CORNERS: [Assumption; 3] = [Assumption::Safety, Assumption::Liveness, Assumption::Asynchrony];
+/// Indices into [`CORNERS`].
+const TOP: usize = 0;
+const LEFT: usize = 1;
+const RIGHT: usize = 2;
 
 const CENTRE: KnobPosition = KnobPosition(0b111);
 
@@ -45,7 +52,7 @@ impl KnobPosition {
     pub fn of(self, params: &Params) -> Params {
         let mut params = Params { crash: true, deterministic: true, ..params.clone() };
         for (bit, corner) in CORNERS.into_iter().enumerate() {
-            corner.set_kept(&mut params, self.0 >> bit & 1 == 1);
+            corner.set_kept(&mut params, (self.0 >> bit) & 1 == 1);
         }
         params
     }
@@ -63,7 +70,7 @@ impl KnobPosition {
 
     /// Returns the position on the edge opposite a corner.
     fn without(corner: usize) -> Self {
-        Self(0b111 ^ 1 << corner)
+        Self(CENTRE.0 & !(1 << corner))
     }
 }
 
@@ -79,32 +86,38 @@ impl TriangleLayout {
 /// Draws the triangle into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLayout {
     let large = area.w >= LARGE_WIDTH && area.h >= LARGE_HEIGHT;
-    let (half_box, size) = match large {
+    let (half_box, text_size) = match large {
         true if area.w >= LARGEST_WIDTH => ((80.0, 27.0), 15.0),
         true => ((78.0, 26.0), 14.0),
         false => ((61.0, 20.0), 13.0),
     };
-    let top = Point::new(area.center().x, area.y + half_box.1 + 2.0);
+    let (half_box_width, half_box_height) = half_box;
+    let top = Point::new(area.center().x, area.y + half_box_height + 2.0);
     let explanation_height = if area.h >= TALL_HEIGHT { 18.0 } else { 0.0 };
     let footer_height = if large { 82.0 } else { 62.0 } + explanation_height;
     let height = (area.bottom() - footer_height - top.y).max(40.0);
     let half_base_max = height * if area.h < FLAT_HEIGHT { 1.1 } else { 0.9 };
-    let half_base = (area.w / 2.0 - half_box.0 - 2.0).min(half_base_max).max(20.0);
+    let fitting_half_base = area.w / 2.0 - half_box_width - 2.0;
+    let half_base = fitting_half_base.min(half_base_max).max(20.0);
     let corners = [top, top.offset(-half_base, height), top.offset(half_base, height)];
-    let drawing = Drawing { params: picture.params, corners, area, half_box, size, large };
+    let drawing = Drawing { params: picture.params, corners, area, half_box, text_size, large };
     let centre = top.offset(0.0, height * 2.0 / 3.0);
     let mut positions = vec![(CENTRE, centre)];
     scene.path().polyline(corners).close().draw(inside());
-    for corner in 0..3 {
+    for corner in [TOP, LEFT, RIGHT] {
         positions.push((KnobPosition::without(corner), drawing.draw_edge(scene, corner)));
     }
     drawing.draw_centre(scene, centre);
     drawing.draw_corners(scene);
     drawing.draw_assumptions(scene);
+    // If several corners are given up, the knob shows the last, which `Witness::of` prefers too.
     let dropped = CORNERS.iter().rposition(|corner| !corner.holds(picture.params));
+    // `positions` has the centre first, and then the edge opposite each corner.
     let (current, knob) = positions[dropped.map_or(0, |corner| corner + 1)];
-    let is_live = !scene.print;
-    for (position, at) in positions.iter().filter(|(position, _)| is_live && *position != current) {
+    let is_interactive = !scene.print;
+    for (position, at) in
+        positions.iter().filter(|(position, _)| is_interactive && *position != current)
+    {
         let hit = Hit::new(
             TriangleTarget::Position(position.0),
             position.label(),
@@ -112,8 +125,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
         );
         scene.add_hit(hit.symbol("spot"));
     }
-    let (at, radius) = (picture.held.unwrap_or(knob), if large { 17.0 } else { 12.0 });
-    glyph::knob(scene, at, (radius, Witness::of(picture.params) == Witness::Middle));
+    let (at, radius) = (picture.dragged_knob.unwrap_or(knob), if large { 17.0 } else { 12.0 });
+    glyph::knob(scene, at, (radius, Witness::of(picture.params) == Witness::Impossible));
     let label = "Your choice: drag it to an edge or to the centre";
     let hit = Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, 16.0, 16.0));
     scene.add_hit(hit.symbol("knob"));
@@ -128,7 +141,7 @@ struct Drawing<'a> {
     /// Half the width and half the height of a corner's box.
     half_box: (f32, f32),
     /// The size of ordinary text.
-    size: f32,
+    text_size: f32,
     large: bool,
 }
 
@@ -152,10 +165,11 @@ impl Drawing<'_> {
             "all agree, if delays have a limit",
         ][corner];
         let outcome = if self.area.h >= FLAT_HEIGHT { outcome } else { "" };
-        let (plain, gap) = (TextStyle::new(self.size), if self.large { 26.0 } else { 20.0 });
-        let text_width =
-            self.area.right() - self.corners[0].lerp(self.corners[2], 0.5).x - gap + 4.0;
-        if corner == 0 {
+        let (plain, gap) = (TextStyle::new(self.text_size), if self.large { 26.0 } else { 20.0 });
+        let right_edge_x = self.corners[TOP].lerp(self.corners[RIGHT], 0.5).x;
+        let text_width = self.area.right() - right_edge_x - gap + 4.0;
+        let is_bottom_edge = corner == TOP;
+        if is_bottom_edge {
             let start = at.offset(0.0, gap + 4.0);
             let y = write_lines(scene, start, position.label(), plain.bold().middle(), self.area.w);
             if self.area.h >= TALL_HEIGHT {
@@ -164,13 +178,14 @@ impl Drawing<'_> {
             return at;
         }
         // The text ends level with the middle of the edge, so that it stays clear of the slope.
+        let is_right_edge = corner == LEFT;
         let (shift, style) =
-            if corner == 1 { (gap - 4.0, plain) } else { (4.0 - gap, plain.end()) };
-        let count = |text, style: TextStyle| {
+            if is_right_edge { (gap - 4.0, plain) } else { (4.0 - gap, plain.end()) };
+        let line_count = |text, style: TextStyle| {
             metrics::wrap(text, style.font, text_width.max(WRAP_WIDTH_MIN)).len()
         };
-        let lines = count(position.label(), style.bold()) + count(outcome, style);
-        let start = at.offset(shift, 8.0 - lines as f32 * (self.size + LINE_GAP));
+        let lines = line_count(position.label(), style.bold()) + line_count(outcome, style);
+        let start = at.offset(shift, 8.0 - lines as f32 * (self.text_size + LINE_GAP));
         let y = write_lines(scene, start, position.label(), style.bold(), text_width);
         write_lines(scene, Point::new(start.x, y), outcome, style.muted(), text_width);
         at
@@ -194,7 +209,7 @@ impl Drawing<'_> {
         let style = TextStyle::new(size).bold().middle().token(token);
         scene.text_middle(at.offset(0.0, -gap), title, style);
         if self.area.h >= FLAT_HEIGHT {
-            scene.text_middle(at.offset(0.0, gap), detail, TextStyle::new(self.size).middle());
+            scene.text_middle(at.offset(0.0, gap), detail, TextStyle::new(self.text_size).middle());
         }
         let rect = Rect::around(at, 56.0, gap + 10.0);
         let label = format!("{title} {detail}");
@@ -211,14 +226,14 @@ impl Drawing<'_> {
             let name = TextStyle::new(size).bold().middle().token(ink);
             scene.text_middle(at.offset(0.0, -gap), corner.label(), name);
             let short_meaning = if kept { corner.short_meaning() } else { "given up" };
-            let style = TextStyle::new(self.size).middle().token(ink);
+            let style = TextStyle::new(self.text_size).middle().token(ink);
             scene.text_middle(at.offset(0.0, gap + 1.0), short_meaning, style);
         }
     }
 
     /// Draws the row of the two assumptions that are not corners.
     fn draw_assumptions(&self, scene: &mut Scene) {
-        let style = TextStyle::new(self.size);
+        let style = TextStyle::new(self.text_size);
         let (padding, box_gap, box_height) = (7.0, 6.0, 22.0);
         let items = [Assumption::Crash, Assumption::Determinism].map(|assumption| {
             let text = match (assumption, assumption.holds(self.params)) {
@@ -229,9 +244,11 @@ impl Drawing<'_> {
             (assumption, text, metrics::text_width(text, style.font) + 2.0 * padding)
         });
         let prefix_width = metrics::text_width("Assuming", style.font) + 8.0;
-        let boxes = items[0].2 + items[1].2 + box_gap;
-        let prefix_width = if prefix_width + boxes <= self.area.w { prefix_width } else { 0.0 };
-        let x = self.area.center().x - (prefix_width + boxes) / 2.0;
+        let [crash_width, determinism_width] = items.map(|(.., width)| width);
+        let boxes_width = crash_width + determinism_width + box_gap;
+        let prefix_width =
+            if prefix_width + boxes_width <= self.area.w { prefix_width } else { 0.0 };
+        let x = self.area.center().x - (prefix_width + boxes_width) / 2.0;
         let bottom_offset = if self.large { 16.0 } else { 12.0 };
         let mut at = Point::new(x, self.area.bottom() - bottom_offset);
         if prefix_width > 0.0 {
