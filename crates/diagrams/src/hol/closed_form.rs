@@ -1,5 +1,6 @@
 //! Closed-form predictions of how many frames are late, and by how much. They assume that each
-//! packet is lost independently with probability p and retransmitted d packet-times later.
+//! packet is lost independently with probability p and retransmitted d packet-times later. A
+//! packet-time is the interval between two packets.
 //!
 //! A frame is late by d - l packet-times if the nearest lost packet that it depends on was sent l
 //! packet-times before its own. Over TCP, a frame depends on every earlier packet. Over QUIC, it
@@ -18,9 +19,9 @@ use std::iter::successors;
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct ExpectedDelay {
     /// The fraction of frames that are late.
-    pub stalled: f64,
+    pub late_share: f64,
     /// The mean delay over all frames, in packet-times.
-    pub late: f64,
+    pub mean_delay: f64,
 }
 
 /// The closed-form predictions for a run. A field is `None` if no formula applies.
@@ -38,24 +39,25 @@ pub struct Prediction {
 impl Prediction {
     /// Predicts a run in which each packet is lost independently with probability `loss`.
     pub fn of(params: &Params, loss: f64) -> Self {
-        let (load, resend_after, link) =
-            (params.transport(), params.later as u32, params.link_config());
-        match load.pace {
+        let workload = params.transport();
+        let resend_after = params.resend_after as u32;
+        let link = params.link_config();
+        match workload.pace {
             Pacing::Ideal { slot_duration: packet_time, .. } => {
-                let frames = [1, load.streams]
-                    .map(|sequences| expected(&load, sequences, resend_after, loss));
+                let frames = [1, workload.streams]
+                    .map(|sequences| expected(&workload, sequences, resend_after, loss));
                 // The frame model does not cover headers that QPACK blocks.
-                let frames = Some(frames).filter(|_| !load.qpack);
-                let packet_times =
-                    f64::from(load.packets - 1) + completion(load.packets, resend_after, loss);
+                let frames = Some(frames).filter(|_| !workload.qpack);
+                let packet_times = f64::from(workload.packets - 1)
+                    + completion(workload.packets, resend_after, loss);
                 let done = packet_times * packet_time.as_us() as f64 + link.one_way.as_us() as f64;
                 Self { frames, done: Some(done), goodput: None }
             }
             Pacing::Window { control, .. } => {
-                let link = f64::from(load.bytes) / params.packet_time.as_s_f64();
+                let link_rate = f64::from(workload.bytes) / params.packet_time.as_s_f64();
                 let goodput = (loss > 0.0 && control == CongestionControl::NewReno)
-                    .then(|| mathis(load.bytes, params.rtt, loss))
-                    .filter(|goodput| *goodput < link);
+                    .then(|| mathis(workload.bytes, params.rtt, loss))
+                    .filter(|goodput| *goodput < link_rate);
                 Self { goodput, ..Self::default() }
             }
         }
@@ -66,41 +68,45 @@ impl Prediction {
 /// `sequences` independently ordered sequences: one for TCP, and one per stream for QUIC. A lost
 /// packet is retransmitted after `resend_after` packet-times.
 pub fn expected(
-    load: &TransportConfig,
+    workload: &TransportConfig,
     sequences: u32,
     resend_after: u32,
     loss: f64,
 ) -> ExpectedDelay {
-    let frames = load.all_frames();
+    let frames = workload.all_frames();
     let mut sum = ExpectedDelay::default();
     for frame in 0..frames {
-        let packets = |frame: u32| load.packets(&load.frame(frame));
+        let packets = |frame: u32| workload.packets(&workload.frame(frame));
         let dependencies = successors(Some(frame), |frame| frame.checked_sub(sequences));
+        // A lag is the distance back from the frame's last packet to one that it depends on.
         let lags = dependencies.flat_map(|frame| packets(frame).rev());
         let lags = lags.map(|packet| packets(frame).end - 1 - packet);
-        let (mut none_lost, mut next) = (1.0, 0);
+        // The probability that no nearer packet was lost.
+        let mut none_lost = 1.0;
+        let mut first_uncounted_lag = 0;
         for lag in lags.take_while(|lag| *lag < resend_after) {
-            if lag >= next {
-                sum.late += f64::from(resend_after - lag) * loss * none_lost;
+            // A packet that carries several of the frames must count only once.
+            if lag >= first_uncounted_lag {
+                sum.mean_delay += f64::from(resend_after - lag) * loss * none_lost;
                 none_lost *= 1.0 - loss;
-                next = lag + 1;
+                first_uncounted_lag = lag + 1;
             }
         }
-        sum.stalled += 1.0 - none_lost;
+        sum.late_share += 1.0 - none_lost;
     }
     let count = f64::from(frames);
-    ExpectedDelay { stalled: sum.stalled / count, late: sum.late / count }
+    ExpectedDelay { late_share: sum.late_share / count, mean_delay: sum.mean_delay / count }
 }
 
 /// Returns the expected time by which loss delays the end of a transfer, in packet-times. For both
 /// transports, this is the delay of the last packet over TCP in the ideal model.
 pub fn completion(packets: u32, resend_after: u32, loss: f64) -> f64 {
-    let (mut late, mut none_lost) = (0.0, 1.0);
+    let (mut delay, mut none_lost) = (0.0, 1.0);
     for lag in 0..resend_after.min(packets) {
-        late += f64::from(resend_after - lag) * loss * none_lost;
+        delay += f64::from(resend_after - lag) * loss * none_lost;
         none_lost *= 1.0 - loss;
     }
-    late
+    delay
 }
 
 /// Returns NewReno's goodput in bytes per second when loss, not the link or its queue, limits it: C

@@ -34,6 +34,6 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
 
 /// Measures both transports at the end of a run.
 pub fn sample(run: &PairedRun) -> Sample {
-    let mean = |lane| measure_lane(&run.load, lane, run.end()).mean().map(|us| us / 1e3);
+    let mean = |lane| measure_lane(&run.workload, lane, run.end()).mean().map(|us| us / 1e3);
     run.lanes.iter().map(mean).collect()
 }

@@ -1,5 +1,5 @@
 //! The `Diagram` implementation of head-of-line blocking. It offers packets to drop and caches the
-//! measurements.
+//! measurements. The run has two *lanes*: the records of the same workload over TCP and over QUIC.
 
 use super::ENTRY;
 use super::closed_form::Prediction;
@@ -8,6 +8,7 @@ use super::measure::{Measurements, measure};
 use super::paired_run::{PairedRun, dropped};
 use super::params::{Mode, NAMES, Params};
 use super::report::{ReportInput, TRANSPORTS};
+use super::run::{QUIC, TCP};
 use super::{curves, narration, target, text};
 use crate::kit::parts::text::capitalize;
 use figure::curves::{Measure, Sample};
@@ -26,26 +27,31 @@ use sim::{Input, Intervention, MsgId, NodeNames};
 #[derive(Default)]
 pub struct Hol {
     prediction: Prediction,
-    /// The measurements of both lanes at the playhead, with the playhead's time.
-    measured: ([Measurements; 2], Time),
-    /// The measurements at the end of the run, with the hash of the run that they belong to.
-    at_end: ([Measurements; 2], Option<u64>),
+    /// The time of `at_playhead`.
+    playhead: Time,
+    /// The measurements of both lanes at the playhead.
+    at_playhead: [Measurements; 2],
+    /// The measurements of both lanes at the end of the run.
+    at_end: [Measurements; 2],
+    /// The hash of the run that `at_end` and `prediction` belong to, once they are computed.
+    run_hash: Option<u64>,
 }
 
 impl Hol {
+    /// Returns the measurements at the playhead. Any other time is taken as the end of the run.
     fn measured(&self, now: Time) -> &[Measurements; 2] {
-        if now == self.measured.1 { &self.measured.0 } else { &self.at_end.0 }
+        if now == self.playhead { &self.at_playhead } else { &self.at_end }
     }
 
     fn target_context<'a>(&'a self, at: RunAt<'a, Self>) -> target::TargetContext<'a> {
-        let (load, lanes) = (&at.run.load, &at.run.lanes);
-        target::TargetContext { load, lanes, measured: self.measured(at.now), now: at.now }
+        let (workload, lanes) = (&at.run.workload, &at.run.lanes);
+        target::TargetContext { workload, lanes, measured: self.measured(at.now), now: at.now }
     }
 
     fn report_input<'a>(&'a self, at: RunAt<'a, Self>) -> ReportInput<'a> {
         ReportInput {
             params: at.params,
-            load: at.run.load,
+            workload: at.run.workload,
             prediction: self.prediction,
             lanes: &at.run.lanes,
             measured: self.measured(at.now),
@@ -55,7 +61,7 @@ impl Hol {
 }
 
 fn measure_at(run: &PairedRun, now: Time) -> [Measurements; 2] {
-    [0, 1].map(|index| measure(&run.load, &run.lanes[index], now))
+    run.lanes.each_ref().map(|lane| measure(&run.workload, lane, now))
 }
 
 impl Diagram for Hol {
@@ -90,8 +96,8 @@ impl Diagram for Hol {
     }
 
     fn check_intervention(_params: &Params, input: &Input) -> Result<(), String> {
-        let only = || "Only packets can be dropped here.".to_owned();
-        dropped(input).map(|_| ()).ok_or_else(only)
+        let error = || "Only packets can be dropped here.".to_owned();
+        dropped(input).map(|_| ()).ok_or_else(error)
     }
 
     /// Clears the cache, because different parameters can give the same events but different
@@ -102,13 +108,16 @@ impl Diagram for Hol {
 
     fn sync_to_playhead(&mut self, params: &Params, run: &mut PairedRun) {
         let hash = Some(run.hash());
-        if self.at_end.1 != hash {
-            self.at_end = (measure_at(run, run.end()), hash);
+        if self.run_hash != hash {
+            self.run_hash = hash;
+            self.at_end = measure_at(run, run.end());
+            // The formulas assume random losses, so they do not apply after a manual drop.
             let loss_probability = params.loss_probability().filter(|_| run.inputs().is_empty());
             self.prediction =
                 loss_probability.map(|loss| Prediction::of(params, loss)).unwrap_or_default();
         }
-        self.measured = (measure_at(run, run.now()), run.now());
+        self.playhead = run.now();
+        self.at_playhead = measure_at(run, run.now());
     }
 
     fn intervention_label(_params: &Params, input: &Input) -> String {
@@ -116,14 +125,14 @@ impl Diagram for Hol {
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        let lane_lines = |index| text::lines(&at.run.load, &at.run.lanes, index, between);
-        [0, 1].into_iter().flat_map(lane_lines).collect()
+        let lane_lines = |index| text::lines(&at.run.workload, &at.run.lanes, index, between);
+        [TCP, QUIC].into_iter().flat_map(lane_lines).collect()
     }
 
     fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
         let lanes = at.run.lanes.iter().zip(TRANSPORTS);
         lanes
-            .flat_map(|(lane, name)| text::detail_lines(&at.run.load, lane, name, between))
+            .flat_map(|(lane, name)| text::detail_lines(&at.run.workload, lane, name, between))
             .collect()
     }
 
@@ -139,38 +148,44 @@ impl Diagram for Hol {
         self.target_context(at).target(target).map_or_else(Vec::new, |target| target.time_jumps())
     }
 
+    /// Offers to drop the selected packet or, without a target, the latest packet that arrived.
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let selected = self.target_context(at).target(target).and_then(|target| target.packet());
         if selected.is_none() && !target.is_empty() {
             return Vec::new();
         }
-        let intact = selected.filter(|record| record.lost.is_none());
-        let number = selected.map(|_| intact.and_then(|record| record.number));
-        // The main picture shows packets as they arrive, so dropping this one has a visible effect.
-        let packets = at.run.lanes[0].transmissions.iter().filter(|packet| packet.lost.is_none());
-        let latest = || {
-            let arrived = packets.filter(|packet| packet.ended <= at.now);
-            arrived.filter_map(|packet| packet.number).max().or(Some(0))
+        let number = match selected {
+            Some(packet) if packet.lost.is_some() => None,
+            Some(packet) => packet.number,
+            None => {
+                // The main picture shows packets as they arrive, so this drop has a visible effect.
+                let packets = at.run.lanes[TCP].transmissions.iter();
+                let arrived =
+                    packets.filter(|packet| packet.lost.is_none() && packet.ended <= at.now);
+                Some(arrived.filter_map(|packet| packet.number).max().unwrap_or(0))
+            }
         };
-        let drop = |number: u32| {
+        let drop_item = |number: u32| {
             let intervention = Intervention::Drop(MsgId(number));
-            let new = at.run.inputs().iter().all(|input| input.intervention != intervention);
+            let is_new = at.run.inputs().iter().all(|input| input.intervention != intervention);
             let label = capitalize(&text::intervention(&intervention));
             let item = MenuItem::in_menu(Action::Intervene(NAMES.write(&intervention)), label);
-            new.then(|| MenuItem { direct: selected.is_some(), ..item })
+            is_new.then(|| MenuItem { direct: selected.is_some(), ..item })
         };
-        number.unwrap_or_else(latest).and_then(drop).into_iter().collect()
+        number.and_then(drop_item).into_iter().collect()
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        let span = match at.params.mode {
-            Mode::Ideal => at.params.packet_time * (at.params.later * 5 / 2 + 12),
+        // Show 2.5 retransmission delays or 2 round trips, with a margin of some packets.
+        let default_span = match at.params.mode {
+            Mode::Ideal => at.params.packet_time * (at.params.resend_after * 5 / 2 + 12),
             Mode::Window => at.params.packet_time * 24 + at.params.rtt * 2,
         };
         let end = at.run.end();
-        let span = Time::us(((span.as_us() as f32 * frame.zoom).max(1.0) as u64).min(end.as_us()));
+        let zoomed_us = (default_span.as_us() as f32 * frame.zoom).max(1.0) as u64;
+        let span = Time::us(zoomed_us.min(end.as_us()));
         let picture = Picture {
-            load: at.run.load,
+            workload: at.run.workload,
             lanes: &at.run.lanes,
             measured: self.measured(at.now),
             now: at.now,
@@ -195,7 +210,7 @@ impl Diagram for Hol {
     }
 
     fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        narration::narrate(at.run, &self.at_end.0)
+        narration::narrate(at.run, &self.at_end)
     }
 
     fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
@@ -212,7 +227,7 @@ impl Diagram for Hol {
     }
 
     fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
-        text::text_alternative(&at.run.load, &at.run.lanes, self.measured(at.now), at.now)
+        text::text_alternative(&at.run.workload, &at.run.lanes, self.measured(at.now), at.now)
     }
 
     #[cfg(feature = "files")]

@@ -1,8 +1,11 @@
 //! Selects the view, and lays out the packet views. A packet view shows the sender, the wire, the
 //! receive buffer and the application of one transport. `streams` draws the main picture.
+//!
+//! A *lane* is the record of one transport, and its part of a packet view. Time runs to the right.
+//! The buffer and the application each have one row for each stream.
 
 use super::measure::Measurements;
-use super::run::Lane;
+use super::run::{Lane, QUIC, TCP};
 use super::target::HolTarget;
 use figure::{Frame, RunTarget};
 use machine::Time;
@@ -36,7 +39,7 @@ const ROW_HEIGHT_MAX: f32 = 22.0;
 /// The data that the views draw.
 pub struct Picture<'a> {
     /// The workload and the transport settings.
-    pub load: TransportConfig,
+    pub workload: TransportConfig,
     /// The records of TCP and QUIC.
     pub lanes: &'a [Lane; 2],
     /// The measurements of both lanes at the playhead.
@@ -53,12 +56,14 @@ pub struct Picture<'a> {
     pub end: Time,
 }
 
-/// The view with the charts.
-const CHARTS: usize = 3;
+/// Indices into the views of the diagram's `Entry`. The remaining view shows QUIC's packets.
+const STREAMS_VIEW: usize = 0;
+const TCP_VIEW: usize = 1;
+const CHARTS_VIEW: usize = 3;
 /// The line that separates the parts of the picture.
 const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);
 /// The width of the row labels.
-const GUTTER: f32 = 112.0;
+const LABELS_WIDTH: f32 = 112.0;
 /// The space to the right of the rows.
 const RIGHT_MARGIN: f32 = 16.0;
 /// The height of the time axis below the lanes.
@@ -71,7 +76,7 @@ const HITS_MAX: usize = 100;
 const BOX_PITCH_MIN: f32 = 0.9;
 /// The line style of the playhead.
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
-/// The parts of a lane, from the sender down.
+/// The parts of a lane, from the sender down, each with its name and description.
 const PARTS: [(HolTarget, &str, &str); 4] = [
     (
         HolTarget::Sender,
@@ -92,60 +97,63 @@ const PARTS: [(HolTarget, &str, &str); 4] = [
 ];
 
 /// Returns at most [`HITS_MAX`] evenly spaced items, which get hit regions.
-fn sample_for_hits<T>(all: &[T]) -> impl Iterator<Item = &T> {
-    all.iter().step_by(all.len().div_ceil(HITS_MAX).max(1))
+fn sample_for_hits<T>(items: &[T]) -> impl Iterator<Item = &T> {
+    items.iter().step_by(items.len().div_ceil(HITS_MAX).max(1))
 }
 
 impl Picture<'_> {
     /// Draws the lanes that `frame` asks for.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let area = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(area, 0.0, Style::fill(Token::Surface));
         match frame.view {
-            Some(0) => streams::draw(self, all, scene),
-            Some(CHARTS) => self.charts(all, scene),
-            Some(index) => self.lanes(all, &[(index - 1).min(1)], scene),
+            Some(STREAMS_VIEW) => streams::draw(self, area, scene),
+            Some(CHARTS_VIEW) => self.draw_charts(area, scene),
+            Some(TCP_VIEW) => self.draw_lanes(area, &[TCP], scene),
+            Some(_) => self.draw_lanes(area, &[QUIC], scene),
             None => {
-                let charts_width = (all.w * 0.29).min(300.0);
-                let (lanes, charts) = all.split_left(all.w - charts_width);
-                self.lanes(lanes, &[0, 1], scene);
-                scene.line(Point::new(charts.x, 0.0), Point::new(charts.x, all.h), HAIRLINE);
-                self.charts(charts, scene);
+                let charts_width = (area.w * 0.29).min(300.0);
+                let (lanes, charts) = area.split_left(area.w - charts_width);
+                self.draw_lanes(lanes, &[TCP, QUIC], scene);
+                scene.line(Point::new(charts.x, 0.0), Point::new(charts.x, area.h), HAIRLINE);
+                self.draw_charts(charts, scene);
             }
         }
     }
 
-    /// Draws the lanes in `indices` above a shared time axis.
-    fn lanes(&self, all: Rect, indices: &[usize], scene: &mut Scene) {
-        let (mut rest, axis) = all.split_top(all.h - AXIS_HEIGHT);
-        let lane_height = (rest.h / indices.len() as f32).round();
-        for index in indices {
+    /// Draws the lanes in `transports` above a shared time axis.
+    fn draw_lanes(&self, area: Rect, transports: &[usize], scene: &mut Scene) {
+        let (mut rest, axis) = area.split_top(area.h - AXIS_HEIGHT);
+        let lane_height = (rest.h / transports.len() as f32).round();
+        for transport in transports {
             let (lane, below) = rest.split_top(lane_height.min(rest.h));
-            self.lane(*index, lane, scene);
+            self.draw_lane(*transport, lane, scene);
             if below.h > 1.0 {
                 let y = below.y;
-                scene.line(Point::new(all.x, y), Point::new(all.right(), y), HAIRLINE);
+                scene.line(Point::new(area.x, y), Point::new(area.right(), y), HAIRLINE);
             }
             rest = below;
         }
-        self.axis(axis, scene);
+        self.draw_axis(axis, scene);
     }
 
     /// Returns the visible time window, which extends slightly past the playhead.
     fn window(&self, rect: Rect) -> Lanes {
         let ahead =
             if self.span < self.end { Time::us(self.span.as_us() / 10) } else { Time::ZERO };
+        // The window starts at zero, and scrolls once the playhead is within `ahead` of its end.
         let to = self.now.max(self.span.saturating_sub(ahead)) + ahead;
         let (from_us, to_us) = (to.saturating_sub(self.span).as_us(), to.as_us());
         Lanes { rect, count: 1, from_us, to_us }
     }
 
-    fn axis(&self, area: Rect, scene: &mut Scene) {
-        let rect = Rect::new(area.x + GUTTER, area.y, area.w - GUTTER - RIGHT_MARGIN, area.h);
-        let lanes = self.window(rect);
-        scene.time_axis = Some((lanes.from_us, lanes.to_us));
+    fn draw_axis(&self, area: Rect, scene: &mut Scene) {
+        let rect =
+            Rect::new(area.x + LABELS_WIDTH, area.y, area.w - LABELS_WIDTH - RIGHT_MARGIN, area.h);
+        let window = self.window(rect);
+        scene.time_axis = Some((window.from_us, window.to_us));
         let (tick_spacing, tick_length, label_drop) = (90.0, 4.0, 16.0);
-        for tick in lanes.ticks(tick_spacing) {
+        for tick in window.ticks(tick_spacing) {
             let at = Point::new(tick.x, area.y);
             scene.line(at, at.offset(0.0, tick_length), Style::stroke(Token::Line, 1.25));
             let label_fits = tick.x > rect.x + 12.0 && tick.x < rect.right() - 16.0;
@@ -159,46 +167,50 @@ impl Picture<'_> {
         }
     }
 
-    fn lane(&self, index: usize, area: Rect, scene: &mut Scene) {
-        let streams = self.load.streams as f32;
-        let row =
+    fn draw_lane(&self, transport: usize, area: Rect, scene: &mut Scene) {
+        let streams = self.workload.streams as f32;
+        let row_height =
             ((area.h - RESERVED_HEIGHT) / (2.0 * streams)).clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX);
-        let left = area.x + GUTTER;
+        let left = area.x + LABELS_WIDTH;
         let rect = Rect::new(
             left,
             area.y + HEADING_HEIGHT,
-            area.w - GUTTER - RIGHT_MARGIN,
+            area.w - LABELS_WIDTH - RIGHT_MARGIN,
             area.h - VERTICAL_MARGINS,
         );
         let (sender_height, application_gap, total_gaps) = (16.0, 8.0, 12.0);
         let (sender, rest) = rect.split_top(sender_height);
-        let (wire, rest) = rest.split_top(rest.h - 2.0 * streams * row - total_gaps);
-        let (buffer, rest) = rest.split_top(streams * row);
+        let (wire, rest) = rest.split_top(rest.h - 2.0 * streams * row_height - total_gaps);
+        let (buffer, rest) = rest.split_top(streams * row_height);
         let (_, application) = rest.split_top(application_gap);
-        let (lane, window) = (&self.lanes[index], self.window(rect));
-        let sent = lane.transmissions.partition_point(|record| record.sent <= self.now);
-        let seen = (0..).zip(&lane.transmissions[..sent]);
-        let shown = seen.filter(|(_, record)| record.ended.as_us() >= window.from_us).collect();
-        let plot = Plot { picture: self, index, lane, window, row, shown };
-        plot.heading(area, scene);
+        let (lane, window) = (&self.lanes[transport], self.window(rect));
+        let sent_count = lane.transmissions.partition_point(|record| record.sent <= self.now);
+        let seen = (0..).zip(&lane.transmissions[..sent_count]);
+        let visible_packets =
+            seen.filter(|(_, record)| record.ended.as_us() >= window.from_us).collect();
+        let plot = Plot { picture: self, transport, lane, window, row_height, visible_packets };
+        plot.draw_heading(area, scene);
         for ((target, name, description), part) in
             PARTS.into_iter().zip([sender, wire, buffer, application])
         {
-            let at =
-                Point::new(area.x + LEFT_MARGIN, part.center().y.min(part.y + streams * row / 2.0));
-            let at =
-                if target == HolTarget::Wire { Point { y: part.center().y, ..at } } else { at };
+            let rows_middle = part.y + streams * row_height / 2.0;
+            let y = if target == HolTarget::Wire {
+                part.center().y
+            } else {
+                part.center().y.min(rows_middle)
+            };
+            let at = Point::new(area.x + LEFT_MARGIN, y);
             scene.text_middle(at, name, TextStyle::new(13.0));
             let label_bounds = Rect::new(at.x, at.y - 7.0, 56.0, 14.0);
             scene.add_hit(Hit::pointer_only(target, description, label_bounds));
         }
         for part in [buffer, application] {
-            plot.rows(part, scene);
+            plot.draw_rows(part, scene);
         }
         scene.clip(Rect { x: rect.x - 1.0, w: rect.w + 2.0, ..rect }, |scene| {
-            plot.packets(sender, wire, scene);
-            plot.buffer(buffer, scene);
-            plot.application(application, scene);
+            plot.draw_packets(sender, wire, scene);
+            plot.draw_buffer(buffer, scene);
+            plot.draw_application(application, scene);
         });
         let x = plot.x(self.now);
         let ends = (Point::new(x, rect.y), Point::new(x, rect.bottom()));

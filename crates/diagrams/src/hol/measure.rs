@@ -1,6 +1,11 @@
 //! Measures the delays, stalls and losses of one transport up to a given time.
+//!
+//! The streams take turns, so frame f belongs to stream f mod `streams`. A frame is *due* when it
+//! would have arrived without loss, and *late* if it is delivered after that. It is *ready* once it
+//! and all earlier frames of its stream have arrived. A ready frame that is not delivered at once
+//! is *held* by another stream's data: that is head-of-line blocking.
 
-use super::run::{Lane, PacketRecord};
+use super::run::{Lane, PacketRecord, QUIC};
 use super::text;
 use check::analysis::statistics;
 use figure::metric::us;
@@ -29,9 +34,9 @@ pub struct Measurements {
     pub bytes: u32,
     /// The delay of every frame that is due, in ascending order. An undelivered frame counts with
     /// its delay so far.
-    pub late: Vec<Time>,
+    pub delays: Vec<Time>,
     /// The number of late frames.
-    pub stalled: u32,
+    pub late_frames: u32,
     /// For each stream, the total time in which one of its frames was due but not delivered.
     pub stalls: Vec<Time>,
     /// Packets retransmitted.
@@ -54,99 +59,103 @@ pub struct Measurements {
 }
 
 /// Measures a lane up to `now`.
-pub fn measure(load: &TransportConfig, lane: &Lane, now: Time) -> Measurements {
-    let streams = load.streams as usize;
+pub fn measure(workload: &TransportConfig, lane: &Lane, now: Time) -> Measurements {
+    let streams = workload.streams as usize;
     let mut out = Measurements {
         stalls: vec![Time::ZERO; streams],
         only_lost_late: true,
-        first_violation: first_violation(load, lane, now),
+        first_violation: first_violation(workload, lane, now),
         ..Measurements::default()
     };
     for record in lane.transmissions.iter().take_while(|record| record.sent <= now) {
         out.retransmitted += u32::from(record.is_retransmission);
         out.lost += u32::from(record.lost.is_some() && record.ended <= now);
     }
-    let (mut ready, mut stall_end) = (vec![Some(Time::ZERO); streams], vec![Time::ZERO; streams]);
+    // For each stream, the time at which its latest frame was ready, or `None` after a missing
+    // frame.
+    let mut ready = vec![Some(Time::ZERO); streams];
+    // For each stream, the time up to which its stalls are counted, so that overlaps count once.
+    let mut counted_until = vec![Time::ZERO; streams];
+    // The latest arrival among the earlier frames of all streams, or `MAX` if one is missing.
     let mut last_arrival = Time::ZERO;
-    for frame in 0..load.all_frames() {
-        let (index, stream) = (frame as usize, load.stream(frame) as usize);
-        let seen = |at: Option<Time>| at.filter(|at| *at <= now);
-        let arrived = seen(lane.arrived[index]);
-        let delivered = seen(lane.delivered[index]);
-        ready[stream] = ready[stream].zip(arrived).map(|(own, at)| own.max(at));
+    for frame in 0..workload.all_frames() {
+        let (index, stream) = (frame as usize, workload.stream(frame) as usize);
+        let up_to_now = |at: Option<Time>| at.filter(|at| *at <= now);
+        let arrived = up_to_now(lane.arrived[index]);
+        let delivered = up_to_now(lane.delivered[index]);
+        ready[stream] = ready[stream].zip(arrived).map(|(earlier, at)| earlier.max(at));
         out.overtaken |= ready[stream].is_some_and(|ready| ready < last_arrival);
         last_arrival = last_arrival.max(arrived.unwrap_or(Time::MAX));
-        let Some(due) = seen(lane.due[index]) else { continue };
-        let (until, stall_end) = (delivered.unwrap_or(now), &mut stall_end[stream]);
-        let late = until.saturating_sub(due);
+        let Some(due) = up_to_now(lane.due[index]) else { continue };
+        let until = delivered.unwrap_or(now);
+        let delay = until.saturating_sub(due);
         if delivered.is_some() {
             out.frames += 1;
-            out.bytes += load.frame(frame).len() as u32;
+            out.bytes += workload.frame(frame).len() as u32;
         }
-        out.late.push(late);
-        out.stalled += u32::from(late > Time::ZERO);
-        out.only_lost_late &= late == Time::ZERO || arrived != Some(due);
-        out.stalls[stream] += until.saturating_sub(due.max(*stall_end));
-        *stall_end = until.max(*stall_end);
+        out.delays.push(delay);
+        out.late_frames += u32::from(delay > Time::ZERO);
+        out.only_lost_late &= delay == Time::ZERO || arrived != Some(due);
+        out.stalls[stream] += until.saturating_sub(due.max(counted_until[stream]));
+        counted_until[stream] = until.max(counted_until[stream]);
         if let Some(since) = ready[stream].filter(|since| delivered != Some(*since)) {
             out.held += 1;
-            let until = lane.delivered[index];
             let held = || BlockedFrame {
                 frame,
                 since,
-                until,
-                packet: earliest_missing_packet(load, lane, since),
+                until: lane.delivered[index],
+                packet: earliest_missing_packet(workload, lane, since),
             };
             out.first_blocked.get_or_insert_with(held);
         }
     }
-    machine::sort(&mut out.late);
+    machine::sort(&mut out.delays);
     out
 }
 
-/// Returns the number of the packet that a frame waits for at time `at`. That packet belongs to the
-/// first incomplete frame of the connection over TCP (`index` 0), or of the frame's own stream over
-/// QUIC (`index` 1).
+/// Returns the number of the packet that a frame waits for at time `at`. Over QUIC, that packet
+/// belongs to the first incomplete earlier frame of the same stream. Over TCP, or if there is no
+/// such frame, it belongs to the first incomplete frame of the connection.
 pub fn awaited_packet(
-    load: &TransportConfig,
+    workload: &TransportConfig,
     lanes: &[Lane; 2],
-    (index, frame): (usize, u32),
+    (transport, frame): (usize, u32),
     at: Time,
 ) -> u32 {
-    let lane = &lanes[index];
+    let lane = &lanes[transport];
     let is_missing = |frame: &u32| lane.arrived[*frame as usize].is_none_or(|arrived| arrived > at);
-    let mut own = (load.stream(frame)..frame).step_by(load.streams as usize);
-    let own = own.find(is_missing).filter(|_| index == 1);
-    own.map_or_else(
-        || earliest_missing_packet(load, lane, at),
-        |own| first_missing_packet(load, lane, own, at),
-    )
+    let mut earlier_in_stream = (workload.stream(frame)..frame).step_by(workload.streams as usize);
+    match earlier_in_stream.find(is_missing) {
+        Some(missing) if transport == QUIC => first_missing_packet(workload, lane, missing, at),
+        _ => earliest_missing_packet(workload, lane, at),
+    }
 }
 
 /// Returns the number of the first missing packet of the first frame that is incomplete at `at`.
-fn earliest_missing_packet(load: &TransportConfig, lane: &Lane, at: Time) -> u32 {
+fn earliest_missing_packet(workload: &TransportConfig, lane: &Lane, at: Time) -> u32 {
     let has_arrived = |arrived: &Option<Time>| arrived.is_some_and(|arrived| arrived <= at);
     let frame = lane.arrived.iter().take_while(|arrived| has_arrived(arrived)).count() as u32;
-    first_missing_packet(load, lane, frame, at)
+    first_missing_packet(workload, lane, frame, at)
 }
 
 /// Returns the number of the first packet of `frame` that is lost or has not arrived by `at`.
-fn first_missing_packet(load: &TransportConfig, lane: &Lane, frame: u32, at: Time) -> u32 {
+/// Numbers count from 1, and 0 means that there is no such packet.
+fn first_missing_packet(workload: &TransportConfig, lane: &Lane, frame: u32, at: Time) -> u32 {
     let is_missing = |record: &&PacketRecord| {
         (record.lost.is_some() || record.ended > at)
-            && record.frames(load).any(|carried| carried == frame)
+            && record.frames(workload).any(|carried| carried == frame)
     };
     lane.transmissions.iter().find(is_missing).map_or(0, text::number)
 }
 
 /// Finds the first frame that was delivered out of stream order, twice, or before it arrived.
-fn first_violation(load: &TransportConfig, lane: &Lane, now: Time) -> Option<(Time, u32)> {
-    let mut next: Vec<u32> = (0..load.streams).collect();
-    lane.order.iter().copied().take_while(|(at, _)| *at <= now).find(|&(at, frame)| {
-        let expected = &mut next[load.stream(frame) as usize];
+fn first_violation(workload: &TransportConfig, lane: &Lane, now: Time) -> Option<(Time, u32)> {
+    let mut next_frame_by_stream: Vec<u32> = (0..workload.streams).collect();
+    lane.deliveries.iter().copied().take_while(|(at, _)| *at <= now).find(|&(at, frame)| {
+        let expected = &mut next_frame_by_stream[workload.stream(frame) as usize];
         let arrived = lane.arrived[frame as usize];
         let is_valid = *expected == frame && arrived.is_some_and(|arrived| arrived <= at);
-        *expected += load.streams;
+        *expected += workload.streams;
         !is_valid
     })
 }
@@ -154,12 +163,12 @@ fn first_violation(load: &TransportConfig, lane: &Lane, now: Time) -> Option<(Ti
 impl Measurements {
     /// Returns the mean frame delay, in microseconds.
     pub fn mean(&self) -> Option<f64> {
-        statistics::mean(&self.late.iter().map(|late| us(*late)).collect::<Vec<_>>())
+        statistics::mean(&self.delays.iter().map(|delay| us(*delay)).collect::<Vec<_>>())
     }
 
     /// Returns the 99th percentile of the frame delay.
     pub fn p99(&self) -> Option<Time> {
-        statistics::percentile(&self.late, Ratio::percent(99))
+        statistics::percentile(&self.delays, Ratio::percent(99))
     }
 
     /// Counts the streams that have stalled.

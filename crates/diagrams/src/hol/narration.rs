@@ -3,7 +3,7 @@
 
 use super::measure::Measurements;
 use super::paired_run::PairedRun;
-use super::run::{Lane, PacketRecord};
+use super::run::{Lane, PacketRecord, QUIC, TCP};
 use super::target::{HolTarget, lane_target};
 use super::text;
 use figure::{Cue, Reason};
@@ -25,7 +25,7 @@ struct Gap<'a> {
 /// Returns the narration, given the measurements at the end of the run.
 pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
     let (gaps, end) = (gaps(run), run.end());
-    let introduction = match run.load.streams {
+    let introduction = match run.workload.streams {
         1 => "One stream sends its packets over TCP and over QUIC.".to_owned(),
         count => format!("{count} streams share one connection, and take turns to send data."),
     };
@@ -37,39 +37,45 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
         if index < GAPS_MAX || is_manual {
             cues.extend(gap_cues(run, gap));
             is_summarized = false;
-        } else if !std::mem::replace(&mut is_summarized, true) {
+        } else if !is_summarized {
+            // One cue covers all consecutive gaps that are not narrated.
+            is_summarized = true;
             let text = "More packets are lost, and each loss stalls data until it is resent.";
             cues.push(Cue::new(gap.from, text).until(end));
         }
     }
-    if let [Some(tcp), Some(quic)] = run.lanes.each_ref().map(Lane::done) {
+    if let [Some(tcp_done), Some(quic_done)] = run.lanes.each_ref().map(Lane::done) {
         let text = match measured.each_ref().map(text::late_share) {
-            _ if measured.iter().all(|it| it.stalled == 0) => "All data was on time.".to_owned(),
+            _ if measured.iter().all(|lane| lane.late_frames == 0) => {
+                "All data was on time.".to_owned()
+            }
             [tcp, quic] => {
                 format!("In all, {tcp} of the frames were late over TCP, and {quic} over QUIC.")
             }
         };
-        cues.push(Cue::new(tcp.max(quic), text).until(end).named("done"));
+        cues.push(Cue::new(tcp_done.max(quic_done), text).until(end).named("done"));
     }
     cues
 }
 
 /// Returns the gaps of the TCP receiver in order. Overlapping losses form one gap.
 fn gaps(run: &PairedRun) -> Vec<Gap<'_>> {
-    let (lane, mut gaps) = (&run.lanes[0], Vec::<Gap<'_>>::new());
+    let lane = &run.lanes[TCP];
+    let mut gaps: Vec<Gap<'_>> = Vec::new();
     for packet in lane
         .transmissions
         .iter()
         .filter(|packet| packet.lost.is_some() && !packet.is_retransmission)
     {
-        let Some(frame) = packet.frames(&run.load).next() else { continue };
+        let Some(frame) = packet.frames(&run.workload).next() else { continue };
         let Some(from) = lane.due[frame as usize] else { continue };
         let to = lane.arrived[frame as usize];
         match gaps.last_mut() {
             Some(last) if last.to.is_none_or(|end| end >= from) => {
-                last.to = last.to.zip(to).map(|(last, own)| last.max(own));
+                last.to = last.to.zip(to).map(|(gap_end, arrival)| gap_end.max(arrival));
                 last.lost.push(packet);
             }
+            // The frame was complete by its due time despite the loss, so there is no gap.
             _ if to.is_some_and(|to| to <= from) => {}
             _ => gaps.push(Gap { from, to, lost: vec![packet] }),
         }
@@ -90,12 +96,14 @@ fn gap_cues(run: &PairedRun, gap: &Gap<'_>) -> Vec<Cue> {
         0 => "so its data is missing".to_owned(),
         more => format!("and {more} more will be lost soon"),
     };
-    let packet = crate::kit::parts::text::capitalize(&text::packet(&run.load, first));
+    let packet = crate::kit::parts::text::capitalize(&text::packet(&run.workload, first));
     let loss = Cue::new(gap.from, format!("{packet} {outcome}, {further_losses}."));
     let mut cues = vec![loss.until(gap.from + third).named("packet lost")];
-    for transport in 0..2 {
-        let at = gap.from + third * (transport as u64 + 1);
-        cues.extend(stall(run, transport, at).map(|text| Cue::new(at, text).until(at + third)));
+    for (transport, thirds) in [(TCP, 1), (QUIC, 2)] {
+        let at = gap.from + third * thirds;
+        cues.extend(
+            describe_stall(run, transport, at).map(|text| Cue::new(at, text).until(at + third)),
+        );
     }
     if let Some(to) = gap.to {
         let subject = if gap.lost.len() == 1 { "The" } else { "The last" };
@@ -109,28 +117,28 @@ fn gap_cues(run: &PairedRun, gap: &Gap<'_>) -> Vec<Cue> {
 /// Returns the stalled streams of one transport, each with true if its own data is missing.
 fn stalled(run: &PairedRun, transport: usize, at: Time) -> Vec<(u32, bool)> {
     let state = |stream| {
-        let [_, waiting, missing] = text::counts(&run.load, &run.lanes[transport], stream, at);
+        let [_, waiting, missing] = text::counts(&run.workload, &run.lanes[transport], stream, at);
         (waiting + missing > 0).then_some((stream, missing > 0))
     };
-    (0..run.load.streams).filter_map(state).collect()
+    (0..run.workload.streams).filter_map(state).collect()
 }
 
 /// Describes how many streams one transport stalls at `at`, and why.
-fn stall(run: &PairedRun, transport: usize, at: Time) -> Option<String> {
+fn describe_stall(run: &PairedRun, transport: usize, at: Time) -> Option<String> {
     let stalled = stalled(run, transport, at);
     let blocks_others = stalled.iter().any(|(_, is_missing)| !is_missing);
-    let share = format!("{} of {}", stalled.len(), text::stream_count(run.load.streams));
+    let share = format!("{} of {}", stalled.len(), text::stream_count(run.workload.streams));
     Some(match (transport, blocks_others) {
         _ if stalled.is_empty() => return None,
-        (0, true) => format!(
+        (TCP, true) => format!(
             "TCP delivers all data in one order, so it holds back later packets and stalls {share}."
         ),
-        (0, false) => format!("TCP stalls {share}, because their own data is missing."),
-        (_, true) if run.load.qpack => format!(
+        (TCP, false) => format!("TCP stalls {share}, because their own data is missing."),
+        (_, true) if run.workload.qpack => format!(
             "QUIC stalls {share}, because compressed headers depend on another stream's data."
         ),
         (_, true) => format!("QUIC stalls {share}, because earlier data is late."),
-        (_, false) if stalled.len() == run.load.streams as usize => {
+        (_, false) if stalled.len() == run.workload.streams as usize => {
             format!("Every stream has lost data of its own, so QUIC also stalls {share}.")
         }
         (_, false) => format!(
@@ -141,14 +149,17 @@ fn stall(run: &PairedRun, transport: usize, at: Time) -> Option<String> {
 
 /// Explains the stalls at `now`, or else the earlier ones in `measured`.
 pub fn reason(run: &PairedRun, measured: &[Measurements; 2], now: Time) -> Reason {
-    let sentences: Vec<_> = (0..2).filter_map(|transport| stall(run, transport, now)).collect();
+    let sentences: Vec<_> = [TCP, QUIC]
+        .into_iter()
+        .filter_map(|transport| describe_stall(run, transport, now))
+        .collect();
     let streams = |transport| {
         let stalled = stalled(run, transport, now).into_iter();
         stalled.map(move |(stream, _)| lane_target(HolTarget::Stream, transport, stream))
     };
     let text = if !sentences.is_empty() {
         sentences.join(" ")
-    } else if let Some(held) = measured[0].first_blocked {
+    } else if let Some(held) = measured[TCP].first_blocked {
         format!(
             "TCP held back data of other streams until packet {} arrived, because it keeps one \
              order for all data. QUIC keeps a separate order for each stream.",
@@ -159,5 +170,5 @@ pub fn reason(run: &PairedRun, measured: &[Measurements; 2], now: Time) -> Reaso
          had to wait for such a packet over TCP."
             .to_owned()
     };
-    Reason::new(text, (0..2).flat_map(streams).collect())
+    Reason::new(text, [TCP, QUIC].into_iter().flat_map(streams).collect())
 }

@@ -12,7 +12,7 @@ use sim::{Input, Intervention, MsgId, NodeNames};
 /// The TCP and QUIC runs of the same workload, with a shared playhead.
 pub struct PairedRun {
     /// The workload and the transport settings.
-    pub load: TransportConfig,
+    pub workload: TransportConfig,
     /// The records of TCP and QUIC, in that order.
     pub lanes: [Lane; 2],
     link_config: LinkConfig,
@@ -27,20 +27,20 @@ impl PairedRun {
     /// Simulates the workload over both transports, and loses the packets in `drops`.
     pub fn open(params: &Params, drops: Vec<Input>) -> Self {
         let mut paired = Self {
-            load: params.transport(),
+            workload: params.transport(),
             lanes: Default::default(),
             link_config: params.link_config(),
             packet_time: params.packet_time,
             drops,
             now: Time::ZERO,
         };
-        paired.run();
+        paired.simulate();
         paired
     }
 
-    fn run(&mut self) {
+    fn simulate(&mut self) {
         let drops = self.drops.iter().filter_map(dropped).collect();
-        self.lanes = run(&self.load, &self.link_config, &drops);
+        self.lanes = run(&self.workload, &self.link_config, &drops);
         self.now = self.now.min(self.end());
     }
 
@@ -51,7 +51,7 @@ impl PairedRun {
         ends.max().unwrap_or_default() + self.packet_time
     }
 
-    fn sends(&self, number: u32) -> bool {
+    fn sends_packet(&self, number: u32) -> bool {
         let mut transmissions = self.lanes.iter().flat_map(|lane| &lane.transmissions);
         transmissions.any(|record| record.number == Some(number))
     }
@@ -66,7 +66,8 @@ impl PairedRun {
     }
 }
 
-/// The number of the packet that an intervention drops.
+/// Returns the number of the packet that an intervention drops. It counts from 0, whereas messages
+/// to the reader count from 1.
 pub fn dropped(input: &Input) -> Option<u32> {
     match input.intervention {
         Intervention::Drop(MsgId(number)) => Some(number),
@@ -113,7 +114,9 @@ impl Run for PairedRun {
     }
 
     fn hash(&self) -> u64 {
-        self.lanes[0].hash ^ self.lanes[1].hash.rotate_left(1)
+        // The rotation keeps equal hashes from cancelling out.
+        let [tcp, quic] = &self.lanes;
+        tcp.hash ^ quic.hash.rotate_left(1)
     }
 
     fn inputs(&self) -> &[Input] {
@@ -121,23 +124,24 @@ impl Run for PairedRun {
     }
 
     fn intervene(&mut self, input: Input) -> Result<(), String> {
+        // The diagram's `check_intervention` admits only drops.
         let number = dropped(&input).unwrap_or_default();
-        if self.drops.iter().any(|before| before.intervention == input.intervention) {
+        if self.drops.iter().any(|other| other.intervention == input.intervention) {
             return Err(format!("Packet {} has already been dropped.", number + 1));
         }
-        if !self.sends(number) {
+        if !self.sends_packet(number) {
             return Err(format!("This run does not send packet {}.", number + 1));
         }
-        let index = self.drops.partition_point(|before| before.at <= input.at);
+        let index = self.drops.partition_point(|other| other.at <= input.at);
         self.drops.insert(index, input);
-        self.run();
+        self.simulate();
         Ok(())
     }
 
     fn remove_input(&mut self, index: usize) {
         if index < self.drops.len() {
             self.drops.remove(index);
-            self.run();
+            self.simulate();
         }
     }
 
@@ -145,7 +149,7 @@ impl Run for PairedRun {
     /// it reaches the time limit before all data is delivered.
     fn warnings(&self, names: &NodeNames) -> Vec<Warning> {
         let is_never_sent =
-            |input: &&Input| dropped(input).is_some_and(|number| !self.sends(number));
+            |input: &&Input| dropped(input).is_some_and(|number| !self.sends_packet(number));
         let missing = self.drops.iter().filter(is_never_sent).map(|input| {
             let code = names.write(&input.intervention);
             Warning { key: "ev".to_owned(), message: format!("{code}: no such packet was sent.") }

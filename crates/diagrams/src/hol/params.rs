@@ -54,7 +54,7 @@ params! {
         "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", group "Network";
         /// The time until a lost packet is retransmitted, as a multiple of the time between two
         /// packets. It is the round-trip time plus half a packet interval.
-        "d" later: Count("packets per round trip") = 12, in 1..=60,
+        "d" resend_after: Count("packets per round trip") = 12, in 1..=60,
             label "latency", when ("mode", "ideal");
         /// The round-trip time, without queueing.
         "rtt" rtt: Duration = ms(200), in ms(4)..=secs(1), log,
@@ -105,7 +105,7 @@ impl Params {
             pace: match self.mode {
                 Mode::Ideal => Pacing::Ideal {
                     slot_duration: packet_time,
-                    retransmit_slots: self.later as u32,
+                    retransmit_slots: self.resend_after as u32,
                 },
                 Mode::Window => Pacing::Window {
                     control: match self.congestion {
@@ -122,9 +122,9 @@ impl Params {
     /// Returns the link's configuration, which does not include manually dropped packets.
     pub fn link_config(&self) -> LinkConfig {
         let one_way = match self.mode {
-            // The round trip lasts d - 1/2 packet-times, so the acknowledgement arrives before the
-            // retransmission is due.
-            Mode::Ideal => self.packet_time * (2 * self.later - 1) / 4,
+            // The round trip lasts `resend_after` - 1/2 packet-times, so the acknowledgement
+            // arrives before the retransmission is due.
+            Mode::Ideal => self.packet_time * (2 * self.resend_after - 1) / 4,
             Mode::Window => self.rtt / 2,
         };
         LinkConfig {

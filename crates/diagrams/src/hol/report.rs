@@ -1,9 +1,12 @@
 //! The verdicts, metrics, task results and timeline marks of a run.
+//!
+//! A *lane* is the record of one transport. A stream is *stalled* while one of its frames is
+//! overdue. A frame is *held* if it waits only for another stream's data.
 
 use super::closed_form::Prediction;
 use super::measure::Measurements;
 use super::params::Params;
-use super::run::Lane;
+use super::run::{Lane, QUIC, TCP};
 use super::text;
 use figure::metric::us;
 use figure::{Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
@@ -14,15 +17,17 @@ use scene::number;
 /// The names of the two transports, in lane order.
 pub const TRANSPORTS: [&str; 2] = ["TCP", "QUIC"];
 
-/// The ids of each lane's verdicts.
+/// The ids of each lane's verdicts, indexed by `ORDER` and `BLOCKING`.
 pub const VERDICTS: [[&str; 2]; 2] = [["tcp-order", "tcp-held"], ["quic-order", "quic-held"]];
+const ORDER: usize = 0;
+const BLOCKING: usize = 1;
 
 /// The data from which verdicts, metrics, task results and marks are computed.
 pub struct ReportInput<'a> {
     /// The parameters.
     pub params: &'a Params,
     /// The workload and the transport settings.
-    pub load: TransportConfig,
+    pub workload: TransportConfig,
     /// The closed-form predictions.
     pub prediction: Prediction,
     /// The records of TCP and QUIC.
@@ -39,13 +44,15 @@ impl ReportInput<'_> {
     pub fn headline(&self, has_ended: bool) -> Headline {
         let [tcp, quic] = self.measured;
         let stalled =
-            self.lanes.each_ref().map(|it| text::stalled_streams(&self.load, it, self.now));
-        let sentence = if stalled != [0, 0] {
-            let ([over_tcp, over_quic], all) = (stalled, text::stream_count(self.load.streams));
+            self.lanes.each_ref().map(|lane| text::stalled_streams(&self.workload, lane, self.now));
+        let is_stalled = stalled != [0, 0];
+        let sentence = if is_stalled {
+            let [over_tcp, over_quic] = stalled;
+            let all = text::stream_count(self.workload.streams);
             format!(
                 "Packet loss now stalls {over_tcp} of {all} over TCP, and {over_quic} over QUIC."
             )
-        } else if tcp.stalled + quic.stalled > 0 {
+        } else if tcp.late_frames + quic.late_frames > 0 {
             let [over_tcp, over_quic] = [tcp, quic].map(text::late_share);
             format!("{over_tcp} of the frames were late over TCP, and {over_quic} over QUIC.")
         } else if has_ended {
@@ -59,29 +66,27 @@ impl ReportInput<'_> {
             return Headline::new(Tone::Waiting, "No stream has stalled yet", sentence);
         };
         let (tone, title, transport) = match (tcp.held > 0, quic.held > 0) {
-            (true, true) => (Tone::Violated, "Both block other streams", 1),
-            (true, false) => (Tone::Violated, "TCP blocks other streams", 0),
-            (false, true) => (Tone::Violated, "QUIC blocks other streams", 1),
-            (false, false) if stalled != [0, 0] => {
-                (Tone::Measured, "Stalled by missing packets", 0)
-            }
-            (false, false) => (Tone::Measured, "No stream blocked another", 0),
+            (true, true) => (Tone::Violated, "Both block other streams", QUIC),
+            (true, false) => (Tone::Violated, "TCP blocks other streams", TCP),
+            (false, true) => (Tone::Violated, "QUIC blocks other streams", QUIC),
+            (false, false) if is_stalled => (Tone::Measured, "Stalled by missing packets", TCP),
+            (false, false) => (Tone::Measured, "No stream blocked another", TCP),
         };
-        Headline::new(tone, title, sentence).explained_by(VERDICTS[transport][1])
+        Headline::new(tone, title, sentence).explained_by(VERDICTS[transport][BLOCKING])
     }
 
     /// Returns the verdicts of both transports.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = Vec::new();
-        for (index, measured) in self.measured.iter().enumerate() {
-            verdicts.push(self.order_verdict(index, measured));
-            verdicts.push(self.blocking_verdict(index, measured));
+        for (transport, measured) in self.measured.iter().enumerate() {
+            verdicts.push(self.order_verdict(transport, measured));
+            verdicts.push(self.blocking_verdict(transport, measured));
         }
         verdicts
     }
 
-    fn order_verdict(&self, index: usize, measured: &Measurements) -> Verdict {
-        let (id, name) = (VERDICTS[index][0], TRANSPORTS[index]);
+    fn order_verdict(&self, transport: usize, measured: &Measurements) -> Verdict {
+        let (id, name) = (VERDICTS[transport][ORDER], TRANSPORTS[transport]);
         let frames = measured.frames;
         match measured.first_violation {
             None => Verdict::new(
@@ -104,8 +109,8 @@ impl ReportInput<'_> {
         }
     }
 
-    fn blocking_verdict(&self, index: usize, measured: &Measurements) -> Verdict {
-        let (id, name) = (VERDICTS[index][1], TRANSPORTS[index]);
+    fn blocking_verdict(&self, transport: usize, measured: &Measurements) -> Verdict {
+        let (id, name) = (VERDICTS[transport][BLOCKING], TRANSPORTS[transport]);
         let Some(held) = measured.first_blocked else {
             return Verdict::new(
                 id,
@@ -121,16 +126,16 @@ impl ReportInput<'_> {
             );
         };
         let until = held.until.filter(|until| *until <= self.now);
-        let until = until.map_or_else(
+        let wait = until.map_or_else(
             || "and is still waiting".to_owned(),
             |until| format!("and waited {}", number::duration((until - held.since).as_us())),
         );
         let reason = format!(
             "{} {} complete but waited for another stream's data. The first, in stream {}, was \
-             complete at {} s {until}, because packet {} was missing.",
+             complete at {} s {wait}, because packet {} was missing.",
             measured.held,
             if measured.held == 1 { "frame was" } else { "frames were" },
-            self.load.stream(held.frame) + 1,
+            self.workload.stream(held.frame) + 1,
             held.since,
             held.packet,
         );
@@ -147,22 +152,26 @@ impl ReportInput<'_> {
     pub fn metrics(&self) -> Vec<Metric> {
         let mut out = Vec::new();
         for (measured, [stalled, mean, ..]) in self.measured.iter().zip(METRICS) {
-            let late = (measured.stalled.into(), measured.late.len() as u64);
-            out.push(Metric::percent(stalled.0, stalled.1, late).decimals(1));
-            out.push(Metric::ms(mean.0, mean.1, measured.mean()).decimals(1));
+            let late = (measured.late_frames.into(), measured.delays.len() as u64);
+            out.push(Metric::percent(stalled.id, stalled.label, late).decimals(1));
+            out.push(Metric::ms(mean.id, mean.label, measured.mean()).decimals(1));
         }
         self.push_predictions(&mut out);
-        for (index, (measured, ids)) in self.measured.iter().zip(METRICS).enumerate() {
+        for (transport, (measured, ids)) in self.measured.iter().zip(METRICS).enumerate() {
             let [_, _, p99, complete, goodput, retransmissions] = ids;
-            let done = self.lanes[index].done().filter(|done| *done <= self.now);
-            out.push(Metric::ms(p99.0, p99.1, measured.p99().map(us)).decimals(1));
-            out.push(Metric::s(complete.0, complete.1, done).decimals(3));
+            let done = self.lanes[transport].done().filter(|done| *done <= self.now);
+            out.push(Metric::ms(p99.id, p99.label, measured.p99().map(us)).decimals(1));
+            out.push(Metric::s(complete.id, complete.label, done).decimals(3));
             // Bytes per millisecond equal kilobytes per second.
             let rate = f64::from(measured.bytes) / done.unwrap_or(self.now).as_ms_f64();
             out.push(kb_per_s(goodput, rate));
             out.push(
-                Metric::count(retransmissions.0, retransmissions.1, measured.retransmitted.into())
-                    .unit("packets"),
+                Metric::count(
+                    retransmissions.id,
+                    retransmissions.label,
+                    measured.retransmitted.into(),
+                )
+                .unit("packets"),
             );
         }
         out
@@ -171,15 +180,16 @@ impl ReportInput<'_> {
     /// Appends the metrics that the closed forms predict.
     fn push_predictions(&self, out: &mut Vec<Metric>) {
         if let Some(both) = &self.prediction.frames {
-            for (expected, [stalled, late]) in both.iter().zip(PREDICTED_METRICS) {
-                let share = Metric::new(stalled.0, stalled.1, Some(expected.stalled * 100.0));
+            for (expected, [stalled, mean]) in both.iter().zip(PREDICTED_METRICS) {
+                let share =
+                    Metric::new(stalled.id, stalled.label, Some(expected.late_share * 100.0));
                 out.push(share.unit("%").decimals(1));
-                let us = expected.late * self.params.packet_time.as_us() as f64;
-                out.push(Metric::ms(late.0, late.1, Some(us)).decimals(1));
+                let us = expected.mean_delay * self.params.packet_time.as_us() as f64;
+                out.push(Metric::ms(mean.id, mean.label, Some(us)).decimals(1));
             }
         }
         if let Some(us) = self.prediction.done {
-            let (id, label) = PREDICTED_DONE;
+            let MetricName { id, label } = PREDICTED_DONE;
             out.push(Metric::new(id, label, Some(us / 1e6)).unit("s").decimals(3));
         }
         if let Some(rate) = self.prediction.goodput {
@@ -190,14 +200,15 @@ impl ReportInput<'_> {
     /// Returns the id of each task, with true if the task is complete.
     pub fn tasks(&self) -> Vec<(&'static str, bool)> {
         let [tcp, quic] = self.measured;
-        let streams = self.load.streams as usize;
+        let streams = self.workload.streams as usize;
         let one_loss = tcp.lost == 1 && quic.lost == 1 && streams > 1;
         let is_done = self.lanes.iter().all(|lane| lane.done().is_some_and(|at| at <= self.now));
-        let saturated = streams > 1 && tcp.lost > 0 && quic.only_lost_late && !tcp.only_lost_late;
+        let only_tcp_blocks =
+            streams > 1 && tcp.lost > 0 && quic.only_lost_late && !tcp.only_lost_late;
         vec![
             ("all", one_loss && tcp.streams_stalled() == streams && quic.streams_stalled() == 1),
             ("two", one_loss && quic.streams_stalled() == 2),
-            ("enough", is_done && saturated),
+            ("enough", is_done && only_tcp_blocks),
         ]
     }
 
@@ -206,7 +217,7 @@ impl ReportInput<'_> {
     pub fn drops(&self) -> Vec<Mark> {
         let lost =
             |record: &&super::run::PacketRecord| record.lost == Some(sim::LossReason::Dropped);
-        let dropped = self.lanes[0].transmissions.iter().filter(lost);
+        let dropped = self.lanes[TCP].transmissions.iter().filter(lost);
         let mark = |record: &super::run::PacketRecord| Mark {
             at: record.sent,
             kind: MarkKind::Act,
@@ -216,43 +227,52 @@ impl ReportInput<'_> {
     }
 }
 
-/// Returns a goodput metric. It has no value at time zero, when the rate is undefined.
-fn kb_per_s((id, label): (&'static str, &'static str), rate: f64) -> Metric {
+/// Returns a goodput metric. At time zero, the rate is not finite, so the metric has no value.
+fn kb_per_s(MetricName { id, label }: MetricName, rate: f64) -> Metric {
     Metric::new(id, label, Some(rate)).unit("kB/s").decimals(1)
 }
 
+struct MetricName {
+    id: &'static str,
+    label: &'static str,
+}
+
+const fn named(id: &'static str, label: &'static str) -> MetricName {
+    MetricName { id, label }
+}
+
 /// The ids and labels of the predictions that apply to both transports.
-const PREDICTED_DONE: (&str, &str) = ("done-closed", "completion time, predicted");
-const PREDICTED_GOODPUT: (&str, &str) = ("goodput-closed", "goodput, Mathis formula");
+const PREDICTED_DONE: MetricName = named("done-closed", "completion time, predicted");
+const PREDICTED_GOODPUT: MetricName = named("goodput-closed", "goodput, Mathis formula");
 
 /// The ids and labels of each transport's measured metrics.
-const METRICS: [[(&str, &str); 6]; 2] = [
+const METRICS: [[MetricName; 6]; 2] = [
     [
-        ("tcp-stalled", "TCP, late frames"),
-        ("tcp-mean", "TCP, mean delay"),
-        ("tcp-p99", "TCP, 99th percentile delay"),
-        ("tcp-done", "TCP, completion time"),
-        ("tcp-goodput", "TCP, goodput"),
-        ("tcp-again", "TCP, retransmissions"),
+        named("tcp-stalled", "TCP, late frames"),
+        named("tcp-mean", "TCP, mean delay"),
+        named("tcp-p99", "TCP, 99th percentile delay"),
+        named("tcp-done", "TCP, completion time"),
+        named("tcp-goodput", "TCP, goodput"),
+        named("tcp-again", "TCP, retransmissions"),
     ],
     [
-        ("quic-stalled", "QUIC, late frames"),
-        ("quic-mean", "QUIC, mean delay"),
-        ("quic-p99", "QUIC, 99th percentile delay"),
-        ("quic-done", "QUIC, completion time"),
-        ("quic-goodput", "QUIC, goodput"),
-        ("quic-again", "QUIC, retransmissions"),
+        named("quic-stalled", "QUIC, late frames"),
+        named("quic-mean", "QUIC, mean delay"),
+        named("quic-p99", "QUIC, 99th percentile delay"),
+        named("quic-done", "QUIC, completion time"),
+        named("quic-goodput", "QUIC, goodput"),
+        named("quic-again", "QUIC, retransmissions"),
     ],
 ];
 
 /// The ids and labels of each transport's predicted metrics.
-const PREDICTED_METRICS: [[(&str, &str); 2]; 2] = [
+const PREDICTED_METRICS: [[MetricName; 2]; 2] = [
     [
-        ("tcp-stalled-closed", "TCP, late frames, predicted"),
-        ("tcp-mean-closed", "TCP, mean delay, predicted"),
+        named("tcp-stalled-closed", "TCP, late frames, predicted"),
+        named("tcp-mean-closed", "TCP, mean delay, predicted"),
     ],
     [
-        ("quic-stalled-closed", "QUIC, late frames, predicted"),
-        ("quic-mean-closed", "QUIC, mean delay, predicted"),
+        named("quic-stalled-closed", "QUIC, late frames, predicted"),
+        named("quic-mean-closed", "QUIC, mean delay, predicted"),
     ],
 ];

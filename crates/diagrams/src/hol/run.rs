@@ -1,5 +1,8 @@
 //! Simulates one workload over TCP and over QUIC on identical links, and records the outcome of
 //! each packet and frame.
+//!
+//! The workload is one range of bytes, divided into *frames* that belong to the streams in turn. In
+//! the *ideal model*, the sender keeps a constant rate instead of using congestion control.
 
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use machine::{Machine, Ratio, Time};
@@ -13,6 +16,11 @@ use sim::{
 use std::collections::BTreeSet;
 use std::iter::once;
 use std::ops::Range;
+
+/// The index of TCP in a pair of [`Lane`]s or of their measurements.
+pub const TCP: usize = 0;
+/// The index of QUIC in such a pair.
+pub const QUIC: usize = 1;
 
 /// The payload size of a full packet, in bytes.
 pub const BYTES: u32 = 1_200;
@@ -58,8 +66,8 @@ pub struct PacketRecord {
 
 impl PacketRecord {
     /// Returns the frames that have bytes in this packet.
-    pub fn frames(&self, load: &TransportConfig) -> impl Iterator<Item = u32> {
-        self.data.iter().flat_map(|bytes| load.frames(&bytes))
+    pub fn frames(&self, workload: &TransportConfig) -> impl Iterator<Item = u32> {
+        self.data.iter().flat_map(|bytes| workload.frames(&bytes))
     }
 }
 
@@ -76,7 +84,7 @@ pub struct Lane {
     /// For each frame, the time at which it was delivered to the application.
     pub delivered: Vec<Option<Time>>,
     /// The deliveries in order, each as time and frame.
-    pub order: Vec<(Time, u32)>,
+    pub deliveries: Vec<(Time, u32)>,
     /// The number of simulated events.
     pub events: u64,
     /// The run's hash.
@@ -136,14 +144,15 @@ impl RecordedTransport for Quic {
     }
 }
 
+/// Builds a [`Lane`] from the simulator's events.
 struct Recorder {
     lane: Lane,
-    load: TransportConfig,
+    workload: TransportConfig,
     one_way: Time,
+    /// The next [`PacketRecord::number`].
     next_number: u32,
-    /// The bytes sent so far. `arrived` holds the bytes received so far.
-    sent: RangeSet,
-    arrived: RangeSet,
+    sent_bytes: RangeSet,
+    arrived_bytes: RangeSet,
 }
 
 impl<M: RecordedTransport> Observer<M> for Recorder {
@@ -168,7 +177,7 @@ impl<M: RecordedTransport> Observer<M> for Recorder {
             }
             SimEvent::Noted(_, Note::Delivered(frame)) => {
                 self.lane.delivered[*frame as usize].get_or_insert(at);
-                self.lane.order.push((at, *frame));
+                self.lane.deliveries.push((at, *frame));
                 self.lane.fingerprint.add(at, ObservedEvent::FrameDelivered { frame: *frame });
             }
             _ => {}
@@ -183,8 +192,9 @@ impl Recorder {
         data: RangeSet,
         is_retransmission: bool,
     ) {
-        let number = (!self.load.is_ideal() || !is_retransmission).then_some(self.next_number);
-        self.next_number += u32::from(number.is_some());
+        let can_be_lost = !(self.workload.is_ideal() && is_retransmission);
+        let number = can_be_lost.then_some(self.next_number);
+        self.next_number += u32::from(can_be_lost);
         let (id, sent) = (flight.id, flight.sent);
         // Compute the delay that the packet would have had without loss. A packet is lost halfway
         // along the link, or immediately if the queue is full.
@@ -195,11 +205,13 @@ impl Recorder {
             Some(_) => flight_time + Time::us(self.one_way.as_us().div_ceil(2)),
         };
         for bytes in data.iter() {
-            for frame in self.sent.gaps(bytes.clone()).flat_map(|new| self.load.frames(&new)) {
+            // Only bytes that are sent for the first time move a frame's due time.
+            let new_ranges = self.sent_bytes.gaps(bytes.clone());
+            for frame in new_ranges.flat_map(|new| self.workload.frames(&new)) {
                 let due = &mut self.lane.due[frame as usize];
                 *due = (*due).max(Some(sent + lossless_delay));
             }
-            self.sent.insert(bytes);
+            self.sent_bytes.insert(bytes);
         }
         let lost = flight.loss;
         let record =
@@ -209,10 +221,11 @@ impl Recorder {
 
     /// Records received bytes, and the arrival of any frames that they complete.
     fn on_arrived(&mut self, bytes: Range<u32>, at: Time) {
-        self.arrived.insert(bytes.clone());
-        for index in self.load.frames(&bytes) {
-            let frame = self.load.frame(index);
-            if self.arrived.range_end(frame.start) >= Some(frame.end) {
+        self.arrived_bytes.insert(bytes.clone());
+        for index in self.workload.frames(&bytes) {
+            let frame = self.workload.frame(index);
+            let contiguous_end = self.arrived_bytes.range_end(frame.start);
+            if contiguous_end.is_some_and(|end| end >= frame.end) {
                 self.lane.arrived[index as usize].get_or_insert(at);
             }
         }
@@ -221,12 +234,14 @@ impl Recorder {
     /// Returns the finished record. A frame that was never sent in full has no due time.
     fn finish(mut self) -> Lane {
         for (frame, due) in (0..).zip(&mut self.lane.due) {
-            *due = due.filter(|_| self.sent.contains(self.load.frame(frame).end - 1));
+            *due = due.filter(|_| self.sent_bytes.contains(self.workload.frame(frame).end - 1));
         }
         self.lane
     }
 
+    /// Records the arrival or loss time of a packet. Returns `None` for an acknowledgement.
     fn mark_ended(&mut self, id: MsgId, at: Time) -> Option<&mut PacketRecord> {
+        // Message ids increase in the order of sending.
         let index = self.lane.transmissions.binary_search_by_key(&id, |record| record.id).ok()?;
         let record = &mut self.lane.transmissions[index];
         record.ended = at;
@@ -236,42 +251,47 @@ impl Recorder {
 
 /// Simulates the workload over TCP and over QUIC. Both lose the packets whose numbers are in
 /// `drops`.
-pub fn run(load: &TransportConfig, link_config: &LinkConfig, drops: &BTreeSet<u32>) -> [Lane; 2] {
-    let (tcp, quic) = setups(load, link_config, drops);
-    [run_transport(&tcp, load, link_config), run_transport(&quic, load, link_config)]
+pub fn run(
+    workload: &TransportConfig,
+    link_config: &LinkConfig,
+    drops: &BTreeSet<u32>,
+) -> [Lane; 2] {
+    let (tcp, quic) = setups(workload, link_config, drops);
+    [run_transport(&tcp, workload, link_config), run_transport(&quic, workload, link_config)]
 }
 
 /// Builds both simulations. Each starts with a round-trip sample from an earlier handshake over an
 /// idle link. TCP's handshake carries no data, whereas QUIC pads its first datagrams to a full
 /// packet (RFC 9000, sec. 14.1).
 pub fn setups(
-    load: &TransportConfig,
+    workload: &TransportConfig,
     link_config: &LinkConfig,
     drops: &BTreeSet<u32>,
 ) -> (Setup<Tcp>, Setup<Quic>) {
-    let tcp = link_config.one_way + link_config.one_way;
-    let quic = tcp + link_config.packet_time.unwrap_or(Time::ZERO);
+    let tcp_rtt = link_config.one_way + link_config.one_way;
+    let quic_rtt = tcp_rtt + link_config.packet_time.unwrap_or(Time::ZERO);
     (
-        setup(Tcp(*load, tcp), load, link_config, drops),
-        setup(Quic(*load, quic), load, link_config, drops),
+        setup(Tcp(*workload, tcp_rtt), workload, link_config, drops),
+        setup(Quic(*workload, quic_rtt), workload, link_config, drops),
     )
 }
 
 fn setup<M: RecordedTransport>(
     machine: M,
-    load: &TransportConfig,
+    workload: &TransportConfig,
     link_config: &LinkConfig,
     drops: &BTreeSet<u32>,
 ) -> Setup<M> {
     let network = Network::uniform(Delay::Fixed(link_config.one_way));
     let mut setup = Setup::new(machine, 2, link_config.seed, network);
+    // In bytes per second, where 0 means unlimited.
     let rate = link_config
         .packet_time
         .map_or(0, |packet_time| u64::from(BYTES) * 1_000_000 / packet_time.as_us().max(1));
     setup.bottlenecks.push(Bottleneck {
         from: SENDER,
         to: RECEIVER,
-        packet_info: if load.is_ideal() { M::ideal_packet_info } else { M::packet_info },
+        packet_info: if workload.is_ideal() { M::ideal_packet_info } else { M::packet_info },
         rate,
         queue: u64::from(link_config.queue) * u64::from(BYTES),
         losses: link_config.losses,
@@ -283,15 +303,21 @@ fn setup<M: RecordedTransport>(
 
 fn run_transport<M: RecordedTransport>(
     setup: &Setup<M>,
-    load: &TransportConfig,
+    workload: &TransportConfig,
     link_config: &LinkConfig,
 ) -> Lane {
-    let none = vec![None; load.all_frames() as usize];
+    let none = vec![None; workload.all_frames() as usize];
     let lane =
         Lane { due: none.clone(), arrived: none.clone(), delivered: none, ..Lane::default() };
-    let (sent, arrived) = (RangeSet::default(), RangeSet::default());
-    let mut recorder =
-        Recorder { lane, load: *load, one_way: link_config.one_way, next_number: 0, sent, arrived };
+    let (sent_bytes, arrived_bytes) = (RangeSet::default(), RangeSet::default());
+    let mut recorder = Recorder {
+        lane,
+        workload: *workload,
+        one_way: link_config.one_way,
+        next_number: 0,
+        sent_bytes,
+        arrived_bytes,
+    };
     let mut world = World::new(setup, &mut recorder);
     world.run(setup, END, &mut recorder);
     recorder.lane.events = world.events();

@@ -1,10 +1,13 @@
 //! The targets that the user can point at, with their descriptions and related targets.
+//!
+//! A *lane* is the record of one transport. A *bar* is a period in which a stream's data was
+//! missing, or was waiting in the receive buffer. Indices count from 0, and texts count from 1.
 
 use self::HolTarget::{Delivered, Missing, Packet, Stream, Waiting};
 use super::bars::{Bar, bars};
 use super::measure::{Measurements, awaited_packet};
 use super::report::TRANSPORTS;
-use super::run::{Lane, PacketRecord};
+use super::run::{Lane, PacketRecord, QUIC, TCP};
 use super::text::{self, list, number};
 use crate::kit::parts::text::capitalize;
 use figure::diagram::{TimeJump, message_jumps};
@@ -64,12 +67,15 @@ pub fn lane_target(kind: TargetConstructor, lane: usize, number: u32) -> Target 
     kind(LaneId(lane), number).into()
 }
 
-/// A target that exists in the run, with the data that describes it.
+/// A target that exists in the run, with the data that describes it. Its kind is `Packet`,
+/// `Stream`, `Delivered` or one of the two bars, so the wildcard arms below match only bars.
 #[derive(Clone, Copy)]
 pub struct ResolvedTarget<'a> {
     kind: HolTarget,
-    lane: usize,
-    number: u32,
+    /// The index into [`TRANSPORTS`].
+    transport: usize,
+    /// The index of the packet, stream or frame, depending on `kind`.
+    index: u32,
     context: TargetContext<'a>,
 }
 
@@ -77,7 +83,7 @@ pub struct ResolvedTarget<'a> {
 #[derive(Clone, Copy)]
 pub struct TargetContext<'a> {
     /// The workload and the transport settings.
-    pub load: &'a TransportConfig,
+    pub workload: &'a TransportConfig,
     /// The records of TCP and QUIC.
     pub lanes: &'a [Lane; 2],
     /// The measurements of both lanes at the playhead.
@@ -92,61 +98,72 @@ impl<'a> TargetContext<'a> {
         let kind = target.decode()?;
         let (LaneId(lane), number, count) = match kind {
             Packet(lane, number) => (lane, number, self.lanes[lane.0].transmissions.len() as u32),
-            Stream(lane, number) => (lane, number, self.load.streams),
+            Stream(lane, number) => (lane, number, self.workload.streams),
             Missing(lane, number) | Waiting(lane, number) | Delivered(lane, number) => {
-                (lane, number, self.load.all_frames())
+                (lane, number, self.workload.all_frames())
             }
             _ => return None,
         };
-        (number < count).then_some(ResolvedTarget { kind, lane, number, context: self })
+        (number < count).then_some(ResolvedTarget {
+            kind,
+            transport: lane,
+            index: number,
+            context: self,
+        })
     }
 }
 
 impl<'a> ResolvedTarget<'a> {
     fn lane(&self) -> &'a Lane {
-        &self.context.lanes[self.lane]
+        &self.context.lanes[self.transport]
+    }
+
+    fn other_transport(&self) -> usize {
+        if self.transport == TCP { QUIC } else { TCP }
     }
 
     /// Returns the packet's record if the target is a packet.
     pub fn packet(&self) -> Option<&'a PacketRecord> {
         self.lane()
             .transmissions
-            .get(self.number as usize)
+            .get(self.index as usize)
             .filter(|_| matches!(self.kind, Packet(..)))
     }
 
     /// Returns the tooltip text.
     pub fn describe(&self) -> Option<String> {
-        let name = TRANSPORTS[self.lane];
+        let transport = TRANSPORTS[self.transport];
         match self.kind {
-            Packet(..) => Some(self.describe_packet(name)),
-            Stream(..) => Some(self.describe_stream(name)),
-            Delivered(..) => self.describe_delivered(name),
-            _ => self.describe_bar(name),
+            Packet(..) => Some(self.describe_packet(transport)),
+            Stream(..) => Some(self.describe_stream(transport)),
+            Delivered(..) => self.describe_delivered(transport),
+            _ => self.describe_bar(transport),
         }
     }
 
     /// Returns jumps to the times at which the target's events occur.
     pub fn time_jumps(&self) -> Vec<TimeJump> {
-        let go = |at: Time| vec![(at, "Go to that moment")];
+        let jump_to = |at: Time| vec![(at, "Go to that moment")];
         match self.kind {
-            Packet(..) => {
-                self.packet().map_or_else(Vec::new, |it| message_jumps((it.sent, it.ended)))
+            Packet(..) => self
+                .packet()
+                .map_or_else(Vec::new, |packet| message_jumps((packet.sent, packet.ended))),
+            Delivered(..) => {
+                self.lane().delivered[self.index as usize].map_or_else(Vec::new, jump_to)
             }
-            Delivered(..) => self.lane().delivered[self.number as usize].map_or_else(Vec::new, go),
             Stream(..) => Vec::new(),
-            _ => self.bar().map_or_else(Vec::new, |bar| go(bar.from)),
+            _ => self.bar().map_or_else(Vec::new, |bar| jump_to(bar.from)),
         }
     }
 
-    fn describe_packet(&self, name: &str) -> String {
-        let (load, lane, now) = (self.context.load, self.lane(), self.context.now);
-        let record = &lane.transmissions[self.number as usize];
-        let frames: Vec<u32> = record.frames(load).map(|frame| frame + 1).collect();
+    fn describe_packet(&self, transport: &str) -> String {
+        let (workload, lane, now) = (self.context.workload, self.lane(), self.context.now);
+        let record = &lane.transmissions[self.index as usize];
+        let frames: Vec<u32> = record.frames(workload).map(|frame| frame + 1).collect();
         let noun = if frames.len() == 1 { "frame" } else { "frames" };
         let mut out = format!(
-            "{} over {name}: {} bytes of {noun} {}. Sent at {} s, ",
-            text::packet(load, record),
+            "{} over {transport}: {} bytes of {noun} {}. Sent at {} s, ",
+            text::packet(workload, record),
             record.data.count(),
             list(&frames),
             record.sent,
@@ -158,7 +175,7 @@ impl<'a> ResolvedTarget<'a> {
             Some(LossReason::Queue) => "lost because the link's queue was full.".to_owned(),
             Some(reason) => format!("lost at {ended} s, {}.", text::loss(reason)),
         };
-        let retransmission = lane.transmissions[self.number as usize + 1..]
+        let retransmission = lane.transmissions[self.index as usize + 1..]
             .iter()
             .filter(|other| other.is_retransmission && other.sent <= now)
             .find(|other| share_bytes(other, record));
@@ -168,74 +185,86 @@ impl<'a> ResolvedTarget<'a> {
         capitalize(&out)
     }
 
-    fn describe_stream(&self, name: &str) -> String {
+    fn describe_stream(&self, transport: &str) -> String {
         let [delivered, waiting, missing] =
-            text::counts(self.context.load, self.lane(), self.number, self.context.now);
+            text::counts(self.context.workload, self.lane(), self.index, self.context.now);
         format!(
-            "Stream {} over {name}: {delivered} frames delivered, {waiting} blocked, \
+            "Stream {} over {transport}: {delivered} frames delivered, {waiting} blocked, \
              {missing} missing. It has been stalled for {} so far.",
-            self.number + 1,
-            duration(self.context.measured[self.lane].stalls[self.number as usize].as_us()),
+            self.index + 1,
+            duration(self.context.measured[self.transport].stalls[self.index as usize].as_us()),
         )
     }
 
-    fn describe_delivered(&self, name: &str) -> Option<String> {
-        let (lane, index) = (self.lane(), self.number as usize);
-        let stream = self.context.load.stream(self.number) + 1;
+    fn describe_delivered(&self, transport: &str) -> Option<String> {
+        let (lane, index) = (self.lane(), self.index as usize);
+        let stream = self.context.workload.stream(self.index) + 1;
         let at = lane.delivered[index]?;
         let late = at.saturating_sub(lane.due[index].unwrap_or(at));
         let late = match late {
             Time::ZERO => "on time".to_owned(),
             late => format!("{} late", duration(late.as_us())),
         };
-        let frame = self.number + 1;
-        let streams = self.context.load.streams;
-        let same = |(time, other): &&(Time, u32)| *time == at && other % streams == stream - 1;
-        let more = match lane.order.iter().filter(same).count() - 1 {
+        let frame = self.index + 1;
+        let streams = self.context.workload.streams;
+        let is_in_batch =
+            |(time, other): &&(Time, u32)| *time == at && other % streams == stream - 1;
+        let more = match lane.deliveries.iter().filter(is_in_batch).count() - 1 {
             0 => String::new(),
             more => format!(" Its stream delivered {more} more at the same time."),
         };
         Some(format!(
-            "Frame {frame} of stream {stream} over {name} was delivered at {at} s, {late}.{more}"
+            "Frame {frame} of stream {stream} over {transport} was delivered at {at} s, \
+             {late}.{more}"
         ))
     }
 
-    fn describe_bar(&self, name: &str) -> Option<String> {
-        let stream = self.context.load.stream(self.number) + 1;
+    fn describe_bar(&self, transport: &str) -> Option<String> {
+        let stream = self.context.workload.stream(self.index) + 1;
         let Bar { from, to, frame } = self.bar()?;
-        let long = duration((to - from).as_us());
+        let length = duration((to - from).as_us());
         let suffix = if to == self.context.now { " so far" } else { "" };
         let frame_number = frame + 1;
         Some(if matches!(self.kind, Missing(..)) {
             format!(
-                "Stream {stream} over {name}: frame {frame_number} was due at {from} s and \
-                 has been missing for {long}{suffix}."
+                "Stream {stream} over {transport}: frame {frame_number} was due at {from} s and \
+                 has been missing for {length}{suffix}."
             )
         } else {
-            let packet =
-                awaited_packet(self.context.load, self.context.lanes, (self.lane, frame), from);
+            let packet = awaited_packet(
+                self.context.workload,
+                self.context.lanes,
+                (self.transport, frame),
+                from,
+            );
             format!(
-                "Stream {stream} over {name}: from {from} s, frame {frame_number} and later \
-                 frames wait in the buffer for packet {packet}. The wait has lasted {long}{suffix}."
+                "Stream {stream} over {transport}: from {from} s, frame {frame_number} and later \
+                 frames wait in the buffer for packet {packet}. The wait has lasted \
+                 {length}{suffix}."
             )
         })
     }
 
     /// Returns the bar of missing or blocked data that the target refers to.
     fn bar(&self) -> Option<Bar> {
-        let (load, lane, now) = (self.context.load, self.lane(), self.context.now);
-        let both = bars(load, lane, load.stream(self.number), (Time::ZERO, now));
-        let (index, waits) = (self.number as usize, matches!(self.kind, Waiting(..)));
-        let at = if waits { lane.arrived[index] } else { lane.due[index] }?;
-        both[usize::from(waits)].iter().find(|bar| (bar.from..bar.to).contains(&at)).copied()
+        let (workload, lane, now) = (self.context.workload, self.lane(), self.context.now);
+        let [missing, waiting] =
+            bars(workload, lane, workload.stream(self.index), (Time::ZERO, now));
+        let frame = self.index as usize;
+        // Overlapping bars are merged, so look for the bar in which this frame's period starts.
+        let (candidates, start) = match self.kind {
+            Waiting(..) => (waiting, lane.arrived[frame]?),
+            _ => (missing, lane.due[frame]?),
+        };
+        candidates.into_iter().find(|bar| (bar.from..bar.to).contains(&start))
     }
 
     /// Returns the targets that are highlighted together with this one.
     pub fn related(&self) -> Vec<Target> {
         match self.kind {
             Packet(..) => self.related_to_packet(),
-            Stream(..) => vec![lane_target(Stream, 1 - self.lane, self.number)],
-            Delivered(..) => self.packets_carrying(self.number..self.number + 1),
+            Stream(..) => vec![lane_target(Stream, self.other_transport(), self.index)],
+            Delivered(..) => self.packets_carrying(self.index..self.index + 1),
             _ => self.related_to_bar(),
         }
     }
@@ -243,17 +272,19 @@ impl<'a> ResolvedTarget<'a> {
     /// Returns the same packet over the other transport, its retransmissions, and the data that
     /// waited for it.
     fn related_to_packet(&self) -> Vec<Target> {
-        let (lanes, index) = (self.context.lanes, self.number as usize);
+        let (lanes, index) = (self.context.lanes, self.index as usize);
         let record = &self.lane().transmissions[index];
         let mut out = Vec::new();
         if let Some(number) = record.number {
-            let other = lanes[1 - self.lane].transmissions.iter();
+            let other = lanes[self.other_transport()].transmissions.iter();
             let other = (0..).zip(other).find(|(_, other)| other.number == Some(number));
-            out.extend(other.map(|(position, _)| lane_target(Packet, 1 - self.lane, position)));
+            out.extend(
+                other.map(|(position, _)| lane_target(Packet, self.other_transport(), position)),
+            );
         }
         out.extend(self.packets_sharing_bytes(record));
         if record.lost.is_some() || record.is_retransmission {
-            for frame in record.frames(self.context.load) {
+            for frame in record.frames(self.context.workload) {
                 out.extend(self.bars_caused_by(frame));
             }
         }
@@ -263,32 +294,31 @@ impl<'a> ResolvedTarget<'a> {
     fn packets_sharing_bytes(&self, record: &PacketRecord) -> impl Iterator<Item = Target> {
         let matching =
             (0..).zip(&self.lane().transmissions).filter(|(_, other)| share_bytes(other, record));
-        matching.map(|(position, _)| lane_target(Packet, self.lane, position))
+        matching.map(|(position, _)| lane_target(Packet, self.transport, position))
     }
 
     /// Returns the packets that carried bytes of these frames.
     fn packets_carrying(&self, frames: std::ops::Range<u32>) -> Vec<Target> {
-        let load = self.context.load;
+        let workload = self.context.workload;
         let carries =
-            |record: &PacketRecord| record.frames(load).any(|frame| frames.contains(&frame));
+            |record: &PacketRecord| record.frames(workload).any(|frame| frames.contains(&frame));
         let matching = (0..).zip(&self.lane().transmissions).filter(|(_, record)| carries(record));
-        matching.map(|(position, _)| lane_target(Packet, self.lane, position)).collect()
+        matching.map(|(position, _)| lane_target(Packet, self.transport, position)).collect()
     }
 
     /// Returns the bar of a missing frame, and the bars of blocked data that overlap it in time.
     fn bars_caused_by(&self, frame: u32) -> Vec<Target> {
-        let (lane, now, load) = (self.lane(), self.context.now, self.context.load);
+        let (lane, now, workload) = (self.lane(), self.context.now, self.context.workload);
         let Some(due) = lane.due[frame as usize] else { return Vec::new() };
         let until = lane.arrived[frame as usize].unwrap_or(now).min(now);
         let mut out = Vec::new();
-        for stream in 0..load.streams {
-            let both = bars(load, lane, stream, (due, now));
-            for (waits, bars) in [false, true].into_iter().zip(both) {
-                let kind = if waits { Waiting } else { Missing };
-                let overlapping = bars.iter().filter(|bar| bar.from < until && bar.to > due);
-                let own = overlapping.filter(|bar| waits || bar.frame == frame);
-                out.extend(own.map(|bar| lane_target(kind, self.lane, bar.frame)));
-            }
+        for stream in 0..workload.streams {
+            let [missing, waiting] = bars(workload, lane, stream, (due, now));
+            let overlaps = |bar: &&Bar| bar.from < until && bar.to > due;
+            let missing = missing.iter().filter(overlaps).filter(|bar| bar.frame == frame);
+            out.extend(missing.map(|bar| lane_target(Missing, self.transport, bar.frame)));
+            let waiting = waiting.iter().filter(overlaps);
+            out.extend(waiting.map(|bar| lane_target(Waiting, self.transport, bar.frame)));
         }
         out
     }
@@ -296,15 +326,15 @@ impl<'a> ResolvedTarget<'a> {
     /// Returns the packets of the missing frame, or the packet that the blocked data waits for.
     fn related_to_bar(&self) -> Vec<Target> {
         if matches!(self.kind, Missing(..)) {
-            return self.packets_carrying(self.number..self.number + 1);
+            return self.packets_carrying(self.index..self.index + 1);
         }
         let Some(bar) = self.bar() else { return Vec::new() };
-        let awaits = (self.lane, bar.frame);
-        let packet = awaited_packet(self.context.load, self.context.lanes, awaits, bar.from);
+        let awaits = (self.transport, bar.frame);
+        let packet = awaited_packet(self.context.workload, self.context.lanes, awaits, bar.from);
         let is_awaited = |record: &PacketRecord| number(record) == packet;
         let matching =
             (0..).zip(&self.lane().transmissions).filter(|(_, record)| is_awaited(record));
-        matching.map(|(position, _)| lane_target(Packet, self.lane, position)).collect()
+        matching.map(|(position, _)| lane_target(Packet, self.transport, position)).collect()
     }
 }
 

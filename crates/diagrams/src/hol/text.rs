@@ -1,4 +1,7 @@
 //! The run as text: packet names, event log lines and the text alternative.
+//!
+//! A *lane* is the record of one transport. A frame is *due* when it would have arrived without
+//! loss. Packets, frames and streams count from 0 in the records, and from 1 in the text.
 
 use super::bars::bars;
 use super::measure::{Measurements, awaited_packet};
@@ -29,8 +32,9 @@ pub fn loss(loss: LossReason) -> &'static str {
 
 /// Names a packet by its number and streams, such as `packet 12 (stream 4)`. A retransmission that
 /// has no number on the link takes the number of the original packet.
-pub fn packet(load: &TransportConfig, record: &PacketRecord) -> String {
-    let mut streams: Vec<u32> = record.frames(load).map(|frame| load.stream(frame) + 1).collect();
+pub fn packet(workload: &TransportConfig, record: &PacketRecord) -> String {
+    let mut streams: Vec<u32> =
+        record.frames(workload).map(|frame| workload.stream(frame) + 1).collect();
     machine::sort(&mut streams);
     streams.dedup();
     let suffix = if record.is_retransmission { ", retransmitted" } else { "" };
@@ -50,31 +54,34 @@ pub fn list(numbers: &[u32]) -> String {
 
 /// Returns the displayed number of a packet, which counts from 1.
 pub fn number(record: &PacketRecord) -> u32 {
-    let first = || record.data.iter().next().map_or(0, |bytes| bytes.start / BYTES);
-    record.number.unwrap_or_else(first) + 1
+    // A retransmission without a number takes the original's, which follows from its first byte.
+    let original = || record.data.iter().next().map_or(0, |bytes| bytes.start / BYTES);
+    record.number.unwrap_or_else(original) + 1
 }
 
 /// Returns a lane's event log lines for the interval (`from`, `to`].
 pub fn lines(
-    load: &TransportConfig,
+    workload: &TransportConfig,
     lanes: &[Lane; 2],
-    index: usize,
+    transport: usize,
     (from, to): (Time, Time),
 ) -> Vec<LogLine> {
-    let (lane, name) = (&lanes[index], TRANSPORTS[index]);
+    let (lane, name) = (&lanes[transport], TRANSPORTS[transport]);
     let ended =
         lane.transmissions.iter().filter(|record| record.ended > from && record.ended <= to);
     let line = |record: &PacketRecord| match record.lost {
-        Some(reason) => Some(format!("{name} loses {}, {}", packet(load, record), loss(reason))),
-        None if record.is_retransmission => Some(retransmission_line(load, lane, name, record)),
+        Some(reason) => {
+            Some(format!("{name} loses {}, {}", packet(workload, record), loss(reason)))
+        }
+        None if record.is_retransmission => Some(retransmission_line(workload, lane, name, record)),
         None => None,
     };
     let mut lines: Vec<_> =
         ended.filter_map(|record| Some(LogLine::new(record.ended, line(record)?))).collect();
-    for stream in 0..load.streams {
-        let [_, waiting] = bars(load, lane, stream, (from, to));
+    for stream in 0..workload.streams {
+        let [_, waiting] = bars(workload, lane, stream, (from, to));
         for bar in waiting.into_iter().filter(|bar| bar.from > from) {
-            let packet = awaited_packet(load, lanes, (index, bar.frame), bar.from);
+            let packet = awaited_packet(workload, lanes, (transport, bar.frame), bar.from);
             let text = format!("{name}: stream {} waits for packet {packet}", stream + 1);
             lines.push(LogLine::minor(bar.from, text));
         }
@@ -87,20 +94,20 @@ pub fn lines(
 
 /// Describes the arrival of a retransmission, and the frames that it unblocks.
 fn retransmission_line(
-    load: &TransportConfig,
+    workload: &TransportConfig,
     lane: &Lane,
     name: &str,
     record: &PacketRecord,
 ) -> String {
     let at = record.ended;
     let late = |frame: u32| lane.due[frame as usize].is_some_and(|due| due < at);
-    let first = lane.order.partition_point(|(time, _)| *time < at);
-    let frames = lane.order[first..].iter().take_while(|(time, _)| *time == at);
+    let first = lane.deliveries.partition_point(|(time, _)| *time < at);
+    let frames = lane.deliveries[first..].iter().take_while(|(time, _)| *time == at);
     let frames: Vec<u32> = frames.map(|(_, frame)| *frame).filter(|frame| late(*frame)).collect();
     if frames.is_empty() {
-        return format!("{name} receives {}", packet(load, record));
+        return format!("{name} receives {}", packet(workload, record));
     }
-    let mut streams: Vec<u32> = frames.iter().map(|frame| load.stream(*frame) + 1).collect();
+    let mut streams: Vec<u32> = frames.iter().map(|frame| workload.stream(*frame) + 1).collect();
     machine::sort(&mut streams);
     streams.dedup();
     let noun = if frames.len() == 1 { "frame is" } else { "frames are" };
@@ -115,23 +122,23 @@ fn retransmission_line(
 /// Returns a lane's detailed log lines for the interval (`from`, `to`], which cover each packet and
 /// frame.
 pub fn detail_lines(
-    load: &TransportConfig,
+    workload: &TransportConfig,
     lane: &Lane,
     name: &str,
     (from, to): (Time, Time),
 ) -> Vec<LogLine> {
-    let new = |at: Time| at > from && at <= to;
+    let in_interval = |at: Time| at > from && at <= to;
     let mut lines = Vec::new();
     for record in &lane.transmissions {
-        if new(record.sent) {
-            lines.push((record.sent, format!("{name} sends {}", packet(load, record))));
+        if in_interval(record.sent) {
+            lines.push((record.sent, format!("{name} sends {}", packet(workload, record))));
         }
-        if new(record.ended) && record.lost.is_none() && !record.is_retransmission {
-            lines.push((record.ended, format!("{name} receives {}", packet(load, record))));
+        if in_interval(record.ended) && record.lost.is_none() && !record.is_retransmission {
+            lines.push((record.ended, format!("{name} receives {}", packet(workload, record))));
         }
     }
-    for &(at, frame) in lane.order.iter().filter(|(at, _)| new(*at)) {
-        let stream = load.stream(frame) + 1;
+    for &(at, frame) in lane.deliveries.iter().filter(|(at, _)| in_interval(*at)) {
+        let stream = workload.stream(frame) + 1;
         let frame = frame + 1;
         let text = format!("{name} delivers frame {frame} of stream {stream} to the application");
         lines.push((at, text));
@@ -140,12 +147,12 @@ pub fn detail_lines(
 }
 
 /// Counts the frames of a stream that are delivered, blocked and missing at `now`.
-pub fn counts(load: &TransportConfig, lane: &Lane, stream: u32, now: Time) -> [usize; 3] {
-    let frames = || (stream..load.all_frames()).step_by(load.streams as usize);
-    let by = |at: Option<Time>| at.is_some_and(|at| at <= now);
-    let arrived = |frame: &u32| by(lane.arrived[*frame as usize]);
-    let delivered = |frame: &u32| by(lane.delivered[*frame as usize]);
-    let due = |frame: &u32| by(lane.due[*frame as usize]);
+pub fn counts(workload: &TransportConfig, lane: &Lane, stream: u32, now: Time) -> [usize; 3] {
+    let frames = || (stream..workload.all_frames()).step_by(workload.streams as usize);
+    let has_happened = |at: Option<Time>| at.is_some_and(|at| at <= now);
+    let arrived = |frame: &u32| has_happened(lane.arrived[*frame as usize]);
+    let delivered = |frame: &u32| has_happened(lane.delivered[*frame as usize]);
+    let due = |frame: &u32| has_happened(lane.due[*frame as usize]);
     [
         frames().filter(delivered).count(),
         frames().filter(|frame| arrived(frame) && !delivered(frame)).count(),
@@ -154,8 +161,12 @@ pub fn counts(load: &TransportConfig, lane: &Lane, stream: u32, now: Time) -> [u
 }
 
 /// Counts the streams that have a missing or blocked frame at `now`.
-pub fn stalled_streams(load: &TransportConfig, lane: &Lane, now: Time) -> usize {
-    (0..load.streams).filter(|stream| counts(load, lane, *stream, now)[1..] != [0, 0]).count()
+pub fn stalled_streams(workload: &TransportConfig, lane: &Lane, now: Time) -> usize {
+    let is_stalled = |stream: &u32| {
+        let [_, blocked, missing] = counts(workload, lane, *stream, now);
+        blocked + missing > 0
+    };
+    (0..workload.streams).filter(is_stalled).count()
 }
 
 /// Returns a number of streams with its noun, such as `4 streams`.
@@ -165,7 +176,7 @@ pub fn stream_count(count: u32) -> String {
 
 /// Returns the share of late frames, such as `20.0 %`.
 pub fn late_share(measured: &Measurements) -> String {
-    let share = f64::from(measured.stalled) / measured.late.len().max(1) as f64;
+    let share = f64::from(measured.late_frames) / measured.delays.len().max(1) as f64;
     format!("{} %", decimal(100.0 * share, 1))
 }
 
@@ -177,16 +188,16 @@ pub fn bar_label(stream: u32, symbol: &str) -> String {
 
 /// Returns a table with a row for each stream of each transport.
 pub fn text_alternative(
-    load: &TransportConfig,
+    workload: &TransportConfig,
     lanes: &[Lane; 2],
     measured: &[Measurements; 2],
     now: Time,
 ) -> TextAlternative {
     let mut rows = Vec::new();
     for ((lane, measured), name) in lanes.iter().zip(measured).zip(TRANSPORTS) {
-        for stream in 0..load.streams {
+        for stream in 0..workload.streams {
             let [delivered, waiting, missing] =
-                counts(load, lane, stream, now).map(|count| count.to_string());
+                counts(workload, lane, stream, now).map(|count| count.to_string());
             rows.push(vec![
                 name.to_owned(),
                 (stream + 1).to_string(),

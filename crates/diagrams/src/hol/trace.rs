@@ -2,7 +2,7 @@
 
 use super::paired_run::{PairedRun, dropped};
 use super::report::{TRANSPORTS, VERDICTS};
-use super::run::{LinkConfig, setups};
+use super::run::{LinkConfig, QUIC, TCP, setups};
 use super::target::{HolTarget, TargetConstructor, lane_target};
 use super::text;
 use crate::kit::trace;
@@ -16,10 +16,14 @@ use sim::{InFlightMessage, Observer, Setup, SimEvent, World};
 /// Calls `each` with every event in chronological order. Both runs are replayed, because lanes do
 /// not record acknowledgements and timers.
 pub fn trace(paired: &PairedRun, link_config: &LinkConfig, each: &mut dyn FnMut(&TraceEvent)) {
-    let (tcp, quic) =
-        setups(&paired.load, link_config, &paired.inputs().iter().filter_map(dropped).collect());
-    let mut tracer = Tracer { paired, lane: 0, events: Vec::new() };
+    let (tcp, quic) = setups(
+        &paired.workload,
+        link_config,
+        &paired.inputs().iter().filter_map(dropped).collect(),
+    );
+    let mut tracer = Tracer { paired, transport: TCP, events: Vec::new() };
     tracer.replay(&tcp);
+    tracer.transport = QUIC;
     tracer.replay(&quic);
     tracer.events.sort_by_key(|event| event.at);
     tracer.events.iter().for_each(each);
@@ -27,32 +31,32 @@ pub fn trace(paired: &PairedRun, link_config: &LinkConfig, each: &mut dyn FnMut(
 
 struct Tracer<'a> {
     paired: &'a PairedRun,
-    lane: usize,
+    transport: usize,
     events: Vec<TraceEvent>,
 }
 
 impl Tracer<'_> {
     fn replay<M: Machine<Note = Note>>(&mut self, setup: &Setup<M>) {
         World::new(setup, self).run(setup, self.paired.end(), self);
-        self.lane += 1;
     }
 
     /// Prefixes a node's name with its transport, so that the two runs are causally independent in
     /// the trace.
     fn name(&self, node: NodeId) -> String {
-        format!("{}.{node}", TRANSPORTS[self.lane])
+        format!("{}.{node}", TRANSPORTS[self.transport])
     }
 
     fn packet<M>(&self, at: Time, kind: TraceKind, flight: &InFlightMessage<M>) -> TraceEvent {
-        let (load, transmissions) =
-            (&self.paired.load, &self.paired.lanes[self.lane].transmissions);
+        let (workload, transmissions) =
+            (&self.paired.workload, &self.paired.lanes[self.transport].transmissions);
+        // Only data packets have records, so a message without one is an acknowledgement.
         let index = transmissions.binary_search_by_key(&flight.id, |record| record.id).ok();
         let payload = index.map_or("acknowledgement".to_owned(), |index| {
-            text::packet(load, &transmissions[index])
+            text::packet(workload, &transmissions[index])
         });
         let (from, to) = (self.name(flight.from), self.name(flight.to));
         // Both runs number their messages from 0, so TCP gets the even ids and QUIC the odd ones.
-        let id = 2 * u64::from(flight.id.0) + self.lane as u64;
+        let id = 2 * u64::from(flight.id.0) + self.transport as u64;
         let targets = index.map(|index| self.targets(kind, index)).unwrap_or_default();
         let lost = index.filter(|_| kind == TraceKind::Lost);
         let fact =
@@ -64,12 +68,14 @@ impl Tracer<'_> {
     /// Returns the targets that a packet event causes. A frame can go missing after its first
     /// transmission, and can be blocked from its arrival.
     fn targets(&self, kind: TraceKind, index: usize) -> Vec<Target> {
-        let record = &self.paired.lanes[self.lane].transmissions[index];
+        let record = &self.paired.lanes[self.transport].transmissions[index];
         let bars = |kind: TargetConstructor| {
-            record.frames(&self.paired.load).map(move |frame| lane_target(kind, self.lane, frame))
+            record
+                .frames(&self.paired.workload)
+                .map(move |frame| lane_target(kind, self.transport, frame))
         };
         if kind == TraceKind::Sent {
-            [lane_target(HolTarget::Packet, self.lane, index as u32)]
+            [lane_target(HolTarget::Packet, self.transport, index as u32)]
                 .into_iter()
                 .chain(bars(HolTarget::Missing).filter(|_| !record.is_retransmission))
                 .collect()
@@ -91,21 +97,22 @@ impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
             }
             SimEvent::TimedOut(node, ..) => convert(format!("timeout {}", self.name(*node))),
             SimEvent::Noted(node, Note::Delivered(frame)) => {
-                let (name, stream) = (self.name(*node), self.paired.load.stream(*frame));
+                let (name, stream) = (self.name(*node), self.paired.workload.stream(*frame));
                 let text = format!("{name} delivers frame {} of stream {}", frame + 1, stream + 1);
                 let targets = [
-                    lane_target(HolTarget::Delivered, self.lane, *frame),
-                    lane_target(HolTarget::Stream, self.lane, stream),
+                    lane_target(HolTarget::Delivered, self.transport, *frame),
+                    lane_target(HolTarget::Stream, self.transport, stream),
                 ];
                 let fact = Fact::new("deliver").with("stream", stream + 1).with("frame", frame + 1);
                 convert(text).with_header("server ").with_targets(targets).with_details([fact])
             }
             _ => return,
         };
+        // The verdicts depend on the events at the receiver.
         if traced.process == Some(self.name(protocols::transport::RECEIVER)) {
             traced
                 .targets
-                .extend(VERDICTS[self.lane].map(|id| Target::from(RunTarget::Verdict(id))));
+                .extend(VERDICTS[self.transport].map(|id| Target::from(RunTarget::Verdict(id))));
         }
         self.events.push(traced);
     }

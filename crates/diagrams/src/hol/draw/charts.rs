@@ -3,6 +3,7 @@
 
 use super::Picture;
 use crate::hol::report::TRANSPORTS;
+use crate::hol::run::QUIC;
 use crate::hol::target::{HolTarget, LaneId, lane_target};
 use machine::Time;
 use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle, format_short};
@@ -16,7 +17,7 @@ const SAMPLES: usize = 160;
 
 impl Picture<'_> {
     /// Draws both charts: side by side in a wide area, and otherwise one above the other.
-    pub(super) fn charts(&self, area: Rect, scene: &mut Scene) {
+    pub(super) fn draw_charts(&self, area: Rect, scene: &mut Scene) {
         let area = area.inset(14.0, 8.0);
         let gap = 16.0;
         let is_wide = area.w > 1.2 * area.h;
@@ -27,14 +28,14 @@ impl Picture<'_> {
             let (top, bottom) = area.split_top((area.h - gap) / 2.0);
             (top, bottom.split_top(gap).1)
         };
-        self.stalls(first, scene);
-        self.delivered(second, scene);
+        self.draw_stalls(first, scene);
+        self.draw_delivered(second, scene);
     }
 
     /// Draws the stall time of each stream up to the playhead.
-    fn stalls(&self, area: Rect, scene: &mut Scene) {
+    fn draw_stalls(&self, area: Rect, scene: &mut Scene) {
         let mut series = Vec::new();
-        for (index, ((measured, name), marker)) in
+        for (transport, ((measured, name), marker)) in
             self.measured.iter().zip(TRANSPORTS).zip(MARKERS).enumerate()
         {
             let sample = |(stream, stall): (usize, &Time)| Sample {
@@ -43,13 +44,13 @@ impl Picture<'_> {
                     stream + 1,
                     duration(stall.as_us())
                 ),
-                target: lane_target(HolTarget::Stream, index, stream as u32),
+                target: lane_target(HolTarget::Stream, transport, stream as u32),
                 ..Sample::at(stream as f64, stall.as_ms_f64())
             };
             let samples = measured.stalls.iter().enumerate().map(sample).collect();
-            series.push(named(name, SeriesStyle::Points, marker, samples));
+            series.push(named_series(name, SeriesStyle::Points, marker, samples));
         }
-        let x = Axis::named("Stream", (1..=self.load.streams).map(|stream| stream.to_string()));
+        let x = Axis::named("Stream", (1..=self.workload.streams).map(|stream| stream.to_string()));
         let y = axis("Time stalled (ms)", &series, 5);
         LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }
             .draw_beside_a_table(scene, area);
@@ -57,27 +58,29 @@ impl Picture<'_> {
 
     /// Draws the data delivered up to the playhead, with the curve of a lossless run for
     /// comparison.
-    fn delivered(&self, area: Rect, scene: &mut Scene) {
-        let size = |frame: u32| self.load.frame(frame).len() as u32;
+    fn draw_delivered(&self, area: Rect, scene: &mut Scene) {
+        let size = |frame: u32| self.workload.frame(frame).len() as u32;
         let sample = |(at, bytes): (Time, u32)| Sample::at(at.as_s_f64(), f64::from(bytes) / 1e3);
         let mut series = Vec::new();
-        for (index, (lane, marker)) in self.lanes.iter().zip(MARKERS).enumerate() {
-            let name = TRANSPORTS[index];
-            let counts = self.cumulative(lane.order.iter().map(|(at, frame)| (*at, size(*frame))));
+        for (transport, (lane, marker)) in self.lanes.iter().zip(MARKERS).enumerate() {
+            let name = TRANSPORTS[transport];
+            let counts =
+                self.cumulative(lane.deliveries.iter().map(|(at, frame)| (*at, size(*frame))));
             let seen = counts.into_iter().take_while(|(at, _)| *at <= self.now);
             let mut samples: Vec<Sample> = seen.map(sample).collect();
             if let Some(last) = samples.last_mut() {
                 let kilobytes = format_short(last.y.unwrap_or_default());
                 last.label = format!("{name}: {kilobytes} kB delivered by {} s", self.now);
-                last.target = HolTarget::Curve(LaneId(index)).into();
+                last.target = HolTarget::Curve(LaneId(transport)).into();
             }
-            series.push(named(name, SeriesStyle::Curve, marker, samples));
+            series.push(named_series(name, SeriesStyle::Curve, marker, samples));
         }
+        // A frame is due when it would have arrived without loss.
         let due =
-            (0..).zip(&self.lanes[1].due).filter_map(|(frame, at)| Some(((*at)?, size(frame))));
+            (0..).zip(&self.lanes[QUIC].due).filter_map(|(frame, at)| Some(((*at)?, size(frame))));
         let due = self.cumulative(due).into_iter().map(sample);
         let marker = (Shape::Circle, Token::Muted);
-        series.push(named("without loss", SeriesStyle::Expected, marker, due.collect()));
+        series.push(named_series("without loss", SeriesStyle::Expected, marker, due.collect()));
         let x = Axis::linear("Time (s)", (0.0, self.end.as_s_f64()), 4);
         let y = axis("Data delivered (kB)", &series, 5);
         let now = self.now.as_s_f64();
@@ -104,7 +107,7 @@ impl Picture<'_> {
     }
 }
 
-fn named(
+fn named_series(
     name: &str,
     trace: SeriesStyle,
     (shape, token): (Shape, Token),

@@ -21,13 +21,13 @@ const PATTERNS: [Pattern; 6] = [
 
 /// Fills a box in a stream's colour. The pattern is omitted if the box is small or `plain` is true.
 pub fn fill(rect: Rect, stream: u32, plain: bool, scene: &mut Scene) {
-    let (index, round) = (stream as usize % HUES.len(), stream as usize / HUES.len());
+    let (index, cycle) = (stream as usize % HUES.len(), stream as usize / HUES.len());
     scene.rect(rect, 0.0, Style::fill(HUES[index]));
     let is_small = rect.w < 5.0 || rect.h < 3.0;
     if plain || is_small {
         return;
     }
-    for [from, to] in PATTERNS[(index + round) % PATTERNS.len()] {
+    for [from, to] in PATTERNS[(index + cycle) % PATTERNS.len()] {
         let point = |(x, y): (f32, f32)| Point::new(rect.x + x * rect.w, rect.y + y * rect.h);
         scene.line(point(*from), point(*to), Style::stroke(tokens::text_on(HUES[index]), 1.25));
     }

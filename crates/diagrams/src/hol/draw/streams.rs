@@ -1,11 +1,15 @@
-//! The main picture: one thick lane for each stream, as the receiver sees it over time, with TCP
-//! above QUIC.
+//! The main picture: the streams as the receiver sees them over time, in one *panel* for TCP above
+//! one for QUIC.
+//!
+//! In a panel, each stream has a thick *row*, between its name and its status. Coloured *bands*
+//! show when its data flowed, was blocked or was missing. Numbered boxes on top are its packets, at
+//! their arrival times. A `Lane` is the recorded run of one transport.
 
 use super::{HITS_MAX, Picture};
 use crate::hol::bars::bars;
 use crate::hol::measure::awaited_packet;
 use crate::hol::report::TRANSPORTS;
-use crate::hol::run::{BYTES, PacketRecord};
+use crate::hol::run::{BYTES, PacketRecord, QUIC, TCP};
 use crate::hol::target::{HolTarget, TargetConstructor, lane_target};
 use crate::hol::text;
 use machine::Time;
@@ -20,11 +24,11 @@ use sim::LossReason;
 const WIDE_WIDTH: f32 = 600.0;
 /// The height from which the picture uses larger vertical gaps.
 const ROOMY_HEIGHT: f32 = 400.0;
-/// The corner radius of lanes, bands and packets.
+/// The corner radius of rows, bands and packets.
 const CORNER_RADIUS: f32 = 4.0;
-/// The height that a stream's labels need. With thinner lanes, only some streams have labels.
+/// The height that a stream's labels need. With thinner rows, only some streams have labels.
 const LABEL_HEIGHT: f32 = 16.0;
-/// The gap between a lane and its status, in the wide layout.
+/// The gap between a row and its status, in the wide layout.
 const STATUS_GAP: f32 = 12.0;
 /// The distance between a stream's packets below which only lost packets are drawn.
 const CROWDED_PITCH: f32 = 7.0;
@@ -35,12 +39,13 @@ const PACKET_GAP: f32 = 2.0;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Outcome {
     Lost,
+    /// The packet arrived, but its frame had to wait in the buffer.
     Held,
     Resent,
     Delivered,
 }
 
-/// A packet in the lane of one of its streams.
+/// A packet in the row of one of its streams.
 struct Arrival<'a> {
     /// The packet's index in the order of sending.
     index: u32,
@@ -56,38 +61,38 @@ struct Panel<'a> {
     /// The transport: 0 for TCP, 1 for QUIC.
     transport: usize,
     area: Rect,
-    /// The lanes and their time scale.
-    lanes: Lanes,
-    /// The greatest width of a packet. The lanes extend this far beyond their time scale.
+    /// The rows of the streams, and their time scale.
+    rows: Lanes,
+    /// The greatest width of a packet. The rows extend this far beyond their time scale.
     packet_width: f32,
     wide: bool,
     text: TextStyle,
 }
 
 /// Draws both transports over one time axis.
-pub fn draw(picture: &Picture<'_>, all: Rect, scene: &mut Scene) {
-    let wide = all.w >= WIDE_WIDTH;
+pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
+    let wide = canvas.w >= WIDE_WIDTH;
     let (margin, names_width, status_width) =
         if wide { (22.0, 74.0, 196.0) } else { (8.0, 64.0, 60.0) };
-    let roomy = all.h >= ROOMY_HEIGHT;
+    let roomy = canvas.h >= ROOMY_HEIGHT;
     let (top, axis_height, heading_height, gap) =
         if roomy { (10.0, 46.0, 50.0, 16.0) } else { (3.0, 37.0, 39.0, 5.0) };
-    let height = ((all.h - top - axis_height - gap) / 2.0).max(heading_height + 4.0);
+    let height = ((canvas.h - top - axis_height - gap) / 2.0).max(heading_height + 4.0);
     let packet_width = if wide { 46.0 } else { 30.0 };
-    let width = (all.w - 2.0 * margin - names_width - status_width - packet_width).max(8.0);
+    let width = (canvas.w - 2.0 * margin - names_width - status_width - packet_width).max(8.0);
     let (from, to) = window(picture);
     let text = TextStyle::new(if wide { 14.0 } else { 13.0 });
-    for transport in 0..2 {
+    for transport in [TCP, QUIC] {
         let y = top + transport as f32 * (height + gap);
-        let area = Rect::new(margin, y, all.w - 2.0 * margin, height);
+        let area = Rect::new(margin, y, canvas.w - 2.0 * margin, height);
         let rect =
             Rect::new(margin + names_width, y + heading_height, width, height - heading_height);
-        let count = picture.load.streams as usize;
-        let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
-        let panel = Panel { picture, transport, area, lanes, packet_width, wide, text };
+        let count = picture.workload.streams as usize;
+        let rows = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
+        let panel = Panel { picture, transport, area, rows, packet_width, wide, text };
         panel.draw(scene);
-        if transport == 1 {
-            panel.axis(scene);
+        if transport == QUIC {
+            panel.draw_axis(scene);
         }
     }
 }
@@ -98,12 +103,13 @@ fn window(picture: &Picture<'_>) -> (Time, Time) {
     if picture.lanes.iter().all(|lane| lane.done().is_some_and(|done| done <= now)) {
         return (Time::ZERO, picture.end);
     }
+    // `picture.span` is the period of the packet views. This view shows a little over half of it.
     let span = (picture.span * 4 / 7).max(Time::us(1));
     (now.saturating_sub(span), now.max(span))
 }
 
 /// Draws a lightly tinted box with a solid outline.
-fn tinted(rect: Rect, token: Token, alpha: u8, scene: &mut Scene) {
+fn draw_tinted(rect: Rect, token: Token, alpha: u8, scene: &mut Scene) {
     scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Surface));
     scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(alpha));
     scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.5));
@@ -111,87 +117,87 @@ fn tinted(rect: Rect, token: Token, alpha: u8, scene: &mut Scene) {
 
 impl Panel<'_> {
     fn draw(&self, scene: &mut Scene) {
-        self.heading(scene);
-        let mut notes = Vec::new();
-        for stream in 0..self.picture.load.streams {
-            let height = self.lanes.height();
+        self.draw_heading(scene);
+        let mut annotation_candidates = Vec::new();
+        for stream in 0..self.picture.workload.streams {
+            let height = self.rows.height();
             let thickness = (height * 0.86).min(52.0);
-            let y = self.lanes.y(stream as usize) - thickness / 2.0;
-            let row = Rect {
-                y,
-                h: thickness,
-                w: self.lanes.rect.w + self.packet_width,
-                ..self.lanes.rect
-            };
-            self.bands(stream, row, scene);
-            self.packets(stream, row, &mut notes, scene);
-            if stream % (LABEL_HEIGHT / height).ceil().max(1.0) as u32 == 0 {
-                self.labels(stream, row, scene);
+            let y = self.rows.y(stream as usize) - thickness / 2.0;
+            let row =
+                Rect { y, h: thickness, w: self.rows.rect.w + self.packet_width, ..self.rows.rect };
+            self.draw_bands(stream, row, scene);
+            self.draw_packets(stream, row, &mut annotation_candidates, scene);
+            let streams_per_label = (LABEL_HEIGHT / height).ceil().max(1.0) as u32;
+            if stream % streams_per_label == 0 {
+                self.draw_labels(stream, row, scene);
             }
         }
-        self.annotate(&notes, scene);
+        self.annotate(&annotation_candidates, scene);
     }
 
     /// Names the transport and counts its stalled streams.
-    fn heading(&self, scene: &mut Scene) {
-        let Picture { load, lanes, measured, now, .. } = self.picture;
+    fn draw_heading(&self, scene: &mut Scene) {
+        let Picture { workload, lanes, measured, now, .. } = self.picture;
         let at = Point::new(self.area.x, self.area.y + 16.0);
         let size = if self.wide { 19.0 } else { 16.0 };
         scene.text(at, TRANSPORTS[self.transport], TextStyle::new(size).bold());
         if self.wide {
             let rule = ["keeps one order across all streams", "orders each stream separately"];
-            scene.text(Point { x: self.lanes.rect.x, ..at }, rule[self.transport], self.text);
+            scene.text(Point { x: self.rows.rect.x, ..at }, rule[self.transport], self.text);
         }
-        let stalled = text::stalled_streams(load, &lanes[self.transport], *now);
+        let stalled = text::stalled_streams(workload, &lanes[self.transport], *now);
         let measured = &measured[self.transport];
         let summary = match stalled {
-            0 if measured.stalled > 0 => format!("{} of frames late", text::late_share(measured)),
-            _ => format!("{stalled} of {} stalled", text::stream_count(load.streams)),
+            0 if measured.late_frames > 0 => {
+                format!("{} of frames late", text::late_share(measured))
+            }
+            _ => format!("{stalled} of {} stalled", text::stream_count(workload.streams)),
         };
         let style = TextStyle::new(if self.wide { 16.0 } else { 14.0 }).bold();
         if self.wide {
-            let x = self.lanes.rect.right() + self.packet_width + STATUS_GAP;
+            let x = self.rows.rect.right() + self.packet_width + STATUS_GAP;
             scene.text(Point { x, ..at }, summary, style);
         } else {
             scene.text(Point { x: self.area.right(), ..at }, summary, style.end());
         }
     }
 
-    /// Returns the part of a lane that covers a period.
-    fn period(&self, row: Rect, from: Time, to: Time) -> Rect {
+    /// Returns the part of a row that covers a period. A period that is still open also covers the
+    /// box of the latest packet.
+    fn period_rect(&self, row: Rect, from: Time, to: Time) -> Rect {
         let extra = if to >= self.picture.now { self.packet_width } else { 0.0 };
-        let ends = [self.lanes.x(from.as_us()), self.lanes.x(to.as_us()) + extra];
+        let ends = [self.rows.x(from.as_us()), self.rows.x(to.as_us()) + extra];
         let [left, right] = ends.map(|x| x.clamp(row.x, row.right()));
         Rect { x: left, w: (right - left).max(0.0), ..row }
     }
 
-    /// Colours a lane: green while data flows, yellow while it is blocked, red while it is missing.
-    fn bands(&self, stream: u32, row: Rect, scene: &mut Scene) {
-        let Picture { load, lanes, now, .. } = self.picture;
+    /// Colours a row: green while data flows, yellow while it is blocked, red while it is missing.
+    fn draw_bands(&self, stream: u32, row: Rect, scene: &mut Scene) {
+        let Picture { workload, lanes, now, .. } = self.picture;
         let lane = &lanes[self.transport];
         scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(16));
         let name = format!("Stream {} over {}", stream + 1, TRANSPORTS[self.transport]);
         let whole = Rect { x: self.area.x, w: self.area.w, ..row };
         let target = lane_target(HolTarget::Stream, self.transport, stream);
         scene.add_hit(Hit::pointer_only(target, name, whole).symbol("stream"));
-        if let Some(start) =
-            lane.due.get(stream as usize).and_then(|due| due.filter(|at| at <= now))
-        {
+        // The streams take turns, so frame n is the first frame of stream n.
+        let first_due = lane.due.get(stream as usize).copied().flatten();
+        if let Some(start) = first_due.filter(|at| at <= now) {
             scene.rect(
-                self.period(row, start, *now),
+                self.period_rect(row, start, *now),
                 CORNER_RADIUS,
                 Style::fill(Token::Green).alpha(45),
             );
         }
-        let [missing, waiting] = bars(load, lane, stream, (Time::us(self.lanes.from_us), *now));
+        let [missing, waiting] = bars(workload, lane, stream, (Time::us(self.rows.from_us), *now));
         for (bars, token, alpha, kind, symbol) in [
             (waiting, Token::Yellow, 90, HolTarget::Waiting as TargetConstructor, "waits"),
             (missing, Token::Red, 40, HolTarget::Missing, "missing"),
         ] {
             for bar in bars {
-                let rect = self.period(row, bar.from, bar.to);
+                let rect = self.period_rect(row, bar.from, bar.to);
                 if rect.w > 0.0 {
-                    tinted(rect, token, alpha, scene);
+                    draw_tinted(rect, token, alpha, scene);
                     let target = lane_target(kind, self.transport, bar.frame);
                     let label = text::bar_label(stream, symbol);
                     scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
@@ -202,7 +208,7 @@ impl Panel<'_> {
 
     /// Returns the visible packets that carry data of a stream, in order of arrival.
     fn arrivals(&self, stream: u32) -> Vec<Arrival<'_>> {
-        let Picture { load, lanes, now, one_way, .. } = self.picture;
+        let Picture { workload, lanes, now, one_way, .. } = self.picture;
         let lane = &lanes[self.transport];
         let mut arrivals = Vec::new();
         for (index, packet) in (0..).zip(&lane.transmissions) {
@@ -212,11 +218,12 @@ impl Panel<'_> {
                 Some(LossReason::Queue) => packet.sent + *one_way,
                 Some(_) => packet.ended + *one_way / 2,
             };
-            if at > *now || at.as_us() < self.lanes.from_us {
+            if at > *now || at.as_us() < self.rows.from_us {
                 continue;
             }
-            let own = packet.frames(load).find(|frame| load.stream(*frame) == stream);
-            let Some(frame) = own.map(|frame| frame as usize) else { continue };
+            let first_frame =
+                packet.frames(workload).find(|frame| workload.stream(*frame) == stream);
+            let Some(frame) = first_frame.map(|frame| frame as usize) else { continue };
             let is_held = lane.arrived[frame].is_some_and(|arrived| arrived <= *now)
                 && lane.delivered[frame] != lane.arrived[frame];
             let outcome = match packet.lost {
@@ -227,6 +234,7 @@ impl Panel<'_> {
             };
             arrivals.push(Arrival { index, packet, at, outcome });
         }
+        // At equal times, a retransmission comes first.
         machine::sort_by_key(&mut arrivals, |arrival| {
             (arrival.at, !arrival.packet.is_retransmission)
         });
@@ -234,38 +242,55 @@ impl Panel<'_> {
     }
 
     /// Draws a stream's packets as numbered boxes, and collects candidates for annotations.
-    fn packets(&self, stream: u32, row: Rect, notes: &mut Vec<(Outcome, Rect)>, scene: &mut Scene) {
-        let Picture { load, packet_time, .. } = self.picture;
-        let packets_per_cycle =
-            if load.frame <= BYTES { (load.streams * load.frame / BYTES).max(1) } else { 1 };
-        let pitch =
-            (self.lanes.x(packet_time.as_us()) - self.lanes.x(0)) * packets_per_cycle as f32;
+    fn draw_packets(
+        &self,
+        stream: u32,
+        row: Rect,
+        annotation_candidates: &mut Vec<(Outcome, Rect)>,
+        scene: &mut Scene,
+    ) {
+        let Picture { workload, packet_time, .. } = self.picture;
+        // The distance, in packets, between two packets of this stream. Small frames recur after
+        // one turn of all streams, and a large frame fills consecutive packets.
+        let packets_per_cycle = if workload.frame <= BYTES {
+            (workload.streams * workload.frame / BYTES).max(1)
+        } else {
+            1
+        };
+        let pitch = (self.rows.x(packet_time.as_us()) - self.rows.x(0)) * packets_per_cycle as f32;
         let width = (pitch - 3.0).clamp(4.0, self.packet_width - 3.0);
         let arrivals = self.arrivals(stream);
         let crowded = pitch < CROWDED_PITCH || arrivals.len() > HITS_MAX;
         let mut free_x = f32::MIN;
         for Arrival { index, packet, at, outcome } in arrivals {
             // A box moves aside for an earlier one, but by no more than its own width.
-            let ideal = self.lanes.x(at.as_us()) + PACKET_GAP;
-            let x = ideal.max(free_x);
-            let fits = x <= row.right() - width && x <= ideal + width + PACKET_GAP;
+            let ideal_x = self.rows.x(at.as_us()) + PACKET_GAP;
+            let x = ideal_x.max(free_x);
+            let fits = x <= row.right() - width && x <= ideal_x + width + PACKET_GAP;
             if !fits || (crowded && outcome != Outcome::Lost) {
                 continue;
             }
             free_x = x + width + PACKET_GAP;
             let rect = Rect { x, w: width, ..row.inset(0.0, row.h * 0.13) };
-            self.packet(rect, outcome, text::number(packet), scene);
-            let symbol = ["lost", "waits", "again", "packet"][outcome as usize];
+            self.draw_packet(rect, outcome, text::number(packet), scene);
+            let symbol = match outcome {
+                Outcome::Lost => "lost",
+                Outcome::Held => "waits",
+                Outcome::Resent => "again",
+                Outcome::Delivered => "packet",
+            };
             let target = lane_target(HolTarget::Packet, self.transport, index);
-            let label = text::packet(load, packet);
+            let label = text::packet(workload, packet);
             scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
+            // Annotations are above the top row, so only a loss is annotated in other rows.
             if stream == 0 || outcome == Outcome::Lost {
-                notes.push((outcome, rect));
+                annotation_candidates.push((outcome, rect));
             }
         }
     }
 
-    fn packet(&self, rect: Rect, outcome: Outcome, number: u32, scene: &mut Scene) {
+    /// Draws a packet's box. Its number, and a cross for a loss, appear if they fit.
+    fn draw_packet(&self, rect: Rect, outcome: Outcome, number: u32, scene: &mut Scene) {
         let mut style = self.text.middle();
         match outcome {
             Outcome::Lost => {
@@ -280,21 +305,22 @@ impl Panel<'_> {
                 );
                 style = style.token(Token::Night);
             }
-            Outcome::Resent => tinted(rect, Token::Ink, 0, scene),
-            Outcome::Delivered => tinted(rect, Token::Green, 25, scene),
+            Outcome::Resent => draw_tinted(rect, Token::Ink, 0, scene),
+            Outcome::Delivered => draw_tinted(rect, Token::Green, 25, scene),
         }
         let label = number.to_string();
-        let spare = rect.w - text_width(&label, style.font);
+        let spare_width = rect.w - text_width(&label, style.font);
         let cross = Style::stroke(Token::Surface, 2.0);
-        let is_too_small = rect.h < 14.0 || spare < 3.0;
-        let (fits_cross, fits_cross_and_label) = (rect.w.min(rect.h) >= 9.0, spare >= 15.0);
+        let is_too_small = rect.h < 14.0 || spare_width < 3.0;
+        let fits_cross = rect.w.min(rect.h) >= 9.0;
+        let fits_cross_and_label = spare_width >= 15.0;
         if is_too_small {
             if outcome == Outcome::Lost && fits_cross {
                 scene.mark(rect.center(), Shape::Cross, 3.0, cross);
             }
         } else if outcome == Outcome::Lost && fits_cross_and_label {
             scene.mark(
-                Point::new(rect.x + spare / 2.0 - 2.0, rect.center().y),
+                Point::new(rect.x + spare_width / 2.0 - 2.0, rect.center().y),
                 Shape::Cross,
                 3.5,
                 cross,
@@ -305,21 +331,22 @@ impl Panel<'_> {
         }
     }
 
-    /// Writes the name of a stream to the left of its lane, and its state to the right.
-    fn labels(&self, stream: u32, row: Rect, scene: &mut Scene) {
-        let Picture { load, lanes, measured, now, .. } = self.picture;
+    /// Writes the name of a stream to the left of its row, and its state to the right.
+    fn draw_labels(&self, stream: u32, row: Rect, scene: &mut Scene) {
+        let Picture { workload, lanes, measured, now, .. } = self.picture;
         let (lane, y) = (&lanes[self.transport], row.center().y);
         let name = format!("Stream {}", stream + 1);
         scene.text_middle(Point::new(self.area.x, y), name, self.text);
-        let [delivered, waiting, missing] = text::counts(load, lane, stream, *now);
+        let [delivered, waiting, missing] = text::counts(workload, lane, stream, *now);
         let stall = measured[self.transport].stalls[stream as usize];
         let is_done = lane.done().is_some_and(|done| done <= *now);
-        let state = match (waiting + missing > 0, self.wide) {
+        let is_stalled = waiting + missing > 0;
+        let state = match (is_stalled, self.wide) {
             (true, false) => "stalled".to_owned(),
             (true, true) if missing > 0 => "stalled by its own loss".to_owned(),
             (true, true) => {
-                let frame = stream + delivered as u32 * load.streams;
-                let packet = awaited_packet(load, lanes, (self.transport, frame), *now);
+                let next_frame = stream + delivered as u32 * workload.streams;
+                let packet = awaited_packet(workload, lanes, (self.transport, next_frame), *now);
                 format!("stalled behind packet {packet}")
             }
             (false, true) if is_done && stall > Time::ZERO => {
@@ -329,13 +356,14 @@ impl Panel<'_> {
             _ if delivered == 0 => "no data".to_owned(),
             _ => "flowing".to_owned(),
         };
-        let style = if waiting + missing > 0 { self.text.bold() } else { self.text };
+        let style = if is_stalled { self.text.bold() } else { self.text };
         let x = row.right() + if self.wide { STATUS_GAP } else { 8.0 };
         scene.text_middle(Point::new(x, y), state, style);
     }
 
-    /// Names one packet of each kind above the lanes and points at it, where there is room.
-    fn annotate(&self, notes: &[(Outcome, Rect)], scene: &mut Scene) {
+    /// Names one packet of each outcome above the rows, where there is room. A label is either
+    /// centred over its packet, or indented with an arrow that points at the packet.
+    fn annotate(&self, annotation_candidates: &[(Outcome, Rect)], scene: &mut Scene) {
         let mut taken: Vec<Rect> = Vec::new();
         for (outcome, long, short) in [
             (Outcome::Lost, "packet lost", "lost"),
@@ -352,14 +380,16 @@ impl Panel<'_> {
             let width = text_width(label, style.font);
             let centred = matches!(outcome, Outcome::Lost | Outcome::Resent);
             let indent = if centred { 0.0 } else { 12.0 };
-            let (label_top, label_height) = (self.lanes.rect.y - 19.0, 13.0);
-            let candidates = notes.iter().filter(|note| note.0 == outcome).map(|(_, packet)| {
+            let (label_top, label_height) = (self.rows.rect.y - 19.0, 13.0);
+            let matching = annotation_candidates.iter().filter(|(other, _)| *other == outcome);
+            let candidates = matching.map(|(_, packet)| {
                 let x = packet.center().x - if centred { width / 2.0 } else { 0.0 };
                 (Rect::new(x, label_top, width + indent, label_height), packet)
             });
             let mut free = candidates.filter(|(bounds, _)| {
                 let padded = bounds.inset(-4.0, 0.0);
-                bounds.right() <= self.area.right() && !taken.iter().any(|it| it.overlaps(padded))
+                bounds.right() <= self.area.right()
+                    && !taken.iter().any(|other| other.overlaps(padded))
             });
             if let Some((bounds, packet)) = free.next() {
                 scene.text(Point::new(bounds.x + indent, bounds.bottom()), label, style);
@@ -375,18 +405,19 @@ impl Panel<'_> {
         }
     }
 
-    fn axis(&self, scene: &mut Scene) {
-        let rect = self.lanes.rect;
+    fn draw_axis(&self, scene: &mut Scene) {
+        let rect = self.rows.rect;
         let (y, line) = (rect.bottom() + 2.0, Style::stroke(Token::Muted, 1.0));
         let style = TextStyle::new(13.0).middle().muted();
         scene.line(Point::new(rect.x, y), Point::new(rect.right() + self.packet_width, y), line);
-        scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
+        scene.time_axis = Some((self.rows.from_us, self.rows.to_us));
         let (tick_spacing, tick_length, label_drop) = (70.0, 4.0, 16.0);
-        for tick in self.lanes.ticks(tick_spacing) {
+        for tick in self.rows.ticks(tick_spacing) {
             let at = Point::new(tick.x, y);
             scene.line(at, at.offset(0.0, tick_length), line);
             scene.text(at.offset(0.0, label_drop), tick.label, style);
         }
+        // This is the lower panel, so its top is about half the height of the picture.
         let is_tall = self.area.y > 200.0;
         let title_drop = if is_tall { 35.0 } else { 31.0 };
         scene.text(Point::new(rect.center().x, y + title_drop), self.axis_title(), style);
@@ -395,12 +426,13 @@ impl Panel<'_> {
     /// Returns the title of the time axis. At a constant rate, it also gives the time between two
     /// packets and the time until a retransmission.
     fn axis_title(&self) -> String {
-        let Pacing::Ideal { slot_duration: packet_time, retransmit_slots } = self.picture.load.pace
+        let Pacing::Ideal { slot_duration: packet_time, retransmit_slots } =
+            self.picture.workload.pace
         else {
             return "Arrival time at the receiver".to_owned();
         };
-        let [interval, wait] =
-            [packet_time, packet_time * u64::from(retransmit_slots)].map(|it| duration(it.as_us()));
+        let [interval, wait] = [packet_time, packet_time * u64::from(retransmit_slots)]
+            .map(|time| duration(time.as_us()));
         if self.wide {
             format!(
                 "Arrival time (one packet every {interval}; a lost packet is resent after {wait})"
