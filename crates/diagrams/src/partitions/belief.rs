@@ -4,9 +4,9 @@
 /// Bayes' theorem, P(crashed) = (1 - q) / ((1 - q) + q p^k), where q is the prior `up`, p is the
 /// probability `loss` of losing a heartbeat, and k is `missed`.
 pub fn probability_up(up: f64, loss: f64, missed: u32) -> f64 {
-    let silent = (0..missed).fold(up, |probability, _| probability * loss);
-    let sum = silent + 1.0 - up;
-    if sum > 0.0 { silent / sum } else { 0.0 }
+    let up_and_silent = (0..missed).fold(up, |probability, _| probability * loss);
+    let silent = up_and_silent + 1.0 - up;
+    if silent > 0.0 { up_and_silent / silent } else { 0.0 }
 }
 
 /// Returns the chapter's rule of thumb, a toy model in which confidence halves every half heartbeat

@@ -12,7 +12,7 @@ type Servers = System<Raft>;
 #[derive(Clone)]
 pub struct Cluster {
     /// The failure detectors.
-    pub watch: HeartbeatMonitor,
+    pub detectors: HeartbeatMonitor,
     /// Raft, if it is enabled.
     pub raft: Option<Servers>,
 }
@@ -21,7 +21,7 @@ pub struct Cluster {
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct State {
     /// The state of its failure detectors.
-    pub watch: monitor::State,
+    pub detectors: monitor::State,
     /// The state of Raft, if it is enabled.
     pub raft: Option<<Servers as Machine>::State>,
 }
@@ -75,6 +75,7 @@ pub enum Note {
 }
 
 impl Cluster {
+    /// Runs a step of the detectors, and wraps its effects as effects of the cluster.
     fn with_detector<T>(
         &self,
         out: &mut Effects<Self>,
@@ -86,6 +87,7 @@ impl Cluster {
         result
     }
 
+    /// Runs a step of Raft, and wraps its effects. Returns `None` if Raft is disabled.
     fn with_raft<T>(
         &self,
         out: &mut Effects<Self>,
@@ -110,24 +112,26 @@ impl Machine for Cluster {
     type Note = Note;
 
     fn boot(&self, me: NodeId, disk: Self::Disk, out: &mut Effects<Self>) -> State {
-        let watch = self.with_detector(out, |out| self.watch.boot(me, (), out));
-        State { watch, raft: self.with_raft(out, |raft, out| raft.boot(me, disk, out)) }
+        let detectors = self.with_detector(out, |out| self.detectors.boot(me, (), out));
+        State { detectors, raft: self.with_raft(out, |raft, out| raft.boot(me, disk, out)) }
     }
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
-        let watch = match event {
+        let detector_event = match event {
             Event::Message { from, msg: Msg::Detector(msg) } => Event::Message { from, msg },
             Event::Timeout(Timer::Detector(tick)) => Event::Timeout(tick),
             Event::Chosen(number) => Event::Chosen(number),
             Event::Message { from, msg: Msg::Raft(msg) } => {
-                return self.raft(me, state, Event::Message { from, msg }, out);
+                return self.step_raft(me, state, Event::Message { from, msg }, out);
             }
             Event::Timeout(Timer::Raft(timer)) => {
-                return self.raft(me, state, Event::Timeout(timer), out);
+                return self.step_raft(me, state, Event::Timeout(timer), out);
             }
             Event::Command(_) => return,
         };
-        self.with_detector(out, |out| self.watch.step(me, &mut state.watch, watch, out));
+        self.with_detector(out, |out| {
+            self.detectors.step(me, &mut state.detectors, detector_event, out);
+        });
     }
 
     fn crash(&self, state: State) -> Self::Disk {
@@ -139,7 +143,13 @@ impl Machine for Cluster {
 }
 
 impl Cluster {
-    fn raft(&self, me: NodeId, state: &mut State, event: Event<Servers>, out: &mut Effects<Self>) {
+    fn step_raft(
+        &self,
+        me: NodeId,
+        state: &mut State,
+        event: Event<Servers>,
+        out: &mut Effects<Self>,
+    ) {
         let server = &mut state.raft;
         self.with_raft(out, |raft, out| {
             if let Some(server) = server {

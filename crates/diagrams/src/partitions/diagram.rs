@@ -1,10 +1,12 @@
 //! Connects the diagram to the figure shell: its run, menus, event log, views and verdicts.
+//!
+//! In a pair of nodes, `by` is the monitoring node and `of` is the node that it may suspect.
 
 use super::ENTRY;
 use super::cluster::Msg;
 use super::draw::Picture;
 use super::ground_truth::{FaultKind, GroundTruth};
-use super::params::{LowerPanel, Params};
+use super::params::{DetectorPanel, Params};
 use super::report::ReportInput;
 use super::run::{self, Run};
 use super::table::Table;
@@ -78,7 +80,7 @@ impl Diagram for Partitions {
 
     /// Only the chosen detector counts, so that adding a detector changes no fingerprint.
     fn fingerprint(params: &Params, run: &Run) -> Fingerprint {
-        let changes = run.record().record.flips.iter();
+        let changes = run.record().record.changes.iter();
         let chosen = changes.filter(|change| change.note.method == params.method());
         run.message_fingerprint().with(chosen.map(|change| {
             let (by, of, suspected) = (change.by, change.note.node, change.note.suspects);
@@ -89,7 +91,9 @@ impl Diagram for Partitions {
     /// Applies a preset, and keeps the 99th percentile above a median that has moved past it.
     fn propagate_change(before: &Params, after: &mut Params) {
         preset::follow_change(before, after);
-        if after.p99 == before.p99 && before.p50 < before.p99 && after.p50 > after.p99 {
+        let median_passed_p99 = before.p50 < before.p99 && after.p50 > after.p99;
+        if after.p99 == before.p99 && median_passed_p99 {
+            // Keep the ratio of the two, up to the largest value that a link allows.
             let scaled = after.p50 * before.p99.as_us() / before.p50.as_us();
             after.p99 = scaled.min(Time::s(60));
         }
@@ -100,13 +104,14 @@ impl Diagram for Partitions {
         preset::normalize(params);
         let message = "The 99th percentile cannot be below the median, so p99 is taken to be p50.";
         let message = message.to_owned();
-        let crossed = params.p99 < params.p50;
-        crossed.then(|| Warning { key: "p99".to_owned(), message }).into_iter().collect()
+        let is_below_median = params.p99 < params.p50;
+        is_below_median.then(|| Warning { key: "p99".to_owned(), message }).into_iter().collect()
     }
 
+    /// Keeps the run if only display settings changed. All detectors run, whichever is selected.
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        let (looked, below, prior) = (before.looked, before.below, before.prior);
-        let same = Params { looked, below, prior, ..after.clone() } == *before;
+        let (detector, panel, prior) = (before.detector, before.panel, before.prior);
+        let same = Params { detector, panel, prior, ..after.clone() } == *before;
         if same { Preserved::Run } else { Preserved::Inputs }
     }
 
@@ -114,13 +119,16 @@ impl Diagram for Partitions {
         self.table = Table::default();
     }
 
+    /// Computes more of the table of faults while it is shown. Returns true if more remains.
     fn work_auxiliary(&mut self, params: &Params, _run: &mut Run, events: u32) -> bool {
-        params.below == LowerPanel::Table && self.table.work(params, events)
+        params.panel == DetectorPanel::Table && self.table.work(params, events)
     }
 
     fn check_intervention(_params: &Params, input: &Input) -> Result<(), String> {
-        let is_request = matches!(input.intervention, Intervention::Command { .. });
-        (!is_request).then_some(()).ok_or_else(|| "This diagram has no client requests.".to_owned())
+        match input.intervention {
+            Intervention::Command { .. } => Err("This diagram has no client requests.".to_owned()),
+            _ => Ok(()),
+        }
     }
 
     fn intervention_label(params: &Params, input: &Input) -> String {
@@ -129,26 +137,30 @@ impl Diagram for Partitions {
 
     fn log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
         let (record, method) = (&at.run.record().record, at.params.method());
+        // The log's interval excludes `from`, but `changes_between` includes it.
         let changes = record.changes_between(from + Time::us(1), to).iter();
         let changes =
             changes.filter(|change| change.note.method == method && !change.reset_by_crash);
         let mut lines: Vec<_> =
             changes.map(|change| LogLine::new(change.at, text::suspicion_change(change))).collect();
-        let events = record.until(to).iter().filter(|event| event.at > from);
-        lines.extend(events.map(|m| LogLine::new(m.at, text::process_event(m.node, &m.kind))));
+        let events = record.events_until(to).iter().filter(|event| event.at > from);
+        lines.extend(
+            events
+                .map(|event| LogLine::new(event.at, text::process_event(event.node, &event.kind))),
+        );
         if at.params.has_fault() {
             let fault = at.params.fault_span();
             let begins = format!("the fault begins: {}", FaultKind::describe(at.params));
-            let both = [(fault.start, begins), (fault.end, "the fault ends".to_owned())];
-            let new = both.into_iter().filter(|(at, _)| *at > from && *at <= to);
-            lines.extend(new.map(|(at, line)| LogLine::new(at, line)));
+            let fault_lines = [(fault.start, begins), (fault.end, "the fault ends".to_owned())];
+            let in_interval = fault_lines.into_iter().filter(|(at, _)| *at > from && *at <= to);
+            lines.extend(in_interval.map(|(at, line)| LogLine::new(at, line)));
         }
         lines
     }
 
     /// Returns a line for each message that was sent, received or lost.
     fn detail_log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
-        let new =
+        let ended =
             at.run.trail().messages().filter(|message| message.ended > from && message.ended <= to);
         let line = |message: &sim::MessageRecord<Msg>| {
             let verb = if message.lost.is_some() { "does not receive" } else { "receives" };
@@ -160,7 +172,7 @@ impl Diagram for Partitions {
             );
             LogLine::minor(message.ended, sentence)
         };
-        let mut lines: Vec<_> = new.map(line).collect();
+        let mut lines: Vec<_> = ended.map(line).collect();
         for flight in at
             .run
             .playhead()
@@ -191,6 +203,7 @@ impl Diagram for Partitions {
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let (names, world) = (at.params.names(), at.run.playhead());
+        // The target is decoded twice: as the shared type, and as this diagram's type.
         let interventions: Vec<Intervention> = match (target.decode(), target.decode()) {
             (Some(RunTarget::Process(name)), _) => {
                 menu::process_named(names, name).map_or_else(Vec::new, |node| {
@@ -215,7 +228,7 @@ impl Diagram for Partitions {
                 // The label of a kind is also the id of its preset.
                 let action = kind.map(|kind| Action::Set(format!("kind={}", kind.label())));
                 return action
-                    .map(|it| MenuItem::direct(it, "Apply this fault"))
+                    .map(|action| MenuItem::direct(action, "Apply this fault"))
                     .into_iter()
                     .collect();
             }
@@ -224,6 +237,7 @@ impl Diagram for Partitions {
             }
             _ if target.is_malformed::<RunTarget<'_>>() => Vec::new(),
             _ if target.is_malformed::<DetectorTarget<'_>>() => Vec::new(),
+            // Anywhere else, offer to reconnect the links that the reader has disconnected.
             _ if world.blocked_links().any() => vec![Intervention::Heal],
             _ => Vec::new(),
         };
@@ -282,15 +296,18 @@ impl Diagram for Partitions {
 /// Returns the menu item that selects a monitoring and a monitored node.
 fn select_pair(params: &Params, pair: ServerPair) -> Option<MenuItem> {
     let (by, of) = pair.among(params.names().servers)?;
+    // The parameters count nodes from 1.
     let (by, of) = (u64::from(by.0) + 1, u64::from(of.0) + 1);
-    let changed = Params { by, of, below: LowerPanel::Levels, ..params.clone() };
+    let changed = Params { by, of, panel: DetectorPanel::Levels, ..params.clone() };
     let action = Action::Set(changed.diff_query(params));
     Some(MenuItem::direct(action, "Show this suspicion over time"))
 }
 
 /// Returns the menu item that selects a detector by its position in [`Method::ALL`].
 fn select_detector(params: &Params, position: usize) -> Option<MenuItem> {
-    Method::ALL.get(position)?;
+    if position >= Method::ALL.len() {
+        return None;
+    }
     let index = Params::SPECS.iter().position(|spec| spec.id == "det")?;
     let mut changed = params.clone();
     changed.set(index, position as u64);

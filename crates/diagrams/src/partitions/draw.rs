@@ -10,7 +10,7 @@ mod table;
 mod wire;
 
 use super::ground_truth::GroundTruth;
-use super::params::{LowerPanel, Params};
+use super::params::{DetectorPanel, Params};
 use super::run::Run;
 use super::table::Table;
 pub use cluster::{HEARTBEAT, MessageStyle, PROBE, ProcessMarker, RAFT, badge, link};
@@ -19,6 +19,11 @@ pub use levels::{link_state_style, suspicion};
 use machine::{NodeSet, Time};
 use protocols::detector::estimate::Method;
 use scene::{Point, Rect, Scene, Shape, Style, Token};
+
+/// Indices into the views of the diagram's `Entry`. The remaining view is the detector panel.
+const OVERVIEW: usize = 0;
+const CLUSTER_VIEW: usize = 1;
+const MATRIX_VIEW: usize = 2;
 
 /// The data that the views draw.
 pub struct Picture<'a> {
@@ -35,33 +40,33 @@ pub struct Picture<'a> {
 impl Picture<'_> {
     /// Draws the views that `frame` asks for.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         match frame.view {
-            Some(0) => overview::draw(self, all, frame.zoom, scene),
-            Some(1) => cluster::draw(self, all, scene),
-            Some(2) => matrix::draw(self, all, scene),
-            Some(_) => self.lower_panel(all, frame.zoom, scene),
+            Some(OVERVIEW) => overview::draw(self, canvas, frame.zoom, scene),
+            Some(CLUSTER_VIEW) => cluster::draw(self, canvas, scene),
+            Some(MATRIX_VIEW) => matrix::draw(self, canvas, scene),
+            Some(_) => self.draw_detector_panel(canvas, frame.zoom, scene),
             None => {
                 let (left_share, cluster_share) = (0.42, 0.56);
-                let (left, right) = all.split_left((all.w * left_share).round());
-                let (top, bottom) = left.split_top((all.h * cluster_share).round());
+                let (left, right) = canvas.split_left((canvas.w * left_share).round());
+                let (top, bottom) = left.split_top((canvas.h * cluster_share).round());
                 cluster::draw(self, top, scene);
                 matrix::draw(self, bottom, scene);
-                self.lower_panel(right, frame.zoom, scene);
+                self.draw_detector_panel(right, frame.zoom, scene);
                 let hairline = Style::stroke(Token::Line, 1.25);
                 let x = right.x;
-                scene.line(Point::new(x, 0.0), Point::new(x, all.h), hairline);
+                scene.line(Point::new(x, 0.0), Point::new(x, canvas.h), hairline);
                 scene.line(Point::new(0.0, bottom.y), Point::new(x, bottom.y), hairline);
             }
         }
     }
 
-    fn lower_panel(&self, area: Rect, zoom: f32, scene: &mut Scene) {
-        match self.params.below {
-            LowerPanel::Levels => levels::draw(self, area, zoom, scene),
-            LowerPanel::Table => table::draw(self, area, scene),
-            LowerPanel::Belief => belief::draw(self, area, scene),
+    fn draw_detector_panel(&self, area: Rect, zoom: f32, scene: &mut Scene) {
+        match self.params.panel {
+            DetectorPanel::Levels => levels::draw(self, area, zoom, scene),
+            DetectorPanel::Table => table::draw(self, area, scene),
+            DetectorPanel::Belief => belief::draw(self, area, scene),
         }
     }
 

@@ -3,7 +3,7 @@
 use super::params::{Direction, FaultyLinks, Params};
 use super::record::Record;
 use machine::{NodeId, NodeSet, Ratio, Time};
-use scene::{Shape, Token};
+use scene::Token;
 use sim::Network;
 
 /// A kind of network fault, in the chapter's order and colours.
@@ -44,28 +44,34 @@ impl FaultKind {
 
     /// Returns the name of the kind.
     pub fn label(self) -> &'static str {
-        ["healthy", "degraded", "flapping", "asymmetric", "full"][self as usize]
+        match self {
+            Self::Healthy => "healthy",
+            Self::Degraded => "degraded",
+            Self::Flapping => "flapping",
+            Self::Asymmetric => "asymmetric",
+            Self::Full => "full",
+        }
     }
 
     /// Describes the kind in one sentence.
     pub fn meaning(self) -> &'static str {
-        [
-            "Every message arrives in time.",
-            "Some messages are lost, and others are late.",
-            "The links alternate between failing and working.",
-            "Messages pass in only one direction.",
-            "Nothing passes in either direction.",
-        ][self as usize]
+        match self {
+            Self::Healthy => "Every message arrives in time.",
+            Self::Degraded => "Some messages are lost, and others are late.",
+            Self::Flapping => "The links alternate between failing and working.",
+            Self::Asymmetric => "Messages pass in only one direction.",
+            Self::Full => "Nothing passes in either direction.",
+        }
     }
 
-    /// Returns the kind's colour and marker shape.
-    pub fn marker(self) -> (Token, Shape) {
+    /// Returns the kind's colour.
+    pub fn colour(self) -> Token {
         match self {
-            Self::Healthy => (Token::Green, Shape::Circle),
-            Self::Degraded => (Token::Yellow, Shape::Triangle),
-            Self::Flapping => (Token::Orange, Shape::Diamond),
-            Self::Asymmetric => (Token::Purple, Shape::Arrow),
-            Self::Full => (Token::Red, Shape::Square),
+            Self::Healthy => Token::Green,
+            Self::Degraded => Token::Yellow,
+            Self::Flapping => Token::Orange,
+            Self::Asymmetric => Token::Purple,
+            Self::Full => Token::Red,
         }
     }
 
@@ -80,9 +86,14 @@ impl FaultKind {
             FaultyLinks::Side => "links between two sides",
             FaultyLinks::Pair => "the link between A and B",
         };
-        let direction = ["both ways", "towards A", "from A"][params.direction as usize];
+        let direction = match params.direction {
+            Direction::Both => "both ways",
+            Direction::In => "towards A",
+            Direction::Out => "from A",
+        };
         let flapping = if params.flap { ", flapping" } else { "" };
-        let share = scene::number::fixed(i64::from(params.loss.as_ppm() / 10), 1);
+        let percent_milli = i64::from(params.loss.as_ppm() / 10);
+        let share = scene::number::fixed(percent_milli, 1);
         format!("{faulty_links}, {direction}, {share} % lost{flapping}")
     }
 }
@@ -103,22 +114,32 @@ pub enum LinkState {
 impl LinkState {
     /// Returns a short label.
     pub fn label(self) -> &'static str {
-        ["working", "degraded", "working for now", "down"][self as usize]
+        match self {
+            Self::Good => "working",
+            Self::Poor => "degraded",
+            Self::FlappingUp => "working for now",
+            Self::Dead => "down",
+        }
     }
 
     /// Describes the effect on messages.
     pub fn meaning(self) -> &'static str {
-        [
-            "messages arrive in time",
-            "messages are lost or late",
-            "messages arrive for now, but the link is flapping",
-            "nothing arrives",
-        ][self as usize]
+        match self {
+            Self::Good => "messages arrive in time",
+            Self::Poor => "messages are lost or late",
+            Self::FlappingUp => "messages arrive for now, but the link is flapping",
+            Self::Dead => "nothing arrives",
+        }
     }
 
     /// Returns the id of the state's legend symbol.
     pub fn symbol_id(self) -> &'static str {
-        ["good", "poor", "resting", "dead"][self as usize]
+        match self {
+            Self::Good => "good",
+            Self::Poor => "poor",
+            Self::FlappingUp => "resting",
+            Self::Dead => "dead",
+        }
     }
 }
 
@@ -136,18 +157,14 @@ impl GroundTruth<'_> {
     pub fn link_state(&self, (from, to): (NodeId, NodeId), now: Time) -> LinkState {
         let is_blocked =
             self.record.blocked_links_at(now).is_some_and(|blocked| blocked.is_blocked(from, to));
+        let in_fault_window =
+            || self.network.fault_windows.iter().any(|window| window.covers((from, to), now));
         match self.network.fault((from, to), now) {
             _ if is_blocked => LinkState::Dead,
             Some(fault) if fault.loss == Ratio::ONE => LinkState::Dead,
             Some(_) => LinkState::Poor,
-            None if self
-                .network
-                .fault_windows
-                .iter()
-                .any(|fault| fault.covers((from, to), now)) =>
-            {
-                LinkState::FlappingUp
-            }
+            // A fault that is scheduled now but not in effect is between two flaps.
+            None if in_fault_window() => LinkState::FlappingUp,
             None => LinkState::Good,
         }
     }

@@ -41,11 +41,11 @@ fn disc(scene: &mut Scene, disc: ProcessMarker) {
     disc.draw(scene, MIDDLE, 8.0);
 }
 
-fn link(scene: &mut Scene, line: LinkState) {
+fn link(scene: &mut Scene, link_state: LinkState) {
     draw::link(
         scene,
         (Point::new(2.0, MIDDLE.y), Point::new(LEGEND_SAMPLE_SIZE.0 - 2.0, MIDDLE.y)),
-        line,
+        link_state,
     );
 }
 

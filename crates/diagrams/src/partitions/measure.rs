@@ -1,4 +1,6 @@
 //! The measure on the sliders, and the reasons why a slider changes the detector's behaviour.
+//!
+//! A *cure* is a setting that an explanation offers to the reader: here, always a fixed timeout.
 
 use super::params::{HeartbeatChoice, Params};
 use super::record::Record;
@@ -12,10 +14,12 @@ use scene::Token;
 use scene::number::duration;
 use sim::{Input, Intervention, World};
 
-/// The longest run and the longest timeout that a link allows.
+/// The longest run and the longest timeout that the parameters allow.
 const LONGEST: Time = Time::s(600);
-/// The probability of losing every heartbeat within the timeout that a cure offers.
+/// The accepted probability that every heartbeat within a cure's timeout is lost.
 const RARE: f64 = 1e-5;
+/// A cure's timeout is rounded up to a multiple of this many microseconds.
+const TIMEOUT_STEP_US: u64 = 50_000;
 
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure(_params: &Params) -> Measure {
@@ -38,7 +42,7 @@ pub fn measure(_params: &Params) -> Measure {
 
 /// Adds a crash at the end of the scenario unless it has one, and leaves time to detect the crash.
 pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-    // A message's id differs from run to run.
+    // Remove interventions on single messages, because a message's id differs from run to run.
     inputs.retain(|input| {
         !matches!(
             input.intervention,
@@ -46,24 +50,26 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         )
     });
     let manual = inputs.iter().rfind(|input| matches!(input.intervention, Intervention::Crash(_)));
-    if manual.is_none() && params.crash == Time::ZERO {
-        params.crash = params.length;
+    let has_scheduled_crash = params.crash_at > Time::ZERO;
+    if manual.is_none() && !has_scheduled_crash {
+        params.crash_at = params.length;
     }
-    let crash = manual.map_or(Time::ZERO, |input| input.at).max(params.crash);
+    let crash = manual.map_or(Time::ZERO, |input| input.at).max(params.crash_at);
     params.length = params.length.max(crash + detection_allowance(params)).min(LONGEST);
 }
 
 /// Returns the time in which the selected detector usually detects a crash.
 fn detection_allowance(params: &Params) -> Time {
     let wait = match params.method() {
-        Method::Fixed => params.timeout + params.beat,
+        Method::Fixed => params.timeout + params.heartbeat,
         Method::Swim => params.swim_period * (params.nodes * 3) + params.suspicion_timeout,
         // These detectors lengthen their timeouts under message loss.
-        _ => params.timeout + params.beat * 50,
+        _ => params.timeout + params.heartbeat * 50,
     };
-    let is_ring = params.beats != HeartbeatChoice::All;
-    let spread = if is_ring { params.beat * params.nodes } else { Time::ZERO };
-    wait + spread + params.p99 * 2 + params.slow + params.jitter * 5
+    let is_ring = params.topology != HeartbeatChoice::All;
+    let ring_delay = if is_ring { params.heartbeat * params.nodes } else { Time::ZERO };
+    // The remaining terms allow for slow messages.
+    wait + ring_delay + params.p99 * 2 + params.extra_delay + params.jitter * 5
 }
 
 /// Computes a run without a playhead or checkpoints, and measures the selected detector.
@@ -76,7 +82,8 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
     }
     let quality = writer.record.quality(params.nodes as usize, params.method(), params.length);
     let times: Vec<f64> = quality.detections.iter().map(|time| time.as_ms_f64()).collect();
-    // A randomly crashed node may restart before it is suspected. Other misses leave the mean open.
+    // A randomly crashed node may restart before it is suspected. Without random crashes, a missed
+    // crash has an unknown detection time, so there is no mean.
     let is_known = quality.missed == 0 || params.crashes > 0;
     vec![
         percent(quality.falsely_suspected.as_us(), quality.uptime.as_us()),
@@ -86,24 +93,24 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
 
 /// Explains false suspicions over healthy links, or a partition that no node notices.
 pub fn explanation(params: &Params, record: &Record, now: Time) -> Option<Explanation> {
-    let (method, beat) = (params.method(), duration(params.beat.as_us()));
-    let [timeout, slowest] = [params.timeout, params.p99].map(|it| duration(it.as_us()));
+    let (method, beat) = (params.method(), duration(params.heartbeat.as_us()));
+    let [timeout, slowest] = [params.timeout, params.p99].map(|time| duration(time.as_us()));
     let is_fixed = method == Method::Fixed;
-    if record.wrong[method as usize].is_none() {
+    if record.first_false_alarm[method as usize].is_none() {
         return unnoticed(params, record, now).filter(|_| is_fixed);
     }
-    let cause = if is_fixed && params.timeout <= params.beat {
+    let cause = if is_fixed && params.timeout <= params.heartbeat {
         format!(
             "Heartbeats come every {beat}, but the timeout is only {timeout}. Nodes are \
              suspected even over healthy links."
         )
-    } else if params.base > Ratio::ZERO {
+    } else if params.background_loss > Ratio::ZERO {
         format!(
             "The network loses {} of all messages. Consecutive losses look like a crash, even on \
              a link without a fault.",
-            Unit::Percent.format(params.base.as_f64() * 100.0)
+            Unit::Percent.format(params.background_loss.as_f64() * 100.0)
         )
-    } else if is_fixed && params.timeout < params.beat + params.p99 {
+    } else if is_fixed && params.timeout < params.heartbeat + params.p99 {
         format!(
             "Heartbeats leave every {beat}, and a rare slow one can take {slowest}. Some gaps \
              exceed the timeout of {timeout} even on healthy links."
@@ -117,7 +124,7 @@ pub fn explanation(params: &Params, record: &Record, now: Time) -> Option<Explan
 
 /// Explains a partition that ends before the timeout expires.
 fn unnoticed(params: &Params, record: &Record, now: Time) -> Option<Explanation> {
-    let observed = params.fault_duration.min(now.saturating_sub(params.at));
+    let observed = params.fault_duration.min(now.saturating_sub(params.fault_start));
     let is_partitioned = params.has_fault() && params.loss == Ratio::ONE && observed > Time::ZERO;
     let silence = if params.flap { params.duty.of(params.period).min(observed) } else { observed };
     let is_quiet = record.quality(params.nodes as usize, Method::Fixed, now).mistakes == 0;
@@ -134,12 +141,14 @@ fn unnoticed(params: &Params, record: &Record, now: Time) -> Option<Explanation>
     Some(Explanation { cause, cure: cure("Shorten the timeout", shorter) })
 }
 
-/// Returns a timeout that heartbeats on a healthy link rarely miss, if a link can hold one.
+/// Returns a timeout that heartbeats on a healthy link rarely miss, unless it exceeds [`LONGEST`].
 fn safe_timeout(params: &Params) -> Option<Time> {
-    let all_lost = |beats: &u32| libm::pow(params.base.as_f64(), f64::from(*beats)) < RARE;
-    let beats = (2..100).find(all_lost)?;
-    let timeout = params.beat * u64::from(beats) + params.p99 * 2;
-    Some(Time::us(timeout.as_us().next_multiple_of(50_000))).filter(|it| *it <= LONGEST)
+    let is_rare_to_lose =
+        |beats: &u32| libm::pow(params.background_loss.as_f64(), f64::from(*beats)) < RARE;
+    let beats = (2..100).find(is_rare_to_lose)?;
+    let timeout = params.heartbeat * u64::from(beats) + params.p99 * 2;
+    let rounded = Time::us(timeout.as_us().next_multiple_of(TIMEOUT_STEP_US));
+    (rounded <= LONGEST).then_some(rounded)
 }
 
 fn cure(label: &'static str, timeout: Option<Time>) -> Option<Cure> {

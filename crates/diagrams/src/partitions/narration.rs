@@ -1,4 +1,8 @@
 //! Narrates a run: each fault, and the suspicions that follow from it.
+//!
+//! A *cue* is one sentence with the period that it describes. A *cause* is the start of the run, or
+//! a change to a link or a process. Its *reactions* are the changes in the detector's output up to
+//! the next cause. In a pair of nodes, `by` monitors `of`.
 
 use super::ground_truth::{FaultKind, LinkState};
 use super::params::HeartbeatChoice;
@@ -13,6 +17,8 @@ use sim::Input;
 
 /// The number of heartbeats that travel while a sentence about them is read.
 const BEATS_SHOWN: u64 = 4;
+/// The number of Raft leaders whose sentences are not optional.
+const LEADERS_REQUIRED: usize = 2;
 /// The number of Raft leaders that get a sentence each.
 const LEADERS_MAX: usize = 4;
 
@@ -27,23 +33,26 @@ impl ReportInput<'_> {
         let mut cues = self.leaders();
         for (index, cause) in causes.iter().enumerate() {
             let end = causes.get(index + 1).map_or(self.now, |next| next.at);
-            let effects = self.reactions(cause.at, end);
-            let shown = cause.at + self.params.beat * BEATS_SHOWN;
-            let first = effects.first().filter(|_| index > 0);
-            cues.push(cause.clone().until(first.map_or(shown, |effect| effect.at)));
-            cues.extend(effects);
+            let reactions = self.reactions(cause.at, end);
+            let is_introduction = index == 0;
+            let until = match reactions.first() {
+                Some(reaction) if !is_introduction => reaction.at,
+                _ => cause.at + self.params.heartbeat * BEATS_SHOWN,
+            };
+            cues.push(cause.clone().until(until));
+            cues.extend(reactions);
         }
         cues
     }
 
     /// Returns true if the selected detector watches each node's own heartbeats.
     fn has_direct_heartbeats(&self) -> bool {
-        self.params.beats == HeartbeatChoice::All && self.params.method() != Method::Swim
+        self.params.topology == HeartbeatChoice::All && self.params.method() != Method::Swim
     }
 
     fn introduction(&self) -> Cue {
         let params = self.params;
-        let ((by, of), beat) = (params.pair(), duration(params.beat.as_us()));
+        let ((by, of), beat) = (params.pair(), duration(params.heartbeat.as_us()));
         let sending = match params.method() {
             Method::Swim => {
                 format!("Each node probes another every {}.", duration(params.swim_period.as_us()))
@@ -62,7 +71,8 @@ impl ReportInput<'_> {
 
     /// Returns the cues for the scheduled fault and for the links that the reader changes.
     fn link_changes(&self, inputs: &[Input]) -> Vec<Cue> {
-        let (params, mut cues) = (self.params, Vec::new());
+        let params = self.params;
+        let mut cues = Vec::new();
         if params.has_fault() {
             let (fault, (by, of)) = (params.fault_span(), params.pair());
             let text = match self.link_change(fault.start) {
@@ -79,10 +89,12 @@ impl ReportInput<'_> {
         }
         for (at, blocked) in &self.record.blocked_links {
             let input = inputs.iter().rfind(|input| input.at == *at);
-            let action =
-                input.map(|it| format!("You {}.", intervention(params.names(), &it.intervention)));
+            let action = input
+                .map(|input| format!("You {}.", intervention(params.names(), &input.intervention)));
             let name = if blocked.any() { "links change" } else { "healed" };
-            cues.extend(self.link_change(*at).or(action).map(|it| Cue::new(*at, it).named(name)));
+            cues.extend(
+                self.link_change(*at).or(action).map(|text| Cue::new(*at, text).named(name)),
+            );
         }
         cues
     }
@@ -128,12 +140,15 @@ impl ReportInput<'_> {
     /// of nodes, or else the first pair whose output changes.
     fn reactions(&self, from: Time, to: Time) -> Vec<Cue> {
         let pair = |change: &SuspicionChange| (change.by, change.note.node);
-        let all = self.record.changes_between(from + Time::us(1), to).iter();
-        let all = all
+        let all_changes = self.record.changes_between(from + Time::us(1), to).iter();
+        let all_changes = all_changes
             .filter(|change| change.note.method == self.params.method() && !change.reset_by_crash);
-        let selected = all.clone().find(|change| pair(change) == self.params.pair());
-        let Some(first) = selected.or_else(|| all.clone().next()) else { return Vec::new() };
-        let changes: Vec<_> = all.filter(|change| pair(change) == pair(first)).collect();
+        let selected = all_changes.clone().find(|change| pair(change) == self.params.pair());
+        let Some(first) = selected.or_else(|| all_changes.clone().next()) else {
+            return Vec::new();
+        };
+        let changes: Vec<_> = all_changes.filter(|change| pair(change) == pair(first)).collect();
+        // The first two changes get a cue each, and one more cue covers all the others.
         let mut cues: Vec<_> = changes.iter().take(2).map(|change| self.reaction(change)).collect();
         match changes[..] {
             [only] => cues.extend(self.disagreement(only).filter(|cue| cue.until <= to)),
@@ -149,10 +164,10 @@ impl ReportInput<'_> {
 
     fn reaction(&self, change: &SuspicionChange) -> Cue {
         let (at, by, of) = (change.at, change.by, change.note.node);
-        let shown = at + self.params.beat * 2;
+        let until = at + self.params.heartbeat * 2;
         if !change.note.suspects {
             let text = format!("Node {by} hears of {of} again, and stops suspecting it.");
-            return Cue::new(at, text).until(shown).outcome();
+            return Cue::new(at, text).until(until).outcome();
         }
         let silence = match self.params.method() {
             Method::Fixed if self.has_direct_heartbeats() => {
@@ -169,13 +184,14 @@ impl ReportInput<'_> {
             format!("But {of} is up, so the suspicion is false.")
         };
         let text = format!("{silence}, {by} suspects that {of} has crashed. {truth}");
-        Cue::new(at, text).until(shown).named(format!("{by} suspects {of}")).outcome()
+        Cue::new(at, text).until(until).named(format!("{by} suspects {of}")).outcome()
     }
 
     /// Returns a cue if the suspected node still hears and trusts the node that suspects it.
     fn disagreement(&self, change: &SuspicionChange) -> Option<Cue> {
         let (params, by, of) = (self.params, change.by, change.note.node);
-        let at = change.at + params.beat * 3;
+        // The cue follows that of the suspicion itself, which lasts for two heartbeats.
+        let at = change.at + params.heartbeat * 3;
         let is_one_way = self.truth.link_state((of, by), at) == LinkState::Dead
             && self.truth.link_state((by, of), at) == LinkState::Good;
         let suspects = self.record.suspects(of, params.method(), (params.nodes as usize, at));
@@ -184,30 +200,34 @@ impl ReportInput<'_> {
             let text = format!(
                 "The heartbeats from {by} still arrive, so {of} trusts {by} and notices nothing."
             );
-            Cue::new(at, text).until(at + params.beat * BEATS_SHOWN)
+            Cue::new(at, text).until(at + params.heartbeat * BEATS_SHOWN)
         })
     }
 
     /// Returns the cues for Raft's leaders, each with the election that ended the previous term.
     fn leaders(&self) -> Vec<Cue> {
-        let (mut cues, mut challenger) = (Vec::new(), None);
+        let mut cues = Vec::new();
+        // The first node that has started an election since the last leader was elected.
+        let mut first_candidate = None;
         for event in &self.record.events {
             let (at, node) = (event.at, event.node);
             match event.kind {
-                ProcessEventKind::StartedElection(_) => challenger = challenger.or(Some(node)),
+                ProcessEventKind::StartedElection(_) => {
+                    first_candidate = first_candidate.or(Some(node));
+                }
                 ProcessEventKind::BecameLeader(_) if cues.len() == LEADERS_MAX => {
                     let text = "Raft keeps changing its leader, because the elections continue.";
                     cues.push(Cue::new(at, text).until(self.now));
                     break;
                 }
                 ProcessEventKind::BecameLeader(term) => {
-                    let first = challenger.take().unwrap_or(node);
+                    let first = first_candidate.take().unwrap_or(node);
                     let text = format!(
                         "Node {first} heard no Raft leader and started an election. Now {node} \
                          leads term {term}."
                     );
                     let cue = Cue::new(at, text).named(format!("{node} leads"));
-                    cues.push(if cues.len() < 2 { cue } else { cue.optional() });
+                    cues.push(if cues.len() < LEADERS_REQUIRED { cue } else { cue.optional() });
                 }
                 _ => {}
             }

@@ -70,7 +70,7 @@ choice! {
 
 choice! {
     /// The chart in the Detectors view.
-    pub enum LowerPanel {
+    pub enum DetectorPanel {
         /// The suspicion level of each detector over time.
         Levels "levels" => "suspicion over time",
         /// The reaction of each detector to each kind of fault, from one run per kind.
@@ -110,16 +110,17 @@ params! {
         /// Makes the faulty links alternate between failing and working.
         "flap" flap: Switch = false, label "flapping";
         /// The time between two heartbeats.
-        "hb" beat: Duration = ms(100), in ms(10)..=secs(5), link secs(60), log,
+        "hb" heartbeat: Duration = ms(100), in ms(10)..=secs(5), link secs(60), log,
             label "heartbeat interval";
         /// The silence after which the fixed-timeout detector suspects a node. It is also the
         /// initial timeout of the adaptive and additive detectors.
         "to" timeout: Duration = ms(350), in ms(20)..=secs(30), link secs(600), log,
             label "timeout";
         /// The detector that the pictures, checks and metrics describe.
-        "det" looked: Choice(SelectedDetector) = SelectedDetector::Normal, label "failure detector";
+        "det" detector: Choice(SelectedDetector) = SelectedDetector::Normal,
+            label "failure detector";
         /// The chart in the Detectors view.
-        "show" below: Choice(LowerPanel) = LowerPanel::Levels, label "chart under Detectors";
+        "show" panel: Choice(DetectorPanel) = DetectorPanel::Levels, label "chart under Detectors";
         /// The number of nodes. They are named A, B, C and so on.
         "n" nodes: Count("nodes") = 5, in 3..=9, label "nodes", group "Run";
         /// Time from the start of one faulty phase to the start of the next.
@@ -129,18 +130,18 @@ params! {
         "duty" duty: Share = percent(50), in percent(1)..=percent(99),
             label "faulty share of a period", when ("flap", "on"), group "Faults";
         /// The extra delay of a message on a faulty link.
-        "slow" slow: Duration = 0, in 0..=secs(2), link secs(60),
+        "slow" extra_delay: Duration = 0, in 0..=secs(2), link secs(60),
             label "extra delay", group "Faults", fault;
         /// Mean of a further, exponentially distributed delay on a faulty link.
         "jit" jitter: Duration = 0, in 0..=secs(2), link secs(60),
             label "extra jitter", group "Faults", fault;
         /// The time at which the fault starts.
-        "at" at: Duration = secs(4), in 0..=secs(60), label "fault start", group "Faults";
+        "at" fault_start: Duration = secs(4), in 0..=secs(60), label "fault start", group "Faults";
         /// The duration of the fault.
         "for" fault_duration: Duration = secs(8), in 0..=secs(60), link secs(600),
             label "fault duration", group "Faults";
         /// The time at which the last node crashes. At 0, it does not crash.
-        "crash" crash: Duration = 0, in 0..=secs(60), link secs(600),
+        "crash" crash_at: Duration = 0, in 0..=secs(60), link secs(600),
             label "crash time of the last node", group "Faults", fault;
         /// A phi detector suspects a node when the probability of so long a silence falls to 10 to
         /// the power of minus this threshold. [Akka, Cassandra: 8]
@@ -151,7 +152,7 @@ params! {
         "hold" hold: Duration = 0, in 0..=secs(10), link secs(60),
             label "hysteresis", group "Detectors";
         /// The recipients of heartbeats.
-        "hbto" beats: Choice(HeartbeatChoice) = HeartbeatChoice::All,
+        "hbto" topology: Choice(HeartbeatChoice) = HeartbeatChoice::All,
             label "heartbeats", group "Detectors";
         /// SWIM's protocol period, in which each node sends one probe. [Das, Gupta & Motivala 2002,
         /// sec. 3.1]
@@ -168,7 +169,7 @@ params! {
         "p99" p99: Duration = ms(20), in 100..=secs(5), link secs(60), log,
             label "99th percentile latency", group "Network";
         /// The probability that a message is lost on any link, faulty or not.
-        "base" base: Share = 0, in 0..=percent(50), link percent(100),
+        "base" background_loss: Share = 0, in 0..=percent(50), link percent(100),
             label "message loss", group "Network", fault;
         /// Runs Raft over the same links.
         "raft" raft: Switch = false, label "Raft on the same links", group "Raft";
@@ -212,11 +213,13 @@ impl Params {
 
     /// Returns the selected detector.
     pub fn method(&self) -> Method {
-        Method::ALL[self.looked as usize]
+        // `SelectedDetector` lists its variants in the order of `Method::ALL`.
+        Method::ALL[self.detector as usize]
     }
 
     /// Returns the selected monitoring and monitored processes, which always differ.
     pub fn pair(&self) -> (NodeId, NodeId) {
+        // The parameters count from 1, and may exceed the number of nodes.
         let last = self.nodes - 1;
         let (by, of) = ((self.by - 1).min(last), (self.of - 1).min(last));
         let of = if of == by { (by + 1) % self.nodes } else { of };
@@ -224,17 +227,17 @@ impl Params {
     }
 
     /// Returns the configuration of the failure detectors.
-    pub fn watch(&self) -> HeartbeatMonitor {
+    pub fn detectors(&self) -> HeartbeatMonitor {
         let period = self.swim_period;
         HeartbeatMonitor {
             nodes: self.nodes as u8,
             tuning: Tuning {
-                interval: self.beat,
+                interval: self.heartbeat,
                 timeout: self.timeout,
                 phi_milli: self.phi as u32,
             },
             hold_down: self.hold,
-            topology: if self.beats == HeartbeatChoice::All {
+            topology: if self.topology == HeartbeatChoice::All {
                 HeartbeatTopology::All
             } else {
                 HeartbeatTopology::Ring
@@ -259,9 +262,10 @@ impl Params {
     /// Returns the network, with its scheduled fault and its background loss.
     pub fn network(&self) -> Network {
         let mut network = Network::uniform(self.delay());
-        network.loss = self.base;
+        network.loss = self.background_loss;
         if self.has_fault() {
-            let floor = self.slow;
+            let floor = self.extra_delay;
+            // On a faulty link, jitter replaces the log-normal tail with an exponential one.
             let delay = match self.delay() {
                 _ if self.jitter > Time::ZERO => {
                     Delay::Exponential { floor: floor + self.p50, mean: self.jitter }
@@ -271,13 +275,13 @@ impl Params {
                 }
                 other => other,
             };
-            let bad = self.duty.of(self.period);
+            let faulty_time = self.duty.of(self.period);
             network.fault_windows = vec![FaultWindow {
                 span: self.fault_span(),
                 links: self.links(),
                 delay,
-                loss: self.loss.max(self.base),
-                flaps: self.flap.then_some((self.period, bad)),
+                loss: self.loss.max(self.background_loss),
+                flaps: self.flap.then_some((self.period, faulty_time)),
             }];
         }
         network
@@ -286,39 +290,46 @@ impl Params {
     /// Returns the log-normal delay with the configured median and 99th percentile.
     fn delay(&self) -> Delay {
         let ratio = self.p99.max(self.p50).as_us() as f64 / self.p50.as_us() as f64;
+        // p99 = median * exp(sigma * Z99). Sigma is rounded to thousandths.
         let sigma_milli = (1e3 * libm::log(ratio) / Z99 + 0.5) as u32;
         Delay::LogNormal { floor: Time::ZERO, median: self.p50, sigma_milli }
     }
 
     /// Returns the period of the scheduled fault.
     pub fn fault_span(&self) -> std::ops::Range<Time> {
-        self.at..self.at + self.fault_duration
+        self.fault_start..self.fault_start + self.fault_duration
     }
 
     /// Returns true if the scheduled fault has a duration, and loses or delays messages.
     pub fn has_fault(&self) -> bool {
-        let is_faulty = self.loss > Ratio::ZERO || self.slow.max(self.jitter) > Time::ZERO;
+        let is_faulty = self.loss > Ratio::ZERO || self.extra_delay.max(self.jitter) > Time::ZERO;
         is_faulty && self.fault_duration > Time::ZERO
     }
 
     /// Returns the inputs of the Bayesian estimate: the prior probability that a process is up, and
     /// the probability of losing a heartbeat.
     pub fn belief_inputs(&self) -> (f64, f64) {
-        let loss = if self.has_fault() { self.loss.max(self.base) } else { self.base };
+        let loss = if self.has_fault() {
+            self.loss.max(self.background_loss)
+        } else {
+            self.background_loss
+        };
         (self.prior.as_f64(), loss.as_f64())
     }
 
     /// Returns, for each sender, the destinations of its faulty links.
     pub fn links(&self) -> Vec<NodeSet> {
-        let inner = match self.faulty_links {
+        // A's side is the first `side_size` nodes: the largest minority, or else A alone.
+        let side_size = match self.faulty_links {
             FaultyLinks::Side => (self.nodes as u8).div_ceil(2) - 1,
             _ => 1,
         };
         let is_faulty = |from: u8, to: u8| match self.faulty_links {
             FaultyLinks::All => from != to,
-            FaultyLinks::Node | FaultyLinks::Side => (from < inner) != (to < inner),
+            FaultyLinks::Node | FaultyLinks::Side => (from < side_size) != (to < side_size),
             FaultyLinks::Pair => from != to && from < 2 && to < 2,
         };
+        // A is node 0, so "towards A" means towards a lower number.
         let has_faulty_direction = |from: u8, to: u8| match self.direction {
             Direction::Both => true,
             Direction::In => from > to,

@@ -5,7 +5,7 @@ use machine::{Ratio, Time};
 
 /// Returns the parameters with the fault settings of a preset.
 fn with_preset(params: &Params, preset: FaultPreset) -> Params {
-    let (loss, slow, jitter) = match preset {
+    let (loss, delay_ms, jitter_ms) = match preset {
         FaultPreset::Custom => return params.clone(),
         FaultPreset::Healthy => (Ratio::ZERO, 0, 0),
         FaultPreset::Degraded => (Ratio::percent(10), 10, 40),
@@ -16,13 +16,13 @@ fn with_preset(params: &Params, preset: FaultPreset) -> Params {
         direction: if preset == FaultPreset::OneWay { Direction::In } else { Direction::Both },
         flap: preset == FaultPreset::Flapping,
         loss,
-        slow: Time::ms(slow),
-        jitter: Time::ms(jitter),
+        extra_delay: Time::ms(delay_ms),
+        jitter: Time::ms(jitter_ms),
         ..params.clone()
     }
 }
 
-/// Applies a newly chosen preset, or leaves the preset if one of its settings has changed.
+/// Applies a newly chosen preset, or switches to `Custom` if one of its settings has changed.
 pub fn follow_change(before: &Params, after: &mut Params) {
     let applied = with_preset(after, after.kind);
     if after.kind != before.kind {
@@ -32,7 +32,7 @@ pub fn follow_change(before: &Params, after: &mut Params) {
     }
 }
 
-/// Applies the preset of a link, unless the link has fault settings of its own.
+/// Applies the preset that a URL names, unless the URL has fault settings of its own.
 pub fn normalize(params: &mut Params) {
     let applied = with_preset(params, params.kind);
     // The default settings are those of the one-way partition.

@@ -20,17 +20,17 @@ impl ReportInput<'_> {
         if let Some((by, of)) = self.false_suspicion() {
             return Some(self.false_suspicion_reason(by, of));
         }
-        let level = DetectorTarget::Detector(self.params.method() as usize).into();
+        let detector = DetectorTarget::Detector(self.params.method() as usize).into();
         let Some(crashed) = self.truth.down(self.now).iter().next() else {
             let text = "The detector suspects a node only after a long silence. No node has been \
                         silent for that long at this moment.";
-            return Some(Reason::new(text, vec![level]));
+            return Some(Reason::new(text, vec![detector]));
         };
         let text = format!(
             "Node {crashed} has crashed, so it sends nothing. Each other node can suspect it only \
              after waiting for long enough."
         );
-        Some(Reason::new(text, vec![process(crashed), level]))
+        Some(Reason::new(text, vec![process(crashed), detector]))
     }
 
     fn false_suspicion_reason(&self, by: NodeId, of: NodeId) -> Reason {

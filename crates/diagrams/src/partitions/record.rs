@@ -1,4 +1,7 @@
 //! The record of a run, written once while the run is computed.
+//!
+//! Every process runs one detector for each [`Method`]. In a pair of processes, `by` monitors `of`.
+//! A detector's *level* measures the silence of `of`, relative to the threshold for suspecting it.
 
 use super::cluster::{Cluster, Msg, Note, Timer};
 use super::ground_truth::{GroundTruth, LinkState};
@@ -13,14 +16,14 @@ use sim::{BlockedLinks, Network, Observer, Recorder, SimEvent, World};
 #[derive(Clone, Default)]
 pub struct Record {
     /// Every change in a detector's output.
-    pub flips: Vec<SuspicionChange>,
-    /// Indices into `flips` for each combination of detector, monitoring process and monitored
+    pub changes: Vec<SuspicionChange>,
+    /// Indices into `changes` for each combination of detector, monitoring process and monitored
     /// process.
     by_pair: Vec<Vec<u32>>,
     /// The set of crashed processes after each change, with the time of the change.
     down_sets: Vec<(Time, NodeSet)>,
     /// For each detector, the first time it suspected a live process over a healthy link.
-    pub wrong: [Option<Time>; 6],
+    pub first_false_alarm: [Option<Time>; 6],
     /// Crashes, restarts, pauses and Raft elections.
     pub events: Vec<ProcessEvent>,
     /// The suspicion levels for the selected pair, sampled a few times per heartbeat and at each
@@ -31,6 +34,11 @@ pub struct Record {
     /// The number of heartbeats, SWIM messages and Raft messages sent in each [`SLOT`].
     pub sent: Vec<[u32; 3]>,
 }
+
+/// Indices into an entry of [`Record::sent`].
+const HEARTBEATS: usize = 0;
+const SWIM_MESSAGES: usize = 1;
+const RAFT_MESSAGES: usize = 2;
 
 /// The length of the intervals in which messages are counted.
 pub const SLOT: Time = Time::ms(100);
@@ -122,18 +130,18 @@ pub fn is_visible(event: &SimEvent<'_, Cluster>) -> bool {
 
 impl Record {
     /// Returns the process events up to and including `now`.
-    pub fn until(&self, now: Time) -> &[ProcessEvent] {
+    pub fn events_until(&self, now: Time) -> &[ProcessEvent] {
         &self.events[..self.events.partition_point(|event| event.at <= now)]
     }
 
     /// Returns the suspicion changes from `from` up to and including `now`.
     pub fn changes_between(&self, from: Time, now: Time) -> &[SuspicionChange] {
-        let first = self.flips.partition_point(|change| change.at < from);
-        let last = self.flips.partition_point(|change| change.at <= now);
-        &self.flips[first..last.max(first)]
+        let first = self.changes.partition_point(|change| change.at < from);
+        let last = self.changes.partition_point(|change| change.at <= now);
+        &self.changes[first..last.max(first)]
     }
 
-    /// Returns the manually disconnected links at `now`.
+    /// Returns the manually disconnected links at `now`, or `None` before their first change.
     pub fn blocked_links_at(&self, now: Time) -> Option<&BlockedLinks> {
         let index = self.blocked_links.partition_point(|(at, _)| *at <= now);
         index.checked_sub(1).map(|index| &self.blocked_links[index].1)
@@ -144,7 +152,7 @@ impl Record {
         let mut up_periods = vec![(Time::ZERO, None)];
         for event in self.events.iter().filter(|event| event.node == node) {
             match (&event.kind, up_periods.last_mut()) {
-                (ProcessEventKind::Crashed, Some(last)) => last.1 = Some(event.at),
+                (ProcessEventKind::Crashed, Some((_, crashed_at))) => *crashed_at = Some(event.at),
                 (ProcessEventKind::Restarted, _) => up_periods.push((event.at, None)),
                 _ => {}
             }
@@ -160,15 +168,17 @@ impl Record {
 
     fn change_indices(&self, (by, of): (NodeId, NodeId), method: Method, now: Time) -> &[u32] {
         let Some(all) = self.by_pair.get(pair_index((by, of), method)) else { return &[] };
-        &all[..all.partition_point(|index| self.flips[*index as usize].at <= now)]
+        &all[..all.partition_point(|index| self.changes[*index as usize].at <= now)]
     }
 
     /// Returns the changes in one detector's output for a pair, up to `now`, with true for a
     /// suspicion. A crash of the monitoring process ends its suspicions.
     pub fn outputs(&self, pair: (NodeId, NodeId), method: Method, now: Time) -> Vec<(Time, bool)> {
-        let flips =
-            self.change_indices(pair, method, now).iter().map(|index| &self.flips[*index as usize]);
-        flips.map(|change| (change.at, change.note.suspects)).collect()
+        let changes = self
+            .change_indices(pair, method, now)
+            .iter()
+            .map(|index| &self.changes[*index as usize]);
+        changes.map(|change| (change.at, change.note.suspects)).collect()
     }
 
     /// Returns the processes among the first `nodes` that the detector `method` of `by` suspects at
@@ -176,7 +186,7 @@ impl Record {
     pub fn suspects(&self, by: NodeId, method: Method, (nodes, now): (usize, Time)) -> NodeSet {
         let suspects = |of: &NodeId| {
             let last = self.change_indices((by, *of), method, now).last();
-            last.is_some_and(|index| self.flips[*index as usize].note.suspects)
+            last.is_some_and(|index| self.changes[*index as usize].note.suspects)
         };
         NodeSet::first(nodes).iter().filter(suspects).collect()
     }
@@ -186,8 +196,8 @@ impl Record {
         if self.by_pair.len() <= index {
             self.by_pair.resize(index + 1, Vec::new());
         }
-        self.by_pair[index].push(self.flips.len() as u32);
-        self.flips.push(change);
+        self.by_pair[index].push(self.changes.len() as u32);
+        self.changes.push(change);
     }
 
     /// Records a crash or a restart. A crash ends all suspicions that the process held.
@@ -212,16 +222,16 @@ impl Record {
         let mut quality = QualityOfService::default();
         let up_periods: Vec<_> =
             NodeSet::first(nodes).iter().map(|node| self.up_periods(node)).collect();
-        let up = |node: NodeId| {
+        let is_up = |node: NodeId| {
             let begun = up_periods[node.index()].iter().rfind(|(from, _)| *from <= now);
             begun.is_some_and(|(_, crash)| crash.is_none_or(|at| at > now))
         };
-        for by in NodeSet::first(nodes).iter().filter(|&by| up(by)) {
+        for by in NodeSet::first(nodes).iter().filter(|&by| is_up(by)) {
             for of in NodeSet::first(nodes).iter().filter(|&of| of != by) {
-                let flips = self.outputs((by, of), method, now);
+                let changes = self.outputs((by, of), method, now);
                 let up_periods = &up_periods[of.index()];
                 quality.add(&DetectorTrace {
-                    transitions: &flips,
+                    transitions: &changes,
                     up_intervals: up_periods,
                     until: now,
                 });
@@ -230,7 +240,7 @@ impl Record {
         quality
     }
 
-    /// Counts the heartbeats, SWIM messages and Raft messages sent up to `now`.
+    /// Counts the heartbeats, SWIM messages and Raft messages in the slots that end by `now`.
     pub fn sent_until(&self, now: Time) -> [u64; 3] {
         let slots = (now.as_us() / SLOT.as_us()) as usize;
         let mut sum = [0; 3];
@@ -247,19 +257,28 @@ impl Record {
 pub struct RecordWriter {
     /// The record so far.
     pub record: Record,
-    watch: HeartbeatMonitor,
+    detectors: HeartbeatMonitor,
     network: Network,
     /// The monitoring and the monitored process whose suspicion levels are sampled.
     pair: (NodeId, NodeId),
-    ticked: bool,
+    /// True if the current step is a detector tick of the monitoring process. `on_event` sets it,
+    /// and `on_step` then samples the levels, because only it can read the process's state.
+    monitor_ticked: bool,
     /// The levels at the previous tick, and the number of ticks since a sample was last stored.
-    before: Option<(SuspicionLevels, u32)>,
+    previous_tick: Option<(SuspicionLevels, u32)>,
 }
 
 impl RecordWriter {
     /// Starts an empty record, which samples the suspicion levels of `pair`.
-    pub fn new(watch: HeartbeatMonitor, network: Network, pair: (NodeId, NodeId)) -> Self {
-        Self { record: Record::default(), watch, network, pair, ticked: false, before: None }
+    pub fn new(detectors: HeartbeatMonitor, network: Network, pair: (NodeId, NodeId)) -> Self {
+        Self {
+            record: Record::default(),
+            detectors,
+            network,
+            pair,
+            monitor_ticked: false,
+            previous_tick: None,
+        }
     }
 
     fn add_event(&mut self, at: Time, node: NodeId, kind: ProcessEventKind) {
@@ -269,48 +288,44 @@ impl RecordWriter {
     fn add_change(&mut self, at: Time, by: NodeId, note: monitor::Note) {
         let truth = GroundTruth { network: &self.network, record: &self.record };
         let is_healthy = |link| truth.link_state(link, at) == LinkState::Good;
-        let wrong = note.suspects
+        let is_false_alarm = note.suspects
             && is_healthy((note.node, by))
             && is_healthy((by, note.node))
             && !self.record.down(at).contains(note.node);
-        if wrong {
-            self.record.wrong[note.method as usize].get_or_insert(at);
+        if is_false_alarm {
+            self.record.first_false_alarm[note.method as usize].get_or_insert(at);
         }
         self.record.add_change(SuspicionChange { at, by, note, reset_by_crash: false });
     }
 
     /// Stores a sample every [`TICKS_PER_SAMPLE`] ticks. If a level has fallen, it stores both this
     /// sample and the peak before it.
-    fn level(&mut self, now: SuspicionLevels) {
-        let levels = &mut self.record.levels;
-        let ticks_since = match self.before {
-            Some((before, ticks_since))
-                if before
-                    .by_method
-                    .iter()
-                    .zip(now.by_method)
-                    .any(|(previous, current)| current < *previous) =>
-            {
-                levels.extend(Some(before).filter(|_| ticks_since > 0));
-                TICKS_PER_SAMPLE
+    fn sample_levels(&mut self, current: SuspicionLevels) {
+        if let Some((previous, ticks_since_stored)) = self.previous_tick {
+            let has_fallen =
+                previous.by_method.iter().zip(current.by_method).any(|(old, new)| new < *old);
+            if !has_fallen && ticks_since_stored + 1 < TICKS_PER_SAMPLE {
+                self.previous_tick = Some((current, ticks_since_stored + 1));
+                return;
             }
-            Some((_, ticks_since)) => ticks_since + 1,
-            None => TICKS_PER_SAMPLE,
-        };
-        let ticks_since = if ticks_since >= TICKS_PER_SAMPLE { 0 } else { ticks_since };
-        levels.extend(Some(now).filter(|_| ticks_since == 0));
-        self.before = Some((now, ticks_since));
+            let is_previous_stored = ticks_since_stored == 0;
+            if has_fallen && !is_previous_stored {
+                self.record.levels.push(previous);
+            }
+        }
+        self.record.levels.push(current);
+        self.previous_tick = Some((current, 0));
     }
 
-    fn count(&mut self, at: Time, msg: &Msg) {
+    fn count_message(&mut self, at: Time, msg: &Msg) {
         let slot = (at.as_us() / SLOT.as_us()) as usize;
         if self.record.sent.len() <= slot {
             self.record.sent.resize(slot + 1, [0; 3]);
         }
         let kind = match msg {
-            Msg::Detector(monitor::Msg::Swim(_)) => 1,
-            Msg::Detector(_) => 0,
-            Msg::Raft(_) => 2,
+            Msg::Detector(monitor::Msg::Swim(_)) => SWIM_MESSAGES,
+            Msg::Detector(_) => HEARTBEATS,
+            Msg::Raft(_) => RAFT_MESSAGES,
         };
         self.record.sent[slot][kind] += 1;
     }
@@ -319,13 +334,16 @@ impl RecordWriter {
 impl Observer<Cluster> for RecordWriter {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster>) {
         match event {
-            SimEvent::Sent(flight) => self.count(at, &flight.msg),
-            SimEvent::TimedOut(node, Timer::Detector(_), _) => self.ticked |= *node == self.pair.0,
+            SimEvent::Sent(flight) => self.count_message(at, &flight.msg),
+            SimEvent::TimedOut(node, Timer::Detector(_), _) => {
+                let (by, _) = self.pair;
+                self.monitor_ticked |= *node == by;
+            }
             SimEvent::Noted(by, Note::Detector(note)) => self.add_change(at, *by, *note),
             SimEvent::Noted(node, Note::Raft(note)) => {
-                ProcessEventKind::of_raft(*note)
-                    .into_iter()
-                    .for_each(|kind| self.add_event(at, *node, kind));
+                if let Some(kind) = ProcessEventKind::of_raft(*note) {
+                    self.add_event(at, *node, kind);
+                }
             }
             SimEvent::Crashed(node) => {
                 self.record.set_liveness(at, *node, false);
@@ -345,64 +363,69 @@ impl Observer<Cluster> for RecordWriter {
     }
 
     fn on_step(&mut self, world: &World<Cluster>, node: NodeId) {
-        if !std::mem::take(&mut self.ticked) || node != self.pair.0 {
+        let (by, of) = self.pair;
+        if !std::mem::take(&mut self.monitor_ticked) || node != by {
             return;
         }
         if let Some(state) = world.state(node) {
-            let level = |method| state.watch.level_milli(&self.watch, method, self.pair.1);
-            let of = Method::ALL.map(|method| level(method).min(u16::MAX.into()) as u16);
-            self.level(SuspicionLevels { at: world.now(), by_method: of });
+            let level = |method| state.detectors.level_milli(&self.detectors, method, of);
+            let by_method = Method::ALL.map(|method| level(method).min(u16::MAX.into()) as u16);
+            self.sample_levels(SuspicionLevels { at: world.now(), by_method });
         }
     }
 }
 
-/// A position in a [`Record`], to which the writer can rewind.
+/// A position in a [`Record`], to which the writer can rewind: the lengths of the lists, which only
+/// grow, and copies of the values that change in place.
 #[derive(Clone)]
 pub struct RecordPosition {
-    lengths: [usize; 6],
-    wrong: [Option<Time>; 6],
+    changes: usize,
+    events: usize,
+    levels: usize,
+    blocked_links: usize,
+    sent: usize,
+    down_sets: usize,
+    first_false_alarm: [Option<Time>; 6],
     /// The message counts of the slot that was being filled.
     slot: Option<[u32; 3]>,
-    before: Option<(SuspicionLevels, u32)>,
+    previous_tick: Option<(SuspicionLevels, u32)>,
 }
 
 impl Recorder<Cluster> for RecordWriter {
     type Position = RecordPosition;
 
     fn position(&self) -> RecordPosition {
-        let r = &self.record;
-        let lengths = [
-            r.flips.len(),
-            r.events.len(),
-            r.levels.len(),
-            r.blocked_links.len(),
-            r.sent.len(),
-            r.down_sets.len(),
-        ];
+        let record = &self.record;
         RecordPosition {
-            lengths,
-            wrong: r.wrong,
-            slot: r.sent.last().copied(),
-            before: self.before,
+            changes: record.changes.len(),
+            events: record.events.len(),
+            levels: record.levels.len(),
+            blocked_links: record.blocked_links.len(),
+            sent: record.sent.len(),
+            down_sets: record.down_sets.len(),
+            first_false_alarm: record.first_false_alarm,
+            slot: record.sent.last().copied(),
+            previous_tick: self.previous_tick,
         }
     }
 
     fn rewind_to(&mut self, position: &RecordPosition) {
-        let [flips, events, levels, blocked_links, sent, down_sets] = position.lengths;
-        let r = &mut self.record;
-        r.flips.truncate(flips);
-        for of in &mut r.by_pair {
-            of.truncate(of.partition_point(|index| (*index as usize) < flips));
+        let RecordPosition { changes, events, levels, blocked_links, sent, down_sets, .. } =
+            *position;
+        let record = &mut self.record;
+        record.changes.truncate(changes);
+        for indices in &mut record.by_pair {
+            indices.truncate(indices.partition_point(|index| (*index as usize) < changes));
         }
-        r.down_sets.truncate(down_sets);
-        r.wrong = position.wrong;
-        r.events.truncate(events);
-        r.levels.truncate(levels);
-        r.blocked_links.truncate(blocked_links);
-        r.sent.truncate(sent);
-        if let (Some(last), Some(slot)) = (r.sent.last_mut(), position.slot) {
+        record.down_sets.truncate(down_sets);
+        record.first_false_alarm = position.first_false_alarm;
+        record.events.truncate(events);
+        record.levels.truncate(levels);
+        record.blocked_links.truncate(blocked_links);
+        record.sent.truncate(sent);
+        if let (Some(last), Some(slot)) = (record.sent.last_mut(), position.slot) {
             *last = slot;
         }
-        (self.ticked, self.before) = (false, position.before);
+        (self.monitor_ticked, self.previous_tick) = (false, position.previous_tick);
     }
 }

@@ -1,6 +1,9 @@
 //! Computes the verdicts, metrics and task results at the playhead, and the timeline marks.
+//!
+//! A detector is *complete* if it suspects every crashed node, and *accurate* if it suspects no
+//! live node. In a pair of nodes, `by` monitors `of`. A [`Claim`] is a verdict's id and its label.
 
-use super::ground_truth::{DetectionOutcome, FaultKind, GroundTruth, LinkState};
+use super::ground_truth::{FaultKind, GroundTruth, LinkState};
 use super::params::Params;
 use super::record::{ProcessEventKind, Record};
 use check::analysis::quality::{DetectorTrace, QualityOfService};
@@ -94,9 +97,10 @@ impl ReportInput<'_> {
     pub fn false_suspicion(&self) -> Option<(NodeId, NodeId)> {
         let (down, suspects) = (self.truth.down(self.now), self.suspects());
         NodeSet::first(self.nodes()).minus(down).iter().find_map(|by| {
-            let (wrong, shown) = (suspects[by.index()].minus(down), self.params.pair().1);
+            let wrong = suspects[by.index()].minus(down);
+            let (_, monitored) = self.params.pair();
             let first = wrong.iter().next()?;
-            Some((by, if wrong.contains(shown) { shown } else { first }))
+            Some((by, if wrong.contains(monitored) { monitored } else { first }))
         })
     }
 
@@ -107,9 +111,9 @@ impl ReportInput<'_> {
 
     /// Returns the id of each task, with true if the task is complete.
     pub fn tasks(&self) -> Vec<(&'static str, bool)> {
-        let wrong = self.record.wrong[self.params.method() as usize];
+        let first_false_alarm = self.record.first_false_alarm[self.params.method() as usize];
         vec![
-            ("wrong", wrong.is_some_and(|at| at <= self.now)),
+            ("wrong", first_false_alarm.is_some_and(|at| at <= self.now)),
             ("unseen", self.has_undetected_one_way_fault()),
             ("calm", self.leader_survives_flapping()),
         ]
@@ -125,6 +129,7 @@ impl ReportInput<'_> {
     }
 
     fn completeness_verdict(&self) -> Verdict {
+        let (id, complete_label) = COMPLETE;
         let down = self.truth.down(self.now);
         let suspects = self.suspects();
         let up = NodeSet::first(self.nodes()).minus(down);
@@ -138,7 +143,7 @@ impl ReportInput<'_> {
                 "No node is down, so there is no crash to detect.".to_owned(),
             ),
             None => (
-                COMPLETE.1,
+                complete_label,
                 VerdictStatus::Holds,
                 "Every live node suspects every crashed node.".to_owned(),
             ),
@@ -148,7 +153,7 @@ impl ReportInput<'_> {
                 format!("{of} has crashed, and {by} does not suspect it."),
             ),
         };
-        Verdict::new(COMPLETE.0, label, status, reason)
+        Verdict::new(id, label, status, reason)
     }
 
     fn accuracy_verdict(&self) -> Verdict {
@@ -170,23 +175,19 @@ impl ReportInput<'_> {
                 "No live node suspects another live node.",
             )
             .waiting_unless(
-                self.now >= self.params.beat,
+                self.now >= self.params.heartbeat,
                 "The first heartbeat interval has not passed yet.",
             ),
             Some((by, of)) => {
-                let line = self.truth.link_state((of, by), self.now);
-                let outcome = DetectionOutcome::of(true, false, line);
+                let truth = match self.truth.link_state((of, by), self.now) {
+                    LinkState::Dead => "up, but its messages do not arrive",
+                    _ => "up, and its messages arrive",
+                };
                 Verdict::new(
                     "accurate",
                     "a live node is suspected now",
                     VerdictStatus::Violated,
-                    format!(
-                        "{by} suspects {of}, which is {}.",
-                        match outcome {
-                            DetectionOutcome::Partitioned => "up, but its messages do not arrive",
-                            _ => "up, and its messages arrive",
-                        }
-                    ),
+                    format!("{by} suspects {of}, which is {truth}."),
                 )
                 .since(since((by, of)))
             }
@@ -195,15 +196,18 @@ impl ReportInput<'_> {
 
     /// Checks that Raft has kept its first leader.
     fn leader_verdict(&self) -> Verdict {
-        let led = |event: &&super::record::ProcessEvent| {
+        let (id, stable_label) = STABLE_LEADER;
+        let is_new_leader = |event: &&super::record::ProcessEvent| {
             matches!(event.kind, ProcessEventKind::BecameLeader(_))
         };
-        let leaders: Vec<_> = self.record.until(self.now).iter().filter(led).collect();
+        let leaders: Vec<_> =
+            self.record.events_until(self.now).iter().filter(is_new_leader).collect();
+        // The second leader is the one that violates the claim.
         let since = leaders.get(1).map(|event| event.at);
         let count = leaders.len();
         let (status, label) = match count {
             0 => (VerdictStatus::Unknown, "no leader yet".to_owned()),
-            1 => (VerdictStatus::Holds, STABLE_LEADER.1.to_owned()),
+            1 => (VerdictStatus::Holds, stable_label.to_owned()),
             _ => (VerdictStatus::Violated, format!("{count} successive leaders")),
         };
         let reason = leaders.last().map_or_else(
@@ -218,25 +222,27 @@ impl ReportInput<'_> {
                 )
             },
         );
-        Verdict::new(STABLE_LEADER.0, label, status, reason).since(since)
+        Verdict::new(id, label, status, reason).since(since)
     }
 
     /// Counts the elections that started between `from` and the playhead.
     fn elections_since(&self, from: Time) -> usize {
-        let moments = self.record.until(self.now).iter();
-        moments
-            .filter(|m| m.at >= from && matches!(m.kind, ProcessEventKind::StartedElection(_)))
+        let events = self.record.events_until(self.now).iter();
+        events
+            .filter(|event| {
+                event.at >= from && matches!(event.kind, ProcessEventKind::StartedElection(_))
+            })
             .count()
     }
 
     fn quality_metrics(&self, quality: &QualityOfService) -> Vec<Metric> {
         let mean = |times: &[Time]| mean(&times.iter().copied().map(us).collect::<Vec<_>>());
-        let found = (self.detection().map(us), mean(&quality.detections));
         let rate = Metric::new("rate", "false suspicions per pair", quality.mistake_rate());
-        let right = Metric::percent("accuracy", "time correctly trusted", quality.query_accuracy());
+        let accuracy =
+            Metric::percent("accuracy", "time correctly trusted", quality.query_accuracy());
         let mut out = vec![
-            Metric::ms("detect", "time to detect a crash", found.0),
-            Metric::ms("detects", "mean detection time of all nodes", found.1),
+            Metric::ms("detect", "time to detect a crash", self.detection().map(us)),
+            Metric::ms("detects", "mean detection time of all nodes", mean(&quality.detections)),
             Metric::count("mistakes", "false suspicions", quality.mistakes.into()),
             rate.unit("per minute").decimals(2),
             Metric::ms(
@@ -245,7 +251,7 @@ impl ReportInput<'_> {
                 quality.mistake_recurrence_time(),
             ),
             Metric::ms("duration", "duration of a false suspicion", mean(&quality.durations)),
-            right.decimals(2),
+            accuracy.decimals(2),
         ];
         let [beats, probes, _] = self.record.sent_until(self.now);
         let per_s = |id, label, count: u64| {
@@ -266,42 +272,49 @@ impl ReportInput<'_> {
     fn detection(&self) -> Option<Time> {
         let crashed =
             |event: &&super::record::ProcessEvent| event.kind == ProcessEventKind::Crashed;
-        let crash = self.record.until(self.now).iter().find(crashed)?;
-        let (of, (first, _)) = (crash.node, self.params.pair());
+        let crash = self.record.events_until(self.now).iter().find(crashed)?;
+        let of = crash.node;
+        let (selected, _) = self.params.pair();
         let down = self.truth.down(self.now);
-        let mut candidates =
-            (0..self.nodes() as u8).map(|k| NodeId((first.0 + k) % self.nodes() as u8));
+        let mut candidates = (0..self.nodes() as u8)
+            .map(|offset| NodeId((selected.0 + offset) % self.nodes() as u8));
         let by = candidates.find(|by| *by != of && !down.contains(*by))?;
+        // Only the first crash counts, so the trace ends when the node restarts.
         let up_periods = self.record.up_periods(of);
         let until = up_periods.get(1).map_or(self.now, |(restart, _)| self.now.min(*restart));
-        let flips = self.record.outputs((by, of), self.params.method(), self.now);
+        let outputs = self.record.outputs((by, of), self.params.method(), self.now);
         let mut quality = QualityOfService::default();
-        quality.add(&DetectorTrace { transitions: &flips, up_intervals: &up_periods[..1], until });
+        quality.add(&DetectorTrace {
+            transitions: &outputs,
+            up_intervals: &up_periods[..1],
+            until,
+        });
         quality.detections.first().copied()
     }
 
     /// Returns true if a link has been down in one direction for twenty heartbeat intervals, and no
     /// heartbeat-based detector has a lasting suspicion of either end.
     fn has_undetected_one_way_fault(&self) -> bool {
-        let span = self.params.beat * 20;
+        let span = self.params.heartbeat * 20;
         let Some(from) = self.now.0.checked_sub(span.as_us()).map(Time) else { return false };
         let dead = |link, at| self.truth.link_state(link, at) == LinkState::Dead;
         let suspected = |at| {
-            let by = |method| suspects(self.record, self.nodes(), method, at);
-            let all = Method::HEARTBEAT_BASED.into_iter().flat_map(by);
+            let suspects_under = |method| suspects(self.record, self.nodes(), method, at);
+            let all = Method::HEARTBEAT_BASED.into_iter().flat_map(suspects_under);
             all.fold(NodeSet::default(), NodeSet::union)
         };
         // A suspicion that the fault causes persists, so ignore those that last only a few
         // heartbeats.
-        let now = suspected(self.now);
-        let before = suspected(self.now.saturating_sub(self.params.beat * 5));
-        let seen = now.minus(now.minus(before));
+        let suspected_now = suspected(self.now);
+        let suspected_earlier = suspected(self.now.saturating_sub(self.params.heartbeat * 5));
+        let is_lasting_suspect =
+            |node| suspected_now.contains(node) && suspected_earlier.contains(node);
         let nodes = NodeSet::first(self.nodes());
         nodes.iter().any(|a| {
             nodes.iter().any(|b| {
                 let one_way =
                     [from, self.now].iter().all(|at| dead((a, b), *at) && !dead((b, a), *at));
-                a != b && one_way && !seen.contains(a) && !seen.contains(b)
+                a != b && one_way && !is_lasting_suspect(a) && !is_lasting_suspect(b)
             })
         })
     }
@@ -310,18 +323,21 @@ impl ReportInput<'_> {
     /// of severe flapping.
     fn leader_survives_flapping(&self) -> bool {
         let params = self.params;
-        let begun = params.at;
+        let fault_start = params.fault_start;
         let three_periods = params.period * 3;
         let is_severe = params.raft
             && params.flap
             && params.loss >= Ratio::percent(90)
             && params.fault_duration >= three_periods;
-        let led = self
+        let had_leader = self
             .record
-            .until(begun)
+            .events_until(fault_start)
             .iter()
-            .any(|m| matches!(m.kind, ProcessEventKind::BecameLeader(_)));
-        is_severe && led && self.now >= begun + three_periods && self.elections_since(begun) == 0
+            .any(|event| matches!(event.kind, ProcessEventKind::BecameLeader(_)));
+        is_severe
+            && had_leader
+            && self.now >= fault_start + three_periods
+            && self.elections_since(fault_start) == 0
     }
 
     /// Returns the timeline marks.

@@ -27,20 +27,21 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
 
 /// Returns the simulator's configuration and the observer that records the run.
 pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster>, RecordWriter) {
-    let watch = params.watch();
+    let detectors = params.detectors();
     // Raft has no clients.
     let workload = Workload::new(params.nodes as u8, 0);
     let raft = params.raft.then(|| System { server: params.raft(), workload });
-    let cluster = Cluster { watch, raft };
+    let cluster = Cluster { detectors, raft };
     let nodes = params.nodes as usize;
     let mut setup = Setup::new(cluster, nodes, params.seed, params.network());
     setup.inputs = inputs;
     setup.limits = Limits { events, checkpoints: CHECKPOINTS, ..Limits::default() };
-    if params.crash > Time::ZERO {
+    // A crash time of zero means that the last node does not crash.
+    if params.crash_at > Time::ZERO {
         let crash = |_: &_, setup: &Setup<Cluster>| {
             vec![Intervention::Crash(NodeId(setup.nodes as u8 - 1))]
         };
-        setup.plan = vec![PlannedIntervention { at: params.crash, choose: crash }];
+        setup.plan = vec![PlannedIntervention { at: params.crash_at, choose: crash }];
     }
     setup.crashes = (params.crashes > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
@@ -48,16 +49,17 @@ pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster
         mean_interval: Time::us(60_000_000_000 / params.crashes),
         downtime: DOWNTIME..=DOWNTIME,
     });
-    let writer = RecordWriter::new(watch, setup.network.clone(), params.pair());
+    let writer = RecordWriter::new(detectors, setup.network.clone(), params.pair());
     (setup, writer)
 }
 
 /// Returns the time window of the suspicion chart, which extends slightly past `now`. `zoom` scales
 /// its default length.
 pub fn window(params: &Params, now: Time, zoom: f32) -> (Time, Time) {
-    let span = (params.beat * 60).max(params.timeout * 12).max(Time::s(1));
+    let default_span = (params.heartbeat * 60).max(params.timeout * 12).max(Time::s(1));
     let longest = longest_span(params.length, now);
-    let span = Time::us((span.as_us() as f32 * zoom) as u64).max(params.beat).min(longest);
+    let zoomed = Time::us((default_span.as_us() as f32 * zoom) as u64);
+    let span = zoomed.max(params.heartbeat).min(longest);
     let to = (now + span / 10).max(span);
     (to - span, to)
 }

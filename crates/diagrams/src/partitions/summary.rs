@@ -5,8 +5,8 @@ use scene::number;
 
 /// Summarizes two metrics, if both were measured: `rate`, the false suspicions per minute and pair,
 /// and `detect`, the detection time of one process in milliseconds.
-pub fn summarize(of: &dyn Fn(&str) -> Option<Summary>) -> Option<String> {
-    let (rate, detect) = (of("rate")?, of("detect")?);
+pub fn summarize(summary_of: &dyn Fn(&str) -> Option<Summary>) -> Option<String> {
+    let (rate, detect) = (summary_of("rate")?, summary_of("detect")?);
     Some(format!("With these settings {}; {}.", mistake_clause(rate), detection_clause(detect)))
 }
 
@@ -23,7 +23,7 @@ fn detection_clause(detect: Summary) -> String {
     let Some(values) = detect.statistics else {
         return "no crash was detected (the parameter crash schedules one)".to_owned();
     };
-    let [half, most] = [values.p50, values.p99].map(|ms| format_duration(ms * 1e3));
+    let [median, p99] = [values.p50, values.p99].map(|ms| format_duration(ms * 1e3));
     // With fewer than 100 runs, the 99th percentile is the maximum.
     let share = if detect.n < 100 { format!("all {}", detect.n) } else { "99 of 100".to_owned() };
     let missed = match detect.skipped {
@@ -31,7 +31,7 @@ fn detection_clause(detect: Summary) -> String {
         missed => format!(", and in {missed} more not before the end"),
     };
     format!(
-        "one node detects a crash within {half} in half of the runs, within {most} in \
+        "one node detects a crash within {median} in half of the runs, within {p99} in \
          {share}{missed}"
     )
 }
@@ -46,7 +46,9 @@ fn format_duration(us: f64) -> String {
         _ => (86_400e6, "days"),
     };
     let value = us / unit_us;
-    format!("{} {unit}", number::decimal(value, u32::from(value < 9.95)))
+    // A value that rounds to less than 10 gets one decimal.
+    let decimals = u32::from(value < 9.95);
+    format!("{} {unit}", number::decimal(value, decimals))
 }
 
 #[cfg(test)]

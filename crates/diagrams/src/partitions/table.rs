@@ -1,4 +1,7 @@
 //! Measures every detector under every kind of fault, with one auxiliary run per kind.
+//!
+//! Each run gives one row. Its fault affects process A, from a quarter of the run until its end.
+//! Process B represents the other processes.
 
 use super::cluster::Cluster;
 use super::params::{Direction, FaultyLinks, HeartbeatChoice, Params};
@@ -44,15 +47,15 @@ impl Scenario {
 
     /// Returns the row label.
     pub fn label(self) -> &'static str {
-        [
-            "healthy",
-            "degraded",
-            "flapping",
-            "A hears nothing",
-            "A is not heard",
-            "A isolated",
-            "A crashed",
-        ][self as usize]
+        match self {
+            Self::Healthy => "healthy",
+            Self::Degraded => "degraded",
+            Self::Flapping => "flapping",
+            Self::InboundLost => "A hears nothing",
+            Self::OutboundLost => "A is not heard",
+            Self::Full => "A isolated",
+            Self::Crash => "A crashed",
+        }
     }
 
     /// Returns the scenario's colour and marker shape.
@@ -70,34 +73,34 @@ impl Scenario {
     /// Builds the run of this scenario, keeping the reader's other settings.
     fn auxiliary_run(self, params: &Params) -> Run {
         // Scale the run with the timeout, but cap it so that a page computes it in a few seconds.
-        let beats = params.beat.max(params.timeout / 3).min(params.beat * 30);
+        let time_unit = params.heartbeat.max(params.timeout / 3).min(params.heartbeat * 30);
         let mut params = Params {
             faulty_links: FaultyLinks::Node,
             direction: Direction::Both,
             flap: self == Self::Flapping,
             loss: Ratio::ONE,
-            slow: Time::ZERO,
+            extra_delay: Time::ZERO,
             jitter: Time::ZERO,
             raft: false,
-            crash: Time::ZERO,
+            crash_at: Time::ZERO,
             crashes: 0,
-            at: beats * 40,
-            fault_duration: beats * 120,
-            length: beats * 160,
+            fault_start: time_unit * 40,
+            fault_duration: time_unit * 120,
+            length: time_unit * 160,
             ..params.clone()
         };
         let mut inputs = Vec::new();
         match self {
             Self::Healthy => params.loss = Ratio::ZERO,
             Self::Degraded => {
-                (params.loss, params.slow, params.jitter) =
-                    (Ratio::percent(10), params.p50, params.beat / 2);
+                (params.loss, params.extra_delay, params.jitter) =
+                    (Ratio::percent(10), params.p50, params.heartbeat / 2);
             }
             Self::InboundLost => params.direction = Direction::In,
             Self::OutboundLost => params.direction = Direction::Out,
             Self::Crash => {
                 params.loss = Ratio::ZERO;
-                let at = params.at;
+                let at = params.fault_start;
                 inputs.push(Input { at, intervention: Intervention::Crash(NodeId(0)) });
             }
             Self::Flapping | Self::Full => {}
@@ -124,7 +127,11 @@ pub enum Opinion {
 impl Opinion {
     /// Returns a short label.
     pub fn label(self) -> &'static str {
-        ["up", "down", "up and down"][self as usize]
+        match self {
+            Self::Up => "up",
+            Self::Down => "down",
+            Self::Both => "up and down",
+        }
     }
 }
 
@@ -152,34 +159,38 @@ pub struct Table {
     pub rows: Vec<(Scenario, [Cell; 6])>,
 }
 
-/// The process that monitors A.
-const B: NodeId = NodeId(1);
 const A: NodeId = NodeId(0);
+const B: NodeId = NodeId(1);
+
+/// Converts a rate per microsecond to thousandths per minute.
+const MILLI_PER_MINUTE: u64 = 60_000_000 * 1_000;
 
 impl Table {
     /// Simulates up to `events` more events. Returns false once all rows are complete.
     pub fn work(&mut self, params: &Params, events: u32) -> bool {
-        let all = || Batch::new(Scenario::ALL.map(|row| row.auxiliary_run(params)));
-        let batch = self.batch.get_or_insert_with(all);
-        let (ended, more) = (batch.work(events), batch.remaining() > 0);
+        let start_runs =
+            || Batch::new(Scenario::ALL.map(|scenario| scenario.auxiliary_run(params)));
+        let batch = self.batch.get_or_insert_with(start_runs);
+        let ended = batch.work(events);
+        let more = batch.remaining() > 0;
         if let Some(run) = ended {
             self.rows.push((run.key, Method::ALL.map(|method| cell(&run, method))));
-            self.compare();
+            self.update_identifiable();
         }
         more
     }
 
     /// Updates, for each cell, whether the opinions distinguish its fault from all others.
-    fn compare(&mut self) {
-        for index in 0..self.rows.len() {
-            for method in 0..6 {
-                let opinions = self.rows[index].1[method].opinions;
-                let others = self.rows.iter().enumerate().filter(|(other, _)| *other != index);
-                let others = others.map(|(_, row)| row.1[method].opinions);
-                let alone = others.clone().all(|other| other.0 != opinions.0);
-                let both = others.into_iter().all(|other| other != opinions);
-                let cell = &mut self.rows[index].1[method];
-                (cell.identifiable, cell.identifiable_by_pair) = (alone, both);
+    fn update_identifiable(&mut self) {
+        for column in 0..Method::ALL.len() {
+            let all: Vec<_> = self.rows.iter().map(|(_, cells)| cells[column].opinions).collect();
+            for (_, cells) in &mut self.rows {
+                let cell = &mut cells[column];
+                let (b_of_a, _) = cell.opinions;
+                // A count of 1 is the cell itself.
+                cell.identifiable = all.iter().filter(|(other, _)| *other == b_of_a).count() == 1;
+                cell.identifiable_by_pair =
+                    all.iter().filter(|other| **other == cell.opinions).count() == 1;
             }
         }
     }
@@ -187,16 +198,19 @@ impl Table {
 
 fn cell(run: &Run, method: Method) -> Cell {
     let (record, end) = (&run.record.record, run.end);
-    let begins = Time::us(end.as_us() / 4);
+    let fault_start = Time::us(end.as_us() / 4);
     let nodes = run.setup.nodes;
     let quality = record.quality(nodes, method, end);
-    let first = record.flips.iter().find(|change| {
-        let across = (change.by == A) != (change.note.node == A);
-        change.at >= begins && change.note.method == method && change.note.suspects && across
+    let first = record.changes.iter().find(|change| {
+        let involves_a = (change.by == A) != (change.note.node == A);
+        change.at >= fault_start
+            && change.note.method == method
+            && change.note.suspects
+            && involves_a
     });
     Cell {
-        detection_time: first.map(|change| change.at - begins),
-        false_milli: u64::from(quality.mistakes) * 60_000_000_000 / end.as_us().max(1),
+        detection_time: first.map(|change| change.at - fault_start),
+        false_milli: u64::from(quality.mistakes) * MILLI_PER_MINUTE / end.as_us().max(1),
         opinions: (opinion(record, (B, A), method, end), opinion(record, (A, B), method, end)),
         identifiable: false,
         identifiable_by_pair: false,
@@ -204,9 +218,9 @@ fn cell(run: &Run, method: Method) -> Cell {
 }
 
 fn opinion(record: &Record, pair: (NodeId, NodeId), method: Method, end: Time) -> Opinion {
-    let half = Time::us(end.as_us() / 8 * 5);
+    let fault_middle = Time::us(end.as_us() / 8 * 5);
     let outputs = record.outputs(pair, method, end);
-    let changes = outputs.iter().filter(|(at, _)| *at > half).count();
+    let changes = outputs.iter().filter(|(at, _)| *at > fault_middle).count();
     match quality::is_suspected_at(&outputs, end) {
         _ if changes > 1 => Opinion::Both,
         true => Opinion::Down,
@@ -216,7 +230,7 @@ fn opinion(record: &Record, pair: (NodeId, NodeId), method: Method, end: Time) -
 
 /// Returns the note that explains the cells.
 pub fn note(params: &Params) -> &'static str {
-    match params.beats {
+    match params.topology {
         HeartbeatChoice::All => {
             "Bold: first suspicion. Below: false suspicions. Tick: B can identify the fault."
         }

@@ -1,4 +1,6 @@
 //! The objects that a user can point at, their tooltips, and the objects highlighted with them.
+//!
+//! In a pair of processes, `by` monitors `of`, so the relevant link runs from `of` to `by`.
 
 use super::draw::Picture;
 use super::ground_truth::{DetectionOutcome, FaultKind};
@@ -37,27 +39,29 @@ pub fn describe(picture: &Picture<'_>, target: &Target) -> Option<String> {
     let params = picture.params;
     if let Some(shared) = target.decode() {
         return match shared {
-            RunTarget::Process(name) => process(picture, named(params, name)?),
-            RunTarget::Link(ends) => Some(link(picture, pair(params, ends)?)),
-            RunTarget::Message(id) => message(picture, id),
+            RunTarget::Process(name) => describe_process(picture, node_named(params, name)?),
+            RunTarget::Link(ends) => Some(describe_link(picture, pair(params, ends)?)),
+            RunTarget::Message(id) => describe_message(picture, id),
             _ => None,
         };
     }
     match target.decode()? {
-        DetectorTarget::Suspicion(ends) => Some(suspicion(picture, pair(params, ends)?)),
-        DetectorTarget::Connectivity(ends) => Some(connectivity(picture, pair(params, ends)?)),
-        DetectorTarget::Detector(index) => detector(picture, index),
+        DetectorTarget::Suspicion(ends) => Some(describe_suspicion(picture, pair(params, ends)?)),
+        DetectorTarget::Connectivity(ends) => {
+            Some(describe_connectivity(picture, pair(params, ends)?))
+        }
+        DetectorTarget::Detector(index) => describe_detector(picture, index),
         DetectorTarget::Fault(label) => {
             let kind = FaultKind::ALL.into_iter().find(|kind| kind.label() == label)?;
-            let now = if kind == FaultKind::of(params) {
+            let note = if kind == FaultKind::of(params) {
                 " This run has this kind of fault."
             } else {
                 ""
             };
-            Some(format!("{}{now}", kind.meaning()))
+            Some(format!("{}{note}", kind.meaning()))
         }
-        DetectorTarget::Row(row) => cell(picture, row, None),
-        DetectorTarget::Cell(row, column) => cell(picture, row, Some(column)),
+        DetectorTarget::Row(row) => describe_cell(picture, row, None),
+        DetectorTarget::Cell(row, column) => describe_cell(picture, row, Some(column)),
         DetectorTarget::Belief(_) => None,
     }
 }
@@ -65,18 +69,20 @@ pub fn describe(picture: &Picture<'_>, target: &Target) -> Option<String> {
 /// Returns the targets that are highlighted together with `target`.
 pub fn related(picture: &Picture<'_>, target: &Target) -> Vec<Target> {
     let (params, nodes) = (picture.params, NodeSet::first(picture.params.nodes as usize));
-    let cells = || nodes.iter().flat_map(|by| nodes.iter().map(move |of| (by, of)));
-    let code = |(by, of)| Target::from(DetectorTarget::Suspicion(ServerPair(by, of)));
+    let all_pairs = || nodes.iter().flat_map(|by| nodes.iter().map(move |of| (by, of)));
+    let suspicion_target = |(by, of)| Target::from(DetectorTarget::Suspicion(ServerPair(by, of)));
+    // The target is decoded twice: as the shared type, and as this diagram's type.
     match (target.decode(), target.decode()) {
-        // Highlight the suspicions of this process.
+        // Highlight the suspicions against this process.
         (Some(RunTarget::Process(name)), _) => {
-            let node = named(params, name);
-            let by = cells().filter(|(by, of)| Some(*of) == node && suspects(picture, (*by, *of)));
-            by.map(code).collect()
+            let node = node_named(params, name);
+            let against =
+                all_pairs().filter(|(by, of)| Some(*of) == node && suspects(picture, (*by, *of)));
+            against.map(suspicion_target).collect()
         }
-        (Some(RunTarget::Link(ends)), _) => {
-            pair(params, ends).map_or_else(Vec::new, |(a, b)| vec![code((a, b)), code((b, a))])
-        }
+        (Some(RunTarget::Link(ends)), _) => pair(params, ends).map_or_else(Vec::new, |(a, b)| {
+            vec![suspicion_target((a, b)), suspicion_target((b, a))]
+        }),
         (_, Some(DetectorTarget::Suspicion(ends) | DetectorTarget::Connectivity(ends))) => {
             let link = |(a, b): (NodeId, NodeId)| RunTarget::Link(ServerPair(a.min(b), a.max(b)));
             pair(params, ends).map(link).map(Target::from).into_iter().collect()
@@ -85,7 +91,7 @@ pub fn related(picture: &Picture<'_>, target: &Target) -> Vec<Target> {
     }
 }
 
-fn named(params: &Params, name: &str) -> Option<NodeId> {
+fn node_named(params: &Params, name: &str) -> Option<NodeId> {
     crate::kit::parts::menu::process_named(params.names(), name)
 }
 
@@ -113,27 +119,29 @@ fn names(nodes: impl Iterator<Item = NodeId>) -> String {
     if names.is_empty() { "no node".to_owned() } else { names.join(", ") }
 }
 
-fn process(picture: &Picture<'_>, node: NodeId) -> Option<String> {
+fn describe_process(picture: &Picture<'_>, node: NodeId) -> Option<String> {
     let nodes = NodeSet::first(picture.params.nodes as usize);
-    let by = names(nodes.iter().filter(|by| suspects(picture, (*by, node))));
+    let suspected_by = names(nodes.iter().filter(|by| suspects(picture, (*by, node))));
     let (world, down) = (picture.run.playhead(), picture.truth.down(picture.now()));
     if down.contains(node) {
-        return Some(format!("{node} has crashed. Suspected by {by}."));
+        return Some(format!("{node} has crashed. Suspected by {suspected_by}."));
     }
     let state = if world.paused(node) { "is paused" } else { "is up" };
     let suspected = names(nodes.iter().filter(|of| suspects(picture, (node, *of))));
     let raft = world.state(node)?.server().map_or_else(String::new, |server| {
         format!(" {} term {} of Raft.", text::role(server.role()), server.term())
     });
-    Some(format!("{node} {state}. It suspects {suspected}, and is suspected by {by}.{raft}"))
+    Some(format!(
+        "{node} {state}. It suspects {suspected}, and is suspected by {suspected_by}.{raft}"
+    ))
 }
 
-fn link(picture: &Picture<'_>, (a, b): (NodeId, NodeId)) -> String {
-    let line = |direction| picture.truth.link_state(direction, picture.now()).meaning();
-    format!("Link {a} to {b}: {}. In the other direction: {}.", line((a, b)), line((b, a)))
+fn describe_link(picture: &Picture<'_>, (a, b): (NodeId, NodeId)) -> String {
+    let effect = |direction| picture.truth.link_state(direction, picture.now()).meaning();
+    format!("Link {a} to {b}: {}. In the other direction: {}.", effect((a, b)), effect((b, a)))
 }
 
-fn message(picture: &Picture<'_>, id: u32) -> Option<String> {
+fn describe_message(picture: &Picture<'_>, id: u32) -> Option<String> {
     let flight = picture.run.playhead().in_flight_messages().find(|flight| flight.id.0 == id)?;
     let end = if flight.loss.is_some() { "will be lost" } else { "arrives" };
     Some(format!(
@@ -147,7 +155,7 @@ fn message(picture: &Picture<'_>, id: u32) -> Option<String> {
 }
 
 /// Describes one process's opinion of another, with its start time and its correctness.
-fn suspicion(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
+fn describe_suspicion(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
     let (record, now) = (&picture.run.record().record, picture.now());
     let method = picture.params.method();
     let since = record.outputs((by, of), method, now).last().map_or(Time::ZERO, |(at, _)| *at);
@@ -164,29 +172,30 @@ fn suspicion(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
     format!("{by} has {verb} {of} since {since} s, {truth}. ({})", text::method(method))
 }
 
-fn connectivity(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
-    let now = picture.truth.link_state((of, by), picture.now()).meaning();
-    format!("The link from {of} to {by} over time. Now: {now}. No node can see this row.")
+fn describe_connectivity(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> String {
+    let effect = picture.truth.link_state((of, by), picture.now()).meaning();
+    format!("The link from {of} to {by} over time. Now: {effect}. No node can see this row.")
 }
 
-fn detector(picture: &Picture<'_>, index: usize) -> Option<String> {
+fn describe_detector(picture: &Picture<'_>, index: usize) -> Option<String> {
     let method = *Method::ALL.get(index)?;
     let (by, of) = picture.params.pair();
     let rule = text::rule(method);
     let level = picture.run.playhead().state(by).map_or_else(String::new, |state| {
-        let milli = state.watch.level_milli(&picture.params.watch(), method, of);
+        let milli = state.detectors.level_milli(&picture.params.detectors(), method, of);
         format!(" {by}'s suspicion of {of} is at {} % of the threshold.", milli / 10)
     });
     Some(format!("{} {rule}.{level}", crate::kit::parts::text::capitalize(text::method(method))))
 }
 
 /// Describes a cell in the table of faults, or a row header if `column` is `None`.
-fn cell(picture: &Picture<'_>, row: usize, column: Option<usize>) -> Option<String> {
+fn describe_cell(picture: &Picture<'_>, row: usize, column: Option<usize>) -> Option<String> {
     let name = Scenario::ALL.get(row)?.label();
     let Some(column) = column else {
         return Some(format!("Fault at A: {name}."));
     };
-    let cell = picture.table.rows.get(row)?.1.get(column)?;
+    let (_, cells) = picture.table.rows.get(row)?;
+    let cell = cells.get(column)?;
     let first = cell.detection_time.map_or_else(
         || "no node is suspected".to_owned(),
         |at| format!("first suspicion after {}", duration(at.as_us())),

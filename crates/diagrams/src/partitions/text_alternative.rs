@@ -3,7 +3,7 @@
 use super::belief::{half_life, probability_up};
 use super::draw::Picture;
 use super::ground_truth::{DetectionOutcome, FaultKind};
-use super::params::{LowerPanel, Params};
+use super::params::{DetectorPanel, Params};
 use super::table::Table;
 use super::text;
 use figure::TextAlternative;
@@ -15,9 +15,9 @@ use scene::number;
 /// Returns the selected chart as text: the suspicions and their levels, the table of faults, or the
 /// probability that a silent node is up.
 pub fn text_alternative(picture: &Picture<'_>) -> TextAlternative {
-    match picture.params.below {
-        LowerPanel::Table if !picture.table.rows.is_empty() => of_table(picture.table),
-        LowerPanel::Belief => of_belief(picture.params),
+    match picture.params.panel {
+        DetectorPanel::Table if !picture.table.rows.is_empty() => of_table(picture.table),
+        DetectorPanel::Belief => of_belief(picture.params),
         _ => of_suspicions(picture),
     }
 }
@@ -32,8 +32,10 @@ fn of_suspicions(picture: &Picture<'_>) -> TextAlternative {
     let pairs = pairs.filter(|(by, of)| by != of);
     let mut rows: Vec<_> = pairs.map(|pair| row(picture, pair, params.method())).collect();
     let others = Method::ALL.into_iter().filter(|method| *method != params.method());
-    let watched = others.filter(|_| up.contains(params.pair().0));
-    rows.extend(watched.map(|method| row(picture, params.pair(), method)));
+    let (monitor, _) = params.pair();
+    if up.contains(monitor) {
+        rows.extend(others.map(|method| row(picture, params.pair(), method)));
+    }
     let (kind, links) = (FaultKind::of(params).label(), FaultKind::describe(params));
     TextAlternative {
         caption: format!("{kind} ({links}); suspicions at {now} s"),
@@ -53,23 +55,31 @@ fn of_suspicions(picture: &Picture<'_>) -> TextAlternative {
 
 fn row(picture: &Picture<'_>, (by, of): (NodeId, NodeId), method: Method) -> Vec<String> {
     let (truth, now, world) = (picture.truth, picture.now(), picture.run.playhead());
-    let line = truth.link_state((of, by), now);
+    let link_state = truth.link_state((of, by), now);
     let level = world.state(by).map(|state| {
-        let milli = state.watch.level_milli(&picture.params.watch(), method, of);
+        let milli = state.detectors.level_milli(&picture.params.detectors(), method, of);
         format!("{} % of the threshold", milli / 10)
     });
     let suspected = picture.suspects(method)[by.index()].contains(of);
-    let outcome = DetectionOutcome::of(suspected, truth.down(now).contains(of), line);
-    let cells =
-        [by.to_string(), of.to_string(), line.label().to_owned(), text::method(method).to_owned()];
+    let outcome = DetectionOutcome::of(suspected, truth.down(now).contains(of), link_state);
+    let cells = [
+        by.to_string(),
+        of.to_string(),
+        link_state.label().to_owned(),
+        text::method(method).to_owned(),
+    ];
     cells.into_iter().chain([level.unwrap_or_default(), outcome.label().to_owned()]).collect()
 }
 
 fn of_belief(params: &Params) -> TextAlternative {
     let percent = |probability: f64| format!("{} %", format_short(100.0 * probability));
     let (up, loss) = params.belief_inputs();
-    let row = |beats: u32| {
-        vec![beats.to_string(), percent(probability_up(up, loss, beats)), percent(half_life(beats))]
+    let row = |missed: u32| {
+        vec![
+            missed.to_string(),
+            percent(probability_up(up, loss, missed)),
+            percent(half_life(missed)),
+        ]
     };
     TextAlternative {
         caption: "The probability that a silent node is up".to_owned(),
@@ -89,19 +99,20 @@ fn of_table(table: &Table) -> TextAlternative {
                 (false, true) => "only if A is asked too",
                 (false, false) => "no",
             };
+            let (b_of_a, a_of_b) = cell.opinions;
             rows.push(vec![
                 row.label().to_owned(),
                 text::method(method).to_owned(),
                 cell.detection_time
                     .map_or_else(|| "not noticed".to_owned(), |at| number::duration(at.as_us())),
                 number::fixed(cell.false_milli as i64, 1),
-                cell.opinions.0.label().to_owned(),
-                cell.opinions.1.label().to_owned(),
+                b_of_a.label().to_owned(),
+                a_of_b.label().to_owned(),
                 identifiable.to_owned(),
             ]);
         }
     }
-    let head = [
+    let header = [
         "kind of fault",
         "detector",
         "first suspicion after",
@@ -112,7 +123,7 @@ fn of_table(table: &Table) -> TextAlternative {
     ];
     TextAlternative {
         caption: "Each detector's reaction to each kind of fault".to_owned(),
-        header: head.map(str::to_owned).into(),
+        header: header.map(str::to_owned).into(),
         rows,
     }
 }

@@ -7,7 +7,7 @@ use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
 use scene::{Rect, Scene, Shape, Token, number};
 
 /// The largest number of missed heartbeats on the x axis.
-const BEATS: u32 = 10;
+const MISSED_MAX: u32 = 10;
 
 /// Draws the curves into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
@@ -18,23 +18,24 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         trace,
         shape,
         token,
-        samples: (0..=BEATS)
-            .map(|beats| Sample {
+        samples: (0..=MISSED_MAX)
+            .map(|missed| Sample {
                 label: format!(
-                    "{} % likely to be up after {beats} missed heartbeats",
-                    format_short(100.0 * value(beats))
+                    "{} % likely to be up after {missed} missed heartbeats",
+                    format_short(100.0 * value(missed))
                 ),
-                target: DetectorTarget::Belief(beats).into(),
-                ..Sample::at(f64::from(beats), 100.0 * value(beats))
+                target: DetectorTarget::Belief(missed).into(),
+                ..Sample::at(f64::from(missed), 100.0 * value(missed))
             })
             .collect(),
     };
-    let share = |ppm: u64| number::fixed((ppm / 10) as i64, 1);
+    // `fixed` takes thousandths, and a thousandth of a percent is 10 ppm.
+    let percent = |ppm: u64| number::fixed((ppm / 10) as i64, 1);
     let series = [
         curve(
-            format!("Bayes, {} % lost", share((loss * 1e6) as u64)),
+            format!("Bayes, {} % lost", percent((loss * 1e6) as u64)),
             (SeriesStyle::Points, Shape::Circle, Token::Blue),
-            &|beats| probability_up(up, loss, beats),
+            &|missed| probability_up(up, loss, missed),
         ),
         curve(
             "half-life rule of thumb".to_owned(),
@@ -42,9 +43,9 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             &half_life,
         ),
     ];
-    let x = Axis::linear("missed heartbeats in a row", (0.0, f64::from(BEATS)), 10);
+    let x = Axis::linear("missed heartbeats in a row", (0.0, f64::from(MISSED_MAX)), 10);
     let y = Axis::linear("probability that the node is up, %", (0.0, 100.0), 5);
-    let note = format!("prior probability: {} %", share(params.prior.into()));
+    let note = format!("prior probability: {} %", percent(params.prior.into()));
     let chart = LineChart { x: &x, y: &y, note: &note, series: &series, rules: &[] };
     let inside_margins = Rect::new(area.x + 14.0, area.y + 12.0, area.w - 28.0, area.h - 22.0);
     chart.draw_beside_a_table(scene, inside_margins);

@@ -33,13 +33,14 @@ pub fn draw(current: FaultKind, area: Rect, scene: &mut Scene) {
     for (index, kind) in FaultKind::ALL.into_iter().enumerate() {
         let rect = Rect { x: area.x + index as f32 * (width + gap), w: width, ..area };
         if kind == current {
-            scene.rect(rect, CORNER_RADIUS, Style::fill(kind.marker().0).alpha(28));
+            scene.rect(rect, CORNER_RADIUS, Style::fill(kind.colour()).alpha(28));
             scene.rect(rect, CORNER_RADIUS, Style::stroke(Token::Ink, 2.0));
         } else {
             scene.rect(rect, CORNER_RADIUS, Style::stroke(Token::Line, 1.25));
         }
         let (title, description) = TEXTS[index];
-        let (wide, x) = (width >= WIDE_CARD_WIDTH && area.h >= WIDE_CARD_HEIGHT, rect.center().x);
+        let wide = width >= WIDE_CARD_WIDTH && area.h >= WIDE_CARD_HEIGHT;
+        let x = rect.center().x;
         let style = TextStyle::new(if wide { 16.0 } else { 13.0 }).bold().middle();
         let title = if wide && kind == FaultKind::Full { "Full partition" } else { title };
         scene.text(Point::new(x, rect.y + style.font.size + top_padding), title, style);
@@ -48,14 +49,14 @@ pub fn draw(current: FaultKind, area: Rect, scene: &mut Scene) {
             scene.text(Point::new(x, rect.bottom() - bottom_padding), description, small);
         }
         let y = rect.center().y + if wide { 2.0 } else { 10.0 };
-        nodes(kind, Rect::new(rect.x, y, width, 0.0), wide, scene);
+        draw_nodes(kind, Rect::new(rect.x, y, width, 0.0), wide, scene);
         let label = format!("{title}: {description}");
         scene.add_hit(Hit::new(DetectorTarget::Fault(kind.label()), label, rect));
     }
 }
 
 /// Draws the nodes A and B at the ends of `line`, and both directions of their link.
-fn nodes(kind: FaultKind, line: Rect, wide: bool, scene: &mut Scene) {
+fn draw_nodes(kind: FaultKind, line: Rect, wide: bool, scene: &mut Scene) {
     let (radius, margin) = if wide { (13.0, 11.0) } else { (8.5, 3.0) };
     let a = Point::new(line.x + margin + radius, line.y);
     let b = Point::new(line.right() - margin - radius, line.y);
@@ -65,13 +66,13 @@ fn nodes(kind: FaultKind, line: Rect, wide: bool, scene: &mut Scene) {
     }
     let (dx, dy) = (radius + 1.0, radius * 0.2 + 5.0);
     let outward = if kind == FaultKind::Asymmetric { FaultKind::Healthy } else { kind };
-    arrow(outward, a.offset(dx, -dy), b.offset(-dx, -dy), scene);
-    arrow(kind, b.offset(-dx, dy), a.offset(dx, dy), scene);
+    draw_arrow(outward, a.offset(dx, -dy), b.offset(-dx, -dy), scene);
+    draw_arrow(kind, b.offset(-dx, dy), a.offset(dx, dy), scene);
 }
 
 /// Draws one direction of a link.
-fn arrow(kind: FaultKind, from: Point, to: Point, scene: &mut Scene) {
-    let style = Style::stroke(kind.marker().0, 2.5);
+fn draw_arrow(kind: FaultKind, from: Point, to: Point, scene: &mut Scene) {
+    let style = Style::stroke(kind.colour(), 2.5);
     let mut head = style;
     match kind {
         FaultKind::Healthy => scene.line(from, to, style),

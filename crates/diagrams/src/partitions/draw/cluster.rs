@@ -26,10 +26,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let field = Rect { y: area.y + top_margin, h: area.h - vertical_margins, ..area };
     let nodes = picture.params.nodes as usize;
     let view = ClusterView { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
-    view.links(scene);
-    view.messages(scene);
-    view.nodes(scene);
-    view.labels(area, scene);
+    view.draw_links(scene);
+    view.draw_messages(scene);
+    view.draw_nodes(scene);
+    view.draw_labels(area, scene);
 }
 
 struct ClusterView<'a> {
@@ -38,7 +38,7 @@ struct ClusterView<'a> {
 }
 
 impl ClusterView<'_> {
-    fn at(&self, node: NodeId) -> Point {
+    fn position(&self, node: NodeId) -> Point {
         self.ring.slots[node.index()].at
     }
 
@@ -49,8 +49,9 @@ impl ClusterView<'_> {
 
     /// Returns the end points of one direction of a link, offset from the opposite direction.
     fn ends(&self, (from, to): (NodeId, NodeId)) -> (Point, Point) {
-        let (a, b) = (self.at(from), self.at(to));
+        let (a, b) = (self.position(from), self.position(to));
         let length = a.distance(b).max(1.0);
+        // The offset is perpendicular to the link, so it flips with the direction.
         let (dx, dy) =
             ((b.y - a.y) / length * DIRECTION_OFFSET, (a.x - b.x) / length * DIRECTION_OFFSET);
         let (a, b) = (a.offset(dx, dy), b.offset(dx, dy));
@@ -58,24 +59,25 @@ impl ClusterView<'_> {
         (a.toward(b, self.ring.radius + tail_gap), b.toward(a, self.ring.radius + head_gap))
     }
 
-    fn links(&self, scene: &mut Scene) {
+    fn draw_links(&self, scene: &mut Scene) {
         let now = self.picture.now();
         for direction in self.pairs().filter(|(a, b)| a != b) {
             link(scene, self.ends(direction), self.picture.truth.link_state(direction, now));
         }
-        self.link_hits(scene);
+        self.add_link_hits(scene);
     }
 
-    fn link_hits(&self, scene: &mut Scene) {
+    fn add_link_hits(&self, scene: &mut Scene) {
         for (a, b) in self.pairs().filter(|(a, b)| a < b) {
-            let (from, to) = (self.at(a), self.at(b));
+            let (from, to) = (self.position(a), self.position(b));
             let rect = Rect::around(from.lerp(to, 0.42), 10.0, 10.0);
             let state = |direction| self.picture.truth.link_state(direction, self.picture.now());
             let (forward, back) = (state((a, b)), state((b, a)));
             let label = format!("Link {a} to {b}: {}, back: {}", forward.label(), back.label());
             // Use the legend symbol of the worse direction, because the reader is looking for
-            // faults.
-            let symbol_id = if forward as u8 > back as u8 { forward } else { back }.symbol_id();
+            // faults. `LinkState` lists its variants from `Good` to `Dead`.
+            let worse = if forward as u8 > back as u8 { forward } else { back };
+            let symbol_id = worse.symbol_id();
             let hit =
                 Hit::pointer_only(RunTarget::Link(ServerPair(a, b)), label, rect).symbol(symbol_id);
             let reach = self.ring.radius + 2.0;
@@ -83,15 +85,16 @@ impl ClusterView<'_> {
         }
     }
 
-    fn messages(&self, scene: &mut Scene) {
+    fn draw_messages(&self, scene: &mut Scene) {
         let now = self.picture.now();
         for flight in self.picture.run.playhead().in_flight_messages() {
             let (from, to) = self.ends((flight.from, flight.to));
             let flight_us = flight.due.saturating_sub(flight.sent).as_us().max(1) as f32;
             let progress = now.saturating_sub(flight.sent).as_us() as f32 / flight_us;
+            // A lost message travels only half of the link.
             let progress = if flight.loss.is_some() { progress / 2.0 } else { progress };
             let at = from.lerp(to, progress.min(1.0));
-            let (symbol_id, shape, size, style) = kind(&flight.msg);
+            let (symbol_id, shape, size, style) = message_style(&flight.msg);
             scene.mark(at, shape, size, style);
             let label = format!("Message from {} to {}", flight.from, flight.to);
             let target = RunTarget::Message(flight.id.0);
@@ -102,7 +105,7 @@ impl ClusterView<'_> {
     }
 
     /// Writes beside each node its role in Raft and the nodes that it suspects, where they fit.
-    fn labels(&self, area: Rect, scene: &mut Scene) {
+    fn draw_labels(&self, area: Rect, scene: &mut Scene) {
         let (params, world) = (self.picture.params, self.picture.run.playhead());
         for (index, suspects) in self.picture.suspects(params.method()).into_iter().enumerate() {
             let node = NodeId(index as u8);
@@ -118,10 +121,11 @@ impl ClusterView<'_> {
             };
             let style = TextStyle::new(14.0);
             let style = if suspects.is_empty() { style.muted() } else { style.bold() };
-            let is_left = self.at(node).x < area.center().x - 1.0;
+            let is_left = self.position(node).x < area.center().x - 1.0;
             let (side, style) = if is_left { (-1.0, style.end()) } else { (1.0, style) };
             let (label_gap, first_line_dy, line_height) = (14.0, -8.0, 18.0);
-            let at = self.at(node).offset(side * (self.ring.radius + label_gap), first_line_dy);
+            let at =
+                self.position(node).offset(side * (self.ring.radius + label_gap), first_line_dy);
             first_fit(scene, area, at, &[&opinion], style);
             first_fit(
                 scene,
@@ -133,7 +137,7 @@ impl ClusterView<'_> {
         }
     }
 
-    fn nodes(&self, scene: &mut Scene) {
+    fn draw_nodes(&self, scene: &mut Scene) {
         let suspects = self.picture.suspects(self.picture.params.method());
         let down = self.picture.truth.down(self.picture.now());
         for (index, position) in self.ring.slots.iter().enumerate() {
@@ -142,22 +146,23 @@ impl ClusterView<'_> {
             let (crashed, paused) = (down.contains(node), world.paused(node));
             let server = world.state(node).and_then(|state| state.server());
             let role = server.map(protocols::store::raft::State::role);
-            let disc = ProcessMarker { crashed, paused, role };
-            disc.draw(scene, position.at, radius);
+            let marker = ProcessMarker { crashed, paused, role };
+            marker.draw(scene, position.at, radius);
             let text_style = TextStyle::new(14.0).bold().middle();
             let text_style = if crashed { text_style.muted() } else { text_style };
             scene.text_middle(position.at, node.to_string(), text_style);
-            let by = suspects
+            let live_monitors = suspects
                 .iter()
                 .enumerate()
-                .filter(|(by, set)| set.contains(node) && !down.contains(NodeId(*by as u8)));
-            let by = by.count();
-            if by > 0 {
+                .filter(|(monitor, _)| !down.contains(NodeId(*monitor as u8)));
+            let suspicion_count =
+                live_monitors.filter(|(_, suspected)| suspected.contains(node)).count();
+            if suspicion_count > 0 {
                 let at = position.at.offset(radius * 0.8, -radius * 0.8);
-                badge(scene, at, by);
+                badge(scene, at, suspicion_count);
                 let hit = Hit::pointer_only(
                     RunTarget::Process(&node.to_string()),
-                    format!("{by} suspect {node}"),
+                    format!("{suspicion_count} suspect {node}"),
                     Rect::around(at, BADGE_RADIUS, BADGE_RADIUS),
                 );
                 scene.add_hit(hit.symbol("suspected"));
@@ -177,12 +182,12 @@ impl ClusterView<'_> {
             } else {
                 "up"
             };
-            let label = format!("{node}, {state}, suspected by {by}{term}");
+            let label = format!("{node}, {state}, suspected by {suspicion_count}{term}");
             let hit_radius = radius.max(14.0);
             let rect = Rect::around(position.at, hit_radius, hit_radius);
             scene.add_hit(
                 Hit::new(RunTarget::Process(&node.to_string()), label, rect)
-                    .symbol(disc.symbol_id()),
+                    .symbol(marker.symbol_id()),
             );
         }
     }
@@ -281,7 +286,7 @@ pub const PROBE: MessageStyle = ("probe", Shape::Diamond, 4.0, Style::fill(Token
 pub const RAFT: MessageStyle = ("raft", Shape::Square, 3.5, Style::fill(Token::Blue));
 
 /// Returns the appearance of a message.
-pub fn kind(msg: &Msg) -> MessageStyle {
+pub fn message_style(msg: &Msg) -> MessageStyle {
     match msg {
         Msg::Detector(monitor::Msg::Swim(_)) => PROBE,
         Msg::Detector(_) => HEARTBEAT,

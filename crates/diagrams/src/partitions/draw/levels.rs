@@ -1,4 +1,5 @@
-//! Draws one process's suspicion of another over time.
+//! Draws the suspicion that the monitoring process (`by`) has of the monitored one (`of`) over
+//! time.
 //!
 //! A chart shows the suspicion level of each detector. The rows below it show the state of the link
 //! and the periods in which each detector suspected the other process.
@@ -58,9 +59,9 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules };
     chart.draw_beside_a_table(scene, rect);
     let rows = Rows { picture, chart: &chart, rect, from };
-    rows.truth(scene);
+    rows.draw_link_row(scene);
     for (row, method) in Method::ALL.into_iter().enumerate() {
-        rows.suspicions(row + 1, method, scene);
+        rows.draw_suspicions(row + 1, method, scene);
     }
 }
 
@@ -70,27 +71,31 @@ fn curve(picture: &Picture<'_>, method: Method, window: &Range<Time>) -> Series 
     let levels = &picture.run.record().record.levels;
     let first = levels.partition_point(|level| level.at < window.start);
     let last = levels.partition_point(|level| level.at <= picture.now());
-    let part = |share: u64| Time::us((window.end - window.start).as_us() / share);
-    let shown = downsample(&levels[first..last], method as usize, part(COLUMNS));
+    let window_divided_by = |parts: u64| Time::us((window.end - window.start).as_us() / parts);
+    let shown = downsample(&levels[first..last], method as usize, window_divided_by(COLUMNS));
+    // Levels are stored in thousandths. An index outside the curve counts as 0.
     let percent = |index: usize| {
         let levels: Option<&&SuspicionLevels> = shown.get(index);
         levels.map_or(0.0, |levels| f64::from(levels.by_method[method as usize]) / 10.0)
     };
     let mut samples: Vec<Sample> = Vec::new();
     let (mut next_peak_from, name) = (Time::ZERO, text::method(method));
-    let gap = part(COLUMNS / 2) + picture.params.beat / 2;
+    // Downsampling can leave two columns between points, and samples are under half a heartbeat
+    // apart.
+    let sample_gap_max = window_divided_by(COLUMNS / 2) + picture.params.heartbeat / 2;
     for (index, current) in shown.iter().enumerate() {
+        // At the first point, this wraps to an index outside the curve.
         let before = index.wrapping_sub(1);
-        if shown.get(before).is_some_and(|before| current.at - before.at > gap) {
+        if shown.get(before).is_some_and(|before| current.at - before.at > sample_gap_max) {
             // The monitoring node was down, so leave a gap in the curve.
             samples.push(Sample { x: current.at.as_s_f64(), ..Sample::default() });
         }
         let level = percent(index);
         let mut sample = Sample::at(current.at.as_s_f64(), level.min(LEVEL_MAX));
-        let peaks =
+        let is_peak =
             current.at >= next_peak_from && percent(before) < level && percent(index + 1) < level;
-        if peaks || index + 1 == shown.len() {
-            next_peak_from = current.at + part(PEAKS);
+        if is_peak || index + 1 == shown.len() {
+            next_peak_from = current.at + window_divided_by(PEAKS);
             sample.label = format!("{name}: {level:.0} % of its threshold at {} s", current.at);
             sample.target = DetectorTarget::Detector(method as usize).into();
         }
@@ -162,7 +167,7 @@ impl Rows<'_> {
 
     /// Draws the state of the link to the monitoring node, sampled every two pixels. The bar is
     /// gray while the monitored node is down.
-    fn truth(&self, scene: &mut Scene) {
+    fn draw_link_row(&self, scene: &mut Scene) {
         let ((by, of), now) = (self.picture.params.pair(), self.picture.now());
         let (bar, truth) = (self.bar(0), self.picture.truth);
         let name = TextStyle::new(13.0).end().muted();
@@ -170,17 +175,20 @@ impl Rows<'_> {
         scene.text_middle(name_at, format!("link {of} to {by}"), name);
         let state = |at| (truth.link_state((of, by), at), truth.down(at).contains(of));
         let span = (now.saturating_sub(self.from)).as_us();
-        let piece = Time::us((span / u64::from((bar.w / 2.0).max(1.0) as u32)).max(1));
+        let sample_count = (bar.w / 2.0).max(1.0) as u32;
+        let sample_interval = Time::us((span / u64::from(sample_count)).max(1));
         let mut at = self.from;
         while at < now {
+            // Draw one rectangle for each stretch of equal samples.
             let (begun, current) = (at, state(at));
             while at < now && state(at) == current {
-                at += piece;
+                at += sample_interval;
             }
             let (left, right) = (self.x(begun), self.x(at.min(now)));
             let rect = Rect::new(left, bar.y, right - left, bar.h);
+            let (link_state, is_down) = current;
             let style =
-                if current.1 { Style::fill(Token::Gray) } else { link_state_style(current.0) };
+                if is_down { Style::fill(Token::Gray) } else { link_state_style(link_state) };
             scene.rect(rect, 0.0, style);
         }
         let label = format!("The link from {of} to {by}, over time");
@@ -191,9 +199,9 @@ impl Rows<'_> {
     }
 
     /// Draws a detector's periods of suspicion: red if false, and gray if correct.
-    fn suspicions(&self, row: usize, method: Method, scene: &mut Scene) {
+    fn draw_suspicions(&self, row: usize, method: Method, scene: &mut Scene) {
         let (bar, now) = (self.bar(row), self.picture.now());
-        self.row_header(bar, method, scene);
+        self.draw_row_header(bar, method, scene);
         let ((by, of), record) = (self.picture.params.pair(), &self.picture.run.record().record);
         let outputs = record.outputs((by, of), method, now);
         for (index, &(at, suspects)) in outputs.iter().enumerate() {
@@ -201,6 +209,7 @@ impl Rows<'_> {
             if !suspects || until < self.from {
                 continue;
             }
+            // A period counts as correct if the node is down at its end.
             let is_correct = self.picture.truth.down(until).contains(of);
             let (token, symbol_id) =
                 if is_correct { (Token::Gray, "rightly") } else { (Token::Red, "wrongly") };
@@ -221,7 +230,7 @@ impl Rows<'_> {
     }
 
     /// Draws a row's name and marker, with a box around those of the selected detector.
-    fn row_header(&self, bar: Rect, method: Method, scene: &mut Scene) {
+    fn draw_row_header(&self, bar: Rect, method: Method, scene: &mut Scene) {
         let is_selected = method == self.picture.params.method();
         let (shape, token) = marker(method);
         let text_style = TextStyle::new(13.0).end();

@@ -1,5 +1,9 @@
 //! The main picture: the five kinds of fault, the messages between two nodes, and a timeline that
 //! compares one node's view of the other with the truth.
+//!
+//! `by` is the monitoring node, and `of` is the monitored node. From the top, the timeline's rows
+//! show the link from `of` to `by`, the suspicion level (if there is room), `by`'s opinion of `of`,
+//! the true state of `of`, and `of`'s opinion of `by`.
 
 use super::{Picture, cards, wire};
 use crate::partitions::ground_truth::{FaultKind, LinkState};
@@ -44,30 +48,30 @@ struct Timeline<'a> {
     text: TextStyle,
 }
 
-/// Draws the main picture into `all`.
-pub fn draw(picture: &Picture<'_>, all: Rect, zoom: f32, scene: &mut Scene) {
+/// Draws the main picture into `canvas`.
+pub fn draw(picture: &Picture<'_>, canvas: Rect, zoom: f32, scene: &mut Scene) {
     let (params, now) = (picture.params, picture.now());
-    let wide = all.w >= WIDE_WIDTH;
-    let tall = wide && all.h >= TALL_HEIGHT;
+    let wide = canvas.w >= WIDE_WIDTH;
+    let tall = wide && canvas.h >= TALL_HEIGHT;
     let (margin, gutter) = if wide { (20.0, GUTTER) } else { (8.0, 0.0) };
-    let height = if tall { 88.0 } else { 56.0 };
-    let top = Rect::new(margin, 8.0, (all.w - 2.0 * margin).max(1.0), height);
-    cards::draw(FaultKind::of(params), top, scene);
+    let cards_height = if tall { 88.0 } else { 56.0 };
+    let cards_area = Rect::new(margin, 8.0, (canvas.w - 2.0 * margin).max(1.0), cards_height);
+    cards::draw(FaultKind::of(params), cards_area, scene);
 
-    let span = Time::s(20).max(params.timeout * 6).min(params.length);
-    let span = ((span.as_us() as f32 * zoom) as u64).clamp(1, params.length.as_us());
-    let (gap, height) = if tall { (10.0, 58.0) } else { (3.0, 48.0) };
-    let live = Rect { y: top.bottom() + gap, h: height, ..top };
-    wire::draw(picture, live, scene);
-    let y = live.bottom() + if wide { gap } else { 0.0 };
+    let default_span = Time::s(20).max(params.timeout * 6).min(params.length);
+    let span_us = ((default_span.as_us() as f32 * zoom) as u64).clamp(1, params.length.as_us());
+    let (gap, wire_height) = if tall { (10.0, 58.0) } else { (3.0, 48.0) };
+    let wire_area = Rect { y: cards_area.bottom() + gap, h: wire_height, ..cards_area };
+    wire::draw(picture, wire_area, scene);
+    let y = wire_area.bottom() + if wide { gap } else { 0.0 };
     let rect = Rect::new(
         margin + gutter,
         y,
-        (top.w - gutter).max(1.0),
-        (all.h - y - AXIS_HEIGHT).max(1.0),
+        (cards_area.w - gutter).max(1.0),
+        (canvas.h - y - AXIS_HEIGHT).max(1.0),
     );
-    let to_us = now.as_us().max(span);
-    let scale = Lanes { rect, count: 1, from_us: to_us - span, to_us };
+    let to_us = now.as_us().max(span_us);
+    let scale = Lanes { rect, count: 1, from_us: to_us - span_us, to_us };
     let text = TextStyle::new(if wide { 15.0 } else { 13.0 });
     let timeline = Timeline { picture, scale, wide, text };
 
@@ -76,30 +80,30 @@ pub fn draw(picture: &Picture<'_>, all: Rect, zoom: f32, scene: &mut Scene) {
     let (level_units, total_units) = (1.9, if tall { 5.9 } else { 4.0 });
     let pitch = rect.h / total_units;
     let mut y = rect.y;
-    let mut row = |share: f32, label: String, scene: &mut Scene| {
-        let slot = Rect { y, h: pitch * share, ..rect };
+    let mut next_row = |units: f32, label: String, scene: &mut Scene| {
+        let slot = Rect { y, h: pitch * units, ..rect };
         y = slot.bottom();
-        timeline.row(slot, label, scene)
+        timeline.label_row(slot, label, scene)
     };
-    timeline.link(row(1.0, format!("Link from {of} to {by}"), scene), scene);
+    timeline.draw_link(next_row(1.0, format!("Link from {of} to {by}"), scene), scene);
     if tall {
-        let fixed = params.method() == Method::Fixed && params.beats == HeartbeatChoice::All;
+        let fixed = params.method() == Method::Fixed && params.topology == HeartbeatChoice::All;
         let label = if fixed {
             format!("Time since {of}'s last heartbeat")
         } else {
             format!("{by}'s suspicion of {of}")
         };
-        timeline.level(row(level_units, label, scene), scene);
+        timeline.draw_level(next_row(level_units, label, scene), scene);
     }
-    timeline.opinion((by, of), row(1.0, format!("{by}'s view of {of}"), scene), scene);
-    timeline.truth(of, row(1.0, format!("The truth about {of}"), scene), scene);
-    timeline.opinion((of, by), row(1.0, format!("{of}'s view of {by}"), scene), scene);
-    timeline.axis(scene);
+    timeline.draw_opinion((by, of), next_row(1.0, format!("{by}'s view of {of}"), scene), scene);
+    timeline.draw_truth(of, next_row(1.0, format!("The truth about {of}"), scene), scene);
+    timeline.draw_opinion((of, by), next_row(1.0, format!("{of}'s view of {by}"), scene), scene);
+    timeline.draw_axis(scene);
 }
 
 impl Timeline<'_> {
     /// Labels a row, and returns the part of `slot` that is left for its bar.
-    fn row(&self, slot: Rect, label: String, scene: &mut Scene) -> Rect {
+    fn label_row(&self, slot: Rect, label: String, scene: &mut Scene) -> Rect {
         let style = self.text.bold();
         if !self.wide {
             let (baseline, label_height, label_and_gap) = (14.0, 20.0, 23.0);
@@ -128,23 +132,24 @@ impl Timeline<'_> {
     }
 
     /// Writes the first of `labels` that fits into `rect`. Returns false if none fits.
-    fn caption(rect: Rect, labels: &[&str], style: TextStyle, scene: &mut Scene) -> bool {
+    fn draw_caption(rect: Rect, labels: &[&str], style: TextStyle, scene: &mut Scene) -> bool {
         let padding = 6.0;
-        let fitting = labels.iter().find(|it| text_width(it, style.font) + padding <= rect.w);
+        let fitting = labels.iter().find(|label| text_width(label, style.font) + padding <= rect.w);
         fitting.map(|label| scene.text_middle(rect.center(), *label, style.middle())).is_some()
     }
 
-    fn tinted(&self, rect: Rect, token: Token, labels: &[&str], scene: &mut Scene) {
+    fn draw_tinted(&self, rect: Rect, token: Token, labels: &[&str], scene: &mut Scene) {
         let alpha = if token == Token::Yellow { 90 } else { 40 };
         scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(alpha));
         scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.25));
-        Self::caption(rect, labels, self.text, scene);
+        Self::draw_caption(rect, labels, self.text, scene);
     }
 
-    /// Draws a period in which a node has crashed, or is believed to have crashed.
-    fn dark(&self, rect: Rect, labels: &[&str], scene: &mut Scene) -> bool {
+    /// Draws a period in which a node has crashed, or is believed to have crashed. Returns false if
+    /// none of the labels fits.
+    fn draw_dark(&self, rect: Rect, labels: &[&str], scene: &mut Scene) -> bool {
         scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Ink));
-        Self::caption(rect, labels, self.text.bold().token(Token::Surface), scene)
+        Self::draw_caption(rect, labels, self.text.bold().token(Token::Surface), scene)
     }
 
     /// Classifies the link that carries the selected pair's heartbeats at one moment.
@@ -161,19 +166,19 @@ impl Timeline<'_> {
     }
 
     /// Draws the state of the link, sampled about once per pixel.
-    fn link(&self, row: Rect, scene: &mut Scene) {
+    fn draw_link(&self, row: Rect, scene: &mut Scene) {
         scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
         let Lanes { from_us, to_us, .. } = self.scale;
         let mut periods: Vec<(FaultKind, Period)> = Vec::new();
         for step in 0..LINK_SAMPLES {
             let [from, to] = [step, step + 1]
-                .map(|it| Time::us(from_us + (to_us - from_us) * it / LINK_SAMPLES));
+                .map(|step| Time::us(from_us + (to_us - from_us) * step / LINK_SAMPLES));
             if from >= self.picture.now() {
                 break;
             }
             let kind = self.fault_at(from);
             match periods.last_mut() {
-                Some((last, period)) if *last == kind => period.1 = to,
+                Some((last_kind, (_, end))) if *last_kind == kind => *end = to,
                 _ => periods.push((kind, (from, to))),
             }
         }
@@ -190,7 +195,7 @@ impl Timeline<'_> {
                 }
             };
             if let Some(rect) = self.period_rect(row, period) {
-                self.tinted(rect, kind.marker().0, labels, scene);
+                self.draw_tinted(rect, kind.colour(), labels, scene);
             }
         }
         let (by, of) = self.picture.params.pair();
@@ -199,25 +204,27 @@ impl Timeline<'_> {
     }
 
     /// Draws the selected detector's suspicion level and its threshold.
-    fn level(&self, row: Rect, scene: &mut Scene) {
+    fn draw_level(&self, row: Rect, scene: &mut Scene) {
         let Picture { params, truth, .. } = self.picture;
         let (method, levels) = (params.method(), &truth.record.levels);
         let y = |level: f32| row.bottom() - row.h * level.min(LEVEL_MAX) / LEVEL_MAX;
-        let first = levels.partition_point(|it| it.at.as_us() < self.scale.from_us);
-        let shown = levels[first..].iter().take_while(|it| it.at <= self.picture.now());
+        let first = levels.partition_point(|sample| sample.at.as_us() < self.scale.from_us);
+        let shown = levels[first..].iter().take_while(|sample| sample.at <= self.picture.now());
         let mut points: Vec<Point> = shown
-            .map(|it| {
-                Point::new(self.scale.x(it.at.as_us()), y(it.by_method[method as usize].into()))
+            .map(|sample| {
+                Point::new(
+                    self.scale.x(sample.at.as_us()),
+                    y(sample.by_method[method as usize].into()),
+                )
             })
             .collect();
         let point_distance_min = 1.5;
         points.dedup_by(|next, last| next.distance(*last) < point_distance_min);
-        // The label of the threshold takes the place of the curve above it.
         let label = match method {
             Method::Fixed => format!("timeout: {}", duration(params.timeout.as_us())),
             _ => "threshold of the detector".to_owned(),
         };
-        let (style, threshold) = (TextStyle::new(14.0), y(THRESHOLD));
+        let (style, threshold_y) = (TextStyle::new(14.0), y(THRESHOLD));
         // The curve leaves the row at its top, and does not run along that edge.
         let is_clipped = |point: &Point| point.y <= row.y + 0.01;
         let pieces = points.chunk_by(|a, b| !(is_clipped(a) && is_clipped(b)));
@@ -230,8 +237,9 @@ impl Timeline<'_> {
                 scene.arrow_head(*tail, tip, 5.5, Style::fill(Token::Ink));
             }
         }
-        let above = points.iter().rev().take_while(|point| point.y <= threshold).last();
-        if let Some(crossing) = above.map(|point| Point::new(point.x, threshold)) {
+        // If the level is above the threshold now, mark where it crossed. Higher means a smaller y.
+        let above = points.iter().rev().take_while(|point| point.y <= threshold_y).last();
+        if let Some(crossing) = above.map(|point| Point::new(point.x, threshold_y)) {
             scene.circle(crossing, 4.0, Style::fill(Token::Ink));
             let note = "the silence is too long, and looks like a crash";
             let (note_dx, note_dy) = (10.0, 20.0);
@@ -239,18 +247,19 @@ impl Timeline<'_> {
                 scene.text(crossing.offset(note_dx, note_dy), note, style);
             }
         }
+        // The label of the threshold hides the part of the curve behind it.
         let label_background =
-            Rect::new(row.x, threshold - 20.0, text_width(&label, style.font) + 6.0, 18.0);
+            Rect::new(row.x, threshold_y - 20.0, text_width(&label, style.font) + 6.0, 18.0);
         scene.rect(label_background, 0.0, Style::fill(Token::Surface));
-        scene.text(Point::new(row.x, threshold - 6.0), label, style);
-        let ends = [row.x, row.right()].map(|x| Point::new(x, threshold));
+        scene.text(Point::new(row.x, threshold_y - 6.0), label, style);
+        let ends = [row.x, row.right()].map(|x| Point::new(x, threshold_y));
         scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25).dashed());
         let target = DetectorTarget::Detector(method as usize);
         scene.add_hit(Hit::pointer_only(target, "Suspicion level", row));
     }
 
     /// Draws the periods in which `by` trusts and suspects `of`, while `by` itself is up.
-    fn opinion(&self, (by, of): (NodeId, NodeId), row: Rect, scene: &mut Scene) {
+    fn draw_opinion(&self, (by, of): (NodeId, NodeId), row: Rect, scene: &mut Scene) {
         scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
         let (record, now) = (self.picture.truth.record, self.picture.now());
         let outputs = record.outputs((by, of), self.picture.params.method(), now);
@@ -260,27 +269,30 @@ impl Timeline<'_> {
         for (start, crash) in record.up_periods(by) {
             let end = crash.unwrap_or(now).min(now);
             let changes = outputs.iter().copied().filter(|(at, _)| (start..end).contains(at));
-            let mut state = (start, false);
-            for next in changes.chain([(end, false)]) {
-                let ((from, suspects), to) = (std::mem::replace(&mut state, next), next.0);
+            // A node starts out trusting. Each change ends one period, and `end` ends the last.
+            let mut previous = (start, false);
+            for (to, suspects_next) in changes.chain([(end, false)]) {
+                let (from, suspects) = previous;
+                previous = (to, suspects_next);
                 let Some(rect) = self.period_rect(row, (from, to)) else { continue };
                 if !suspects {
-                    self.tinted(rect, Token::Blue, &[&up, "up"], scene);
+                    self.draw_tinted(rect, Token::Blue, &[&up, "up"], scene);
                     continue;
                 }
                 // The suspicion is wrong for as long as it overlaps an up period of the suspect.
                 let overlaps = up_periods.iter().map(|(started, crashed_at)| {
                     crashed_at.unwrap_or(to).min(to).saturating_sub(from.max(*started)).as_us()
                 });
-                let wrong: u64 = overlaps.sum();
-                if 2 * wrong < (to - from).as_us() {
-                    self.dark(rect, &[&crashed, "crashed"], scene);
+                let wrong_us: u64 = overlaps.sum();
+                let is_mostly_correct = 2 * wrong_us < (to - from).as_us();
+                if is_mostly_correct {
+                    self.draw_dark(rect, &[&crashed, "crashed"], scene);
                     continue;
                 }
-                let time = duration(wrong.div_ceil(1_000) * 1_000);
+                let time = duration(wrong_us.next_multiple_of(1_000));
                 let long = format!("{crashed}: wrong for {time}");
                 let labels = [&*long, &wrongly, "wrong"];
-                if !self.dark(rect, &labels, scene) && rect.w >= CROSS_WIDTH {
+                if !self.draw_dark(rect, &labels, scene) && rect.w >= CROSS_WIDTH {
                     scene.mark(
                         rect.center(),
                         Shape::Cross,
@@ -295,20 +307,21 @@ impl Timeline<'_> {
     }
 
     /// Draws the periods in which a node was really up or down.
-    fn truth(&self, node: NodeId, row: Rect, scene: &mut Scene) {
+    fn draw_truth(&self, node: NodeId, row: Rect, scene: &mut Scene) {
         scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
         let (up_periods, now) = (self.picture.truth.record.up_periods(node), self.picture.now());
         for (index, (start, crash)) in up_periods.iter().enumerate() {
             let end = crash.unwrap_or(now);
             if let Some(rect) = self.period_rect(row, (*start, end)) {
-                let always = index == 0 && crash.is_none_or(|at| at > now);
+                let never_crashed = index == 0 && crash.is_none_or(|at| at > now);
                 let plain = format!("{node} is up");
                 let labels = [&format!("{plain} the whole time"), &*plain, "up"];
-                self.tinted(rect, Token::Blue, &labels[usize::from(!always)..], scene);
+                let labels = if never_crashed { &labels[..] } else { &labels[1..] };
+                self.draw_tinted(rect, Token::Blue, labels, scene);
             }
-            let restart = up_periods.get(index + 1).map_or(now, |period| period.0);
+            let restart = up_periods.get(index + 1).map_or(now, |(restart, _)| *restart);
             if let Some(rect) = self.period_rect(row, (end, restart)) {
-                self.dark(rect, &[&format!("{node} has crashed"), "crashed"], scene);
+                self.draw_dark(rect, &[&format!("{node} has crashed"), "crashed"], scene);
             }
         }
         let name = node.to_string();
@@ -316,7 +329,7 @@ impl Timeline<'_> {
         scene.add_hit(hit.symbol("process"));
     }
 
-    fn axis(&self, scene: &mut Scene) {
+    fn draw_axis(&self, scene: &mut Scene) {
         let rect = self.scale.rect;
         let (y, line) = (rect.bottom() + 1.0, Style::stroke(Token::Muted, 1.0));
         let style = TextStyle::new(13.0).middle().muted();

@@ -44,12 +44,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             if is_selected { header.bold() } else { header },
         );
     }
-    for (index, row) in Scenario::ALL.into_iter().enumerate() {
+    for (index, scenario) in Scenario::ALL.into_iter().enumerate() {
         let y = rect.y + HEADER_HEIGHT + index as f32 * height;
         let line = Rect::new(area.x + MARGIN, y, area.w - 2.0 * MARGIN, height);
-        row_header(row, line, names_width - MARGIN, scene);
+        draw_row_header(scenario, line, names_width - MARGIN, scene);
         let name = Rect::new(line.x, y, names_width - MARGIN, height);
-        scene.add_hit(Hit::pointer_only(DetectorTarget::Row(index), row.label(), name));
+        scene.add_hit(Hit::pointer_only(DetectorTarget::Row(index), scenario.label(), name));
         let Some((_, cells)) = picture.table.rows.get(index) else {
             let at = Point::new(rect.x + MARGIN, y + height / 2.0);
             scene.text_middle(at, "computing", TextStyle::new(11.0).muted());
@@ -57,15 +57,15 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         };
         for (column, cell) in cells.iter().enumerate() {
             let bounds = Rect::new(rect.x + column as f32 * width, y, width, height);
-            draw_cell(row, cell, bounds, scene);
-            let label = format!("{}, {}", row.label(), text::short(Method::ALL[column]));
+            draw_cell(scenario, cell, bounds, scene);
+            let label = format!("{}, {}", scenario.label(), text::short(Method::ALL[column]));
             scene.add_hit(Hit::pointer_only(DetectorTarget::Cell(index, column), label, bounds));
         }
     }
 }
 
-fn row_header(row: Scenario, line: Rect, width: f32, scene: &mut Scene) {
-    let (token, shape) = row.marker();
+fn draw_row_header(scenario: Scenario, line: Rect, width: f32, scene: &mut Scene) {
+    let (token, shape) = scenario.marker();
     let style = Style::stroke(Token::Line, 1.25);
     scene.line(Point::new(line.x, line.y), Point::new(line.right(), line.y), style);
     let at = Point::new(line.x + 10.0, line.center().y);
@@ -76,32 +76,34 @@ fn row_header(row: Scenario, line: Rect, width: f32, scene: &mut Scene) {
     scene.mark(at, shape, 4.5, style);
     let text_style = TextStyle::new(11.5);
     let (marker_width, label_gap, line_height) = (20.0, 11.0, 14.0);
-    for (index, text) in
-        metrics::wrap(row.label(), text_style.font, width - marker_width).iter().enumerate()
-    {
-        let lines = metrics::wrap(row.label(), text_style.font, width - marker_width).len() as f32;
-        let dy = (index as f32 - (lines - 1.0) / 2.0) * line_height;
+    let lines = metrics::wrap(scenario.label(), text_style.font, width - marker_width);
+    for (index, text) in lines.iter().enumerate() {
+        let dy = (index as f32 - (lines.len() as f32 - 1.0) / 2.0) * line_height;
         scene.text_middle(at.offset(label_gap, dy), text.clone(), text_style);
     }
 }
 
-fn draw_cell(row: Scenario, cell: &Cell, bounds: Rect, scene: &mut Scene) {
+/// Draws the time to the first suspicion above the rate of false suspicions. A tick means that the
+/// monitoring node can tell this fault from all others.
+fn draw_cell(scenario: Scenario, cell: &Cell, bounds: Rect, scene: &mut Scene) {
     let center = bounds.center();
-    let first = cell
+    let detection_time = cell
         .detection_time
         .map_or_else(|| "\u{2013}".to_owned(), |at| number::duration(at.as_us()));
     // A suspicion in a healthy network is a mistake, so it is not emphasized.
     let text_style = TextStyle::new(12.0).middle();
-    let text_style = if row == Scenario::Healthy { text_style } else { text_style.bold() };
+    let text_style = if scenario == Scenario::Healthy { text_style } else { text_style.bold() };
     let half_line = 8.0;
-    scene.text_middle(center.offset(0.0, -half_line), first, text_style);
+    scene.text_middle(center.offset(0.0, -half_line), detection_time, text_style);
     let rate = format!("{}/min", format_short(cell.false_milli as f64 / 1e3));
     scene.text_middle(center.offset(0.0, half_line), rate, TextStyle::new(11.0).middle().muted());
     if cell.identifiable {
         // The tick goes below the numbers, or to their left if the row is too low.
-        let low = bounds.h < TALL_ROW;
-        let at = if low { bounds.x + 4.0 } else { center.x };
-        let at = Point::new(at, if low { center.y } else { bounds.bottom() - 6.0 });
+        let at = if bounds.h < TALL_ROW {
+            Point::new(bounds.x + 4.0, center.y)
+        } else {
+            Point::new(center.x, bounds.bottom() - 6.0)
+        };
         scene.mark(at, Shape::Check, 4.0, Style::stroke(Token::Green, 2.0));
     }
 }

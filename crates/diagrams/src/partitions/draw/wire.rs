@@ -34,20 +34,20 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         Rect::around(area.center(), (right.x - left.x).abs() / 2.0 - reach, 2.0 * DIRECTION_OFFSET);
     scene.add_hit(Hit::pointer_only(link, format!("Link between {by} and {of}"), rect));
     for (nodes, ends) in [((by, of), outward), ((of, by), inward)] {
-        direction(picture.truth.link_state(nodes, picture.now()), ends, scene);
-        messages(picture, nodes, ends, scene);
+        draw_direction(picture.truth.link_state(nodes, picture.now()), ends, scene);
+        draw_messages(picture, nodes, ends, scene);
     }
     let status_gap = 10.0;
     for (nodes, at, side) in [((by, of), left, -1.0), ((of, by), right, 1.0)] {
-        let status = node(picture, nodes, (at, radius), scene);
+        let status = draw_node(picture, nodes, (at, radius), scene);
         let style = TextStyle::new(15.0).bold();
         let style = if side < 0.0 { style.end() } else { style };
         first_fit(scene, area, at.offset(side * (radius + status_gap), 0.0), &[&status], style);
     }
 }
 
-/// Draws a node, and returns its opinion of the other node.
-fn node(
+/// Draws a node, and returns its status: crashed, paused, or its opinion of the other node.
+fn draw_node(
     picture: &Picture<'_>,
     (node, other): (NodeId, NodeId),
     (at, radius): (Point, f32),
@@ -71,7 +71,7 @@ fn node(
 }
 
 /// Draws one direction of the link. A broken one ends halfway, where its messages are lost.
-fn direction(state: LinkState, (from, to): (Point, Point), scene: &mut Scene) {
+fn draw_direction(state: LinkState, (from, to): (Point, Point), scene: &mut Scene) {
     let style = Style::stroke(Token::Gray, 1.5);
     if state != LinkState::Dead {
         super::link(scene, (from, to), state);
@@ -94,7 +94,7 @@ fn direction(state: LinkState, (from, to): (Point, Point), scene: &mut Scene) {
 }
 
 /// Draws the selected detector's messages that travel in one direction.
-fn messages(
+fn draw_messages(
     picture: &Picture<'_>,
     nodes: (NodeId, NodeId),
     (from, to): (Point, Point),
@@ -103,13 +103,14 @@ fn messages(
     let flights = picture.run.playhead().in_flight_messages();
     for flight in flights.filter(|flight| (flight.from, flight.to) == nodes) {
         let Some(label) = label(&flight.msg, picture.params.method()) else { continue };
-        let length = flight.due.saturating_sub(flight.sent).as_us().max(1) as f32;
-        let share = (picture.now().saturating_sub(flight.sent).as_us() as f32 / length).min(1.0);
+        let flight_us = flight.due.saturating_sub(flight.sent).as_us().max(1) as f32;
+        let progress =
+            (picture.now().saturating_sub(flight.sent).as_us() as f32 / flight_us).min(1.0);
         let (end, token) = match flight.loss {
             Some(_) => (from.lerp(to, 0.5).toward(from, 6.0), Token::Red),
             None => (to, Token::Blue),
         };
-        let at = from.toward(end, LABEL_REACH).lerp(end.toward(from, LABEL_REACH), share);
+        let at = from.toward(end, LABEL_REACH).lerp(end.toward(from, LABEL_REACH), progress);
         if let Some(rect) = pill(scene, at, label, token, true) {
             let label = format!("Message from {} to {}", flight.from, flight.to);
             scene.add_hit(Hit::pointer_only(RunTarget::Message(flight.id.0), label, rect));
