@@ -1,5 +1,9 @@
 //! Measures each kind of evidence in auxiliary runs: its message rate while the monitored process
 //! is up, and how long it is still trusted after that process crashes.
+//!
+//! *Evidence* is a sign that a process is alive, such as a heartbeat or a lease. It is trusted for
+//! one *lifetime*. This file caches the measurements, converts them into dollars per year, and
+//! finds the lifetime that costs least.
 
 use super::params::{EvidenceKind, Params};
 use super::{runs, suspicions};
@@ -53,7 +57,8 @@ pub struct Cost {
     pub lifetime: Time,
     /// Messages per second, summed over all processes, while the monitored process is up.
     pub rate: f64,
-    /// The time for which the evidence was still trusted after the crash.
+    /// The time for which the evidence was still trusted after the crash, or `None` if the run
+    /// never detected the crash.
     pub downtime: Option<Time>,
     /// False if the lifetime is too short for the network. See [`runs::is_usable`].
     pub usable: bool,
@@ -68,6 +73,7 @@ pub fn rounded(value: f64) -> (f64, u32) {
     if value <= 0.0 {
         return (0.0, 0);
     }
+    // The decimal place of the second significant digit: 2 for 0.123, and -1 for 123.
     let decimals = 1.0 - libm::floor(libm::log10(value));
     let scale = libm::pow(10.0, decimals.abs());
     if decimals > 0.0 {
@@ -101,14 +107,15 @@ impl Cost {
     }
 
     /// Returns the yearly cost of renewals and of downtime, in dollars. Renewals cost messages, and
-    /// false suspicions if they fail. There is no cost if the lifetime is unusable, the crash was
+    /// false suspicions if they fail. Returns `None` if the lifetime is unusable, the crash was
     /// never detected, or no message arrives.
     pub fn yearly(&self, params: &Params) -> Option<[f64; 2]> {
         let works = self.usable && params.network.loss < Ratio::ONE;
         let minutes = self.downtime.filter(|_| works)?.as_s_f64() / 60.0;
-        let messages = self.rate * SECONDS_PER_YEAR / 1e6 * params.message_price as f64;
-        let renewals = messages + self.suspicions(params) * params.suspicion_price as f64;
-        Some([renewals, params.crashes as f64 * minutes * params.downtime_price as f64])
+        let message_cost = self.rate * SECONDS_PER_YEAR / 1e6 * params.message_price as f64;
+        let renewal_cost = message_cost + self.suspicions(params) * params.suspicion_price as f64;
+        let downtime_cost = params.crashes as f64 * minutes * params.downtime_price as f64;
+        Some([renewal_cost, downtime_cost])
     }
 
     /// Returns the sum of the [yearly costs](Cost::yearly).
@@ -164,23 +171,34 @@ pub struct Costs(RefCell<Measurements>);
 
 #[derive(Default)]
 struct Measurements {
-    /// The parameters, with fixed values for those that affect no measurement.
+    /// The [`conditions`] under which all of `costs` were measured.
     conditions: Option<Params>,
     costs: Vec<Cost>,
+}
+
+/// Returns the parameters with a fixed value for each setting that cannot invalidate the cache.
+/// Each entry has its own kind and lifetime, the prices and the crash rate apply afterwards, and
+/// the runs ignore the message loss and the seed.
+fn conditions(params: &Params) -> Params {
+    let mut conditions = Params {
+        kind: EvidenceKind::Lease,
+        lifetime: Time::ZERO,
+        message_price: 1,
+        downtime_price: 1,
+        crashes: 1,
+        suspicion_price: 1,
+        seed: 0,
+        ..params.clone()
+    };
+    conditions.network.loss = Ratio::ZERO;
+    conditions
 }
 
 impl Costs {
     /// Returns a measurement if it is in the cache, after discarding those of other parameters.
     fn cached(&self, params: &Params, kind: EvidenceKind, lifetime: Time) -> Option<Cost> {
-        let (mut cache, mut conditions) = (self.0.borrow_mut(), params.clone());
-        (conditions.kind, conditions.lifetime) = (EvidenceKind::Lease, Time::ZERO);
-        (
-            conditions.message_price,
-            conditions.downtime_price,
-            conditions.crashes,
-            conditions.suspicion_price,
-        ) = (1, 1, 1, 1);
-        (conditions.network.loss, conditions.seed) = (Ratio::ZERO, 0);
+        let mut cache = self.0.borrow_mut();
+        let conditions = conditions(params);
         if cache.conditions.as_ref() != Some(&conditions) {
             *cache = Measurements { conditions: Some(conditions), costs: Vec::new() };
         }
@@ -224,15 +242,15 @@ impl Costs {
     ///
     /// The lifetime is extrapolated from the longest standard lifetime, where latency matters
     /// least. The cost of renewals is inversely proportional to the lifetime, and downtime is
-    /// proportional.
+    /// proportional. Their sum is lowest where both are equal, which gives the square root below.
     pub fn cheapest(&self, params: &Params, kind: EvidenceKind) -> Option<(f64, Cost)> {
         let reference = STANDARD_LIFETIMES[STANDARD_LIFETIMES.len() - 1];
         let [renewals, downtime] = self.get(params, kind, reference).yearly(params)?;
         let optimum = reference.as_s_f64() * libm::sqrt(renewals / downtime);
         let optimum = optimum.clamp(STANDARD_LIFETIMES[0].as_s_f64(), LIFETIME_MAX);
-        let nearest = Time::us(rounded(optimum * 1e6).0 as u64);
+        let rounded_optimum = Time::us(rounded(optimum * 1e6).0 as u64);
         // The cost rises beyond the optimum, so the first usable lifetime after it is the cheapest.
-        let mut lifetime = nearest;
+        let mut lifetime = rounded_optimum;
         while lifetime < reference && !runs::is_usable(&Params { lifetime, ..params.clone() }, kind)
         {
             // Increments the second significant digit.
@@ -248,7 +266,7 @@ impl Costs {
         {
             return Some((selected.lifetime.as_s_f64(), selected));
         }
-        Some((if lifetime == nearest { optimum } else { lifetime.as_s_f64() }, best))
+        Some((if lifetime == rounded_optimum { optimum } else { lifetime.as_s_f64() }, best))
     }
 
     /// Returns the finished measurements of a kind, by ascending lifetime.

@@ -1,4 +1,7 @@
 //! Configures the main run, and reports the cost of the evidence that the user selected.
+//!
+//! *Evidence* is a sign that a node is alive, and is trusted for one *lifetime*. The main run
+//! always shows a lease. The costs of all kinds come from separate, auxiliary runs: see [`Costs`].
 
 use super::costs::{self, Cost, Costs};
 use super::draw::Charts;
@@ -35,6 +38,9 @@ const DRIFT: Ratio = Ratio::percent(1);
 /// The relative distance from the cheapest lifetime within which a lifetime counts as near it.
 const NEAR_CHEAPEST: f64 = 0.2;
 
+/// The servers that follow the replicas: the lock service and the storage.
+const SERVICE_NODES: u64 = 2;
+
 /// Returns the configuration of the main run.
 pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Lock> {
     let mut server =
@@ -42,7 +48,7 @@ pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Lock> {
     server.renewal = server.holder_lease_duration() / params.renewals;
     ClusterConfig {
         server,
-        servers: params.replicas + 2,
+        servers: params.replicas + SERVICE_NODES,
         network: params,
         faults: &params.faults,
         clients: &params.clients,
@@ -86,7 +92,7 @@ impl ClusterDiagram for EvidenceCost {
     /// The kind of evidence and the prices change what is shown, and not the run.
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let Params { kind, message_price, downtime_price, crashes, suspicion_price, .. } = *before;
-        let same = Params {
+        let is_otherwise_equal = Params {
             kind,
             message_price,
             downtime_price,
@@ -94,7 +100,7 @@ impl ClusterDiagram for EvidenceCost {
             suspicion_price,
             ..after.clone()
         } == *before;
-        if same { Preserved::Run } else { Preserved::Inputs }
+        if is_otherwise_equal { Preserved::Run } else { Preserved::Inputs }
     }
 
     /// Keeps the measurements, because the cache discards those of other parameters.
@@ -122,9 +128,13 @@ impl ClusterDiagram for EvidenceCost {
         let selected = self.costs.selected(params);
         let estimate = |id, label, value: Option<f64>| {
             let metric = Metric::new(id, label, value).auxiliary();
-            value.map(costs::rounded).into_iter().fold(metric, Metric::displayed_as)
+            match value {
+                Some(value) => metric.displayed_as(costs::rounded(value)),
+                None => metric,
+            }
         };
-        let best = self.costs.cheapest(params, params.kind).map(|(lifetime, _)| lifetime);
+        let cheapest_seconds =
+            self.costs.cheapest(params, params.kind).map(|(lifetime, _)| lifetime);
         let note = if selected.usable { "" } else { costs::UNUSABLE };
         let downtime = selected.downtime.map(|downtime| us(downtime) / 1e3);
         // The rate is an exact count, so its display keeps all whole digits.
@@ -132,7 +142,7 @@ impl ClusterDiagram for EvidenceCost {
         let lossless = if params.network.loss > Ratio::ZERO { "without loss" } else { "" };
         let mut metrics = vec![
             estimate("cost", "yearly cost", selected.total(params)).unit("$").note(note),
-            estimate("best", "cheapest lifetime", best).unit("s"),
+            estimate("best", "cheapest lifetime", cheapest_seconds).unit("s"),
             rate.decimals(costs::rounded(selected.rate).1).unit("/s").note(lossless).auxiliary(),
             estimate("dead", "downtime after a crash", downtime).unit("ms").note(lossless),
         ];
@@ -153,11 +163,12 @@ impl ClusterDiagram for EvidenceCost {
     fn headline(
         &self,
         params: &Params,
-        _known: &ClusterReport<'_>,
+        _report: &ClusterReport<'_>,
         _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        let (selected, lifetime) = (self.costs.selected(params), reason::lifetime(params));
+        let selected = self.costs.selected(params);
+        let lifetime = reason::lifetime(params);
         if !selected.usable {
             let sentence = format!(
                 "With a lifetime of {lifetime}, the timeout expires before a reply can arrive."
@@ -175,16 +186,19 @@ impl ClusterDiagram for EvidenceCost {
         };
         let cost =
             format!("A lifetime of {lifetime} costs about {} a year.", costs::dollars(total));
-        let Some((best, _)) = self.costs.cheapest(params, params.kind) else {
+        let Some((cheapest_seconds, _)) = self.costs.cheapest(params, params.kind) else {
             return Headline::new(Tone::Measured, "Yearly cost", cost);
         };
-        let title = match best / params.lifetime.as_s_f64() - 1.0 {
-            excess if excess.abs() < NEAR_CHEAPEST => "Near the lowest cost",
+        let relative_change = cheapest_seconds / params.lifetime.as_s_f64() - 1.0;
+        let title = match relative_change {
+            _ if relative_change.abs() < NEAR_CHEAPEST => "Near the lowest cost",
             ..0.0 => "Lifetime too long",
             _ => "Lifetime too short",
         };
-        let sentence =
-            format!("{cost} The cheapest lifetime is {}\u{a0}s.", costs::format_rounded(best));
+        let sentence = format!(
+            "{cost} The cheapest lifetime is {}\u{a0}s.",
+            costs::format_rounded(cheapest_seconds)
+        );
         Headline::new(Tone::Measured, title, sentence)
     }
 
@@ -207,17 +221,20 @@ impl ClusterDiagram for EvidenceCost {
         reason::reason(params, &self.costs)
     }
 
-    fn tasks(&self, params: &Params, _known: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    /// Returns the id of each task in the lesson, with true if the user has completed it.
+    fn tasks(&self, params: &Params, _report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let selected = self.costs.selected(params);
-        let best = self.costs.cheapest(params, params.kind).map(|(lifetime, _)| lifetime);
-        let near = best
-            .is_some_and(|best| (best / params.lifetime.as_s_f64() - 1.0).abs() < NEAR_CHEAPEST);
-        let quick =
+        let cheapest_seconds =
+            self.costs.cheapest(params, params.kind).map(|(lifetime, _)| lifetime);
+        let is_near_cheapest = cheapest_seconds.is_some_and(|cheapest_seconds| {
+            (cheapest_seconds / params.lifetime.as_s_f64() - 1.0).abs() < NEAR_CHEAPEST
+        });
+        let detects_quickly =
             selected.usable && selected.downtime.is_some_and(|downtime| downtime < Time::ms(500));
         vec![
-            ("least", near && params.lifetime < Time::s(1)),
-            ("quick", quick),
-            ("long", best.is_some_and(|best| best > 30.0)),
+            ("least", is_near_cheapest && params.lifetime < Time::s(1)),
+            ("quick", detects_quickly),
+            ("long", cheapest_seconds.is_some_and(|cheapest_seconds| cheapest_seconds > 30.0)),
         ]
     }
 

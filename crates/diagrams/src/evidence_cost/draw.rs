@@ -1,4 +1,7 @@
 //! Arranges the views, and draws the charts that compare the kinds of evidence and real systems.
+//!
+//! *Evidence* is a sign that a node is alive, such as a heartbeat. Every chart has the evidence's
+//! lifetime on its x axis.
 
 use super::costs::{Cost, Costs};
 use super::diagram::EvidenceCost;
@@ -81,8 +84,9 @@ const REAL_SYSTEMS: [(&str, f64, f64, &str); 6] = [
     ),
 ];
 
-/// The lifetime in seconds at which the labels beside the measured curves start.
-const LABEL_COLUMN: f64 = 60.0;
+/// The position on the x axis at which the labels of short lifetimes start. It lies to the right
+/// of the lifetimes that are always measured.
+const LABEL_COLUMN_SECONDS: f64 = 60.0;
 
 /// Draws the settings of real systems, each with a line to its label. The labels do not depend on
 /// the measurements, so they stay in place while the curves are computed.
@@ -93,12 +97,13 @@ fn draw_real_systems(scene: &mut Scene, rect: Rect, to_point: &dyn Fn(f64, f64) 
     let points =
         REAL_SYSTEMS.map(|(_, lifetime, messages, _)| to_point(lifetime, messages / lifetime));
     let requests = REAL_SYSTEMS.map(|(name, lifetime, messages, _)| {
+        // The label of a short lifetime goes right, that of a long one left, and the last below.
         let toward = match lifetime {
-            ..LABEL_COLUMN => Point::new(1.0, 0.0),
+            ..LABEL_COLUMN_SECONDS => Point::new(1.0, 0.0),
             ..LONGEST_LIFETIME => Point::new(-1.0, 0.0),
             _ => Point::new(0.0, 1.0),
         };
-        let anchor = to_point(lifetime.max(LABEL_COLUMN), messages / lifetime);
+        let anchor = to_point(lifetime.max(LABEL_COLUMN_SECONDS), messages / lifetime);
         LabelRequest::of_text(name, text_style.font, anchor).with_gap(MARK_RADIUS + 4.0, toward)
     });
     let occupied = points.map(|at| Rect::around(at, MARK_RADIUS, MARK_RADIUS));
@@ -108,6 +113,7 @@ fn draw_real_systems(scene: &mut Scene, rect: Rect, to_point: &dyn Fn(f64, f64) 
     let labels = place_labels(area, &requests, &occupied);
     for (((name, .., source), at), label) in REAL_SYSTEMS.iter().zip(points).zip(labels) {
         if let Some(label) = label {
+            // The line ends at the nearest point of the label.
             let x = at.x.clamp(label.x - 2.0, label.right() + 2.0);
             let end = Point::new(x, at.y.clamp(label.y, label.bottom()));
             scene.line(at, end, Style::stroke(Token::Ink, 1.25));
@@ -133,7 +139,8 @@ pub struct Charts<'a> {
 }
 
 impl Charts<'_> {
-    /// Draws the views that `frame` requests. Returns the draggable point if it is drawn.
+    /// Draws the view that `frame` requests, or else the trade-off beside the cluster and the
+    /// message rates. Returns the draggable point if it is drawn.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
@@ -217,7 +224,8 @@ impl Charts<'_> {
         for kind in kinds {
             let mut samples = Vec::new();
             for cost in self.costs.cached_for_kind(self.context.params, *kind) {
-                if cost.usable { &mut samples } else { &mut unusable }.push(Sample {
+                let destination = if cost.usable { &mut samples } else { &mut unusable };
+                destination.push(Sample {
                     x: cost.lifetime.as_s_f64(),
                     y: value(&cost),
                     band: None,
@@ -225,7 +233,8 @@ impl Charts<'_> {
                     target: CostTarget::Cost(kind.id(), cost.lifetime.as_us() / 1_000).into(),
                 });
             }
-            let ((token, shape), name) = (kind.marker(), kind.label().to_owned());
+            let (token, shape) = kind.marker();
+            let name = kind.label().to_owned();
             series.push(Series { name, trace: SeriesStyle::Points, shape, token, samples });
         }
         if unusable.is_empty() {

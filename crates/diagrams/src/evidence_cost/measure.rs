@@ -56,8 +56,8 @@ pub fn explanation(params: &Params, costs: &Costs) -> Option<Explanation> {
             });
         return Some(Explanation { cause, cure });
     }
-    let (total, suspicion_cost) =
-        (selected.total(params)?, selected.suspicions(params) * params.suspicion_price as f64);
+    let total = selected.total(params)?;
+    let suspicion_cost = selected.suspicions(params) * params.suspicion_price as f64;
     if suspicion_cost < total / 4.0 {
         return None;
     }
@@ -88,6 +88,6 @@ fn better_renewals(params: &Params, selected: Cost, total: f64) -> Option<u64> {
         Some((renewals, Cost { rate, downtime, usable, ..selected }.total(&changed)?))
     };
     let estimates = (params.renewals + 1..=RENEWALS_MAX).filter_map(estimate);
-    let (renewals, lowest_total) = estimates.min_by(|a, b| a.1.total_cmp(&b.1))?;
+    let (renewals, lowest_total) = estimates.min_by(|(_, a), (_, b)| a.total_cmp(b))?;
     (lowest_total < total * 0.9).then_some(renewals)
 }

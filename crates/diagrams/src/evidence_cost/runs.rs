@@ -1,4 +1,5 @@
-//! The auxiliary runs, one for each kind of evidence and lifetime.
+//! The auxiliary runs, one for each kind of evidence and lifetime. In each, the monitored process
+//! (the *subject*) keeps renewing the evidence that it is alive, until it crashes.
 //!
 //! All kinds follow the same [`Schedule`]. Their messages are counted over a whole number of
 //! renewal intervals, and the monitored process then crashes halfway between two renewals. The
@@ -36,7 +37,7 @@ const SWIM_SLOT: usize = 1;
 #[derive(Clone, Copy, Default)]
 struct Schedule {
     /// The start of the message count.
-    from: Time,
+    count_start: Time,
     /// The end of the message count, and the time of the crash.
     crash: Time,
     /// The end of the run.
@@ -44,14 +45,14 @@ struct Schedule {
 }
 
 impl Schedule {
-    /// Plans a run in which the monitored process, [`SUBJECT`], renews its evidence at `first`, and
-    /// then every `interval`.
-    fn new(params: &Params, first: Time, interval: Time) -> Self {
+    /// Plans a run in which the monitored process, [`SUBJECT`], renews its evidence at
+    /// `first_renewal`, and then every `interval`.
+    fn new(params: &Params, first_renewal: Time, interval: Time) -> Self {
         // The count starts once the replies to the first renewals are in flight.
-        let delays = params.network.latency * 4;
-        let warm_up = interval * (delays.as_us() / interval.as_us() + 1).min(WARM_UP_MAX);
+        let two_round_trips = params.network.latency * 4;
+        let warm_up = interval * (two_round_trips.as_us() / interval.as_us() + 1).min(WARM_UP_MAX);
         // A process that starts late can be suspected during the first lifetime.
-        let from = first + warm_up + interval * params.renewals + interval / 2;
+        let count_start = first_renewal + warm_up + interval * params.renewals + interval / 2;
         let counted = interval * (COUNTED_LIFETIMES * params.renewals);
         let detection_intervals = match params.kind {
             // SWIM needs up to two intervals per process to probe the subject, and then gossips.
@@ -59,11 +60,15 @@ impl Schedule {
             EvidenceKind::Ring => params.replicas + 2,
             _ => 2,
         };
-        let end = from + counted + interval * (params.renewals + detection_intervals) + warm_up * 2;
-        Self { from, crash: from + counted, end }
+        let end = count_start
+            + counted
+            + interval * (params.renewals + detection_intervals)
+            + warm_up * 2;
+        Self { count_start, crash: count_start + counted, end }
     }
 
-    fn run<M: Machine>(self, key: (EvidenceKind, Time), mut setup: Setup<M>) -> Run<M> {
+    /// Builds the run that crashes the subject and measures by this schedule.
+    fn build_run<M: Machine>(self, key: (EvidenceKind, Time), mut setup: Setup<M>) -> Run<M> {
         setup.inputs = vec![Input { at: self.crash, intervention: Intervention::Crash(SUBJECT) }];
         AuxiliaryRun {
             key,
@@ -89,15 +94,18 @@ impl Meter {
     /// Returns the messages per second, and the time from the crash to its detection.
     fn result(&self, kind: EvidenceKind) -> (f64, Option<Time>) {
         let slot = if kind == EvidenceKind::Swim { SWIM_SLOT } else { MAIN_SLOT };
-        let Schedule { from, crash, .. } = self.schedule;
-        let rate = f64::from(self.sent[slot]) / (crash - from).as_s_f64();
+        let Schedule { count_start, crash, .. } = self.schedule;
+        let rate = f64::from(self.sent[slot]) / (crash - count_start).as_s_f64();
         (rate, self.detected[slot].map(|at| at - crash))
     }
 
     fn count(&mut self, slot: usize, at: Time) {
-        self.sent[slot] += u32::from((self.schedule.from..self.schedule.crash).contains(&at));
+        self.sent[slot] +=
+            u32::from((self.schedule.count_start..self.schedule.crash).contains(&at));
     }
 
+    /// Records a detection, unless it precedes the crash. A later one overwrites it, so the result
+    /// is the time of the last detection.
     fn detect(&mut self, slot: usize, at: Time) {
         if at >= self.schedule.crash {
             self.detected[slot] = Some(at);
@@ -173,6 +181,7 @@ pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
             let jitter = if is_fixed { Time::ZERO } else { network.jitter.of(network.latency) };
             swim(params).probe_timeout >= (network.latency + jitter) * 2
         }
+        // A renewal starts one interval into the lease, and its round trip must fit in the rest.
         EvidenceKind::Lease => {
             cluster_config(params).server.tick_interval() * (params.renewals - 1)
                 >= network.latency * 2
@@ -213,7 +222,8 @@ fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {
 
 /// Builds a run of heartbeats, on a ring or all to all, in which the processes also run SWIM.
 fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
-    let (period, key) = (interval(params), (kind, params.lifetime));
+    let period = interval(params);
+    let key = (kind, params.lifetime);
     let is_ring = kind == EvidenceKind::Ring;
     let monitor = HeartbeatMonitor {
         nodes: params.replicas as u8,
@@ -224,10 +234,11 @@ fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
     };
     // Each process starts at a random time in the first interval. A short run with the same seed
     // finds the subject's start.
-    let start =
+    let pilot_run =
         AuxiliaryRun { key, setup: setup(params, monitor), end: period, record: Meter::default() };
-    let first = finish(start).first_heartbeat;
-    Schedule::new(params, first.unwrap_or(period), period).run(key, setup(params, monitor))
+    let first_heartbeat = finish(pilot_run).first_heartbeat;
+    Schedule::new(params, first_heartbeat.unwrap_or(period), period)
+        .build_run(key, setup(params, monitor))
 }
 
 /// Builds a run of quorum reads or certificates.
@@ -235,7 +246,7 @@ fn quorum_run(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
     let (period, lifetime) = (interval(params), params.lifetime);
     let signed = kind == EvidenceKind::Certificate;
     let machine = Attestation { nodes: params.replicas as u8, interval: period, lifetime, signed };
-    Schedule::new(params, Time::ZERO, period).run((kind, lifetime), setup(params, machine))
+    Schedule::new(params, Time::ZERO, period).build_run((kind, lifetime), setup(params, machine))
 }
 
 /// Builds the main run with idle clients, so that every message serves the lock.
@@ -244,5 +255,5 @@ fn lease_run(params: &Params) -> Run<Cluster<Lock>> {
     params.clients.pace = Pace::Manual;
     let config = cluster_config(&params);
     let schedule = Schedule::new(&params, Time::ZERO, config.server.tick_interval());
-    schedule.run((EvidenceKind::Lease, params.lifetime), config.trial((), schedule.end).setup)
+    schedule.build_run((EvidenceKind::Lease, params.lifetime), config.trial((), schedule.end).setup)
 }

@@ -35,7 +35,9 @@ fn lapse_probability(params: &Params, kind: EvidenceKind) -> f64 {
 
 /// Returns the probability that enough of a node's peers answer to form a majority with it.
 fn majority_probability(nodes: u64, answer_probability: f64) -> f64 {
-    let (peers, mut combinations, mut too_few) = (nodes - 1, 1.0, 0.0);
+    let peers = nodes - 1;
+    // Sums the binomial probabilities of too few answers. `combinations` is `peers` choose `count`.
+    let (mut combinations, mut too_few) = (1.0, 0.0);
     for count in 0..nodes / 2 {
         too_few += combinations
             * power(answer_probability, count)

@@ -1,5 +1,9 @@
 //! Draws the main picture: the yearly cost of messages and of downtime against the lifetime, their
 //! U-shaped sum, and the lowest cost of every kind of evidence.
+//!
+//! *Evidence* is a sign that a node is alive, and is trusted for one *lifetime*. The curves
+//! interpolate between a few measured lifetimes. One point marks the cheapest lifetime, and the
+//! user can drag another, which marks the selected lifetime.
 
 use super::costs::{self, Cost, Costs, dollars};
 use super::params::{EvidenceKind, Params};
@@ -73,7 +77,7 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Dr
         scene.line(
             Point::new(right.x, area.y + 14.0),
             Point::new(right.x, area.bottom() - 14.0),
-            RULE,
+            DIVIDER,
         );
         draw_kinds(params, costs, (rect, chart.plot.text), scene);
     }
@@ -86,7 +90,7 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Dr
     DragHandle { at, one_second_x, decade_width: ten_seconds_x - one_second_x }
 }
 
-const RULE: Style = Style::stroke(Token::Line, 1.25);
+const DIVIDER: Style = Style::stroke(Token::Line, 1.25);
 
 /// The chart of the selected kind of evidence.
 struct Chart<'a> {
@@ -115,14 +119,14 @@ impl<'a> Chart<'a> {
         let measured: Vec<_> = measurements
             .filter_map(|cost| Some((cost.lifetime.as_s_f64(), cost.yearly(params)?)))
             .collect();
-        let lowest = measured
+        let lowest_total = measured
             .iter()
             .map(|(_, [renewals, downtime])| renewals + downtime)
             .reduce(f64::min)
             .unwrap_or(1.0);
-        let selected = costs.selected(params).total(params).unwrap_or(0.0);
+        let selected_total = costs.selected(params).total(params).unwrap_or(0.0);
         // The axis has four round steps, and shows the bottom of the U and the selected point.
-        let step = (3.0 * lowest).max(1.15 * selected) / 4.0;
+        let step = (3.0 * lowest_total).max(1.15 * selected_total) / 4.0;
         let power = libm::pow(10.0, libm::floor(libm::log10(step)));
         let leading_digit =
             [1.0, 2.0, 3.0, 4.0, 5.0].into_iter().find(|digit| digit * power >= step);
@@ -141,17 +145,16 @@ impl<'a> Chart<'a> {
 
     /// Returns both costs at a lifetime, by a power law between the two nearest measurements.
     fn interpolate(&self, lifetime: f64) -> Option<[f64; 2]> {
-        let covers = |pair: &&[(f64, [f64; 2])]| {
-            pair[0].0 <= lifetime * ROUNDING_TOLERANCE && lifetime <= pair[1].0 * ROUNDING_TOLERANCE
-        };
-        let pair = self.measured.windows(2).find(covers)?;
-        let ((from, low), (to, high)) = (pair[0], pair[1]);
+        let (from, to, from_costs, to_costs) = self.measured.windows(2).find_map(|pair| {
+            let ((from, from_costs), (to, to_costs)) = (pair[0], pair[1]);
+            let is_between =
+                from <= lifetime * ROUNDING_TOLERANCE && lifetime <= to * ROUNDING_TOLERANCE;
+            is_between.then_some((from, to, from_costs, to_costs))
+        })?;
         let fraction = libm::log(lifetime / from) / libm::log(to / from);
-        Some(
-            [0, 1].map(|index| {
-                libm::pow(low[index], 1.0 - fraction) * libm::pow(high[index], fraction)
-            }),
-        )
+        Some([0, 1].map(|index| {
+            libm::pow(from_costs[index], 1.0 - fraction) * libm::pow(to_costs[index], fraction)
+        }))
     }
 
     fn draw_axes(&self, scene: &mut Scene) {
@@ -174,8 +177,8 @@ impl<'a> Chart<'a> {
 
     /// States the crash rate and the price of downtime above the chart, if there is room.
     fn draw_prices(&self, scene: &mut Scene) {
-        let (crashes, downtime_price, rect) =
-            (self.params.crashes, self.params.downtime_price, self.plot.rect);
+        let Params { crashes, downtime_price, .. } = *self.params;
+        let rect = self.plot.rect;
         let noun = if crashes == 1 { "crash" } else { "crashes" };
         let text = format!("{crashes} {noun} a year, ${downtime_price} per minute of downtime");
         let at = Point::new(rect.right(), rect.y - 1.45 * self.plot.text.font.size);
@@ -200,18 +203,20 @@ impl<'a> Chart<'a> {
         let rect = self.plot.rect;
         for (curve, token) in curves.iter_mut().zip([Token::Blue, Token::Red, Token::Ink]) {
             let (Some(from), Some(to)) = (curve.first(), curve.last()) else { continue };
-            if token != Token::Ink {
+            let is_total = token == Token::Ink;
+            if !is_total {
                 let base = [to, from].map(|end| Point::new(end.x, rect.bottom()));
                 let outline = curve.iter().copied().chain(base);
                 scene.path().polyline(outline).close().draw(Style::fill(token).alpha(28));
             }
-            // Points beyond the y axis lie on the top edge, where no line is drawn.
+            // Costs beyond the y axis are clamped to the top edge. The line keeps only one such
+            // point at each end, so that it reaches the edge but does not run along it.
             let is_inside = |at: &Point| at.y > rect.y + 0.01;
             let start = curve.iter().position(is_inside).unwrap_or(0).saturating_sub(1);
             let end =
                 curve.iter().rposition(is_inside).map_or(0, |index| (index + 2).min(curve.len()));
             *curve = curve[start..end].to_vec();
-            let width = if token == Token::Ink { 3.5 } else { 2.0 };
+            let width = if is_total { 3.5 } else { 2.0 };
             self.plot.draw_line(scene, curve, Style::stroke(token, width));
         }
         curves
@@ -221,6 +226,7 @@ impl<'a> Chart<'a> {
     fn draw_points(&mut self, scene: &mut Scene) -> Point {
         let (params, selected) = (self.params, self.costs.selected(self.params));
         let total = selected.total(params);
+        // A lifetime without a cost is drawn at half height, where it can still be dragged.
         let at = self.point(selected.lifetime.as_s_f64(), total.unwrap_or(self.cost_max / 2.0));
         self.plot.occupied.push(Rect::around(at, 11.0, 11.0));
         if let Some((_, best)) = self.costs.cheapest(params, params.kind) {
@@ -257,11 +263,11 @@ impl<'a> Chart<'a> {
         let at = self.point(lifetime, cost);
         let foot = Point::new(at.x, self.plot.rect.bottom());
         self.plot.draw_line(scene, &[at, foot], Style::stroke(Token::Muted, 1.25).dashed());
-        let shown = dollars(cost);
-        let text = format!("{title}\n{shown} a year");
+        let price = dollars(cost);
+        let text = format!("{title}\n{price} a year");
         self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(0.0, -22.0));
         draw_cheapest(scene, at);
-        let label = format!("{title}, about {shown} a year");
+        let label = format!("{title}, about {price} a year");
         let hit = Hit::new(CostTarget::Cheapest, label, Rect::around(at, 9.0, 9.0));
         scene.add_hit(hit.symbol("cheapest"));
     }
@@ -289,7 +295,9 @@ impl<'a> Chart<'a> {
         ];
         for (text, end, inward) in labels {
             let Some(end) = end.copied() else { continue };
-            if end.y < rect.center().y {
+            let has_room_below = end.y < rect.center().y;
+            if has_room_below {
+                // A curve that leaves through the top has its label at the side of the plot.
                 let edge = if end.y > rect.y + 1.0 {
                     end.x
                 } else {
@@ -318,6 +326,7 @@ fn draw_kinds(params: &Params, costs: &Costs, (rect, text): (Rect, TextStyle), s
         TextStyle::new(font_size.min(14.0)),
     );
     let cost_of = |best: Option<(f64, f64)>| best.map_or(f64::INFINITY, |(_, cost)| cost);
+    // Each entry is a kind with its cheapest lifetime and that lifetime's cost, if any is usable.
     let mut ranking = Vec::new();
     for &kind in EvidenceKind::ALL {
         let best = costs.cheapest(params, kind);
@@ -325,14 +334,16 @@ fn draw_kinds(params: &Params, costs: &Costs, (rect, text): (Rect, TextStyle), s
         let rank = ranking.partition_point(|&(_, other)| cost_of(other) <= cost_of(best));
         ranking.insert(rank, (kind, best));
     }
-    let highest_cost = ranking.iter().filter_map(|(_, best)| Some((*best)?.1)).fold(1e-9, f64::max);
+    let lowest_costs = ranking.iter().filter_map(|(_, best)| best.map(|(_, cost)| cost));
+    let highest_cost = lowest_costs.fold(1e-9, f64::max);
     let row_height = (rect.h + 2.6 * font_size) / ranking.len() as f32;
     let text = TextStyle::new(font_size.min(14.0));
     // The height of the line that explains each kind, if there is room for it.
     let summary_height = if row_height >= 56.0 { 16.0 } else { 0.0 };
     for (index, (kind, best)) in ranking.into_iter().enumerate() {
         let row = Rect::new(rect.x, rect.y + index as f32 * row_height, rect.w, row_height);
-        let (is_selected, middle) = (kind == params.kind, row.center().y + summary_height / 2.0);
+        let is_selected = kind == params.kind;
+        let middle = row.center().y + summary_height / 2.0;
         let name_style = if is_selected { text.bold() } else { text };
         scene.text(Point::new(row.x, middle - 5.0 - summary_height), kind.label(), name_style);
         if summary_height > 0.0 {

@@ -1,4 +1,8 @@
 //! Schedules the measurement of all designs, and computes their Pareto frontier.
+//!
+//! A *design* is a store configuration with the regions of its replicas, and its [`Plan`] defines
+//! it. Designs are measured on this thread by [`Designs::work`], and by web workers through
+//! [`WorkItems`]. A worker's result carries a *stamp*, which reveals an outdated result.
 
 use super::measurement::Measurement;
 use super::params::{Axis, Params, Settings};
@@ -58,7 +62,8 @@ pub struct Designs {
 
 /// The number of events that a worker simulates in one slice.
 const SLICE_EVENTS: u32 = 100_000;
-/// The number of values before the measurement in a result: the design's number and its stamp.
+/// The number of values before the measurement in a result: the design's number, and the two
+/// halves of its stamp.
 const HEADER_WIDTH: usize = 3;
 
 impl Designs {
@@ -114,6 +119,8 @@ impl Designs {
             let (candidate_count, measured) = (plans.len(), vec![None; plans.len()]);
             *self = Self { conditions, plans, candidate_count, measured, ..Self::default() };
         }
+        // The user's design and the products follow the candidates, unless they are candidates
+        // themselves. This tail is rebuilt, and a plan that is in it again keeps its measurement.
         let previous: Vec<Measurement> =
             self.measured.drain(self.candidate_count..).flatten().collect();
         self.plans.truncate(self.candidate_count);
@@ -163,37 +170,40 @@ impl Designs {
     }
 
     /// Returns the designs that can beat others: those whose values on both axes are known. With
-    /// `linearizable`, only linearizable designs compete. None do if the results are too noisy.
+    /// `only_linearizable`, only linearizable designs compete. None do if the results are too
+    /// noisy.
     pub fn rivals(
         &self,
         axes: [Axis; 2],
-        linearizable: bool,
+        only_linearizable: bool,
     ) -> impl Iterator<Item = &Measurement> {
         let is_ranked = self.params.as_ref().is_none_or(|params| !params.values.is_too_noisy());
         self.measured().filter(move |design| {
             is_ranked
-                && (design.linearizable || !linearizable)
+                && (design.linearizable || !only_linearizable)
                 && axes.iter().all(|axis| design.exact(*axis).is_some())
         })
     }
 
     /// Returns the designs that have the best means and that no design beats, from left to right.
-    /// With `linearizable`, only linearizable designs compete.
-    pub fn frontier(&self, axes: [Axis; 2], linearizable: bool) -> Vec<&Measurement> {
-        let rivals = || self.rivals(axes, linearizable);
-        let mut unbeaten: Vec<&Measurement> = Vec::new();
+    /// With `only_linearizable`, only linearizable designs compete.
+    pub fn frontier(&self, axes: [Axis; 2], only_linearizable: bool) -> Vec<&Measurement> {
+        let rivals = || self.rivals(axes, only_linearizable);
+        let mut frontier: Vec<&Measurement> = Vec::new();
         for design in rivals() {
-            if !unbeaten.iter().any(|other| other.has_better_means(design, axes)) {
-                unbeaten.retain(|other| !design.has_better_means(other, axes));
-                unbeaten.push(design);
+            if !frontier.iter().any(|other| other.dominates_on_means(design, axes)) {
+                frontier.retain(|other| !design.dominates_on_means(other, axes));
+                frontier.push(design);
             }
         }
-        // Configured values have no uncertainty, so their means have already decided.
+        // A design with slightly worse means can still beat a member: it ties on one axis and is
+        // clearly better on the other. Configured values have no uncertainty, and need no check.
         if !axes.iter().all(|axis| axis.is_configured()) {
-            unbeaten.retain(|design| !rivals().any(|other| other.beats(design, axes)));
+            frontier.retain(|design| !rivals().any(|other| other.beats(design, axes)));
         }
-        machine::sort_by_key(&mut unbeaten, |design| design.value(axes[0]).to_bits());
-        unbeaten
+        // No value is negative, so the bit patterns sort like the numbers.
+        machine::sort_by_key(&mut frontier, |design| design.value(axes[0]).to_bits());
+        frontier
     }
 
     /// Returns a design that beats the user's. It prefers a design on the frontier, then the
@@ -205,6 +215,7 @@ impl Designs {
             .filter(|design| design.beats(user_design, axes));
         let ratio =
             |design: &Measurement, axis| design.value(axis) / user_design.value(axis).max(1e-3);
+        // A lower score is a larger improvement. It is an integer, because floats are not `Ord`.
         let score = |design| ((ratio(design, axes[0]) + ratio(design, axes[1])) * 1e6) as u64;
         let frontier = self.frontier(axes, user_design.linearizable);
         let is_behind =
@@ -240,7 +251,8 @@ impl WorkItems for Designs {
 
     fn add_results(&mut self, results: &[f32]) {
         for result in results.chunks_exact(HEADER_WIDTH + Measurement::WIDTH) {
-            let (item, stamp) = (result[0] as usize, [result[1], result[2]].map(f32::to_bits));
+            let item = result[0] as usize;
+            let stamp = [result[1], result[2]].map(f32::to_bits);
             if self.stamp(item).is_some_and(|expected| expected.map(f32::to_bits) == stamp) {
                 let plan = self.plans[item].clone();
                 self.measured[item] =
@@ -251,7 +263,8 @@ impl WorkItems for Designs {
 }
 
 /// Returns the parameters that affect a design's measurement: the settings, the network and the
-/// regions of the clients. The axes and the user's own design and run length have no effect.
+/// regions of the clients. The axes and the user's own design and run length have no effect, so
+/// they get arbitrary fixed values.
 fn conditions(params: &Params) -> (Settings, &Matrix, &[usize]) {
     let (store, x, y) = (StoreKind::Lease, Axis::Read, Axis::Write);
     let settings = Settings { store, x, y, length: Time::ZERO, ..params.values.clone() };

@@ -1,4 +1,8 @@
 //! Runs the user's design as the main run, and compares it with all other designs.
+//!
+//! A *design* is a store configuration with the regions of its replicas. All designs, including the
+//! user's, are measured in the background and plotted on two axes. The *frontier* consists of the
+//! designs that no other design beats on those axes.
 
 use super::ENTRY;
 use super::designs::DesignCache;
@@ -34,6 +38,8 @@ use sim::Input;
 /// The verdict that no other design beats the user's.
 pub const ON_FRONTIER: Claim = ("frontier", "on the frontier");
 
+/// The index of the view that shows the chart.
+const CHART_VIEW: usize = 0;
 /// The index of the view that shows every design and bound.
 const DETAILED_VIEW: usize = 3;
 /// The chart's share of the width when all views are drawn together.
@@ -128,11 +134,12 @@ impl ClusterDiagram for Frontier {
         narration::reason(params, &designs, Rank::of(params, &designs))
     }
 
+    /// The axes change only the chart, so the run is kept if nothing else has changed.
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         let (x, y) = (before.values.x, before.values.y);
-        let mut same = after.clone();
-        (same.values.x, same.values.y) = (x, y);
-        if same == *before { Preserved::Run } else { Preserved::Inputs }
+        let mut with_old_axes = after.clone();
+        (with_old_axes.values.x, with_old_axes.values.y) = (x, y);
+        if with_old_axes == *before { Preserved::Run } else { Preserved::Inputs }
     }
 
     /// Keeps the designs, because the cache discards those that no longer fit the parameters.
@@ -150,9 +157,10 @@ impl ClusterDiagram for Frontier {
         let designs = self.designs.get(context.params);
         let user_values =
             self.user_values(context.params, &context.monitor.report(context.run, Time::MAX));
-        let is_detailed = frame.view != Some(0);
+        let is_detailed = frame.view != Some(CHART_VIEW);
         let chart = Chart { params: context.params, designs: &designs, user_values, is_detailed };
-        let view = frame.view.map(|view| if view == DETAILED_VIEW { 0 } else { view });
+        // The detailed view is the same chart with more marks, so it has the same layout.
+        let view = frame.view.map(|view| if view == DETAILED_VIEW { CHART_VIEW } else { view });
         let frame = Frame { view, ..frame };
         let draw = |area, scene: &mut Scene| chart.draw(area, scene);
         draw_views(context, &self.map, (frame, ChartPosition::Left(CHART_SHARE)), scene, &draw);
@@ -204,6 +212,8 @@ impl ClusterDiagram for Frontier {
         if let Some(result) = Rank::of(params, &designs).headline(params, &designs) {
             return result;
         }
+        // The rank is still open. Until then, the headline reports one value of the user's design,
+        // preferably that on the vertical axis.
         let is_exact =
             |axis| designs.user_design().is_none_or(|design| !design.is_lower_bound(axis));
         let values = params.values.axes().into_iter().zip(self.user_values(params, report));
@@ -220,6 +230,7 @@ impl ClusterDiagram for Frontier {
         Headline::new(Tone::Waiting, format!("Measuring: {percent} %"), sentence)
     }
 
+    /// Returns the id of each task in the lesson, with true if the user has completed it.
     fn tasks(&self, params: &Params, _report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let unbeaten = self.frontier_verdict(params).status == VerdictStatus::Holds;
         let sites = params.texts.sites();
@@ -229,12 +240,13 @@ impl ClusterDiagram for Frontier {
         let has_fast_writes = value(Axis::Write).is_some_and(|write| write < 100.0);
         let sum = value(Axis::Read).zip(value(Axis::Write)).map(|(read, write)| read + write);
         let beats_bound = sum.is_some_and(|sum| sum < latency_bound_ms(params));
-        let mut default = Params::default();
-        default.values.spread = params.values.spread;
-        Self::normalize(&mut default);
-        let (user_design, default) = (plans::user_design(params), plans::user_design(&default));
+        let mut default_params = Params::default();
+        default_params.values.spread = params.values.spread;
+        Self::normalize(&mut default_params);
+        let user_design = plans::user_design(params);
+        let default_design = plans::user_design(&default_params);
         let changed_only_store =
-            user_design.store != default.store && user_design.changes(&default) == 1;
+            user_design.store != default_design.store && user_design.changes(&default_design) == 1;
         vec![
             ("near", unbeaten && is_widespread && has_fast_writes),
             ("move", unbeaten && changed_only_store),
@@ -268,7 +280,8 @@ impl ClusterDiagram for Frontier {
 }
 
 /// Returns the least time that a read and a write of a linearizable store take together, in
-/// milliseconds. It is the delay between the two most distant users. [Lipton & Sandberg 1988]
+/// milliseconds. It is the shortest delay that the jitter allows between the two most distant
+/// users. [Lipton & Sandberg 1988]
 pub fn latency_bound_ms(params: &Params) -> f64 {
     let delay = params.texts.sites().max_client_delay();
     (delay - params.values.jitter.of(delay)).as_us() as f64 / 1_000.0
@@ -285,7 +298,8 @@ impl Frontier {
         if !settings.axes().into_iter().all(Axis::is_latency) {
             return [None; 2];
         }
-        let (history, users) = (report.history(), params.texts.sites().clients.len());
+        let history = report.history();
+        let users = params.texts.sites().clients.len();
         // The main run may not be computed to its end yet.
         let until = history.ops().last().map_or(Time::ZERO, |last| last.invoked);
         let period = Period { ops: history.ops(), until, users, timeout: settings.clients.timeout };

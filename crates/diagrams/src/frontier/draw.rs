@@ -1,5 +1,12 @@
 //! Draws the designs as a scatter plot, with their Pareto frontier between the impossible and the
 //! dominated region, and an arrow from the user's design to a better one.
+//!
+//! A *design* is a store configuration with the regions of its replicas. Lower is better on both
+//! axes, so the region that theorems rule out lies at the origin. The detailed chart adds the
+//! *products*, which are designs modelled on real systems. If there is room, it names them in a
+//! *key* in the right margin.
+//!
+//! Each label avoids the marks and labels before it, so the order of drawing sets their priority.
 
 use super::bounds::impossible_regions;
 use super::designs::Designs;
@@ -56,6 +63,8 @@ const ARROW_LENGTH_MIN: f32 = 36.0;
 const MARK_SPACING: f32 = 8.0;
 /// The end of an axis of configured percentages, which leaves room beyond 100 %.
 const PERCENT_AXIS_END: f64 = 112.0;
+/// The smallest end of any other axis.
+const AXIS_END_MIN: f64 = 4.0;
 /// The largest number of tick intervals on an axis.
 const TICK_STEPS_MAX: f64 = 6.0;
 
@@ -79,9 +88,12 @@ impl Chart<'_> {
     /// Draws the chart.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let axes = [self.params.values.x, self.params.values.y];
-        let promised = self.params.values.store.is_linearizable();
-        let shows_all = self.is_detailed
-            || !self.designs.user_design().map_or(promised, |design| design.linearizable);
+        let promises_linearizability = self.params.values.store.is_linearizable();
+        let is_user_linearizable = self
+            .designs
+            .user_design()
+            .map_or(promises_linearizability, |design| design.linearizable);
+        let shows_non_linearizable = self.is_detailed || !is_user_linearizable;
         let frontier = self.designs.frontier(axes, true);
         let ends =
             [0, 1].map(|index| self.axis_end(axes[index], self.user_values[index], &frontier));
@@ -94,7 +106,9 @@ impl Chart<'_> {
         let label = "Each grey dot is a simulated design that is not on the frontier";
         canvas.add_hit(FrontierTarget::Designs, label, canvas.plot.rect, "design");
         let impossible = canvas.draw_impossible();
-        for design in self.designs.measured().filter(|design| shows_all || design.linearizable) {
+        for design in
+            self.designs.measured().filter(|design| shows_non_linearizable || design.linearizable)
+        {
             if canvas.is_visible(design) {
                 canvas.scene.circle(
                     canvas.position(design),
@@ -104,12 +118,12 @@ impl Chart<'_> {
             }
         }
         let line = canvas.draw_frontier(&frontier, true);
-        let overall_line = match shows_all {
+        let overall_line = match shows_non_linearizable {
             true => canvas.draw_frontier(&self.designs.frontier(axes, false), false),
             false => Vec::new(),
         };
-        if let Some((text, edge)) = impossible {
-            canvas.label_impossible(text, edge);
+        if let Some((text, edge_middle)) = impossible {
+            canvas.label_impossible(text, edge_middle);
         }
         canvas.plot.has_backdrops = true;
         if has_key {
@@ -121,7 +135,7 @@ impl Chart<'_> {
             canvas.draw_products();
         }
         canvas.plot.has_backdrops = self.is_detailed;
-        let name = match shows_all {
+        let name = match shows_non_linearizable {
             true => "Linearizable frontier",
             false if canvas.plot.rect.w > WIDE_PLOT => {
                 "Frontier\nlarge dots: best linearizable designs"
@@ -130,7 +144,8 @@ impl Chart<'_> {
         };
         canvas.label_frontier(&line, name);
         canvas.label_frontier(&overall_line, "Frontier of all designs");
-        canvas.label_regions(line.first().filter(|_| !self.is_detailed), shows_all);
+        let frontier_top = line.first().filter(|_| !self.is_detailed);
+        canvas.label_regions(frontier_top, shows_non_linearizable);
     }
 
     /// Returns the end of an axis. Until all designs are measured, it depends only on the user's
@@ -142,17 +157,19 @@ impl Chart<'_> {
         // The axis covers multiples of the latency bound and of the user's value. On a time axis,
         // these factors put the frontier near the middle of the chart.
         let (bound_factor, user_factor) = if axis.is_time() { (2.5, 1.5) } else { (0.0, 1.17) };
-        let mut end = (bound_factor * latency_bound_ms(self.params))
-            .max(user_factor * user_value.unwrap_or(0.0))
-            .max(4.0);
+        let end_for_bound = bound_factor * latency_bound_ms(self.params);
+        let end_for_user = user_factor * user_value.unwrap_or(0.0);
+        let mut end = end_for_bound.max(end_for_user).max(AXIS_END_MIN);
         if self.designs.progress().is_none() {
             end = frontier.iter().fold(end, |end, design| end.max(1.15 * design.value(axis)));
         }
         // The detailed chart zooms out, and includes every product.
         if self.is_detailed {
-            end = self.designs.products().fold(1.75 / user_factor * end, |end, (_, design)| {
-                end.max(1.1 * design.value(axis))
-            });
+            let zoomed_out = 1.75 / user_factor * end;
+            end = self
+                .designs
+                .products()
+                .fold(zoomed_out, |end, (_, design)| end.max(1.1 * design.value(axis)));
         }
         end
     }
@@ -190,7 +207,8 @@ impl Canvas<'_> {
 
     /// Makes a design selectable, and keeps labels clear of it. Returns its position.
     fn add_design(&mut self, design: &Measurement, name: &str, symbol: &'static str) -> Point {
-        let (at, Chart { params, designs, .. }) = (self.position(design), self.chart);
+        let Chart { params, designs, .. } = self.chart;
+        let at = self.position(design);
         let [x, y] =
             self.axes.map(|axis| format!("{} {} {}", axis.label(), design.text(axis), axis.unit()));
         let label =
@@ -205,6 +223,7 @@ impl Canvas<'_> {
         at
     }
 
+    /// Returns true if some design has a value on the axis, or if it is too early to know.
     fn has_values(&self, axis: Axis) -> bool {
         let designs = self.chart.designs;
         designs.user_design().is_none()
@@ -239,22 +258,25 @@ impl Canvas<'_> {
     }
 
     /// Shades the impossible regions. Returns the label of the main region and the middle of its
-    /// edge.
+    /// edge. A region's corners run counterclockwise from the origin: three for a triangle, or six
+    /// for an L shape along the axes.
     fn draw_impossible(&mut self) -> Option<(&'static str, Point)> {
         if !self.axes.iter().all(|axis| self.has_values(*axis)) {
             return None;
         }
         let bounds = impossible_regions(self.chart.params, self.ends);
-        for bound in bounds.iter().take(if self.chart.is_detailed { 3 } else { 1 }) {
+        for bound in bounds.iter().take(if self.chart.is_detailed { bounds.len() } else { 1 }) {
             let corners: Vec<Point> =
                 bound.corners.iter().map(|corner| self.point(*corner)).collect();
             self.scene.path().polyline(corners.iter().copied()).close().draw(IMPOSSIBLE);
-            // The hit region is the largest rectangle between the origin and the region's edge.
-            let mut far = corners[1].lerp(corners[2], 0.5);
-            if let [_, _, _, inner, top, _] = corners[..] {
-                far = if inner.x > corners[0].x { top } else { corners[2] };
-            }
-            let rect = Rect::new(corners[0].x, far.y, far.x - corners[0].x, corners[0].y - far.y);
+            // The hit region is the rectangle from the origin to `far`.
+            let origin = corners[0];
+            let far = match corners[..] {
+                [_, _, _, inner, top, _] if inner.x > origin.x => top,
+                [_, _, right, _, _, _] => right,
+                _ => corners[1].lerp(corners[2], 0.5),
+            };
+            let rect = Rect::new(origin.x, far.y, far.x - origin.x, origin.y - far.y);
             self.add_hit(bound.target, bound.statement, rect, "proved");
         }
         let main = bounds.first()?;
@@ -270,36 +292,41 @@ impl Canvas<'_> {
         Some((main.label, edge[0].lerp(edge[1], 0.5)))
     }
 
-    /// Labels the impossible region inside if it is large, and at the middle of its `edge`
-    /// otherwise.
-    fn label_impossible(&mut self, text: &str, edge: Point) {
+    /// Labels the impossible region inside if it is large, and at the middle of its edge otherwise.
+    fn label_impossible(&mut self, text: &str, edge_middle: Point) {
         let origin = self.plot.point(0.0, 0.0);
         let mut text = text.to_owned();
         if self.axes.iter().all(|axis| axis.is_time()) {
             let rule = format!("read + write ≥ {} ms", latency_bound_ms(self.chart.params) as u64);
-            if self.label_triangle(&rule, edge) {
+            if self.label_triangle(&rule, edge_middle) {
                 return;
             }
             text = format!("Impossible if linearizable\nLimit: {rule}");
-        } else if edge.x - origin.x > REGION_LABEL_WIDTH && origin.y - edge.y > REGION_LABEL_HEIGHT
+        } else if edge_middle.x - origin.x > REGION_LABEL_WIDTH
+            && origin.y - edge_middle.y > REGION_LABEL_HEIGHT
         {
-            let middle = [origin.lerp(edge, 0.6)];
+            let middle = [origin.lerp(edge_middle, 0.6)];
             self.plot.draw_label(self.scene, (&text, Token::Red), &middle, Point::new(0.0, 1.0));
             return;
         }
-        self.plot.draw_callout(self.scene, (&text, Token::Red), edge, Point::new(30.0, -6.0));
+        self.plot.draw_callout(
+            self.scene,
+            (&text, Token::Red),
+            edge_middle,
+            Point::new(30.0, -6.0),
+        );
     }
 
     /// Names the latency bound's triangle inside it, and states the `rule` at the lower end of its
-    /// edge, whose middle is `edge`. Returns false if there is no room.
-    fn label_triangle(&mut self, rule: &str, edge: Point) -> bool {
+    /// edge, whose middle is `edge_middle`. Returns false if there is no room.
+    fn label_triangle(&mut self, rule: &str, edge_middle: Point) -> bool {
         let (origin, style) = (self.plot.point(0.0, 0.0), self.plot.text);
-        let end = Point::new(2.0 * edge.x - origin.x, origin.y);
+        let edge_foot = Point::new(2.0 * edge_middle.x - origin.x, origin.y);
         let rule = format!("Limit for linearizable stores: {rule}");
         let title = style.bold().token(Token::Red);
         let width = text_width(&rule, title.font);
-        let is_small = edge.x - origin.x < 70.0 || origin.y - edge.y < 24.0;
-        if is_small || end.x + width > self.plot.rect.right() {
+        let is_small = edge_middle.x - origin.x < 70.0 || origin.y - edge_middle.y < 24.0;
+        if is_small || edge_foot.x + width > self.plot.rect.right() {
             return false;
         }
         // The label moves if the user's design would cover it.
@@ -311,10 +338,15 @@ impl Canvas<'_> {
             title,
         );
         self.plot.occupied.push(Rect::new(at.x, at.y - 14.0, 90.0, 24.0));
-        self.scene.text_middle(end.offset(0.0, -35.0), rule, title);
+        self.scene.text_middle(edge_foot.offset(0.0, -35.0), rule, title);
         let reason = "the time for a message between the farthest users";
-        self.scene.text_middle(end.offset(0.0, -16.0), reason, style);
-        self.plot.occupied.push(Rect::new(origin.x, end.y - 46.0, end.x - origin.x + width, 46.0));
+        self.scene.text_middle(edge_foot.offset(0.0, -16.0), reason, style);
+        self.plot.occupied.push(Rect::new(
+            origin.x,
+            edge_foot.y - 46.0,
+            edge_foot.x - origin.x + width,
+            46.0,
+        ));
         true
     }
 
@@ -322,7 +354,8 @@ impl Canvas<'_> {
     /// Designs whose marks would touch share one mark. Returns the corners of the staircase.
     fn draw_frontier(&mut self, designs: &[&Measurement], is_linearizable: bool) -> Vec<Point> {
         let rect = self.plot.rect;
-        let (mut line, mut y) = (Vec::new(), rect.y);
+        let mut line = Vec::new();
+        let mut y = rect.y;
         for at in designs.iter().map(|design| self.position(design)) {
             line.extend([Point::new(at.x, y), at]);
             y = at.y;
@@ -342,7 +375,8 @@ impl Canvas<'_> {
             &line,
             if is_linearizable { FRONTIER_LINE } else { FRONTIER_LINE.dashed() },
         );
-        let (better_mark, mut last_mark) = (self.better.map(|design| self.position(design)), None);
+        let better_mark = self.better.map(|design| self.position(design));
+        let mut last_mark = None;
         for design in designs {
             if self.is_visible(design) {
                 let at = self.add_design(design, "On the frontier", "unbeaten");
@@ -356,19 +390,26 @@ impl Canvas<'_> {
         line
     }
 
-    /// Returns a line of a label with the times of a design, if both axes show times.
+    /// Returns a line of a label with the latencies of a design. It is empty unless both axes show
+    /// latencies.
     fn latency_line(&self, design: &Measurement) -> String {
         let [x, y] = self.axes.map(|axis| {
-            let value = format_short(design.value_or_bound(axis).filter(|_| axis.is_time())?);
-            let sign = if design.is_lower_bound(axis) { "≥ " } else { "" };
-            Some(format!("{} {sign}{value} ms", axis.label().strip_prefix("slowest ")?))
+            let operation = match axis {
+                Axis::Read => "read",
+                Axis::Write => "write",
+                _ => return None,
+            };
+            let value = format_short(design.value_or_bound(axis)?);
+            let qualifier = if design.is_lower_bound(axis) { "≥ " } else { "" };
+            Some(format!("{operation} {qualifier}{value} ms"))
         });
         x.zip(y).map(|(x, y)| format!("\n{x}, {y}")).unwrap_or_default()
     }
 
     /// States the user's design above the chart, at the right end of `area`.
     fn describe_user_design(&mut self, area: Rect) {
-        let (params, style) = (self.chart.params, TextStyle::new(13.0).token(Token::Blue).end());
+        let params = self.chart.params;
+        let style = TextStyle::new(13.0).token(Token::Blue).end();
         let plan = plans::user_design(params);
         let (placement, count) = (plan.placement(&params.texts.sites().matrix), plan.regions.len());
         let texts = [
@@ -384,7 +425,8 @@ impl Canvas<'_> {
 
     /// Draws the user's design and the products, and names them in the margin.
     fn draw_key(&mut self) {
-        let (designs, mut entries) = (self.chart.designs, Vec::new());
+        let designs = self.chart.designs;
+        let mut entries = Vec::new();
         for (name, design) in
             designs.products().filter(|(_, design)| self.is_visible(design)).collect::<Vec<_>>()
         {
@@ -460,7 +502,7 @@ impl Canvas<'_> {
 
     /// Labels the regions on both sides of the frontier that starts at `top`, and shows the
     /// progress.
-    fn label_regions(&mut self, top: Option<&Point>, shows_all: bool) {
+    fn label_regions(&mut self, top: Option<&Point>, shows_non_linearizable: bool) {
         let progress = self.chart.designs.progress();
         if let Some(percent) = progress {
             let (text, at) = (format!("Measuring: {percent} %"), self.plot.point(0.0, 1.0));
@@ -481,7 +523,7 @@ impl Canvas<'_> {
             };
             self.plot.has_backdrops = true;
             self.plot.draw_label(self.scene, (text, Token::Ink), &[*top], Point::new(9.0, 9.0));
-            if !shows_all && progress.is_none() {
+            if !shows_non_linearizable && progress.is_none() {
                 self.label_gap(top.x);
             }
         }
@@ -506,8 +548,13 @@ impl Canvas<'_> {
 
     /// Labels a frontier along its last or first segment.
     fn label_frontier(&mut self, line: &[Point], text: &str) {
-        if let (&[a, b, ..], &[.., c, d]) = (line, line) {
-            let anchors = [c.lerp(d, 0.6), c.lerp(d, 0.85), a.lerp(b, 0.3), a.lerp(b, 0.7)];
+        if let (&[top, first_corner, ..], &[.., last_corner, end]) = (line, line) {
+            let anchors = [
+                last_corner.lerp(end, 0.6),
+                last_corner.lerp(end, 0.85),
+                top.lerp(first_corner, 0.3),
+                top.lerp(first_corner, 0.7),
+            ];
             self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(0.0, 9.0));
         }
     }

@@ -34,6 +34,7 @@ impl LoadCounter {
         (self.requests > 0).then(|| f64::from(peak) / f64::from(self.requests))
     }
 
+    /// Counts a message at a server. Clients have higher ids, and are ignored.
     fn count(&mut self, node: NodeId) {
         if let Some(handled) = self.handled.get_mut(node.index()) {
             *handled += 1;

@@ -42,11 +42,13 @@ pub fn measure(settings: &Settings) -> Measure {
     )
 }
 
-/// Measures each design in one run, so that the diamond shows the values of the sampled run. The
-/// length and the workload of the main run do not affect a design's runs.
+/// Measures each design in one run, so that the mark of the user's design shows the values of the
+/// sampled run. The length and the pace of the main run do not affect a design's runs, so they get
+/// fixed values.
 pub fn make_steady(settings: &mut Settings) {
-    (settings.runs, settings.length, settings.clients.pace) =
-        (1, Settings::default().length, Pace::Closed);
+    settings.runs = 1;
+    settings.length = Settings::default().length;
+    settings.clients.pace = Pace::Closed;
 }
 
 /// Computes one run of the user's design. A request without an answer counts as a timeout.

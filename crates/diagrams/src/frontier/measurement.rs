@@ -1,4 +1,14 @@
-//! The results of one design, and the rule by which one design beats another.
+//! The results of one design on every axis, and the comparison of two designs on two axes.
+//!
+//! A *design* is a store configuration with the regions of its replicas. An *axis* is a quantity
+//! such as the read latency, and lower values are better. There are three comparisons:
+//!
+//! - [`Measurement::beats`] allows for the uncertainty of the means. Only this comparison can put
+//!   the user's design behind the Pareto frontier.
+//! - [`Measurement::dominates_on_means`] ignores the uncertainty. It selects the candidates for the
+//!   frontier that the chart draws.
+//! - [`Measurement::dominates_widely_on_means`] also ignores it, but requires a large difference.
+//!   If this holds although `beats` does not, the runs are too noisy to rank the design.
 
 use super::params::Axis;
 use super::plans::Plan;
@@ -11,15 +21,21 @@ pub const AXES: usize = Axis::ALL.len();
 /// a design with a very wide confidence interval would tie with designs that are far better.
 const TIE_MAX: f32 = 0.1;
 
+// The last number of an encoded measurement holds flags: the lowest bit for linearizability, and
+// above it the `Coverage` of each axis in turn.
+const LINEARIZABLE_BITS: usize = 1;
+const COVERAGE_BITS: usize = 2;
+const COVERAGE_MASK: u32 = (1 << COVERAGE_BITS) - 1;
+
 /// The degree to which the runs determine a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Coverage {
     /// The runs lack the requests that the value needs.
-    Missing,
+    Missing = 0,
     /// A request got no answer, so the value is only a lower bound.
-    LowerBound,
+    LowerBound = 1,
     /// The value is measured.
-    Complete,
+    Complete = 2,
 }
 
 /// The measured results of one design.
@@ -42,7 +58,8 @@ impl Measurement {
 
     /// Returns the mean on an axis. It has no meaning if the value is missing.
     pub fn value(&self, axis: Axis) -> f64 {
-        self.values[axis as usize].0.into()
+        let (mean, _) = self.values[axis as usize];
+        mean.into()
     }
 
     /// Returns the mean on an axis, or `None` if it is missing or only a lower bound.
@@ -67,46 +84,52 @@ impl Measurement {
 
     /// Formats the mean on an axis, without its unit.
     pub fn text(&self, axis: Axis) -> String {
-        let sign = if self.is_lower_bound(axis) { "≥ " } else { "" };
-        let text = |value| format!("{sign}{}", number::decimal(value, 1));
+        let qualifier = if self.is_lower_bound(axis) { "≥ " } else { "" };
+        let text = |value| format!("{qualifier}{}", number::decimal(value, 1));
         self.value_or_bound(axis).map_or_else(|| "\u{2013}".to_owned(), text)
     }
 
-    /// Returns true if this design dominates `other` when only the means are compared.
-    pub fn has_better_means(&self, other: &Self, axes: [Axis; 2]) -> bool {
+    /// Returns true if this design's mean is lower than `other`'s on one axis, and higher on
+    /// neither.
+    pub fn dominates_on_means(&self, other: &Self, axes: [Axis; 2]) -> bool {
         let compared = axes.map(|axis| self.value(axis).total_cmp(&other.value(axis)));
         compared.iter().all(|ordering| ordering.is_le())
             && compared.iter().any(|ordering| ordering.is_lt())
     }
 
-    /// Returns true if this design has better means than `other`, by more than a tie.
-    pub fn looks_better(&self, other: &Self, axes: [Axis; 2]) -> bool {
-        let is_far = |axis| self.value(axis) < other.value(axis) * f64::from(1.0 - TIE_MAX);
-        self.has_better_means(other, axes) && axes.into_iter().any(is_far)
+    /// Returns true if this design dominates on the means, on one axis by more than [`TIE_MAX`].
+    pub fn dominates_widely_on_means(&self, other: &Self, axes: [Axis; 2]) -> bool {
+        let is_far_lower = |axis| self.value(axis) < other.value(axis) * f64::from(1.0 - TIE_MAX);
+        self.dominates_on_means(other, axes) && axes.into_iter().any(is_far_lower)
     }
 
     /// Returns true if this design is better than `other` on one axis, by more than the uncertainty
     /// of both, and is at least tied on the other axis.
     pub fn beats(&self, other: &Self, axes: [Axis; 2]) -> bool {
-        let mut better = false;
+        let mut is_clearly_better = false;
         for axis in axes {
             let (mean, own_uncertainty) = self.values[axis as usize];
             let (other_mean, other_uncertainty) = other.values[axis as usize];
-            let (excess, uncertainty) = (mean - other_mean, own_uncertainty + other_uncertainty);
-            if excess > uncertainty.min(other_mean * TIE_MAX) {
+            let excess = mean - other_mean;
+            let uncertainty = own_uncertainty + other_uncertainty;
+            let tie_margin = uncertainty.min(other_mean * TIE_MAX);
+            if excess > tie_margin {
                 return false;
             }
-            better |= excess < -uncertainty;
+            is_clearly_better |= excess < -uncertainty;
         }
-        better
+        is_clearly_better
     }
 
     /// Encodes the results, so that a worker can send them to the page.
     pub fn to_numbers(&self) -> impl Iterator<Item = f32> {
         let values = self.values.iter().flat_map(|(mean, uncertainty)| [*mean, *uncertainty]);
-        // The last number has one bit for linearizability, and then two bits for each axis.
-        let coverage = self.coverage.iter().rfold(0, |bits, axis| bits << 2 | *axis as u32);
-        values.chain([(coverage << 1 | u32::from(self.linearizable)) as f32])
+        let coverage_bits = self
+            .coverage
+            .iter()
+            .rfold(0, |bits, coverage| bits << COVERAGE_BITS | *coverage as u32);
+        let flags = coverage_bits << LINEARIZABLE_BITS | u32::from(self.linearizable);
+        values.chain([flags as f32])
     }
 
     /// Decodes the results of `plan` from the output of [`Measurement::to_numbers`].
@@ -114,10 +137,13 @@ impl Measurement {
         let number = |index: usize| numbers.get(index).copied().unwrap_or_default();
         let values = std::array::from_fn(|axis| (number(2 * axis), number(2 * axis + 1)));
         let flags = number(2 * AXES) as u32;
-        let coverage = std::array::from_fn(|axis| match flags >> (2 * axis + 1) & 3 {
-            1 => Coverage::LowerBound,
-            2 => Coverage::Complete,
-            _ => Coverage::Missing,
+        let coverage_bits = flags >> LINEARIZABLE_BITS;
+        let coverage = std::array::from_fn(|axis| {
+            match (coverage_bits >> (COVERAGE_BITS * axis)) & COVERAGE_MASK {
+                1 => Coverage::LowerBound,
+                2 => Coverage::Complete,
+                _ => Coverage::Missing,
+            }
         });
         Self { plan, values, coverage, linearizable: flags & 1 == 1 }
     }

@@ -42,7 +42,8 @@ pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, report: &ClusterReport<'_
 
 /// Returns the reason for the rank of the user's design, once it has one.
 pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reason> {
-    let (sites, user_target) = (params.texts.sites(), FrontierTarget::UserDesign.into());
+    let sites = params.texts.sites();
+    let user_target = FrontierTarget::UserDesign.into();
     let (user_design, better) = match rank {
         Rank::Behind(user_design, better) => (user_design, better),
         Rank::OnFrontier(_) => {
@@ -58,8 +59,9 @@ pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reas
         let trips = sites.clients.iter().map(|user| sites.region_round_trip(*user, leader));
         (trips.max().unwrap_or_default(), &sites.matrix.regions()[leader].name)
     };
-    let ((old_round_trip, old_region), (new_round_trip, new_region)) =
-        (worst_round_trip(user_design.plan.regions[0]), worst_round_trip(better.plan.regions[0]));
+    // A plan lists its leader's region first.
+    let (old_round_trip, old_region) = worst_round_trip(user_design.plan.regions[0]);
+    let (new_round_trip, new_region) = worst_round_trip(better.plan.regions[0]);
     let is_about_leaders = user_design.plan.store == better.plan.store
         && user_design.plan.store.has_leader()
         && params.values.axes().iter().any(|axis| axis.is_latency());

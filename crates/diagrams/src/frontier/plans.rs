@@ -10,8 +10,8 @@ use geo::Matrix;
 pub struct Plan {
     /// The store configuration.
     pub store: StoreKind,
-    /// The region of each replica. The leader's comes first, if there is one, and the rest are
-    /// sorted.
+    /// The region of each replica, as an index into the [`Matrix`]. The leader's comes first, if
+    /// there is one. The rest are sorted, so that equal designs compare equal.
     pub regions: Vec<usize>,
 }
 
@@ -103,6 +103,7 @@ impl Plan {
             && (!from.store.has_leader() || self.regions[0] != from.regions[0])
         {
             let leader = name(&self.regions[0]);
+            // The previous line may have just moved or added a replica in the leader's region.
             lines.push(match lines.last().is_some_and(|line| line.ends_with(leader)) {
                 true => "and make it the leader".to_owned(),
                 false => format!("put the leader in {leader}"),
@@ -112,7 +113,7 @@ impl Plan {
     }
 
     /// Counts the changes from the design `from` to this one: replicas that are moved, added or
-    /// removed, a different leader, and a different store.
+    /// removed, a different store, and a different leader if no replica has changed.
     pub fn changes(&self, from: &Self) -> usize {
         let added = self.regions.iter().filter(|region| !from.regions.contains(region)).count();
         let removed = from.regions.iter().filter(|region| !self.regions.contains(region)).count();
@@ -127,6 +128,7 @@ impl Plan {
 pub fn user_design(params: &Params) -> Plan {
     let sites = params.texts.sites();
     let mut regions = sites.servers.clone();
+    // Moves the leader's region to the front.
     regions[..=sites.leader].rotate_right(1);
     Plan::new(params.values.store, regions)
 }
@@ -156,7 +158,8 @@ pub fn candidates(matrix: &Matrix) -> Vec<Plan> {
             (0..matrix.regions().len()).filter(|region| *region != leader).collect();
         for (index, second) in others.iter().enumerate() {
             for third in &others[index + 1..] {
-                // Without a leader, the same replicas are one design.
+                // Without a leader, the order of the regions does not matter, so only the
+                // ascending order is kept.
                 let stores = THREE_REPLICA_STORES
                     .iter()
                     .filter(|store| store.has_leader() || leader < *second);
@@ -177,7 +180,8 @@ pub fn candidates(matrix: &Matrix) -> Vec<Plan> {
             }
         }
     }
-    // Shuffles the plans: a step that is coprime with the count visits each plan once.
+    // Shuffles the plans: a step that is coprime with the count visits each plan once. The step is
+    // about 5/13 of the list, so consecutive plans come from distant parts of it.
     let count = plans.len();
     let step = (count * 5 / 13..).find(|step| gcd(*step, count) == 1).unwrap_or(1);
     (0..count).map(|index| plans[index * step % count].clone()).collect()

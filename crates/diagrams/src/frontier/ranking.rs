@@ -1,4 +1,8 @@
 //! The rank of the user's design, with the verdict, the result and the explanation that report it.
+//!
+//! A design *beats* another if it is clearly better on one axis of the chart and at least tied on
+//! the other. The *rivals* of the user's design are the measured designs that it competes with:
+//! only the linearizable ones, if it is linearizable itself.
 
 use super::designs::Designs;
 use super::diagram::ON_FRONTIER;
@@ -51,9 +55,10 @@ impl<'a> Rank<'a> {
             Self::Unbeaten
         } else if let Some(axis) = axes.into_iter().find(|axis| user_design.is_lower_bound(*axis)) {
             Self::Unanswered(axis)
-        } else if rivals().any(|rival| rival.looks_better(user_design, axes)) {
+        } else if rivals().any(|rival| rival.dominates_widely_on_means(user_design, axes)) {
             Self::Undecided
         } else {
+            // The user's design is one of the rivals.
             Self::OnFrontier(rivals().count() - 1)
         }
     }
@@ -95,10 +100,11 @@ impl<'a> Rank<'a> {
 
     /// Returns the verdict on whether the user's design is on the frontier.
     pub fn verdict(self, params: &Params, designs: &Designs) -> Verdict {
+        let (id, holds_label) = ON_FRONTIER;
         let verdict =
-            |label: &str, status, why: String| Verdict::new(ON_FRONTIER.0, label, status, why);
-        if let Some((title, why)) = self.unranked_reason(params) {
-            return verdict(&title.to_lowercase(), VerdictStatus::Unknown, why);
+            |label: &str, status, explanation: String| Verdict::new(id, label, status, explanation);
+        if let Some((title, explanation)) = self.unranked_reason(params) {
+            return verdict(&title.to_lowercase(), VerdictStatus::Unknown, explanation);
         }
         let unbeaten = |so_far: &str| {
             let is_linearizable = designs.user_design().is_some_and(|design| design.linearizable);
@@ -112,18 +118,19 @@ impl<'a> Rank<'a> {
         match self {
             Self::Behind(_, better) => {
                 let description = better.plan.description(&params.texts.sites().matrix);
-                let why = format!(
+                let explanation = format!(
                     "Another design is better on one axis and at least tied on the other: {description}."
                 );
-                verdict("behind the frontier", VerdictStatus::Violated, why)
+                verdict("behind the frontier", VerdictStatus::Violated, explanation)
             }
-            Self::OnFrontier(_) => verdict(ON_FRONTIER.1, VerdictStatus::Holds, unbeaten("")),
+            Self::OnFrontier(_) => verdict(holds_label, VerdictStatus::Holds, unbeaten("")),
             Self::Unbeaten => {
                 verdict("unbeaten so far", VerdictStatus::Unknown, unbeaten(" so far"))
             }
+            // Only `Unmeasured` is left, because the other ranks have an `unranked_reason`.
             _ => {
-                let why = "Your design is being measured.".to_owned();
-                verdict("frontier: being measured", VerdictStatus::Unknown, why)
+                let explanation = "Your design is being measured.".to_owned();
+                verdict("frontier: being measured", VerdictStatus::Unknown, explanation)
             }
         }
     }
@@ -151,7 +158,9 @@ impl<'a> Rank<'a> {
         Some(Headline::new(tone, title, sentence).explained_by(ON_FRONTIER.0))
     }
 
-    /// Returns the reason why the design has no rank, or only a lower bound for its latency.
+    /// Returns the reason why the design has no rank, has only a lower bound for its latency, or is
+    /// beaten by a design that is not linearizable. A [`Cure`] offers settings that remove the
+    /// cause.
     pub fn explanation(self, params: &Params, designs: &Designs) -> Option<Explanation> {
         let (settings, user_design) = (&params.values, designs.user_design()?);
         let with_cure = |cause, label, changes| {
@@ -199,7 +208,8 @@ impl<'a> Rank<'a> {
 fn describe_gain(user_design: &Measurement, better: &Measurement, axes: [Axis; 2]) -> String {
     let gain =
         |axis| (user_design.value(axis) - better.value(axis)) / user_design.value(axis).max(1e-3);
-    let axis = axes[usize::from(gain(axes[1]) > gain(axes[0]))];
+    let [x, y] = axes;
+    let axis = if gain(y) > gain(x) { y } else { x };
     let [from, to] = [user_design, better].map(|design| format_short(design.value(axis)));
     let (label, unit) = (axis.label(), axis.unit());
     let qualifier = if user_design.is_lower_bound(axis) { "at least " } else { "" };

@@ -84,6 +84,7 @@ impl StoreKind {
             Self::Log => First(levels(Level::ReadIndex, WriteConcern::ByMajority)),
             Self::Flexible => {
                 let mut store = levels(Level::Lease, WriteConcern::ByMajority);
+                // Reduces the write quorum from a majority to two replicas.
                 store.raft.quorum_reduction = (store.raft.servers / 2).saturating_sub(1);
                 First(store)
             }

@@ -1,4 +1,8 @@
-//! Measures one design in several auxiliary runs.
+//! Measures one design (a store configuration with the regions of its replicas) in several runs.
+//!
+//! Each run has two periods. The first gives the latencies, the staleness and the load. Then the
+//! first replica crashes, and the second period gives the share of failed requests. A run yields
+//! one [`Reading`] per axis of the chart, and the readings of all runs are averaged.
 
 use super::load::LoadCounter;
 use super::measurement::{AXES, Coverage, Measurement};
@@ -17,7 +21,7 @@ use figure::curves::percent;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use sim::{Input, Intervention, Observer, SimEvent, World};
 
-/// The value of one run on one axis, and its coverage.
+/// The value of one run on one axis, which may be complete, only a lower bound, or missing.
 pub type Reading = (f64, Coverage);
 
 const MISSING: Reading = (0.0, Coverage::Missing);
@@ -143,27 +147,36 @@ fn trial(
 
 /// Returns the values of a finished run, by [`Axis`].
 fn readings(run: &AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver>) -> [Reading; AXES] {
-    let (TrialObserver { recorder, load }, machine) = (&run.record, &run.setup.machine);
-    let (ops, crash_at) = (recorder.history.ops(), run.end - PERIOD);
+    let TrialObserver { recorder, load } = &run.record;
+    let machine = &run.setup.machine;
+    let ops = recorder.history.ops();
+    let crash_at = run.end - PERIOD;
     let (users, timeout) = (machine.workload.clients.into(), machine.workload.timeout);
     let period = Period { ops, until: crash_at, users, timeout };
     // A read may return the value of a write that ends later, so only the reads are filtered.
-    let stale = staleness(ops).into_iter().filter(|read| period.has_ended(&ops[read.read]));
-    let oldest = stale.filter(|read| read.versions > 0).map(|read| read.lag).max();
-    let oldest = period.has_answered_all_clients(false).then(|| oldest.map_or(0.0, ms));
-    let after = ops.iter().filter(|op| op.invoked > crash_at && op.end != OpStatus::Pending);
-    let failed = after.clone().filter(|op| op.end != OpStatus::Ok).count();
+    let ended_reads = staleness(ops).into_iter().filter(|read| period.has_ended(&ops[read.read]));
+    let longest_lag = ended_reads.filter(|read| read.versions > 0).map(|read| read.lag).max();
+    let staleness_ms = period.has_answered_all_clients(false).then(|| longest_lag.map_or(0.0, ms));
+    let after_crash = ops.iter().filter(|op| op.invoked > crash_at && op.end != OpStatus::Pending);
+    let failed = after_crash.clone().filter(|op| op.end != OpStatus::Ok).count();
     let ReplicaRequirements { writes, reads, honest } =
         store::replica_requirements(&machine.server);
     let complete = |value: Option<f64>| value.map_or(MISSING, |value| (value, Coverage::Complete));
-    let [writes, reads, honest] =
-        [writes, reads, honest].map(|share| complete(Some(share * 100.0)));
-    let [stale, failed, load] =
-        [oldest, percent(failed as u64, after.count() as u64), load.peak_load()].map(complete);
-    [period.slowest(false), period.slowest(true), stale, failed, load, writes, reads, honest]
+    let [slowest_read, slowest_write] = [false, true].map(|writes| period.slowest(writes));
+    [
+        slowest_read,
+        slowest_write,
+        complete(staleness_ms),
+        complete(percent(failed as u64, after_crash.count() as u64)),
+        complete(load.peak_load()),
+        complete(Some(writes * 100.0)),
+        complete(Some(reads * 100.0)),
+        complete(Some(honest * 100.0)),
+    ]
 }
 
-/// The requests of a run up to some time.
+/// The requests of a run up to some time. A method with the argument `writes` considers the writes
+/// if it is true, and the reads otherwise.
 pub struct Period<'a> {
     /// All requests of the run.
     pub ops: &'a [Op<RegisterOp>],
@@ -196,6 +209,7 @@ impl Period<'_> {
     /// Returns the latency of the slowest read or write. It needs an answer for every user, because
     /// the slowest requests come from the most distant one.
     pub fn slowest(&self, writes: bool) -> Reading {
+        // A request that failed counts as having taken at least the whole timeout.
         if self.requests(writes).any(|op| op.end != OpStatus::Ok && self.has_ended(op)) {
             return (ms(self.timeout), Coverage::LowerBound);
         }
