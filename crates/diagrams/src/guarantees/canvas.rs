@@ -1,4 +1,8 @@
-//! Draws the graph of services and the tools that edit it.
+//! Draws the editor: the graph of services, above a row of tools that change it.
+//!
+//! Each service is a *card*, and each call is an arrow. A *capsule* on the arrow represents the
+//! call's context: the session token, the idempotency key and the client's identity. Every replica
+//! runs all services, so a card lists one value per replica.
 
 use super::chain::{AVAILABILITY_SPEC, ServiceKind};
 use super::compose::{Composition, Graph};
@@ -42,6 +46,15 @@ pub fn draw_capsule(scene: &mut Scene, at: Point, token: Token, is_active: bool)
     }
 }
 
+/// The contents of a service at one replica.
+#[derive(Default)]
+pub struct Contents {
+    /// A description such as `x = 7`. It is empty if there is nothing to show.
+    pub text: String,
+    /// True if the text describes an expired cache entry.
+    pub is_expired: bool,
+}
+
 /// The data from which the graph of services is drawn.
 pub struct Canvas<'a> {
     pub graph: &'a Graph,
@@ -56,7 +69,8 @@ impl Canvas<'_> {
         let mut rects = Vec::new();
         let tool_width = ((area.w - 12.0) / TOOLS.len() as f32).min(TOOL_WIDTH_MAX);
         for (index, (_, text, verb)) in TOOLS.iter().enumerate() {
-            let x = area.center().x + tool_width * (index as f32 - 2.0);
+            let slots_from_middle = index as f32 - (TOOLS.len() / 2) as f32;
+            let x = area.center().x + tool_width * slots_from_middle;
             let center = Point::new(x, area.bottom() - 20.0);
             let rect = Rect::around(center, tool_width / 2.0 - 1.5, TOOL_RADIUS);
             rects.push(rect);
@@ -95,10 +109,13 @@ impl Canvas<'_> {
         // Each service has a `depth`, and a `rank` among the `count` services of that depth. Each
         // row has as many `lanes` as its fullest column has services.
         let [mut depth, mut rank, mut count, mut lanes] = [[0_usize; SERVICES_MAX]; 4];
-        let (columns_per_row, mut columns) = (((area.w / COLUMN_WIDTH) as usize).max(3), 1);
+        let columns_per_row = ((area.w / COLUMN_WIDTH) as usize).max(3);
+        let mut columns = 1;
+        // Callers precede their callees, so a service's depth is final when the loop reaches it.
         for (index, service) in services.iter().enumerate() {
             let level = depth[index];
-            (rank[index], columns) = (count[level], columns.max(level + 1).min(columns_per_row));
+            rank[index] = count[level];
+            columns = columns.max(level + 1).min(columns_per_row);
             count[level] += 1;
             lanes[level / columns_per_row] = lanes[level / columns_per_row].max(count[level]);
             for callee in service.calls.iter().map(|callee| usize::from(*callee)) {
@@ -106,9 +123,10 @@ impl Canvas<'_> {
             }
         }
         let lanes_above = |row: usize| lanes[..row].iter().sum::<usize>() as f32;
-        let (column_width, lane_height) =
-            (area.w / columns as f32, area.h / lanes_above(SERVICES_MAX));
-        let gap = if lanes[1] > 0 { 22.0 } else { 8.0 };
+        let total_lanes = lanes_above(SERVICES_MAX);
+        let (column_width, lane_height) = (area.w / columns as f32, area.h / total_lanes);
+        let has_second_row = lanes[1] > 0;
+        let gap = if has_second_row { 22.0 } else { 8.0 };
         let card_width = (column_width - COLUMN_GAP).clamp(8.0, CARD_WIDTH_MAX);
         let card_height = (lane_height - gap).clamp(LINE_HEIGHT, LINE_HEIGHT * 5.5);
         for index in 0..services.len() {
@@ -165,10 +183,13 @@ impl Canvas<'_> {
             .line_to(tip)
             .draw(Style::stroke(Token::Muted, 1.25));
         scene.arrow_head(middle, tip, 6.0, Style::fill(Token::Muted));
-        let stripped = self.graph.has_flag_upstream(caller, Flag::Rekey)
+        let has_lost_key_or_identity = self.graph.has_flag_upstream(caller, Flag::Rekey)
             || self.graph.has_flag_upstream(caller, Flag::Anonymous);
-        let (token, symbol) =
-            if stripped { (Token::Red, "stripped") } else { (Token::Cyan, "capsule") };
+        let (token, symbol) = if has_lost_key_or_identity {
+            (Token::Red, "stripped")
+        } else {
+            (Token::Cyan, "capsule")
+        };
         let is_active = self.call_context(caller, callee).is_some();
         draw_capsule(scene, middle, token, is_active);
         let target = ChainTarget::Context(Call { caller, callee });
@@ -178,8 +199,8 @@ impl Canvas<'_> {
 
     /// Returns a service's settings as short phrases, the most important first.
     pub fn settings(&self, index: u8) -> Vec<String> {
-        let ((kind, vector), service) =
-            (self.graph.standalone[usize::from(index)], self.graph.service(index));
+        let (kind, vector) = self.graph.standalone[usize::from(index)];
+        let service = self.graph.service(index);
         let mut phrases = Vec::new();
         match service.role {
             Role::Cache(lifetime) => {
@@ -207,11 +228,13 @@ impl Canvas<'_> {
         phrases
     }
 
-    /// Returns the first key that a service handles.
+    /// Returns the first key for which a service reaches a store that the clients also reach.
     fn key(&self, index: u8) -> Key {
         let graph = self.graph;
+        let (entry_service, none_down) = (0, 0);
         let handles = |key: &Key| {
-            graph.reachable_stores(0, *key, 0) & graph.reachable_stores(index, *key, 0) != 0
+            let stores_from = |service| graph.reachable_stores(service, *key, none_down);
+            stores_from(entry_service) & stores_from(index) != 0
         };
         (0..graph.keys).find(handles).unwrap_or_default()
     }
@@ -226,29 +249,34 @@ impl Canvas<'_> {
     }
 
     /// Describes the value that a store or cache holds at one replica, and any crashed replicas.
-    pub fn value_at(&self, index: u8, replica: NodeId) -> String {
+    pub fn contents_at(&self, index: u8, replica: NodeId) -> Contents {
         let role = self.graph.service(index).role;
         let Some(state) = self.replicas().nth(replica.index()).flatten() else {
-            return "crashed".to_owned();
+            return Contents { text: "crashed".to_owned(), is_expired: false };
         };
         let crashed = self.replicas().filter(Option::is_none).count();
-        match (role, self.value(index, state)) {
+        let text = match (role, self.value(index, state)) {
             (Role::Store(_), _) if crashed > 0 => {
                 format!("{crashed} replica{} down", if crashed == 1 { "" } else { "s" })
             }
             (_, Some(value)) => assignment(self.key(index), value),
             (Role::Cache(_), None) => match state.expired(index, self.key(index)) {
-                Some(value) => format!("{} expired", assignment(self.key(index), value)),
+                Some(value) => {
+                    let text = format!("{} expired", assignment(self.key(index), value));
+                    return Contents { text, is_expired: true };
+                }
                 None => "empty".to_owned(),
             },
             _ => String::new(),
-        }
+        };
+        Contents { text, is_expired: false }
     }
 
     /// Lists the value of a service's first key at each replica that has one: `x = 1 at A, 4 at B`.
     fn values(&self, index: u8) -> String {
         let mut values = Vec::new();
         for (node, state) in (0..).zip(self.replicas()) {
+            // The value 0 means that the key is empty.
             let value = state.and_then(|state| self.value(index, state)).filter(|value| *value > 0);
             values.extend(value.map(|value| format!("{} at {}", text::value(value), NodeId(node))));
         }
@@ -275,6 +303,7 @@ impl Canvas<'_> {
             ..190.0 => 13.0,
             _ => 15.0,
         });
+        // Each line lists its wordings, longest first.
         let lines: [(&[&str], TextStyle); 3] = [
             (&[&name, &format!("{}", index + 1)], style.bold()),
             (&[&all, first, amount], style),

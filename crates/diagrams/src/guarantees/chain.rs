@@ -1,11 +1,16 @@
 //! Parses and prints the graph of services in the form that links use, such as
 //! `cache:token,router:3:4,causal,causal:99.9%`.
+//!
+//! Commas separate the services, and colons separate a service's kind from its options. A bare
+//! number names a callee, counted from 1. Without one, a service other than a store calls the next
+//! service. The code counts services from 0.
 
 use machine::{Ratio, Time};
 use params::{Spec, TextParams, TextSpec, help, percent, secs};
 use protocols::store::services::{Flag, SERVICES_MAX, STORES_MAX};
 
-/// The kind of a service.
+/// The kind of a service. Comparisons rely on the order: first the services that only forward
+/// calls, then the caches, and then the stores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
 pub enum ServiceKind {
     Gateway,
@@ -57,7 +62,8 @@ pub const PATHS_MAX: u32 = 32;
 
 impl ServiceKind {
     pub fn keyword(self) -> &'static str {
-        KINDS[self as usize].1
+        let (_, keyword) = KINDS[self as usize];
+        keyword
     }
 
     pub fn is_store(self) -> bool {
@@ -66,10 +72,11 @@ impl ServiceKind {
 
     /// Returns true if a flag applies to this kind.
     pub fn supports(self, flag: Flag) -> bool {
+        let is_cache = matches!(self, Self::Cache | Self::Behind);
         match flag {
-            Flag::Token => self >= Self::Cache,
-            Flag::Fallback => self >= Self::Cache && !self.is_store(),
-            Flag::Rekey | Flag::Anonymous => self < Self::Cache,
+            Flag::Token => is_cache || self.is_store(),
+            Flag::Fallback => is_cache,
+            Flag::Rekey | Flag::Anonymous => matches!(self, Self::Gateway | Self::Router),
         }
     }
 }
@@ -110,7 +117,7 @@ impl ServiceSpec {
     }
 
     /// Applies an option that follows the kind. Returns `None` if the option is invalid.
-    fn apply_option(&mut self, option: &str, services: usize) -> Option<()> {
+    fn apply_option(&mut self, option: &str, service_count: usize) -> Option<()> {
         let number = |spec: &Spec| {
             let (value, warning) = spec.parse(option, spec.default);
             warning.is_none().then_some(value)
@@ -118,7 +125,7 @@ impl ServiceSpec {
         if let Some((flag, _)) = FLAGS.iter().find(|(_, keyword)| *keyword == option) {
             self.flags |= self.kind.supports(*flag).then_some(*flag as u8)?;
         } else if let Ok(callee) = option.parse::<usize>() {
-            let is_valid = (1..=services).contains(&callee) && !self.kind.is_store();
+            let is_valid = (1..=service_count).contains(&callee) && !self.kind.is_store();
             self.add_call(is_valid.then_some(callee as u8)? - 1);
         } else if option.ends_with('%') {
             self.availability = number(&AVAILABILITY_SPEC)?.into();
@@ -141,8 +148,12 @@ impl Chain {
     /// Parses the services without checking the graph, and appends a sentence to `warnings` for
     /// each correction. Returns `None` if there are too many services.
     fn parse(text: &str, warnings: &mut String) -> Option<Self> {
-        let (mut services, count) = (Vec::new(), text.split(',').count());
-        for definition in (count <= SERVICES_MAX).then_some(text)?.split(',') {
+        let count = text.split(',').count();
+        if count > SERVICES_MAX {
+            return None;
+        }
+        let mut services = Vec::new();
+        for definition in text.split(',') {
             let mut fields = definition.trim().split(':');
             let first = fields.next().unwrap_or_default();
             let kind = KINDS.iter().find(|(_, keyword)| *keyword == first).map(|(kind, _)| *kind);
@@ -152,10 +163,15 @@ impl Chain {
                     &format!("Service {number} has an unknown kind, so it became a gateway. ");
             }
             let mut service = ServiceSpec::new(kind.unwrap_or(ServiceKind::Gateway), &[]);
-            if fields.filter(|option| service.apply_option(option, count).is_none()).count() > 0 {
+            let mut has_invalid_option = false;
+            for option in fields {
+                has_invalid_option |= service.apply_option(option, count).is_none();
+            }
+            if has_invalid_option {
                 *warnings += &format!("Invalid options of service {number} were ignored. ");
             }
             if service.calls.is_empty() && !service.kind.is_store() && number < count {
+                // This service's number, counted from 1, is the index of the next service.
                 service.add_call(number as u8);
             }
             services.push(service);
@@ -165,6 +181,7 @@ impl Chain {
 
     /// Returns `root` and the services that it reaches, with callers before their callees.
     pub fn reachable_from(&self, root: u8) -> Vec<u8> {
+        // A depth-first search that lists the services in reverse postorder. `seen` is a bit set.
         fn visit(services: &[ServiceSpec], index: u8, seen: &mut u32, order: &mut Vec<u8>) {
             if *seen >> index & 1 == 0 {
                 *seen |= 1 << index;
@@ -213,7 +230,8 @@ impl Chain {
 
     /// Returns the services that `root` reaches, renumbered so that each calls only later services.
     pub fn rooted_at(&self, root: u8) -> Self {
-        let (order, mut sorted) = (self.reachable_from(root), Self::default());
+        let order = self.reachable_from(root);
+        let mut sorted = Self::default();
         for index in &order {
             let mut service = self.0[usize::from(*index)].clone();
             for callee in &mut service.calls {
@@ -224,6 +242,7 @@ impl Chain {
         sorted
     }
 
+    /// Counts the paths from a service to the stores. The graph must have no cycle.
     fn count_paths(&self, index: u8) -> u32 {
         self.0[usize::from(index)]
             .calls
@@ -247,8 +266,9 @@ impl Chain {
                 fields.push(AGE_SPEC.text(age.into()));
             }
             service.append_options(&mut fields);
-            for callee in service.calls.iter().filter(|_| service.calls != [next]) {
-                fields.push(format!("{}", callee + 1));
+            // A single call to the next service is the default, and is left out.
+            if service.calls != [next] {
+                fields.extend(service.calls.iter().map(|callee| format!("{}", callee + 1)));
             }
             definitions.push(fields.join(":"));
         }
@@ -275,6 +295,8 @@ impl TextParams for Chain {
         (!self.0.is_empty()).then(|| self.to_link())
     }
 
+    /// Replaces the chain, unless the new one is too large. A chain that needed corrections is
+    /// applied too, and the error then lists those corrections.
     fn parse_text(&mut self, _: usize, text: &str) -> Result<(), String> {
         const TOO_LARGE: &str =
             "A chain has at most 12 services, 3 stores and 32 paths. The chain was not changed.";

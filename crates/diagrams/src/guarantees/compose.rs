@@ -1,7 +1,8 @@
 //! Computes the guarantees of a graph of services from those of its parts.
 //!
-//! The meet of the parts' vectors is an upper bound. Each rule that lowers the result below this
-//! bound names the example that demonstrates the loss.
+//! A [`Vector`] has one value per guarantee (an *axis*). On every axis, 0 is the weakest value. The
+//! meet of the parts' vectors, which takes the weakest value on each axis, is an upper bound. Each
+//! rule that lowers the result below this bound names the example that demonstrates the loss.
 
 use super::chain::{Chain, ServiceKind};
 use super::lattice::Axis::{
@@ -18,6 +19,9 @@ use protocols::store::services::{Flag, KEYS, Role, Service, Services};
 
 /// The number of a client's consecutive operations whose reads form one read-only transaction.
 pub const TRANSACTION_OPS: u32 = 2;
+
+/// Visibility: read-only transactions are serializable.
+const SERIALIZABLE: u32 = 1;
 
 /// The graph of services that the parameters describe.
 pub struct Graph {
@@ -50,18 +54,23 @@ impl Composition {
     fn span_stores(&mut self, forwards_tokens: bool) {
         // Linearizability alone is local (Herlihy & Wing 1990, theorem 1 and sec. 3.3).
         if self.upper_bound[Order] < LINEARIZABLE {
-            let example =
-                ["serializable", "causal", "sequential"][self.upper_bound[Order] as usize];
-            let stays_causal = forwards_tokens && self.upper_bound[Order] >= CAUSAL;
-            self.lower(&[Order], if stays_causal { CAUSAL } else { 0 }, example);
-            self.lower(if stays_causal { &[] } else { &[Scope, Visibility] }, 0, example);
+            let example = match self.upper_bound[Order] {
+                SEQUENTIAL => "sequential",
+                CAUSAL => "causal",
+                _ => "serializable",
+            };
+            if forwards_tokens && self.upper_bound[Order] >= CAUSAL {
+                self.lower(&[Order], CAUSAL, example);
+            } else {
+                self.lower(&[Order, Scope, Visibility], 0, example);
+            }
         }
     }
 
-    /// Applies the rules for keys and identities that are not passed on.
+    /// Applies the rules for idempotency keys and identities that are not passed on.
     fn drop_context(&mut self, flags: u8) {
         if flags & Flag::Rekey as u8 != 0 {
-            // The second execution may bring an overwritten value back.
+            // A retry with a new key is executed again, which may bring an overwritten value back.
             self.lower(&[Scope, Order, Visibility, Recency, Idempotence], 0, "retry");
         }
         if flags & Flag::Anonymous as u8 != 0 {
@@ -83,8 +92,9 @@ impl Composition {
 fn store_guarantees(kind: ServiceKind, age: Time) -> (Level, [u32; 4]) {
     match kind {
         ServiceKind::Linearizable => (Level::ReadIndex, [GLOBAL, LINEARIZABLE, 0, FRESH]),
+        // A snapshot spans one transaction, and each operation has `KEYS` idempotency keys.
         ServiceKind::Serializable => {
-            (Level::Snapshot((TRANSACTION_OPS * KEYS) as u8), [TRANSACTION, 0, 1, 0])
+            (Level::Snapshot((TRANSACTION_OPS * KEYS) as u8), [TRANSACTION, 0, SERIALIZABLE, 0])
         }
         // One log and a session's position in it give sequential consistency (Hunt et al. 2010,
         // ZooKeeper).
@@ -106,7 +116,7 @@ fn cache_guarantees(service: &Service, lifetime: Time) -> [u32; 4] {
 }
 
 /// The scope, order, visibility and recency of a service that weakens none of them.
-const TRANSPARENT: [u32; 4] = [GLOBAL, LINEARIZABLE, 1, FRESH];
+const TRANSPARENT: [u32; 4] = [GLOBAL, LINEARIZABLE, SERIALIZABLE, FRESH];
 
 impl Graph {
     /// Fills the parameters into the chain. The stores' first leaders rotate over the replicas.
@@ -115,7 +125,7 @@ impl Graph {
         let (settings, chain) = (&params.values, super::params::chain(params));
         let (mut graph, mut stores, mut standalone) = (Vec::new(), Vec::new(), Vec::new());
         for spec in &chain.0 {
-            let (kind, age) = match (spec.kind, settings.consistency) {
+            let (kind, default_age) = match (spec.kind, settings.consistency) {
                 (ServiceKind::Cache, _) => (ServiceKind::Cache, settings.cache_lifetime),
                 (ServiceKind::Behind, _) => (ServiceKind::Cache, settings.second_cache_lifetime),
                 (ServiceKind::Store, ConsistencyLevel::Strong) => {
@@ -127,7 +137,10 @@ impl Graph {
                 }
                 (kind, _) => (kind, Time::s(1)),
             };
-            let (age, calls) = (spec.age.unwrap_or(age), spec.calls.clone());
+            // The lifetime of a cache, or the staleness bound of a store.
+            let age = spec.age.unwrap_or(default_age);
+            let calls = spec.calls.clone();
+            // The role is a placeholder, which is replaced below.
             let mut service =
                 Service { role: Role::Gateway, calls, up: spec.availability, flags: spec.flags };
             let (role, [scope, order, visibility, recency]) = match kind {
@@ -135,8 +148,8 @@ impl Graph {
                 ServiceKind::Router => (Role::Router, TRANSPARENT),
                 ServiceKind::Cache => (Role::Cache(age), cache_guarantees(&service, age)),
                 _ => {
-                    let ((level, promised), index) =
-                        (store_guarantees(kind, age), stores.len() as u8);
+                    let (level, promised) = store_guarantees(kind, age);
+                    let index = stores.len() as u8;
                     let levels =
                         Levels::new(settings.replicas as u8, settings.network.latency * 2, level);
                     stores
@@ -146,10 +159,12 @@ impl Graph {
             };
             service.role = role;
             graph.push(service);
-            standalone.push((
-                kind,
-                Vector([scope, order, visibility, recency, 1, 1, spec.availability.as_ppm()]),
-            ));
+            // By itself, every service offers these two. Only `drop_context` removes them.
+            let (idempotence, auth) = (1, 1);
+            let availability = spec.availability.as_ppm();
+            let vector =
+                Vector([scope, order, visibility, recency, idempotence, auth, availability]);
+            standalone.push((kind, vector));
         }
         let services =
             Services { graph, stores, writes_through: settings.writes == WritePolicy::Through };
@@ -164,18 +179,23 @@ impl Graph {
     #[must_use]
     pub fn compose(&self, root: u8) -> Composition {
         let (mut offered, mut upper_bound) = (Vector::default(), Vector::TOP);
-        let (mut flags, mut stores, mut forwards_tokens) = (0, 0, true);
+        let mut flags = 0;
+        let mut store_count = 0;
+        let mut forwards_tokens = true;
         // Bit sets of the services that can fail, and of those without which a key is still served.
         let (mut fallible, mut redundant) = (0, 0);
         for index in self.chain.reachable_from(root) {
-            let (service, (kind, mut vector)) =
-                (self.service(index), self.standalone[usize::from(index)]);
+            let service = self.service(index);
+            let (kind, mut vector) = self.standalone[usize::from(index)];
             if kind.is_store() {
-                (offered, stores) = (offered.join(vector), stores + 1);
+                offered = offered.join(vector);
+                store_count += 1;
                 forwards_tokens &= service.has(Flag::Token);
             }
             if self.served_keys(root, 1 << index) > 0 {
-                (vector[Availability], redundant) = (Ratio::ONE.as_ppm(), redundant | 1 << index);
+                // Redundant services limit the availability only as a group, after this loop.
+                vector[Availability] = Ratio::ONE.as_ppm();
+                redundant |= 1 << index;
             }
             upper_bound = upper_bound.meet(vector);
             flags |= service.flags;
@@ -187,21 +207,23 @@ impl Graph {
             Composition { offered, upper_bound, vector: upper_bound, examples: [None; 7] };
         composition.lower(&[Recency], self.recency(root), "ages");
         composition.lower(&[Availability], self.availability(root, fallible), "series");
+        // Two stores that hold the same key can disagree.
         if (0..self.keys).any(|key| self.reachable_stores(root, key, 0).count_ones() > 1) {
             composition.lower(&[Scope, Order, Visibility, Recency], 0, "dual");
         }
-        if stores > 1 {
+        if store_count > 1 {
             composition.span_stores(forwards_tokens);
         }
         composition.drop_context(flags);
         composition
     }
 
-    /// Adds staleness along the worst path.
+    /// Adds staleness along the worst path. A recency is [`FRESH`] minus the staleness.
     fn recency(&self, index: u8) -> u32 {
         let callees = self.service(index).calls.iter().map(|callee| self.recency(*callee));
         let (_, vector) = self.standalone[usize::from(index)];
-        callees.fold(FRESH, u32::min).saturating_sub(FRESH - vector[Recency])
+        let own_staleness = FRESH - vector[Recency];
+        callees.fold(FRESH, u32::min).saturating_sub(own_staleness)
     }
 
     /// Returns the stores that a call for `key` reaches while the services in `down` are
@@ -209,6 +231,7 @@ impl Graph {
     pub(super) fn reachable_stores(&self, index: u8, key: Key, down: u16) -> u16 {
         match self.service(index).callees(key) {
             _ if down >> index & 1 == 1 => 0,
+            // Only a store has no callees.
             [] => 1 << index,
             callees => callees
                 .iter()
@@ -226,7 +249,8 @@ impl Graph {
     /// counts a service that parallel paths share only once.
     fn availability(&self, root: u8, fallible: u16) -> u32 {
         let mut sum = 0.0;
-        for down in (0..=fallible).filter(|down| down & !fallible == 0) {
+        let subsets_of_fallible = (0..=fallible).filter(|down| down & !fallible == 0);
+        for down in subsets_of_fallible {
             let mut probability = self.served_keys(root, down) as f64 / f64::from(self.keys);
             for index in (0..16).filter(|index| fallible >> index & 1 == 1) {
                 let up = self.service(index).up.as_f64();
@@ -235,6 +259,8 @@ impl Graph {
             sum += probability;
         }
         // A chain that can fail is never rounded up to 100%.
-        ((sum * 1e6 + 0.5) as u32).min(Ratio::ONE.as_ppm() - u32::from(sum < 1.0 - 1e-12))
+        let can_fail = sum < 1.0 - 1e-12;
+        let rounded_ppm = (sum * 1e6 + 0.5) as u32;
+        rounded_ppm.min(Ratio::ONE.as_ppm() - u32::from(can_fail))
     }
 }

@@ -1,4 +1,8 @@
 //! Configures the run, and provides its menus, drag handling, verdicts, metrics and tasks.
+//!
+//! Clients call a graph of services, the *chain*. Each kind of guarantee is an *axis*. The run is
+//! checked against two predictions for every axis: the *upper bound*, which is the guarantee of the
+//! weakest service, and the *composed* guarantee, which can be weaker still.
 
 use super::canvas::Canvas;
 use super::chain::ServiceKind;
@@ -93,6 +97,17 @@ impl Guarantees {
         })
     }
 
+    fn graph(&self, params: &Params) -> &Graph {
+        let (graph, _) = self.computed(params);
+        graph
+    }
+
+    /// Returns the guarantees of all services together.
+    fn whole_chain(&self, params: &Params) -> &Composition {
+        let (_, composed) = self.computed(params);
+        &composed[0]
+    }
+
     /// Returns the violation of the upper bound on an axis, if one had occurred by `now`.
     pub fn bound_violation(&self, axis: Axis, now: Time) -> Option<&PropertyViolation> {
         violated_by(&self.findings.as_ref()?.upper_bound[axis as usize], now)
@@ -104,27 +119,31 @@ impl Guarantees {
 
     fn verdict(
         &self,
-        claim: Claim,
+        (id, holds_label): Claim,
         violated_label: &str,
         violation: Option<(&str, &PropertyViolation)>,
     ) -> Verdict {
-        let (label, status, why) = match violation {
+        let (label, status, explanation) = match violation {
             Some((property, violation)) => (
                 violated_label,
                 VerdictStatus::Violated,
                 format!("Violation of {property}: {}.", violation.why),
             ),
-            None if self.findings.is_none() => {
-                (claim.1, VerdictStatus::Unknown, "The history is still being checked.".to_owned())
+            None if self.findings.is_none() => (
+                holds_label,
+                VerdictStatus::Unknown,
+                "The history is still being checked.".to_owned(),
+            ),
+            None => {
+                (holds_label, VerdictStatus::Holds, "The checkers found no violation.".to_owned())
             }
-            None => (claim.1, VerdictStatus::Holds, "The checkers found no violation.".to_owned()),
         };
         let since = violation.map(|(_, violation)| violation.violated_at);
-        Verdict::new(claim.0, label, status, why).since(since)
+        Verdict::new(id, label, status, explanation).since(since)
     }
 
     fn counterexample(&self, params: &Params, axis: u8) -> Option<Vec<MenuItem>> {
-        let id = (*self.computed(params).1[0].examples.get(usize::from(axis))?)?;
+        let id = self.whole_chain(params).examples.get(usize::from(axis)).copied().flatten()?;
         let open = Action::Example(id.to_owned());
         Some(vec![MenuItem::direct(open, "Open the counterexample")])
     }
@@ -168,13 +187,15 @@ impl ClusterDiagram for Guarantees {
     }
 
     fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
-        let (composition, network) = (&self.computed(params).1[0], &params.values.network);
+        let composition = self.whole_chain(params);
+        let network = &params.values.network;
         self.findings = report.map(|report| {
             // The services' availability does not cover faults of the network or of the servers.
             let faults = report.has_crash_or_pause()
                 || report.was_partitioned()
                 || network.loss > Ratio::ppm(0);
-            Findings::of(report, composition, !faults)
+            let checks_availability = !faults;
+            Findings::of(report, composition, checks_availability)
         });
     }
 
@@ -184,7 +205,8 @@ impl ClusterDiagram for Guarantees {
         run: &Run<Services>,
         report: &ClusterReport<'_>,
     ) -> Vec<Cue> {
-        let (graph, narrator) = (&self.computed(params).0, Narrator::new(run, report));
+        let graph = self.graph(params);
+        let narrator = Narrator::new(run, report);
         narration::narrate(
             graph,
             &narrator,
@@ -209,6 +231,7 @@ impl ClusterDiagram for Guarantees {
                 (usize::from(index) < composed.len()).then(|| graph.describe_service(index))
             }
             ChainTarget::Context(Call { caller, callee: index }) => {
+                // In a valid call, the caller precedes the callee. A client (`None`) precedes all.
                 let composition =
                     composed.get(usize::from(index)).filter(|_| caller < Some(index))?;
                 let in_progress = Canvas { graph, composed, run }.call_context(caller, index);
@@ -225,15 +248,16 @@ impl ClusterDiagram for Guarantees {
     }
 
     fn related_targets(&self, report: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
-        let Some(ChainTarget::Row(axis @ 0..7)) = target.decode() else { return Vec::new() };
-        let violation = self.bound_violation(Axis::ALL[usize::from(axis)], report.now);
+        let Some(ChainTarget::Row(row)) = target.decode() else { return Vec::new() };
+        let Some(&axis) = Axis::ALL.get(usize::from(row)) else { return Vec::new() };
+        let violation = self.bound_violation(axis, report.now);
         violation.map_or_else(Vec::new, |violation| {
             violation.ops.iter().map(|op| RunTarget::Operation(*op as usize).into()).collect()
         })
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        let graph = &self.computed(params).0;
+        let graph = self.graph(params);
         let items = match target.decode() {
             None if target.is_empty() => Some(graph.figure_menu()),
             Some(ChainTarget::Service(index)) => graph.service_menu(index),
@@ -244,14 +268,18 @@ impl ClusterDiagram for Guarantees {
         items.unwrap_or_default()
     }
 
+    /// Applies a tool that is dragged onto a service, removes a service that is dragged onto the
+    /// remove tool, or toggles the call between two services.
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let rect_under = |point: &Point| self.rects.iter().position(|rect| rect.contains(*point));
         let service =
             |rect_index: usize| rect_index.checked_sub(TOOLS.len()).map(|index| index as u8);
-        let (from, chain) = (rect_under(trail.first()?)?, &self.computed(params).0.chain);
+        let tool = |rect_index: usize| TOOLS[rect_index].0;
+        let from = rect_under(trail.first()?)?;
+        let chain = &self.graph(params).chain;
         let edit = rect_under(trail.last()?).and_then(|to| match (service(from), service(to)) {
-            (None, Some(index)) => chain.apply(TOOLS[from].0, index),
-            (Some(index), None) if TOOLS[to].0 == Tool::Remove => chain.apply(Tool::Remove, index),
+            (None, Some(index)) => chain.apply(tool(from), index),
+            (Some(index), None) if tool(to) == Tool::Remove => chain.apply(Tool::Remove, index),
             (from, to) => chain.connect(from?, to?),
         });
         // A drag that ends elsewhere leaves the chain unchanged.
@@ -267,7 +295,8 @@ impl ClusterDiagram for Guarantees {
         let composed = findings.and_then(|findings| first(&findings.composed));
         let missed_own_write =
             self.missed_own_write(now).map(|violation| (OWN_WRITES.1, violation));
-        let (has_read, no_read) = (report.has_answered_read(), "No read has returned a value yet.");
+        let has_read = report.has_answered_read();
+        let no_read = "No read has returned a value yet.";
         let mut verdicts = vec![
             self.verdict(UPPER_BOUND, "weaker than its weakest service", upper_bound)
                 .waiting_unless(has_read, no_read),
@@ -291,7 +320,7 @@ impl ClusterDiagram for Guarantees {
         _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        let composition = &self.computed(params).1[0];
+        let composition = self.whole_chain(params);
         result::headline(self, composition, report, report.now >= params.values.length)
     }
 
@@ -300,19 +329,20 @@ impl ClusterDiagram for Guarantees {
         metrics.push(
             Metric::percent("served", "requests answered", request_counts(report)).decimals(2),
         );
-        let first = ["oldest", "stale", "p50", "served"];
-        machine::sort_by_key(&mut metrics, |metric| !first.contains(&metric.id));
+        let listed_first = ["oldest", "stale", "p50", "served"];
+        machine::sort_by_key(&mut metrics, |metric| !listed_first.contains(&metric.id));
         metrics
     }
 
+    /// Returns the id of each task in the lesson, with true if the user has completed it.
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let (graph, composed) = self.computed(params);
         let (services, composition) = (&graph.services.graph, &composed[0]);
         let mut caches = services.iter().filter(
             |service| matches!(service.role, Role::Cache(lifetime) if lifetime > Time::ZERO),
         );
-        let (cached, missed_own_write) =
-            (caches.clone().next().is_some(), self.missed_own_write(report.now).is_some());
+        let has_cache = caches.clone().next().is_some();
+        let missed_own_write = self.missed_own_write(report.now).is_some();
         let tokens_restore_order =
             caches.any(|cache| cache.has(Flag::Token)) && composition.vector[Axis::Order] >= CAUSAL;
         let is_demonstrated = |axis: Axis, example| {
@@ -320,11 +350,13 @@ impl ClusterDiagram for Guarantees {
                 && self.bound_violation(axis, report.now).is_some()
         };
         // A first gateway represents the client's own library.
-        let backends = &services[usize::from(services[0].role == Role::Gateway)..];
+        let backends =
+            if services[0].role == Role::Gateway { &services[1..] } else { &services[..] };
+        // The chain must reach 99.999 % with services of at most 99.9 %.
         let has_five_nines = backends.iter().all(|service| service.up <= Ratio::ppm(999_000))
             && composition.vector[Axis::Availability] >= 999_990;
         vec![
-            ("lose", cached && missed_own_write && composition.offered[Axis::Order] >= CAUSAL),
+            ("lose", has_cache && missed_own_write && composition.offered[Axis::Order] >= CAUSAL),
             ("regain", tokens_restore_order && !missed_own_write && has_read_back(report)),
             ("sum", is_demonstrated(Axis::Recency, "ages")),
             ("serializable", is_demonstrated(Axis::Visibility, "serializable")),
@@ -333,7 +365,8 @@ impl ClusterDiagram for Guarantees {
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
-        let ((graph, composed), mut rows) = (self.computed(params), Vec::new());
+        let (graph, composed) = self.computed(params);
+        let mut rows = Vec::new();
         for (index, composition) in (0..).zip(composed) {
             let calls: Vec<_> =
                 graph.service(index).calls.iter().map(|to| graph.name(*to)).collect();

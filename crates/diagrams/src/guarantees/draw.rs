@@ -1,5 +1,9 @@
 //! Lays out the views, and draws the table of guarantees with the upper bound, the composed value
 //! and the measured value of each axis.
+//!
+//! An *axis* is one kind of guarantee, on which the value 0 promises nothing. The *upper bound* is
+//! the value of the weakest service, and the *composed* value is that of the whole chain. Where the
+//! second is lower, a red *badge* opens an example that shows why.
 
 use super::canvas::{self, Canvas};
 use super::compose::Composition;
@@ -81,7 +85,12 @@ impl Preservation {
 
     /// Returns the id of the legend symbol.
     pub fn symbol(self) -> &'static str {
-        ["preserved", "degraded", "forfeited", "free"][self as usize]
+        match self {
+            Self::Preserved => "preserved",
+            Self::Degraded => "degraded",
+            Self::Lost => "forfeited",
+            Self::NotOffered => "free",
+        }
     }
 
     /// Draws the glyph.
@@ -108,7 +117,12 @@ fn draw_glyph(
     let (offered, remaining) = (composition.offered[axis], composition.vector[axis]);
     let state = Preservation::of(offered, remaining, axis);
     state.draw(scene, at);
-    let word = ["preserved", "weakened", "lost", "not offered"][state as usize];
+    let word = match state {
+        Preservation::Preserved => "preserved",
+        Preservation::Degraded => "weakened",
+        Preservation::Lost => "lost",
+        Preservation::NotOffered => "not offered",
+    };
     let (name, offered, remaining) = (axis.label(), axis.text(offered), axis.text(remaining));
     (state.symbol(), format!("{name} {word}: {offered} at the stores, {remaining} at the clients"))
 }
@@ -126,13 +140,15 @@ pub fn draw(
     scene: &mut Scene,
 ) -> Vec<Rect> {
     let DrawContext { params, run, monitor } = context;
-    let ((graph, composed), mut rects) = (diagram.computed(params), Vec::new());
+    let (graph, composed) = diagram.computed(params);
+    let mut rects = Vec::new();
     let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(bounds, 0.0, Style::fill(Token::Surface));
     let now = run.playhead().now();
     let mut draw_view = |view: usize, area: Rect| match view {
         LANES_VIEW => {
-            let (report, names) = (&monitor.report(run, now), Guarantees::config(params).names());
+            let report = &monitor.report(run, now);
+            let names = Guarantees::config(params).names();
             let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
             let trip = trips::shown(params, &trips, now);
             Lanes { diagram, canvas: Canvas { graph, composed, run }, report, names, trip }
@@ -146,6 +162,7 @@ pub fn draw(
         draw_view(only, bounds);
         return rects;
     }
+    // Without a requested view, four views share the frame in two columns.
     let editor_width = (bounds.w * 0.6).min(bounds.w - TABLE_WIDTH).max(bounds.w / 2.0);
     let (editor_height, table_height) = (bounds.h * 0.6, bounds.h * 0.46);
     let (left, right) = bounds.split_left(editor_width.round());
@@ -217,23 +234,27 @@ fn draw_table(
         let row = Rect::new(area.x, area.y + HEADER_HEIGHT + height * index as f32, area.w, height);
         let rule = Style::stroke(Token::Line, 1.0);
         scene.line(Point::new(row.x, row.y), Point::new(row.right(), row.y), rule);
-        let at = |column: usize| Point::new(columns[column], row.center().y);
-        let (violation, measured) = (
-            diagram.bound_violation(axis, report.now),
-            measured_cell(diagram, composition, report, axis),
-        );
-        let (symbol, description) = draw_glyph(scene, at(2).offset(-10.0, 0.0), composition, axis);
+        let [name_at, bound_at, composed_at, measured_at] =
+            columns.map(|x| Point::new(x, row.center().y));
+        let violation = diagram.bound_violation(axis, report.now);
+        let measured = measured_cell(diagram, composition, report, axis);
+        let (symbol, description) =
+            draw_glyph(scene, composed_at.offset(-10.0, 0.0), composition, axis);
         let label = format!(
             "{description}; this run: {}",
             violation.map_or(&measured, |violation| &violation.why)
         );
         scene.add_hit(Hit::pointer_only(ChainTarget::Row(index as u8), label, row).symbol(symbol));
-        scene.text_middle(at(0), capitalize(axis.label()), plain.bold());
-        scene.text_middle(at(1), axis.text(composition.upper_bound[axis]), plain);
-        scene.text_middle(at(2), axis.text(composition.vector[axis]), plain);
-        scene.text_middle(at(3), measured, if violation.is_some() { plain.bold() } else { plain });
+        scene.text_middle(name_at, capitalize(axis.label()), plain.bold());
+        scene.text_middle(bound_at, axis.text(composition.upper_bound[axis]), plain);
+        scene.text_middle(composed_at, axis.text(composition.vector[axis]), plain);
+        scene.text_middle(
+            measured_at,
+            measured,
+            if violation.is_some() { plain.bold() } else { plain },
+        );
         if composition.examples[index].is_some() {
-            let at = at(3).offset(-area.w * 0.05, 0.0);
+            let at = measured_at.offset(-area.w * 0.05, 0.0);
             draw_badge(scene, at);
             let label =
                 format!("Open the counterexample: {} is below the upper bound", axis.label());

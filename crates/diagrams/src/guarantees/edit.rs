@@ -1,10 +1,17 @@
-//! Edits of the graph. Menus and drags make the same edits, and each sets the parameter `chain`.
+//! Edits of the graph of services. Menus and drags make the same edits.
+//!
+//! An edit changes a copy of the [`Chain`], and returns the action that sets the parameter `chain`
+//! to that copy. New services are appended, and removed ones are only disconnected.
+//! [`Chain::rooted_at`] then drops the unreachable services and renumbers the rest.
 
 use super::chain::{AVAILABILITY_SPEC, Chain, FLAGS, KINDS, ServiceKind, ServiceSpec};
 use super::compose::Graph;
 use figure::{Action, MenuItem};
 use machine::Ratio;
 use protocols::store::services::SERVICES_MAX;
+
+/// The index of the service that the clients call.
+const ROOT: u8 = 0;
 
 /// An editing tool that the user applies to a service.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,9 +49,10 @@ impl Chain {
     fn redirect(&mut self, from: u8, to: &[u8]) {
         for service in &mut self.0 {
             for callee in std::mem::take(&mut service.calls) {
-                let same = [callee];
-                for callee in if callee == from { to } else { &same } {
-                    service.add_call(*callee);
+                if callee == from {
+                    to.iter().for_each(|replacement| service.add_call(*replacement));
+                } else {
+                    service.add_call(callee);
                 }
             }
         }
@@ -52,7 +60,9 @@ impl Chain {
 
     /// Inserts a new service between `calls[0]` and its callers, and returns the new index.
     fn insert(&mut self, kind: ServiceKind, calls: &[u8]) -> u8 {
-        self.redirect(calls[0], &[self.0.len() as u8]);
+        // Redirecting comes first, so that it leaves the new service's own call alone.
+        let new_index = self.0.len() as u8;
+        self.redirect(calls[0], &[new_index]);
         self.add(ServiceSpec::new(kind, calls))
     }
 
@@ -60,7 +70,7 @@ impl Chain {
     /// all callers already have that kind. Returns the service that takes the original's position.
     fn fork(&mut self, kind: ServiceKind, index: u8) -> u8 {
         let both = [index, self.add(self.0[usize::from(index)].clone())];
-        if index == 0
+        if index == ROOT
             || self.0.iter().any(|service| service.calls.contains(&index) && service.kind != kind)
         {
             return self.insert(kind, &both);
@@ -73,24 +83,28 @@ impl Chain {
     /// path would be left without a store, or another service without a caller.
     fn remove(&mut self, index: u8) -> Option<u8> {
         let mut calls = std::mem::take(&mut self.0[usize::from(index)].calls);
-        if index == 0 {
+        if index == ROOT {
+            // The new root must reach every service except the removed one.
             return calls
                 .into_iter()
                 .find(|first| self.reachable_from(*first).len() + 1 == self.0.len());
         }
         if self.0.iter().all(|service| service.calls != [index]) {
             // Every caller has another branch, so it inherits only otherwise unreachable callees.
-            calls.retain(|callee| !self.reachable_from(0).contains(callee));
+            calls.retain(|callee| !self.reachable_from(ROOT).contains(callee));
         } else if calls.is_empty() {
+            // The service is a store, and some caller has no other callee.
             return None;
         }
         self.redirect(index, &calls);
-        Some(0)
+        Some(ROOT)
     }
 
     /// Returns the action that applies a tool to a service, or `None` if the edit is impossible.
     pub fn apply(&self, tool: Tool, index: u8) -> Option<Action> {
-        self.0.get(usize::from(index))?;
+        if usize::from(index) >= self.0.len() {
+            return None;
+        }
         let mut chain = self.clone();
         let successor = match tool {
             Tool::Cache => chain.insert(ServiceKind::Cache, &[index]),
@@ -99,7 +113,7 @@ impl Chain {
             Tool::Shard => chain.fork(ServiceKind::Router, index),
             Tool::Remove => chain.remove(index)?,
         };
-        Some(set_chain(&chain.rooted_at(if index == 0 { successor } else { 0 })))
+        Some(set_chain(&chain.rooted_at(if index == ROOT { successor } else { ROOT })))
     }
 
     /// Returns the action that adds a call, or removes it unless it is the caller's only call. A
@@ -115,14 +129,14 @@ impl Chain {
             return Some(set_chain(&chain));
         };
         service.calls.remove(position);
-        Some(set_chain(&chain.rooted_at(0)))
+        Some(set_chain(&chain.rooted_at(ROOT)))
     }
 }
 
 impl Graph {
     /// Returns a service's kind, with one word for all stores.
     pub(super) fn kind_name(&self, index: u8) -> &'static str {
-        let kind = self.standalone[usize::from(index)].0;
+        let (kind, _) = self.standalone[usize::from(index)];
         if kind.is_store() { "store" } else { kind.keyword() }
     }
 
@@ -147,11 +161,10 @@ impl Graph {
     /// Returns the actions for the whole figure. They add a cache next to the clients, and remove
     /// the removable service that is nearest to the clients.
     pub(super) fn figure_menu(&self) -> Vec<MenuItem> {
-        let add = self.chain.apply(Tool::Cache, 0).filter(|_| self.standalone.len() < SERVICES_MAX);
+        let add =
+            self.chain.apply(Tool::Cache, ROOT).filter(|_| self.standalone.len() < SERVICES_MAX);
         let remove = (0..self.standalone.len() as u8).find_map(|index| {
-            let name = self.short_name(index);
-            let article = if name == self.kind_name(index) { "the " } else { "" };
-            let label = format!("Remove {article}{name}");
+            let label = format!("Remove {}", self.noun(index));
             Some(MenuItem::in_menu(self.chain.apply(Tool::Remove, index)?, label))
         });
         add.map(|add| MenuItem::in_menu(add, "Add a cache")).into_iter().chain(remove).collect()
@@ -159,7 +172,8 @@ impl Graph {
 
     /// Returns a menu item for each service that a tool can be applied to.
     pub(super) fn tool_menu(&self, tool: u8) -> Option<Vec<MenuItem>> {
-        let ((tool, _, verb), mut items) = (TOOLS.get(usize::from(tool))?, Vec::new());
+        let (tool, _, verb) = TOOLS.get(usize::from(tool))?;
+        let mut items = Vec::new();
         for index in 0..self.standalone.len() as u8 {
             if let Some(action) = self.chain.apply(*tool, index) {
                 items.push(MenuItem::in_menu(action, format!("{verb} {}", self.name(index))));
@@ -170,13 +184,16 @@ impl Graph {
 
     /// Returns the actions that change a service, apply a tool to it or change its calls.
     pub(super) fn service_menu(&self, index: u8) -> Option<Vec<MenuItem>> {
-        let (position, mut items) = (usize::from(index), Vec::new());
-        let (service, current_kind) = (self.chain.0.get(position)?, self.standalone[position].0);
+        let position = usize::from(index);
+        let service = self.chain.0.get(position)?;
+        let (current_kind, _) = self.standalone[position];
+        let mut items = Vec::new();
         let mut offer = |label: String, change: &dyn Fn(&mut ServiceSpec)| {
             let mut chain = self.chain.clone();
             change(&mut chain.0[position]);
             items.push(MenuItem::in_menu(set_chain(&chain), label));
         };
+        // The kinds after `Store` are the stores with an explicit consistency level.
         let is_other_level =
             |kind| current_kind.is_store() && kind > ServiceKind::Store && kind != current_kind;
         for (kind, keyword) in KINDS.iter().filter(|(kind, _)| is_other_level(*kind)) {
@@ -185,8 +202,8 @@ impl Graph {
             });
         }
         let flags = FLAGS.iter().map(|(flag, _)| flag).zip(&FLAG_LABELS);
-        for (flag, labels) in flags.filter(|(flag, _)| current_kind.supports(**flag)) {
-            let label = labels[usize::from(self.service(index).has(*flag))];
+        for (flag, &[set, clear]) in flags.filter(|(flag, _)| current_kind.supports(**flag)) {
+            let label = if self.service(index).has(*flag) { clear } else { set };
             offer(label.to_owned(), &|service| service.flags ^= *flag as u8);
         }
         for ppm in [1_000_000, 999_000, 990_000]
@@ -203,6 +220,7 @@ impl Graph {
                 self.chain.apply(tool, index).map(|action| MenuItem::in_menu(action, label)),
             );
         }
+        // A call to a service that reaches this one would close a cycle.
         for to in (0..self.standalone.len() as u8)
             .filter(|to| !self.chain.reachable_from(*to).contains(&index))
         {

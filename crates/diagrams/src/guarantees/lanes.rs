@@ -1,6 +1,15 @@
 //! The main picture: the services in a row, and each guarantee as a lane through them.
+//!
+//! The stores are on the left and the clients on the right. A *stage* is a column with the services
+//! at one distance from the stores. From top to bottom, the picture has:
+//!
+//! - a box for each service, and one for the clients;
+//! - a track with the *trip* of one request, to the service that answers it and back;
+//! - a *lane* for each guarantee, divided into *bands* wherever a stage changes that guarantee.
+//!
+//! Most labels have several wordings, and `first_fit` draws the first that has room.
 
-use super::canvas::Canvas;
+use super::canvas::{Canvas, Contents};
 use super::diagram::Guarantees;
 use super::draw::{NARROW_WIDTH, Preservation};
 use super::lattice::Axis;
@@ -98,7 +107,9 @@ impl Lanes<'_> {
         let branches = stages.iter().map(|stage| stage.services.len()).max().unwrap_or(1) as f32;
         let header_height = match (narrow, large) {
             (true, _) => {
-                (branches * 36.0 - BOX_GAP).clamp(50.0, 68.0).max(branches * 21.0 - BOX_GAP)
+                let preferred = (branches * 36.0 - BOX_GAP).clamp(50.0, 68.0);
+                let minimum = branches * 21.0 - BOX_GAP;
+                preferred.max(minimum)
             }
             (_, true) => (branches * BRANCH_HEIGHT).max(76.0),
             _ => (branches * BRANCH_HEIGHT).max(58.0),
@@ -147,8 +158,8 @@ impl Lanes<'_> {
             stage.services.contains(&trip.service) || stage.merged.contains(&trip.service)
         };
         let column = layout.column(stages.iter().position(has_service).unwrap_or_default());
-        let (now, y) =
-            (self.report.now, layout.area.y + layout.header_height + TRACK_HEIGHT / 2.0 + 2.0);
+        let now = self.report.now;
+        let y = layout.area.y + layout.header_height + TRACK_HEIGHT / 2.0 + 2.0;
         let [start, turn] = [layout.clients(), column].map(|rect| Point::new(rect.center().x, y));
         let box_edge = |at: Point| Point::new(at.x, layout.area.y + layout.header_height);
         let (label, token) = trip.label(now);
@@ -197,6 +208,7 @@ impl Lanes<'_> {
                     .for_each(|service| boxes[usize::from(*service)] = rect);
             }
         }
+        // Merged services share a box, so the test below leaves out the arrows between them.
         let mut arrow = |from: Rect, to: Rect| {
             if from.right() < to.x {
                 let start = Point::new(from.right(), from.center().y);
@@ -214,6 +226,7 @@ impl Lanes<'_> {
                 scene.arrow_head(before, tip, size, Style::fill(Token::Ink));
             }
         };
+        // Service 0 answers the clients.
         arrow(boxes[0], Rect { h: layout.header_height, ..layout.clients() });
         for (service, to) in self.canvas.graph.services.graph.iter().zip(boxes) {
             service.calls.iter().for_each(|callee| arrow(boxes[usize::from(*callee)], to));
@@ -251,22 +264,28 @@ impl Lanes<'_> {
         let (kind, number) = (graph.kind_name(service), format!("{}", service + 1));
         let mut title = capitalize(&graph.short_name(service));
         let mut settings = self.canvas.settings(service);
-        let mut value = self.canvas.value_at(service, self.replica());
+        let mut contents = self.canvas.contents_at(service, self.replica());
         if merged > 0 {
             (title, settings) = (format!("{} {kind}s", merged + 1), vec!["in series".to_owned()]);
-            value.clear();
+            contents = Contents::default();
         }
-        let all = settings.join(", ");
+        let all_settings = settings.join(", ");
         let first = settings.first().map_or("", |first| first);
         let amount = first.trim_start_matches("caches for ").trim_end_matches(" available");
-        let value_brief = if value.ends_with("expired") { "expired" } else { "" };
+        let brief_contents = if contents.is_expired { "expired" } else { "" };
         let lines: [(&[&str], TextStyle); 3] = [
             (&[&title, &capitalize(kind), &number], layout.text.bold()),
-            (&[&all, first, amount], layout.text),
-            (&[&value, value_brief], layout.text),
+            (&[&all_settings, first, amount], layout.text),
+            (&[&contents.text, brief_contents], layout.text),
         ];
-        let count = if value.is_empty() { 2 - usize::from(all.is_empty()) } else { 3 };
-        labelled_box(scene, rect, BOX, &lines[..count]);
+        let line_count = if !contents.text.is_empty() {
+            3
+        } else if !all_settings.is_empty() {
+            2
+        } else {
+            1
+        };
+        labelled_box(scene, rect, BOX, &lines[..line_count]);
         scene.add_hit(self.canvas.service_hit(service, rect));
     }
 
@@ -276,13 +295,14 @@ impl Lanes<'_> {
         let rect = Rect { h: layout.header_height, ..column };
         let title: (&[&str], _) = (&["Clients"], layout.text.bold());
         let latest = self.request();
-        let client = latest.map_or(NodeId(self.names.servers), |operation| operation.id.client);
+        let first_client = NodeId(self.names.servers);
+        let client = latest.map_or(first_client, |operation| operation.id.client);
         let name = cluster_text::client(self.names, client);
         let (mut action, mut value) = ("no request yet".to_owned(), String::new());
-        let mut style = layout.text;
+        let mut is_stale = false;
         if let Some(operation) = latest {
             let key = operation.op.key();
-            let (verb, shown) = match (operation.op, operation.ended_by(now)) {
+            let (verb, result) = match (operation.op, operation.ended_by(now)) {
                 (_, Some(Outcome::Read(value, _))) => ("read", Some(value)),
                 (Op::Write(_, value), Some(Outcome::Written)) => ("wrote", Some(value)),
                 (_, None) => ("is waiting", None),
@@ -290,13 +310,15 @@ impl Lanes<'_> {
                 _ => ("timed out", None),
             };
             action = format!("{name} {verb}");
-            value.extend(shown.map(|shown| cluster_text::assignment(key, shown)));
-            if shown.is_some() && operation.stale.is_some() {
-                style = style.bold().token(Token::Red);
-            }
+            value.extend(result.map(|result| cluster_text::assignment(key, result)));
+            is_stale = result.is_some() && operation.stale.is_some();
         }
-        let stale = if style.font.bold { format!("{value} (stale)") } else { value.clone() };
-        let value: (&[&str], _) = (&[&stale, &value], style);
+        let (long_value, style) = if is_stale {
+            (format!("{value} (stale)"), layout.text.bold().token(Token::Red))
+        } else {
+            (value.clone(), layout.text)
+        };
+        let value: (&[&str], _) = (&[&long_value, &value], style);
         if layout.narrow {
             labelled_box(scene, rect, BOX, &[title, value]);
         } else {
@@ -311,13 +333,15 @@ impl Lanes<'_> {
 
     /// Draws a guarantee's name, its lane and its measurement.
     fn draw_lane(&self, layout: &Layout, stages: &[Stage], lane: (Axis, Rect), scene: &mut Scene) {
-        let ((axis, row), composition) = (lane, &self.canvas.composed[0]);
-        let Measurement { text, violated } =
+        let (axis, row) = lane;
+        let composition = &self.canvas.composed[0];
+        let Measurement { text, two_lines, violated } =
             result::measure(self.diagram, composition, self.report, axis);
         let brief = text.replace(" requests", "");
         let measured_style =
             if violated { layout.text.bold().token(Token::Red) } else { layout.text };
-        let (name, left) = (capitalize(axis.label()), Point::new(row.x, row.center().y));
+        let name = capitalize(axis.label());
+        let left = Point::new(row.x, row.center().y);
         let (band, end);
         if layout.narrow {
             let h = (row.h - 16.5).clamp(1.0, 30.0);
@@ -338,12 +362,10 @@ impl Lanes<'_> {
             first_fit(scene, layout.area, left, &[&name], layout.text.bold());
             let at = Point::new(layout.clients().center().x, left.y);
             let (column, style) = (layout.clients(), measured_style.middle());
-            match text
-                .strip_suffix(" answered")
-                .filter(|_| row.h >= 2.0 * measured_style.font.size + 8.0)
-            {
-                Some(count) => {
-                    for (line, side) in [(count, -0.6), ("answered", 0.6)] {
+            let has_room_for_two_lines = row.h >= 2.0 * measured_style.font.size + 8.0;
+            match two_lines.filter(|_| has_room_for_two_lines) {
+                Some([upper, lower]) => {
+                    for (line, side) in [(&upper, -0.6), (&lower, 0.6)] {
                         let at = at.offset(0.0, side * measured_style.font.size);
                         first_fit(scene, column, at, &[line], style);
                     }
@@ -351,27 +373,41 @@ impl Lanes<'_> {
                 None => _ = first_fit(scene, column, at, &[&text, &brief], style),
             }
         }
-        // Consecutive stages with the same value share one band.
-        let mut first = 0;
-        let mut before = composition.offered[axis];
+        self.draw_bands(layout, stages, (axis, band, end), scene);
+    }
+
+    /// Draws a lane at the height of `band`, up to the x coordinate `end`. Consecutive stages with
+    /// the same value share one band.
+    fn draw_bands(
+        &self,
+        layout: &Layout,
+        stages: &[Stage],
+        (axis, band, end): (Axis, Rect, f32),
+        scene: &mut Scene,
+    ) {
+        let composition = &self.canvas.composed[0];
+        let name = capitalize(axis.label());
+        let mut next_stage = 0;
+        let mut previous_value = composition.offered[axis];
         for group in stages.chunk_by(|a, b| a.vector[axis] == b.vector[axis]) {
-            let (x, value) = (layout.column(first).x, group[0].vector[axis]);
-            first += group.len();
-            let is_last = first == stages.len();
+            let x = layout.column(next_stage).x;
+            let value = group[0].vector[axis];
+            next_stage += group.len();
+            let is_last = next_stage == stages.len();
             let rect =
-                Rect { x, w: if is_last { end } else { layout.column(first).x } - x, ..band };
+                Rect { x, w: if is_last { end } else { layout.column(next_stage).x } - x, ..band };
             let state = Preservation::of(composition.offered[axis], value, axis);
             let change = match state {
-                _ if value > before => "Improved: ",
+                _ if value > previous_value => "Improved: ",
                 Preservation::Lost => "Lost: ",
                 Preservation::Degraded => "Weakened: ",
                 _ => "",
             };
-            before = value;
+            previous_value = value;
             draw_band(rect, state, is_last, scene);
             let (phrase, short) = match state {
                 Preservation::NotOffered => (not_offered(axis).into(), "not offered".into()),
-                _ if value == 0 => (group[0].describe(axis).0, "lost".into()),
+                Preservation::Lost => (group[0].describe(axis).0, "lost".into()),
                 _ => group[0].describe(axis),
             };
             let inside = Rect { w: rect.w - if is_last { 10.0 } else { 3.0 }, ..rect };
@@ -387,11 +423,11 @@ impl Lanes<'_> {
 fn label_band(
     rect: Rect,
     state: Preservation,
-    phrases: [&str; 3],
+    [change, phrase, short]: [&str; 3],
     style: TextStyle,
     scene: &mut Scene,
 ) {
-    let ([change, phrase, short], inside) = (phrases, rect.inset(0.0, -2.0));
+    let inside = rect.inset(0.0, -2.0);
     let at = Point::new(rect.x + GLYPH_WIDTH, rect.center().y);
     let has_two_lines = !change.is_empty() && rect.h >= 2.0 * style.font.size + 10.0;
     let below = at.offset(0.0, style.font.size * 0.6);

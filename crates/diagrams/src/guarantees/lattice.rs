@@ -1,4 +1,7 @@
 //! Guarantee vectors: a product of seven lattices, one for each axis.
+//!
+//! Six axes are totally ordered, and a larger number is a stronger guarantee. Scope is a bit set,
+//! and is ordered by inclusion.
 
 use machine::{Ratio, Time};
 use scene::number;

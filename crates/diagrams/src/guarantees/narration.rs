@@ -1,4 +1,7 @@
 //! The sentences that narrate the trips of requests, and the answer to "Why?".
+//!
+//! A *trip* is the path of a request to the service that answers it, and back. A *cue* is one timed
+//! sentence. Each trip has a cue for its departure, and most have another for the reply.
 
 use super::compose::{Composition, Graph};
 use super::lattice::Axis;
@@ -36,7 +39,8 @@ pub fn narrate(
     cues
 }
 
-/// Returns the first cache that a request passes on its way to the service that answers it.
+/// Returns the index and the lifetime of the first enabled cache that a request passes on its way
+/// to the service that answers it.
 fn passed_cache(graph: &Graph, trip: &Trip<'_>) -> Option<(u8, Time)> {
     let mut passed = trips::path(graph, trip.request).take_while(|index| *index != trip.service);
     passed.find_map(|index| match graph.service(index).role {
@@ -52,6 +56,7 @@ fn departure(graph: &Graph, report: &ClusterReport<'_>, trip: &Trip<'_>, has_rea
     let cache = passed_cache(graph, trip).map(|(index, _)| graph.noun(index));
     let text = match (request.op, cache) {
         (Op::Write(register, value), cache) => {
+            // The cache is mentioned only if the write succeeds, and a read may have filled it.
             let effect = match cache.filter(|_| has_read && request.answered_by(trip.ended)) {
                 Some(cache) if graph.services.writes_through => {
                     format!(", which also updates {cache}")
@@ -83,7 +88,7 @@ fn departure(graph: &Graph, report: &ClusterReport<'_>, trip: &Trip<'_>, has_rea
 /// Returns the cue for a reply. A successful write has none.
 fn reply(graph: &Graph, report: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<Cue> {
     let (request, service) = (trip.request, capitalize(&graph.noun(trip.service)));
-    let (text, name) = match request.outcome? {
+    let (text, cue_name) = match request.outcome? {
         Outcome::Written => return None,
         Outcome::Read(value, _) => {
             let value = assignment(request.op.key(), value);
@@ -94,7 +99,7 @@ fn reply(graph: &Graph, report: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<C
                 Source::Cache => "returns its copy,",
                 Source::Store | Source::Error => "returns",
             };
-            let (detail, name) = match (newer, passed_cache(graph, trip)) {
+            let (detail, cue_name) = match (newer, passed_cache(graph, trip)) {
                 (Some(newer), _) => {
                     (format!(". That is stale, because {newer} is already written"), "stale read")
                 }
@@ -108,7 +113,7 @@ fn reply(graph: &Graph, report: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<C
                 ),
                 (None, None) => (String::new(), "read"),
             };
-            (format!("{service} {origin} {value}{detail}."), name)
+            (format!("{service} {origin} {value}{detail}."), cue_name)
         }
         _ if trip.source == Source::Error => {
             (format!("{service} is unavailable, so the request fails."), "failure")
@@ -120,7 +125,7 @@ fn reply(graph: &Graph, report: &ClusterReport<'_>, trip: &Trip<'_>) -> Option<C
             (format!("The request {verb}{cause}."), "failure")
         }
     };
-    Some(Cue::new(trip.answered, text).until(trip.ended).named(name).outcome())
+    Some(Cue::new(trip.answered, text).until(trip.ended).named(cue_name).outcome())
 }
 
 /// Returns the reason for the stalest read, or else for the guarantees that the chain keeps.

@@ -1,4 +1,8 @@
 //! Measures each guarantee in the run, and summarizes the run in a headline.
+//!
+//! A [`Composition`] has three values for each guarantee (*axis*): `offered` by the stores, the
+//! `upper_bound` that the weakest service sets, and the `vector` that the whole chain should keep.
+//! The value 0 promises nothing.
 
 use super::compose::Composition;
 use super::diagram::{
@@ -14,6 +18,8 @@ use scene::number;
 pub struct Measurement {
     /// A short phrase, such as `160 ms stale`.
     pub text: String,
+    /// The same phrase in two lines. Only the count of answered requests has this form.
+    pub two_lines: Option<[String; 2]>,
     /// True if the clients got less than the stores offer.
     pub violated: bool,
 }
@@ -38,46 +44,51 @@ pub fn measure(
     report: &ClusterReport<'_>,
     axis: Axis,
 ) -> Measurement {
-    let (violates_bound, (served, ended)) =
-        (diagram.bound_violation(axis, report.now).is_some(), request_counts(report));
+    let violates_bound = diagram.bound_violation(axis, report.now).is_some();
+    let (answered, ended) = request_counts(report);
     let needs_read = !matches!(axis, Axis::Idempotence | Axis::Auth | Axis::Availability);
-    let linearizable = axis == Axis::Order && composition.offered[axis] == LINEARIZABLE;
-    let not_linearizable = report.linearizability_violation();
+    let offers_linearizability = axis == Axis::Order && composition.offered[axis] == LINEARIZABLE;
+    let linearizability_violation = report.linearizability_violation();
     // The checkers test the upper bound, which says nothing about a stronger level of the store.
-    let has_check = linearizable
+    let is_offer_checked =
+        composition.offered[axis] > 0 && composition.upper_bound[axis] == composition.offered[axis];
+    let has_check = offers_linearizability
         || matches!(axis, Axis::Recency | Axis::Availability)
-        || (composition.offered[axis] > 0
-            && composition.upper_bound[axis] == composition.offered[axis]);
+        || is_offer_checked;
     let (text, violated) = match (axis, staleness(report)) {
+        (Axis::Availability, _) if answered < ended => {
+            let text = format!("{} of {ended} requests failed", ended - answered);
+            return Measurement { text, two_lines: None, violated: true };
+        }
         (Axis::Availability, _) if ended > 0 => {
-            let text = match ended - served {
-                0 => format!("{served} of {ended} requests answered"),
-                failed => format!("{failed} of {ended} requests failed"),
-            };
-            return Measurement { text, violated: served < ended };
+            let lines = [format!("{answered} of {ended} requests"), "answered".to_owned()];
+            return Measurement { text: lines.join(" "), two_lines: Some(lines), violated: false };
         }
         (Axis::Recency, Some(age)) => {
             let text = format!("{} stale", number::duration(age));
+            let recency = within(Time::us(age));
             return Measurement {
                 text,
-                violated: within(Time::us(age)) < composition.offered[axis],
+                two_lines: None,
+                violated: recency < composition.offered[axis],
             };
         }
-        _ if linearizable
-            && not_linearizable.is_some_and(|violation| violation.violated_at <= report.now) =>
+        _ if offers_linearizability
+            && linearizability_violation
+                .is_some_and(|violation| violation.violated_at <= report.now) =>
         {
             ("not linearizable", true)
         }
         _ if violates_bound => ("violated", true),
         _ if !has_check || (axis == Axis::Scope && !spans_keys(report)) => ("not tested", false),
-        _ if served == 0 || (needs_read && !report.has_answered_read()) => {
+        _ if answered == 0 || (needs_read && !report.has_answered_read()) => {
             ("not tested yet", false)
         }
         (Axis::Recency, None) => ("no stale read", false),
         _ if diagram.findings.is_none() => ("being checked", false),
         _ => ("no violation", false),
     };
-    Measurement { text: text.to_owned(), violated }
+    Measurement { text: text.to_owned(), two_lines: None, violated }
 }
 
 /// Returns the main result: the most serious loss that the run has shown. `is_over` is true at the
@@ -95,7 +106,8 @@ pub fn headline(
             "The history is still being checked.",
         );
     };
-    let (now, (served, ended)) = (report.now, request_counts(report));
+    let now = report.now;
+    let (answered, ended) = request_counts(report);
     let stale = staleness(report).map(number::duration);
     for (claim, violations, title, subject) in [
         (COMPOSED, &findings.composed, "Composed guarantee violated", "The rules predict"),
@@ -114,7 +126,7 @@ pub fn headline(
             (Axis::Availability, _) if claim == UPPER_BOUND => {
                 format!(
                     "The weakest service is {bound} available, but {} of {ended} requests failed.",
-                    ended - served
+                    ended - answered
                 )
             }
             _ => format!(
@@ -133,7 +145,7 @@ pub fn headline(
             violated_by(&findings.own_writes, now).is_some(),
         );
     }
-    let (tone, title, sentence) = match (is_over, ended - served) {
+    let (tone, title, sentence) = match (is_over, ended - answered) {
         (false, _) => {
             (Tone::Waiting, "Waiting for a read", "No read has returned a value yet.".into())
         }
@@ -154,17 +166,18 @@ fn surviving_guarantees(
     report: &ClusterReport<'_>,
     missed_own_write: bool,
 ) -> Headline {
-    let (axes, (served, ended)) = (Axis::ALL, request_counts(report));
+    let (answered, ended) = request_counts(report);
     let is_kept = |axis: Axis| {
         composition.offered[axis] > 0
             && axis.at_most(composition.offered[axis], composition.vector[axis])
             && !measure(diagram, composition, report, axis).violated
     };
-    let (kept, total) = (axes.iter().filter(|axis| is_kept(**axis)).count(), axes.len());
-    let absent =
+    let kept = Axis::ALL.iter().filter(|axis| is_kept(**axis)).count();
+    let total = Axis::ALL.len();
+    let not_offered =
         [Axis::Order, Axis::Recency].into_iter().filter(|axis| composition.offered[*axis] == 0);
-    let absent = absent.map(Axis::label).collect::<Vec<_>>().join(" or ");
-    let sentence = match (staleness(report).map(number::duration), absent.is_empty()) {
+    let not_offered = not_offered.map(Axis::label).collect::<Vec<_>>().join(" or ");
+    let sentence = match (staleness(report).map(number::duration), not_offered.is_empty()) {
         (Some(age), _) if missed_own_write => {
             format!("A client missed its own write, and reads were up to {age} stale.")
         }
@@ -172,20 +185,22 @@ fn surviving_guarantees(
             format!("A client read a value that had been overwritten {age} earlier.")
         }
         (Some(age), false) => {
-            format!("The store does not guarantee {absent} at all, and a read was {age} stale.")
+            format!(
+                "The store does not guarantee {not_offered} at all, and a read was {age} stale."
+            )
         }
         (None, true) => {
-            format!("No read was stale, and {served} of {ended} requests were answered.")
+            format!("No read was stale, and {answered} of {ended} requests were answered.")
         }
         (None, false) => format!(
-            "The store does not guarantee {absent} at all. It answered {served} of {ended} requests."
+            "The store does not guarantee {not_offered} at all. It answered {answered} of {ended} requests."
         ),
     };
     let title = format!("{kept} of {total} guarantees survive{}", if kept == 1 { "s" } else { "" });
     // No store offers both visibility and the strongest order, so this is the best result.
     if kept + 1 == total && composition.offered[Axis::Visibility] == 0 {
         let sentence = format!(
-            "The chain loses none, but the store does not offer visibility. It answered {served} of {ended} requests."
+            "The chain loses none, but the store does not offer visibility. It answered {answered} of {ended} requests."
         );
         return Headline::new(Tone::Holds, title, sentence).explained_by(COMPOSED.0);
     }

@@ -20,15 +20,20 @@ pub struct Stage {
 /// Groups the services by their longest path to a store. If that gives more than `stages_max`
 /// stages, consecutive services of one kind share a stage.
 pub fn stages(graph: &Graph, composed: &[Composition], stages_max: usize) -> Vec<Stage> {
-    let (services, mut height) = (&graph.services.graph, [0; SERVICES_MAX]);
-    // The highest stage that calls each service. The clients call service 0.
+    let services = &graph.services.graph;
+    // The stage of each service: the length of its longest path to a store.
+    let mut height = [0; SERVICES_MAX];
+    // The highest stage that calls each service. The clients call service 0, from beyond all
+    // stages.
     let mut needed_until = [0; SERVICES_MAX];
     needed_until[0] = SERVICES_MAX;
+    // Callees have higher indices than their callers, so their heights are computed first.
     for (index, service) in services.iter().enumerate().rev() {
         let callees = || service.calls.iter().map(|callee| usize::from(*callee));
         height[index] = callees().map(|callee| height[callee] + 1).max().unwrap_or(0);
         callees().for_each(|callee| needed_until[callee] = needed_until[callee].max(height[index]));
     }
+    let has_too_many_stages = height[0] >= stages_max;
     let mut stages: Vec<Stage> = Vec::new();
     for level in 0..=height[0] {
         let (vector, examples) = (Vector::TOP, [None; 7]);
@@ -47,7 +52,7 @@ pub fn stages(graph: &Graph, composed: &[Composition], stages_max: usize) -> Vec
         }
         let kind = |index: u8| graph.standalone[usize::from(index)].0;
         let repeats = |last: &mut Stage| match (&last.services[..], &stage.services[..]) {
-            (&[before], &[after]) => height[0] >= stages_max && kind(before) == kind(after),
+            (&[before], &[after]) => has_too_many_stages && kind(before) == kind(after),
             _ => false,
         };
         if let Some(last) = stages.pop_if(repeats) {
@@ -72,6 +77,8 @@ impl Stage {
     pub fn describe(&self, axis: Axis) -> (String, String) {
         let (value, example) = (self.vector[axis], self.examples[axis as usize]);
         let short = axis.text(value);
+        // The value 0 promises nothing. An example means that the combination of services has
+        // weakened the guarantee, and its id identifies the cause.
         let phrase = match (axis, value, example) {
             (Axis::Availability, _, Some(_)) => &format!("multiplies to {short}"),
             (Axis::Availability, ..) if short == "100%" => "100% available, barring partitions",

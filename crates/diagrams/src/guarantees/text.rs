@@ -9,7 +9,8 @@ use sim::NodeNames;
 impl Graph {
     /// Describes a service's own guarantees, and how it combines those of its callees.
     pub(super) fn describe_service(&self, index: u8) -> String {
-        let (service, (kind, vector)) = (self.service(index), self.standalone[usize::from(index)]);
+        let service = self.service(index);
+        let (kind, vector) = self.standalone[usize::from(index)];
         let mut out =
             format!("By itself, {} offers these guarantees: {}.", self.name(index), vector.text());
         out += match (service.calls.len(), kind) {
@@ -54,6 +55,8 @@ impl Graph {
             if anonymous { "none" } else { &client },
             operation_id(key).number
         );
+        // Each operation has `KEYS` consecutive idempotency keys. The first is the client's own,
+        // and has no suffix.
         if let attempt @ 1.. = (key.number - 1) % KEYS {
             out += &format!("-{attempt}");
         }
@@ -78,7 +81,7 @@ impl Graph {
             if self.has_flag_upstream(caller, Flag::Rekey) { "a new" } else { "the client's" };
         let identity =
             if self.has_flag_upstream(caller, Flag::Anonymous) { "no" } else { "the client's" };
-        let kind = self.standalone[usize::from(callee)].0;
+        let (kind, _) = self.standalone[usize::from(callee)];
         let check = match kind {
             ServiceKind::Gateway | ServiceKind::Router => "it forwards all three",
             ServiceKind::Cache if self.service(callee).has(Flag::Token) => {

@@ -1,4 +1,7 @@
 //! The trip of a request through the chain: the service that answered it, and when.
+//!
+//! The history does not name that service, so it is inferred from the notes that services emit. If
+//! no note reports a cache hit, a fallback or a failure, the reply is attributed to the store.
 
 use super::compose::Graph;
 use super::diagram::Guarantees;
@@ -50,20 +53,21 @@ impl<'a> Trip<'a> {
         let (ended, outcome) = (request.ended?, request.outcome?);
         let answered =
             if outcome == Outcome::Unknown { ended } else { ended.saturating_sub(delay) };
-        let (home, moments) = (report.home(request.id.client), &report.record.events);
-        let events = &moments[moments.partition_point(|event| event.at < answered)..];
+        let home = report.home(request.id.client);
+        let events = &report.record.events;
+        let events = &events[events.partition_point(|event| event.at < answered)..];
         let events = &events[..events.partition_point(|event| event.at == answered)];
         // Finds the service that emitted a note at the client's replica when the reply left.
         let find_emitter = |note: fn(u8) -> Note, source| {
+            if events.is_empty() {
+                return None;
+            }
             let mut services = 0..graph.standalone.len() as u8;
             let has_emitted = |service: &u8| {
                 let kind = Services::event_kind(&note(*service));
                 events.iter().any(|event| event.node == home && Some(&event.kind) == kind.as_ref())
             };
-            (!events.is_empty())
-                .then(|| services.find(has_emitted))
-                .flatten()
-                .map(|service| (service, source))
+            services.find(has_emitted).map(|service| (service, source))
         };
         let found = match outcome {
             Outcome::Read(..) => find_emitter(Note::Hit, Source::Cache)
@@ -101,7 +105,10 @@ pub fn path<'a>(graph: &'a Graph, request: &ClientOperation) -> impl Iterator<It
 
 /// Returns the time that a message takes between a client and its replica.
 pub fn client_delay(params: &Params) -> Time {
-    Guarantees::config(params).round_trips().first().map_or(Time::ZERO, |(trip, _)| *trip / 2)
+    Guarantees::config(params)
+        .round_trips()
+        .first()
+        .map_or(Time::ZERO, |(round_trip, _)| *round_trip / 2)
 }
 
 /// Returns the time for which the reply to a request of the steady traffic stays in the picture.
@@ -117,18 +124,20 @@ pub fn followed<'a>(
     narrator: &Narrator<'_>,
     report: &'a ClusterReport<'_>,
 ) -> Vec<Trip<'a>> {
-    let (mut trips, mut kinds, mut free_from) = (Vec::new(), Vec::new(), Time::ZERO);
+    let (mut trips, mut seen_kinds) = (Vec::new(), Vec::new());
+    // The time at which the previous trip leaves the picture.
+    let mut free_from = Time::ZERO;
     let delay = client_delay(params);
     for request in report.operations() {
         // `None` for a failure, and otherwise the pair (is a read, is stale).
         let kind = request
             .answered_by(Time::MAX)
             .then(|| (matches!(request.op, Op::Read(_)), request.stale.is_some()));
-        let is_new = request.invoked >= free_from && !kinds.contains(&kind);
+        let is_new = request.invoked >= free_from && !seen_kinds.contains(&kind);
         if (is_new || narrator.is_requested(request))
             && let Some(trip) = Trip::of(request, graph, report, delay)
         {
-            kinds.push(kind);
+            seen_kinds.push(kind);
             free_from = trip.ended + linger_time(params);
             trips.push(trip);
         }

@@ -54,9 +54,11 @@ impl VectorChecker<'_> {
         let mut violations = Violations::default();
         for axis in Axis::ALL {
             let violation = match (axis, vector[axis]) {
+                // Scope is derived from the other axes below, and the value 0 promises nothing.
                 (Axis::Scope, _) | (_, 0) => None,
                 (Axis::Order, LINEARIZABLE) => self.report.linearizability_violation().cloned(),
                 (Axis::Order, CAUSAL) => self.session(Guarantee::Causal),
+                // The remaining order is sequential consistency.
                 (Axis::Order, _) => self
                     .cycle(OrderConstraint::Sessions)
                     .or_else(|| self.session(Guarantee::Causal)),
@@ -109,11 +111,14 @@ impl VectorChecker<'_> {
     /// Tests `availability` with Wald's sequential test (1945), against five times its odds of
     /// failure. The test reports a false violation in at most one of 10,000 runs of any length.
     fn too_many_failures(&self, availability: Ratio) -> Option<PropertyViolation> {
+        if !self.checks_availability {
+            return None;
+        }
         let (mut likelihood_ratio, mut failed) = (1.0, 0_u32);
-        for (index, operation) in
-            (0..).zip(self.report.operations()).filter(|_| self.checks_availability)
-        {
+        for (index, operation) in (0..).zip(self.report.operations()) {
             let Some(violated_at) = operation.ended else { continue };
+            // Under the alternative, a success is less likely by this divisor. The ratio for a
+            // failure is `ODDS_FACTOR` times that for a success.
             likelihood_ratio /= ODDS_FACTOR - (ODDS_FACTOR - 1.0) * availability.as_f64();
             if !operation.answered_by(violated_at) {
                 (likelihood_ratio, failed) = (likelihood_ratio * ODDS_FACTOR, failed + 1);

@@ -44,6 +44,7 @@ impl Bisection {
         let mut probe = Probe::new(&Params { on: false, ..params.clone() }, inputs.to_vec());
         let guarded = Params { on: true, ..params.clone() };
         let guarded = cluster_config(&guarded);
+        // Runs without the mechanism, and stops one event early in order to describe that event.
         while probe.world.events() + 1 < enable_after && probe.step(&mut |_| {}) {}
         let mut description = None;
         if enable_after > 0 {
@@ -59,6 +60,7 @@ impl Bisection {
             });
         }
         let step = (probe.world.now(), description.unwrap_or_default());
+        // Enables the mechanism in the middle of the run. The processes keep their state.
         probe.setup.machine.server = guarded.server;
         match probe.finish() {
             Some(_) => (self.too_late, self.step) = (Some(enable_after), step),

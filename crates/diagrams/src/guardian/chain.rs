@@ -3,6 +3,7 @@
 
 use super::nemesis::{Fault, Nemesis, Trigger};
 use super::params::Guard;
+use super::seed_search::RunSize;
 
 /// A mechanism's chain of reasoning, and the conditions under which runs fail without it.
 pub struct Chain {
@@ -22,7 +23,7 @@ pub struct Chain {
     pub nemesis: Nemesis,
     /// Lower bounds on the number of faults and the number of requests in any counterexample,
     /// whatever its message delays.
-    pub min_size: super::seed_search::RunSize,
+    pub min_size: RunSize,
 }
 
 impl Chain {
@@ -54,7 +55,7 @@ static CHAINS: &[Chain] = &[
             fault: Fault::Isolate,
             duration_ms: 400,
         },
-        min_size: (0, 0),
+        min_size: RunSize { faults: 0, requests: 0 },
     },
     Chain {
         guard: Guard::Vote,
@@ -65,7 +66,7 @@ static CHAINS: &[Chain] = &[
         stress_query: "lat=40ms&jitter=50%&et=60ms&rate=0.1&len=1s",
         nemesis: Nemesis { trigger: Trigger::Vote, one_in: 1, fault: Fault::Crash, duration_ms: 1 },
         // Only a crash loses a vote.
-        min_size: (1, 0),
+        min_size: RunSize { faults: 1, requests: 0 },
     },
     Chain {
         guard: Guard::Flush,
@@ -81,7 +82,7 @@ static CHAINS: &[Chain] = &[
             duration_ms: 30,
         },
         // Only a crash loses an entry.
-        min_size: (1, 0),
+        min_size: RunSize { faults: 1, requests: 0 },
     },
     Chain {
         guard: Guard::OwnTerm,
@@ -96,7 +97,7 @@ static CHAINS: &[Chain] = &[
             fault: Fault::Isolate,
             duration_ms: 2000,
         },
-        min_size: (0, 0),
+        min_size: RunSize { faults: 0, requests: 0 },
     },
     Chain {
         guard: Guard::ReadIndex,
@@ -112,7 +113,7 @@ static CHAINS: &[Chain] = &[
             duration_ms: 800,
         },
         // A write, and a read that misses it.
-        min_size: (0, 2),
+        min_size: RunSize { faults: 0, requests: 2 },
     },
     Chain {
         guard: Guard::Session,
@@ -128,7 +129,7 @@ static CHAINS: &[Chain] = &[
             duration_ms: 80,
         },
         // Two writes, and a read that shows their order.
-        min_size: (0, 3),
+        min_size: RunSize { faults: 0, requests: 3 },
     },
     Chain {
         guard: Guard::StoredSession,
@@ -144,7 +145,7 @@ static CHAINS: &[Chain] = &[
             duration_ms: 10,
         },
         // Two writes, a read that shows their order, and a crash that loses the record.
-        min_size: (1, 3),
+        min_size: RunSize { faults: 1, requests: 3 },
     },
     Chain {
         guard: Guard::Fencing,
@@ -160,7 +161,7 @@ static CHAINS: &[Chain] = &[
             duration_ms: 1500,
         },
         // A write, and a read that misses it.
-        min_size: (0, 2),
+        min_size: RunSize { faults: 0, requests: 2 },
     },
     Chain {
         guard: Guard::WriteBack,
@@ -171,7 +172,7 @@ static CHAINS: &[Chain] = &[
         stress_query: "shape=exp&jitter=100%&rate=60&len=1s",
         nemesis: NO_FAULTS,
         // A write, and a read that overlaps it.
-        min_size: (0, 2),
+        min_size: RunSize { faults: 0, requests: 2 },
     },
     Chain {
         guard: Guard::Masking,
@@ -182,7 +183,7 @@ static CHAINS: &[Chain] = &[
         stress_query: "n=5&len=1s",
         nemesis: NO_FAULTS,
         // A read has to query the Byzantine replica.
-        min_size: (0, 1),
+        min_size: RunSize { faults: 0, requests: 1 },
     },
     Chain {
         guard: Guard::Pbft,
@@ -192,7 +193,7 @@ static CHAINS: &[Chain] = &[
         mechanism: "2f + 1 of 3f + 1 vote, so quorums share an honest replica.",
         stress_query: "n=4&q=2&jitter=100%&len=1s",
         nemesis: NO_FAULTS,
-        min_size: (0, 0),
+        min_size: RunSize { faults: 0, requests: 0 },
     },
     Chain {
         guard: Guard::Dependencies,
@@ -208,7 +209,7 @@ static CHAINS: &[Chain] = &[
             duration_ms: 200,
         },
         // A cause and its effect.
-        min_size: (0, 2),
+        min_size: RunSize { faults: 0, requests: 2 },
     },
     Chain {
         guard: Guard::CommitWait,
@@ -219,7 +220,7 @@ static CHAINS: &[Chain] = &[
         stress_query: "lat=40ms&rate=30&reads=0%&len=1s",
         nemesis: NO_FAULTS,
         // An earlier write and a later one.
-        min_size: (0, 2),
+        min_size: RunSize { faults: 0, requests: 2 },
     },
     Chain {
         guard: Guard::Tombstones,
@@ -235,7 +236,7 @@ static CHAINS: &[Chain] = &[
             duration_ms: 600,
         },
         // A write, whose value expires.
-        min_size: (0, 1),
+        min_size: RunSize { faults: 0, requests: 1 },
     },
     Chain {
         guard: Guard::Membership,
@@ -251,6 +252,6 @@ static CHAINS: &[Chain] = &[
             duration_ms: 2000,
         },
         // Two requests for a membership change.
-        min_size: (0, 2),
+        min_size: RunSize { faults: 0, requests: 2 },
     },
 ];

@@ -1,4 +1,8 @@
-//! The main picture: the same run without the mechanism and with it, below the cards.
+//! The main picture: the same run without a safety mechanism (the *guard*) and with it.
+//!
+//! Three cards describe the invariant, its threat and the mechanism. Below them, each run has a
+//! panel with its verdict, a row of replicas and the clients. The user acts on the *main run*,
+//! which is outlined. The other panel shows the *control run*, in which the mechanism is toggled.
 
 use super::cards;
 use super::control_run::{ControlRun, retarget};
@@ -45,7 +49,8 @@ pub fn draw(
         let half = Rect { w: below.w / 2.0 - half_gap, ..below };
         [half, Rect { x: below.right() - half.w, ..half }]
     };
-    let (now, mut row) = (context.monitor.snapshot().at, None);
+    let now = context.monitor.snapshot().at;
+    let mut row = None;
     for (on, area) in [false, true].into_iter().zip(panels) {
         let panel = Panel { params, on, area, narrow };
         let is_selected = on == params.on && !scene.print;
@@ -54,6 +59,7 @@ pub fn draw(
         if on == params.on {
             row = Some(panel.draw(context.monitor, context.run, scene));
         } else if let Some((monitor, run)) = control.computed_until(now) {
+            // Clicks in this panel must not act on the main run.
             let first_hit = scene.hits.len();
             panel.draw(monitor, run, scene);
             retarget(&mut scene.hits[first_hit..]);
@@ -76,26 +82,31 @@ struct Panel<'a> {
 impl Panel<'_> {
     /// Draws the run under its result, and returns the layout of the replicas.
     fn draw(&self, monitor: &ClusterMonitor, run: &Run<Store>, scene: &mut Scene) -> ReplicaRow {
-        // The heights of the result, the space above and below the replicas, and the clients.
-        let (inner, [header, above, below, clients]) = match self.area.h {
+        let (inner, [header_height, gap_above, gap_below, clients_height]) = match self.area.h {
             _ if self.narrow => (self.area.inset(8.0, 2.0), [20.0, 14.0, 24.0, 20.0]),
             ..COMPACT_PANEL_HEIGHT => (self.area.inset(8.0, 7.0), [40.0, 20.0, 44.0, 36.0]),
             _ => (self.area.inset(12.0, 12.0), [58.0, 40.0, 56.0, 52.0]),
         };
-        let (header, body) = inner.split_top(header);
+        let (header, body) = inner.split_top(header_height);
         self.draw_result(monitor, run, header, scene);
-        let (labels, body) = body.split_top(above);
-        let (area, rest) = body.split_top((body.h - below - clients).max(0.0));
-        let (strip, snapshot) = (rest.split_top(below).1, monitor.snapshot());
+        let (label_strip, body) = body.split_top(gap_above);
+        let (area, rest) = body.split_top((body.h - gap_below - clients_height).max(0.0));
+        let (_, client_strip) = rest.split_top(gap_below);
+        let snapshot = monitor.snapshot();
         let count = snapshot.servers;
         let radius = replica_radius(area, count);
         let row = ReplicaRow { area, count, radius, tags_stale: false };
         let mut clients = Vec::new();
         if self.narrow {
-            list_clients(monitor, run, strip, scene);
+            list_clients(monitor, run, client_strip, scene);
         } else {
             let client_ids = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
-            clients = row.place_clients(monitor, client_ids, strip, strip.w * CLIENT_WIDTH_SHARE);
+            clients = row.place_clients(
+                monitor,
+                client_ids,
+                client_strip,
+                client_strip.w * CLIENT_WIDTH_SHARE,
+            );
             draw_clients(monitor, run, (self.params.guard, &clients), scene);
         }
         let lane_gap = if self.narrow { 13.0 } else { 24.0 };
@@ -105,13 +116,13 @@ impl Panel<'_> {
         // Each partition adds one hit region, which gives its position.
         let first_hit = scene.hits.len();
         let failed_links = row.draw_partitions(monitor, scene);
-        let partition = scene.hits.get(first_hit).map(|hit| hit.rect.center().x);
+        let partition_x = scene.hits.get(first_hit).map(|hit| hit.rect.center().x);
         let is_split_in_two = scene.hits.len() == first_hit + 1 && failed_links.is_empty();
         let flights = traffic.draw_paths(scene);
         row.draw(monitor, run, byzantine(self.params), scene);
         let style = TextStyle::new(14.0).bold().token(Token::Red);
-        let (y, bounds) = (labels.bottom() - 10.0, labels.inset(0.0, -1.0));
-        if let Some(x) = partition {
+        let (y, bounds) = (label_strip.bottom() - 10.0, label_strip.inset(0.0, -1.0));
+        if let Some(x) = partition_x {
             first_fit(scene, bounds, Point::new(x, y), &["partition"], style.middle());
             // With fencing tokens the nodes have different roles, and a majority means nothing.
             // With membership changes, a majority depends on the configuration.
@@ -122,7 +133,13 @@ impl Panel<'_> {
         }
         if !failed_links.is_empty() {
             let texts = replica_row::failed_link_labels(&failed_links);
-            first_fit(scene, bounds, Point::new(labels.x + 3.0, y), &[&texts[0], &texts[1]], style);
+            first_fit(
+                scene,
+                bounds,
+                Point::new(label_strip.x + 3.0, y),
+                &[&texts[0], &texts[1]],
+                style,
+            );
         }
         traffic.draw_labels(run, &flights, scene);
         row
@@ -151,37 +168,42 @@ impl Panel<'_> {
             }
             _ => ("Not tested yet", None, Token::Muted),
         };
-        let detail = match mark {
-            Some(Shape::Cross) if verdict.id == "linearizable" && report.has_stale_read() => {
-                ": a client read a stale value".to_owned()
-            }
-            Some(Shape::Cross) => format!(": {}", verdict.label.trim_start_matches("violated: ")),
-            Some(_) if report.availability().status == VerdictStatus::Violated => {
-                ", but a request failed".to_owned()
-            }
-            _ => String::new(),
+        let is_violated = verdict.status == VerdictStatus::Violated;
+        let holds = verdict.status == VerdictStatus::Holds && !verdict.waiting;
+        let detail = if is_violated && verdict.id == "linearizable" && report.has_stale_read() {
+            ": a client read a stale value".to_owned()
+        } else if is_violated {
+            format!(": {}", verdict.label.trim_start_matches("violated: "))
+        } else if holds && report.availability().status == VerdictStatus::Violated {
+            ", but a request failed".to_owned()
+        } else {
+            String::new()
         };
         let size = if area.h > 50.0 { 16.0 } else { 14.0 };
-        let (preposition, style) =
-            (if self.on { "With" } else { "Without" }, TextStyle::new(size).bold());
+        let preposition = if self.on { "With" } else { "Without" };
+        let style = TextStyle::new(size).bold();
         let titles = [
             format!("{preposition} {}", self.params.guard.label()),
             format!("{preposition} the mechanism"),
         ];
         let line = |share: f32| Point::new(area.x + 3.0, area.y + area.h * share);
-        let (title, at) = if self.narrow {
+        let (title_at, result_at) = if self.narrow {
             (line(0.5), Point::new(area.right() - RESULT_WIDTH, area.center().y))
         } else {
             (line(0.29), line(0.72).offset(MARK_INDENT, 0.0))
         };
         let bounds =
             if self.narrow { Rect { w: area.w - RESULT_WIDTH_WITH_MARK, ..area } } else { area };
-        first_fit(scene, bounds, title, &[&titles[0], &titles[1]], style);
+        first_fit(scene, bounds, title_at, &[&titles[0], &titles[1]], style);
         let style = TextStyle::new(size - 1.0).bold().token(token);
-        let at = if mark.is_none() && !self.narrow { at.offset(-MARK_INDENT, 0.0) } else { at };
+        let result_at = if mark.is_none() && !self.narrow {
+            result_at.offset(-MARK_INDENT, 0.0)
+        } else {
+            result_at
+        };
         let texts = [&*format!("{result}{detail}"), result];
-        let Some(rect) = first_fit(scene, area, at, &texts, style) else { return };
-        let mark_center = at.offset(-12.0, 0.0);
+        let Some(rect) = first_fit(scene, area, result_at, &texts, style) else { return };
+        let mark_center = result_at.offset(-12.0, 0.0);
         if let Some(shape) = mark {
             scene.mark(mark_center, shape, 5.0, Style::stroke(token, 2.25));
         }
@@ -200,7 +222,8 @@ fn replica_radius(area: Rect, count: usize) -> f32 {
     let column_width = area.w / count as f32;
     let spaced_radius = column_width / 2.0 - 12.0;
     let crowded_radius = (column_width * 0.39).min(21.0);
-    spaced_radius.max(crowded_radius).min(area.h / 2.0 - 1.0).clamp(3.0, 40.0)
+    let radius_for_height = area.h / 2.0 - 1.0;
+    spaced_radius.max(crowded_radius).min(radius_for_height).clamp(3.0, 40.0)
 }
 
 /// Labels the two sides of the partition at `x`, unless they are equally large.
@@ -238,12 +261,14 @@ fn request_heading(guard: Guard, (order, count): (usize, usize), client: &str) -
     }
 }
 
-/// Returns the labels of an operation and their colour, with staleness or the outcome of a write
-/// noted at the end.
+/// Returns the wordings of an operation's label, longest first, and their colour. The longest notes
+/// staleness or the outcome of a write at its end.
 fn request_labels(operation: &ClientOperation, now: Time) -> ([String; 3], Token) {
     let (mut labels, token) = result_labels(operation, now);
-    if let Some(value) = labels[0].strip_prefix("stale read: ") {
-        labels[0] = format!("read {value} (stale)");
+    if let (Op::Read(key), Some(Outcome::Read(value, _))) = (operation.op, operation.ended_by(now))
+        && operation.stale.is_some()
+    {
+        labels[0] = format!("read {} (stale)", assignment(key, value));
     }
     if let Op::Write(key, value) = operation.op {
         let write = assignment(key, value);
@@ -268,7 +293,8 @@ fn latest_operations(monitor: &ClusterMonitor, run: &Run<Store>) -> Vec<ClientOp
     latest
 }
 
-/// Draws the clients, each with its latest request. A request that failed is safe, so it is yellow.
+/// Draws the clients, each with its latest request. A failed request violates no invariant, so it
+/// is yellow instead of red.
 fn draw_clients(
     monitor: &ClusterMonitor,
     run: &Run<Store>,
@@ -282,7 +308,10 @@ fn draw_clients(
             continue;
         };
         let (labels, token) = request_labels(&latest[order], snapshot.at);
-        let has_failed = token == Token::Red && !latest[order].answered_by(snapshot.at);
+        let has_failed = matches!(
+            latest[order].ended_by(snapshot.at),
+            Some(Outcome::Refused | Outcome::Unknown)
+        );
         let token = if has_failed { Token::Ink } else { token };
         scene.rect(rect, 6.0, Style::fill(Token::Surface));
         if has_failed {
@@ -310,7 +339,8 @@ fn list_clients(monitor: &ClusterMonitor, run: &Run<Store>, area: Rect, scene: &
     let (snapshot, operations) = (monitor.snapshot(), latest_operations(monitor, run));
     let mut rest = area;
     for latest in &operations {
-        let (id, (labels, token)) = (latest.id.client, request_labels(latest, snapshot.at));
+        let id = latest.id.client;
+        let (labels, token) = request_labels(latest, snapshot.at);
         let heading = monitor.report(run, snapshot.at).name(id);
         let texts = [0, 1].map(|index| format!("{heading}: {}", labels[index]));
         let style = if latest.answered_by(snapshot.at) { SMALL.token(token) } else { SMALL };

@@ -44,10 +44,8 @@ impl ControlRun {
     pub fn new(params: &Params, inputs: &[Input]) -> Self {
         let toggled = Params { on: !params.on, ..params.clone() };
         let config = cluster_config(&toggled);
-        let (run, monitor) = (
-            config.run(inputs.to_vec(), sim::Limits::default().events),
-            ClusterMonitor::new(config.servers),
-        );
+        let run = config.run(inputs.to_vec(), sim::Limits::default().events);
+        let monitor = ClusterMonitor::new(config.servers);
         Self {
             main_params: params.clone(),
             inputs: inputs.to_vec(),
@@ -63,7 +61,8 @@ impl ControlRun {
         self.main_params == *params && self.inputs == inputs
     }
 
-    /// Computes and checks about `events` more events. Returns true while work remains.
+    /// Computes and checks about `events` more events, or advances the bisection once that is done.
+    /// Returns true while work remains.
     pub fn work(&mut self, events: u32) -> bool {
         let running = self.run.work(events);
         self.monitor.check_run(&self.run, !running)

@@ -1,4 +1,9 @@
 //! Builds a store with or without a mechanism, drives the auxiliary runs, and reports the results.
+//!
+//! A *guard* is a mechanism that protects an invariant, such as majority quorums. `params.on`
+//! enables it in the main run. There are two kinds of auxiliary work: the *control run* repeats the
+//! main run with the guard toggled, and the *search* tries many seeds under injected faults to find
+//! a small counterexample.
 
 use super::ENTRY;
 use super::cards::MECHANISM;
@@ -64,6 +69,9 @@ static NO_CLIENTS: Clients = Clients {
     tries: 1,
     values: crate::kit::cluster::param_groups::Values::PerClient,
 };
+
+/// The index of the view that compares the two runs.
+const COMPARISON_VIEW: usize = 0;
 
 /// The number of seeds in the longer search that the menu offers.
 const MANY_SEEDS: u64 = 2_000;
@@ -207,6 +215,7 @@ fn pbft(params: &Params) -> ByzantineSystem<Pbft> {
 /// so that honest replicas receive both proposals.
 pub fn byzantine(params: &Params) -> NodeSet {
     let n = params.replicas;
+    // Rank 0 is the first replica, rank 1 the last, rank 2 the last but one, and so on.
     let ranks = match params.guard {
         Guard::Pbft => 0..params.byzantine_count,
         Guard::Masking => 1..2,
@@ -215,15 +224,17 @@ pub fn byzantine(params: &Params) -> NodeSet {
     ranks.map(|rank| NodeId(((n - rank) % n) as u8)).collect()
 }
 
-/// Returns the verdict that shows whether the mechanism was needed: its own invariant, or else a
-/// violation of linearizability, or else any violated invariant.
+/// Returns the verdict that shows whether the mechanism was needed. A store that does not promise
+/// linearizability has one invariant for this. Any other store is judged by linearizability, unless
+/// it has violated only an invariant.
 pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
     let relevant = report.invariants().find(|verdict| match guard.invariant_id() {
         Some(id) => verdict.id == id,
         None => verdict.status == VerdictStatus::Violated && !report.violates_linearizability(),
     });
     let verdict = relevant.unwrap_or_else(|| report.linearizability());
-    // Elections alone test three of the mechanisms, before any client reads.
+    // Linearizability is `waiting` until the clients test it. Elections alone test three of the
+    // mechanisms, so these use one of Raft's invariants until then.
     let invariant = match guard {
         Guard::Vote if verdict.waiting => ELECTION_SAFETY.id,
         Guard::OwnTerm | Guard::Membership if verdict.waiting => LEADER_COMPLETENESS.id,
@@ -233,7 +244,7 @@ pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
 }
 
 impl Guardian {
-    /// Returns the search for these parameters, if it has begun.
+    /// Returns the search, unless it is for another guard or has tried more seeds than requested.
     fn search(&self, params: &Params) -> Option<&SeedSearch> {
         self.search
             .as_ref()
@@ -251,8 +262,11 @@ impl Guardian {
         let Params { faults, network, clients, .. } = params;
         clients.pace == Pace::Manual
             && (faults.partition, faults.crashes) == (Partition::None, 0)
-            && network.loss.as_ppm() + network.duplication.as_ppm() == 0
-            && Some(seed_search::size(&self.inputs)) < self.smallest_size(params)
+            && network.loss == Ratio::ZERO
+            && network.duplication == Ratio::ZERO
+            && self
+                .smallest_size(params)
+                .is_some_and(|smallest| seed_search::size(&self.inputs) < smallest)
     }
 
     /// Returns the menu item that opens the smallest counterexample.
@@ -277,6 +291,7 @@ impl ClusterDiagram for Guardian {
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
+        // Masking f = 1 Byzantine replica takes 4f + 1 replicas.
         const REPLICAS_MIN: u64 = 5;
         if params.guard != Guard::Masking || params.replicas >= REPLICAS_MIN {
             return Vec::new();
@@ -336,11 +351,12 @@ impl ClusterDiagram for Guardian {
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        // Discards an outdated control run.
         self.control_run.take_if(|control_run| !control_run.is_for(context.params, &self.inputs));
         let control_run =
             self.control_run.get_or_insert_with(|| ControlRun::new(context.params, &self.inputs));
         control_run.catch_up(self.now);
-        if frame.view == Some(0) {
+        if frame.view == Some(COMPARISON_VIEW) {
             scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
             self.row = comparison::draw(&context, control_run, scene);
         } else {
@@ -380,6 +396,7 @@ impl ClusterDiagram for Guardian {
         if is_listed { headline } else { headline.explained_by("log-safety") }
     }
 
+    /// A loop around some, but not all, of the replicas partitions them from the rest.
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let row = self.row?;
         let inside = row.inside(trail);
@@ -410,7 +427,7 @@ impl ClusterDiagram for Guardian {
     fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
         let step = self.control_run.as_ref().and_then(|control_run| control_run.bisection.step());
         step.filter(|_| target.decode() == Some(GuardianTarget::PreventedStep))
-            .map_or_else(Vec::new, |step| vec![(step.0, "Go to this step")])
+            .map_or_else(Vec::new, |(at, _)| vec![(*at, "Go to this step")])
     }
 
     fn narrate(&self, params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
@@ -437,6 +454,7 @@ impl ClusterDiagram for Guardian {
     }
 
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+        // A store with its own invariant does not promise linearizability.
         if params.guard.invariant_id().is_some() {
             let availability = (params.guard != Guard::Pbft).then(|| report.availability());
             return report.invariants().chain(availability).collect();
@@ -447,8 +465,9 @@ impl ClusterDiagram for Guardian {
     }
 
     fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
-        let (violations, tried) =
-            self.search(params).map_or(([0; 2], 0), |search| (search.violations, search.tried));
+        let (without, with, tried) = self.search(params).map_or((0, 0, 0), |search| {
+            (search.violations_without, search.violations_with, search.tried)
+        });
         let share = |id, label, violations| {
             Metric::percent(id, label, (violations, tried))
                 .decimals(1)
@@ -461,15 +480,15 @@ impl ClusterDiagram for Guardian {
         };
         let is_minimal = size == Some(chain::of(params.guard).min_size);
         let mut metrics = vec![
-            share(
-                "without",
-                "violations that the search found without the mechanism",
-                violations[0],
-            ),
-            share("with", "violations that the search found with the mechanism", violations[1]),
-            count("faults", "faults in the smallest counterexample", size.map(|size| size.0)),
-            count("requests", "requests in the smallest counterexample", size.map(|size| size.1))
-                .note(if is_minimal { "no smaller one exists" } else { "" }),
+            share("without", "violations that the search found without the mechanism", without),
+            share("with", "violations that the search found with the mechanism", with),
+            count("faults", "faults in the smallest counterexample", size.map(|size| size.faults)),
+            count(
+                "requests",
+                "requests in the smallest counterexample",
+                size.map(|size| size.requests),
+            )
+            .note(if is_minimal { "no smaller one exists" } else { "" }),
         ];
         if params.guard != Guard::Pbft {
             metrics.extend(report.metrics());
@@ -477,6 +496,7 @@ impl ClusterDiagram for Guardian {
         metrics
     }
 
+    /// Returns the id of each task in the lesson, with true if the user has completed it.
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let is_violated = |id: &str| {
             report
@@ -484,20 +504,20 @@ impl ClusterDiagram for Guardian {
                 .any(|verdict| verdict.id == id && verdict.status == VerdictStatus::Violated)
         };
         let not_linearizable = report.violates_linearizability();
-        let since = invariant_verdict(params.guard, report).since;
+        let violated_at = invariant_verdict(params.guard, report).since;
         vec![
             ("leaders", is_violated("election-safety")),
             ("lost", report.durability().status == VerdictStatus::Violated),
             ("stale", params.guard == Guard::ReadIndex && not_linearizable),
             ("forged", params.guard == Guard::Masking && not_linearizable),
-            ("shorter", since.is_some() && !params.on && self.beats_search(params)),
+            ("shorter", violated_at.is_some() && !params.on && self.beats_search(params)),
         ]
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let new_state = if params.on { "off" } else { "on" };
-        let (toggle, label) =
-            (Action::Set(format!("on={new_state}")), format!("Switch the mechanism {new_state}"));
+        let toggle = Action::Set(format!("on={new_state}"));
+        let label = format!("Switch the mechanism {new_state}");
         match target.decode() {
             Some(GuardianTarget::Switch) => vec![MenuItem::direct(toggle, label)],
             Some(GuardianTarget::Chain(MECHANISM)) => {
@@ -508,6 +528,7 @@ impl ClusterDiagram for Guardian {
                 }
                 items
             }
+            // "More actions" has the same menu as the mechanism's card.
             _ if target.decode() == Some(FigureTarget::MoreActions) => {
                 self.menu(params, &GuardianTarget::Chain(MECHANISM).into())
             }

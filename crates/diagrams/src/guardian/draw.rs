@@ -19,7 +19,12 @@ pub const SYMBOLS: &[LegendSymbol] =
         draw_prevented_mark(scene, MIDDLE);
     })];
 
-/// The indices of the shared views.
+// The indices of views in this diagram's list. The view of both runs follows them.
+const CLUSTER_VIEW: usize = 1;
+const MESSAGES_VIEW: usize = 2;
+const LOGS_VIEW: usize = 3;
+
+// The indices by which the cluster's monitor knows the shared views.
 const CLUSTER: usize = 0;
 const MESSAGES: usize = 1;
 const HISTORY: usize = 2;
@@ -55,9 +60,9 @@ impl Picture<'_> {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
         let (view, area) = match frame.view {
-            Some(1) => (CLUSTER, bounds),
-            Some(2) => (MESSAGES, bounds),
-            Some(3) => (LOGS, bounds),
+            Some(CLUSTER_VIEW) => (CLUSTER, bounds),
+            Some(MESSAGES_VIEW) => (MESSAGES, bounds),
+            Some(LOGS_VIEW) => (LOGS, bounds),
             Some(_) => return self.draw_both_runs(bounds, frame.zoom, scene),
             None => {
                 let (top, rest) = bounds.split_top(cards::HEIGHT + 12.0);
@@ -96,9 +101,10 @@ impl Picture<'_> {
     /// Describes the step that the mechanism would have prevented, once it has happened.
     fn draw_prevented_step(&self, area: Rect, scene: &mut Scene) {
         let step = self.control_run.bisection.step();
-        let Some((at, description)) = step.filter(|(at, _)| *at <= self.now) else { return };
-        let at = number::seconds(at.as_us(), 3);
-        let text = format!("The mechanism would have prevented the step at {at} s: {description}.");
+        let Some((time, description)) = step.filter(|(time, _)| *time <= self.now) else { return };
+        let time = number::seconds(time.as_us(), 3);
+        let text =
+            format!("The mechanism would have prevented the step at {time} s: {description}.");
         let mut at = Point::new(area.x + 19.0, area.y + 10.0);
         draw_prevented_mark(scene, at);
         let (indent, text_width) = (12.0, area.w - 42.0);

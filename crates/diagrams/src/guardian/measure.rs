@@ -39,25 +39,28 @@ pub fn measure() -> Measure {
 pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
     let mut stress = SeedSearch::new(params.guard).stress;
     // Settings for a faster network than the default one are slowed down to suit that default.
-    let factor =
+    let slowdown =
         (Params::default().network.latency.as_us() / stress.network.latency.as_us()).max(1);
     (stress.election, stress.clients.timeout) =
-        (stress.election * factor, stress.clients.timeout * factor);
-    stress.clients.rate /= factor;
+        (stress.election * slowdown, stress.clients.timeout * slowdown);
+    stress.clients.rate /= slowdown;
     (stress.network.latency, stress.network.loss) = (params.network.latency, params.network.loss);
     (stress.faults.crashes, stress.faults.down) = (params.faults.crashes, params.faults.down);
     if params.guard == Guard::Pbft {
         (stress.replicas, stress.byzantine_count, stress.quorum) =
             (params.replicas, params.byzantine_count, params.quorum);
     }
-    stress.length = stress.length * factor * LENGTH_FACTOR;
+    stress.length = stress.length * slowdown * LENGTH_FACTOR;
     *params = stress;
     inputs.clear();
 }
 
 /// Attacks the store without and with the mechanism.
 pub fn sample(params: &Params) -> Sample {
-    let violates = |on| nemesis::attack(&Params { on, ..params.clone() }).1.is_some();
+    let violates = |on| {
+        let (_, violated_at) = nemesis::attack(&Params { on, ..params.clone() });
+        violated_at.is_some()
+    };
     [false, true].map(|on| occurred(violates(on))).to_vec()
 }
 

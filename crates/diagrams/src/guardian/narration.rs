@@ -1,4 +1,8 @@
-//! Narrates the two runs together, and answers "Why?". A sentence about only one run names it.
+//! Narrates two runs together, and answers "Why?".
+//!
+//! The main run and the control run get the same faults, but only one has the safety mechanism (the
+//! *guard*). A *cue* is one timed sentence. A cue that both runs share appears once, and any other
+//! cue names its run.
 
 use super::cards::MECHANISM;
 use super::chain;
@@ -40,10 +44,13 @@ impl<'a> NarratedRun<'a> {
 
     /// Returns the cues for faults, elections and the servers' other events.
     fn events(&self, guard: Guard) -> Vec<Cue> {
-        let (mut cues, mut had_leader) = (self.narrator.faults(), false);
+        let mut cues = self.narrator.faults();
         cues.extend(self.narrator.notes());
+        // The first election is routine, so its cue is optional.
+        let mut had_leader = false;
         // Candidacies have no name. They are left out, because two runs have too many.
         for mut cue in self.narrator.elections().into_iter().filter(|cue| !cue.name.is_empty()) {
+            // The cue of an election is named after the node that leads just afterwards.
             let winner = self.report.leader_before(cue.at + Time::us(1));
             let Some(winner) = winner.filter(|leader| cue.name == format!("{leader} elected"))
             else {
@@ -89,13 +96,14 @@ pub fn narrate(
     cues.extend(
         control.iter().flat_map(|run| control_cues.iter().map(|cue| run.attribute(cue.clone()))),
     );
+    // Each request that the user made is narrated. The steady traffic has its own cues.
     let requested = request_cues::requested(&main.narrator, main.report);
     let steady = request_cues::steady_traffic(&main.narrator, &requested);
     cues.extend(steady.into_iter().map(|cue| main.attribute(cue)));
     for operation in requested {
         let other = control.and_then(|run| Some((run, run.counterpart(operation)?)));
-        let (request, responses) =
-            (request_cues::request(main.report, operation), responses((main, operation), other));
+        let request = request_cues::request(main.report, operation);
+        let responses = responses((main, operation), other);
         cues.push(if responses.is_empty() { request.outcome() } else { request });
         cues.extend(responses);
     }
@@ -118,24 +126,27 @@ type Request<'a> = (&'a NarratedRun<'a>, &'a ClientOperation);
 /// Returns the cues for the responses to one request in both runs.
 fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
     let response = |(run, operation): Request<'_>| run.narrator.response(operation);
-    let Some(control) = control else {
-        return response(main).map(|cue| main.0.attribute(cue)).into_iter().collect();
+    let (main_run, _) = main;
+    let Some(control @ (control_run, _)) = control else {
+        return response(main).map(|cue| main_run.attribute(cue)).into_iter().collect();
     };
     let (own, other) = (response(main), response(control));
     if own.as_ref().map(|cue| &cue.text) == other.as_ref().map(|cue| &cue.text) {
         return own.into_iter().collect();
     }
-    // A write that succeeds in only one of the runs gets a single cue.
+    // A write that succeeds in only one of the runs gets a single cue. A successful write has no
+    // response cue, so a cue in the other run means that the write failed there.
     for ((winner, success), (loser, failure)) in [(main, control), (control, main)] {
-        let is_write = matches!(success.op, Op::Write(..)) && success.answered_by(Time::MAX);
-        if let Some(cue) = loser.narrator.response(failure).filter(|_| is_write) {
+        let is_successful_write =
+            matches!(success.op, Op::Write(..)) && success.answered_by(Time::MAX);
+        if let Some(cue) = loser.narrator.response(failure).filter(|_| is_successful_write) {
             let cause = loser.report.cause(failure).map(|cause| format!(", because {cause}"));
             let (preposition, cause) = (winner.preposition(), cause.unwrap_or_default());
             let text = format!("The write succeeds only {preposition} the mechanism{cause}.");
             return vec![Cue { text, ..cue }.until(success.ended.unwrap_or_default())];
         }
     }
-    let cues = [(main.0, own), (control.0, other)].into_iter();
+    let cues = [(main_run, own), (control_run, other)].into_iter();
     let cues = cues.filter_map(|(run, cue)| Some(run.attribute(cue?)));
     cues.map(|cue| if cue.name.is_empty() { cue.optional() } else { cue }).collect()
 }
@@ -147,9 +158,9 @@ fn violation(verdict: &Verdict) -> &str {
 /// Returns the plain answer to "Why?".
 pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) -> Option<Reason> {
     let verdict = invariant_verdict(params.guard, report);
-    let (first, rest) = chain::of(params.guard).mechanism.split_at(1);
+    let (first_letter, rest) = chain::of(params.guard).mechanism.split_at(1);
     let verb = if params.on { "has" } else { "lacks" };
-    let mechanism = format!("It {verb} this mechanism: {}{rest}", first.to_lowercase());
+    let mechanism = format!("It {verb} this mechanism: {}{rest}", first_letter.to_lowercase());
     let text = match headline.tone {
         Tone::Violated => {
             if let Some(reason) = report.reason(headline) {

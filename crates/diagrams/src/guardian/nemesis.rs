@@ -67,30 +67,35 @@ pub fn attack(params: &Params) -> (Vec<Input>, Option<Time>) {
     // The inverted seed gives different random numbers from those of the run itself.
     let mut rng = Rng::new(!params.seed);
     let mut probe = Probe::new(params, requests(params, &mut rng));
-    let (servers, mut victim) = (params.replicas as u8, None);
-    while probe.step(&mut |event: &Event<'_>| {
-        if let SimEvent::Noted(node, note) = event
-            && trigger.matches(note)
-            && rng.below(one_in) == 0
-        {
-            victim = Some(if node.0 < servers {
-                *node
-            } else {
-                NodeId(rng.below(servers.into()) as u8)
-            });
+    let servers = params.replicas as u8;
+    loop {
+        let mut victim = None;
+        let is_running = probe.step(&mut |event: &Event<'_>| {
+            if let SimEvent::Noted(node, note) = event
+                && trigger.matches(note)
+                && rng.below(one_in) == 0
+            {
+                let is_server = node.0 < servers;
+                victim =
+                    Some(if is_server { *node } else { NodeId(rng.below(servers.into()) as u8) });
+            }
+        });
+        if !is_running {
+            break;
         }
-    }) {
         if let Some(node) = victim.take() {
-            let (mut at, mut side) =
-                (next_millisecond(probe.world.now()), NodeSet::from_iter([node]));
+            let mut at = next_millisecond(probe.world.now());
+            let mut side = NodeSet::from_iter([node]);
             let mut removed = node;
             if matches!(fault, Fault::Remove) {
-                let first = rng.below(u32::from(servers) - 1) as u8;
-                let other = |rank: u8| NodeId((node.0 + 1 + rank % (servers - 1)) % servers);
-                removed = other(first);
+                let removed_rank = rng.below(u32::from(servers) - 1) as u8;
+                // Counts cyclically through the servers other than the leader, `node`.
+                let follower = |rank: u8| NodeId((node.0 + 1 + rank % (servers - 1)) % servers);
+                removed = follower(removed_rank);
                 if rng.below(2) == 0 {
-                    side.insert(other(first + 1));
+                    side.insert(follower(removed_rank + 1));
                 } else {
+                    // Two round trips give the leader time to commit an entry.
                     at += params.network.latency * 4;
                 }
             }
@@ -113,11 +118,13 @@ fn next_millisecond(at: Time) -> Time {
 /// Returns random requests. The request rate applies to all clients together.
 fn requests(params: &Params, rng: &mut Rng) -> Vec<Input> {
     let config = cluster_config(params);
-    let (clients, mut at, mut inputs) = (config.clients, config.begin, Vec::new());
+    let clients = config.clients;
+    let mut at = config.begin;
+    let mut inputs = Vec::new();
     while at < params.length && clients.count > 0 {
         // The rate is in thousandths per second. Each gap is uniform, up to twice the mean.
-        at =
-            next_millisecond(at + rng.time(&(Time::ZERO..=Time::us(2_000_000_000 / clients.rate))));
+        let gap_max = Time::us(2_000_000_000 / clients.rate);
+        at = next_millisecond(at + rng.time(&(Time::ZERO..=gap_max)));
         let node = NodeId(config.servers as u8 + rng.below(clients.count as u32) as u8);
         // A command's code is twice the key, plus one for a write.
         let code = 2 * rng.below(clients.keys as u32) + u32::from(!rng.bernoulli(clients.reads));
@@ -163,7 +170,7 @@ impl Fault {
             let index = inputs.iter().take_while(|input| input.at <= at).count();
             inputs.insert(index, Input { at, intervention });
         };
-        let (alone, next) = ([node].into_iter().collect(), NodeId((node.0 + 1) % servers));
+        let next = NodeId((node.0 + 1) % servers);
         match self {
             Self::Isolate | Self::Remove => {
                 add(from, Intervention::Heal);
@@ -180,7 +187,7 @@ impl Fault {
             }
             Self::Crash | Self::Outage => {
                 let crashed = if matches!(self, Self::Crash) {
-                    alone
+                    NodeSet::from_iter([node])
                 } else {
                     NodeSet::first(servers.into())
                 };

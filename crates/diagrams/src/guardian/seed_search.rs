@@ -14,17 +14,27 @@ use sim::{Input, Intervention};
 /// result is kept.
 const SHRUNK_MAX: u64 = 16;
 
-/// The size of a run: the number of faults, then the number of client requests.
-pub type RunSize = (usize, usize);
+/// The size of a run. Sizes are compared by their faults first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RunSize {
+    /// The number of faults.
+    pub faults: usize,
+    /// The number of client requests.
+    pub requests: usize,
+}
 
 /// Returns the size of a run that has only these faults and requests. Repairs do not count.
 pub fn size(inputs: &[Input]) -> RunSize {
     use Intervention::{Command, Heal, HealLink, Restart, Resume};
-    inputs.iter().fold((0, 0), |(faults, requests), input| match input.intervention {
-        Command { .. } => (faults, requests + 1),
-        Heal | HealLink(..) | Resume(_) | Restart { wiped: false, .. } => (faults, requests),
-        _ => (faults + 1, requests),
-    })
+    let mut size = RunSize { faults: 0, requests: 0 };
+    for input in inputs {
+        match input.intervention {
+            Command { .. } => size.requests += 1,
+            Heal | HealLink(..) | Resume(_) | Restart { wiped: false, .. } => {}
+            _ => size.faults += 1,
+        }
+    }
+    size
 }
 
 /// A run that violates an invariant or linearizability.
@@ -64,8 +74,10 @@ pub struct SeedSearch {
     pub stress: Params,
     /// The number of seeds tried, each with and without the mechanism.
     pub tried: u64,
-    /// The number of violating runs without the mechanism, and the number with it.
-    pub violations: [u64; 2],
+    /// The number of violating runs without the mechanism.
+    pub violations_without: u64,
+    /// The number of violating runs with the mechanism.
+    pub violations_with: u64,
     shrinker: Option<Shrinker>,
     best: Option<Counterexample>,
 }
@@ -80,13 +92,20 @@ impl SeedSearch {
                 debug_assert!(result.is_ok(), "{result:?}");
             }
         }
-        Self { stress, tried: 0, violations: [0; 2], shrinker: None, best: None }
+        Self {
+            stress,
+            tried: 0,
+            violations_without: 0,
+            violations_with: 0,
+            shrinker: None,
+            best: None,
+        }
     }
 
     /// Returns the smallest counterexample among the first `seeds` seeds, once it is final.
     pub fn smallest(&self, seeds: u64) -> Option<&Counterexample> {
-        let is_final =
-            self.shrinker.is_none() && (self.violations[0] >= SHRUNK_MAX || self.tried >= seeds);
+        let is_final = self.shrinker.is_none()
+            && (self.violations_without >= SHRUNK_MAX || self.tried >= seeds);
         self.best.as_ref().filter(|_| is_final)
     }
 
@@ -105,8 +124,12 @@ impl SeedSearch {
         for on in [false, true] {
             let params = Params { on, seed: self.tried, ..self.stress.clone() };
             let (inputs, Some(at)) = nemesis::attack(&params) else { continue };
-            self.violations[usize::from(on)] += 1;
-            if !on && self.violations[0] <= SHRUNK_MAX {
+            if on {
+                self.violations_with += 1;
+                continue;
+            }
+            self.violations_without += 1;
+            if self.violations_without <= SHRUNK_MAX {
                 let counterexample = Counterexample::new(self.tried, inputs, at);
                 let count = counterexample.inputs.len();
                 self.shrinker =
@@ -126,14 +149,16 @@ impl SeedSearch {
             let mut probe = Probe::new(&Params { seed, ..self.stress.clone() }, inputs);
             match probe.finish() {
                 Some(at) => {
-                    (shrinker.counterexample, shrinker.made_progress) =
-                        (Counterexample::new(seed, probe.setup.inputs, at), true);
+                    // The next chunk has moved up to `from`, so `from` stays.
+                    shrinker.counterexample = Counterexample::new(seed, probe.setup.inputs, at);
+                    shrinker.made_progress = true;
                 }
                 None => shrinker.from += shrinker.count,
             }
         } else if shrinker.count > 1 || shrinker.made_progress {
-            (shrinker.from, shrinker.count, shrinker.made_progress) =
-                (0, shrinker.count.div_ceil(2), false);
+            shrinker.from = 0;
+            shrinker.count = shrinker.count.div_ceil(2);
+            shrinker.made_progress = false;
         } else {
             if self.best.as_ref().is_none_or(|best| shrinker.counterexample.rank() < best.rank()) {
                 self.best = Some(shrinker.counterexample);
