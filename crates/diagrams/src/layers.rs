@@ -69,17 +69,18 @@ pub static ENTRY: Entry = Entry {
     claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: &[View::new("path", "Overview"), View::new("map", "Full map").about("Read from left to right: a limit, its design patterns, their protocols. Your assumptions rule out the dashed boxes.").timeless()],
-    legend: &SIGNS,
+    legend: &FULL_LEGEND,
     ..Entry::of::<diagram::Layers>("layers", 14)
 };
 
-static SIGNS: [LegendSymbol; draw::SIGNS.len() + agreement::LEGEND.len()] = {
-    let mut all: [LegendSymbol; _] = concat_legends(draw::SIGNS, agreement::LEGEND);
-    // A crash is not the only cause of message loss in this diagram.
+static FULL_LEGEND: [LegendSymbol; draw::SYMBOLS.len() + agreement::LEGEND.len()] = {
+    let mut legend: [LegendSymbol; _] = concat_legends(draw::SYMBOLS, agreement::LEGEND);
+    // Renames the symbol of a lost message, because a crash is not the only cause of loss here.
+    // Neither iterators nor `==` on strings are available in a constant expression.
     let mut index = 0;
-    while !all[index].id.eq_ignore_ascii_case(crate::kit::lanes::LOST) {
+    while !legend[index].id.eq_ignore_ascii_case(crate::kit::lanes::LOST) {
         index += 1;
     }
-    all[index].name = page_text("message lost, or not sent because its sender crashed");
-    all
+    legend[index].name = page_text("message lost, or not sent because its sender crashed");
+    legend
 };

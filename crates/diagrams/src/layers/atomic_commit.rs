@@ -5,7 +5,7 @@
 //! to prepare and an explicit no vote. A participant starts the protocol when the request arrives.
 //! If its timeout or the decision to abort comes first, it aborts without voting.
 //!
-//! A vote is reported as [`Note::Adopted`], with 1 for yes. A decision is 1 for commit.
+//! A vote is reported as [`Note::Adopted`], and a decision as [`Note::Decided`].
 
 use machine::{Effects, Event, Machine, NodeId, NodeSet};
 use protocols::consensus::two_phase_commit::{self as inner, Phase, Timer, TwoPhaseCommit};
@@ -14,6 +14,15 @@ use std::fmt::{self, Display, Formatter};
 
 /// The process that collects the votes and decides.
 pub const COORDINATOR: NodeId = inner::MANAGER;
+
+/// The vote of a participant that can commit.
+pub const YES: Bit = 1;
+/// The vote of a participant that cannot commit.
+pub const NO: Bit = 0;
+/// The decision to commit.
+pub const COMMIT: Bit = 1;
+/// The decision to abort.
+pub const ABORT: Bit = 0;
 
 /// The configuration, the same at every process.
 #[derive(Clone)]
@@ -88,9 +97,9 @@ impl Display for State {
 /// Describes a vote or a decision of `node`.
 pub fn describe_note(node: NodeId, note: Note) -> Option<String> {
     let action = match note {
-        Note::Adopted(0) => "votes no",
+        Note::Adopted(NO) => "votes no",
         Note::Adopted(_) => "votes yes",
-        Note::Decided(0) => "aborts",
+        Note::Decided(ABORT) => "aborts",
         Note::Decided(_) => "commits",
         _ => return None,
     };
@@ -114,13 +123,15 @@ impl AtomicCommit {
     fn start(&self, me: NodeId, event: &Event<Self>, out: &mut Effects<Self>) -> State {
         let state = match event {
             Event::Message { msg: Message::Prepare, .. } => {
-                if !self.send_no_vote(me, out) {
-                    out.note(Note::Adopted(1));
+                if !self.vote_no_if_refusing(me, out) {
+                    out.note(Note::Adopted(YES));
                 }
+                // On booting, the inner participant sends its yes vote or aborts.
                 delegate(out, |out| self.0.boot(me, Phase::Working, out))
             }
             Event::Message { msg: Message::Abort, .. } | Event::Timeout(Timer::VoteTimeout) => {
-                let refusing = TwoPhaseCommit { votes: vec![0; self.0.votes.len()], ..self.0 };
+                // Booting with a no vote makes the inner participant abort.
+                let refusing = TwoPhaseCommit { votes: vec![NO; self.0.votes.len()], ..self.0 };
                 delegate(out, |out| refusing.boot(me, Phase::Working, out))
             }
             _ => return State(None),
@@ -130,10 +141,11 @@ impl AtomicCommit {
     }
 
     /// Votes no if the participant cannot commit. Returns true if it has done so.
-    fn send_no_vote(&self, me: NodeId, out: &mut Effects<Self>) -> bool {
-        let refuses = self.0.votes[me.index() - 1] == 0;
+    fn vote_no_if_refusing(&self, me: NodeId, out: &mut Effects<Self>) -> bool {
+        // `votes` has no entry for the coordinator, which is process 0.
+        let refuses = self.0.votes[me.index() - 1] == NO;
         if refuses {
-            out.note(Note::Adopted(0));
+            out.note(Note::Adopted(NO));
             out.send(COORDINATOR, Message::VoteNo);
         }
         refuses
@@ -148,6 +160,7 @@ impl Machine for AtomicCommit {
     type Note = Note;
 
     fn boot(&self, me: NodeId, phase: Phase, out: &mut Effects<Self>) -> State {
+        // `Working` on disk means that the process has neither prepared nor decided.
         if phase == Phase::Working {
             if me != COORDINATOR {
                 out.set_timer(Timer::VoteTimeout, self.0.vote_timeout..=self.0.vote_timeout);
@@ -164,6 +177,8 @@ impl Machine for AtomicCommit {
             *state = self.start(me, &event, out);
             return;
         };
+        // Translates the event for the inner protocol. That protocol lacks `VoteNo` and `Prepare`,
+        // so each becomes the timeout that has the required effect.
         let event = match event {
             Event::Message { from, msg } => match (msg, started.phase()) {
                 (Message::VoteYes, _) => Event::Message { from, msg: inner::Message::Prepared },
@@ -174,7 +189,7 @@ impl Machine for AtomicCommit {
                 // A restarted coordinator asks again, and gets the same vote.
                 (Message::Prepare, Phase::Prepared) => Event::Timeout(Timer::Retry),
                 (Message::Prepare, _) => {
-                    self.send_no_vote(me, out);
+                    self.vote_no_if_refusing(me, out);
                     return;
                 }
                 (Message::VoteNo, _) => return,

@@ -27,6 +27,7 @@ pub struct AttackTrials {
     /// The result of each finished work item: the fraction of double spends that succeeded, or the
     /// selfish miner's fraction of the blocks.
     shares: [Option<f32>; WORK_ITEMS],
+    /// The work item at which the search for pending items resumes.
     next: usize,
 }
 
@@ -57,9 +58,12 @@ impl AttackTrials {
     }
 
     fn run_item(&self, item: usize) -> f32 {
-        let (params, chain) = (&self.params, miners(&self.params, vec![1; 2]));
+        // There are two miners: node 0 represents all attackers, and node 1 all honest miners.
+        let params = &self.params;
+        let chain = miners(params, vec![1; 2]);
         let honest = params.processes - params.byzantine;
-        let intervals = (chain.intervals.0 / honest, chain.intervals.1);
+        let (one_honest_interval, attackers_interval) = chain.intervals;
+        let intervals = (one_honest_interval / honest, attackers_interval);
         let protocol =
             Protocol::Chain(LongestChain { attackers: NodeSet::first(1), intervals, ..chain });
         let seed = machine::hash_words(&[params.seed as u32, item as u32]);
@@ -68,13 +72,17 @@ impl AttackTrials {
             let end = race(&setup, &|_| false).mining_chain;
             return end.by_attackers as f32 / end.length as f32;
         }
-        let odds = libm::log(honest as f64 / params.byzantine as f64).max(0.01);
-        let max_deficit = (libm::log(GIVE_UP_FACTOR) / odds) as u32 + 1;
+        // Each block of deficit divides the probability of catching up by the honest miners' odds.
+        // The floor keeps the deficit finite if they have no majority.
+        let log_odds = libm::log(honest as f64 / params.byzantine as f64).max(0.01);
+        let max_deficit = (libm::log(GIVE_UP_FACTOR) / log_odds) as u32 + 1;
         let successes = (0..ATTEMPTS).filter(|attempt| {
             setup.seed = seed.wrapping_add(*attempt);
-            let gave_up =
-                |it: &longest_chain::State| it.chain.length > it.mining_chain.length + max_deficit;
-            !race(&setup, &|it| !it.is_withholding || gave_up(it)).is_withholding
+            let gave_up = |attacker: &longest_chain::State| {
+                attacker.chain.length > attacker.mining_chain.length + max_deficit
+            };
+            // The attacker stops withholding its chain once the double spend has succeeded.
+            !race(&setup, &|attacker| !attacker.is_withholding || gave_up(attacker)).is_withholding
         });
         successes.count() as f32 / ATTEMPTS as f32
     }
@@ -99,7 +107,7 @@ fn race(
 
 impl WorkItems for AttackTrials {
     fn next_pending(&mut self, count: usize) -> Vec<usize> {
-        let indices = (0..WORK_ITEMS).map(|at| (self.next + at) % WORK_ITEMS);
+        let indices = (0..WORK_ITEMS).map(|offset| (self.next + offset) % WORK_ITEMS);
         let pending: Vec<usize> =
             indices.filter(|item| self.shares[*item].is_none()).take(count).collect();
         self.next = pending.last().map_or(0, |last| last + 1);

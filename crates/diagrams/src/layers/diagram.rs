@@ -1,5 +1,9 @@
 //! The `Diagram` implementation, which delegates to the map or the workbench. It also computes the
 //! map's verdicts and metrics.
+//!
+//! The *map* is a graph in three layers: limits such as FLP, design patterns, and implementations.
+//! A node *applies* if the user makes the assumptions that it needs. The *workbench* simulates one
+//! protocol. The parameter `show` selects one of the two.
 
 use super::ENTRY;
 use super::attacks::AttackTrials;
@@ -7,7 +11,7 @@ use super::draw::MapView;
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode, NODES, map_node};
 use super::narration::{map_reason, route_cues};
-use super::navigation::{Navigation, results};
+use super::navigation::{Navigation, search_results};
 use super::normalize::normalize;
 use super::params::Subject;
 use super::path::Path;
@@ -30,11 +34,15 @@ use params::Warning;
 use scene::{Rect, Scene, Style, Target, Token};
 use sim::{Input, Intervention, NodeNames};
 
+const AGREEMENT_POSSIBLE: Claim = ("possible", "agreement is possible");
+const NO_FLP: Claim = ("flp", "FLP does not apply");
+const NO_CAP: Claim = ("cap", "CAP does not apply");
+
 /// The id of each verdict, with the statement that is true when the verdict holds.
 pub const CLAIMS: &[Claim] = &[
-    ("possible", "agreement is possible"),
-    ("flp", "FLP does not apply"),
-    ("cap", "CAP does not apply"),
+    AGREEMENT_POSSIBLE,
+    NO_FLP,
+    NO_CAP,
     DECIDED,
     CONVERGENCE,
     CLOSENESS,
@@ -43,9 +51,14 @@ pub const CLAIMS: &[Claim] = &[
     ("agreement", "agreement"),
 ];
 
+// The indices of the views.
+const OVERVIEW: usize = 0;
+const FULL_MAP: usize = 1;
+
 /// The diagram's state apart from the run: the user's navigation and the attack trials.
 pub struct Layers {
     navigation: Navigation,
+    /// Background simulations of attacks, if the workbench shows a longest chain under attack.
     attacks: Option<AttackTrials>,
 }
 
@@ -54,13 +67,13 @@ enum CurrentView<'a> {
     /// The map, with the current position on the route.
     Map(MapView<'a>),
     /// The workbench, with a protocol run.
-    Bench(Workbench<'a>),
+    Workbench(Workbench<'a>),
 }
 
 fn current_view(RunAt { params, run, now }: RunAt<'_, Layers>) -> CurrentView<'_> {
     match run {
         Run::Route(route) => CurrentView::Map(MapView { params, route, now }),
-        Run::Live(run) => CurrentView::Bench(Workbench { params: &params.values, run, now }),
+        Run::Live(run) => CurrentView::Workbench(Workbench { params: &params.values, run, now }),
     }
 }
 
@@ -88,9 +101,9 @@ impl Diagram for Layers {
     }
 
     fn new(params: &Settings) -> Self {
-        let mut new = Self { navigation: Navigation::default(), attacks: None };
-        new.on_new_run(params);
-        new
+        let mut diagram = Self { navigation: Navigation::default(), attacks: None };
+        diagram.on_new_run(params);
+        diagram
     }
 
     fn on_new_run(&mut self, params: &Settings) {
@@ -134,7 +147,8 @@ impl Diagram for Layers {
 
     /// Lists the layer whose index is `code`. Any other code shows the selected node.
     fn change_view(&mut self, _: &mut Run, code: &str) -> Result<(), String> {
-        self.navigation.tab = code.parse().ok().filter(|layer| *layer < 3);
+        self.navigation.tab =
+            code.parse().ok().filter(|layer| *layer <= Layer::Implementation as usize);
         Ok(())
     }
 
@@ -143,30 +157,30 @@ impl Diagram for Layers {
             Intervention::Delay { id, by } => {
                 format!("delay message {} by {} steps", id.0, by.as_us() / STEP.as_us())
             }
-            what => common::intervention(Self::notation(params), what),
+            intervention => common::intervention(Self::notation(params), intervention),
         }
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
         match current_view(at) {
             CurrentView::Map(map) => map.route.log_lines(between),
-            CurrentView::Bench(bench) => bench.narrator().log_lines(between),
+            CurrentView::Workbench(workbench) => workbench.narrator().log_lines(between),
         }
     }
 
     fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
         match current_view(at) {
             CurrentView::Map(_) => Vec::new(),
-            CurrentView::Bench(bench) => bench.narrator().detail_log_lines(between),
+            CurrentView::Workbench(workbench) => workbench.narrator().detail_log_lines(between),
         }
     }
 
     fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
         match current_view(at) {
             CurrentView::Map(_) => target_node(target).map(|node| describe_node(at.params, node)),
-            CurrentView::Bench(bench) => match target_node(target) {
+            CurrentView::Workbench(workbench) => match target_node(target) {
                 Some(node) => Some(describe_node(at.params, node)),
-                None => bench.narrator().describe(target),
+                None => workbench.narrator().describe(target),
             },
         }
     }
@@ -174,75 +188,75 @@ impl Diagram for Layers {
     fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
         match current_view(at) {
             CurrentView::Map(_) => target_node(target).map_or_else(Vec::new, |node| {
-                node.edges().map(|edge| LayersTarget::Place(edge.to().id).into()).collect()
+                node.edges().map(|edge| LayersTarget::Node(edge.to().id).into()).collect()
             }),
-            CurrentView::Bench(bench) => bench.narrator().related_targets(target),
+            CurrentView::Workbench(workbench) => workbench.narrator().related_targets(target),
         }
     }
 
     fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
         match current_view(at) {
             CurrentView::Map(_) => Vec::new(),
-            CurrentView::Bench(bench) => bench.narrator().time_jumps(target),
+            CurrentView::Workbench(workbench) => workbench.narrator().time_jumps(target),
         }
     }
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        let mut all = if target.is_empty() { results(at.params) } else { Vec::new() };
-        all.extend(self.navigation.menu(at.params, target).unwrap_or_default());
-        if let CurrentView::Bench(bench) = current_view(at) {
-            all.extend(bench.menu(Self::notation(at.params), target));
+        let mut items = if target.is_empty() { search_results(at.params) } else { Vec::new() };
+        items.extend(self.navigation.menu(at.params, target).unwrap_or_default());
+        if let CurrentView::Workbench(workbench) = current_view(at) {
+            items.extend(workbench.menu(Self::notation(at.params), target));
         }
-        all
+        items
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
-        let all = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(all, 0.0, Style::fill(Token::Surface));
+        let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
+        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
         match current_view(at) {
-            CurrentView::Map(map) if frame.view == Some(0) => map.draw_path(all, scene),
-            CurrentView::Map(map) => map.draw(all, self.navigation.tab, scene),
-            CurrentView::Bench(_) if frame.view == Some(1) => {
+            CurrentView::Map(map) if frame.view == Some(OVERVIEW) => map.draw_path(bounds, scene),
+            CurrentView::Map(map) => map.draw(bounds, self.navigation.tab, scene),
+            CurrentView::Workbench(_) if frame.view == Some(FULL_MAP) => {
                 let (params, route) = (at.params, &Route::new(at.params));
-                MapView { params, route, now: Time::ZERO }.draw(all, self.navigation.tab, scene);
+                MapView { params, route, now: Time::ZERO }.draw(bounds, self.navigation.tab, scene);
             }
-            CurrentView::Bench(bench) => bench.draw(all, scene),
+            CurrentView::Workbench(workbench) => workbench.draw(bounds, scene),
         }
     }
 
     fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
         match current_view(at) {
             CurrentView::Map(_) => map_verdicts(at.params),
-            CurrentView::Bench(bench) => bench.verdicts(),
+            CurrentView::Workbench(workbench) => workbench.verdicts(),
         }
     }
 
     fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
         match current_view(at) {
             CurrentView::Map(_) => Path::new(at.params).headline(at.params),
-            CurrentView::Bench(bench) => bench.headline(verdicts, metrics),
+            CurrentView::Workbench(workbench) => workbench.headline(verdicts, metrics),
         }
     }
 
     fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
         match current_view(at) {
             CurrentView::Map(map) => route_cues(at.params, map.route),
-            CurrentView::Bench(bench) => bench.narrate(),
+            CurrentView::Workbench(workbench) => workbench.narrate(),
         }
     }
 
     fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
         match current_view(at) {
             CurrentView::Map(_) => Some(map_reason(at.params)),
-            CurrentView::Bench(bench) => bench.reason(),
+            CurrentView::Workbench(workbench) => workbench.reason(),
         }
     }
 
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
         let count = |id, label, layer: Layer| {
-            let all = NODES.iter().filter(move |node| node.layer == layer);
-            let left = all.clone().filter(|node| applies(at.params, node)).count();
-            Metric::count(id, label, left as u64).note(format!("of {}", all.count()))
+            let nodes = NODES.iter().filter(move |node| node.layer == layer);
+            let applicable = nodes.clone().filter(|node| applies(at.params, node)).count();
+            Metric::count(id, label, applicable as u64).note(format!("of {}", nodes.count()))
         };
         match current_view(at) {
             CurrentView::Map(_) => vec![
@@ -252,28 +266,29 @@ impl Diagram for Layers {
                 Metric::count("escapes", "ways around FLP found", self.navigation.escapes())
                     .note("of 4"),
             ],
-            CurrentView::Bench(bench) => {
-                let mut all = bench.metrics();
-                all.extend(self.attacks.as_ref().map(AttackTrials::metric));
-                all
+            CurrentView::Workbench(workbench) => {
+                let mut metrics = workbench.metrics();
+                metrics.extend(self.attacks.as_ref().map(AttackTrials::metric));
+                metrics
             }
         }
     }
 
+    /// Returns the id of each task in the lesson, with true if the user has completed it.
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         let verdicts = self.verdicts(at);
-        let found = |id: &str, status| {
+        let has_verdict = |id: &str, status| {
             verdicts.iter().any(|verdict| verdict.id == id && verdict.status == status)
         };
-        let agree =
-            found("agreement", VerdictStatus::Holds) && found(DECIDED.0, VerdictStatus::Holds);
-        let mut all = self.navigation.tasks(at.params);
-        all.push((
+        let agree = has_verdict("agreement", VerdictStatus::Holds)
+            && has_verdict(DECIDED.0, VerdictStatus::Holds);
+        let mut tasks = self.navigation.tasks(at.params);
+        tasks.push((
             "among",
             agree && at.params.values.show.has_byzantine() && at.params.values.byzantine > 0,
         ));
-        all.push(("split", found("agreement", VerdictStatus::Violated)));
-        all
+        tasks.push(("split", has_verdict("agreement", VerdictStatus::Violated)));
+        tasks
     }
 
     fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
@@ -283,8 +298,8 @@ impl Diagram for Layers {
                 .map(str::to_owned)
                 .into()
         };
-        if let CurrentView::Bench(bench) = current_view(at) {
-            return bench.text_alternative();
+        if let CurrentView::Workbench(workbench) = current_view(at) {
+            return workbench.text_alternative();
         }
         TextAlternative {
             caption: "Limits, design patterns and implementations under the assumptions".to_owned(),
@@ -295,42 +310,46 @@ impl Diagram for Layers {
 
     #[cfg(feature = "files")]
     fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
-        if let CurrentView::Bench(bench) = current_view(at) {
-            let (narrator, names) = (bench.narrator(), Self::notation(at.params));
-            bench.run.replay(&mut crate::kit::agreement::Tracer { narrator, names, each });
+        if let CurrentView::Workbench(workbench) = current_view(at) {
+            let (narrator, names) = (workbench.narrator(), Self::notation(at.params));
+            workbench.run.replay(&mut crate::kit::agreement::Tracer { narrator, names, each });
         }
     }
 }
 
 /// Returns the node that a target names.
 fn target_node(target: &Target) -> Option<&'static MapNode> {
-    let LayersTarget::Place(id) = target.decode()? else { return None };
+    let LayersTarget::Node(id) = target.decode()? else { return None };
     map_node(id)
 }
 
 /// Returns the first consensus protocol of the map that works under the assumptions.
 fn consensus_protocol(params: &Settings) -> Option<&'static MapNode> {
-    let all = ["raft", "paxos", "ben-or", "flood-set", "pbft", "hotstuff", "common-coin"];
-    all.into_iter().filter_map(map_node).find(|protocol| applies(params, protocol))
+    let ids = ["raft", "paxos", "ben-or", "flood-set", "pbft", "hotstuff", "common-coin"];
+    ids.into_iter().filter_map(map_node).find(|protocol| applies(params, protocol))
 }
 
 /// Reports whether a protocol of the map reaches agreement, and under which conditions.
 fn agreement_possible(params: &Settings) -> Verdict {
+    let (id, holds_label) = AGREEMENT_POSSIBLE;
     if let Some(protocol) = consensus_protocol(params) {
-        let needs: Vec<_> = assumptions(params, protocol).iter().map(|it| it.0).collect();
+        let needs: Vec<_> =
+            assumptions(params, protocol).iter().map(|requirement| requirement.label).collect();
         let when = if params.values.losses { " once messages get through again" } else { "" };
         let MapNode { name, source, .. } = protocol;
-        let why = format!(
+        let explanation = format!(
             "The protocol “{name}” ({source}) decides{when}. It needs: {}.",
             needs.join(", ")
         );
-        return Verdict::new("possible", CLAIMS[0].1, VerdictStatus::Holds, why);
+        return Verdict::new(id, holds_label, VerdictStatus::Holds, explanation);
     }
     let mut reliable = params.clone();
     reliable.values.losses = false;
+    let needs_bounded_delays =
+        |protocol: &MapNode| protocol.needs[0].contains(&(Assumption::Asynchrony, false));
     let remedy = match consensus_protocol(&reliable) {
         // Retransmission turns losses into unbounded delays.
-        Some(protocol) if !protocol.needs[0].contains(&(Assumption::Asynchrony, false)) => {
+        Some(protocol) if !needs_bounded_delays(protocol) => {
             format!(
                 " The protocol “{}” would work if every lost message were resent.",
                 protocol.name
@@ -341,38 +360,39 @@ fn agreement_possible(params: &Settings) -> Verdict {
         }
         None => String::new(),
     };
-    let why =
+    let explanation =
         format!("No protocol on this map guarantees agreement under these assumptions.{remedy}");
-    Verdict::new("possible", "no protocol here guarantees agreement", VerdictStatus::Violated, why)
+    Verdict::new(id, "no protocol here guarantees agreement", VerdictStatus::Violated, explanation)
 }
 
 /// Reports whether agreement is possible, and whether FLP and CAP apply.
 fn map_verdicts(params: &Settings) -> Vec<Verdict> {
-    // A theorem that applies is not a failure of the run.
-    let theorem = |id: &'static str, applies: &str, (_, label): Claim| {
+    let theorem = |(id, holds_label): Claim, violated_label: &str| {
         let node = map_node(id).expect("a node of the map");
         let unmet = missing(params, node);
         if unmet.is_empty() {
-            let why = format!("{} ({})", node.statement, node.source);
-            let verdict = Verdict::new(id, applies, VerdictStatus::Violated, why);
+            let explanation = format!("{} ({})", node.statement, node.source);
+            let verdict = Verdict::new(id, violated_label, VerdictStatus::Violated, explanation);
+            // A theorem that applies is not a failure of the run.
             return Verdict { is_promised: false, ..verdict };
         }
-        Verdict::new(id, label, VerdictStatus::Holds, format!("It needs {}.", unmet.join(" and ")))
+        Verdict::new(
+            id,
+            holds_label,
+            VerdictStatus::Holds,
+            format!("It needs {}.", unmet.join(" and ")),
+        )
     };
-    vec![
-        agreement_possible(params),
-        theorem("flp", "FLP applies", CLAIMS[1]),
-        theorem("cap", "CAP applies", CLAIMS[2]),
-    ]
+    vec![agreement_possible(params), theorem(NO_FLP, "FLP applies"), theorem(NO_CAP, "CAP applies")]
 }
 
 /// Returns a node's statement, and the reason if it does not apply.
 fn describe_node(params: &Settings, node: &MapNode) -> String {
     let unmet = missing(params, node);
     let MapNode { name, kind, statement, source, .. } = node;
-    let why = match unmet.as_slice() {
+    let explanation = match unmet.as_slice() {
         [] => String::new(),
         unmet => format!(" The assumptions rule it out, because it needs {}.", unmet.join(" and ")),
     };
-    format!("{name}, {kind}. {statement} ({source}){why}")
+    format!("{name}, {kind}. {statement} ({source}){explanation}")
 }

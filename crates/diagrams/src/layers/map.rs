@@ -56,7 +56,7 @@ pub struct MapNode {
     /// The source of the statement.
     pub source: &'static str,
     /// The assumptions under which the node applies or is possible. All conditions of at least one
-    /// inner list must hold.
+    /// inner list must hold. A condition with `false` requires the opposite of its assumption.
     pub needs: &'static [&'static [(Assumption, bool)]],
     /// The link of a run that demonstrates the node.
     pub run: &'static str,

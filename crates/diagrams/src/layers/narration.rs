@@ -1,10 +1,13 @@
 //! Narrates the route through the map and the runs of the workbench, and answers "Why?" for both.
+//!
+//! The *route* visits a limit, its design patterns and their implementations, one node per second.
+//! The *workbench* simulates one protocol. A *cue* is one timed sentence.
 
 use super::focus::Settings;
 use super::map::{EDGES, Layer, MapNode};
 use super::params::Subject;
 use super::path::Path;
-use super::route::{LEAD, Route, applies, assumptions, missing};
+use super::route::{NARRATION_LEAD, Route, applies, assumptions, missing};
 use super::summary::{summary, title};
 use super::target::LayersTarget;
 use super::workbench::Workbench;
@@ -18,7 +21,8 @@ const ESSENTIAL: usize = 6;
 /// Returns a cue for each node of a route.
 pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
     let cues = route.nodes.iter().enumerate().map(|(step, node)| {
-        let (until, before) = (Time::s(step as u64), &route.nodes[..step]);
+        let until = Time::s(step as u64);
+        let before = &route.nodes[..step];
         let text = match route.parent(step) {
             _ if node.layer == Layer::Limit && !applies(params, node) => cause(params, node),
             _ if node.layer == Layer::Limit => format!("{} {}", cause(params, node), summary(node)),
@@ -31,11 +35,15 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
             }
             _ => format!("{}. {}.", title(node), summary(node)),
         };
-        let is_first = before.iter().all(|other| other.layer != node.layer);
-        let name =
-            if is_first { ["limit", "patterns", "protocols"][node.layer as usize] } else { "" };
-        let cue = Cue::new(until.saturating_sub(LEAD), text).named(name);
-        let cue = cue.until(until.max(Time::s(1) - LEAD));
+        let is_first_of_layer = before.iter().all(|other| other.layer != node.layer);
+        let name = if is_first_of_layer {
+            ["limit", "patterns", "protocols"][node.layer as usize]
+        } else {
+            ""
+        };
+        let cue = Cue::new(until.saturating_sub(NARRATION_LEAD), text).named(name);
+        // The first node's step is at time zero, so its cue lasts until the second cue begins.
+        let cue = cue.until(until.max(Time::s(1) - NARRATION_LEAD));
         if step < ESSENTIAL { cue } else { cue.optional() }
     });
     cues.collect()
@@ -43,7 +51,8 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
 
 /// States in one sentence why a limit applies or does not apply.
 fn cause(params: &Settings, limit: &MapNode) -> String {
-    let assumed: Vec<&str> = assumptions(params, limit).iter().map(|it| it.0).collect();
+    let assumed: Vec<&str> =
+        assumptions(params, limit).iter().map(|requirement| requirement.label).collect();
     match missing(params, limit).first() {
         Some(assumption) => {
             format!("This limit does not apply, because you do not assume {assumption}.")
@@ -56,30 +65,34 @@ fn cause(params: &Settings, limit: &MapNode) -> String {
 /// Explains why the chosen limit applies or does not, and what follows for its protocols.
 pub fn map_reason(params: &Settings) -> Reason {
     let path = Path::new(params);
-    let mut targets: Vec<Target> = vec![LayersTarget::Place(path.limit.id).into()];
+    let mut targets: Vec<Target> = vec![LayersTarget::Node(path.limit.id).into()];
     let needs = assumptions(params, path.limit);
-    targets.extend(needs.iter().map(|it| Target::from(LayersTarget::Assumption(it.0))));
-    let second = match path.implementations.iter().find(|node| !applies(params, node)) {
+    targets.extend(
+        needs.iter().map(|requirement| Target::from(LayersTarget::Assumption(requirement.label))),
+    );
+    let consequence = match path.implementations.iter().find(|node| !applies(params, node)) {
         Some(node) => {
-            targets.push(LayersTarget::Place(node.id).into());
+            targets.push(LayersTarget::Node(node.id).into());
             let unmet = missing(params, node).join(" and ");
             format!("{} cannot be used, because it needs {unmet}.", title(node))
         }
         None if applies(params, path.limit) => summary(path.limit).to_owned(),
         None => "Its protocols can still be used.".to_owned(),
     };
-    let first = match cause(params, path.limit) {
+    let premise = match cause(params, path.limit) {
         text if needs.is_empty() || !applies(params, path.limit) => text,
         text => format!("{}, so this limit applies.", text.trim_end_matches('.')),
     };
-    Reason::new(format!("{first} {second}"), targets)
+    Reason::new(format!("{premise} {consequence}"), targets)
 }
 
 impl Route {
     /// Returns the earlier node of the route that leads to the node at `step`.
     fn parent(&self, step: usize) -> Option<&'static MapNode> {
         let leads = |from: &&MapNode| {
-            EDGES.iter().any(|it| (it.from().id, it.to().id) == (from.id, self.nodes[step].id))
+            EDGES
+                .iter()
+                .any(|edge| (edge.from().id, edge.to().id) == (from.id, self.nodes[step].id))
         };
         self.nodes[..step].iter().copied().find(leads)
     }
@@ -114,8 +127,8 @@ impl Workbench<'_> {
     /// Explains the result by the verdict that decides it, and by the faults of the run.
     pub fn reason(self) -> Option<Reason> {
         let (verdicts, record) = (self.verdicts(), self.narrator().record());
-        let violated = verdicts.iter().find(|it| it.status == VerdictStatus::Violated);
-        let first =
+        let violated = verdicts.iter().find(|verdict| verdict.status == VerdictStatus::Violated);
+        let first_sentence =
             violated.or(verdicts.first())?.explanation.split_inclusive(". ").next()?.trim_end();
         let all = NodeSet::first(record.proposals.len());
         let faults = match (record.byzantine.len(), record.down_at(self.now).len()) {
@@ -125,8 +138,8 @@ impl Workbench<'_> {
                 format!("Byzantine nodes make up {byzantine} of the {} processes.", all.len())
             }
         };
-        let shown = if record.byzantine.is_empty() { all } else { record.byzantine };
-        let targets = shown.iter().map(|node| RunTarget::Process(&node.to_string()).into());
-        Some(Reason::new(format!("{first} {faults}"), targets.collect()))
+        let highlighted = if record.byzantine.is_empty() { all } else { record.byzantine };
+        let targets = highlighted.iter().map(|node| RunTarget::Process(&node.to_string()).into());
+        Some(Reason::new(format!("{first_sentence} {faults}"), targets.collect()))
     }
 }

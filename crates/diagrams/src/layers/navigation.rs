@@ -1,10 +1,13 @@
 //! Handles clicks on the map, and tracks which tasks the user has completed with them.
+//!
+//! The map links limits, such as FLP, to design patterns and their implementations. A first click
+//! selects a node, and a second offers its actions. A *task* is an exercise of the lesson.
 
 use super::focus::Settings;
 use super::map::{Layer, MapNode, map_node};
 use super::params::{RouteStart, Subject};
 use super::path::Path;
-use super::route::{applies, is_weaker};
+use super::route::{applies, selects_weaker_problem};
 use super::target::LayersTarget;
 use figure::{Action, MenuItem};
 use params::Parameters;
@@ -33,15 +36,18 @@ fn node_applies(params: &Settings, id: &str) -> bool {
 impl Navigation {
     /// Records the selection and the ways around FLP in new settings.
     pub fn observe(&mut self, params: &Settings) {
-        let (set, new) = (&params.values, params.texts.node());
-        if new.map(|it| it.id) != self.selected[2].map(|it| it.id) {
-            (self.selected, self.tab) = ([self.selected[1], self.selected[2], new], None);
+        let assumed = &params.values;
+        let selection = params.texts.node();
+        let [_, previous, latest] = self.selected;
+        if selection.map(|node| node.id) != latest.map(|node| node.id) {
+            self.selected = [previous, latest, selection];
+            self.tab = None;
         }
         let escapes = [
-            !set.asynchrony,
-            !set.crashes && !set.byzantine_faults,
-            !set.determinism,
-            is_weaker(params),
+            !assumed.asynchrony,
+            !assumed.crashes && !assumed.byzantine_faults,
+            !assumed.determinism,
+            selects_weaker_problem(params),
         ];
         if escapes.iter().filter(|taken| **taken).count() == 1 {
             self.escapes.iter_mut().zip(escapes).for_each(|(found, taken)| *found |= taken);
@@ -55,33 +61,38 @@ impl Navigation {
 
     /// Returns the id of each task on the map, with true if it is complete.
     pub fn tasks(&self, params: &Settings) -> Vec<(&'static str, bool)> {
-        let (map, [first, before, last]) = (params.values.show == Subject::Map, self.selected);
+        let shows_map = params.values.show == Subject::Map;
+        let [oldest, previous, latest] = self.selected;
         let leads = |from: Option<&MapNode>, to: Option<&MapNode>| {
             from.zip(to).is_some_and(|(from, to)| from.edges().any(|edge| edge.to().id == to.id))
         };
-        let always_applies = |it: &MapNode| {
-            it.layer == Layer::Limit && it.kind != "definition" && it.needs[0].is_empty()
+        let always_applies = |node: &MapNode| {
+            node.layer == Layer::Limit && node.kind != "definition" && node.needs[0].is_empty()
         };
-        let pair = [before, last].map(|it| it.map_or("", |it| it.id));
+        let last_two_ids = [previous, latest].map(|node| node.map_or("", |node| node.id));
         vec![
             ("escape", self.escapes() == 4),
-            ("stays", last.is_some_and(always_applies)),
-            ("code", leads(first, before) && leads(before, last)),
+            ("stays", latest.is_some_and(always_applies)),
+            ("code", leads(oldest, previous) && leads(previous, latest)),
             (
                 "confused",
-                pair.contains(&"light") && (pair.contains(&"flp") || pair.contains(&"cap")),
+                last_two_ids.contains(&"light")
+                    && (last_two_ids.contains(&"flp") || last_two_ids.contains(&"cap")),
             ),
-            ("neither", map && !node_applies(params, "flp") && !node_applies(params, "cap")),
-            ("liars", map && params.values.byzantine_faults && !node_applies(params, "liars")),
+            ("neither", shows_map && !node_applies(params, "flp") && !node_applies(params, "cap")),
+            (
+                "liars",
+                shows_map && params.values.byzantine_faults && !node_applies(params, "liars"),
+            ),
         ]
     }
 
     /// Returns the actions for a target of the map.
     pub fn menu(&self, params: &Settings, target: &Target) -> Option<Vec<MenuItem>> {
         if target.is_empty() {
-            let offered = params.values.show == Subject::Map && params.texts.find.is_empty();
+            let offered = params.values.show == Subject::Map && params.texts.search_text.is_empty();
             let node = params.texts.node().filter(|_| offered)?;
-            return Some(vec![MenuItem::in_menu(run(params, node), RUN_LABEL)]);
+            return Some(vec![MenuItem::in_menu(example_action(params, node), RUN_LABEL)]);
         }
         let action = match target.decode()? {
             LayersTarget::More(_) => {
@@ -91,17 +102,20 @@ impl Navigation {
             LayersTarget::Choice(id, index) => {
                 choices(params, map_node(id)?).into_iter().nth(index)?.action
             }
-            LayersTarget::Place(id) if params.texts.node().is_some_and(|it| it.id == id) => {
+            LayersTarget::Node(id) if params.texts.node().is_some_and(|node| node.id == id) => {
+                // The node is already selected. A list view switches to its card.
                 match self.tab {
                     Some(_) => Action::ChangeView("card".to_owned()),
                     None => return Some(choices(params, map_node(id)?)),
                 }
             }
             // Selecting a workbench protocol starts its run immediately.
-            LayersTarget::Place(id) => match map_node(id).map(|it| (it.layer, run(params, it)))? {
-                (Layer::Implementation, run @ Action::Set(_)) => run,
-                _ => select(id),
-            },
+            LayersTarget::Node(id) => {
+                match map_node(id).map(|node| (node.layer, example_action(params, node)))? {
+                    (Layer::Implementation, action @ Action::Set(_)) => action,
+                    _ => select(id),
+                }
+            }
             _ => return None,
         };
         Some(vec![MenuItem::direct(action, "Select this item")])
@@ -109,9 +123,9 @@ impl Navigation {
 }
 
 /// Returns a menu item for each of the first search results.
-pub fn results(params: &Settings) -> Vec<MenuItem> {
-    let found = params.texts.found().into_iter().take(RESULTS_MAX);
-    found.map(go_to).collect()
+pub fn search_results(params: &Settings) -> Vec<MenuItem> {
+    let nodes = params.texts.search_results().into_iter().take(RESULTS_MAX);
+    nodes.map(go_to).collect()
 }
 
 fn go_to(node: &MapNode) -> MenuItem {
@@ -123,7 +137,7 @@ fn select(id: &str) -> Action {
 }
 
 /// Returns the action that opens a node's example, on the workbench or in another diagram.
-fn run(params: &Settings, node: &MapNode) -> Action {
+fn example_action(params: &Settings, node: &MapNode) -> Action {
     if !node.run.starts_with("layers?") {
         return Action::Open(node.run.to_owned());
     }
@@ -133,18 +147,18 @@ fn run(params: &Settings, node: &MapNode) -> Action {
 
 /// Returns the actions for a node: its run, the table rows that mention it, and its path.
 fn choices(params: &Settings, node: &MapNode) -> Vec<MenuItem> {
-    let mut all = vec![MenuItem::in_menu(run(params, node), RUN_LABEL)];
+    let mut items = vec![MenuItem::in_menu(example_action(params, node), RUN_LABEL)];
     for row in node.mentions() {
-        all.push(MenuItem::in_menu(
+        items.push(MenuItem::in_menu(
             Action::Open(format!("chapter?#{}-{}", row.table_id, row.row_id)),
             row.label(),
         ));
     }
     if RouteStart::ALL.iter().any(|limit| limit.id() == node.id) {
-        all.push(MenuItem::in_menu(
+        items.push(MenuItem::in_menu(
             Action::Set(format!("at=&from={}", node.id)),
             "Start the path here",
         ));
     }
-    all
+    items
 }

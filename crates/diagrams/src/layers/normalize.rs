@@ -12,6 +12,7 @@ pub fn normalize(params: &mut Params) -> Vec<Warning> {
     if params.show == Subject::Map {
         return Vec::new();
     }
+    // Each check may correct `params`, and later checks rely on the earlier corrections.
     let warnings = [
         ("n", processes(params)),
         ("f", byzantine(params)),
@@ -58,7 +59,7 @@ fn vetoes(params: &mut Params) -> Option<String> {
 }
 
 fn behaviour(params: &mut Params) -> Option<String> {
-    let why = match (params.show, params.how) {
+    let explanation = match (params.show, params.how) {
         (_, ByzantineBehaviour::TwoFaced) | (Subject::Pbft | Subject::HotStuff, _) => return None,
         (show, _) if !show.has_byzantine() => "This protocol has no Byzantine nodes.",
         (Subject::Chain, _) => "Miners cast no votes, so attackers withhold blocks instead.",
@@ -71,11 +72,11 @@ fn behaviour(params: &mut Params) -> Option<String> {
         _ => return None,
     };
     params.how = ByzantineBehaviour::TwoFaced;
-    Some(why.to_owned())
+    Some(explanation.to_owned())
 }
 
 fn scheduler(params: &mut Params) -> Option<String> {
-    let why = match params.show {
+    let explanation = match params.show {
         _ if params.scheduler != Scheduler::Adversary => return None,
         Subject::Coin if (params.processes, params.byzantine) != (4, 1) => {
             "needs 4 processes with 1 Byzantine node"
@@ -91,7 +92,7 @@ fn scheduler(params: &mut Params) -> Option<String> {
         _ => "has no votes to delay in this protocol",
     };
     params.scheduler = Scheduler::Random;
-    Some(format!("The adversary {why}, so the message order is random instead."))
+    Some(format!("The adversary {explanation}, so the message order is random instead."))
 }
 
 /// Warns about too many Byzantine nodes, but keeps them so that the user can see the protocol fail.

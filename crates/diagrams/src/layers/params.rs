@@ -1,4 +1,9 @@
 //! The parameters: the assumptions of the map, and the configuration of the workbench.
+//!
+//! The *map* is a graph of limits, design patterns and implementations. The *workbench* simulates
+//! one protocol, and counts time in *steps* of one message delay. In both macros, the string before
+//! a field or after a variant is its id in links. `when` names the setting under which a parameter
+//! applies.
 
 use super::map::Assumption;
 use machine::Ratio;
@@ -193,8 +198,8 @@ choice! {
     }
 }
 
-/// The condition of what every protocol has.
-const RUNS: (&str, &str) =
+/// The `when` condition of the parameters that apply to every protocol, but not to the map.
+const ANY_PROTOCOL: (&str, &str) =
     ("show", "pbft|hotstuff|bracha|coin|rabin|local|flood|close|chain|gossip|data|bank|commit");
 
 params! {
@@ -239,7 +244,7 @@ params! {
         /// majority proposes 1, and the others propose 0. In two-phase commit, the first
         /// process is the coordinator, and the others are participants.
         "n" processes: Count("processes") = 4, in 4..=13, link 100,
-            label "processes", when RUNS, group "Processes";
+            label "processes", when ANY_PROTOCOL, group "Processes";
         /// The number of Byzantine nodes: first A, then the last process, then B, and so on. Most
         /// protocols here tolerate fewer than a third.
         "f" byzantine: Count("nodes") = 1, in 0..=6, link 99,
@@ -255,7 +260,7 @@ params! {
             when ("show", "pbft|hotstuff|bracha|coin|local"), group "Processes";
         /// The rule that orders message deliveries.
         "sched" scheduler: Choice(Scheduler) = Scheduler::RoundRobin,
-            label "scheduler", when RUNS, group "Processes";
+            label "scheduler", when ANY_PROTOCOL, group "Processes";
         /// Processes confirm their candidates before they reveal the coin, so that an adversary
         /// learns the coin too late. [MacBrough 2018]
         "bound" bound: Switch = false,
@@ -320,14 +325,14 @@ params! {
         /// and PBFT and HotStuff try again in the next view. Two-phase commit repeats yes votes, and
         /// aborts after a timeout. The other protocols assume reliable
         /// channels, and may stall or disagree.
-        "drop" loss: Share = 0, in 0..=percent(50), label "message loss", when RUNS, group "Faults";
+        "drop" loss: Share = 0, in 0..=percent(50), label "message loss", when ANY_PROTOCOL, group "Faults";
         /// The number of honest processes that crash, starting with the first. They count against
         /// the same fault bound as Byzantine nodes.
         "down" down: Count("processes") = 0, in 0..=6, link 99,
-            label "node crashes", when RUNS, group "Faults";
+            label "node crashes", when ANY_PROTOCOL, group "Faults";
         /// The step in which the processes crash. They crash halfway through it.
         "when" crash_step: Count("steps") = 1, in 1..=60,
-            label "crash step", when RUNS, group "Faults";
+            label "crash step", when ANY_PROTOCOL, group "Faults";
         /// The time that the first leader has to reach a decision, in steps. It doubles with each
         /// new leader. In two-phase commit, it limits the wait for the votes, and for the request
         /// to prepare.
@@ -338,15 +343,15 @@ params! {
             label "view-change timer start", when ("show", "pbft"), group "Time";
         /// The share of a step by which a message may arrive early.
         "spread" spread: Share = percent(0), in 0..=percent(90),
-            label "delay spread", when RUNS, group "Time";
+            label "delay spread", when ANY_PROTOCOL, group "Time";
         /// The global stabilization time, in steps. Before it, messages may take any time. [Dwork,
         /// Lynch & Stockmeyer 1988]
         "gst" gst: Count("steps") = 0, in 0..=60,
-            label "stabilization time (GST)", when RUNS, group "Time";
+            label "stabilization time (GST)", when ANY_PROTOCOL, group "Time";
         /// The maximum length of the run in steps. Most runs end once all processes have decided.
-        "len" length: Count("steps") = 60, in 10..=400, label "run length", when RUNS, group "Time";
+        "len" length: Count("steps") = 60, in 10..=400, label "run length", when ANY_PROTOCOL, group "Time";
         /// The seed for all random choices in the run.
-        "seed" seed: Seed = 7, label "seed", when RUNS, group "Time";
+        "seed" seed: Seed = 7, label "seed", when ANY_PROTOCOL, group "Time";
         /// The number of participants that cannot commit and vote no, starting with the last. One
         /// no vote aborts the transaction.
         "veto" vetoes: Count("participants") = 0, in 0..=3, link 99,
@@ -388,13 +393,13 @@ impl Params {
     /// Returns the parameters of an example's query, combined with the current assumptions of the
     /// map.
     pub fn for_example(&self, query: &str) -> Self {
-        let (mut run, _) = Self::from_pairs(&Link::parse(query).0.pairs);
-        for (at, spec) in Self::SPECS.iter().enumerate() {
+        let (mut example, _) = Self::from_pairs(&Link::parse(query).0.pairs);
+        for (index, spec) in Self::SPECS.iter().enumerate() {
             if spec.when == Some(("show", "map")) {
-                run.set(at, self.get(at));
+                example.set(index, self.get(index));
             }
         }
-        run
+        example
     }
 
     /// Returns true if the user makes this assumption.
@@ -409,7 +414,7 @@ impl Params {
             Assumption::Clocks => self.clocks,
             Assumption::FaultyBelow(k) => {
                 let no_faults = !self.crashes && !self.byzantine_faults;
-                no_faults || self.majority && k <= self.processes_per_fault()
+                no_faults || (self.majority && k <= self.processes_per_fault())
             }
         }
     }

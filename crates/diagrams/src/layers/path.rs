@@ -56,6 +56,7 @@ impl Path {
         let mut columns: Vec<Vec<&MapNode>> = vec![Vec::new(); count];
         let mut taken = Vec::new();
         for turn in 0..count * capacity {
+            // The patterns take turns. After the first round, a selected pattern gets every turn.
             let index = selected_pattern.filter(|_| turn >= count).unwrap_or(turn % count);
             let nodes = self.patterns[index].to().edges().map(Edge::to);
             let best = nodes
@@ -75,7 +76,7 @@ impl Path {
         let is_other = |node: &&MapNode| node.layer == self.limit.layer && node.id != self.limit.id;
         let follows = |node: &&MapNode| !node.needs[0].is_empty() && applies(params, node);
         let names: Vec<_> =
-            NODES.iter().filter(is_other).filter(follows).map(|it| it.name).collect();
+            NODES.iter().filter(is_other).filter(follows).map(|node| node.name).collect();
         let short = match names.len() {
             0 => return vec!["No other limit follows".to_owned()],
             1 => "1 other limit follows".to_owned(),

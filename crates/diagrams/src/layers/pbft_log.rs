@@ -31,14 +31,20 @@ impl Workbench<'_> {
     /// Checks that honest replicas have executed the same request at each sequence number.
     pub fn log_agreement(self) -> Verdict {
         let record = self.narrator().record();
+        // The latest sequence number of each replica.
         let mut executed = [0; machine::NODES_MAX];
         let mut compared = false;
+        // For each sequence number, the first replica that executed it, and its request.
         let mut first_executions = [None; REQUESTS_MAX as usize + 1];
-        for event in
-            record.events_until(self.now).iter().filter(|it| !record.byzantine.contains(it.node))
+        for event in record
+            .events_until(self.now)
+            .iter()
+            .filter(|event| !record.byzantine.contains(event.node))
         {
             let (node, number) = (event.node, &mut executed[event.node.index()]);
             let value = match event.kind {
+                // A replica notes `Adopted` for each request that it executes, and repeats the last
+                // request as its decision.
                 EventKind::Noted(Note::Adopted(value)) => {
                     *number += 1;
                     value
@@ -51,18 +57,20 @@ impl Workbench<'_> {
                 }
                 _ => continue,
             };
-            let (first, other) = *first_executions[*number as usize].get_or_insert((node, value));
+            let (first, first_value) =
+                *first_executions[*number as usize].get_or_insert((node, value));
             compared |= first != node;
-            if other != value {
-                let why =
-                    format!("As request #{number}, {first} has {other} and {node} has {value}.");
+            if first_value != value {
+                let explanation = format!(
+                    "As request #{number}, {first} has {first_value} and {node} has {value}."
+                );
                 let verdict =
-                    Verdict::new("agreement", "no agreement", VerdictStatus::Violated, why);
+                    Verdict::new("agreement", "no agreement", VerdictStatus::Violated, explanation);
                 return verdict.since(Some(event.at));
             }
         }
-        let why = "Honest replicas have executed the same request at each sequence number.";
-        Verdict::new("agreement", "agreement", VerdictStatus::Holds, why)
+        let explanation = "Honest replicas have executed the same request at each sequence number.";
+        Verdict::new("agreement", "agreement", VerdictStatus::Holds, explanation)
             .waiting_unless(compared, "No two honest replicas have executed a request yet.")
     }
 
@@ -73,8 +81,8 @@ impl Workbench<'_> {
         let (mut stable, mut log_length) = (0, 0);
         for node in honest.iter() {
             if let Some(State::Log(state)) = self.run.playhead().state(node) {
-                (stable, log_length) =
-                    (stable.max(state.stable.number), log_length.max(state.log_len()));
+                stable = stable.max(state.stable.number);
+                log_length = log_length.max(state.log_len());
             }
         }
         [

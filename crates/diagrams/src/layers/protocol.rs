@@ -1,6 +1,6 @@
 //! Combines the workbench's protocols into one state machine, and describes their messages as text.
 
-use super::atomic_commit::{self, AtomicCommit};
+use super::atomic_commit::{self, ABORT, AtomicCommit, NO, YES};
 use crate::kit::agreement::ObservableConsensus;
 use crate::kit::one_of::one_of;
 use machine::{NodeId, NodeSet};
@@ -22,6 +22,7 @@ use protocols::crdt::StateBasedCrdt;
 use protocols::crdt::escrow::{self, Bank};
 use protocols::crdt::operations::OperationBasedCrdt;
 
+// Defines the enums `Protocol`, `Msg`, `State` and `Disk`, each with one variant per protocol.
 one_of!(
     Pbft(ByzantineSystem<Pbft>),
     Log(ByzantineSystem<Log>),
@@ -59,7 +60,8 @@ impl Protocol {
 }
 
 impl Msg {
-    /// Classifies the message as a proposal, a vote or a proof of a value, or as none of these.
+    /// Classifies the message as a proposal, a vote or a proof of a value, or as none of these. The
+    /// class selects the message's style in the picture, and guides the adversarial scheduler.
     pub fn claim(&self) -> MessageClaim {
         match self {
             Self::Pbft(msg) => Pbft::claim(msg),
@@ -70,12 +72,13 @@ impl Msg {
             Self::Local(msg) => LocalCoin::claim(msg),
             Self::Close(msg) => ApproximateAgreement::claim(msg),
             Self::Chain(chain) => MessageClaim::Proposal(chain.value),
-            Self::Commit(atomic_commit::Message::VoteYes) => MessageClaim::Vote(1),
-            Self::Commit(atomic_commit::Message::VoteNo) => MessageClaim::Vote(0),
-            Self::Commit(atomic_commit::Message::Abort) => MessageClaim::Proposal(0),
+            Self::Commit(atomic_commit::Message::VoteYes) => MessageClaim::Vote(YES),
+            Self::Commit(atomic_commit::Message::VoteNo) => MessageClaim::Vote(NO),
+            Self::Commit(atomic_commit::Message::Abort) => MessageClaim::Proposal(ABORT),
             Self::Gossip(gossip::Message::Pull)
             | Self::Bank(escrow::Message::Request(_))
             | Self::Commit(atomic_commit::Message::Prepare) => MessageClaim::None,
+            // These are drawn as proposals. Except for a commit, the value 1 is a placeholder.
             Self::Gossip(_)
             | Self::Bank(_)
             | Self::Commit(atomic_commit::Message::Commit)
@@ -119,13 +122,14 @@ impl ObservableConsensus for Protocol {
 
     fn describe_message(msg: &Msg) -> String {
         match msg {
-            Msg::Pbft(msg) => pbft(msg),
+            Msg::Pbft(msg) => describe_pbft(msg),
             Msg::Log(msg) => msg.to_string(),
-            Msg::HotStuff(msg) => hotstuff(msg),
-            Msg::Broadcast(msg) => broadcast(msg),
+            Msg::HotStuff(msg) => describe_hotstuff(msg),
+            Msg::Broadcast(msg) => describe_broadcast(msg),
             Msg::Local(msg) => {
+                // `msg.step` counts from 0 across all rounds, and each round has three steps.
                 let (round, step) = (msg.step / 3 + 1, msg.step % 3 + 1);
-                let payload = broadcast(&msg.payload);
+                let payload = describe_broadcast(&msg.payload);
                 format!("for {}'s broadcast in step {step} of round {round}: {payload}", msg.of)
             }
             Msg::Flood(msg) => format!("smallest known value: {msg}"),
@@ -135,7 +139,7 @@ impl ObservableConsensus for Protocol {
             Msg::Close(msg) => format!("value in round {}: {msg}", msg.round),
             Msg::Operations(log) => format!("a log of {log} operations"),
             Msg::Bank(_) | Msg::Rabin(_) | Msg::Commit(_) => msg.to_string(),
-            Msg::Data(all) => format!("full state: {all}"),
+            Msg::Data(state) => format!("full state: {state}"),
             Msg::Gossip(gossip::Message::Push) => "the rumour".to_owned(),
             Msg::Gossip(gossip::Message::Pull) => "a request for updates".to_owned(),
             Msg::Coin(common_coin::Message { round, payload }) => match payload {
@@ -152,7 +156,7 @@ impl ObservableConsensus for Protocol {
     }
 }
 
-fn broadcast(msg: &reliable_broadcast::Message) -> String {
+fn describe_broadcast(msg: &reliable_broadcast::Message) -> String {
     use reliable_broadcast::Message::{Echo, Initial, Ready};
     let (Initial(value) | Echo(value) | Ready(value)) = *msg;
     // In agreement with local coins, 2 encodes "no value".
@@ -164,7 +168,7 @@ fn broadcast(msg: &reliable_broadcast::Message) -> String {
     }
 }
 
-fn pbft(msg: &pbft::Message) -> String {
+fn describe_pbft(msg: &pbft::Message) -> String {
     use pbft::Message;
     match msg {
         Message::PrePrepare(value) => format!("pre-prepare: the leader proposes {value}"),
@@ -177,8 +181,8 @@ fn pbft(msg: &pbft::Message) -> String {
         Message::ViewChange(view, None) => {
             format!("view change to view {view}, with no prepared value")
         }
-        Message::ViewChange(view, Some((before, value))) => {
-            format!("view change to view {view}, with {value} prepared in view {before}")
+        Message::ViewChange(view, Some((prepared_view, value))) => {
+            format!("view change to view {view}, with {value} prepared in view {prepared_view}")
         }
         Message::NewView(view, value, changes) => {
             format!("new view {view}, requested by {} replicas, proposes {value}", changes.len())
@@ -187,7 +191,7 @@ fn pbft(msg: &pbft::Message) -> String {
     }
 }
 
-fn hotstuff(msg: &hotstuff::Message) -> String {
+fn describe_hotstuff(msg: &hotstuff::Message) -> String {
     use hotstuff::Message;
     match msg {
         Message::NewView(view, prepared) => {
@@ -197,16 +201,16 @@ fn hotstuff(msg: &hotstuff::Message) -> String {
         }
         Message::Propose(view, value, _) => format!("the leader of view {view} proposes {value}"),
         Message::Vote(view, phase, value) => {
-            let round = *phase as u8 + 1;
-            format!("vote for {value} in phase {round} of 3 in view {view}")
+            let phase_number = *phase as u8 + 1;
+            format!("vote for {value} in phase {phase_number} of 3 in view {view}")
         }
         Message::Certified(Certificate { view, phase, value }) => {
-            let then = match phase {
+            let consequence = match phase {
                 Phase::Prepare => "vote again",
                 Phase::PreCommit => "lock the value and vote once more",
                 Phase::Commit => "the value is decided",
             };
-            format!("a certificate: a quorum voted for {value} in view {view}; {then}")
+            format!("a certificate: a quorum voted for {value} in view {view}; {consequence}")
         }
     }
 }

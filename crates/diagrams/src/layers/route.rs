@@ -1,5 +1,9 @@
 //! Determines which nodes of the map apply under the assumptions, and builds the route from a limit
 //! to its implementations.
+//!
+//! The map links limits, such as FLP, to design patterns, and patterns to implementations. A
+//! [`Route`] simulates nothing. It implements [`Run`] so that the playback controls can step
+//! through its nodes, one per second.
 
 use super::focus::Settings;
 use super::map::{Edge, MapNode, map_node};
@@ -10,38 +14,48 @@ use machine::Time;
 use params::Warning;
 use sim::{Input, NodeNames};
 
-/// Returns the assumptions of a node, each with true if it is made. Among alternative sets of
-/// assumptions, it picks the one with the fewest missing.
-pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<(&'static str, bool)> {
-    let is_met =
-        |(assumption, expected): &(_, bool)| params.values.assumes(*assumption) == *expected;
-    let nearest =
-        node.needs.iter().min_by_key(|needs| needs.iter().filter(|it| !is_met(it)).count());
-    let mut all: Vec<_> = nearest
-        .copied()
-        .unwrap_or_default()
+/// An assumption that a node needs.
+#[derive(Clone, Copy)]
+pub struct Requirement {
+    /// The name of the assumption.
+    pub label: &'static str,
+    /// True if the user makes the assumption.
+    pub is_met: bool,
+}
+
+/// Returns the assumptions that a node needs. Among alternative sets of assumptions, it picks the
+/// one with the fewest missing.
+pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<Requirement> {
+    let evaluate = |&(assumption, expected): &(_, bool)| Requirement {
+        label: assumption_label(assumption, expected),
+        is_met: params.values.assumes(assumption) == expected,
+    };
+    let nearest = node
+        .needs
         .iter()
-        .map(|it| (assumption_label(it.0, it.1), is_met(it)))
-        .collect();
+        .min_by_key(|needs| needs.iter().filter(|need| !evaluate(need).is_met).count());
+    let mut requirements: Vec<_> =
+        nearest.copied().unwrap_or_default().iter().map(evaluate).collect();
     // No parameter represents the problem itself. The user weakens it by selecting a weaker
     // problem.
-    if node.id == "flp" && is_weaker(params) {
-        all.insert(0, ("exact consensus", false));
+    if node.id == "flp" && selects_weaker_problem(params) {
+        requirements.insert(0, Requirement { label: "exact consensus", is_met: false });
     }
-    all
+    requirements
 }
 
 /// Returns true if the selected node solves a weaker problem than consensus.
-pub fn is_weaker(params: &Settings) -> bool {
+pub fn selects_weaker_problem(params: &Settings) -> bool {
     params
         .texts
         .node()
-        .is_some_and(|it| matches!(it.id, "weaker" | "close" | "broadcast" | "register"))
+        .is_some_and(|node| matches!(node.id, "weaker" | "close" | "broadcast" | "register"))
 }
 
 /// Returns the assumptions that a node needs and the user does not make.
 pub fn missing(params: &Settings, node: &MapNode) -> Vec<&'static str> {
-    assumptions(params, node).into_iter().filter(|it| !it.1).map(|it| it.0).collect()
+    let unmet = assumptions(params, node).into_iter().filter(|requirement| !requirement.is_met);
+    unmet.map(|requirement| requirement.label).collect()
 }
 
 /// Returns true if the user makes all assumptions that a node needs.
@@ -50,7 +64,7 @@ pub fn applies(params: &Settings, node: &MapNode) -> bool {
 }
 
 /// The time by which the narration of a node begins before the node's own step.
-pub const LEAD: Time = Time::ms(800);
+pub const NARRATION_LEAD: Time = Time::ms(800);
 
 /// A route through the map, with a playhead that advances one node per step.
 pub struct Route {
@@ -68,14 +82,15 @@ impl Route {
         }
         let mut nodes: Vec<&'static MapNode> =
             map_node(params.values.from.id()).into_iter().collect();
+        // A breadth-first search, in which `nodes` is also the queue.
         let mut index = 0;
         while let Some(from) = nodes.get(index).copied() {
             let next = from.edges().map(Edge::to);
-            let new = next.filter(|next| {
+            let unvisited = next.filter(|next| {
                 applies(params, next) && nodes.iter().all(|other| other.id != next.id)
             });
-            let new: Vec<_> = new.collect();
-            nodes.extend(new);
+            let unvisited: Vec<_> = unvisited.collect();
+            nodes.extend(unvisited);
             index += 1;
         }
         Self { nodes, now: Time::ZERO }
@@ -83,16 +98,16 @@ impl Route {
 
     /// Returns the index of the node that is narrated at `now`.
     pub fn step_at(&self, now: Time) -> usize {
-        (((now + LEAD).as_us() / Time::s(1).as_us()) as usize).min(self.nodes.len() - 1)
+        (((now + NARRATION_LEAD).as_us() / Time::s(1).as_us()) as usize).min(self.nodes.len() - 1)
     }
 
     /// Returns a log line for each node reached after `from`, up to and including `to`.
     pub fn log_lines(&self, (from, to): (Time, Time)) -> Vec<LogLine> {
-        let all = (0..).map(Time::s).zip(&self.nodes);
-        let new = all.filter(|(at, _)| *at > from && *at <= to);
+        let steps = (0..).map(Time::s).zip(&self.nodes);
+        let reached = steps.filter(|(at, _)| *at > from && *at <= to);
         let text =
             |node: &MapNode| format!("{}: {}", node.name, node.statement.trim_end_matches('.'));
-        new.map(|(at, node)| LogLine::new(at, text(node))).collect()
+        reached.map(|(at, node)| LogLine::new(at, text(node))).collect()
     }
 
     fn end(&self) -> Time {
@@ -129,8 +144,8 @@ impl Run for Route {
 
     fn step(&mut self, forward: bool) {
         let second = Time::s(1);
-        let whole = Time::us(self.now.as_us() / second.as_us() * second.as_us());
-        self.seek(if forward { whole + second } else { whole.saturating_sub(second) });
+        let step_start = Time::us(self.now.as_us() / second.as_us() * second.as_us());
+        self.seek(if forward { step_start + second } else { step_start.saturating_sub(second) });
     }
 
     fn hash(&self) -> u64 {

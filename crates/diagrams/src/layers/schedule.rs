@@ -3,7 +3,7 @@
 use super::params::{ByzantineBehaviour, Params, Scheduler, Subject};
 use super::protocol::{Msg, Protocol, State};
 use super::setup::{ROUND, STEP, byzantine};
-use machine::{NodeId, NodeSet};
+use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::MessageClaim;
 use sim::{Delay, Intervention, Network, PlannedIntervention, Setup, UnstablePeriod, World};
 
@@ -21,6 +21,8 @@ pub fn network(params: &Params) -> Network {
     network.loss = params.loss;
     if params.how == ByzantineBehaviour::Late {
         let (n, byzantine) = (params.processes, byzantine(params));
+        // Links are numbered `from * n + to`. Those from a Byzantine node get kind 1, which selects
+        // this second, slower delay.
         network.delays.push(Delay::Uniform(STEP * 3, STEP * 13));
         network.kinds =
             (0..n * n).map(|link| byzantine.contains(NodeId((link / n) as u8)).into()).collect();
@@ -31,23 +33,25 @@ pub fn network(params: &Params) -> Network {
 /// Returns the planned interventions, which act on the messages in flight and crash processes.
 pub fn plan(params: &Params) -> Vec<PlannedIntervention<Protocol>> {
     let mut plan = Vec::new();
-    let mut add = |count: u64, first, every: machine::Time, action| {
+    let mut repeat = |count: u64, start, interval: Time, choose| {
         plan.extend(
-            (0..count).map(|at| PlannedIntervention { at: every * at + first, choose: action }),
+            (0..count).map(|index| PlannedIntervention { at: interval * index + start, choose }),
         );
     };
-    let (steps, none) = (params.length, machine::Time::ZERO);
+    let steps = params.length;
     match (params.show, params.scheduler) {
-        (Subject::Flood, _) => add(params.bad, STEP / 4, ROUND, crash_minimum_holders),
+        (Subject::Flood, _) => repeat(params.bad, STEP / 4, ROUND, crash_minimum_holders),
         (Subject::Local, Scheduler::RoundRobin) if params.ordered => {
-            add(steps, none, STEP, delay_local_coin);
+            repeat(steps, Time::ZERO, STEP, delay_local_coin);
         }
-        (Subject::Local, Scheduler::Adversary) => add(steps, none, STEP, delay_local_coin),
-        (Subject::Coin, Scheduler::Adversary) => add(steps, none, STEP, attack_common_coin),
-        (_, Scheduler::Adversary) => add(steps, none, STEP, split_votes),
+        (Subject::Local, Scheduler::Adversary) => repeat(steps, Time::ZERO, STEP, delay_local_coin),
+        (Subject::Coin, Scheduler::Adversary) => {
+            repeat(steps, Time::ZERO, STEP, attack_common_coin);
+        }
+        (_, Scheduler::Adversary) => repeat(steps, Time::ZERO, STEP, split_votes),
         _ => {}
     }
-    add(params.down, STEP * params.crash_step - STEP / 2, none, crash_next);
+    repeat(params.down, STEP * params.crash_step - STEP / 2, Time::ZERO, crash_next);
     machine::sort_by_key(&mut plan, |planned| planned.at);
     plan
 }
@@ -67,7 +71,8 @@ fn split_votes(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Interven
         else {
             return false;
         };
-        flight.sent == world.now() && (value == 1) != (2 * flight.to.index() < setup.nodes)
+        let is_to_first_half = 2 * flight.to.index() < setup.nodes;
+        flight.sent == world.now() && (value == 1) != is_to_first_half
     });
     delayed.map(|flight| Intervention::Delay { id: flight.id, by: STEP * 2 }).collect()
 }
@@ -75,6 +80,7 @@ fn split_votes(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Interven
 /// Delays messages to exploit a common coin that is revealed too early.
 fn attack_common_coin(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
     let Protocol::Coin(system) = &setup.machine else { return Vec::new() };
+    // `normalize` allows this attack only with four processes.
     let states = [0, 1, 2, 3].map(|node| match world.state(NodeId(node))? {
         State::Coin(state) => Some(state),
         _ => None,
@@ -85,20 +91,20 @@ fn attack_common_coin(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<I
     });
     let (ids, in_flight): (Vec<_>, Vec<_>) = in_flight.unzip();
     let delayed = system.machine.withheld_messages(&states, &in_flight).into_iter();
-    delayed.map(|at| Intervention::Delay { id: ids[at], by: STEP }).collect()
+    delayed.map(|index| Intervention::Delay { id: ids[index], by: STEP }).collect()
 }
 
 /// Delays selected messages of the local-coin protocol until after the others of their step.
 fn delay_local_coin(world: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
     let Protocol::Local(system) = &setup.machine else { return Vec::new() };
-    let new = world.in_flight_messages().filter(|flight| flight.sent == world.now());
-    let new = new.filter_map(|flight| match flight.msg {
+    let just_sent = world.in_flight_messages().filter(|flight| flight.sent == world.now());
+    let just_sent = just_sent.filter_map(|flight| match flight.msg {
         Msg::Local(msg) => Some((flight.id, (flight.to, msg))),
         _ => None,
     });
-    let (ids, sent): (Vec<_>, Vec<_>) = new.unzip();
+    let (ids, sent): (Vec<_>, Vec<_>) = just_sent.unzip();
     let delayed = system.machine.withheld_messages(&sent).into_iter();
-    delayed.map(|at| Intervention::Delay { id: ids[at], by: STEP / 2 }).collect()
+    delayed.map(|index| Intervention::Delay { id: ids[index], by: STEP / 2 }).collect()
 }
 
 /// Crashes the only processes that know the smallest values, starting with the last process. Each
@@ -107,13 +113,14 @@ fn crash_minimum_holders(world: &World<Protocol>, setup: &Setup<Protocol>) -> Ve
     let Protocol::Flood(rounds) = &setup.machine else { return Vec::new() };
     let k = usize::from(rounds.protocol.k);
     let round = (world.now().as_us() / ROUND.as_us()) as usize;
-    let mut all = Vec::new();
+    let mut interventions = Vec::new();
+    // Ranks count back from the last process. Each round crashes the next k ranks.
     for rank in (round * k..(round + 1) * k).filter(|rank| rank + k < setup.nodes) {
-        let [victim, next] = [rank, rank + k].map(|at| NodeId((setup.nodes - 1 - at) as u8));
+        let [victim, next] = [rank, rank + k].map(|rank| NodeId((setup.nodes - 1 - rank) as u8));
         let sent =
             world.in_flight_messages().filter(|flight| flight.from == victim && flight.to != next);
-        all.extend(sent.map(|flight| Intervention::Drop(flight.id)));
-        all.push(Intervention::Crash(victim));
+        interventions.extend(sent.map(|flight| Intervention::Drop(flight.id)));
+        interventions.push(Intervention::Crash(victim));
     }
-    all
+    interventions
 }

@@ -1,4 +1,5 @@
-//! Builds a workbench simulation from the parameters.
+//! Builds the simulation of the protocol that `params.show` selects, with its inputs, its Byzantine
+//! processes and its clocks.
 
 use super::atomic_commit::{AtomicCommit, COORDINATOR};
 use super::params::{
@@ -84,10 +85,9 @@ fn proposals(params: &Params) -> Vec<Option<Bit>> {
         _ => Bit::from(node < nodes / 2 + 1),
     };
     let single_source = matches!(params.show, Subject::Broadcast | Subject::Gossip);
-    let has_proposal = |node: usize| {
-        !matches!(params.show, Subject::Data | Subject::Close | Subject::Bank | Subject::Commit)
-            && (!single_source || node == 0)
-    };
+    let has_proposals =
+        !matches!(params.show, Subject::Data | Subject::Close | Subject::Bank | Subject::Commit);
+    let has_proposal = |node: usize| has_proposals && (!single_source || node == 0);
     (0..nodes).map(|node| has_proposal(node).then(|| proposal(node))).collect()
 }
 
@@ -98,18 +98,20 @@ pub fn byzantine(params: &Params) -> NodeSet {
     if !params.show.has_byzantine() {
         return NodeSet::default();
     }
-    let nth_node = |at: u8| if at.is_multiple_of(2) { at / 2 } else { nodes - 1 - at / 2 };
-    (0..byzantine).map(|at| NodeId(nth_node(at))).collect()
+    let nth_node = |rank: u8| if rank.is_multiple_of(2) { rank / 2 } else { nodes - 1 - rank / 2 };
+    (0..byzantine).map(|rank| NodeId(nth_node(rank))).collect()
 }
 
 fn protocol(params: &Params) -> Protocol {
     let inputs: Vec<Bit> = proposals(params).into_iter().map(Option::unwrap_or_default).collect();
-    let quorum = quorum(inputs.len()) - usize::from(params.quorum == QuorumSize::Small);
+    let safe_quorum = quorum(inputs.len());
+    let quorum = if params.quorum == QuorumSize::Small { safe_quorum - 1 } else { safe_quorum };
     let timeout = STEP * params.timeout;
     let timer = match params.timer {
         TimerStart::Request => ViewTimer::AfterRequest,
         TimerStart::Quorum => ViewTimer::AfterQuorum,
     };
+    // The seed of the coins that all processes share.
     let coins = machine::hash_words(&[params.seed as u32]);
     match params.show {
         Subject::HotStuff => {
@@ -155,13 +157,15 @@ fn protocol(params: &Params) -> Protocol {
             };
             Protocol::Gossip(Gossip { inputs, exchange, round: STEP, rounds: params.length as u32 })
         }
-        Subject::Close => {
-            Protocol::Close(with_byzantine(params, ApproximateAgreement::new(values(params))))
-        }
+        Subject::Close => Protocol::Close(with_byzantine(
+            params,
+            ApproximateAgreement::new(approximate_inputs(params)),
+        )),
         Subject::Data if params.sends == ReplicationMode::Operations => {
             Protocol::Operations(OperationBasedCrdt(replicated(params, inputs)))
         }
         Subject::Data => Protocol::Data(replicated(params, inputs)),
+        // The map builds no simulation, and is listed only to complete the match.
         Subject::Pbft | Subject::Map => Protocol::Pbft(with_byzantine(
             params,
             Pbft { quorum, timer, ..Pbft::new(inputs, timeout) },
@@ -176,6 +180,7 @@ pub fn miners(params: &Params, inputs: Vec<Bit>) -> LongestChain {
         MiningAttack::Selfish => Attack::Selfish,
     };
     let miner_interval = STEP * params.every * params.processes;
+    // The mean time to find a block: for one honest miner, and for all attackers together.
     let intervals = (miner_interval, miner_interval / params.byzantine.max(1));
     LongestChain {
         inputs,
@@ -196,6 +201,7 @@ fn bank(params: &Params, inputs: Vec<Bit>) -> Bank {
 }
 
 fn commit(params: &Params) -> AtomicCommit {
+    // The coordinator, process 0, has no vote. The last `vetoes` participants vote no.
     let votes =
         (1..params.processes).map(|node| Bit::from(node + params.vetoes < params.processes));
     let (timeout, retry) = (STEP * params.timeout, STEP * RETRY_STEPS);
@@ -222,7 +228,7 @@ fn clocks(params: &Params) -> Vec<Clock> {
 }
 
 /// Returns the inputs of approximate agreement in hundredths, evenly spaced in ascending order.
-pub fn values(params: &Params) -> Vec<u32> {
+pub fn approximate_inputs(params: &Params) -> Vec<u32> {
     let last = params.processes as u32 - 1;
     (0..=last).map(|node| node * INPUT_MAX / last).collect()
 }

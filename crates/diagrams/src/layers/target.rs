@@ -9,7 +9,7 @@ targets! {
         /// The tab of a layer, by index.
         Layer(usize) = "layer",
         /// A node of the map, by id.
-        Place(&'a str) = "place",
+        Node(&'a str) = "place",
         /// The implementations that do not fit the main picture, by the id of their limit.
         More(&'a str) = "more",
         /// An edge of the map, by index.

@@ -25,6 +25,10 @@ pub use monitors::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY};
 
 /// The number of steps by which the user can delay a message.
 const DELAY_STEPS: u64 = 5;
+/// The length that the picture assumes for a run whose end is not known yet.
+const ASSUMED_RUN_STEPS: u64 = 14;
+/// The largest number of steps that the picture shows at once.
+const WINDOW_STEPS_MAX: u64 = 24;
 
 /// The style of a proposal.
 pub const PROPOSAL: MessageStyle = MessageStyle {
@@ -89,6 +93,7 @@ impl<'a> Workbench<'a> {
             Subject::Bank => "withdrawal",
             _ => "view",
         };
+        // The present and the past tense.
         let decision_verb = match self.params.show {
             Subject::Pbft if self.params.has_log() => ["ends its log with", "ended its log with"],
             Subject::Broadcast => ["delivers", "delivered"],
@@ -113,7 +118,7 @@ impl<'a> Workbench<'a> {
         } else {
             VOTE
         };
-        let look = |msg: &Msg, _: Time| match msg.claim() {
+        let message_style = |msg: &Msg, _: Time| match msg.claim() {
             // These protocols send all-to-all messages, so they use the lighter style.
             _ if matches!(msg, Msg::Close(_) | Msg::Flood(_)) => vote,
             MessageClaim::Proposal(_) => PROPOSAL,
@@ -122,14 +127,15 @@ impl<'a> Workbench<'a> {
             MessageClaim::None => OTHER,
         };
         let gst = (self.params.gst > 0).then(|| STEP * self.params.gst);
-        let duration = figure::run::Run::known_end(self.run).unwrap_or(STEP * 14);
+        let duration = figure::run::Run::known_end(self.run).unwrap_or(STEP * ASSUMED_RUN_STEPS);
         // The lanes keep a tenth of their window ahead of the playhead.
-        let window = (duration * 10 / 9).min(STEP * 24);
+        let window = (duration * 10 / 9).min(STEP * WINDOW_STEPS_MAX);
         let (title, phases) = match self.params.show {
             Subject::Commit => ("Two-phase commit with coordinator A", self.commit_bands()),
             show => (show.title(), Vec::new()),
         };
-        let (narrator, holds) = (self.narrator(), |node| self.lane_caption(node));
+        let narrator = self.narrator();
+        // Views are numbered from 0, and rounds from 1. The other protocols have neither.
         let first_round = match self.params.show {
             Subject::Pbft | Subject::HotStuff => Some(0),
             _ => (narrator.round_noun == "round").then_some(1),
@@ -140,9 +146,9 @@ impl<'a> Workbench<'a> {
             steps: true,
             first_round,
             title,
-            message_style: &look,
+            message_style: &message_style,
             gst,
-            value_caption: &holds,
+            value_caption: &|node| self.lane_caption(node),
         }
         .draw_with_phases(area, scene, phases);
     }
@@ -182,33 +188,39 @@ impl<'a> Workbench<'a> {
 
     /// Returns the actions for a message in flight, a process or the whole run.
     pub fn menu(self, names: NodeNames, target: &Target) -> Vec<MenuItem> {
-        let (world, offer) =
-            (self.run.playhead(), |intervention| menu::intervention_item(names, &intervention));
+        let world = self.run.playhead();
+        let menu_item = |intervention| menu::intervention_item(names, &intervention);
         match target.decode() {
             Some(RunTarget::Message(id)) => {
-                let found = self.narrator().message(id).filter(|found| found.until > self.now);
-                let Some(id) = found.map(|found| MsgId(found.id)) else { return Vec::new() };
-                let mut delay = offer(Intervention::Delay { id, by: STEP * DELAY_STEPS });
+                let in_flight =
+                    self.narrator().message(id).filter(|in_flight| in_flight.until > self.now);
+                let Some(id) = in_flight.map(|in_flight| MsgId(in_flight.id)) else {
+                    return Vec::new();
+                };
+                let mut delay = menu_item(Intervention::Delay { id, by: STEP * DELAY_STEPS });
                 delay.label = format!("Delay the message by {DELAY_STEPS} steps");
-                vec![delay, offer(Intervention::Deliver(id)), offer(Intervention::Drop(id))]
+                vec![delay, menu_item(Intervention::Deliver(id)), menu_item(Intervention::Drop(id))]
             }
             Some(RunTarget::Process(name)) => {
                 let Some(node) = menu::process_named(names, name) else { return Vec::new() };
-                let [first, second] = menu::of_process(world, node).map(offer);
-                let partition = offer(Intervention::Partition(vec![NodeSet::from_iter([node])]));
+                let [first, second] = menu::of_process(world, node).map(menu_item);
+                let partition =
+                    menu_item(Intervention::Partition(vec![NodeSet::from_iter([node])]));
                 if world.state(node).is_some() {
                     vec![first, second, partition]
                 } else {
+                    // A crashed process can only restart. `second` would also wipe its disk, which
+                    // this diagram does not allow.
                     vec![first]
                 }
             }
             _ if target.is_empty() => {
-                let mut all = vec![MenuItem::in_menu(
+                let mut items = vec![MenuItem::in_menu(
                     Action::Set("show=map".to_owned()),
                     "Return to the map",
                 )];
-                all.extend(world.blocked_links().any().then(|| offer(Intervention::Heal)));
-                all
+                items.extend(world.blocked_links().any().then(|| menu_item(Intervention::Heal)));
+                items
             }
             _ => Vec::new(),
         }
@@ -216,11 +228,12 @@ impl<'a> Workbench<'a> {
 
     /// Returns the picture as a table with a row for each process.
     pub fn text_alternative(self) -> TextAlternative {
-        let (narrator, is_commit) = (self.narrator(), self.params.show == Subject::Commit);
+        let narrator = self.narrator();
+        let is_commit = self.params.show == Subject::Commit;
         let row = |node: NodeId| {
             let proposal = narrator.record().proposals[node.index()];
-            let none = if is_commit { self.describe_vote(node) } else { "nothing" };
-            let proposal = proposal.map_or(none.to_owned(), |value| value.to_string());
+            let without_proposal = if is_commit { self.describe_vote(node) } else { "nothing" };
+            let proposal = proposal.map_or(without_proposal.to_owned(), |value| value.to_string());
             let state = self
                 .run
                 .playhead()

@@ -1,4 +1,7 @@
 //! Configures the quorum register, and provides its menus, verdicts, metrics and tasks.
+//!
+//! The register is that of Attiya, Bar-Noy and Dolev (ABD). Some results come from its run. Others,
+//! such as the overlap and the load, follow from the quorums alone: see [`QuorumAnalysis`].
 
 use super::ENTRY;
 use super::draw::Picture;
@@ -27,6 +30,9 @@ use sim::Intervention;
 /// The verdict that no read can miss a completed write.
 pub const OVERLAP: Claim = ("meet", "read and write quorums overlap");
 
+/// The index of the view with the main picture.
+const OVERLAP_VIEW: usize = 0;
+
 /// The quorums diagram.
 #[derive(Default)]
 pub struct Register {
@@ -50,6 +56,7 @@ fn register(settings: &Settings, analysis: &QuorumAnalysis) -> Abd {
         },
         // The last replicas are Byzantine. No client connects to them if there are enough others.
         byzantine: (replicas - settings.byzantine as u8..replicas).map(NodeId).collect(),
+        // Only unsigned values have to be outvoted, because signed ones cannot be forged.
         tolerates: if settings.system == QuorumKind::Masking && !settings.signed {
             settings.tolerated as u8
         } else {
@@ -98,7 +105,7 @@ impl ClusterDiagram for Register {
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        if frame.view == Some(0) {
+        if frame.view == Some(OVERLAP_VIEW) {
             scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
             self.row = Some(overlap::draw(&context, scene));
         } else {
@@ -117,6 +124,7 @@ impl ClusterDiagram for Register {
         headline(params.texts.analysis(), report, verdicts)
     }
 
+    /// A loop around replicas adds a custom quorum, or else partitions them from the rest.
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let row = self.row?;
         let inside = Some(row.inside(trail)).filter(|inside| !inside.is_empty())?;
@@ -179,15 +187,18 @@ impl ClusterDiagram for Register {
         metrics
     }
 
+    /// Returns the id of each task in the lesson, with true if the user has completed it.
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let (settings, analysis) = (&params.values, params.texts.analysis());
         let all = NodeSet::first(settings.replicas as usize);
         let reads_need = |node: NodeId| !analysis.reads.is_quorum(all.without(node));
+        // Every read quorum contains the only writer, without simply containing all replicas.
         let reads_need_writer =
             settings.single_writer && reads_need(NodeId(0)) && !all.iter().all(reads_need);
         let overlaps = overlap_verdict(analysis).status == VerdictStatus::Holds;
-        let reads = report.latencies(|_, op| matches!(op, Op::Read(_))).len();
-        let holds = reads > 5 && report.linearizability().status == VerdictStatus::Holds;
+        let read_count = report.latencies(|_, op| matches!(op, Op::Read(_))).len();
+        let is_linearizable =
+            read_count > 5 && report.linearizability().status == VerdictStatus::Holds;
         let accepted_forgery = report.invariants().any(|verdict| {
             verdict.id == "nothing-forged" && verdict.status == VerdictStatus::Violated
         });
@@ -195,13 +206,17 @@ impl ClusterDiagram for Register {
             ("miss", !overlaps && report.has_stale_read()),
             (
                 "strict",
-                settings.write_back == WriteBack::Never && reads_need_writer && overlaps && holds,
+                settings.write_back == WriteBack::Never
+                    && reads_need_writer
+                    && overlaps
+                    && is_linearizable,
             ),
-            ("light", analysis.load[0] < 0.5 && overlaps && holds),
+            ("light", analysis.read_load < 0.5 && overlaps && is_linearizable),
             ("forged", settings.system == QuorumKind::Masking && accepted_forgery),
         ]
     }
 
+    /// Adds the replicas inside a drawn loop as a quorum, if the quorums are custom.
     fn loop_action(&self, params: &Params, inside: NodeSet) -> Option<Action> {
         let is_custom = params.values.system == QuorumKind::Custom;
         is_custom.then(|| Action::Set(params.texts.query_adding(params.values.drawn, inside)))
@@ -247,12 +262,12 @@ fn headline(
         matches!(operation.op, Op::Read(_)) && operation.answered_by(report.now)
     };
     let reads = report.operations().iter().filter(is_read).count();
-    let last = report
+    let last_read_latency = report
         .operations()
         .iter()
         .rfind(is_read)
         .and_then(|operation| Some(operation.ended? - operation.invoked));
-    let latency_note = last.map_or_else(String::new, |time| {
+    let latency_note = last_read_latency.map_or_else(String::new, |time| {
         format!(" The last read took {}.", scene::number::duration(time.as_us()))
     });
     let summary = format!("Stale reads so far: 0 of {reads}.{latency_note}");
@@ -270,14 +285,20 @@ fn headline(
 /// operations overlap.
 fn latency_metrics(params: &Params, report: &ClusterReport<'_>) -> [Metric; 4] {
     let config = cluster_config(params);
-    let predictions = config.round_trips().into_iter().map(|(home_round_trip, replicas)| {
-        let (abd, replicas) = (&config.server, &replicas);
-        let predictions = [abd.read_latency(replicas, true), abd.write_latency(replicas)];
-        predictions.map(|predicted| predicted.map(|predicted| home_round_trip + predicted))
-    });
+    let predictions =
+        config.round_trips().into_iter().map(|(home_round_trip, peer_round_trips)| {
+            let replicas_agree = true;
+            let predictions = [
+                config.server.read_latency(&peer_round_trips, replicas_agree),
+                config.server.write_latency(&peer_round_trips),
+            ];
+            predictions.map(|predicted| predicted.map(|predicted| home_round_trip + predicted))
+        });
     let predictions: Vec<[Option<Time>; 2]> = predictions.collect();
     let predicted = |operation: &ClientOperation, writes: bool| {
-        predictions[operation.id.client.index() - config.servers as usize][usize::from(writes)]
+        let client_index = operation.id.client.index() - config.servers as usize;
+        let [read, write] = predictions[client_index];
+        if writes { write } else { read }
     };
     let median = |id, label, times: &[Time]| {
         Metric::ms(id, label, percentile(times, Ratio::percent(50)).map(us)).decimals(1)
@@ -310,38 +331,39 @@ fn system_metrics(analysis: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
         Metric::count("shared", "smallest overlap", shared as u64),
         Metric::count("survives", "failures tolerated", reads.min(writes).into())
             .note(format!("{reads} for reads, {writes} for writes")),
-        percent("load", "load on the busiest replica", analysis.load[1], 1),
+        percent("load", "load on the busiest replica", analysis.load, 1),
     ];
-    let capacity = Some(1.0 / analysis.load[1]);
+    let capacity = Some(1.0 / analysis.load);
+    let [read_availability, write_availability] = analysis.availability;
     let secondary = [
-        percent("read-load", "read load on the busiest replica", analysis.load[0], 1),
+        percent("read-load", "read load on the busiest replica", analysis.read_load, 1),
         Metric::new("capacity", "capacity relative to one replica", capacity).decimals(2),
-        percent("reads-up", "read availability", analysis.availability[0], 4),
-        percent("writes-up", "write availability", analysis.availability[1], 4),
+        percent("reads-up", "read availability", read_availability, 4),
+        percent("writes-up", "write availability", write_availability, 4),
     ];
     (primary, secondary)
 }
 
 /// Checks that every read quorum overlaps every write quorum.
 fn overlap_verdict(analysis: &QuorumAnalysis) -> Verdict {
-    let id = OVERLAP.0;
+    let (id, holds_label) = OVERLAP;
     let Some(pair) = analysis.smallest_overlap else {
-        let (label, why) =
-            (OVERLAP.1.to_owned(), "There are too many quorums to compare.".to_owned());
-        return Verdict::new(id, label, VerdictStatus::Unknown, why);
+        let explanation = "There are too many quorums to compare.";
+        return Verdict::new(id, holds_label, VerdictStatus::Unknown, explanation);
     };
     let names =
         |nodes: NodeSet| nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ");
     let (read, write) = (names(pair.read), names(pair.write));
     let shared = names(pair.intersection());
-    let (label, status, why) = if shared.is_empty() {
-        let why = format!("The read quorum {read} misses a write that is stored only on {write}.");
-        ("a read can miss a write", VerdictStatus::Violated, why)
+    let (label, status, explanation) = if shared.is_empty() {
+        let explanation =
+            format!("The read quorum {read} misses a write that is stored only on {write}.");
+        ("a read can miss a write", VerdictStatus::Violated, explanation)
     } else {
-        let why = format!(
+        let explanation = format!(
             "Every read quorum overlaps every write quorum. The smallest overlap is {shared}, between {read} and {write}."
         );
-        (OVERLAP.1, VerdictStatus::Holds, why)
+        (holds_label, VerdictStatus::Holds, explanation)
     };
-    Verdict::new(id, label, status, why)
+    Verdict::new(id, label, status, explanation)
 }

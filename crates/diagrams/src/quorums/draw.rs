@@ -45,6 +45,7 @@ impl Picture<'_> {
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
         match frame.view {
             Some(STALENESS_VIEW) => self.draw_panel(STALENESS_PANEL, bounds, frame.zoom, scene),
+            // The list of views starts with the main picture, which is not a panel.
             Some(view) => self.draw_panel(view.saturating_sub(1), bounds, frame.zoom, scene),
             None => {
                 let cluster_width = (bounds.w * 0.45).round();
@@ -55,9 +56,9 @@ impl Picture<'_> {
                     if has_curve { (0.3, 0.32) } else { (0.5, 0.5) };
                 let (top, below) = right.split_top((bounds.h * messages_share).round());
                 let (middle, bottom) = below.split_top((bounds.h * history_share).round());
-                let areas = [left, top, middle, bottom];
-                for (panel, area) in areas.into_iter().take(3 + usize::from(has_curve)).enumerate()
-                {
+                let areas: &[Rect] =
+                    if has_curve { &[left, top, middle, bottom] } else { &[left, top, middle] };
+                for (panel, &area) in areas.iter().enumerate() {
                     self.draw_panel(panel, area, frame.zoom, scene);
                 }
                 let hairline = Style::stroke(Token::Line, 1.25);
@@ -66,7 +67,8 @@ impl Picture<'_> {
                     Point::new(left.right(), bounds.h),
                     hairline,
                 );
-                for area in areas.into_iter().skip(2).take(1 + usize::from(has_curve)) {
+                // Each panel below `top` has a line above it.
+                for area in &areas[2..] {
                     scene.line(Point::new(area.x, area.y), Point::new(bounds.w, area.y), hairline);
                 }
             }

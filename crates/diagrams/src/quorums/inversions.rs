@@ -26,8 +26,9 @@ const RUNS: u64 = 100;
 /// A search for inversions in many short runs that use the same quorums without write-back.
 #[derive(Default)]
 pub struct InversionSearch {
-    /// The user's latest parameters. `search_params` holds the search parameters derived from them.
+    /// The user's latest parameters.
     user_params: Option<Params>,
+    /// The result of [`stress_params`] for them. Many changes by the user leave it the same.
     search_params: Option<Params>,
     search: Option<ViolationSearch<u64, Abd>>,
 }
@@ -87,6 +88,7 @@ fn counterexample_query(params: &Params) -> Option<String> {
         let needed = quorum.contains(writer) && !reads.is_quorum(quorum.without(writer));
         needed.then_some(quorum)
     })?;
+    // The second read needs a quorum without the writer.
     if params.values.system == QuorumKind::Masking || !reads.is_quorum(others) {
         return None;
     }
@@ -97,6 +99,9 @@ fn counterexample_query(params: &Params) -> Option<String> {
         .collect();
     // Client 1 writes twice, and a partition interrupts its second write. Client 2 reads from
     // `first_quorum`. The writer is then isolated again, and client 3 reads.
+    //
+    // In the link, `icN-1` is a write by client N and `icN-0` a read. `pA` isolates A, `kAB` cuts
+    // the link between A and B, and `h` heals the network. The time in seconds follows `@`.
     Some(format!(
         "{SCRIPTED_SETTINGS}&ev=ic1-1@0.05,ic1-1@0.3,p{writer}@0.345,h@0.37,{link_failures}ic2-0@0.4,h@0.5,p{writer}@0.5,ic3-0@0.55,h@0.7"
     ))
@@ -109,6 +114,7 @@ fn stress_params(params: &Params) -> Params {
         let result = stressed.set_text(id, text);
         debug_assert!(result.is_ok(), "{result:?}");
     }
+    // The search has its own seeds, so a change of the user's seed must not restart it.
     stressed.values.seed = 0;
     super::system::normalize(&mut stressed);
     stressed
@@ -129,7 +135,8 @@ const LOOKBACK: usize = 64;
 /// Counts the reads that returned an older value than a read that had ended before they began.
 ///
 /// A value is older than another if its write had ended before the other's began, or if it had been
-/// read before the read of the other one began.
+/// read before the read of the other one began. A value never counts as newer if its write had
+/// ended before the other's began.
 pub fn count(report: &ClusterReport<'_>) -> u64 {
     let write = |operation: &ClientOperation| match operation.op {
         Op::Write(_, value) => {
@@ -141,7 +148,11 @@ pub fn count(report: &ClusterReport<'_>) -> u64 {
     machine::sort_by_key(&mut writes, |(value, ..)| *value);
     let write_times = |value: Value| {
         let index = writes.binary_search_by_key(&value, |(value, ..)| *value);
-        index.map_or((Time::ZERO, Time::ZERO), |index| (writes[index].1, writes[index].2))
+        // A value that no client wrote, such as the initial one, counts as written at time zero.
+        index.map_or((Time::ZERO, Time::ZERO), |index| {
+            let (_, began, ended) = writes[index];
+            (began, ended)
+        })
     };
     let read = |operation: &ClientOperation| match operation.ended_by(report.now)? {
         Outcome::Read(value, _) => {
@@ -153,16 +164,19 @@ pub fn count(report: &ClusterReport<'_>) -> u64 {
     };
     let reads: Vec<_> = report.operations().iter().filter_map(read).collect();
     let is_inversion = |index: &usize| {
-        let (read, before) = (&reads[*index], &reads[index.saturating_sub(LOOKBACK)..*index]);
-        let same = before.iter().filter(|other| other.value == read.value);
-        let first_read_ended = same.map(|other| other.ended).min().unwrap_or(Time::MAX);
+        let read = &reads[*index];
+        let earlier_reads = &reads[index.saturating_sub(LOOKBACK)..*index];
+        let reads_of_same_value = earlier_reads.iter().filter(|other| other.value == read.value);
+        let first_read_ended =
+            reads_of_same_value.map(|other| other.ended).min().unwrap_or(Time::MAX);
+        // The time by which the value of `read` had certainly taken effect.
         let visible_since = first_read_ended.min(read.write_ended);
         let is_newer = |other: &CompletedRead| {
             let written_later = read.write_ended < other.write_began;
             let read_later = visible_since < other.began && other.write_ended >= read.write_began;
             written_later || read_later
         };
-        before
+        earlier_reads
             .iter()
             .filter(|other| other.ended < read.began && other.value != read.value)
             .any(is_newer)

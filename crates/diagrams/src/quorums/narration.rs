@@ -23,9 +23,11 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
     let mut cues = vec![Cue::new(Time::ZERO, introduction)];
     // These replicas never catch up on their own, so a heal has no outcome.
     cues.extend(narrator.faults().into_iter().filter(|cue| !cue.is_outcome));
-    let (requested, round_trips) =
-        (request_cues::requested(&narrator, report), cluster_config(params).round_trips());
+    let requested = request_cues::requested(&narrator, report);
+    let round_trips = cluster_config(params).round_trips();
     cues.extend(request_cues::steady_traffic(&narrator, &requested));
+    // Each request by the user has up to three cues: it is sent, its replica gathers a quorum, and
+    // the response arrives.
     for operation in requested {
         let request = request_cues::request(report, operation);
         let (home_round_trip, _) = round_trips[operation.id.client.index() - n as usize];
@@ -75,6 +77,7 @@ fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperati
     let (Op::Read(key), Outcome::Read(value, _)) = (read.op, read.outcome?) else { return None };
     let write = report.operations().iter().find(|operation| operation.op == Op::Write(key, value));
     let (cause, name) = match (report.newer_value(read), write) {
+        // No client wrote the value, and it is not the initial value 0.
         (_, None) if value != 0 => ("a Byzantine replica forged it".to_owned(), "forged read"),
         (Some((_, newer)), _) => {
             (format!("its quorum has missed the newer {}", assignment(key, newer)), "stale read")

@@ -1,6 +1,17 @@
 //! The main picture: the replicas in a row, inside a write quorum that extends upwards and a read
-//! quorum that extends downwards. Clients with even numbers are at the top, and the others at the
-//! bottom.
+//! quorum that extends downwards. Clients alternate between a bottom row and a top row, and a
+//! footer states whether all quorums overlap.
+//!
+//! Each quorum is a region in the shape of a comb. Its *spine* lies beside the row and holds the
+//! label. Its *teeth* reach across the row and cover the members. This write quorum is A, B and D:
+//!
+//! ```text
+//! +---------------+  spine_outer
+//! | Write quorum  |
+//! |       +---+   |  spine_inner
+//! | A   B | C | D |
+//! +-------+   +---+  tooth_tip
+//! ```
 
 use super::diagram::Register;
 use super::draw::{READ, WRITE};
@@ -14,6 +25,7 @@ use crate::kit::row_traffic::RowTraffic;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::Op;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use std::cmp::Ordering;
 
 /// The width and the height below which the picture uses smaller margins and text.
 const NARROW_WIDTH: f32 = 560.0;
@@ -23,6 +35,9 @@ const TALL_HEIGHT: f32 = 400.0;
 /// The preferred and the largest space above and below the replicas.
 const ROW_PADDING: f32 = 38.0;
 const ROW_PADDING_MAX: f32 = 44.0;
+/// The limits of a replica's radius.
+const RADIUS_MIN: f32 = 3.0;
+const RADIUS_MAX: f32 = 58.0;
 /// The distance from the top of the replicas to the lane in which messages travel.
 const MESSAGE_LANE_GAP: f32 = 27.0;
 /// The largest corner radius of a quorum's region.
@@ -31,6 +46,7 @@ const CORNER_RADIUS: f32 = 22.0;
 /// circle.
 const KAPPA: f32 = 0.55;
 
+/// The run to draw, and the layout of the picture.
 struct Overlap<'a> {
     context: &'a DrawContext<'a, Register>,
     row: ReplicaRow,
@@ -49,22 +65,18 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
         ..TALL_HEIGHT => (38.0, 10.0, 26.0, 26.0),
         _ => (46.0, 22.0, 38.0, 36.0),
     };
-    let area = scene.bounds().inset(if narrow { 6.0 } else { 24.0 }, 6.0);
-    let (body, footer) = area.split_top((area.h - footer_height).max(0.0));
+    let content = scene.bounds().inset(if narrow { 6.0 } else { 24.0 }, 6.0);
+    let (body, footer) = content.split_top((content.h - footer_height).max(0.0));
     let (top, rest) = body.split_top(client_height);
-    let bottom = rest.split_top((rest.h - client_height).max(0.0)).1;
-    let middle = body.inset(0.0, client_height + gap + label_height);
+    let (_, bottom) = rest.split_top((rest.h - client_height).max(0.0));
+    let between_labels = body.inset(0.0, client_height + gap + label_height);
     let count = context.params.values.replicas as usize;
-    let radius_share = if narrow { 0.35 } else { 0.31 };
-    // In a low picture, the replicas' labels matter more than the space around the replicas.
-    let radius_max = (middle.h / 2.0 - ROW_PADDING).max((middle.h / 2.0 - 4.0).min(24.0));
-    let radius = (middle.w / count as f32 * radius_share).min(radius_max).clamp(3.0, 58.0);
-    let area = middle.inset(0.0, (middle.h / 2.0 - radius - ROW_PADDING_MAX).max(0.0));
-    let row = ReplicaRow { area, count, radius, tags_stale: true };
+    let row = lay_out_replicas(between_labels, count, narrow);
     let font_size = if narrow || scene.height < LOW_HEIGHT { 14.0 } else { 16.0 };
     let picture = Overlap { context, row, label_height, client_rows: [bottom, top], font_size };
 
     let report = context.monitor.report(context.run, context.monitor.snapshot().at);
+    // The picture shows the quorums of recent requests, or an example if there is no recent write.
     let [read, write] = match selection::used(context, report.operations()) {
         [_, None] => selection::example(context),
         used => used,
@@ -74,25 +86,40 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
             picture.draw_region(scene, quorum, is_write);
         }
     }
-    let failed = row.draw_partitions(context.monitor, scene);
+    let failed_links = row.draw_partitions(context.monitor, scene);
     let clients = picture.place_clients();
-    let lane = area.center().y - radius - MESSAGE_LANE_GAP;
+    let lane = row.area.center().y - row.radius - MESSAGE_LANE_GAP;
     let traffic =
         RowTraffic { monitor: context.monitor, row, clients: &clients, lane, listener: None };
     let flights = traffic.draw_paths(scene);
     let honest = NodeSet::first(count.saturating_sub(context.params.values.byzantine as usize));
-    row.draw(context.monitor, context.run, NodeSet::first(count).minus(honest), scene);
+    let byzantine = NodeSet::first(count).minus(honest);
+    row.draw(context.monitor, context.run, byzantine, scene);
     if let (Some(read), Some(write)) = (read, write) {
         picture.label_intersection(scene, read.members.intersection(write.members));
     }
     for &client in &clients {
         draw_client(context.monitor, context.run, client, scene);
     }
-    picture.label_faults(scene, &failed, &clients);
+    picture.label_faults(scene, &failed_links, &clients);
     draw_rule(scene, context.params, footer, font_size);
     traffic.draw_client_links(scene);
     traffic.draw_labels(context.run, &flights, scene);
     row
+}
+
+/// Lays out `count` replicas in a row across the middle of `available`.
+fn lay_out_replicas(available: Rect, count: usize, narrow: bool) -> ReplicaRow {
+    let column_width = available.w / count as f32;
+    let radius_for_width = column_width * if narrow { 0.35 } else { 0.31 };
+    let half_height = available.h / 2.0;
+    let padded_radius = half_height - ROW_PADDING;
+    // In a low picture, the padding gives way so that the replicas' labels stay legible.
+    let legible_radius = (half_height - 4.0).min(24.0);
+    let radius_for_height = padded_radius.max(legible_radius);
+    let radius = radius_for_width.min(radius_for_height).clamp(RADIUS_MIN, RADIUS_MAX);
+    let excess_padding = (half_height - radius - ROW_PADDING_MAX).max(0.0);
+    ReplicaRow { area: available.inset(0.0, excess_padding), count, radius, tags_stale: true }
 }
 
 impl Overlap<'_> {
@@ -114,13 +141,11 @@ impl Overlap<'_> {
         }
     }
 
-    /// Draws a quorum as a filled region, with a notch around each replica that is not a member.
+    /// Draws a quorum as a comb with its label. Adjacent members share a tooth.
     fn draw_region(&self, scene: &mut Scene, quorum: ShownQuorum<'_>, is_write: bool) {
         let (members, area) = (quorum.members, self.row.area);
         let extent = self.extent(members, is_write);
-        // The region is a comb. Its spine, with the label, lies between `back` and `notch`. Its
-        // teeth cover the members and end at `front`.
-        let (back, notch, front) = if is_write {
+        let (spine_outer, spine_inner, tooth_tip) = if is_write {
             (extent.y, area.y + 5.0, area.bottom())
         } else {
             (extent.bottom(), area.bottom() - 5.0, area.y)
@@ -129,26 +154,32 @@ impl Overlap<'_> {
         let mut corners = Vec::new();
         for node in members.iter() {
             let column = self.row.column(node.index()).inset(margin, 0.0);
-            if node.0 == 0 || !members.contains(NodeId(node.0 - 1)) {
-                corners.extend([notch, front].map(|y| Point::new(column.x, y)));
+            let starts_tooth = node.0 == 0 || !members.contains(NodeId(node.0 - 1));
+            let ends_tooth = !members.contains(NodeId(node.0 + 1));
+            if starts_tooth {
+                corners.extend([spine_inner, tooth_tip].map(|y| Point::new(column.x, y)));
             }
-            if !members.contains(NodeId(node.0 + 1)) {
-                corners.extend([front, notch].map(|y| Point::new(column.right(), y)));
+            if ends_tooth {
+                corners.extend([tooth_tip, spine_inner].map(|y| Point::new(column.right(), y)));
             }
         }
+        // The two outermost sides extend across the spine, and closing the polygon joins them.
         if let [first, .., last] = &mut corners[..] {
-            (first.y, last.y) = (back, back);
+            (first.y, last.y) = (spine_outer, spine_outer);
         }
         let outline = if is_write { WRITE } else { READ };
         let token = outline.stroke.unwrap_or(Token::Gray);
         rounded_polygon(scene, &corners, Style::fill(token).alpha(if is_write { 44 } else { 34 }));
         rounded_polygon(scene, &corners, outline);
 
-        let label_area =
-            Rect { y: if is_write { back } else { area.bottom() }, h: self.label_height, ..extent };
+        let label_area = Rect {
+            y: if is_write { spine_outer } else { area.bottom() },
+            h: self.label_height,
+            ..extent
+        };
         let labels = region_labels(self.context.params, quorum, is_write);
-        let (texts, style) =
-            (labels.each_ref().map(String::as_str), TextStyle::new(self.font_size));
+        let texts = labels.each_ref().map(String::as_str);
+        let style = TextStyle::new(self.font_size);
         first_fit(
             scene,
             label_area.inset(4.0, 0.0),
@@ -161,14 +192,15 @@ impl Overlap<'_> {
         scene.add_hit(hit.symbol(symbol));
     }
 
-    /// Labels the replicas that both quorums contain, or notes that there are none.
+    /// Outlines and labels the replicas that both quorums contain.
     fn label_intersection(&self, scene: &mut Scene, shared: NodeSet) {
         let style = TextStyle::new(self.font_size - 1.0).bold().middle();
         let y = self.row.area.center().y + self.row.radius + self.font_size + 1.0;
         for node in shared.iter() {
             let column = self.row.column(node.index());
             scene.circle(column.center(), self.row.radius + 1.5, Style::stroke(Token::Ink, 5.0));
-            let (at, texts) = (Point::new(column.center().x, y), ["in both quorums", "in both"]);
+            let at = Point::new(column.center().x, y);
+            let texts = ["in both quorums", "in both"];
             let bounds = column.inset(column.w * 0.08, 0.0);
             if let Some(label_area) = first_fit(scene, bounds, at, &texts, style) {
                 let label = format!("{node} is in both quorums");
@@ -182,7 +214,8 @@ impl Overlap<'_> {
     fn place_clients(&self) -> Vec<(NodeId, Rect)> {
         let snapshot = self.context.monitor.snapshot();
         let all_clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
-        let width = if self.client_rows[0].h < 32.0 { 190.0 } else { self.font_size * 9.5 };
+        let has_one_line = self.client_rows[0].h < 32.0;
+        let width = if has_one_line { 190.0 } else { self.font_size * 9.5 };
         let place_row = |side: usize| {
             let clients = all_clients.iter().skip(side).step_by(2).collect();
             self.row.place_clients(self.context.monitor, clients, self.client_rows[side], width)
@@ -190,12 +223,19 @@ impl Overlap<'_> {
         [place_row(0), place_row(1)].concat()
     }
 
-    /// Names the partition or the failed links, in a corner that no client occupies.
-    fn label_faults(&self, scene: &mut Scene, failed: &[[NodeId; 2]], clients: &[(NodeId, Rect)]) {
+    /// Labels a partition at an end of its line, and the failed links to the right of the clients.
+    /// Each label takes the first position at which it fits.
+    fn label_faults(
+        &self,
+        scene: &mut Scene,
+        failed_links: &[[NodeId; 2]],
+        clients: &[(NodeId, Rect)],
+    ) {
         if !self.context.monitor.snapshot().blocked_links.any() {
             return;
         }
         let style = TextStyle::new(14.0).bold().token(Token::Red);
+        // `draw_partitions` has added a hit region for the line, which gives its position.
         let partition_line = scene.hits.iter().find(|hit| hit.symbol == "cut").map(|hit| hit.rect);
         if let Some(line) = partition_line {
             let at = |y| Point::new(line.center().x, y);
@@ -208,15 +248,15 @@ impl Overlap<'_> {
                 first_fit(scene, scene.bounds(), at, &["partition"], style.middle())
             });
         }
-        if failed.is_empty() {
+        if failed_links.is_empty() {
             return;
         }
-        let texts = failed_link_labels(failed);
+        let texts = failed_link_labels(failed_links);
         _ = self.client_rows.iter().rev().find_map(|strip| {
             let taken = clients.iter().map(|(_, rect)| *rect).filter(|rect| rect.overlaps(*strip));
             let left = taken.map(|rect| rect.right() + 8.0).fold(strip.x, f32::max);
-            let (free, y) = (strip.split_left(left - strip.x).1, strip.center().y);
-            let at = Point::new(strip.right() - 4.0, y);
+            let (_, free) = strip.split_left(left - strip.x);
+            let at = Point::new(strip.right() - 4.0, strip.center().y);
             first_fit(scene, free, at, &[&texts[0], &texts[1]], style.end())
         });
     }
@@ -253,7 +293,8 @@ fn region_labels(params: &Params, quorum: ShownQuorum<'_>, is_write: bool) -> [S
 /// States whether every read quorum overlaps every write quorum.
 fn draw_rule(scene: &mut Scene, params: &Params, area: Rect, font_size: f32) {
     let Some(pair) = params.texts.analysis().smallest_overlap else { return };
-    let (settings, shared) = (&params.values, pair.intersection().len());
+    let settings = &params.values;
+    let shared = pair.intersection().len();
     let (claim, short) = if shared == 0 {
         ("a read quorum can miss a write quorum".to_owned(), "quorums can miss each other")
     } else {
@@ -262,7 +303,11 @@ fn draw_rule(scene: &mut Scene, params: &Params, area: Rect, font_size: f32) {
         (claim + " with every write quorum", "the quorums must overlap")
     };
     let (r, w, n) = (settings.read_quorum, settings.write_quorum, settings.replicas);
-    let relation = ["<", "=", ">"][usize::from(r + w >= n) + usize::from(r + w > n)];
+    let relation = match (r + w).cmp(&n) {
+        Ordering::Less => "<",
+        Ordering::Equal => "=",
+        Ordering::Greater => ">",
+    };
     let reason = if settings.system == QuorumKind::Counts {
         format!("R + W {relation} N ({r} + {w} {relation} {n}), so")
     } else {
@@ -270,8 +315,8 @@ fn draw_rule(scene: &mut Scene, params: &Params, area: Rect, font_size: f32) {
     };
     let texts = [format!("{reason} {claim}"), format!("{reason} {short}")];
     let (symbol, token) = if shared == 0 { ("missed", Token::Red) } else { ("", Token::Ink) };
-    let (at, style) =
-        (area.center().offset(0.0, 4.0), TextStyle::new(font_size).middle().token(token));
+    let at = area.center().offset(0.0, 4.0);
+    let style = TextStyle::new(font_size).middle().token(token);
     if let Some(label_area) = first_fit(scene, scene.bounds(), at, &[&texts[0], &texts[1]], style) {
         let hit = Hit::pointer_only(QuorumTarget::Caption("rule"), &*texts[0], label_area);
         scene.add_hit(hit.symbol(symbol));
@@ -282,9 +327,11 @@ fn draw_rule(scene: &mut Scene, params: &Params, area: Rect, font_size: f32) {
 fn rounded_polygon(scene: &mut Scene, corners: &[Point], style: Style) {
     let mut path = scene.path();
     for (index, &corner) in corners.iter().enumerate() {
-        let [start, end] = [corners.len() - 1, 1].map(|step| {
-            let other = corners[(index + step) % corners.len()];
-            corner.toward(other, (corner.distance(other) / 2.0).min(CORNER_RADIUS))
+        let previous = corners[(index + corners.len() - 1) % corners.len()];
+        let next = corners[(index + 1) % corners.len()];
+        // An arc takes at most half of each side, so that it cannot overlap the next arc.
+        let [start, end] = [previous, next].map(|neighbour| {
+            corner.toward(neighbour, (corner.distance(neighbour) / 2.0).min(CORNER_RADIUS))
         });
         path = if index == 0 { path.move_to(start) } else { path.line_to(start) };
         path = path.cubic_to(start.lerp(corner, KAPPA), end.lerp(corner, KAPPA), end);

@@ -43,6 +43,7 @@ pub fn example(context: &DrawContext<'_, Register>) -> [Option<ShownQuorum<'stat
     let settings = &context.params.values;
     let first = |count: u64| NodeSet::first(count as usize);
     let pair = if settings.system == QuorumKind::Counts {
+        // The last R replicas and the first W overlap least.
         let read = first(settings.replicas)
             .minus(first(settings.replicas.saturating_sub(settings.read_quorum)));
         Some(QuorumPair { read, write: first(settings.write_quorum) })

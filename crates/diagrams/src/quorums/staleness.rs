@@ -1,6 +1,7 @@
 //! Estimates how soon a read sees a write when quorums need not overlap.
 //!
-//! It uses both a closed form and Monte Carlo trials over the delays of production stores.
+//! Monte Carlo trials use the delays of production stores, in which a write keeps spreading after
+//! it is acknowledged. A closed form covers a *frozen* write, which stays on its W replicas.
 
 use super::params::{DelayProfile, QuorumKind, Settings};
 use super::target::{FrozenSample, QuorumTarget};
@@ -93,19 +94,23 @@ impl Staleness {
     /// Returns the probability of a stale read, and the time until almost all reads are fresh.
     pub fn metrics(&self, settings: &Settings) -> Vec<Metric> {
         let Some((sizes, ..)) = trial_key(settings) else { return Vec::new() };
-        // A frozen write stays on its W replicas and never spreads.
-        let frozen = Some(100.0 * sizes.stale_probability(1));
+        let frozen_stale_percent = Some(100.0 * sizes.stale_probability(1));
         let trials = self.trials.as_ref().filter(|_| self.key == trial_key(settings));
-        let missed = trials.map(|trials| 100.0 * (1.0 - trials.fresh_probability(0.0)));
-        let visible = trials.map(|trials| 1e3 * trials.t_visibility(VISIBLE_SHARE));
+        let missed_percent = trials.map(|trials| 100.0 * (1.0 - trials.fresh_probability(0.0)));
+        let visible_after_us = trials.map(|trials| 1e3 * trials.t_visibility(VISIBLE_SHARE));
         vec![
-            Metric::new("frozen", "stale reads if a write reaches only W replicas", frozen)
+            Metric::new(
+                "frozen",
+                "stale reads if a write reaches only W replicas",
+                frozen_stale_percent,
+            )
+            .decimals(1)
+            .unit("%"),
+            Metric::new("missed", "stale reads immediately after a write", missed_percent)
                 .decimals(1)
                 .unit("%"),
-            Metric::new("missed", "stale reads immediately after a write", missed)
-                .decimals(1)
-                .unit("%"),
-            Metric::ms("visible", "time until 99.9 % of reads are fresh", visible).decimals(1),
+            Metric::ms("visible", "time until 99.9 % of reads are fresh", visible_after_us)
+                .decimals(1),
         ]
     }
 
@@ -123,46 +128,44 @@ impl Staleness {
         let end = baseline.t_visibility(VISIBLE_SHARE).max(1.0);
         let QuorumSizes { n, r, w } = sizes;
         let sample = |index| freshness_sample(trials, end, index);
-        let frozen = 100.0 * (1.0 - sizes.stale_probability(1));
+        let frozen_fresh_percent = 100.0 * (1.0 - sizes.stale_probability(1));
         let frozen_sample = |index: u32, elapsed: f64| Sample {
             label: format!(
                 "{} % of reads would see a write that never spreads",
-                format_short(frozen)
+                format_short(frozen_fresh_percent)
             ),
             target: QuorumTarget::FrozenFreshness(FrozenSample(index)).into(),
-            ..Sample::at(elapsed, frozen)
+            ..Sample::at(elapsed, frozen_fresh_percent)
         };
         let baseline_sample = |index: u32| {
             let elapsed = end * f64::from(index) / f64::from(SEGMENTS);
             Sample::at(elapsed, 100.0 * baseline.fresh_probability(elapsed))
         };
-        let mut series = vec![
-            Series {
-                name: format!("R = {r}, W = {w}"),
-                trace: SeriesStyle::Curve,
-                shape: Shape::Circle,
-                token: Token::Blue,
-                samples: (0..=SEGMENTS).map(sample).collect(),
-            },
-            Series {
+        let mut series = vec![Series {
+            name: format!("R = {r}, W = {w}"),
+            trace: SeriesStyle::Curve,
+            shape: Shape::Circle,
+            token: Token::Blue,
+            samples: (0..=SEGMENTS).map(sample).collect(),
+        }];
+        if (r, w) != (1, 1) {
+            series.push(Series {
                 name: "R = 1, W = 1".to_owned(),
                 trace: SeriesStyle::Curve,
                 shape: Shape::Square,
                 token: Token::Orange,
                 samples: (0..=SEGMENTS).map(baseline_sample).collect(),
-            },
-            Series {
+            });
+        }
+        // Overlapping quorums never miss a write, even a frozen one, so they need no such line.
+        if r + w <= n {
+            series.push(Series {
                 name: "if only W replicas had the write".to_owned(),
                 trace: SeriesStyle::Expected,
                 shape: Shape::Diamond,
                 token: Token::Gray,
                 samples: vec![frozen_sample(0, 0.0), frozen_sample(1, end)],
-            },
-        ];
-        // Overlapping quorums never miss a write, however far it has spread.
-        series.truncate(if r + w > n { 2 } else { 3 });
-        if (r, w) == (1, 1) {
-            series.remove(1);
+            });
         }
         let x = Axis::linear("time since the write was acknowledged (ms)", (0.0, end), 6);
         let y = Axis::linear("", (0.0, 100.0), 4);

@@ -1,5 +1,8 @@
 //! Builds the quorum system from the parameters, and computes its overlap, resilience, availability
 //! and load.
+//!
+//! The user selects a standard system, such as a grid, or writes quorums as an expression: `A*B;C`
+//! means A and B, or C. [`normalize`] builds the system and stores its analysis in the parameters.
 
 use super::params::{DrawnQuorum, Params, QuorumKind, ReplicaPlacement, Settings};
 use crate::kit::geography::Sites;
@@ -12,6 +15,10 @@ use protocols::quorum::{QuorumPair, QuorumSystem};
 /// The largest number of replicas that a link may set.
 pub const REPLICAS_MAX: u8 = 12;
 
+// The indices of the two kinds of quorum, in `CustomQuorums::ALL` and in other pairs.
+const READS: usize = DrawnQuorum::Reads as usize;
+const WRITES: usize = DrawnQuorum::Writes as usize;
+
 /// The quorums that the user types or draws, and the analysis of the current quorum system.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CustomQuorums {
@@ -22,8 +29,8 @@ pub struct CustomQuorums {
 
 impl Default for CustomQuorums {
     fn default() -> Self {
-        let (settings, (reads, writes)) =
-            (Settings::default(), symmetric(QuorumSystem::majority(5)));
+        let settings = Settings::default();
+        let (reads, writes) = symmetric(QuorumSystem::majority(5));
         Self { reads: None, writes: None, analysis: analyze(&settings, reads, writes) }
     }
 }
@@ -37,15 +44,17 @@ pub struct QuorumAnalysis {
     pub writes: QuorumSystem,
     /// The regions of the replicas, or `None` if all replicas are equally far apart.
     pub sites: Option<Sites>,
-    /// A read quorum and a write quorum with the smallest overlap.
+    /// A read quorum and a write quorum with the smallest overlap, or `None` if there are too many
+    /// quorums to compare.
     pub smallest_overlap: Option<QuorumPair>,
     /// The number of failures that reads tolerate, and the number that writes tolerate.
     pub resilience: [u32; 2],
     /// The probability that a read finds a quorum, and the probability that a write does.
     pub availability: [f64; 2],
-    /// The busiest replica's share of the requests: for reads alone, and for the clients' mix of
-    /// reads and writes.
-    pub load: [f64; 2],
+    /// The busiest replica's share of the requests, if all requests are reads.
+    pub read_load: f64,
+    /// The busiest replica's share of the clients' mix of reads and writes.
+    pub load: f64,
 }
 
 impl TextParams for CustomQuorums {
@@ -76,14 +85,15 @@ impl TextParams for CustomQuorums {
 /// Parses a quorum expression over replicas called A to L.
 fn parse_expression(text: &str) -> Result<QuorumSystem, String> {
     let text = text.replace(';', "+");
-    let replica = |name: &str| {
+    let mut replica = |name: &str| {
+        // A character before `A` wraps around to a large number, and is rejected.
         let letter = name.as_bytes()[0].to_ascii_uppercase().wrapping_sub(b'A');
         let is_valid = name.len() == 1 && letter < REPLICAS_MAX;
         is_valid
             .then_some(NodeId(letter))
             .ok_or_else(|| format!("{name} is not a replica; use A to L"))
     };
-    QuorumSystem::parse(&text, &mut { replica }).map_err(|error| format!("In \"{text}\", {error}."))
+    QuorumSystem::parse(&text, &mut replica).map_err(|error| format!("In \"{text}\", {error}."))
 }
 
 /// The quorums that a user has typed into the paste box.
@@ -110,16 +120,17 @@ impl TypedQuorums {
         for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
             let (label, rest) = line.split_once(':').unwrap_or_default();
             let (index, expression) = match label.trim().to_ascii_lowercase().as_str() {
-                "read" | "reads" => (0, rest),
-                "write" | "writes" => (1, rest),
-                _ => (usize::from(typed[0].is_some()), line),
+                "read" | "reads" => (READS, rest),
+                "write" | "writes" => (WRITES, rest),
+                _ if typed[READS].is_none() => (READS, line),
+                _ => (WRITES, line),
             };
             if typed[index].replace(parse_expression(expression.trim())?).is_some() {
                 return Err(LINES.to_owned());
             }
         }
         let [Some(reads), writes] = typed else { return Err(LINES.to_owned()) };
-        let [reads_key, writes_key] = [0, 1].map(|index| CustomQuorums::ALL[index].id);
+        let [reads_key, writes_key] = [READS, WRITES].map(|index| CustomQuorums::ALL[index].id);
         let typed_writes = writes.as_ref().map(ToString::to_string).unwrap_or_default();
         Ok(Self {
             reads: reads.to_string(),
@@ -186,7 +197,8 @@ fn symmetric(quorums: QuorumSystem) -> (QuorumSystem, QuorumSystem) {
     (quorums.clone(), quorums)
 }
 
-/// Returns the number of rows in the grid that is nearest to a square.
+/// Returns the number of rows in the full grid that is nearest to a square, or 1 if there is no
+/// such grid. [`REPLICAS_MAX`] replicas need at most three rows.
 fn grid_rows(replicas: u8) -> u8 {
     (2..=3)
         .rev()
@@ -212,9 +224,9 @@ fn adjust_counts(settings: &mut Settings, custom: &CustomQuorums, warnings: &mut
         }
         QuorumKind::Groups => (n / 3 * 3, "replicas do not form three equal groups"),
         QuorumKind::Masking => {
-            let factor = if settings.signed { 3 } else { 4 };
+            let replicas_per_fault = if settings.signed { 3 } else { 4 };
             (
-                n.max(factor * settings.tolerated + 1),
+                n.max(replicas_per_fault * settings.tolerated + 1),
                 "replicas are too few to tolerate that many Byzantine nodes",
             )
         }
@@ -239,9 +251,10 @@ fn adjust_counts(settings: &mut Settings, custom: &CustomQuorums, warnings: &mut
 
 fn analyze(settings: &Settings, reads: QuorumSystem, writes: QuorumSystem) -> QuorumAnalysis {
     // Twelve replicas have at most 924 minimal quorums, so they can always be listed.
-    let lists = [&reads, &writes].map(|quorums| quorums.minimal_quorums().unwrap_or_default());
+    let minimal_quorums =
+        [&reads, &writes].map(|quorums| quorums.minimal_quorums().unwrap_or_default());
     let all = NodeSet::first(settings.replicas as usize);
-    let models = lists.each_ref().map(|list| Availability::new(list, all));
+    let models = minimal_quorums.each_ref().map(|list| Availability::new(list, all));
     let failure_probability = settings.failure_probability.as_f64();
     let availability = |model: &Option<Availability>| {
         model.as_ref().map_or(0.0, |model| 1.0 - model.failure_probability(|_| failure_probability))
@@ -249,7 +262,10 @@ fn analyze(settings: &Settings, reads: QuorumSystem, writes: QuorumSystem) -> Qu
     let resilience =
         |model: &Option<Availability>| model.as_ref().map_or(0, Availability::resilience);
     let load = |read_share: f64| {
-        optimal_strategy(&lists[0], &lists[1], read_share, |_| Capacity::default()).load
+        optimal_strategy(&minimal_quorums[READS], &minimal_quorums[WRITES], read_share, |_| {
+            Capacity::default()
+        })
+        .load
     };
     let topology = match settings.placement {
         ReplicaPlacement::Even => None,
@@ -264,7 +280,8 @@ fn analyze(settings: &Settings, reads: QuorumSystem, writes: QuorumSystem) -> Qu
         smallest_overlap: QuorumSystem::smallest_intersection(&reads, &writes),
         resilience: models.each_ref().map(resilience),
         availability: models.each_ref().map(availability),
-        load: [load(1.0), load(settings.clients.reads.as_f64())],
+        read_load: load(1.0),
+        load: load(settings.clients.reads.as_f64()),
         reads,
         writes,
     }

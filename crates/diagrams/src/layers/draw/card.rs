@@ -1,6 +1,6 @@
 //! The card for the selected node or chosen limit: its assumptions, statement, source and links.
 
-use super::{MapView, ROW, button, chip, chip_width};
+use super::{MapView, ROW_HEIGHT, button, chip, chip_width};
 use crate::layers::map::Relation;
 use crate::layers::route::{applies, assumptions};
 use crate::layers::target::LayersTarget;
@@ -10,6 +10,7 @@ use scene::{Point, Rect, Scene, TextStyle};
 /// A layout that places boxes from left to right and wraps them into rows.
 struct FlowLayout {
     area: Rect,
+    /// The box that was placed last.
     last: Rect,
 }
 
@@ -38,17 +39,15 @@ impl MapView<'_> {
     pub(super) fn draw_card(&self, scene: &mut Scene, area: Rect, alone: bool) {
         let (node, area) = (self.route.nodes[0], area.inset(3.0, 0.0));
         let mut flow = FlowLayout { area, last: Rect { h: 0.0, ..area } };
-        let (plain, suffix) = (
-            TextStyle::new(13.0),
-            if applies(self.params, node) { "" } else { ": does not apply" },
-        );
+        let plain = TextStyle::new(13.0);
+        let suffix = if applies(self.params, node) { "" } else { ": does not apply" };
         let title = format!("{}, {}{suffix}", node.name, node.kind);
         for line in wrap(&title, plain.bold().font, area.w) {
             let width = text_width(&line, plain.bold().font) + 6.0;
-            flow.text(scene, line, (width, ROW), plain.bold());
+            flow.text(scene, line, (width, ROW_HEIGHT), plain.bold());
         }
         for assumption in assumptions(self.params, node) {
-            if let Some(cell) = flow.next(chip_width(assumption.0), ROW) {
+            if let Some(cell) = flow.next(chip_width(assumption.label), ROW_HEIGHT) {
                 chip(scene, Point::new(cell.x, cell.center().y), assumption);
             }
         }
@@ -58,23 +57,27 @@ impl MapView<'_> {
         if scene.print {
             return;
         }
+        // Leaves a gap above the buttons.
         flow.last.h += 4.0;
-        let mut offer = |target, label: &str| {
-            if let Some(cell) = flow.next(chip_width(label) + 8.0, if alone { 30.0 } else { ROW }) {
+        let mut add_button = |target, label: &str| {
+            if let Some(cell) =
+                flow.next(chip_width(label) + 8.0, if alone { 30.0 } else { ROW_HEIGHT })
+            {
                 button(scene, cell, target, label);
             }
         };
-        offer(LayersTarget::Choice(node.id, 0), "Run the example");
+        // A choice is an index into the node's menu: first its example, and then its mentions.
+        add_button(LayersTarget::Choice(node.id, 0), "Run the example");
         for edge in node.edges().filter(|_| alone) {
             let verb = if edge.relation == Relation::Escapes {
                 "escaped by"
             } else {
                 edge.relation.verb()
             };
-            offer(LayersTarget::Place(edge.to().id), &format!("{verb} {}", edge.to().name));
+            add_button(LayersTarget::Node(edge.to().id), &format!("{verb} {}", edge.to().name));
         }
         for (index, row) in (1..).zip(node.mentions()) {
-            offer(LayersTarget::Choice(node.id, index), &row.label());
+            add_button(LayersTarget::Choice(node.id, index), &row.label());
         }
     }
 }

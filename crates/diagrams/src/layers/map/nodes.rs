@@ -1,4 +1,9 @@
-//! The nodes of the map.
+//! The nodes of the map: limits, the design patterns that cope with them, and their
+//! implementations.
+//!
+//! A node's `needs` lists alternatives, and the node applies if all conditions of one alternative
+//! hold. The condition `(Asynchrony, false)` requires the opposite of asynchrony. A node's `run` is
+//! the link of a simulation that demonstrates it.
 
 use super::Assumption::{
     Asynchrony, Byzantine, Clocks, Crashes, Determinism, FaultyBelow, Losses, Signatures,
@@ -6,8 +11,11 @@ use super::Assumption::{
 use super::Layer::{Implementation, Limit, Pattern};
 use super::{Assumption, MapNode};
 
+/// One alternative without any condition.
 const ALWAYS: &[&[(Assumption, bool)]] = &[&[]];
+/// More than half of the processes are correct: n > 2f.
 const MAJORITY: (Assumption, bool) = (FaultyBelow(2), true);
+/// More than two thirds of the processes are correct: n > 3f.
 const TWO_THIRDS: (Assumption, bool) = (FaultyBelow(3), true);
 /// Reliable channels, for a protocol that never resends a message.
 const RELIABLE: (Assumption, bool) = (Losses, false);

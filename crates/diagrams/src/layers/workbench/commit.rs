@@ -1,4 +1,7 @@
 //! Two-phase commit on the workbench: its verdicts, result, metrics and picture.
+//!
+//! A participant is *blocked* if it has voted yes, the coordinator is down, and no decision is on
+//! its way. A [`Period`] is the time that one process spends in one phase, such as being blocked.
 
 mod cues;
 mod phases;
@@ -6,7 +9,7 @@ mod phases;
 use super::{Workbench, steps};
 use crate::kit::agreement::{DECIDED, EventKind, VALID};
 use crate::kit::sequence::Band;
-use crate::layers::atomic_commit::COORDINATOR;
+use crate::layers::atomic_commit::{ABORT, COMMIT, COORDINATOR, NO, YES};
 use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Time};
 use phases::Period;
@@ -59,6 +62,12 @@ impl Workbench<'_> {
         periods
     }
 
+    /// Returns the time and the process of the first decision for `outcome` so far.
+    fn first_decision(self, outcome: Bit) -> Option<(Time, NodeId)> {
+        let mut decisions = self.narrator().record().decisions(self.now);
+        decisions.find_map(|(at, node, value)| (value == outcome).then_some((at, node)))
+    }
+
     /// Checks the three properties of atomic commit.
     pub(super) fn commit_verdicts(self) -> Vec<Verdict> {
         vec![self.commit_agreement(), self.commit_validity(), self.commit_termination()]
@@ -66,14 +75,15 @@ impl Workbench<'_> {
 
     /// Checks that no process commits while another aborts.
     fn commit_agreement(self) -> Verdict {
-        let verdict = |label, status, why: &str| Verdict::new("agreement", label, status, why);
-        let first = |value| self.narrator().record().decisions(self.now).find(|it| it.2 == value);
-        let holds = |why| verdict("agreement", VerdictStatus::Holds, why);
-        match (first(1), first(0)) {
-            (Some(commit), Some(abort)) => {
-                let why = format!("{} has committed, but {} has aborted.", commit.1, abort.1);
-                verdict("no agreement", VerdictStatus::Violated, &why)
-                    .since(Some(commit.0.max(abort.0)))
+        let verdict = |label, status, explanation: &str| {
+            Verdict::new("agreement", label, status, explanation)
+        };
+        let holds = |explanation| verdict("agreement", VerdictStatus::Holds, explanation);
+        match (self.first_decision(COMMIT), self.first_decision(ABORT)) {
+            (Some((committed_at, committer)), Some((aborted_at, aborter))) => {
+                let explanation = format!("{committer} has committed, but {aborter} has aborted.");
+                verdict("no agreement", VerdictStatus::Violated, &explanation)
+                    .since(Some(committed_at.max(aborted_at)))
             }
             (Some(_), None) => holds("Every process that has decided has committed."),
             (None, Some(_)) => holds("Every process that has decided has aborted."),
@@ -88,42 +98,49 @@ impl Workbench<'_> {
     /// Checks that no process commits unless every participant has voted yes.
     fn commit_validity(self) -> Verdict {
         let record = self.narrator().record();
-        let Some((at, node, _)) = record.decisions(self.now).find(|it| it.2 == 1) else {
-            let why = "No process has committed. Only a commit needs a yes vote from everyone.";
-            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why)
+        let Some((at, node)) = self.first_decision(COMMIT) else {
+            let explanation =
+                "No process has committed. Only a commit needs a yes vote from everyone.";
+            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, explanation)
                 .waiting_unless(record.decisions(self.now).next().is_some(), NO_DECISION);
         };
         let participants = NodeSet::first(record.proposals.len()).without(COORDINATOR);
-        let missing = participants.minus(self.voters(1, at));
+        let missing = participants.minus(self.voters(YES, at));
         if missing.is_empty() {
-            let why = "Every participant voted yes before any process committed.";
-            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why);
+            let explanation = "Every participant voted yes before any process committed.";
+            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, explanation);
         }
-        let why = format!("{node} has committed without a yes vote from {}.", list(missing));
-        Verdict::new(VALID.0, "not valid", VerdictStatus::Violated, why).since(Some(at))
+        let explanation =
+            format!("{node} has committed without a yes vote from {}.", list(missing));
+        Verdict::new(VALID.0, "not valid", VerdictStatus::Violated, explanation).since(Some(at))
     }
 
     /// Checks that every running process decides. A participant that stays blocked never does.
     fn commit_termination(self) -> Verdict {
-        let verdict = |label, status, why: &str| Verdict::new(DECIDED.0, label, status, why);
+        let verdict =
+            |label, status, explanation: &str| Verdict::new(DECIDED.0, label, status, explanation);
         let record = self.narrator().record();
         if let Some(at) = record.last_decision_time(self.now) {
-            let why = "Every running process has committed or aborted.";
-            return verdict(DECIDED.1, VerdictStatus::Holds, why).since(Some(at));
+            let explanation = "Every running process has committed or aborted.";
+            return verdict(DECIDED.1, VerdictStatus::Holds, explanation).since(Some(at));
         }
         let blocked = self.blocked();
         if blocked.is_empty() {
-            let why = format!("{} may still commit or abort.", record.undecided(self.now));
-            return verdict("not all have decided", VerdictStatus::Unknown, &why);
+            let explanation = format!("{} may still commit or abort.", record.undecided(self.now));
+            return verdict("not all have decided", VerdictStatus::Unknown, &explanation);
         }
-        let why = format!(
+        let explanation = format!(
             "{} voted yes, and cannot commit or abort without the crashed coordinator. Only its \
              restart can end the wait.",
             list(nodes_of(&blocked))
         );
-        match blocked.iter().filter(|period| period.end.is_none()).map(|it| it.start).min() {
-            None => verdict("blocked for now", VerdictStatus::Unknown, &why),
-            since => verdict("participants blocked", VerdictStatus::Violated, &why).since(since),
+        // The periods cover the whole computed run, so one without an end is never resolved in it.
+        match blocked.iter().filter(|period| period.end.is_none()).map(|period| period.start).min()
+        {
+            None => verdict("blocked for now", VerdictStatus::Unknown, &explanation),
+            since => {
+                verdict("participants blocked", VerdictStatus::Violated, &explanation).since(since)
+            }
         }
     }
 
@@ -153,9 +170,10 @@ impl Workbench<'_> {
             );
             return Headline::new(Tone::Waiting, "Not finished", sentence).explained_by(DECIDED.0);
         };
-        let (time, no_voters) = (steps(end), self.voters(0, end));
+        let time = steps(end);
+        let no_voters = self.voters(NO, end);
         let (title, cause, outcome) = match value {
-            1 => ("Committed", "Every participant voted yes".to_owned(), "committed"),
+            COMMIT => ("Committed", "Every participant voted yes".to_owned(), "committed"),
             _ if no_voters.is_empty() => {
                 ("Aborted", "The wait for a message timed out".to_owned(), "aborted")
             }
@@ -191,16 +209,24 @@ impl Workbench<'_> {
                 hit: hit.symbol(phase.symbol_id()),
             }
         };
-        phases::periods(self.run).into_iter().filter(|it| it.start <= now).map(band).collect()
+        phases::periods(self.run)
+            .into_iter()
+            .filter(|period| period.start <= now)
+            .map(band)
+            .collect()
     }
 
     /// Returns the vote that a process has cast, for the picture's text alternative.
     pub(super) fn describe_vote(self, node: NodeId) -> &'static str {
-        match [0, 1].map(|value| self.voters(value, self.now).contains(node)) {
-            _ if node == COORDINATOR => "none (coordinator)",
-            [true, _] => "no",
-            [_, true] => "yes",
-            _ => "none",
+        let has_voted = |vote| self.voters(vote, self.now).contains(node);
+        if node == COORDINATOR {
+            "none (coordinator)"
+        } else if has_voted(NO) {
+            "no"
+        } else if has_voted(YES) {
+            "yes"
+        } else {
+            "none"
         }
     }
 }

@@ -12,22 +12,28 @@ impl Workbench<'_> {
         if self.params.show == Subject::Commit {
             return self.commit_headline(verdicts);
         }
-        let metric =
-            |id: &str| metrics.iter().find(|it| it.id == id).map_or_else(String::new, Metric::text);
+        let metric_text = |id: &str| {
+            metrics.iter().find(|metric| metric.id == id).map_or_else(String::new, Metric::text)
+        };
         let (record, show) = (self.narrator().record(), self.params.show);
         let elapsed = steps(self.now);
         if show == Subject::Chain && self.params.mining == MiningAttack::Selfish {
-            let share = metrics.iter().find(|it| it.id == "theirs").and_then(|it| it.amount);
+            let share = metrics
+                .iter()
+                .find(|metric| metric.id == "theirs")
+                .and_then(|metric| metric.amount);
             if share.is_some() {
                 let (attackers, miners) = (self.params.byzantine, self.params.processes);
                 let sentence = format!(
                     "{attackers} of {miners} miners are selfish, and they mined {} % of the chain.",
-                    metric("theirs")
+                    metric_text("theirs")
                 );
                 return Headline::new(Tone::Measured, "Share of the blocks", sentence);
             }
         }
-        if let Some(verdict) = verdicts.iter().find(|it| it.status == VerdictStatus::Violated) {
+        if let Some(verdict) =
+            verdicts.iter().find(|verdict| verdict.status == VerdictStatus::Violated)
+        {
             let sentence = match verdict.id {
                 "agreement" if !self.params.has_log() => format!(
                     "Honest processes decided {} different values within {elapsed}.",
@@ -61,9 +67,9 @@ impl Workbench<'_> {
                 format!("After {elapsed}, {waiting} of {all} {processes} are not done yet.");
             return Headline::new(Tone::Waiting, "Not finished", sentence).explained_by(DECIDED.0);
         };
-        let (time, messages) = (steps(end), metric("messages"));
+        let (time, messages) = (steps(end), metric_text("messages"));
         let sentence =
             format!("All running {processes} {done} after {time} and {messages} messages.");
-        verdicts.first().map(|it| Headline::of(it, title, sentence)).unwrap_or_default()
+        verdicts.first().map(|verdict| Headline::of(verdict, title, sentence)).unwrap_or_default()
     }
 }

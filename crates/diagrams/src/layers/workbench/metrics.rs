@@ -29,16 +29,16 @@ impl Workbench<'_> {
         let record = self.narrator().record();
         let ended = record.last_decision_time(self.now);
         let (messages, signatures) = record.cost(ended.unwrap_or(self.now));
-        let honest = if record.byzantine.is_empty() { "" } else { "from honest processes" };
+        let senders_note = if record.byzantine.is_empty() { "" } else { "from honest processes" };
         let informed =
             |label| Metric::count("heard", label, record.decisions(self.now).count() as u64);
-        let mut all = vec![
+        let mut metrics = vec![
             Metric::new("steps", "time until all decided", ended.map(in_steps))
                 .unit("steps")
                 .decimals(1),
-            Metric::count("messages", "messages sent", messages).note(honest),
+            Metric::count("messages", "messages sent", messages).note(senders_note),
         ];
-        all.extend(match self.params.show {
+        metrics.extend(match self.params.show {
             Subject::Gossip => {
                 let n = self.params.processes as f64;
                 let expected = Metric::new(
@@ -56,21 +56,23 @@ impl Workbench<'_> {
             Subject::Commit => self.commit_metrics(),
             _ => self.costs(signatures),
         });
-        all
+        metrics
     }
 
     /// Returns the cost of agreement, with the published complexity and the lower bounds.
     fn costs(self, signatures: u64) -> Vec<Metric> {
         let params = self.params;
-        let (n, f) = (params.processes, max_faulty(params.processes as usize) as u64);
-        let mut all = Vec::new();
+        let n = params.processes;
+        // The number of Byzantine processes that n processes tolerate.
+        let f = max_faulty(n as usize) as u64;
+        let mut metrics = Vec::new();
         if let Some((messages, note)) = self.normal_case() {
-            all.push(Metric::count("usual", "messages without faults", messages).note(note));
+            metrics.push(Metric::count("usual", "messages without faults", messages).note(note));
         }
         let signed = Metric::count("signatures", "signatures sent", signatures);
         match params.show {
             // The lower bounds apply to deterministic protocols that always terminate.
-            Subject::Pbft | Subject::HotStuff => all.extend([
+            Subject::Pbft | Subject::HotStuff => metrics.extend([
                 signed.note(if params.show == Subject::Pbft {
                     "paper: O(n²)"
                 } else {
@@ -90,25 +92,29 @@ impl Workbench<'_> {
             ]),
             Subject::Flood => {
                 let crashes = self.narrator().record().crashes(self.now) as u64;
-                let early = if params.early { crashes / params.values + 2 } else { params.rounds };
-                all.push(Metric::count(
+                // With early decisions, k-set agreement takes at most ⌊crashes / k⌋ + 2 rounds.
+                let round_bound =
+                    if params.early { crashes / params.values + 2 } else { params.rounds };
+                metrics.push(Metric::count(
                     "enough",
                     "upper bound on rounds",
-                    early.min(params.rounds),
+                    round_bound.min(params.rounds),
                 ));
             }
             Subject::Local if params.ordered => {
-                let coins = LocalCoin::expected_rounds(n as usize);
-                all.push(Metric::new("coins", "expected rounds", Some(coins)).decimals(1));
+                let expected_rounds = LocalCoin::expected_rounds(n as usize);
+                metrics.push(
+                    Metric::new("coins", "expected rounds", Some(expected_rounds)).decimals(1),
+                );
             }
-            _ => all.push(signed),
+            _ => metrics.push(signed),
         }
         let round = self.narrator().record().rounds(self.now).map(f64::from);
-        all.push(Metric::new("rounds", "latest view or round", round));
+        metrics.push(Metric::new("rounds", "latest view or round", round));
         if self.params.has_log() {
-            all.extend(self.checkpoints());
+            metrics.extend(self.checkpoints());
         }
-        all
+        metrics
     }
 
     /// Returns the message count of the normal case and a note on its duration, both derived from
@@ -134,12 +140,15 @@ impl Workbench<'_> {
     /// Returns the probabilities that describe the liveness and safety of the longest chain.
     fn mining(self) -> Vec<Metric> {
         let params = self.params;
-        let (q, depth) = (params.byzantine as f64 / params.processes as f64, params.depth as u32);
-        let blocks = (1.0 - q) * in_steps(self.now) / params.every as f64;
+        let attacker_share = params.byzantine as f64 / params.processes as f64;
+        let depth = params.depth as u32;
+        let expected_honest_blocks =
+            (1.0 - attacker_share) * in_steps(self.now) / params.every as f64;
         let confirmation = percent(
             "confirmed",
             "probability of a decision by now",
-            mining::confirmation_probability(blocks, depth).min(0.9999),
+            // The cap keeps the display from rounding up to a certain 100 %.
+            mining::confirmation_probability(expected_honest_blocks, depth).min(0.9999),
         );
         if params.mining == MiningAttack::Withhold {
             let risk = |id, label, probability: f64| {
@@ -147,11 +156,21 @@ impl Workbench<'_> {
             };
             return vec![
                 confirmation,
-                risk("risk", "probability of a reversal", mining::double_spend_rosenfeld(q, depth)),
-                risk("nakamoto", "Nakamoto's estimate", mining::double_spend_nakamoto(q, depth)),
+                risk(
+                    "risk",
+                    "probability of a reversal",
+                    mining::double_spend_rosenfeld(attacker_share, depth),
+                ),
+                risk(
+                    "nakamoto",
+                    "Nakamoto's estimate",
+                    mining::double_spend_nakamoto(attacker_share, depth),
+                ),
             ];
         }
-        let blocks = match self.run.playhead().state(NodeId(params.byzantine.div_ceil(2) as u8)) {
+        // The attackers are taken alternately from both ends of the list of processes.
+        let first_honest = NodeId(params.byzantine.div_ceil(2) as u8);
+        let attacker_and_total_blocks = match self.run.playhead().state(first_honest) {
             Some(State::Chain(state)) => {
                 (state.chain.by_attackers.into(), state.chain.length.into())
             }
@@ -159,11 +178,11 @@ impl Workbench<'_> {
         };
         vec![
             confirmation,
-            Metric::percent("theirs", "attackers' share of this chain", blocks),
+            Metric::percent("theirs", "attackers' share of this chain", attacker_and_total_blocks),
             percent(
                 "selfish",
                 "share predicted by Eyal and Sirer",
-                mining::selfish_mining_share(q),
+                mining::selfish_mining_share(attacker_share),
             ),
         ]
     }
@@ -173,32 +192,42 @@ impl Workbench<'_> {
             Metric::count(id, label, self.branches().map(count).sum::<u32>().into())
         };
         vec![
-            sum("paid", "withdrawals paid", |it| it.paid),
-            sum("refused", "withdrawals refused", |it| it.refused),
-            sum("waited", "withdrawals that waited", |it| it.waited),
+            sum("paid", "withdrawals paid", |branch| branch.paid),
+            sum("refused", "withdrawals refused", |branch| branch.refused),
+            sum("waited", "withdrawals that waited", |branch| branch.waited),
         ]
     }
 
     /// Measures how well vector, Lamport and hybrid clocks order the run's events.
     fn clocks(self) -> [Metric; 3] {
+        // Each message has a sender, a receiver, a send time and, if it arrived, an arrival time.
         let ended = self.run.trail().messages();
-        let ended =
-            ended.map(|it| (it.from, it.to, it.sent, it.lost.is_none().then_some(it.ended)));
-        let in_flight =
-            self.run.playhead().in_flight_messages().map(|it| (it.from, it.to, it.sent, None));
+        let ended = ended.map(|message| {
+            (
+                message.from,
+                message.to,
+                message.sent,
+                message.lost.is_none().then_some(message.ended),
+            )
+        });
+        let in_flight = self
+            .run
+            .playhead()
+            .in_flight_messages()
+            .map(|message| (message.from, message.to, message.sent, None));
         let sent: Vec<clocks::MessageTimes> =
             ended.chain(in_flight).take(COMPARED_MESSAGES_MAX).collect();
-        let read = |node, now| self.run.setup().read_clock(node, now).time;
-        let ordered = clocks::compare(self.params.processes as usize, &sent, &read);
+        let read_clock = |node, now| self.run.setup().read_clock(node, now).time;
+        let comparison = clocks::compare(self.params.processes as usize, &sent, &read_clock);
         let share = |id, label, clocks::PairCounts { correct, inverted }| {
-            let unordered = ordered.pairs - correct - inverted;
-            Metric::percent(id, label, (correct, ordered.pairs))
+            let unordered = comparison.pairs - correct - inverted;
+            Metric::percent(id, label, (correct, comparison.pairs))
                 .note(format!("{inverted} wrong, {unordered} unordered"))
         };
         [
-            share("caused", "correct order: vector clocks", ordered.vector),
-            share("lamport", "correct order: Lamport clocks", ordered.lamport),
-            share("hybrid", "correct order: hybrid clocks", ordered.hybrid),
+            share("caused", "correct order: vector clocks", comparison.vector),
+            share("lamport", "correct order: Lamport clocks", comparison.lamport),
+            share("hybrid", "correct order: hybrid clocks", comparison.hybrid),
         ]
     }
 }

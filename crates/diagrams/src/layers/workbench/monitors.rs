@@ -1,10 +1,14 @@
 //! The properties that are checked in a workbench run, and their verdicts.
+//!
+//! The *workbench* simulates one protocol. A [`Claim`] is the id of a property, with its label for
+//! when it holds. `waiting_unless` marks a verdict as not tested yet, as long as the run has had no
+//! opportunity to violate the property.
 
 use super::Workbench;
 use crate::kit::agreement::{DECIDED, VALID};
 use crate::layers::params::Subject;
 use crate::layers::protocol::{Protocol, State};
-use crate::layers::setup::{byzantine, values};
+use crate::layers::setup::{approximate_inputs, byzantine};
 use check::analysis::convergence::find_divergence;
 use figure::{Claim, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet};
@@ -29,8 +33,9 @@ impl Workbench<'_> {
                 None => ("updates still spreading", VerdictStatus::Unknown, None),
                 since => ("all have every update", VerdictStatus::Holds, since),
             };
-            let why = "Updates spread from peer to peer. No process learns when all have them.";
-            let dissemination = Verdict::new(DECIDED.0, label, status, why).since(since);
+            let explanation =
+                "Updates spread from peer to peer. No process learns when all have them.";
+            let dissemination = Verdict::new(DECIDED.0, label, status, explanation).since(since);
             let convergence = (self.params.show == Subject::Data).then(|| self.convergence());
             return convergence.into_iter().chain([dissemination]).collect();
         }
@@ -59,7 +64,7 @@ impl Workbench<'_> {
     /// Returns the number of different values that honest processes have decided.
     pub(super) fn decided_values(self) -> usize {
         let mut values: Vec<_> =
-            self.narrator().record().decisions(self.now).map(|it| it.2).collect();
+            self.narrator().record().decisions(self.now).map(|(_, _, value)| value).collect();
         machine::sort(&mut values);
         values.dedup();
         values.len()
@@ -71,8 +76,8 @@ impl Workbench<'_> {
         if verdict.status == VerdictStatus::Violated {
             return verdict;
         }
-        let why = "No decision has been undone, but a longer chain can still appear.";
-        Verdict::new(verdict.id, "agreement so far", VerdictStatus::Unknown, why)
+        let explanation = "No decision has been undone, but a longer chain can still appear.";
+        Verdict::new(verdict.id, "agreement so far", VerdictStatus::Unknown, explanation)
     }
 
     /// Checks that all honest processes deliver if one does.
@@ -81,10 +86,11 @@ impl Workbench<'_> {
         let waiting = record.undecided(self.now);
         let Some((_, first, _)) = record.decisions(self.now).next().filter(|_| !waiting.is_empty())
         else {
-            let why = "All honest processes that are up have delivered, or none has.";
-            return Verdict::new(TOTALITY.0, TOTALITY.1, VerdictStatus::Holds, why)
+            let explanation = "All honest processes that are up have delivered, or none has.";
+            return Verdict::new(TOTALITY.0, TOTALITY.1, VerdictStatus::Holds, explanation)
                 .waiting_unless(self.decision_count() > 0, "No honest process has delivered yet.");
         };
+        // A paused process may still send or receive something when it resumes.
         let paused = NodeSet::first(world.size()).iter().any(|node| world.paused(node));
         let (label, status, outlook) = if paused || world.in_flight() > 0 {
             ("only some have delivered", VerdictStatus::Unknown, "may still deliver")
@@ -110,11 +116,11 @@ impl Workbench<'_> {
         if max == 1 {
             return record.agreement(self.now);
         }
-        let why = format!("Distinct decisions: {values}. The limit is {max}.");
+        let explanation = format!("Distinct decisions: {values}. The limit is {max}.");
         if values > max {
-            return Verdict::new("agreement", "no agreement", VerdictStatus::Violated, why);
+            return Verdict::new("agreement", "no agreement", VerdictStatus::Violated, explanation);
         }
-        Verdict::new("agreement", "agreement", VerdictStatus::Holds, why).waiting_unless(
+        Verdict::new("agreement", "agreement", VerdictStatus::Holds, explanation).waiting_unless(
             self.decision_count() > max,
             "Too few processes have decided to exceed the limit.",
         )
@@ -134,8 +140,9 @@ impl Workbench<'_> {
             _ => !record.byzantine.is_empty(),
         };
         if any_value_valid {
-            let why = "A Byzantine node may propose any value, and that value may be decided.";
-            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, why)
+            let explanation =
+                "A Byzantine node may propose any value, and that value may be decided.";
+            return Verdict::new(VALID.0, VALID.1, VerdictStatus::Holds, explanation)
                 .waiting_unless(self.decision_count() > 0, "No honest process has decided yet.");
         }
         record.validity(self.now, &proposed)
@@ -144,12 +151,14 @@ impl Workbench<'_> {
     fn termination(self) -> Verdict {
         let record = self.narrator().record();
         if let Some(at) = record.last_decision_time(self.now) {
-            let why = "Every honest process that is up has decided.";
-            return Verdict::new(DECIDED.0, DECIDED.1, VerdictStatus::Holds, why).since(Some(at));
+            let explanation = "Every honest process that is up has decided.";
+            return Verdict::new(DECIDED.0, DECIDED.1, VerdictStatus::Holds, explanation)
+                .since(Some(at));
         }
         let waiting = record.undecided(self.now);
-        let why = format!("{waiting} may still decide. A finite run cannot refute termination.");
-        Verdict::new(DECIDED.0, "not all have decided", VerdictStatus::Unknown, why)
+        let explanation =
+            format!("{waiting} may still decide. A finite run cannot refute termination.");
+        Verdict::new(DECIDED.0, "not all have decided", VerdictStatus::Unknown, explanation)
     }
 
     /// Checks that replicas with the same updates hold the same data.
@@ -159,29 +168,32 @@ impl Workbench<'_> {
             all.iter().filter_map(|node| Some((node, self.replica_data(node)?))).collect();
         let states: Vec<_> =
             replicas.iter().map(|(_, replica)| (&replica.seen, &replica.data)).collect();
-        let Some((one, other)) = find_divergence(&states) else {
-            let why = "Replicas with the same updates hold the same data, regardless of \
+        let Some((first, second)) = find_divergence(&states) else {
+            let explanation = "Replicas with the same updates hold the same data, regardless of \
                        order and duplication. (Shapiro et al. 2011)";
-            return Verdict::new(CONVERGENCE.0, CONVERGENCE.1, VerdictStatus::Holds, why)
+            return Verdict::new(CONVERGENCE.0, CONVERGENCE.1, VerdictStatus::Holds, explanation)
                 .waiting_unless(
                     self.decision_count() > 1,
                     "No two replicas have received all updates yet.",
                 );
         };
-        let describe = |at: usize| format!("{} has {}", replicas[at].0, replicas[at].1.data);
-        let why = format!(
+        let describe = |index: usize| {
+            let (node, replica) = replicas[index];
+            format!("{node} has {}", replica.data)
+        };
+        let explanation = format!(
             "{} and {}, although both received the same updates.",
-            describe(one),
-            describe(other)
+            describe(first),
+            describe(second)
         );
-        Verdict::new(CONVERGENCE.0, "no convergence", VerdictStatus::Violated, why)
+        Verdict::new(CONVERGENCE.0, "no convergence", VerdictStatus::Violated, explanation)
     }
 
     /// Checks that the honest outputs are close to each other and within the range of the honest
-    /// inputs.
+    /// inputs. All values are in hundredths.
     fn closeness(self) -> Verdict {
         let honest = NodeSet::first(self.params.processes as usize).minus(byzantine(self.params));
-        let inputs = values(self.params);
+        let inputs = approximate_inputs(self.params);
         let inputs: Vec<u32> = honest.iter().map(|node| inputs[node.index()]).collect();
         let outputs = honest.iter().filter_map(|node| match self.run.playhead().state(node)? {
             State::Close(state) if state.is_done() => Some(state.now.value),
@@ -189,16 +201,17 @@ impl Workbench<'_> {
         });
         let outputs: Vec<u32> = outputs.collect();
         let range = |values: &[u32]| (values.iter().min().copied(), values.iter().max().copied());
-        let ((min, max), (low, high)) = (range(&inputs), range(&outputs));
-        let spread = high.zip(low).map_or(0, |(high, low)| high - low);
-        let outside = !outputs.is_empty() && (low < min || high > max);
-        let why = format!(
+        let (input_min, input_max) = range(&inputs);
+        let (output_min, output_max) = range(&outputs);
+        let spread = output_max.zip(output_min).map_or(0, |(max, min)| max - min);
+        let outside = !outputs.is_empty() && (output_min < input_min || output_max > input_max);
+        let explanation = format!(
             "The final values are {} apart, and {} the range of the honest inputs. Closeness is \
              guaranteed if fewer than a fifth of the processes are Byzantine. (Dolev et al. 1986)",
             number::decimal(f64::from(spread) / 100.0, 2),
             if outside { "outside" } else { "within" }
         );
-        let verdict = |label, status| Verdict::new(CLOSENESS.0, label, status, why);
+        let verdict = |label, status| Verdict::new(CLOSENESS.0, label, status, explanation);
         if spread > EPSILON || outside {
             verdict("values not close", VerdictStatus::Violated)
         } else {
@@ -208,12 +221,13 @@ impl Workbench<'_> {
     }
 }
 
+/// Checks that the bank is not overdrawn.
 fn covered(balance: i64) -> Verdict {
     let (label, status) = if balance < 0 {
         ("overdrawn", VerdictStatus::Violated)
     } else {
         (COVERED.1, VerdictStatus::Holds)
     };
-    let why = format!("After all payments, the balance is {balance}.");
-    Verdict::new(COVERED.0, label, status, why)
+    let explanation = format!("After all payments, the balance is {balance}.");
+    Verdict::new(COVERED.0, label, status, explanation)
 }

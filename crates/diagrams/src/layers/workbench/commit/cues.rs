@@ -3,7 +3,7 @@
 use super::phases::{Phase, periods};
 use super::{list, nodes_of, subject};
 use crate::kit::agreement::EventKind;
-use crate::layers::atomic_commit::COORDINATOR;
+use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
 use crate::layers::setup::STEP;
 use crate::layers::workbench::Workbench;
 use figure::Cue;
@@ -21,14 +21,14 @@ impl Workbench<'_> {
             self.params.processes - 1
         );
         let mut cues = vec![Cue::new(Time::ZERO, opening).until(STEP).named("prepare")];
-        if let Some(&(at, _)) = self.votes(1).first() {
-            let voters = subject(self.voters(1, at), "votes", "vote");
+        if let Some(&(at, _)) = self.votes(YES).first() {
+            let voters = subject(self.voters(YES, at), "votes", "vote");
             let text =
                 format!("{voters} yes, which is a promise to follow the coordinator's decision.");
             cues.push(Cue::new(at, text).until(at + STEP).named("votes"));
         }
-        if let Some(&(at, _)) = self.votes(0).first() {
-            let voters = subject(self.voters(0, at), "votes no and aborts", "vote no and abort");
+        if let Some(&(at, _)) = self.votes(NO).first() {
+            let voters = subject(self.voters(NO, at), "votes no and aborts", "vote no and abort");
             cues.push(Cue::new(at, format!("{voters}.")).until(at + STEP));
         }
         [cues, self.fault_cues(), self.blocking_cues(), self.outcome_cues()].concat()
@@ -66,9 +66,11 @@ impl Workbench<'_> {
     fn outcome_cues(self) -> Vec<Cue> {
         let record = self.narrator().record();
         let mut cues = Vec::new();
-        if let Some((at, _, value)) = record.decisions(self.now).find(|it| it.1 == COORDINATOR) {
-            let no_voters = self.voters(0, at);
-            let text = if value == 1 {
+        if let Some((at, _, value)) =
+            record.decisions(self.now).find(|&(_, decider, _)| decider == COORDINATOR)
+        {
+            let no_voters = self.voters(NO, at);
+            let text = if value == COMMIT {
                 "Every participant has voted yes, so the coordinator stores its decision and sends \
                  “commit”."
                     .to_owned()
@@ -85,7 +87,7 @@ impl Workbench<'_> {
         if let Some((at, (.., value))) =
             record.last_decision_time(self.now).zip(record.decisions(self.now).next())
         {
-            let outcome = if value == 1 { "committed" } else { "aborted" };
+            let outcome = if value == COMMIT { "committed" } else { "aborted" };
             let text = format!("Every running process has now {outcome}.");
             cues.push(Cue::new(at, text).named(outcome).outcome());
         }

@@ -1,7 +1,7 @@
 //! The phases that the processes of two-phase commit pass through, derived from the run's record.
 
 use crate::kit::agreement::{ConsensusRun, EventKind};
-use crate::layers::atomic_commit::{COORDINATOR, Message};
+use crate::layers::atomic_commit::{COMMIT, COORDINATOR, Message, YES};
 use crate::layers::protocol::{Msg, Protocol};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
@@ -83,22 +83,26 @@ pub fn periods(run: &ConsensusRun<Protocol>) -> Vec<Period> {
     all.iter().flat_map(|node| periods_of(run, node)).collect()
 }
 
+/// Replays the events of `node` and of the coordinator. A prepared participant is first taken to be
+/// blocked whenever the coordinator is down. [`unblock`] corrects that if it learns the decision
+/// anyway.
 fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
     let record = &run.record().record;
+    // The phase that the process keeps across a crash. It is never `Blocked`.
     let mut stored = (node == COORDINATOR).then_some(Phase::Collecting);
     let open = |phase, start| Period { node, phase, start, end: None };
     let mut periods: Vec<Period> =
         stored.map(|phase| open(phase, Time::ZERO)).into_iter().collect();
     let mut down = NodeSet::default();
-    for event in record.events.iter().filter(|it| [node, COORDINATOR].contains(&it.node)) {
+    for event in record.events.iter().filter(|event| [node, COORDINATOR].contains(&event.node)) {
         match event.kind {
             EventKind::Crashed => _ = down.insert(event.node),
             EventKind::Restarted => down.remove(event.node),
             EventKind::Noted(_) if event.node != node => {}
-            EventKind::Noted(Note::Adopted(1)) => stored = Some(Phase::Prepared),
+            EventKind::Noted(Note::Adopted(YES)) => stored = Some(Phase::Prepared),
             EventKind::Noted(Note::Decided(value)) => {
                 unblock(&mut periods);
-                stored = Some(if value == 1 { Phase::Committed } else { Phase::Aborted });
+                stored = Some(if value == COMMIT { Phase::Committed } else { Phase::Aborted });
             }
             EventKind::Noted(_) => {}
         }
@@ -124,9 +128,12 @@ fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
 /// Corrects the current period of a participant that seemed blocked, although the decision was on
 /// its way.
 fn unblock(periods: &mut Vec<Period>) {
-    let Some(last) = periods.pop_if(|it| it.phase == Phase::Blocked && it.end.is_none()) else {
+    let Some(last) =
+        periods.pop_if(|period| period.phase == Phase::Blocked && period.end.is_none())
+    else {
         return;
     };
+    // The period is merged into the one that it directly follows, if there is one.
     match periods.last_mut().filter(|before| before.end == Some(last.start)) {
         Some(before) => before.end = None,
         None => periods.push(Period { phase: Phase::Prepared, ..last }),
@@ -136,9 +143,11 @@ fn unblock(periods: &mut Vec<Period>) {
 /// Returns true if, at the end of the computed run, a decision may still be on its way to `node`.
 fn may_still_learn(run: &ConsensusRun<Protocol>, node: NodeId) -> bool {
     let world = run.frontier();
-    let has_decided = run.record().record.decisions(Time::MAX).any(|it| it.1 == COORDINATOR);
+    let has_decided =
+        run.record().record.decisions(Time::MAX).any(|(_, decider, _)| decider == COORDINATOR);
     let is_in_flight = world.in_flight_messages().any(|flight| {
         flight.to == node && matches!(flight.msg, Msg::Commit(Message::Commit | Message::Abort))
     });
-    is_in_flight || has_decided && world.paused(node)
+    // A paused process may have the decision among its queued messages.
+    is_in_flight || (has_decided && world.paused(node))
 }
