@@ -1,5 +1,10 @@
 //! Measures the latency of each consistency level in an auxiliary run, computes its closed-form
 //! prediction, and checks that the run kept the level's guarantee.
+//!
+//! A *strategy* is one way of reading or writing. Its *auxiliary run* is a run without faults that
+//! is not shown. That run is computed either in slices by [`Costs::work`], or whole as a work item,
+//! whose result travels as plain numbers. In both cases, [`measure`] reduces the run's history to a
+//! few integers, and [`cost`] turns them into a [`Cost`].
 
 use super::diagram::{self, Store};
 use super::params::{AckPolicy, ConsistencyLevel, Params, Settings};
@@ -48,7 +53,8 @@ impl Strategy {
         reads.chain(writes).chain([Self::WriteRegister, Self::WriteEPaxos]).chain(transactions)
     }
 
-    /// Returns the strategy whose run also measures this one.
+    /// Returns the strategy whose run measures this one. That is usually the strategy itself, but
+    /// leaderless writes and write transactions share the run of the corresponding reads.
     fn measured_with(self) -> Self {
         match self {
             Self::WriteRegister => Self::Read(ConsistencyLevel::Register),
@@ -74,6 +80,7 @@ impl Strategy {
     pub fn query(self, shown: &Settings) -> Option<String> {
         match self {
             Self::Read(level) => Some(format!("level={}", level.id())),
+            // An acknowledgement policy applies only to a store with a leader.
             Self::Write(acknowledge) => {
                 let level = if shown.level.has_leader() {
                     shown.level
@@ -122,6 +129,8 @@ impl Strategy {
         match self {
             Self::Read(read_level) => level = read_level,
             Self::Write(policy) => acknowledge = policy,
+            // The leaderless writes have no run of their own, and transactions ignore both
+            // settings.
             Self::WriteRegister | Self::WriteEPaxos | Self::Transaction { .. } => {}
         }
         Settings { level, acknowledge, ..settings.clone() }
@@ -166,12 +175,13 @@ pub struct Costs {
     /// The parameters of the auxiliary runs. Those that affect only the main run have their
     /// defaults.
     params: Params,
-    /// The hash of `params`, once they have been set.
+    /// The hash of `params`, or `None` before the first update. Each work item's result carries
+    /// this stamp, so that results for outdated parameters can be ignored.
     stamp: Option<u64>,
-    /// The item in progress.
+    /// The index and the run of the item in progress.
     job: Option<(usize, Job)>,
-    /// The position at which [`take_turns`] continues to hand out pending items.
-    turn: usize,
+    /// The position at which [`take_round_robin`] continues to hand out pending items.
+    round_robin_position: usize,
     rows: Vec<Cost>,
 }
 
@@ -186,7 +196,7 @@ const OPERATIONS: u64 = 2_000;
 /// The mean pause between a response and the client's next operation in an auxiliary run.
 const PAUSE: Time = Time::ms(10);
 /// The number of values that [`measure`] returns.
-const VALUES: usize = 6;
+const VALUES_PER_STRATEGY: usize = 6;
 
 impl Job {
     fn new(strategy: Strategy, params: &Params) -> Self {
@@ -200,7 +210,7 @@ impl Job {
 
     /// Simulates at most `events` events. Returns the measured values if the run has ended.
     fn work(&mut self, params: &Params, events: u32) -> Option<Vec<u64>> {
-        let (run, history) = match self {
+        let (run_strategy, history) = match self {
             Self::Store(batch) => {
                 batch.work(events).map(|finished| (finished.key, finished.record))?
             }
@@ -209,7 +219,8 @@ impl Job {
             }
         };
         let mut values = Vec::new();
-        for strategy in Strategy::all().filter(|strategy| strategy.measured_with() == run) {
+        for strategy in Strategy::all().filter(|strategy| strategy.measured_with() == run_strategy)
+        {
             values.extend(measure(params, strategy, &history));
         }
         Some(values)
@@ -219,13 +230,15 @@ impl Job {
 impl Costs {
     /// Adopts the current parameters, and discards the results if they no longer apply.
     pub fn update(&mut self, params: &Params) -> &mut Self {
-        let (mut params, defaults) = (params.clone(), Settings::default());
-        let Settings { level, faults, clients, length, .. } = defaults;
+        // The settings that affect only the main run are reset, so changing them keeps the results.
+        let mut params = params.clone();
+        let Settings { level, faults, clients, length, .. } = Settings::default();
         params.values = Settings { level, faults, clients, length, ..params.values };
         params.values.network.loss = Ratio::ZERO;
         params.texts.set_conditions(&params.values.network);
         if self.stamp.is_none() || self.params != params {
-            (self.stamp, self.job) = (Some(machine::stable_hash(&params.to_pairs())), None);
+            self.stamp = Some(machine::stable_hash(&params.to_pairs()));
+            self.job = None;
             self.params = params;
             self.rows.clear();
         }
@@ -235,16 +248,18 @@ impl Costs {
     /// Simulates at most `events` events, and returns true if work remains.
     pub fn work(&mut self, events: u32) -> bool {
         let Some(&item) = self.pending().first() else { return false };
-        if self.job.as_ref().is_none_or(|job| job.0 != item) {
+        if self.job.as_ref().is_none_or(|(running_item, _)| *running_item != item) {
             self.job = self.start(item).map(|job| (item, job));
         }
-        if let Some(values) = self.job.as_mut().and_then(|job| job.1.work(&self.params, events)) {
+        if let Some(values) = self.job.as_mut().and_then(|(_, job)| job.work(&self.params, events))
+        {
             self.job = None;
             self.add(item, &values);
         }
         !self.pending().is_empty()
     }
 
+    /// Returns the items whose strategy has a run of its own and no result yet.
     fn pending(&self) -> Vec<usize> {
         let is_pending = |strategy: Strategy| {
             strategy.measured_with() == strategy && self.of(strategy).is_none()
@@ -259,10 +274,12 @@ impl Costs {
         Strategy::all().nth(item).map(|strategy| Job::new(strategy, &self.params))
     }
 
+    /// Stores the cost of each strategy that an item's run has measured.
     fn add(&mut self, item: usize, values: &[u64]) {
-        let run = Strategy::all().nth(item);
-        let strategies = Strategy::all().filter(|strategy| Some(strategy.measured_with()) == run);
-        for (strategy, values) in strategies.zip(values.chunks_exact(VALUES)) {
+        let run_strategy = Strategy::all().nth(item);
+        let strategies =
+            Strategy::all().filter(|strategy| Some(strategy.measured_with()) == run_strategy);
+        for (strategy, values) in strategies.zip(values.chunks_exact(VALUES_PER_STRATEGY)) {
             self.rows.push(cost(&self.params, strategy, values));
         }
     }
@@ -287,7 +304,7 @@ impl Costs {
 
 impl WorkItems for Costs {
     fn next_pending(&mut self, count: usize) -> Vec<usize> {
-        take_round_robin(self.pending(), &mut self.turn, count)
+        take_round_robin(self.pending(), &mut self.round_robin_position, count)
     }
 
     fn run(&mut self, items: &[usize]) -> Vec<f32> {
@@ -314,19 +331,20 @@ impl WorkItems for Costs {
 fn trial(strategy: Strategy, params: &Params) -> Trial<Strategy, Store> {
     let settings = strategy.settings(&params.values);
     let sites = params.texts.sites();
-    let count = sites.clients.len() as u64;
+    let client_count = sites.clients.len() as u64;
     // A cycle is one operation and the pause after it. Half of the operations are reads.
     let cycles = (0..sites.clients.len()).map(|client| {
         let latencies = diagram::predicted_latency(&settings, sites, client);
         (latencies.read + latencies.write) / 2 + PAUSE
     });
-    let mean_cycle = cycles.fold(Time::ZERO, |sum, cycle| sum + cycle) / count;
+    let mean_cycle = cycles.fold(Time::ZERO, |sum, cycle| sum + cycle) / client_count;
     let begin = setups::client_start_time(sites);
-    let end = begin + mean_cycle * (OPERATIONS / count);
+    let end = begin + mean_cycle * (OPERATIONS / client_count);
     let clients = Clients {
+        // One request per pause, in thousandths of a request per second.
         rate: 1_000_000_000 / PAUSE.as_us(),
         reads: Ratio::percent(50),
-        count,
+        count: client_count,
         // Without a leader, a conflict adds a round trip. With many keys, conflicts are rare.
         keys: if settings.level.has_leader() { 2 } else { 64 },
         pace: Pace::Closed,
@@ -348,13 +366,18 @@ fn trial(strategy: Strategy, params: &Params) -> Trial<Strategy, Store> {
     config.trial(strategy, end)
 }
 
-/// Returns the values that [`cost`] reads. A time is in microseconds plus one, or 0 if unknown.
-fn measure(params: &Params, strategy: Strategy, recorder: &HistoryRecorder) -> [u64; VALUES] {
+/// Encodes a strategy's results for [`cost`]: four latencies, the status of the guarantee and the
+/// number of operations. A latency is in microseconds plus one, or 0 if unknown.
+fn measure(
+    params: &Params,
+    strategy: Strategy,
+    recorder: &HistoryRecorder,
+) -> [u64; VALUES_PER_STRATEGY] {
     let sites = params.texts.sites();
     let servers = sites.servers.len();
     let latencies = |client: usize| {
-        let client = (servers + client) as u32;
-        recorder.latencies(|op| op.process == client && is_write(op) == strategy.writes())
+        let process = (servers + client) as u32;
+        recorder.latencies(|op| op.process == process && is_write(op) == strategy.writes())
     };
     let median = |times: &[Time]| percentile(times, Ratio::percent(50));
     let medians = || (0..sites.clients.len()).filter_map(|client| median(&latencies(client)));
@@ -369,25 +392,32 @@ fn measure(params: &Params, strategy: Strategy, recorder: &HistoryRecorder) -> [
 
 /// Combines the values from [`measure`] with the closed forms.
 fn cost(params: &Params, strategy: Strategy, values: &[u64]) -> Cost {
+    const HOLDS: u64 = VerdictStatus::Holds as u64;
+    const VIOLATED: u64 = VerdictStatus::Violated as u64;
+
     let sites = params.texts.sites();
-    let time = |index: usize| values[index].checked_sub(1).map(Time::us);
-    let claim = claim(strategy, &strategy.measured_with().settings(&params.values));
-    let (status_code, operations) = (values[4], values[5]);
+    let [p50, p99, lowest, highest, status_code, operations] =
+        std::array::from_fn(|index| values[index]);
+    let decode_time = |encoded: u64| encoded.checked_sub(1).map(Time::us);
+    let property = checked_property(strategy, &strategy.measured_with().settings(&params.values));
     let (status, outcome) = match status_code {
-        0 => (VerdictStatus::Holds, format!("holds for all {operations} operations")),
-        1 => (VerdictStatus::Violated, "violated in this run".to_owned()),
+        HOLDS => (VerdictStatus::Holds, format!("holds for all {operations} operations")),
+        VIOLATED => (VerdictStatus::Violated, "violated in this run".to_owned()),
         _ => (VerdictStatus::Unknown, "the checker exhausted its budget".to_owned()),
     };
-    let no_claim = || "This level guarantees nothing about a single read.".to_owned();
+    let no_guarantee = || "This level guarantees nothing about a single read.".to_owned();
     Cost {
         strategy,
-        own: time(0).zip(time(1)),
-        median_range: time(2).zip(time(3)),
+        own: decode_time(p50).zip(decode_time(p99)),
+        median_range: decode_time(lowest).zip(decode_time(highest)),
         predicted: strategy.predicted_latency(&params.values, sites, sites.own_client_index),
         at_light_speed: sites.at_light_speed().map(|light| {
             strategy.predicted_latency(&params.values, &light, sites.own_client_index)
         }),
-        check: (status, claim.map_or_else(no_claim, |claim| format!("{claim}: {outcome}."))),
+        check: (
+            status,
+            property.map_or_else(no_guarantee, |property| format!("{property}: {outcome}.")),
+        ),
     }
 }
 
@@ -415,7 +445,7 @@ pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
 }
 
 /// Returns the name of the property that is checked for a strategy, if there is one.
-fn claim(strategy: Strategy, settings: &Settings) -> Option<&'static str> {
+fn checked_property(strategy: Strategy, settings: &Settings) -> Option<&'static str> {
     match strategy {
         Strategy::Write(_) => Some("every write acknowledged"),
         Strategy::Transaction { .. } => Some("strictly serializable"),
@@ -442,9 +472,11 @@ pub fn check_guarantee(
             Verdict::Unknown(_) => VerdictStatus::Unknown,
         };
     }
-    if claim(strategy, settings).is_none() {
+    if checked_property(strategy, settings).is_none() {
         return VerdictStatus::Unknown;
     }
+    // A transaction's pair of keys is recorded as one register, so this check also covers strict
+    // serializability.
     match check::check_linearizability(
         Register::default(),
         recorder.history.clone(),

@@ -1,5 +1,9 @@
 //! Draws the lower part of the main picture: a bar for the read latency at each of five consistency
 //! levels.
+//!
+//! The rows run from the weakest level to the strongest. Each has the level's name, its *responder*
+//! (the replicas that answer a read) and its bar. Two of the levels take part in a *race*: two
+//! reads that start together on the map above. Their bars have the colours of those reads.
 
 use super::costs::{Costs, Strategy};
 use super::measure::Median;
@@ -15,8 +19,14 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
 /// The number of levels in the chart.
 const ROWS: usize = 5;
+// The rows, from top to bottom. Similar levels share a row, which shows one of them at a time.
+const EVENTUAL_ROW: usize = 0;
+const SESSION_ROW: usize = 1;
+const BOUNDED_ROW: usize = 2;
+const LEADER_ROW: usize = 3;
+const QUORUM_ROW: usize = 4;
 /// The first row whose reads go beyond the client's own replica.
-const FIRST_REMOTE_ROW: usize = 3;
+const FIRST_REMOTE_ROW: usize = LEADER_ROW;
 /// The width below which the main picture uses its layout for phones.
 pub const NARROW_WIDTH: f32 = 620.0;
 /// The width from which each level's guarantee is shown.
@@ -102,18 +112,18 @@ impl Table {
     /// Draws the headings of the columns, and the time axis.
     fn draw_frame(&self, titles: &[&str], scene: &mut Scene) {
         let (Self { rows, scale, .. }, muted) = (self, self.text.muted());
-        let y = rows.y - self.text.font.size * 0.55;
+        let headings_y = rows.y - self.text.font.size * 0.55;
         if let Some(responders_x) = self.responders_x {
-            scene.text(Point::new(rows.x, y), "Consistency level", muted);
-            scene.text(Point::new(responders_x, y), "Who answers the read", muted);
+            scene.text(Point::new(rows.x, headings_y), "Consistency level", muted);
+            scene.text(Point::new(responders_x, headings_y), "Who answers the read", muted);
         }
-        let x = if self.responders_x.is_some() { scale.rect.x } else { rows.x };
-        let at = Point::new(x, y - 4.5);
+        let title_x = if self.responders_x.is_some() { scale.rect.x } else { rows.x };
+        let at = Point::new(title_x, headings_y - 4.5);
         first_fit(scene, Rect { y: at.y - 10.0, h: 20.0, ..*rows }, at, titles, muted);
-        let y = rows.bottom() + self.text.font.size * 1.6;
-        scene.line(Point::new(scale.rect.x, y), Point::new(rows.right(), y), AXIS);
+        let axis_y = rows.bottom() + self.text.font.size * 1.6;
+        scene.line(Point::new(scale.rect.x, axis_y), Point::new(rows.right(), axis_y), AXIS);
         for tick in scale.ticks(TICK_SPACING) {
-            let at = Point::new(tick.x, y);
+            let at = Point::new(tick.x, axis_y);
             scene.line(at, at.offset(0.0, 4.0), AXIS);
             scene.text(at.offset(0.0, 16.0), tick.label, TextStyle::new(13.0).muted().middle());
         }
@@ -124,32 +134,51 @@ impl Table {
 struct Caption {
     index: usize,
     name: &'static str,
-    /// The guarantee. It is empty for bounded staleness, whose text depends on the bound.
-    guarantee: &'static str,
+    /// The guarantee, or `None` for bounded staleness, whose text depends on the bound.
+    guarantee: Option<&'static str>,
     /// The replicas that answer a read.
     responder: &'static str,
 }
 
 fn caption(level: ConsistencyLevel) -> Caption {
     use ConsistencyLevel as L;
-    let strong = |row, responder| (row, "Linearizable", "never stale", responder);
-    let session = |name, guarantee| (1, name, guarantee, "Your replica, once it has caught up");
+    let strong = |row, responder| (row, "Linearizable", Some("never stale"), responder);
+    let session = |name, guarantee| {
+        (SESSION_ROW, name, Some(guarantee), "Your replica, once it has caught up")
+    };
     let (index, name, guarantee, responder) = match level {
-        L::Eventual => (0, "Eventual", "stale or uncommitted", "Your replica, at once"),
+        L::Eventual => {
+            (EVENTUAL_ROW, "Eventual", Some("stale or uncommitted"), "Your replica, at once")
+        }
         L::MonotonicReads => session("Monotonic reads", "never goes back"),
         L::ReadYourWrites => session("Read your writes", "sees own writes"),
-        L::Prefix => (1, "Consistent prefix", "sees writes in order", "Your replica, at once"),
-        L::Causal => {
-            (1, "Causal", "cause before effect", "Your replica, if it has all that you saw")
-        }
+        L::Prefix => (
+            SESSION_ROW,
+            "Consistent prefix",
+            Some("sees writes in order"),
+            "Your replica, at once",
+        ),
+        L::Causal => (
+            SESSION_ROW,
+            "Causal",
+            Some("cause before effect"),
+            "Your replica, if it has all that you saw",
+        ),
         L::Snapshot => session("Snapshot", "sees one state"),
-        L::Bounded => (2, "Bounded staleness", "", "Your replica, once it is fresh enough"),
-        L::Primary => (3, "Leader read", "stale if deposed", "The leader alone, without any check"),
-        L::Lease => strong(3, "The leader alone, while it holds a lease"),
-        L::ReadIndex => strong(4, "The leader, after checking with a majority"),
-        L::Log => strong(4, "The leader, after a majority logs the read"),
-        L::Register => strong(4, "A majority of replicas, without a leader"),
-        L::EPaxos => strong(4, "An EPaxos quorum, without a leader"),
+        L::Bounded => {
+            (BOUNDED_ROW, "Bounded staleness", None, "Your replica, once it is fresh enough")
+        }
+        L::Primary => (
+            LEADER_ROW,
+            "Leader read",
+            Some("stale if deposed"),
+            "The leader alone, without any check",
+        ),
+        L::Lease => strong(LEADER_ROW, "The leader alone, while it holds a lease"),
+        L::ReadIndex => strong(QUORUM_ROW, "The leader, after checking with a majority"),
+        L::Log => strong(QUORUM_ROW, "The leader, after a majority logs the read"),
+        L::Register => strong(QUORUM_ROW, "A majority of replicas, without a leader"),
+        L::EPaxos => strong(QUORUM_ROW, "An EPaxos quorum, without a leader"),
     };
     Caption { index, name, guarantee, responder }
 }
@@ -171,34 +200,36 @@ pub struct Curve<'a> {
 impl Curve<'_> {
     /// Returns the height of the chart in a picture that fills `area`.
     pub fn height(area: Rect) -> f32 {
-        (area.h * 0.46).clamp(171.0, 230.0)
+        let (share, height_min, height_max) = (0.46, 171.0, 230.0);
+        (area.h * share).clamp(height_min, height_max)
     }
 
     /// Draws the chart into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let bars = self.bars();
         let sites = self.params.texts.sites();
-        let light = sites.light_round_trip().filter(|light| *light > Time::ZERO);
-        let longest = bars.iter().fold(light.unwrap_or_default(), |max, bar| max.max(bar.latency));
+        let light_round_trip = sites.light_round_trip().filter(|time| *time > Time::ZERO);
+        let longest =
+            bars.iter().fold(light_round_trip.unwrap_or_default(), |max, bar| max.max(bar.latency));
         let table = Table::new(area, longest);
-        let light_x = light.map(|light| table.scale.x(light.as_us()));
+        let light_x = light_round_trip.map(|time| table.scale.x(time.as_us()));
         let region = sites.own_region_name();
         let title = match self.params.values.has_random_faults() {
             true => format!("Median from {region} (faults in shaded row only)"),
             false => format!("Median read latency from {region}"),
         };
-        let brief = match self.params.values.has_random_faults() {
+        let short_title = match self.params.values.has_random_faults() {
             true => "Median (faults in shaded row only)",
             false => "Median read latency",
         };
-        table.draw_frame(&[&title, brief], scene);
+        table.draw_frame(&[&title, short_title], scene);
         for (index, bar) in bars.iter().enumerate() {
             self.draw_name(&table, bar.level, scene);
-            let light_x = light_x.filter(|_| index >= FIRST_REMOTE_ROW && bar.level.has_leader());
-            self.draw_bar(&table, bar, light_x, scene);
+            let asks_leader = index >= FIRST_REMOTE_ROW && bar.level.has_leader();
+            self.draw_bar(&table, bar, light_x.filter(|_| asks_leader), scene);
         }
-        if let Some(light) = light {
-            self.label_light_line(&table, light, scene);
+        if let Some(light_round_trip) = light_round_trip {
+            self.label_light_line(&table, light_round_trip, scene);
         }
     }
 
@@ -210,12 +241,13 @@ impl Curve<'_> {
         levels[caption(settings.level).index] = settings.level;
         levels.map(|level| {
             let strategy = Strategy::Read(level);
-            let auxiliary = self.costs.of(strategy).and_then(|cost| Some(cost.own?.0));
-            let chosen = level == settings.level;
-            let (latency, source) = match (self.median.filter(|_| chosen), auxiliary) {
+            let auxiliary = self.costs.of(strategy).and_then(|cost| cost.own).map(|(p50, _)| p50);
+            let is_selected = level == settings.level;
+            let (latency, source) = match (self.median.filter(|_| is_selected), auxiliary) {
                 (Some(Median::Answered(median)), _) => (median, Source::Shown),
                 (Some(Median::Failed), _) => (Time::ZERO, Source::Failed),
-                (None, Some(median)) if !(chosen && settings.has_random_faults()) => {
+                // The title promises faults in the selected row, and auxiliary runs have none.
+                (None, Some(median)) if !(is_selected && settings.has_random_faults()) => {
                     (median, Source::Auxiliary)
                 }
                 (None, _) => (
@@ -236,6 +268,7 @@ impl Curve<'_> {
             scene.rect(row.inset(-4.0, 0.0), 4.0, Style::fill(Token::Gray).alpha(32));
         }
         let at = Point::new(row.x, row.center().y);
+        // Without the responders, the last two rows would both read "Linearizable".
         let is_ambiguous = table.responders_x.is_none() && level == ConsistencyLevel::Lease;
         scene.text_middle(
             at,
@@ -244,7 +277,7 @@ impl Curve<'_> {
         );
         if table.is_large {
             let bound = format!("up to {} stale", number::duration(settings.age.as_us()));
-            let guarantee = if guarantee.is_empty() { &bound } else { guarantee };
+            let guarantee = guarantee.unwrap_or(&bound);
             scene.text_middle(at.offset(GUARANTEE_OFFSET, 0.0), guarantee, table.text.muted());
         }
         if let Some(x) = table.responders_x {
@@ -269,22 +302,23 @@ impl Curve<'_> {
         }
         let width = (table.scale.x(bar.latency.as_us()) - x).max(2.0);
         let rect = Rect::new(x, y - half_height, width, 2.0 * half_height);
-        let lane =
+        let racer_index =
             race::levels(self.params.values.level).iter().position(|level| *level == bar.level);
-        let token = lane.map_or(Token::Gray, |lane| COLOURS[lane]);
-        let read = self.race.zip(lane).map(|(race, lane)| &race.0[lane].read);
+        let token = racer_index.map_or(Token::Gray, |racer_index| COLOURS[racer_index]);
+        let read = self.race.zip(racer_index).map(|(race, index)| &race.reads[index].read);
         let elapsed = read.filter(|read| self.now < read.ended).map(|read| self.now - read.invoked);
-        let filled = match elapsed {
+        let filled_width = match elapsed {
             Some(elapsed) => (table.scale.x(elapsed.as_us()) - x).clamp(0.0, width),
             None if bar.source == Source::Formula => 0.0,
             None => width,
         };
         scene.rect(rect, 0.0, Style::stroke(token, 1.5).filled(Token::Surface));
-        scene.rect(Rect { w: filled, ..rect }, 0.0, Style::fill(token));
+        scene.rect(Rect { w: filled_width, ..rect }, 0.0, Style::fill(token));
         if let Some(x) = light_x {
-            let ends = [Point::new(x, cell.y), Point::new(x, cell.bottom())];
-            scene.line(ends[0], ends[1], Style::stroke(Token::Surface, 5.5));
-            scene.line(ends[0], ends[1], LIGHT);
+            let (top, bottom) = (Point::new(x, cell.y), Point::new(x, cell.bottom()));
+            let halo = Style::stroke(Token::Surface, 5.5);
+            scene.line(top, bottom, halo);
+            scene.line(top, bottom, LIGHT);
         }
         let duration = number::duration(bar.latency.as_us());
         let (source, symbol, value) = match bar.source {
@@ -301,21 +335,27 @@ impl Curve<'_> {
     }
 
     /// Names the line that marks the speed of light, below the last bar.
-    fn label_light_line(&self, table: &Table, light: Time, scene: &mut Scene) {
+    fn label_light_line(&self, table: &Table, light_round_trip: Time, scene: &mut Scene) {
         let (sites, rows) = (self.params.texts.sites(), table.rows);
-        let (x, style) = (table.scale.x(light.as_us()), table.text.token(Token::Red));
-        let (light, leader) = (number::duration(light.as_us()), sites.region_name(sites.leader));
+        let line_x = table.scale.x(light_round_trip.as_us());
+        let style = table.text.token(Token::Red);
+        let duration = number::duration(light_round_trip.as_us());
+        let leader = sites.region_name(sites.leader);
         let label =
-            format!("Light in fibre needs {light} to reach the leader in {leader} and return");
+            format!("Light in fibre needs {duration} to reach the leader in {leader} and return");
         let text = if text_width(&label, style.font) < rows.w * 0.7 {
             label.clone()
         } else {
-            ellipsize(&format!("Light in fibre: {light} to {leader} and back"), style.font, rows.w)
+            ellipsize(
+                &format!("Light in fibre: {duration} to {leader} and back"),
+                style.font,
+                rows.w,
+            )
         };
         let half_width = text_width(&text, style.font) / 2.0;
-        let at =
-            Point::new(x.min(rows.right() - half_width), rows.bottom() + style.font.size * 0.8);
-        let at = Point { x: at.x.max(rows.x + half_width), ..at };
+        // The text is centred under the line, as far as the width of the table allows.
+        let x = line_x.min(rows.right() - half_width).max(rows.x + half_width);
+        let at = Point::new(x, rows.bottom() + style.font.size * 0.8);
         scene.text_middle(at, text, style.middle());
         let hit = Hit::pointer_only(LatencyTarget::Floor, label, Rect::around(at, half_width, 9.0));
         scene.add_hit(hit.symbol("impossible"));

@@ -1,4 +1,8 @@
 //! Configures the replicated store and its regions, and provides its verdicts, metrics and tasks.
+//!
+//! Results are those of the *own* client, which stands for the reader. A client's *home* is the
+//! replica that it sends requests to. A *closed form* predicts a latency from the round-trip times
+//! alone. *Auxiliary* runs, which are not shown, measure all consistency levels for comparison.
 
 use super::ENTRY;
 use super::costs::{self, Costs, Strategy};
@@ -53,6 +57,9 @@ pub const SNAPSHOT_OPERATIONS: u8 = 4;
 /// The least number of reads whose median the result reports if faults make reads differ.
 const MEDIAN_READS_MIN: i64 = 3;
 
+/// The index of the main picture among the views.
+const MAIN_VIEW: usize = 0;
+
 /// The chart's share of the width when all views are shown together.
 const CHART_SHARE: f32 = 0.47;
 
@@ -98,12 +105,14 @@ pub fn predicted_latency(settings: &Settings, sites: &Sites, client: usize) -> L
     sites.latency(client, |home| match &store {
         First(levels) => levels.latency(home, &|a, b| sites.round_trip(a, b)),
         Second(abd) => {
+            // The client reaches its home replica, which then waits for a quorum.
             let local_trip = sites.round_trip(home, home);
             let round_trip =
                 |server| if server == home { Time::ZERO } else { sites.round_trip(home, server) };
             let round_trips: Vec<Time> = (0..abd.servers).map(NodeId).map(round_trip).collect();
+            let replicas_agree = true;
             let [read, write] =
-                [abd.read_latency(&round_trips, true), abd.write_latency(&round_trips)]
+                [abd.read_latency(&round_trips, replicas_agree), abd.write_latency(&round_trips)]
                     .map(|latency| local_trip + latency.unwrap_or_default());
             LatencyModel { read, write }
         }
@@ -155,6 +164,7 @@ impl ClusterDiagram for Latency {
 
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         sample::make_steady(Self::config(params).servers, params, inputs);
+        // The clock uncertainty does not affect the main run. `prepare_sampled_run` restores it.
         params.values.uncertainty = Settings::default().uncertainty;
         // A script's few seconds have too few reads for a median.
         params.values.length = params.values.length.max(Settings::default().length);
@@ -180,9 +190,9 @@ impl ClusterDiagram for Latency {
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         // The clock uncertainty affects only the auxiliary run of transactions.
-        let mut same = after.clone();
-        same.values.uncertainty = before.values.uncertainty;
-        if same == *before { Preserved::Run } else { Preserved::Inputs }
+        let mut with_old_uncertainty = after.clone();
+        with_old_uncertainty.values.uncertainty = before.values.uncertainty;
+        if with_old_uncertainty == *before { Preserved::Run } else { Preserved::Inputs }
     }
 
     /// Keeps the auxiliary results, which track their own conditions.
@@ -207,9 +217,11 @@ impl ClusterDiagram for Latency {
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        let (params, costs) = (context.params, &*self.costs.update(context.params));
-        if frame.view == Some(0) {
-            let (area, run, monitor) = (scene.bounds(), context.run, &*context.monitor);
+        let params = context.params;
+        let costs = &*self.costs.update(params);
+        if frame.view == Some(MAIN_VIEW) {
+            let area = scene.bounds();
+            let (run, monitor) = (context.run, &*context.monitor);
             let report = monitor.report(run, monitor.snapshot().at);
             let races = self.races.get(params, run);
             let race = races.iter().rfind(|race| race.start() <= report.now);
@@ -219,6 +231,7 @@ impl ClusterDiagram for Latency {
             Curve { params, costs, median, race, now: report.now }.draw(chart, scene);
             return Track { params, run, monitor, map: &self.map, race }.draw(map_area, scene);
         }
+        // `draw_views` numbers the views without the main picture.
         let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
         let chart = Chart { params, costs };
         let draw = |area, scene: &mut Scene| chart.draw(area, scene);
@@ -305,7 +318,7 @@ impl ClusterDiagram for Latency {
         let client = sites.own_client();
         let predicted = own_prediction(params);
         let mut metrics = Vec::new();
-        // For reads and then writes: the ids and labels of the median, the prediction and the tail.
+        // Each entry is true for writes, and has the ids and labels of three metrics.
         let names = [
             (
                 false,
@@ -320,18 +333,23 @@ impl ClusterDiagram for Latency {
         ];
         let mut tails = Vec::new();
         for (writes, ids, labels) in names {
+            let [median_id, prediction_id, tail_id] = ids;
+            let [median_label, prediction_label, tail_label] = labels;
             let latencies = report.latencies(|process, op| {
                 process == client && matches!(op, Op::Write(..)) == writes
             });
             let percentile_us = |percent| percentile(&latencies, Ratio::percent(percent)).map(us);
             let prediction = if writes { predicted.write } else { predicted.read };
-            let caveat = writes && params.values.level.allows_local_writes();
-            let note = if caveat { "through Raft; this level allows local writes" } else { "" };
+            let has_caveat = writes && params.values.level.allows_local_writes();
+            let note = if has_caveat { "through Raft; this level allows local writes" } else { "" };
+            // The median read also counts failed reads, so it cannot come from `latencies`.
             let median =
                 if writes { percentile_us(50) } else { median_read(sites, report).map(us) };
-            metrics.push(Metric::ms(ids[0], labels[0], median).decimals(1).note(note));
-            metrics.push(Metric::ms(ids[1], labels[1], Some(us(prediction))).decimals(1));
-            tails.push(Metric::ms(ids[2], labels[2], percentile_us(99)).decimals(1));
+            metrics.push(Metric::ms(median_id, median_label, median).decimals(1).note(note));
+            metrics.push(
+                Metric::ms(prediction_id, prediction_label, Some(us(prediction))).decimals(1),
+            );
+            tails.push(Metric::ms(tail_id, tail_label, percentile_us(99)).decimals(1));
         }
         let light_trip = sites.light_round_trip().map(us);
         metrics
@@ -344,6 +362,7 @@ impl ClusterDiagram for Latency {
         metrics
     }
 
+    /// Returns the id of each task in the lesson, and true if this run completes the task.
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let (settings, sites) = (&params.values, params.texts.sites());
         let client = sites.own_client();
@@ -358,7 +377,7 @@ impl ClusterDiagram for Latency {
         let asks_majority = linearizable
             && settings.level.has_leader()
             && settings.level != ConsistencyLevel::Lease;
-        let is_shortest =
+        let has_best_leader =
             reads.first().is_some_and(|latency| *latency == best_read_latency(params));
         vec![
             ("near", linearizable && is_fast && sites.diameter() > Time::ms(50)),
@@ -366,10 +385,13 @@ impl ClusterDiagram for Latency {
                 "moving",
                 settings.clients_move && sees_own_writes && reads.len() > 5 && guarantee_holds,
             ),
-            ("halve", self.has_halved(params)),
+            ("halve", self.has_halved_write_transactions(params)),
             (
                 "beat",
-                asks_majority && has_fixed_delays && is_shortest && Self::has_default_sites(params),
+                asks_majority
+                    && has_fixed_delays
+                    && has_best_leader
+                    && Self::has_default_sites(params),
             ),
         ]
     }
@@ -417,13 +439,13 @@ impl Latency {
     }
 
     /// Returns true if moving one replica has halved the latency of write transactions.
-    fn has_halved(&self, params: &Params) -> bool {
+    fn has_halved_write_transactions(&self, params: &Params) -> bool {
         let defaults = Self::default_params();
         let [default_sites, sites] = [&defaults, params].map(|params| params.texts.sites());
         let moved =
             sites.servers.iter().filter(|server| !default_sites.servers.contains(server)).count();
-        let same = (sites.servers.len(), sites.own_region_name())
-            == (default_sites.servers.len(), default_sites.own_region_name());
+        let is_otherwise_default = sites.servers.len() == default_sites.servers.len()
+            && sites.own_region_name() == default_sites.own_region_name();
         let strategy = Strategy::Transaction { writes: true };
         let measured = self.costs.of(strategy).and_then(|cost| cost.own);
         let baseline = strategy.predicted_latency(
@@ -432,7 +454,8 @@ impl Latency {
             default_sites.own_client_index,
         );
         params.values.spread == Spread::Planet
-            && (same && moved == 1)
+            && is_otherwise_default
+            && moved == 1
             && measured.is_some_and(|(median, _)| median * 2 <= baseline)
     }
 }

@@ -1,4 +1,7 @@
 //! Draws the chart of all levels, with one row for each way of reading or writing.
+//!
+//! A row marks the measured and the predicted latencies on a logarithmic axis. Its *span* is the
+//! range of all clients' medians, and its *badge* shows the result of checking the guarantee.
 
 use super::costs::{Cost, Costs, Strategy};
 use super::curve::{LIGHT, MEASURED, PREDICTED};
@@ -103,7 +106,7 @@ impl Chart<'_> {
 fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
     let mut last_heading = "";
     let row = |strategy: Strategy| {
-        let (heading, label) = match strategy {
+        let (heading, hint) = match strategy {
             Strategy::Read(_) => ("Reads", "run the store this way"),
             Strategy::Write(_) | Strategy::WriteRegister | Strategy::WriteEPaxos => {
                 ("Writes", "run the store this way")
@@ -113,26 +116,28 @@ fn rows(params: &Params, costs: &Costs) -> Vec<Row> {
                 "a transaction on two keys, measured in a separate run",
             ),
         };
-        let mut label = format!("{}: {label}", strategy.label());
+        let mut label = format!("{}: {hint}", strategy.label());
         if matches!(strategy, Strategy::Read(level) if level.allows_local_writes()) {
             label = format!("{label}. {LOCAL_WRITES}");
         }
+        let starts_section = heading != last_heading;
+        last_heading = heading;
         let cost = costs.of(strategy);
         Row {
             name: strategy.label().to_owned(),
             target: LatencyTarget::Strategy(strategy.id()).into(),
             label,
             chosen: strategy.is_used_by(&params.values),
-            heading: if std::mem::replace(&mut last_heading, heading) == heading {
-                ""
-            } else {
-                heading
-            },
+            heading: if starts_section { heading } else { "" },
             span: cost.and_then(span),
             marks: cost.map(marks).unwrap_or_default(),
             badge: cost.map(|cost| {
                 let (status, label) = cost.check.clone();
-                let symbol = ["kept", "broken", "unpromised"][status as usize];
+                let symbol = match status {
+                    VerdictStatus::Holds => "kept",
+                    VerdictStatus::Violated => "broken",
+                    VerdictStatus::Unknown => "unpromised",
+                };
                 RowMarker { at: 0.0, symbol, label, appearance: badge(status) }
             }),
         }

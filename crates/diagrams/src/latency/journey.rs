@@ -1,9 +1,14 @@
 //! Traces the reader's reads through a run, to find the messages that each of them waited for.
+//!
+//! While a read is pending, the tracer records every message with its *cause*: the message whose
+//! handler sent it. Following the causes back from the response gives the read's *journey*.
 
 use super::diagram::Store;
 use crate::kit::cluster::{Cluster, Run, text};
-use machine::{NodeId, Time};
+use machine::{Machine, NodeId, Time};
+use protocols::store::any::OneOfThree::{First, Second};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
+use protocols::store::{levels, raft, register};
 use sim::{Observer, SimEvent, World};
 
 /// The largest number of events that are traced. Later reads have no journey.
@@ -12,14 +17,18 @@ const EVENTS_MAX: u32 = 40_000;
 /// One message of a journey.
 #[derive(Clone)]
 pub struct Hop {
-    /// The sender and the receiver.
-    pub ends: (NodeId, NodeId),
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
     /// The send time.
     pub sent: Time,
     /// The time of arrival, or of the loss halfway.
     pub ended: Time,
     /// True if the message is lost.
     pub is_lost: bool,
+    /// True if the message answers a read with a written value, which `label` then shows.
+    pub reports_value: bool,
     /// The message's label in the picture.
     pub label: String,
 }
@@ -72,12 +81,29 @@ pub fn trace(run: &Run<Store>, client: NodeId, end: Time) -> Vec<Journey> {
     tracer.journeys
 }
 
+/// Returns true if a message answers a read with a value that has been written.
+fn reports_value(message: &<Cluster<Store> as Machine>::Msg) -> bool {
+    const NEVER_WRITTEN: Value = 0;
+    match message {
+        WireMessage::Response(_, outcome, _)
+        | WireMessage::Peer(First(
+            levels::PeerMessage::Outcome(_, outcome, _)
+            | levels::PeerMessage::Raft(raft::Message::Relay(_, outcome)),
+        )) => matches!(outcome, Outcome::Read(value, _) if *value != NEVER_WRITTEN),
+        WireMessage::Peer(Second(register::PeerMessage::Answer { copy, .. })) => {
+            copy.value != NEVER_WRITTEN
+        }
+        _ => false,
+    }
+}
+
 /// A message that was sent while the client waited for a read.
 struct SentMessage {
     id: u32,
     hop: Hop,
     /// The index of the message whose arrival caused this one.
     cause: Option<usize>,
+    /// True if the message requests, serves or answers the pending read.
     carries_read: bool,
 }
 
@@ -87,13 +113,14 @@ struct Write {
     key: Key,
     value: Value,
     invoked: Time,
-    /// The time of the acknowledgement, or [`Time::MAX`].
+    /// The time of the acknowledgement, or [`Time::MAX`] while there is none.
     acknowledged: Time,
 }
 
 /// An observer that records a [`Journey`] for each read of one client.
 #[derive(Default)]
 struct Tracer {
+    /// The traced client. It is optional only so that the tracer can derive `Default`.
     client: Option<NodeId>,
     /// The read that the client is waiting for, with its key and its start.
     pending: Option<(OpId, Key, Time)>,
@@ -115,7 +142,8 @@ impl Tracer {
             }
             ClientNote::Invoked(id, Op::Read(key)) if Some(id.client) == self.client => {
                 self.messages.clear();
-                (self.pending, self.arrival, self.response) = (Some((id, key, at)), None, None);
+                self.pending = Some((id, key, at));
+                (self.arrival, self.response) = (None, None);
             }
             ClientNote::Returned(id, Outcome::Written) => {
                 if let Some(write) = self.writes.iter_mut().rfind(|write| write.id == id) {
@@ -123,7 +151,8 @@ impl Tracer {
                 }
             }
             ClientNote::Returned(id, outcome) => {
-                let Some((_, key, invoked)) = self.pending.take_if(|read| read.0 == id) else {
+                let Some((_, key, invoked)) = self.pending.take_if(|(read_id, ..)| *read_id == id)
+                else {
                     return;
                 };
                 let value = if let Outcome::Read(value, _) = outcome { Some(value) } else { None };
@@ -143,10 +172,12 @@ impl Tracer {
         }
     }
 
-    /// Returns true if a write that began after the write of `value` had finished by `time`.
+    /// Returns true if another write began after the write of `value` was acknowledged, and was
+    /// itself acknowledged before `time`.
     fn was_overwritten(&self, key: Key, value: Value, time: Time) -> bool {
         let writes = || self.writes.iter().rev().filter(|write| write.key == key);
         let source = writes().find(|write| write.value == value);
+        // The initial value has no write, and precedes all writes.
         let written = source.map_or(Time::ZERO, |write| write.acknowledged);
         writes().any(|write| written < write.invoked && write.acknowledged < time)
     }
@@ -171,12 +202,15 @@ impl Observer<Cluster<Store>> for Tracer {
             SimEvent::Noted(_, Note::Client(note)) => self.on_note(at, *note),
             SimEvent::Sent(flight) if pending.is_some() => {
                 let hop = Hop {
-                    ends: (flight.from, flight.to),
+                    from: flight.from,
+                    to: flight.to,
                     sent: at,
                     ended: flight.due,
                     is_lost: flight.loss.is_some(),
+                    reports_value: reports_value(&flight.msg),
                     label: text::message_label::<Store>(&flight.msg),
                 };
+                // A handler takes no time, so an earlier arrival cannot be the cause.
                 let is_cause = |index: &usize| self.messages[*index].hop.ended == at;
                 let cause = self.arrival.filter(is_cause);
                 let carries_read = text::operation::<Store>(&flight.msg) == pending;
@@ -188,6 +222,7 @@ impl Observer<Cluster<Store>> for Tracer {
                     self.response = self.arrival;
                 }
             }
+            // The messages that a timer's handler sends have no message as their cause.
             SimEvent::TimedOut(..) => self.arrival = None,
             SimEvent::Crashed(_) | SimEvent::ConnectivityChanged(_) => self.faults += 1,
             _ => {}

@@ -37,19 +37,19 @@ impl Median {
             .operations()
             .iter()
             .filter(|operation| operation.id.client == sites.own_client());
-        Self::among(own.filter(|operation| matches!(operation.op, Op::Read(_))).filter_map(
-            |read| {
-                let ended = read.ended.filter(|ended| *ended <= report.now)?;
-                Some(read.answered_by(ended).then(|| ended - read.invoked))
-            },
-        ))
+        let reads = own.filter(|operation| matches!(operation.op, Op::Read(_)));
+        Self::among(reads.filter_map(|read| {
+            let ended = read.ended.filter(|ended| *ended <= report.now)?;
+            let latency_if_answered = read.answered_by(ended).then(|| ended - read.invoked);
+            Some(latency_if_answered)
+        }))
     }
 
     /// Returns the median of `latencies`, in which `None` stands for a failed read.
     fn among(latencies: impl Iterator<Item = Option<Time>>) -> Option<Self> {
-        let sorted =
+        let heap =
             latencies.map(|latency| latency.unwrap_or(Time::MAX)).collect::<BinaryHeap<Time>>();
-        let median = percentile(&sorted.into_sorted_vec(), Ratio::percent(50))?;
+        let median = percentile(&heap.into_sorted_vec(), Ratio::percent(50))?;
         Some(if median == Time::MAX { Self::Failed } else { Self::Answered(median) })
     }
 
@@ -74,7 +74,8 @@ pub fn measure() -> Measure {
     Measure::new(STEADY_TRAFFIC, vec![read, FAILED])
 }
 
-/// Measures the history of a sampled run.
+/// Measures the history of a sampled run. If most reads failed, the clients' timeout stands for
+/// the median.
 pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
     let client = u32::from(params.texts.sites().own_client().0);
     let own = history.ops().iter().filter(|op| op.process == client);
@@ -104,7 +105,8 @@ pub fn explanation(
             sites.region_name(leader.index()),
             sites.region_name(sites.leader),
         ),
-        // A quicker restart does not shorten the elections for which reads wait.
+        // The usual cure, a quicker restart, is not offered: it does not shorten the elections for
+        // which reads wait.
         (None, Some(failures)) if settings.faults.crashes > 0 => failures.cause,
         (None, Some(failures)) => return Some(failures),
         _ if settings.level == ConsistencyLevel::Eventual

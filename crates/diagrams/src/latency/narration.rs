@@ -1,4 +1,7 @@
 //! The sentences that narrate the races, and the answer to "Why?".
+//!
+//! A *race* is a pair of reads that start together, at a weak and at a strong consistency level. A
+//! *cue* is one sentence with the time that it describes.
 
 use super::diagram::Store;
 use super::params::{AckPolicy, ConsistencyLevel, Params};
@@ -37,6 +40,7 @@ pub fn narrate(
                 cues.push(write_cue(params, operation, &assignment(key, value), has_written));
                 has_written = true;
             }
+            // The loop below narrates the reads that take part in a race.
             Op::Read(_) if races.iter().any(|race| race.start() == operation.invoked) => {}
             _ => cues.extend(narrator.request(operation)),
         }
@@ -48,7 +52,12 @@ pub fn narrate(
 }
 
 /// Returns the cue for a successful write. The first one is brief.
-fn write_cue(params: &Params, operation: &ClientOperation, value: &str, is_later: bool) -> Cue {
+fn write_cue(
+    params: &Params,
+    operation: &ClientOperation,
+    value: &str,
+    follows_write: bool,
+) -> Cue {
     let (sites, client) = (params.texts.sites(), operation.id.client);
     let ended = operation.ended.unwrap_or(operation.invoked);
     let subject = match client == sites.own_client() {
@@ -56,7 +65,7 @@ fn write_cue(params: &Params, operation: &ClientOperation, value: &str, is_later
         false => format!("A client in {} writes", sites.region_name_of(client)),
     };
     let detail = match params.values.acknowledge {
-        _ if !is_later => String::new(),
+        _ if !follows_write => String::new(),
         _ if !params.values.level.has_leader() => {
             format!(", which takes {}", duration((ended - operation.invoked).as_us()))
         }
@@ -64,48 +73,53 @@ fn write_cue(params: &Params, operation: &ClientOperation, value: &str, is_later
         AckPolicy::Leader => ", and only the leader must store it".to_owned(),
     };
     let cue = Cue::new(operation.invoked, format!("{subject} {value}{detail}."));
-    cue.until(ended).named(if is_later { "" } else { "write" }).outcome()
+    cue.until(ended).named(if follows_write { "" } else { "write" }).outcome()
 }
 
 /// Returns the cues for the start of a race, for both results, and for each message between regions
 /// that the slower read still needs after the faster read has ended.
 fn narrate_race(race: &Race, sites: &Sites, report: &ClusterReport<'_>) -> Vec<Cue> {
-    let ([weak, strong], [first, last]) = (&race.0, race.by_arrival());
+    let [weak, strong] = &race.reads;
+    let [faster, slower] = race.by_arrival();
     let text = format!("Your {} races a {}.", weak.name(), strong.name());
-    let mut cues = vec![Cue::new(race.start(), text).until(first.read.ended).named("reads start")];
-    let hops = last
-        .read
-        .hops
-        .iter()
-        .filter(|hop| sites.region_of(hop.ends.0) != sites.region_of(hop.ends.1));
-    let hops: Vec<_> = hops.filter(|hop| hop.ended > first.read.ended).collect();
+    let mut cues = vec![Cue::new(race.start(), text).until(faster.read.ended).named("reads start")];
+    let hops =
+        slower.read.hops.iter().filter(|hop| sites.region_of(hop.from) != sites.region_of(hop.to));
+    let hops: Vec<_> = hops.filter(|hop| hop.ended > faster.read.ended).collect();
     let home = sites.region_of(sites.home(sites.own_client_index));
-    let mut opening = Cue::new(first.read.ended, describe_result(first)).until(last.read.ended);
+    let mut first_result =
+        Cue::new(faster.read.ended, describe_result(faster)).until(slower.read.ended);
     for (index, hop) in hops.iter().enumerate() {
-        let (from, to) = (sites.region_name_of(hop.ends.0), sites.region_name_of(hop.ends.1));
-        let leader = report.leader_before(hop.sent).filter(|_| last.level.has_leader());
-        let is_outbound = sites.region_of(hop.ends.0) == home;
-        let (at, text) = match last.level {
-            _ if hop.is_lost => (hop.sent, format!("The message from {from} to {to} is lost.")),
-            _ if index == 0 && hop.sent <= first.read.ended => {
-                let destination = if leader == Some(hop.ends.1) { "the leader" } else { to };
-                opening.text = format!("{} The other must ask {destination}.", opening.text);
+        let (from, to) = (sites.region_name_of(hop.from), sites.region_name_of(hop.to));
+        let leader = report.leader_before(hop.sent).filter(|_| slower.level.has_leader());
+        let is_outbound = sites.region_of(hop.from) == home;
+        let text = match slower.level {
+            _ if hop.is_lost => format!("The message from {from} to {to} is lost."),
+            // A message that is already in flight joins the sentence about the faster read.
+            _ if index == 0 && hop.sent <= faster.read.ended => {
+                let destination = if leader == Some(hop.to) { "the leader" } else { to };
+                first_result.text =
+                    format!("{} The other must ask {destination}.", first_result.text);
                 continue;
             }
-            _ if sites.region_of(hop.ends.1) == home => {
-                (hop.sent, format!("The reply travels back to {to}."))
+            _ if sites.region_of(hop.to) == home => {
+                format!("The reply travels back to {to}.")
             }
-            _ if is_outbound => (hop.sent, format!("{from} needs a round trip to {to}.")),
-            _ if leader != Some(hop.ends.0) => continue,
+            _ if is_outbound => format!("{from} needs a round trip to {to}."),
+            // Of the messages between two remote regions, only the leader's get a cue.
+            _ if leader != Some(hop.from) => continue,
             ConsistencyLevel::Log => {
-                (hop.sent, format!("The leader logs the read, and waits for {to}."))
+                format!("The leader logs the read, and waits for {to}.")
             }
-            _ => (hop.sent, format!("The leader checks with {to} that it still leads.")),
+            _ => format!("The leader checks with {to} that it still leads."),
         };
-        cues.push(Cue::new(at.max(first.read.ended), text).until(last.read.ended));
+        cues.push(Cue::new(hop.sent.max(faster.read.ended), text).until(slower.read.ended));
     }
-    let name = if last.read.value.is_some() { "last answer" } else { "read failed" };
-    cues.extend([opening, Cue::new(last.read.ended, describe_result(last)).named(name).outcome()]);
+    let name = if slower.read.value.is_some() { "last answer" } else { "read failed" };
+    cues.extend([
+        first_result,
+        Cue::new(slower.read.ended, describe_result(slower)).named(name).outcome(),
+    ]);
     cues
 }
 
@@ -118,6 +132,7 @@ fn describe_result(racer: &RacingRead) -> String {
             format!("The {name} takes {time}, but returns the stale {value}.")
         }
         Some(value) => format!("The {name} returns {value} after {time}."),
+        // The read succeeded, but at another time than its rival, so its value is left out.
         None => format!("The {name} takes {time}."),
     }
 }
@@ -147,7 +162,7 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Reason {
             duration(params.values.age.as_us())
         ),
         L::Eventual => "The nearest replica answers from its own copy, without asking any other. That is fast, but the copy can miss a finished write.".to_owned(),
-        _ => "The nearest replica answers from its own copy. It waits only if that copy lacks a write that this level requires.".to_owned(),
+        L::MonotonicReads | L::ReadYourWrites | L::Prefix | L::Causal | L::Snapshot => "The nearest replica answers from its own copy. It waits only if that copy lacks a write that this level requires.".to_owned(),
     };
     Reason::new(text, vec![LatencyTarget::Strategy(level.id()).into()])
 }

@@ -1,4 +1,8 @@
 //! Pairs reads of the run on screen with reads of a control run at the opposite level.
+//!
+//! The *control run* has the same settings and interventions, but a weak consistency level if the
+//! selected level is strong, and a strong level otherwise. A *race* pairs a read with the control
+//! read that starts nearest in time, which is shifted so that both start together.
 
 use super::diagram::{Latency, Store};
 use super::journey::{self, Journey};
@@ -62,18 +66,21 @@ pub fn levels(selected: ConsistencyLevel) -> [ConsistencyLevel; 2] {
     }
 }
 
-/// Two reads that start together, the weaker one first.
-pub struct Race(pub [RacingRead; 2]);
+/// Two reads that start together.
+pub struct Race {
+    /// The weaker read and the stronger read.
+    pub reads: [RacingRead; 2],
+}
 
 impl Race {
     /// Returns the time at which both reads start.
     pub fn start(&self) -> Time {
-        self.0[0].read.invoked
+        self.reads[0].read.invoked
     }
 
     /// Returns the two reads in the order in which they end.
     pub fn by_arrival(&self) -> [&RacingRead; 2] {
-        let [weak, strong] = &self.0;
+        let [weak, strong] = &self.reads;
         if weak.read.ended <= strong.read.ended { [weak, strong] } else { [strong, weak] }
     }
 }
@@ -99,16 +106,21 @@ impl Races {
 }
 
 /// Returns a race for each read that the reader requested. Steady traffic adds the first read
-/// after each fault, the first stale read and the first failed read. Races do not overlap.
+/// after each fault, the first stale read and the first failed read, unless the previous race is
+/// still running or has only just ended.
 fn races(params: &Params, run: &Run<Store>) -> Vec<Race> {
     let (client, settings) = (params.texts.sites().own_client(), &params.values);
-    let levels = levels(settings.level);
-    let main_index = usize::from(levels[1] == settings.level);
-    let mut control = params.clone();
-    control.values.level = levels[1 - main_index];
-    let control = Latency::config(&control).run(run.inputs().to_vec(), run.setup().limits.events);
-    let control_reads = journey::trace(&control, client, settings.length);
-    let (mut races, mut seen_kinds, mut next_start) = (Vec::new(), Vec::new(), Time::ZERO);
+    let [weak, strong] = levels(settings.level);
+    let is_control_weak = settings.level == strong;
+    let control_level = if is_control_weak { weak } else { strong };
+    let mut control_params = params.clone();
+    control_params.values.level = control_level;
+    let control_run =
+        Latency::config(&control_params).run(run.inputs().to_vec(), run.setup().limits.events);
+    let control_reads = journey::trace(&control_run, client, settings.length);
+    let mut races = Vec::new();
+    let mut seen_kinds = Vec::new();
+    let mut next_start = Time::ZERO;
     for read in journey::trace(run, client, settings.length) {
         let starts_read = |input: &Input| {
             input.at == read.invoked
@@ -118,24 +130,25 @@ fn races(params: &Params, run: &Run<Store>) -> Vec<Race> {
             settings.clients.pace == Pace::Manual || run.inputs().iter().any(starts_read);
         let kind = (read.faults, read.is_stale, read.value.is_some());
         let is_new = seen_kinds.len() < STEADY_RACES_MAX && !seen_kinds.contains(&kind);
-        if !(is_requested || is_new && read.invoked >= next_start) {
+        let is_example = is_new && read.invoked >= next_start;
+        if !is_requested && !is_example {
             continue;
         }
         let distance =
             |control_read: &&Journey| control_read.invoked.as_us().abs_diff(read.invoked.as_us());
         let Some(control_read) = control_reads.iter().min_by_key(distance) else { break };
         let control_read = RacingRead {
-            level: levels[1 - main_index],
+            level: control_level,
             is_simultaneous: control_read.invoked == read.invoked,
             read: control_read.starting_at(read.invoked),
         };
         seen_kinds.push(kind);
         let pause = Time::us(settings.length.as_us() / PAUSE_DIVISOR);
         next_start = read.ended.max(control_read.read.ended) + pause;
-        let mut racers =
-            [RacingRead { level: settings.level, read, is_simultaneous: true }, control_read];
-        racers.rotate_left(main_index);
-        races.push(Race(racers));
+        let shown_read = RacingRead { level: settings.level, read, is_simultaneous: true };
+        let reads =
+            if is_control_weak { [control_read, shown_read] } else { [shown_read, control_read] };
+        races.push(Race { reads });
     }
     races
 }

@@ -14,6 +14,7 @@ pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
         times.map_or_else(|| "\u{2013}".to_owned(), |(a, b)| format!("{} to {}", time(a), time(b)))
     };
     let row = |cost: &Cost| {
+        let (_, check_description) = &cost.check;
         let verb = if cost.strategy.writes() { "write" } else { "read" };
         vec![
             format!("{verb}, {}", cost.strategy.label()),
@@ -21,7 +22,7 @@ pub fn text_alternative(params: &Params, costs: &Costs) -> TextAlternative {
             time(cost.predicted),
             cost.at_light_speed.map_or_else(|| "\u{2013}".to_owned(), time),
             range(cost.median_range),
-            cost.check.1.clone(),
+            check_description.clone(),
         ]
     };
     TextAlternative {

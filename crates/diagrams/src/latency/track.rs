@@ -1,4 +1,8 @@
-//! Draws the upper part of the main picture: two reads that race across the map, and their clocks.
+//! Draws the upper part of the main picture: two reads that race across the map.
+//!
+//! In a *race*, a read at a weak consistency level and a read at a strong level start together.
+//! Each *racer* has a stopwatch next to the map. On the map, it leaves a trail along its *hops*,
+//! which are the messages that it waits for.
 
 use super::curve::NARROW_WIDTH;
 use super::diagram::Store;
@@ -24,19 +28,21 @@ pub const COLOURS: [Token; 2] = [Token::Green, Token::Blue];
 const TEXT: TextStyle = TextStyle::new(13.0);
 /// The distance between the reader's client and its region.
 const CLIENT_DISTANCE: f32 = 62.0;
-/// The least distance between two regions, and between the reader's client and a replica.
+/// The least distance between two regions.
 const REGION_SPACING: f32 = 34.0;
+/// The least distance between the reader's client and a replica.
 const CLIENT_CLEARANCE: f32 = 36.0;
 /// Regions that are all within this distance of the first are too close together for a map.
 const MAP_SPREAD_MIN: f32 = 50.0;
-/// The height of the clocks above a narrow map, and their share of the width beside a wide map.
-const CLOCKS_HEIGHT: f32 = 40.0;
-const CLOCKS_SHARE: f32 = 0.24;
+/// The height of the stopwatches above a narrow map.
+const STOPWATCHES_HEIGHT: f32 = 40.0;
+/// The stopwatches' share of the width beside a wide map.
+const STOPWATCHES_SHARE: f32 = 0.24;
 /// The lengths from which a link has room for a short label and for a long label.
 const SHORT_LABEL_LENGTH: f32 = 90.0;
 const LONG_LABEL_LENGTH: f32 = 260.0;
 
-/// The data for the map and the clocks.
+/// The data for the map and the stopwatches.
 pub struct Track<'a> {
     /// The parameters.
     pub params: &'a Params,
@@ -57,25 +63,27 @@ struct Positions {
 }
 
 impl Positions {
+    /// Returns a node's position. Any node that is not a replica is taken for the reader's client.
     fn of(&self, node: NodeId) -> Point {
         self.servers.get(node.index()).copied().unwrap_or(self.client)
     }
 }
 
 impl Track<'_> {
-    /// Draws the clocks and the map into `area`.
+    /// Draws the stopwatches and the map into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let narrow = area.w < NARROW_WIDTH;
-        let (clocks, map_area) = match narrow {
-            true => area.split_top(CLOCKS_HEIGHT),
-            false => area.split_left((area.w * CLOCKS_SHARE).round()),
+        let (stopwatches, map_area) = match narrow {
+            true => area.split_top(STOPWATCHES_HEIGHT),
+            false => area.split_left((area.w * STOPWATCHES_SHARE).round()),
         };
         let levels = race::levels(self.params.values.level);
         for (index, level) in levels.into_iter().enumerate() {
-            let inner = if narrow { clocks.inset(6.0, 2.0) } else { clocks.inset(16.0, 6.0) };
+            let inner =
+                if narrow { stopwatches.inset(6.0, 2.0) } else { stopwatches.inset(16.0, 6.0) };
             let height = inner.h / 2.0;
             let row = Rect { y: inner.y + height * index as f32, h: height, ..inner };
-            self.draw_clock((index, level), row, narrow, scene);
+            self.draw_stopwatch((index, level), row, narrow, scene);
         }
         let positions = self.draw_map(map_area, scene);
         self.draw_links(&positions, scene);
@@ -89,6 +97,7 @@ impl Track<'_> {
             self.draw_read(racer, token, &positions, scene);
         }
         self.draw_writes(&positions, scene);
+        // This target covers the whole map, so it goes beneath all others.
         let label = "The messages that your two reads wait for";
         scene
             .hits
@@ -104,19 +113,19 @@ impl Track<'_> {
     }
 
     fn racers(&self) -> impl Iterator<Item = (&RacingRead, Token)> {
-        self.race.into_iter().flat_map(|race| race.0.iter().zip(COLOURS))
+        self.race.into_iter().flat_map(|race| race.reads.iter().zip(COLOURS))
     }
 
     /// Draws the name of a read, the time that it has taken so far, and its result.
-    fn draw_clock(
+    fn draw_stopwatch(
         &self,
-        read: (usize, ConsistencyLevel),
+        (index, level): (usize, ConsistencyLevel),
         row: Rect,
         narrow: bool,
         scene: &mut Scene,
     ) {
-        let ((index, level), now) = (read, self.now());
-        let racer = self.race.map(|race| &race.0[index]);
+        let now = self.now();
+        let racer = self.race.map(|race| &race.reads[index]);
         let elapsed =
             racer.map_or(Time::ZERO, |racer| now.min(racer.read.ended) - racer.read.invoked);
         let (result, style) = match racer {
@@ -130,28 +139,32 @@ impl Track<'_> {
                     (format!("{value} (stale)"), TEXT.bold().token(Token::Red))
                 }
                 Some(value) => (format!("{value} (latest)"), TEXT),
+                // The read really ran at another time than its rival, so its value is left out.
                 None => ("answered".to_owned(), TEXT),
             },
         };
-        let (name, time) = (capitalize(race::name(level)), number::duration(elapsed.as_us()));
-        let time = if elapsed == Time::ZERO { "0 ms".to_owned() } else { time };
-        let (left, tall) = (Point::new(row.x + 12.0, row.center().y), row.h >= 90.0);
+        let name = capitalize(race::name(level));
+        let time = if elapsed == Time::ZERO {
+            "0 ms".to_owned()
+        } else {
+            number::duration(elapsed.as_us())
+        };
+        let left = Point::new(row.x + 12.0, row.center().y);
+        let tall = row.h >= 90.0;
         let line_height = if tall { 27.0 } else { 19.0 };
         let half_height = if narrow { 7.0 } else { line_height + 8.0 };
-        scene.rect(
-            Rect::new(row.x, left.y - half_height, 5.0, 2.0 * half_height),
-            2.0,
-            Style::fill(COLOURS[index]),
-        );
+        let colour_bar = Rect::new(row.x, left.y - half_height, 5.0, 2.0 * half_height);
+        scene.rect(colour_bar, 2.0, Style::fill(COLOURS[index]));
         if narrow {
             scene.text_middle(left, name, TEXT.bold());
             let (time_end, result_start) = (left.offset(184.0, 0.0), left.offset(196.0, 0.0));
             scene.text_middle(time_end, time, TEXT.bold().end());
             first_fit(scene, row.inset(0.0, -4.0), result_start, &[&result], style);
         } else {
-            let [title, clock] = if tall { [15.0, 26.0] } else { [13.0, 18.0] }.map(TextStyle::new);
-            scene.text_middle(left.offset(0.0, -line_height), name, title.bold());
-            scene.text_middle(left, time, clock.bold());
+            let [name_style, time_style] =
+                if tall { [15.0, 26.0] } else { [13.0, 18.0] }.map(TextStyle::new);
+            scene.text_middle(left.offset(0.0, -line_height), name, name_style.bold());
+            scene.text_middle(left, time, time_style.bold());
             scene.text_middle(left.offset(0.0, line_height), result, style);
         }
     }
@@ -160,9 +173,11 @@ impl Track<'_> {
     /// lie in one city, are arranged on an ellipse instead.
     fn draw_map(&self, area: Rect, scene: &mut Scene) -> Positions {
         let sites = self.sites();
-        let own = sites.clients[sites.own_client_index];
+        let own_region = sites.clients[sites.own_client_index];
         let mut regions = sites.servers.clone();
-        regions.extend(Some(own).filter(|own| !sites.servers.contains(own)));
+        if !regions.contains(&own_region) {
+            regions.push(own_region);
+        }
         let right_margin = 36.0;
         let inner = Rect { w: (area.w - right_margin).max(1.0), ..area }.inset(10.0, 10.0);
         let coordinates: Vec<_> = regions
@@ -176,9 +191,8 @@ impl Track<'_> {
         };
         let is_spread =
             |points: &Vec<Point>| points.iter().any(|at| at.distance(points[0]) > MAP_SPREAD_MIN);
-        let mut points = if let Some((projection, points)) =
-            projection.zip(projection.map(project).filter(is_spread))
-        {
+        let map_points = projection.map(project).filter(is_spread);
+        let mut points = if let Some((projection, points)) = projection.zip(map_points) {
             scene.clip(area.inset(1.0, 1.0), |scene| projection.draw(self.map, scene));
             points
         } else {
@@ -190,7 +204,8 @@ impl Track<'_> {
             (0..regions.len()).map(point).collect()
         };
         move_apart(&mut points, REGION_SPACING);
-        let home = points[regions.iter().position(|region| *region == own).unwrap_or_default()];
+        let home =
+            points[regions.iter().position(|region| *region == own_region).unwrap_or_default()];
         points.truncate(sites.servers.len());
         let is_free = |at: &Point| {
             area.inset(20.0, 10.0).contains(*at)
@@ -200,16 +215,17 @@ impl Track<'_> {
         let offsets = [(0.0, 0.0), (1.0, 0.0), (0.7, 0.0), (-1.0, 0.0), (0.0, 0.7), (0.0, -0.7)];
         let candidates =
             offsets.map(|(x, y)| home.offset(x * CLIENT_DISTANCE, y * CLIENT_DISTANCE));
+        let [_, right_of_region, ..] = candidates;
         Positions {
-            client: candidates.into_iter().find(is_free).unwrap_or(candidates[1]),
+            client: candidates.into_iter().find(is_free).unwrap_or(right_of_region),
             servers: points,
         }
     }
 
-    /// Marks the blocked links between replicas, and joins the client to its replica.
+    /// Joins the client to its replica and the replicas to each other, and marks blocked links.
     fn draw_links(&self, positions: &Positions, scene: &mut Scene) {
-        let (links, hairline) =
-            (&self.monitor.snapshot().blocked_links, Style::stroke(Token::Muted, 1.0));
+        let links = &self.monitor.snapshot().blocked_links;
+        let hairline = Style::stroke(Token::Muted, 1.0);
         scene.line(
             positions.client,
             positions.of(self.sites().home(self.sites().own_client_index)),
@@ -225,10 +241,10 @@ impl Track<'_> {
         }
     }
 
-    /// Returns the point that a message has reached.
+    /// Returns the point that a message has reached. A lost message stops halfway.
     fn position(&self, hop: &Hop, positions: &Positions) -> Point {
         let share = progress(hop.sent, hop.ended, self.now()) * if hop.is_lost { 0.5 } else { 1.0 };
-        positions.of(hop.ends.0).lerp(positions.of(hop.ends.1), share)
+        positions.of(hop.from).lerp(positions.of(hop.to), share)
     }
 
     /// Draws the path of a read so far. Each direction of a link has a lane of its own.
@@ -239,9 +255,11 @@ impl Track<'_> {
         positions: &Positions,
         scene: &mut Scene,
     ) {
-        let gap = if token == COLOURS[0] { 7.0 } else { 3.0 };
+        // A lane runs parallel to its link, at a different distance for each of the two reads.
+        let is_weak_read = token == COLOURS[0];
+        let gap = if is_weak_read { 7.0 } else { 3.0 };
         for hop in racer.read.hops.iter().filter(|hop| hop.sent < self.now()) {
-            let (from, to) = (positions.of(hop.ends.0), positions.of(hop.ends.1));
+            let (from, to) = (positions.of(hop.from), positions.of(hop.to));
             let scale = gap / from.distance(to).max(1.0);
             let in_lane = |at: Point| at.offset((from.y - to.y) * scale, (to.x - from.x) * scale);
             let reached = in_lane(self.position(hop, positions));
@@ -252,6 +270,7 @@ impl Track<'_> {
             if hop.is_lost {
                 scene.mark(reached, Shape::Cross, 6.0, Style::stroke(Token::Red, 2.5));
             } else if from.distance(to) > CLIENT_DISTANCE + 1.0 {
+                // The short link between the client and its region gets no arrow head.
                 scene.arrow_head(
                     in_lane(from),
                     in_lane(from.lerp(to, 0.7)),
@@ -275,16 +294,18 @@ impl Track<'_> {
     fn draw_names(&self, positions: &Positions, area: Rect, scene: &mut Scene) {
         let clients = &self.params.values.clients;
         let has_values = clients.pace == Pace::Manual && clients.keys == 1;
-        let middle =
+        let mean_y =
             positions.servers.iter().map(|at| at.y).sum::<f32>() / positions.servers.len() as f32;
         for (index, at) in positions.servers.iter().enumerate() {
             let summary = &self.monitor.snapshot().nodes[index].server;
             let region = self.sites().region_name(index);
             let name =
                 format!("{region}{}", if summary.role == Role::Leader { " (leader)" } else { "" });
+            // A key that has never been written has the value 0. The run's only key is key 0.
             let value = Some(summary.value).filter(|value| has_values && *value > 0);
             let value = value.map(|value| assignment(0, value)).unwrap_or_default();
-            let outward = if at.y < middle - 20.0 { -1.0 } else { 1.0 };
+            // The preferred side is above for a replica in the upper part, and below otherwise.
+            let outward = if at.y < mean_y - 20.0 { -1.0 } else { 1.0 };
             let name_and_value =
                 if value.is_empty() { name.clone() } else { format!("{name}: {value}") };
             // Each text, from the longest, is tried on all four sides of the replica.
@@ -309,7 +330,7 @@ impl Track<'_> {
         }
     }
 
-    /// Labels the message that a read is waiting for, and the delays of its finished legs.
+    /// Labels the message that a read is waiting for, and the time of each finished round trip.
     fn draw_read(
         &self,
         racer: &RacingRead,
@@ -323,23 +344,24 @@ impl Track<'_> {
             let label = match (racer.level, hop.label.as_str()) {
                 (ConsistencyLevel::ReadIndex, "heartbeat") => "Am I still the leader?",
                 (ConsistencyLevel::ReadIndex, "stored") => "Yes",
-                (_, label) if label.starts_with("value") && !racer.is_simultaneous => "value",
+                // The value of a read from another time cannot be compared with its rival's.
+                _ if hop.reports_value && !racer.is_simultaneous => "value",
                 (_, label) => label,
             };
             traveller(scene, self.position(hop, positions), &[label], token, true);
         }
         for (index, hop) in read.hops.iter().enumerate().filter(|(_, hop)| hop.ended <= now) {
             let is_reverse =
-                |earlier: &&Hop| earlier.ends == (hop.ends.1, hop.ends.0) && !hop.is_lost;
+                |earlier: &&Hop| (earlier.from, earlier.to) == (hop.to, hop.from) && !hop.is_lost;
             let Some(outbound) = read.hops[..index].iter().rfind(is_reverse) else { continue };
-            let (from, to) = (positions.of(hop.ends.0), positions.of(hop.ends.1));
+            let (from, to) = (positions.of(hop.from), positions.of(hop.to));
             if from.distance(to) > SHORT_LABEL_LENGTH {
                 let time = number::duration(
                     (hop.ended - hop.sent + (outbound.ended - outbound.sent)).as_us(),
                 );
                 let long = format!("{time} round trip");
-                let texts = [&*long, &*time];
-                let texts = &texts[usize::from(from.distance(to) < LONG_LABEL_LENGTH)..];
+                let texts: &[&str] =
+                    if from.distance(to) < LONG_LABEL_LENGTH { &[&time] } else { &[&long, &time] };
                 traveller(scene, from.lerp(to, 0.5), texts, token, false);
             }
         }
@@ -352,11 +374,12 @@ impl Track<'_> {
             return;
         }
         for flight in &snapshot.in_flight {
-            let is_internal = flight.ends.0.max(flight.ends.1).index() < snapshot.servers;
-            if is_internal && matches!(flight.kind, MessageKind::Append | MessageKind::Write) {
-                let at = positions
-                    .of(flight.ends.0)
-                    .lerp(positions.of(flight.ends.1), flight.progress(self.now()));
+            let (from, to) = flight.ends;
+            let is_between_replicas = from.max(to).index() < snapshot.servers;
+            if is_between_replicas
+                && matches!(flight.kind, MessageKind::Append | MessageKind::Write)
+            {
+                let at = positions.of(from).lerp(positions.of(to), flight.progress(self.now()));
                 let label = ClusterMonitor::message_label(self.run, flight.id);
                 traveller(scene, at, &[&label], Token::Muted, false);
             }

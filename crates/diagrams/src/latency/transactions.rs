@@ -27,6 +27,8 @@ pub struct PairHistory {
     servers: u8,
 }
 
+/// The number of shards. The nodes are the servers of each shard in turn, and then the clients.
+const SHARDS: usize = 2;
 /// The number of pairs. It is chosen so that some transactions conflict, but most do not.
 const PAIRS: u32 = 12;
 /// The value recorded for a read that saw only half of a write. No client writes this value, so the
@@ -42,8 +44,8 @@ pub fn trial<K>(
 ) -> AuxiliaryRun<K, Transactions, PairHistory> {
     let sites = params.texts.sites();
     let (servers, clients) = (sites.servers.len(), sites.clients.len());
-    let mut machine = Transactions::new(2, servers as u8, sites.diameter());
-    machine.leaders = vec![sites.leader as u8; 2];
+    let mut machine = Transactions::new(SHARDS as u8, servers as u8, sites.diameter());
+    machine.leaders = vec![sites.leader as u8; SHARDS];
     machine.lists = false;
     // No client reads old snapshots from followers, so leaders need not close timestamps.
     machine.close = Time::s(3_600);
@@ -54,18 +56,21 @@ pub fn trial<K>(
         attempts: u8::MAX,
         ..Workload::new()
     };
-    let (nodes, begin) = (machine.processes(), crate::kit::setups::client_start_time(sites));
+    let nodes = machine.processes();
+    let begin = crate::kit::setups::client_start_time(sites);
     let mut setup = Setup::new(machine, nodes, params.values.seed, network(params));
     setup.clocks =
         vec![Clock { uncertainty: params.values.uncertainty, ..Clock::default() }; nodes];
+    // Each client alternates writes and reads, on a schedule that follows the predicted latencies.
     for client in 0..clients {
         let LatencyModel { read, write } =
             predicted_latency(sites, params.values.uncertainty, client);
-        let (node, mut at) = (NodeId((2 * servers + client) as u8), begin);
+        let node = NodeId((SHARDS * servers + client) as u8);
+        let mut at = begin;
         for number in 0..(count / clients) as u32 {
             let writes = number % 2 == 0;
             let pair = machine::hash_words(&[client as u32, number]) % u64::from(PAIRS);
-            let code = code(pair as u32, writes);
+            let code = command_code(pair as u32, writes);
             setup.inputs.push(Input { at, intervention: Intervention::Command { node, code } });
             at += pause + if writes { write } else { read };
         }
@@ -81,12 +86,14 @@ pub fn trial<K>(
 }
 
 /// Returns the [`Transactions`] command that reads or writes both keys of a pair.
-fn code(pair: u32, writes: bool) -> u32 {
-    // Each operation is one byte: two bits for its kind (2 for a write, 3 for a snapshot read),
-    // then six bits for its key.
-    let kind = if writes { 2 } else { 3 };
-    let first = (kind << 6) | (2 * pair);
-    first | ((first + 1) << 8)
+fn command_code(pair: u32, writes: bool) -> u32 {
+    // Each operation is one byte, with its kind in the two bits above its key.
+    const KEY_BITS: u32 = 6;
+    const WRITE: u32 = 2;
+    const SNAPSHOT_READ: u32 = 3;
+    let kind = if writes { WRITE } else { SNAPSHOT_READ };
+    let operation = |key: u32| (kind << KEY_BITS) | key;
+    operation(2 * pair) | (operation(2 * pair + 1) << u8::BITS)
 }
 
 /// Returns the network between the regions. Each replica's region has one server of each shard.
@@ -95,10 +102,12 @@ fn network(params: &Params) -> Network {
     let (servers, clients) = (sites.servers.len(), sites.clients.len());
     let unsharded = sites.network(servers, clients);
     // Each link copies the link between the corresponding nodes of the unsharded network.
-    let original = |node: usize| if node < 2 * servers { node % servers } else { node - servers };
-    let (unsharded_nodes, nodes) = (servers + clients, 2 * servers + clients);
+    let original =
+        |node: usize| if node < SHARDS * servers { node % servers } else { node - servers };
+    let (unsharded_nodes, nodes) = (servers + clients, SHARDS * servers + clients);
     let kind = |link: usize| {
-        unsharded.kinds[original(link / nodes) * unsharded_nodes + original(link % nodes)]
+        let (from, to) = (link / nodes, link % nodes);
+        unsharded.kinds[original(from) * unsharded_nodes + original(to)]
     };
     Network { kinds: (0..nodes * nodes).map(kind).collect(), ..unsharded }
 }
@@ -109,6 +118,7 @@ pub fn predicted_latency(sites: &Sites, uncertainty: Time, client: usize) -> Lat
     let others = (0..sites.servers.len() as u8).map(NodeId).filter(|server| *server != leader);
     let others: Vec<Time> = others.map(|server| sites.round_trip(leader, server)).collect();
     let quorum = latency::quorum(&others);
+    // Both shards have their leader in the same region, a local round trip apart.
     let (client_trip, local_trip) =
         (sites.client_round_trip(client, leader), sites.round_trip(leader, leader));
     let shard = |to| ShardLatency { to, quorum };
@@ -123,6 +133,7 @@ pub fn predicted_latency(sites: &Sites, uncertainty: Time, client: usize) -> Lat
 fn pair_value(reads: &Reads) -> Value {
     let value = |key: usize| reads.get(key).and_then(|read| read.last()).copied().unwrap_or(0);
     match (value(0), value(1)) {
+        // Neither key has been written yet.
         (0, 0) => 0,
         (first, second) if second == first + 1 => first,
         _ => TORN,
@@ -135,15 +146,19 @@ impl Observer<Transactions> for PairHistory {
         let renumber = |id: &OpId| OpId { client: NodeId(id.client.0 - self.servers), ..*id };
         match note {
             Note::Invoked { id, ops, .. } => {
+                // The operation on the first key stands for the whole transaction.
                 let (id, op) = (renumber(id), ops[0]);
                 if !self.recorder.retry_as(id, op) {
                     self.recorder.record_note(at, ClientNote::Invoked(id, op));
                 }
             }
             Note::Returned(id, txn::Outcome::Committed(_, reads)) => {
-                let written = reads.is_empty();
-                let outcome =
-                    if written { Outcome::Written } else { Outcome::Read(pair_value(reads), 1) };
+                let siblings = 1;
+                let outcome = if reads.is_empty() {
+                    Outcome::Written
+                } else {
+                    Outcome::Read(pair_value(reads), siblings)
+                };
                 self.recorder.record_note(at, ClientNote::Returned(renumber(id), outcome));
             }
             // A client retries an aborted transaction at once, so its operation stays open.
