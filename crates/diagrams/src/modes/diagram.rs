@@ -1,4 +1,9 @@
 //! Configures the replicas and their modes, and checks that each mode keeps its guarantee.
+//!
+//! A replica is in normal mode (`Mode::Target`) while it hears from a majority, in degraded mode
+//! (`Mode::Minority`) while it does not, and in recovery mode on its way back. A mode is *wrong*
+//! while it disagrees with the actual connectivity. Its *promise* is its guarantee to clients. A
+//! `mode: usize` is an index into [`MODE_IDS`].
 
 use super::ENTRY;
 use super::draw::Picture;
@@ -24,6 +29,7 @@ pub const PROMISES_KEPT: Claim = ("contract", "every mode kept its promise");
 #[derive(Default)]
 pub struct OperatingModes;
 
+/// Returns Raft for the CP policy and Dynamo for the AP policy, with timeouts that fit the network.
 fn store(params: &Params) -> Store {
     let servers = params.replicas as u8;
     let round_trip = params.network.latency * 2;
@@ -45,6 +51,7 @@ fn store(params: &Params) -> Store {
             conflict: dynamo::ConflictResolution::LastWriterWins,
             handoff: Some(Time::ms(100)),
             anti_entropy: Some(Time::ms(200)),
+            // A replica gives up on a peer, and on a request, before the client gives up.
             suspect_after: (round_trip * 3 / 2).min(params.clients.timeout / 3).max(Time::ms(1)),
             request_timeout: params.clients.timeout * 9 / 10,
             ..Dynamo::default()
@@ -74,6 +81,7 @@ impl ClusterDiagram for OperatingModes {
                     Breaker::Resilience4j => breaker::Policy::RESILIENCE4J,
                 },
                 max_in_flight: params.admits as u8,
+                // A budget of 100 % means that retries are unlimited.
                 budget: (params.budget != Ratio::ONE).then_some(params.budget),
             },
         };
@@ -116,7 +124,8 @@ impl ClusterDiagram for OperatingModes {
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
         let mut verdicts = vec![promise_verdict(params, report)];
         verdicts.extend(report.verdicts());
-        verdicts.retain(|verdict| verdict.id != CONVERGED.0);
+        let (converged_id, _) = CONVERGED;
+        verdicts.retain(|verdict| verdict.id != converged_id);
         verdicts
     }
 
@@ -128,14 +137,14 @@ impl ClusterDiagram for OperatingModes {
         };
         let longest =
             periods.iter().filter(|period| period.is_wrong()).map(ModePeriod::length).max();
-        let changes =
+        let degradations =
             report.mode_changes().filter(|&(_, _, mode, _)| mode == Mode::Minority).count();
         let mut metrics = vec![
             Metric::s("wrong", "total time in the wrong mode", Some(sum(&ModePeriod::is_wrong)))
                 .decimals(2),
             Metric::s("longest", "longest time in the wrong mode", longest).decimals(2),
             Metric::s("bound", "timeout + message delay", params.bound()).decimals(2),
-            Metric::count("fallen", "changes to degraded mode", changes as u64),
+            Metric::count("fallen", "changes to degraded mode", degradations as u64),
         ];
         metrics.extend(report.metrics());
         for (id, label, outcome) in [
@@ -159,16 +168,17 @@ impl ClusterDiagram for OperatingModes {
         super::headline::headline(params, report, verdicts)
     }
 
+    /// Returns the id of each task in the lesson, and true if this run completes the task.
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let periods = periods::of_replicas(report);
-        let is_unaware =
-            |period: &ModePeriod| period.mode == Mode::Target && period.majority == Some(false);
-        let was_long_unaware =
-            periods.iter().any(|period| is_unaware(period) && period.length() >= Time::ms(500));
+        let was_long_unaware = periods
+            .iter()
+            .any(|period| period.is_cut_off_in_normal_mode() && period.length() >= Time::ms(500));
         let degraded_wrongly =
             periods.iter().any(|period| period.mode == Mode::Minority && period.is_wrong());
         let never_partitioned =
             report.reachability_changes().next().is_none_or(|first| first == Time::ZERO);
+        // A partition changes the reachability twice: when it starts and when it heals.
         let partitions = report.reachability_changes().count() / 2;
         let degradations = |server: u8| {
             let changes = report.mode_changes().filter(|&(_, node, ..)| node == NodeId(server));
@@ -177,41 +187,41 @@ impl ClusterDiagram for OperatingModes {
             modes.windows(2).filter(|pair| *pair == [Mode::Target, Mode::Minority]).count()
         };
         let most_degradations = (0..params.replicas as u8).map(degradations).max().unwrap_or(0);
-        let recovered = periods::count_responses(report, &periods, params.client_delay())
+        let recovery_counts = periods::count_responses(report, &periods, params.client_delay())
             [Mode::Recovery as usize];
         vec![
             ("both", was_long_unaware),
             ("time", degraded_wrongly && never_partitioned),
             ("calm", partitions >= 3 && most_degradations == 1),
-            ("recover", recovered.answered > 0 && recovered.refused == 0),
+            ("recover", recovery_counts.answered > 0 && recovery_counts.refused == 0),
         ]
     }
 }
 
 /// Checks each mode's promise against the responses that clients received.
 fn promise_verdict(params: &Params, report: &ClusterReport<'_>) -> Verdict {
-    let (policy, counts) = (
-        params.policy,
-        periods::count_responses(report, &periods::of_replicas(report), params.client_delay()),
-    );
+    let policy = params.policy;
+    let counts =
+        periods::count_responses(report, &periods::of_replicas(report), params.client_delay());
     let broken = (0..MODE_IDS.len()).find(|mode| !keeps_promise(policy, *mode, &counts[*mode]));
-    let verdict = |standing, label: &str, why| Verdict::new(PROMISES_KEPT.0, label, standing, why);
+    let (id, kept_label) = PROMISES_KEPT;
     match broken {
         None => {
-            let why = "Every response matched the promise of the replica's mode.".to_owned();
+            let explanation =
+                "Every response matched the promise of the replica's mode.".to_owned();
             let tested = (0..MODE_IDS.len()).any(|mode| is_tested(policy, mode, &counts[mode]));
-            verdict(VerdictStatus::Holds, PROMISES_KEPT.1, why)
+            Verdict::new(id, kept_label, VerdictStatus::Holds, explanation)
                 .waiting_unless(tested, "No response has tested a mode's promise yet.")
         }
         Some(mode) => {
             let ResponseCounts { answered, stale, refused, unanswered } = counts[mode];
-            let why = format!(
+            let explanation = format!(
                 "In {} mode, a replica {}. Clients received {answered} answers ({stale} stale) \
                  and {refused} refusals, and {unanswered} requests timed out.",
                 periods::TITLES[mode].to_lowercase(),
                 promise(policy, mode),
             );
-            verdict(VerdictStatus::Violated, "a mode broke its promise", why)
+            Verdict::new(id, "a mode broke its promise", VerdictStatus::Violated, explanation)
         }
     }
 }

@@ -1,7 +1,11 @@
 //! Lays out the views, and draws the lanes and the table of modes.
 //!
 //! Each replica's lane shows its mode as a bar, with a line underneath while it can actually reach
-//! a majority. The table shows each mode's guarantee and the responses that clients got.
+//! a majority. The bar is hatched while the mode is *wrong*, which means that the two disagree. The
+//! table shows each mode's *promise* (its guarantee) and the responses that clients got.
+//!
+//! A `mode: usize` is an index into [`MODE_IDS`]. Besides the three modes of a replica, that list
+//! has the *floor*: degraded mode while no side of the partition has a majority.
 
 mod board;
 mod floor;
@@ -10,7 +14,6 @@ mod state_machine;
 mod strip;
 
 use super::diagram::{OperatingModes, duration_text, is_tested, keeps_promise, promise};
-use super::params::Policy;
 use super::periods::{self, BreakerPeriod, FLOOR, MODE_IDS, ModePeriod, ResponseCounts, TITLES};
 use super::target::ModesTarget;
 use crate::kit::cluster::{DrawContext, zoom_for_window};
@@ -59,8 +62,8 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 
 const LEGEND_BAR: Rect =
     Rect { x: 2.0, y: 3.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 6.0 };
-/// The width from which a promise and its responses share one line.
-const PROMISES_WIDE: f32 = 640.0;
+/// The width from which the table has room for the responses next to each promise.
+const WIDE_TABLE_WIDTH: f32 = 640.0;
 const MAJORITY_LINE: Style = Style::stroke(Token::Ink, 2.5);
 const HATCH_SPACING: f32 = 6.0;
 
@@ -88,7 +91,7 @@ fn corner_radius(rect: Rect) -> f32 {
 }
 
 /// Draws a lightly tinted box with a solid outline, on which ink text is legible in both themes.
-fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
+fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, outline_width: f32) {
     let radius = corner_radius(rect);
     scene.rect(
         rect,
@@ -96,7 +99,7 @@ fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, width: f32) {
         Style::fill(token).alpha(if token == Token::Yellow { 45 } else { 28 }),
     );
     let outline = if token == Token::Yellow { Token::Muted } else { token };
-    scene.rect(rect, radius, Style::stroke(outline, width));
+    scene.rect(rect, radius, Style::stroke(outline, outline_width));
 }
 
 /// Draws the dashed outline of a mode that does not apply.
@@ -113,6 +116,7 @@ fn draw_mode_bar(scene: &mut Scene, rect: Rect, mode: usize, wrong: bool) {
     if !wrong {
         return;
     }
+    // The hatching consists of diagonal lines, clipped to the bar.
     scene.clip(rect, |scene| {
         let count = ((rect.w + rect.h) / HATCH_SPACING) as u32;
         let path = (0..=count).fold(scene.path(), |path, line| {
@@ -145,15 +149,14 @@ impl<'a> Picture<'a> {
         let now = context.run.playhead().now();
         let report = context.monitor.report(context.run, now);
         let periods = periods::of_replicas(&report);
-        let (counts, changes) = (
-            periods::count_responses(&report, &periods, context.params.client_delay()),
-            report.mode_changes().collect(),
-        );
+        let counts = periods::count_responses(&report, &periods, context.params.client_delay());
+        let changes = report.mode_changes().collect();
         let breakers = periods::of_breakers(&report, context.params.callers as u8);
         Self { periods, changes, counts, breakers, now, context }
     }
 
-    /// Draws the views that `frame` asks for.
+    /// Draws the view that `frame` selects. Without a selection, it draws the cluster on the left,
+    /// and the timeline above the history on the right.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
@@ -178,7 +181,7 @@ impl<'a> Picture<'a> {
         self.draw_view(view, bounds, frame.zoom, scene);
     }
 
-    /// Returns the length of the period in the timeline.
+    /// Returns the length of time that the timeline shows.
     fn window(&self, zoom: f32) -> Time {
         let length = self.context.params.length;
         let window = Time::us((length.as_us() as f32 * zoom) as u64);
@@ -189,7 +192,7 @@ impl<'a> Picture<'a> {
         match view {
             MAIN_VIEW => state_machine::draw(self, area, zoom, scene),
             TIMELINE_VIEW => {
-                let table_height = if area.w < PROMISES_WIDE { 88.0 } else { 104.0 };
+                let table_height = if area.w < WIDE_TABLE_WIDTH { 88.0 } else { 104.0 };
                 let (top, bottom) = area.split_top((area.h - table_height).max(0.0));
                 self.draw_lanes(top, self.window(zoom), scene);
                 self.draw_promises(bottom, scene);
@@ -203,6 +206,7 @@ impl<'a> Picture<'a> {
         }
     }
 
+    /// Draws a lane for each replica, with its modes, its breakers and its changes of mode.
     fn draw_lanes(&self, area: Rect, window: Time, scene: &mut Scene) {
         let titles = [
             "Mode of each replica, underlined while it can reach a majority",
@@ -224,10 +228,12 @@ impl<'a> Picture<'a> {
         SpaceTime::new(lanes, Vec::new(), self.now, 0).draw_axis(scene, area);
         // The bars of the calling services' circuit breakers share their replica's lane.
         let has_breakers = !self.breakers.is_empty();
-        let height = (lanes.height() * if has_breakers { 0.34 } else { 0.56 }).min(32.0);
+        let bar_share = if has_breakers { 0.34 } else { 0.56 };
+        let bar_height = (lanes.height() * bar_share).min(32.0);
         // The top of a mode's bar is this far above the middle of its lane.
-        let rise = if has_breakers { lanes.height() * 0.46 } else { height * 0.7 };
-        let breaker_height = ((lanes.height() - height - 8.0) / 3.0).min(6.0);
+        let rise = if has_breakers { lanes.height() * 0.46 } else { bar_height * 0.7 };
+        // Three breakers fit into the rest of the lane.
+        let breaker_height = ((lanes.height() - bar_height - 8.0) / 3.0).min(6.0);
         for lane in 0..count {
             let at = Point::new(rect.x - 12.0, lanes.y(lane));
             let name = NodeId(lane as u8).to_string();
@@ -238,21 +244,23 @@ impl<'a> Picture<'a> {
             for period in self.periods.iter().filter(|period| period.end > from) {
                 let y = lanes.y(period.server.index());
                 let (left, right) = (x(period.start), x(period.end));
-                let bar = Rect::new(left, y - rise, (right - left).max(1.0), height);
+                let bar = Rect::new(left, y - rise, (right - left).max(1.0), bar_height);
                 self.draw_period(scene, period, bar);
             }
             for breaker in self.breakers.iter().filter(|breaker| breaker.end > from) {
                 let BreakerPeriod { server, service, start, end, mode } = *breaker;
-                let y = lanes.y(server.index()) - rise + height + 6.0;
-                let y = y + (breaker_height + 1.0) * f32::from(service);
+                let breakers_top = lanes.y(server.index()) - rise + bar_height + 6.0;
+                let y = breakers_top + (breaker_height + 1.0) * f32::from(service);
                 let rect = Rect::new(x(start), y, (x(end) - x(start)).max(1.0), breaker_height);
                 draw_mode_bar(scene, rect, mode as usize, false);
                 let target = ModesTarget::Call(Server(server), service, start.as_us());
                 let label = self.capsule(server, service + 1, start);
                 scene.add_hit(Hit::pointer_only(target, label, rect).symbol("call"));
             }
-            for (at, server, mode, heard) in self.changes.iter().filter(|(at, ..)| *at >= from) {
-                let at = Point::new(x(*at), lanes.y(server.index()) - rise + height / 2.0);
+            for (time, server, mode, heard) in
+                self.changes.iter().filter(|(time, ..)| *time >= from)
+            {
+                let at = Point::new(x(*time), lanes.y(server.index()) - rise + bar_height / 2.0);
                 draw_change_mark(scene, at);
                 let label = format!(
                     "{server} enters {} mode: it hears from {heard}",
@@ -269,6 +277,7 @@ impl<'a> Picture<'a> {
 
     fn draw_period(&self, scene: &mut Scene, period: &ModePeriod, rect: Rect) {
         let Some(majority) = period.majority else {
+            // The replica was down.
             let y = rect.center().y;
             return scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), lanes::ABSENCE);
         };
@@ -306,9 +315,9 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Returns the context capsule that a service reports to its caller (see
-    /// static/context-capsule.schema.json). The service is `hops` calls away from the server, and 0
-    /// means the server itself.
+    /// Returns the context capsule that a service reports to its caller: its state as JSON, with
+    /// the capsule of its callee nested inside (see static/context-capsule.schema.json). The
+    /// service is `hops` calls away from the server, and 0 means the server itself.
     fn capsule(&self, server: NodeId, hops: u8, now: Time) -> String {
         let seconds = |at: Time| number::seconds(at.as_us(), 3);
         if hops > 0 {
@@ -317,10 +326,14 @@ impl<'a> Picture<'a> {
             });
             let (since, mode) =
                 latest.map_or((Time::ZERO, Mode::Target), |period| (period.start, period.mode));
-            let mode = ["closed", "open", "half-open"][mode as usize];
-            let calls = self.capsule(server, hops - 1, now);
+            let mode = match mode {
+                Mode::Target => "closed",
+                Mode::Minority => "open",
+                Mode::Recovery => "half-open",
+            };
+            let callee = self.capsule(server, hops - 1, now);
             return format!(
-                r#"{{"service":"{server}.{hops}","mode":"{mode}","since":{},"calls":{calls}}}"#,
+                r#"{{"service":"{server}.{hops}","mode":"{mode}","since":{},"calls":{callee}}}"#,
                 seconds(since)
             );
         }
@@ -337,21 +350,24 @@ impl<'a> Picture<'a> {
         )
     }
 
-    /// Draws a row for each mode, with its promise, its responses and whether they agree. The last
-    /// mode has a row only if it has occurred.
+    /// Draws a row for each mode, with its promise, its responses and whether they agree. The
+    /// floor, which comes last, has a row only if it has occurred.
     fn draw_promises(&self, area: Rect, scene: &mut Scene) {
         /// The space for the colour swatch or the check mark before a text.
         const INDENT: f32 = 22.0;
 
-        let (policy, text): (Policy, _) = (self.context.params.policy, TextStyle::new(13.0));
-        let (is_wide, height) = (area.w >= PROMISES_WIDE, (area.h - 12.0) / 4.0);
-        let rows = FLOOR + usize::from(self.periods.iter().any(|period| period.floor));
+        let policy = self.context.params.policy;
+        let text = TextStyle::new(13.0);
+        let is_wide = area.w >= WIDE_TABLE_WIDTH;
+        let row_height = (area.h - 12.0) / MODE_IDS.len() as f32;
+        let has_floor = self.periods.iter().any(|period| period.floor);
+        let rows = if has_floor { MODE_IDS.len() } else { MODE_IDS.len() - 1 };
         for (mode, counts) in self.counts.iter().enumerate().take(rows) {
             let row = Rect::new(
                 area.x + 16.0,
-                area.y + 8.0 + mode as f32 * height,
+                area.y + 8.0 + mode as f32 * row_height,
                 area.w - 32.0,
-                height,
+                row_height,
             );
             let at = |x: f32| Point::new(row.x + x, row.center().y);
             draw_tinted_box(scene, Rect::around(at(7.0), 7.0, 6.0), COLOURS[mode], 1.25);
@@ -371,8 +387,8 @@ impl<'a> Picture<'a> {
                 check_or_cross(scene, at(left.w + 8.0), keeps_promise(policy, mode, counts));
             }
             first_fit(scene, right, at(left.w + INDENT), &[&summary], text);
-            let (target, label) =
-                (ModesTarget::Promise(MODE_IDS[mode]), format!("{title}: {summary}"));
+            let target = ModesTarget::Promise(MODE_IDS[mode]);
+            let label = format!("{title}: {summary}");
             scene.add_hit(Hit::pointer_only(target, label, row).symbol("promise"));
         }
     }

@@ -1,4 +1,7 @@
 //! The main result: how late or how needlessly replicas changed their mode.
+//!
+//! A broken promise takes precedence, then the *floor* (no side has a majority), and then the
+//! replicas' reaction. In a *false alarm*, a replica degrades although it can reach a majority.
 
 use super::diagram::{PROMISES_KEPT, duration_text};
 use super::params::{Params, Policy};
@@ -10,12 +13,13 @@ use protocols::store::modes::Mode;
 /// Returns the main result at the time of the report.
 pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict]) -> Headline {
     let periods = periods::of_replicas(report);
+    let (verdict_id, _) = PROMISES_KEPT;
     let result = |tone, title: &str, sentence: String| {
-        Headline::new(tone, title, sentence).explained_by(PROMISES_KEPT.0)
+        Headline::new(tone, title, sentence).explained_by(verdict_id)
     };
     if verdicts
         .iter()
-        .any(|verdict| verdict.id == PROMISES_KEPT.0 && verdict.status == VerdictStatus::Violated)
+        .any(|verdict| verdict.id == verdict_id && verdict.status == VerdictStatus::Violated)
     {
         let counts = periods::count_responses(report, &periods, params.client_delay());
         let sentence = match params.policy {
@@ -24,8 +28,8 @@ pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict
                 format!("Every mode promises an answer, but {failed} of the requests got none.")
             }
             Policy::Cp => {
-                let wrong =
-                    counts[0].stale + counts[1..].iter().map(|mode| mode.answered).sum::<u32>();
+                let [normal, refusing @ ..] = counts;
+                let wrong = normal.stale + refusing.iter().map(|mode| mode.answered).sum::<u32>();
                 format!("Of the answers so far, {wrong} should have been fresher or refused.")
             }
         };
@@ -41,12 +45,13 @@ pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict
         return result(Tone::Measured, "No side has a majority", sentence.to_owned());
     }
     let (tone, title, sentence) = reaction(params, report, &periods);
+    // At the end of the run, there is nothing left to wait for.
     let is_final = tone == Tone::Waiting && report.now >= params.length;
     result(if is_final { Tone::Measured } else { tone }, title, sentence)
 }
 
 /// Returns `count` with the noun "false alarm".
-pub fn false_alarms(count: usize) -> String {
+pub fn false_alarms_text(count: usize) -> String {
     format!("{count} false alarm{}", if count == 1 { "" } else { "s" })
 }
 
@@ -56,17 +61,17 @@ fn reaction(
     report: &ClusterReport<'_>,
     periods: &[ModePeriod],
 ) -> (Tone, &'static str, String) {
-    let (alarms, timeout) =
-        (periods::false_alarms(periods).count(), duration_text(params.detection));
+    let alarms = periods::false_alarms(periods).count();
+    let timeout = duration_text(params.detection);
     let by_replica = periods.chunk_by(|a, b| a.server == b.server);
-    let delays = by_replica.filter_map(|periods| periods::detection_delay(periods.iter()));
+    let delays = by_replica.filter_map(|periods| periods::last_detection_period(periods.iter()));
     // The first replica is the one that the main picture follows.
     if let Some(late) = delays.min_by_key(|period| period.server) {
         let noticed =
             format!("{} noticed the partition after {}", late.server, duration_text(late.length()));
         if alarms > 0 {
             let sentence =
-                format!("{noticed}, but the replicas also raised {}.", false_alarms(alarms));
+                format!("{noticed}, but the replicas also raised {}.", false_alarms_text(alarms));
             return (Tone::Measured, "Late, and with false alarms", sentence);
         }
         let consequence = match params.policy {
@@ -82,7 +87,7 @@ fn reaction(
     if alarms > 0 {
         let sentence = format!(
             "The replicas raised {}, by degrading although a majority was reachable.",
-            false_alarms(alarms)
+            false_alarms_text(alarms)
         );
         return (
             Tone::Measured,
@@ -90,8 +95,8 @@ fn reaction(
             sentence,
         );
     }
-    let is_unaware = |period: &&ModePeriod| period.is_wrong() && period.mode != Mode::Minority;
-    if let Some(period) = periods.iter().filter(is_unaware).find(|period| period.end == report.now)
+    if let Some(period) =
+        periods.iter().find(|period| period.is_unaware() && period.end == report.now)
     {
         let (server, time) = (period.server, duration_text(period.length()));
         let sentence =

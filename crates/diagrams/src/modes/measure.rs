@@ -1,7 +1,9 @@
 //! The measure on the sliders, and the reasons for false alarms and unnoticed partitions.
+//!
+//! In a *false alarm*, a replica enters degraded mode although it can reach a majority.
 
 use super::diagram::duration_text;
-use super::headline::false_alarms;
+use super::headline::false_alarms_text;
 use super::params::{Params, System};
 use super::periods::{self, ModePeriod};
 use figure::curves::{Measure, Sample, Series, Unit};
@@ -40,7 +42,8 @@ pub fn wrong_times(periods: &[ModePeriod]) -> Sample {
 
 /// Explains the false alarms of a run, or a partition that no replica noticed.
 pub fn explanation(params: &Params, periods: &[ModePeriod]) -> Option<Explanation> {
-    let (latency, timeout) = (params.network.latency, duration_text(params.detection));
+    let latency = params.network.latency;
+    let timeout = duration_text(params.detection);
     let alarms = periods::false_alarms(periods).count();
     // This timeout outlasts the first heartbeat's delay and ordinary jitter.
     let safe_timeout = Time::us((latency * 4).as_us().next_multiple_of(100_000)).max(Time::ms(200));
@@ -49,19 +52,22 @@ pub fn explanation(params: &Params, periods: &[ModePeriod]) -> Option<Explanatio
         settings: vec![("wait", format!("{}ms", safe_timeout.as_us() / 1_000))],
     };
     if alarms == 0 {
-        let silence = periods::longest_unaware(periods)?.length();
-        if periods::detection_delay(periods.iter()).is_some() || silence >= params.detection {
+        let unaware_time = periods::longest_unaware(periods)?.length();
+        if periods::last_detection_period(periods.iter()).is_some()
+            || unaware_time >= params.detection
+        {
             return None;
         }
         let cause = format!(
             "The partition lasts {}, but a replica waits {timeout} before it degrades. Both sides \
              stay in normal mode.",
-            duration_text(silence)
+            duration_text(unaware_time)
         );
-        let cure = (safe_timeout * 2 < silence).then(|| cure("Shorten the timeout"));
+        let cure = (safe_timeout * 2 < unaware_time).then(|| cure("Shorten the timeout"));
         return Some(Explanation { cause, cure });
     }
-    let (alarms, loss) = (false_alarms(alarms), params.network.loss);
+    let alarms = false_alarms_text(alarms);
+    let loss = params.network.loss;
     let is_too_slow = params.detection < latency * 2;
     if loss > Ratio::ZERO && !is_too_slow {
         let cause = format!(

@@ -1,4 +1,8 @@
 //! Narrates the replicas' changes of mode and their effect on requests, and answers "Why?".
+//!
+//! A *cue* is one sentence with the time that it describes. For a replica, `Mode::Target` is normal
+//! mode and `Mode::Minority` is degraded mode. Circuit breakers use the same type: `Target` is
+//! closed, `Minority` is open, and `Recovery` is half-open.
 
 use super::diagram::{OperatingModes, duration_text};
 use super::params::{Params, Policy};
@@ -27,12 +31,13 @@ pub fn narrate(
     let text = "Replicas in normal mode exchange heartbeats.";
     let mut cues = vec![Cue::new(Time::ZERO, text).until(params.detection / 2)];
     let changes = mode_changes(params, report);
+    // A fault's cue lasts until the first change of mode that follows within two timeouts.
     for fault in narrator.faults().into_iter().filter(|cue| !cue.is_outcome) {
         let is_effect =
             |change: &&Cue| fault.at < change.at && change.at <= fault.at + params.detection * 2;
-        let effect = changes.iter().find(is_effect).map_or(fault.at, |change| change.at);
-        cues.extend(unaware_cue(report, fault.at, effect));
-        cues.push(fault.until(effect));
+        let effect_time = changes.iter().find(is_effect).map_or(fault.at, |change| change.at);
+        cues.extend(unaware_cue(report, fault.at, effect_time));
+        cues.push(fault.until(effect_time));
     }
     cues.extend(changes);
     for (at, server, index, mode) in report.service_mode_changes().take(CHANGES_MAX) {
@@ -65,19 +70,18 @@ fn mode_at(report: &ClusterReport<'_>, server: NodeId, at: Time) -> Mode {
     latest.map_or(Mode::Target, |(_, _, mode, _)| mode)
 }
 
-/// Returns a cue for a replica that a fault at `from` has cut off, and that has not noticed before
-/// `until`.
+/// Returns a cue for a replica that a fault at `from` has cut off, and that has not noticed halfway
+/// to `until`.
 fn unaware_cue(report: &ClusterReport<'_>, from: Time, until: Time) -> Option<Cue> {
     let at = from + (until - from) / 2;
     let server = NodeSet::first(report.servers()).iter().find(|&server| {
+        // A replica that is down reaches no server, not even itself, and does not count.
         let is_cut_off =
             |at| (1..=report.servers() / 2).contains(&report.reachable_servers(server, at).len());
         is_cut_off(from) && is_cut_off(at) && mode_at(report, server, at) == Mode::Target
     });
-    let text = format!(
-        "{} has not noticed yet, and would accept requests.",
-        server.filter(|_| at > from)?
-    );
+    let server = server.filter(|_| at > from)?;
+    let text = format!("{server} has not noticed yet, and would accept requests.");
     Some(Cue::new(at, text).until(until))
 }
 
@@ -104,13 +108,15 @@ fn mode_changes(params: &Params, report: &ClusterReport<'_>) -> Vec<Cue> {
         (a.mode, a.is_false_alarm) == (b.mode, b.is_false_alarm)
             && b.at - a.at <= params.detection / 2
     });
-    let (timeout, hold, mut cues) =
-        (duration_text(params.detection), duration_text(params.hold), Vec::new());
+    let (timeout, hold) = (duration_text(params.detection), duration_text(params.hold));
+    let mut cues = Vec::new();
     for group in groups {
         let Change { at, mode, is_false_alarm, .. } = group[0];
         let servers: NodeSet = group.iter().map(|change| change.server).collect();
-        let (names, s) = (list(report.names, servers), if servers.len() == 1 { "s" } else { "" });
-        let (text, name) = match mode {
+        let names = list(report.names, servers);
+        // The ending of a verb whose subject is `names`.
+        let s = if servers.len() == 1 { "s" } else { "" };
+        let (text, cue_name) = match mode {
             Mode::Minority if is_false_alarm => (
                 format!(
                     "Heartbeats are late or lost, so {names} enter{s} degraded mode. This is a false alarm."
@@ -130,7 +136,7 @@ fn mode_changes(params: &Params, report: &ClusterReport<'_>) -> Vec<Cue> {
             ),
             Mode::Target => (format!("After {hold}, {names} return{s} to normal mode."), "normal"),
         };
-        let cue = Cue::new(at, text).until(group[group.len() - 1].at).named(name);
+        let cue = Cue::new(at, text).until(group[group.len() - 1].at).named(cue_name);
         let cue = if mode == Mode::Recovery { cue } else { cue.outcome() };
         cues.push(if cues.len() < CHANGES_REQUIRED { cue } else { cue.optional() });
     }
@@ -143,14 +149,16 @@ fn refusal(
     report: &ClusterReport<'_>,
     operation: &ClientOperation,
 ) -> Option<String> {
-    operation.outcome.filter(|outcome| *outcome == Outcome::Refused)?;
-    let (home, at) =
-        (report.home(operation.id.client), operation.ended?.saturating_sub(params.client_delay()));
+    if operation.outcome != Some(Outcome::Refused) {
+        return None;
+    }
+    let home = report.home(operation.id.client);
+    let refused_at = operation.ended?.saturating_sub(params.client_delay());
     let is_open = |index: u8| {
         let changes = report
             .service_mode_changes()
             .filter(|&(_, server, service, _)| (server, service) == (home, index));
-        let latest = changes.take_while(|&(time, ..)| time < at).last();
+        let latest = changes.take_while(|&(time, ..)| time < refused_at).last();
         latest.is_some_and(|(.., mode)| mode == Mode::Minority)
     };
     if (0..params.callers as u8).any(is_open) {
@@ -158,7 +166,7 @@ fn refusal(
             "An open circuit breaker refuses the request before it reaches {home}."
         ));
     }
-    let mode = mode_at(report, home, at);
+    let mode = mode_at(report, home, refused_at);
     let text =
         format!("{home} refuses, because it is in {} mode.", TITLES[mode as usize].to_lowercase());
     (params.policy == Policy::Cp && mode != Mode::Target).then_some(text)
@@ -179,14 +187,13 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) 
             Policy::Cp => report.stale_read_reason(operations.iter().rposition(is_stale)?),
         };
     }
-    let (periods, timeout) = (periods::of_replicas(report), duration_text(params.detection));
+    let periods = periods::of_replicas(report);
+    let timeout = duration_text(params.detection);
     let targets = |period: &ModePeriod| {
         let target = ModesTarget::Period(Server(period.server), period.start.as_us());
         vec![target.into(), report.target(period.server)]
     };
-    let is_unaware =
-        |period: &&ModePeriod| period.majority == Some(false) && period.mode == Mode::Target;
-    if let Some(period) = periods.iter().find(is_unaware) {
+    if let Some(period) = periods.iter().find(|period| period.is_cut_off_in_normal_mode()) {
         let harm = match params.policy {
             Policy::Cp => "accepts requests that it cannot finish, so their clients wait in vain",
             Policy::Ap => "answers without knowing that its data may be stale",

@@ -1,5 +1,9 @@
 //! Divides a run into periods by each replica's mode and actual connectivity, and counts the
 //! responses that clients got in each mode.
+//!
+//! `Mode::Target` is normal mode, and `Mode::Minority` is degraded mode. A replica is *cut off*
+//! while it runs but cannot reach a majority. The *floor* is the state in which no side has a
+//! majority and the replicas have degraded.
 
 use crate::kit::cluster::ClusterReport;
 use machine::{NodeId, Time};
@@ -19,7 +23,7 @@ pub struct ModePeriod {
     pub mode: Mode,
     /// True if the replica could actually reach a majority, or `None` if it was down.
     pub majority: Option<bool>,
-    /// True if the replica was in the minority mode while no replica at all could reach a majority.
+    /// True if the replica was in degraded mode while no replica at all could reach a majority.
     pub floor: bool,
 }
 
@@ -55,9 +59,30 @@ impl ModePeriod {
         self.end - self.start
     }
 
+    /// Returns true if the replica was running.
+    pub fn is_up(&self) -> bool {
+        self.majority.is_some()
+    }
+
+    /// Returns true if the replica was running, but could not reach a majority.
+    pub fn is_cut_off(&self) -> bool {
+        self.majority == Some(false)
+    }
+
+    /// Returns true if the replica was cut off, but in normal or recovery mode.
+    pub fn is_unaware(&self) -> bool {
+        self.is_cut_off() && self.mode != Mode::Minority
+    }
+
+    /// Returns true if the replica was cut off, but in normal mode.
+    pub fn is_cut_off_in_normal_mode(&self) -> bool {
+        self.is_cut_off() && self.mode == Mode::Target
+    }
+
     /// Returns true if the mode disagrees with the replica's actual connectivity.
     pub fn is_wrong(&self) -> bool {
-        self.majority.is_some_and(|majority| majority != (self.mode != Mode::Minority))
+        let assumes_majority = self.mode != Mode::Minority;
+        self.majority.is_some_and(|has_majority| has_majority != assumes_majority)
     }
 }
 
@@ -92,14 +117,17 @@ pub fn latest(periods: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod> {
 
 /// Returns the last of one replica's periods in which it was cut off but in normal mode, and which
 /// ended because it detected the partition.
-pub fn detection_delay<'a>(periods: impl Iterator<Item = &'a ModePeriod>) -> Option<ModePeriod> {
-    let (mut unaware, mut found) = (None, None);
+pub fn last_detection_period<'a>(
+    periods: impl Iterator<Item = &'a ModePeriod>,
+) -> Option<ModePeriod> {
+    // The previous period, if the replica was cut off in normal mode during it.
+    let mut candidate = None;
+    let mut found = None;
     for period in periods.copied() {
-        let cut_off = period.majority == Some(false);
-        if cut_off && period.mode == Mode::Minority {
-            found = unaware.or(found);
+        if period.is_cut_off() && period.mode == Mode::Minority {
+            found = candidate.or(found);
         }
-        unaware = (cut_off && period.mode == Mode::Target).then_some(period);
+        candidate = period.is_cut_off_in_normal_mode().then_some(period);
     }
     found
 }
@@ -110,10 +138,13 @@ pub fn false_alarms(periods: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod>
     let is_false_alarm = |index: &usize| {
         let (before, period) = (periods[index - 1], periods[*index]);
         let was_right = before.majority == Some(true) && before.mode != Mode::Minority;
-        // A timeout that expires just after a partition has healed is a late reaction to it.
+        // A timeout that expires just after a partition has healed is a late reaction to it. In
+        // that case, `earlier` is the unnoticed partition, and `before` is the shorter time since
+        // the heal.
         let is_late = periods[..index - 1].last().is_some_and(|earlier| {
-            let was_unaware = earlier.is_wrong() && earlier.mode != Mode::Minority;
-            earlier.server == period.server && was_unaware && earlier.length() > before.length()
+            earlier.server == period.server
+                && earlier.is_unaware()
+                && earlier.length() > before.length()
         });
         let is_mistaken = period.mode == Mode::Minority && period.is_wrong();
         before.server == period.server && was_right && is_mistaken && !is_late
@@ -123,8 +154,8 @@ pub fn false_alarms(periods: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod>
 
 /// Returns the longest period in which a replica was cut off but not in degraded mode.
 pub fn longest_unaware(periods: &[ModePeriod]) -> Option<&ModePeriod> {
-    let unaware =
-        periods.iter().filter(|period| period.is_wrong() && period.mode != Mode::Minority);
+    let unaware = periods.iter().filter(|period| period.is_unaware());
+    // `max_by_key` returns the last maximum, so the reversal makes the first one win a tie.
     unaware.rev().max_by_key(|period| period.length())
 }
 
@@ -136,19 +167,20 @@ pub fn of_replicas(report: &ClusterReport<'_>) -> Vec<ModePeriod> {
             .mode_changes()
             .filter_map(|(at, node, mode, _)| (node == server).then_some((at, mode)))
             .collect();
-        let mut times: Vec<Time> =
+        let mut boundaries: Vec<Time> =
             report.reachability_changes().chain(changes.iter().map(|&(at, _)| at)).collect();
-        times.extend([Time::ZERO, report.now]);
-        machine::sort(&mut times);
-        times.dedup();
-        for pair in times.windows(2) {
+        boundaries.extend([Time::ZERO, report.now]);
+        machine::sort(&mut boundaries);
+        boundaries.dedup();
+        for pair in boundaries.windows(2) {
             let (start, end) = (pair[0], pair[1]);
             let mode = changes
                 .iter()
                 .rfind(|(at, _)| *at <= start)
                 .map_or(Mode::Target, |&(_, mode)| mode);
             let reachable = report.reachable_servers(server, start).len();
-            let majority = (reachable > 0).then_some(2 * reachable > report.servers());
+            let is_up = reachable > 0;
+            let majority = is_up.then_some(2 * reachable > report.servers());
             let lacks_majority = |other| {
                 2 * report.reachable_servers(NodeId(other), start).len() <= report.servers()
             };

@@ -1,4 +1,7 @@
 //! Combines the diagram's two systems, the replicas and the busy server, into one [`Diagram`].
+//!
+//! Nearly every method passes its call to the system that the parameter `system` selects. The
+//! argument `at` is a [`RunAt`]: the parameters, a run, and a time in that run.
 
 use super::diagram::OperatingModes;
 use super::overload::change::{self, Change};
@@ -23,7 +26,9 @@ use sim::{Input, Intervention, NodeNames};
 type Replicas = ClusterAdapter<OperatingModes>;
 
 /// The diagram. The busy server needs no state besides its run.
-pub struct Systems(Replicas);
+pub struct Systems {
+    replicas: Replicas,
+}
 
 /// A run of the chosen system.
 pub enum SystemRun {
@@ -103,28 +108,29 @@ impl Run for SystemRun {
     }
 }
 
-/// A query about the chosen system.
-enum Query<'a> {
+/// A [`RunAt`] in the form that the chosen system takes.
+enum SystemAt<'a> {
     Replicas(RunAt<'a, Replicas>),
     Server(&'a LoadRun),
 }
 
-fn query(RunAt { params, run, now }: RunAt<'_, Systems>) -> Query<'_> {
+fn by_system(RunAt { params, run, now }: RunAt<'_, Systems>) -> SystemAt<'_> {
     match run {
-        SystemRun::Replicas(run) => Query::Replicas(RunAt { params, run: &**run, now }),
-        SystemRun::Server(run) => Query::Server(run),
+        SystemRun::Replicas(run) => SystemAt::Replicas(RunAt { params, run: &**run, now }),
+        SystemRun::Server(run) => SystemAt::Server(run),
     }
 }
 
-/// Returns the query if the replicas are the chosen system.
-fn replicas(at: RunAt<'_, Systems>) -> Option<RunAt<'_, Replicas>> {
-    match query(at) {
-        Query::Replicas(at) => Some(at),
-        Query::Server(_) => None,
+/// Converts `at` for the replicas, or returns `None` if the busy server is the chosen system.
+fn as_replicas(at: RunAt<'_, Systems>) -> Option<RunAt<'_, Replicas>> {
+    match by_system(at) {
+        SystemAt::Replicas(at) => Some(at),
+        SystemAt::Server(_) => None,
     }
 }
 
-/// Returns the replicas' periods up to `at.now`. They need no check of the clients' history.
+/// Returns the replicas' periods up to `at.now`. A fresh monitor suffices, because the periods need
+/// no check of the clients' history.
 fn mode_periods(at: RunAt<'_, Replicas>) -> Vec<ModePeriod> {
     periods::of_replicas(&ClusterMonitor::new(at.params.replicas).report(at.run, at.now))
 }
@@ -151,31 +157,32 @@ impl Diagram for Systems {
         let mut run = Self::build_run(plan);
         while run.work(u32::MAX) {}
         let now = run.computed_until();
-        match query(RunAt { params, run: &run, now }) {
+        match by_system(RunAt { params, run: &run, now }) {
             _ if run.hit_limit() => Sample::new(),
-            Query::Replicas(at) => measure::wrong_times(&mode_periods(at)),
-            Query::Server(run) => vec![Some(report::goodput(run, now))],
+            SystemAt::Replicas(at) => measure::wrong_times(&mode_periods(at)),
+            SystemAt::Server(run) => vec![Some(report::goodput(run, now))],
         }
     }
 
     fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        let at = replicas(at)?;
+        let at = as_replicas(at)?;
         // Only an AP store breaks its promise by failing requests.
-        let failures = (at.params.policy == Policy::Ap).then(|| self.0.explanation(at)).flatten();
+        let failures =
+            (at.params.policy == Policy::Ap).then(|| self.replicas.explanation(at)).flatten();
         failures.or_else(|| measure::explanation(at.params, &mode_periods(at)))
     }
 
     fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        match query(at) {
-            Query::Replicas(at) => self.0.narrate(at),
-            Query::Server(run) => narration::narrate(run, at.now),
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.narrate(at),
+            SystemAt::Server(run) => narration::narrate(run, at.now),
         }
     }
 
     fn reason(&self, at: RunAt<'_, Self>, headline: &Headline) -> Option<Reason> {
-        match query(at) {
-            Query::Replicas(at) => self.0.reason(at, headline),
-            Query::Server(run) => Some(narration::reason(run, at.now)),
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.reason(at, headline),
+            SystemAt::Server(run) => Some(narration::reason(run, at.now)),
         }
     }
 
@@ -203,7 +210,7 @@ impl Diagram for Systems {
     }
 
     fn new(params: &Params) -> Self {
-        Self(Replicas::new(params))
+        Self { replicas: Replicas::new(params) }
     }
 
     fn fingerprint(params: &Params, run: &SystemRun) -> Fingerprint {
@@ -225,32 +232,32 @@ impl Diagram for Systems {
     }
 
     fn on_new_run(&mut self, params: &Params) {
-        self.0.on_new_run(params);
+        self.replicas.on_new_run(params);
     }
 
     fn sync_to_playhead(&mut self, params: &Params, run: &mut SystemRun) {
         if let SystemRun::Replicas(run) = run {
-            self.0.sync_to_playhead(params, run);
+            self.replicas.sync_to_playhead(params, run);
         }
     }
 
     fn check_run(&mut self, at: RunAt<'_, Self>, complete: bool) -> bool {
-        replicas(at).is_some_and(|at| self.0.check_run(at, complete))
+        as_replicas(at).is_some_and(|at| self.replicas.check_run(at, complete))
     }
 
     fn change_view(&mut self, run: &mut SystemRun, code: &str) -> Result<(), String> {
         match run {
-            SystemRun::Replicas(run) => self.0.change_view(run, code),
+            SystemRun::Replicas(run) => self.replicas.change_view(run, code),
             SystemRun::Server(_) => Err(format!("There is no {code}.")),
         }
     }
 
     fn on_intervention(&mut self) {
-        self.0.on_intervention();
+        self.replicas.on_intervention();
     }
 
     fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        replicas(at).map_or_else(Vec::new, |at| self.0.time_jumps(at, target))
+        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.time_jumps(at, target))
     }
 
     fn intervention_label(params: &Params, input: &Input) -> String {
@@ -261,96 +268,102 @@ impl Diagram for Systems {
     }
 
     fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        match query(at) {
-            Query::Replicas(at) => self.0.log_lines(at, between),
-            Query::Server(run) => {
-                let is_between = |line: &&LogLine| between.0 < line.at && line.at <= between.1;
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.log_lines(at, between),
+            SystemAt::Server(run) => {
+                let (after, until) = between;
+                let is_between = |line: &&LogLine| after < line.at && line.at <= until;
                 run.log().iter().filter(is_between).cloned().collect()
             }
         }
     }
 
     fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        replicas(at).map_or_else(Vec::new, |at| self.0.detail_log_lines(at, between))
+        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.detail_log_lines(at, between))
     }
 
     fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        self.0.describe(replicas(at)?, target)
+        self.replicas.describe(as_replicas(at)?, target)
     }
 
     fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        replicas(at).map_or_else(Vec::new, |at| self.0.related_targets(at, target))
+        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.related_targets(at, target))
     }
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        match query(at) {
-            Query::Replicas(at) => self.0.menu(at, target),
-            Query::Server(run) => change::menu(run.params(), run.sample(at.now).conditions, target),
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.menu(at, target),
+            SystemAt::Server(run) => {
+                change::menu(run.params(), run.sample(at.now).conditions, target)
+            }
         }
     }
 
     fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
-        self.0.gesture_action(replicas(at)?, trail)
+        self.replicas.gesture_action(as_replicas(at)?, trail)
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
-        match query(at) {
-            Query::Replicas(at) => self.0.draw(at, frame, scene),
-            Query::Server(run) => draw::draw(run, at.now, frame.view.unwrap_or(0) == 0, scene),
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.draw(at, frame, scene),
+            SystemAt::Server(run) => {
+                let is_main_view = matches!(frame.view, None | Some(0));
+                draw::draw(run, at.now, is_main_view, scene);
+            }
         }
     }
 
     fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
-        match query(at) {
-            Query::Replicas(at) => self.0.verdicts(at),
-            Query::Server(run) => vec![report::verdict(run, at.now)],
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.verdicts(at),
+            SystemAt::Server(run) => vec![report::verdict(run, at.now)],
         }
     }
 
     fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
-        match query(at) {
-            Query::Replicas(at) => self.0.metrics(at),
-            Query::Server(run) => report::metrics(run, at.now),
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.metrics(at),
+            SystemAt::Server(run) => report::metrics(run, at.now),
         }
     }
 
     fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
-        match query(at) {
-            Query::Replicas(at) => self.0.headline(at, verdicts, metrics),
-            Query::Server(run) => report::headline(run, at.now),
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.headline(at, verdicts, metrics),
+            SystemAt::Server(run) => report::headline(run, at.now),
         }
     }
 
     fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
         // All tasks are about the replicas.
         let unsolved = || ["both", "time", "calm", "recover"].map(|id| (id, false)).to_vec();
-        replicas(at).map_or_else(unsolved, |at| self.0.tasks(at))
+        as_replicas(at).map_or_else(unsolved, |at| self.replicas.tasks(at))
     }
 
     fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        match query(at) {
-            Query::Replicas(at) => self.0.marks(at),
-            Query::Server(run) => report::marks(run, at.now),
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.marks(at),
+            SystemAt::Server(run) => report::marks(run, at.now),
         }
     }
 
     fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
-        match query(at) {
-            Query::Replicas(at) => self.0.text_alternative(at),
-            Query::Server(run) => report::text_alternative(run, at.now),
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.text_alternative(at),
+            SystemAt::Server(run) => report::text_alternative(run, at.now),
         }
     }
 
     #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
-        match query(at) {
-            Query::Replicas(at) => self.0.trace(at, each),
-            Query::Server(run) => report::trace(run, each),
+    fn trace(&self, at: RunAt<'_, Self>, emit: &mut dyn FnMut(&figure::TraceEvent)) {
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.trace(at, emit),
+            SystemAt::Server(run) => report::trace(run, emit),
         }
     }
 
     #[cfg(feature = "files")]
     fn history(&self, at: RunAt<'_, Self>) -> Vec<figure::HistoryEvent> {
-        replicas(at).map_or_else(Vec::new, |at| self.0.history(at))
+        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.history(at))
     }
 }

@@ -55,6 +55,7 @@ pub fn draw(context: &DrawContext<'_, OperatingModes>, area: Rect, scene: &mut S
     };
     for row in 0..count {
         let (replica, middle) = (NodeId(row), cell(row, row).center());
+        // The replica's name labels both its row and its column.
         for at in [Point::new(names_x, middle.y), Point::new(middle.x, header_y)] {
             first_fit(scene, area, at, &[&replica.to_string()], SMALL.bold().middle());
         }
@@ -99,10 +100,10 @@ fn draw_status(
     let Some(state) = server(context.run.playhead(), replica) else {
         return scene.text_middle(at, "down", SMALL);
     };
-    let (heard, total, mode) =
-        (state.reachable().len() as u64, context.params.replicas, state.mode().name());
+    let (heard, total) = (state.reachable().len() as u64, context.params.replicas);
     let title = TITLES[state.mode() as usize];
-    check_or_cross(scene, at.offset(6.0, 0.0), 2 * heard > total);
+    let hears_majority = 2 * heard > total;
+    check_or_cross(scene, at.offset(6.0, 0.0), hears_majority);
     scene.text_middle(at.offset(18.0, 0.0), format!("{heard} of {total}"), SMALL);
     let swatch = Rect::around(at.offset(MODE_OFFSET + 6.0, 0.0), 6.0, 6.0);
     draw_mode_bar(scene, swatch, state.mode() as usize, false);
@@ -114,6 +115,6 @@ fn draw_status(
             format!("{replica} hears from {heard} of {total} replicas: {title}"),
             rect,
         )
-        .symbol(mode),
+        .symbol(state.mode().name()),
     );
 }

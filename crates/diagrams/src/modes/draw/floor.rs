@@ -12,6 +12,7 @@ use scene::{Hit, Point, Rect, Scene, TextStyle};
 /// Draws the bar, which is highlighted while the system is at the floor. A tall bar has two lines.
 pub fn draw(picture: &Picture<'_>, rect: Rect, text: TextStyle, scene: &mut Scene) {
     let state = Floor::of(&picture.periods);
+    // Each list has alternative wordings, longest first. `first_fit` draws the first that fits.
     let titles = match state {
         Floor::Above => ["Floor, if no side has a majority:", "Floor (not reached):"],
         Floor::Unnoticed => ["Floor, once all replicas notice:", "Floor (not yet noticed):"],

@@ -20,13 +20,15 @@ pub fn draw(picture: &Picture<'_>, area: Rect, listener: NodeId, scene: &mut Sce
     let (snapshot, count) = (monitor.snapshot(), params.replicas as usize);
     let (space_above, space_below, client_height) =
         if area.h < COMPACT_HEIGHT { (33.0, 22.0, 20.0) } else { (42.0, 34.0, 26.0) };
-    let (body, strip) = area.split_top((area.h - client_height).max(0.0));
+    let (body, client_area) = area.split_top((area.h - client_height).max(0.0));
     let middle =
         Rect { y: body.y + space_above, h: (body.h - space_above - space_below).max(6.0), ..body };
-    let radius = (middle.h / 2.0).min(area.w / count as f32 * 0.3).clamp(3.0, 30.0);
+    let fitting_radius = (middle.h / 2.0).min(area.w / count as f32 * 0.3);
+    let radius = fitting_radius.clamp(3.0, 30.0);
     let row = ReplicaRow { area: middle, count, radius, tags_stale: false };
     let client_ids = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
-    let clients = row.place_clients(monitor, client_ids, strip, CLIENT_WIDTH);
+    let clients = row.place_clients(monitor, client_ids, client_area, CLIENT_WIDTH);
+    // The heartbeats travel at this height, above the replicas.
     let lane = middle.center().y - radius - space_above + 11.0;
     let traffic = RowTraffic { monitor, row, clients: &clients, lane, listener: Some(listener) };
 
@@ -52,10 +54,9 @@ pub fn draw(picture: &Picture<'_>, area: Rect, listener: NodeId, scene: &mut Sce
         draw_client(monitor, run, client, scene);
     }
     if !failed_links.is_empty() {
-        let (texts, style) =
-            (failed_link_labels(&failed_links), TEXT.bold().token(Token::Red).end());
-        let at = Point::new(area.right(), strip.y - 9.0);
-        first_fit(scene, area, at, &[&texts[0], &texts[1]], style);
+        let [long, short] = failed_link_labels(&failed_links);
+        let at = Point::new(area.right(), client_area.y - 9.0);
+        first_fit(scene, area, at, &[&long, &short], TEXT.bold().token(Token::Red).end());
     }
     traffic.draw_labels(run, &flights, scene);
 }

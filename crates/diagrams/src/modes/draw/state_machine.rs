@@ -1,6 +1,10 @@
-//! Draws the main picture: the modes as a state machine, with each replica as a token in the box of
-//! its mode. Each box states its promise, and each arrow its trigger. Degraded mode has a box
-//! for each of its two forms, of which a run uses one.
+//! Draws the main picture: the modes as a state machine, with each replica as a circle in the box
+//! of its mode. Each box states its promise to clients, and each arrow its trigger.
+//!
+//! From left to right, the boxes are normal mode, the two forms of degraded mode (CP and AP, of
+//! which a run uses one), and recovery mode. A replica stays in recovery mode for the time `hold`,
+//! and skips it if that is zero. Below the boxes come the *floor* (a bar for the state in which no
+//! side has a majority), the network, and one replica's timeline.
 
 use super::{
     COLOURS, MODE_IDS, ModePeriod, NARROW_WIDTH, Picture, ROOMY_WIDTH, TITLES, draw_inactive_box,
@@ -31,17 +35,18 @@ struct StateMachine<'a> {
 const ROOMY_HEIGHT: f32 = 400.0;
 /// The height from which the picture has room for the timeline.
 const TIMELINE_HEIGHT_MIN: f32 = 300.0;
-/// The height that a row of tokens needs.
-const TOKENS_HEIGHT_MIN: f32 = 24.0;
-/// The distance between the centres of two tokens, in radii.
-const TOKEN_SPACING: f32 = 2.15;
+/// The height that a row of replicas needs.
+const REPLICAS_HEIGHT_MIN: f32 = 24.0;
+/// The distance between the centres of two replicas, in radii.
+const REPLICA_SPACING: f32 = 2.15;
 // The values of `rise` that put a text above and below its anchor.
 const ABOVE: f32 = 1.0;
 const BELOW: f32 = 0.0;
 
 /// Draws the state machine and the floor, above the network and the timeline of one replica.
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
-    let (roomy, narrow) = (area.w >= ROOMY_WIDTH && area.h >= ROOMY_HEIGHT, area.w < NARROW_WIDTH);
+    let roomy = area.w >= ROOMY_WIDTH && area.h >= ROOMY_HEIGHT;
+    let narrow = area.w < NARROW_WIDTH;
     let [modes_share, network_share] = match (area.h < TIMELINE_HEIGHT_MIN, narrow) {
         (true, _) => [0.55, 0.44],
         (false, true) => [0.42, 0.32],
@@ -57,10 +62,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         (false, true) => (10.0, 28.0, 28.0),
         (false, false) => (6.0, 23.0, 21.0),
     };
-    let h = (top.h - above - depth - floor_height - if roomy { 10.0 } else { 7.0 }).max(8.0);
+    let gaps = if roomy { 10.0 } else { 7.0 };
+    let h = (top.h - above - depth - floor_height - gaps).max(8.0);
     let [normal, cp, ap, recovery] = place_boxes(Rect { y: top.y + above, h, ..top }, narrow);
 
     let mut current: Vec<ModePeriod> = latest(&picture.periods).copied().collect();
+    // At time zero, there are no periods yet.
     if current.is_empty() {
         current.extend((0..picture.context.params.replicas as u8).map(ModePeriod::initial));
     }
@@ -75,6 +82,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     if narrow {
         machine.draw_transitions(scene, &boxes);
     } else {
+        // The arrows end at a frame around both forms of degraded mode.
         let degraded = cp.union(ap).inset(-4.0, -4.0);
         scene.rect(degraded, (degraded.h / 6.0).min(13.0), Style::stroke(Token::Gray, 1.25));
         machine.draw_transitions(scene, &[normal, degraded, recovery]);
@@ -113,7 +121,8 @@ impl StateMachine<'_> {
         }
     }
 
-    /// Returns the wordings of a mode's promise, longest first.
+    /// Returns the wordings of a mode's promise, longest first. Empty strings pad the list, so that
+    /// nothing is drawn if no wording fits.
     fn promises(&self, mode: usize, policy: Policy) -> [&'static str; 3] {
         match (mode, policy) {
             (NORMAL, Policy::Ap) => [promise(policy, mode), "always answers", ""],
@@ -154,7 +163,8 @@ impl StateMachine<'_> {
             scene.add_hit(Hit::pointer_only(ModesTarget::State("alternative"), label, rect));
             self.text.middle().muted()
         };
-        let (line_height, lines_max) = (text.font.size + 2.0, if self.narrow { 2 } else { 3 });
+        let line_height = text.font.size + 2.0;
+        let lines_max = if self.narrow { 2 } else { 3 };
         let at = Point::new(rect.center().x, rect.y + if self.roomy { 16.0 } else { 11.0 });
         first_fit(scene, rect, at, &[name], text.bold());
         let wrapped = promises.map(|promise| wrap(promise, text.font, rect.w - 6.0));
@@ -163,35 +173,38 @@ impl StateMachine<'_> {
             first_fit(scene, rect, at.offset(0.0, line_height * (index + 1) as f32), &[line], text);
         }
 
-        // The tokens go below the title and three lines of text.
-        let (_, tokens) = rect.split_top(at.y - rect.y + line_height * 3.5);
-        if tokens.h < TOKENS_HEIGHT_MIN {
+        // The replicas go below the title and three lines of text.
+        let (_, replicas_area) = rect.split_top(at.y - rect.y + line_height * 3.5);
+        if replicas_area.h < REPLICAS_HEIGHT_MIN {
             return;
         }
         if is_used {
-            let is_here =
-                |period: &&ModePeriod| period.majority.is_some() && period.mode as usize == mode;
+            let is_here = |period: &&ModePeriod| period.is_up() && period.mode as usize == mode;
             let here: Vec<&ModePeriod> = self.current.iter().filter(is_here).collect();
-            self.draw_tokens(scene, tokens, &here);
+            self.draw_replicas(scene, replicas_area, &here);
         } else {
-            first_fit(scene, tokens, tokens.center(), &["(not in use)"], text);
+            first_fit(scene, replicas_area, replicas_area.center(), &["(not in use)"], text);
         }
     }
 
     /// Draws a row of replicas. If some do not fit, the last position shows their number.
-    fn draw_tokens(&self, scene: &mut Scene, area: Rect, replicas: &[&ModePeriod]) {
-        let fitting = (area.w - 5.0) / (TOKEN_SPACING * replicas.len().max(1) as f32);
-        let radius = fitting.min(area.h / 2.0 - 3.0).clamp(10.0, 20.0);
-        let count = replicas.len().min(((area.w - 4.0) / (TOKEN_SPACING * radius)) as usize);
+    fn draw_replicas(&self, scene: &mut Scene, area: Rect, replicas: &[&ModePeriod]) {
+        let fitting_radius = (area.w - 5.0) / (REPLICA_SPACING * replicas.len().max(1) as f32);
+        let (radius_min, radius_max) = (10.0, 20.0);
+        let radius = fitting_radius.min(area.h / 2.0 - 3.0).clamp(radius_min, radius_max);
+        let positions = ((area.w - 4.0) / (REPLICA_SPACING * radius)) as usize;
+        let count = replicas.len().min(positions);
         let bold = TextStyle::new((radius * 0.9).max(13.0)).bold().middle();
         for (index, replica) in replicas.iter().take(count).enumerate() {
-            let shift = TOKEN_SPACING * radius * (index as f32 - (count - 1) as f32 / 2.0);
-            let (at, name) = (area.center().offset(shift, 0.0), replica.server.to_string());
+            let shift = REPLICA_SPACING * radius * (index as f32 - (count - 1) as f32 / 2.0);
+            let at = area.center().offset(shift, 0.0);
+            let name = replica.server.to_string();
             if index + 1 == count && count < replicas.len() {
                 first_fit(scene, area, at, &[&format!("+{}", replicas.len() - index)], bold);
                 break;
             }
-            let (ink, mode) = (Style::stroke(Token::Ink, 1.75), TITLES[replica.mode as usize]);
+            let ink = Style::stroke(Token::Ink, 1.75);
+            let mode = TITLES[replica.mode as usize];
             let (outline, state, symbol) = if replica.is_wrong() {
                 (ink.dashed(), format!("{mode} mode by mistake"), "wrong")
             } else {
@@ -209,20 +222,23 @@ impl StateMachine<'_> {
     fn draw_straight_arrow(
         &self,
         scene: &mut Scene,
-        (from, to): (f32, f32),
+        (from_x, to_x): (f32, f32),
         (y, rise): (f32, f32),
         text: &str,
     ) {
-        let (a, b) = (Point::new(from, y), Point::new(to, y));
+        let (a, b) = (Point::new(from_x, y), Point::new(to_x, y));
         draw_arrow(scene, &[a, b], text);
-        let at = a.lerp(b, 0.5).offset(0.0, 6.0 - 12.0 * rise);
-        self.draw_paragraph(scene, (at, (to - from).abs() - 8.0), rise, text);
+        let gap = 6.0;
+        let at = a.lerp(b, 0.5).offset(0.0, gap - 2.0 * gap * rise);
+        self.draw_paragraph(scene, (at, (to_x - from_x).abs() - 8.0), rise, text);
     }
 
     /// Draws the arrows between neighbouring modes. In a narrow picture they pass above the boxes,
     /// and only those that lead to the right are drawn.
     fn draw_transitions(&self, scene: &mut Scene, boxes: &[Rect; 3]) {
-        let count = if self.picture.context.params.hold == Time::ZERO { 1 } else { 2 };
+        let skips_recovery = self.picture.context.params.hold == Time::ZERO;
+        let count = if skips_recovery { 1 } else { 2 };
+        // The long and the short trigger from normal to degraded, and from degraded to recovery.
         let triggers = [
             ("hears no majority and times out", "hears no majority"),
             ("hears a majority again", "hears a majority"),
@@ -235,9 +251,10 @@ impl StateMachine<'_> {
                 self.draw_bent_arrow(scene, (from, to), -11.0, short);
                 continue;
             }
-            let (y, trigger) = (left.center().y, if self.roomy { trigger } else { short });
+            let y = left.center().y;
+            let trigger = if self.roomy { trigger } else { short };
             self.draw_straight_arrow(scene, (left.right(), right.x), (y, ABOVE), trigger);
-            if index == 1 {
+            if index == DEGRADED {
                 self.draw_straight_arrow(
                     scene,
                     (right.x, left.right()),
@@ -250,22 +267,24 @@ impl StateMachine<'_> {
 
     /// Draws the arrow that leads back to normal mode, `depth` below the boxes.
     fn draw_return(&self, scene: &mut Scene, boxes: &[Rect; 3], depth: f32) {
+        let [normal, degraded, recovery] = *boxes;
         let hold = self.picture.context.params.hold;
         let (source, trigger) = if hold == Time::ZERO {
-            (boxes[1], "hears a majority".to_owned())
+            (degraded, "hears a majority".to_owned())
         } else {
-            (boxes[2], format!("after hearing a majority for {}", duration_text(hold)))
+            (recovery, format!("after hearing a majority for {}", duration_text(hold)))
         };
         let bottom_center = |rect: Rect| Point::new(rect.center().x, rect.bottom());
         self.draw_bent_arrow(
             scene,
-            (bottom_center(source), bottom_center(boxes[0])),
+            (bottom_center(source), bottom_center(normal)),
             depth,
             &trigger,
         );
     }
 
-    /// Draws an arrow whose middle part runs `depth` below its ends, under its trigger.
+    /// Draws an arrow whose middle part runs `depth` below its ends, or above them if `depth` is
+    /// negative. The trigger is written above the middle part.
     fn draw_bent_arrow(
         &self,
         scene: &mut Scene,

@@ -1,12 +1,13 @@
 //! Draws the strip under the state machine: one replica's actual connectivity above its mode, which
-//! shows how late the mode follows.
+//! shows how late the mode follows. While the replica is *unaware* (cut off from a majority, but
+//! still in normal mode), its bar is hatched, and a grey band joins the two rows.
 
 use super::{
     COLOURS, MODE_IDS, ModePeriod, NARROW_WIDTH, Picture, ROOMY_WIDTH, TITLES, draw_tinted_box,
 };
 use crate::kit::parts::label::first_fit;
 use crate::modes::diagram::duration_text;
-use crate::modes::periods::detection_delay;
+use crate::modes::periods::last_detection_period;
 use crate::modes::target::ModesTarget;
 use figure::Server;
 use machine::{NodeId, Time};
@@ -19,20 +20,21 @@ const RIGHT_MARGIN: f32 = 22.0;
 const AXIS_SPACE: f32 = 28.0;
 const TICK_SPACING: f32 = 64.0;
 
-/// Returns the start and the length of the period in the strip.
+/// Returns the start and the length of the time that the strip shows.
 fn window(picture: &Picture<'_>, zoom: f32) -> (Time, Time) {
     let params = picture.context.params;
-    let window = (params.detection * 4).max(Time::s(4)).as_us() as f32 * zoom;
-    let window = Time::us(window as u64).min(params.length).max(Time::ms(1));
-    (picture.now.saturating_sub(window), window)
+    let unzoomed = (params.detection * 4).max(Time::s(4));
+    let zoomed = Time::us((unzoomed.as_us() as f32 * zoom) as u64);
+    let length = zoomed.min(params.length).max(Time::ms(1));
+    (picture.now.saturating_sub(length), length)
 }
 
 /// Returns the replica that the main picture follows. That is the first one that has recently been
 /// cut off or degraded, or else the first one that degrades in the whole run, or else A.
 pub fn followed(picture: &Picture<'_>, zoom: f32) -> NodeId {
-    let from = window(picture, zoom).0;
+    let (from, _) = window(picture, zoom);
     let visible = || picture.periods.iter().filter(|period| period.end > from);
-    let cut_off = visible().find(|period| period.majority == Some(false));
+    let cut_off = visible().find(|period| period.is_cut_off());
     let chosen = cut_off.or_else(|| visible().find(|period| period.mode != Mode::Target));
     let whole_run = picture.context.monitor.report(picture.context.run, Time::MAX);
     let degraded = || whole_run.mode_changes().map(|(_, server, ..)| server).min();
@@ -41,7 +43,8 @@ pub fn followed(picture: &Picture<'_>, zoom: f32) -> NodeId {
 
 /// Draws the strip for the [followed] replica.
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
-    let ((from, window), server) = (window(picture, zoom), followed(picture, zoom));
+    let (from, window) = window(picture, zoom);
+    let server = followed(picture, zoom);
     let visible = || picture.periods.iter().filter(|period| period.end > from);
     let periods: Vec<ModePeriod> =
         visible().filter(|period| period.server == server).copied().collect();
@@ -68,21 +71,20 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
             bar
         };
     for group in periods.chunk_by(|a, b| a.majority == b.majority) {
-        let (token, sentence, word) = match group[0].majority {
+        let (token, sentence, short_label) = match group[0].majority {
             Some(true) => (Token::Gray, format!("{server} can reach a majority"), "connected"),
             Some(false) => {
                 (Token::Red, format!("partition: {server} is cut off from a majority"), "partition")
             }
             None => (Token::Line, format!("{server} is down"), "down"),
         };
-        let bar = draw_group(scene, group, network_y, token, &[&sentence, word]);
+        let bar = draw_group(scene, group, network_y, token, &[&sentence, short_label]);
         let target = ModesTarget::Connectivity(Server(server), group[0].start.as_us());
         scene.add_hit(Hit::pointer_only(target, sentence, bar));
     }
-    let is_unaware =
-        |period: &ModePeriod| period.majority == Some(false) && period.mode == Mode::Target;
+    let is_unaware = ModePeriod::is_cut_off_in_normal_mode;
     let state =
-        |period: &ModePeriod| period.majority.map(|_| (period.mode as usize, is_unaware(period)));
+        |period: &ModePeriod| period.is_up().then(|| (period.mode as usize, is_unaware(period)));
     for group in periods.chunk_by(|a, b| state(a) == state(b)) {
         let Some((mode, unaware)) = state(&group[0]) else { continue };
         let bar = draw_group(
@@ -104,7 +106,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     }
     let ongoing = periods.last().copied().filter(is_unaware);
     let detected =
-        || detection_delay(picture.periods.iter().filter(|period| period.server == server));
+        || last_detection_period(picture.periods.iter().filter(|period| period.server == server));
     if let Some(late) = ongoing.or_else(detected).filter(|period| period.end > from) {
         let ends = (x(late.start), x(late.end));
         label_delay(scene, &late, ends, (network_y + height).midpoint(mode_y), text.bold());

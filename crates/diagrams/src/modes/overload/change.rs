@@ -15,7 +15,7 @@ pub const CLIENTS: NodeId = NodeId(1);
 /// The names of the server and the clients in links.
 pub const NAMES: NodeNames = NodeNames { servers: 1, nodes: 2 };
 
-/// A change to the conditions of a run.
+/// A change to the conditions of a run. Each variant names the codes that stand for it in a link.
 #[derive(Clone, Copy)]
 pub enum Change {
     /// `kAc1` starts a network outage, and `h` ends it.
@@ -77,7 +77,8 @@ impl Change {
     }
 }
 
-/// Returns the actions for the server, the clients or the whole figure (the empty target).
+/// Returns the actions for the server, the clients or the whole figure (the empty target). Actions
+/// that would change nothing are left out.
 pub fn menu(params: &Load, current: Conditions, target: &Target) -> Vec<MenuItem> {
     let set_rate =
         |node, thousandths: u64| Intervention::Command { node, code: (thousandths / 1_000) as u32 };

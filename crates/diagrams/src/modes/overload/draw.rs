@@ -1,4 +1,8 @@
 //! Draws the clients, the queue and the server above two charts: request rates and queue length.
+//!
+//! The charts plot the run's *samples*, which are snapshots at regular intervals, up to the
+//! playhead. Each curve ends in a label with its current value. Shaded *bands* mark the outages and
+//! the periods in which the circuit breaker is open.
 
 use super::params::{Load, QueueOrder};
 use super::run::LoadRun;
@@ -104,7 +108,7 @@ pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
     if !is_main_view {
         let at = Point::new(12.0, 14.0);
         first_fit(scene, area, at, &["The busy server has only this view."], TEXT.muted());
-        area = area.split_top(20.0).1;
+        (_, area) = area.split_top(20.0);
     }
     let (system, charts) = area.split_top(SYSTEM_HEIGHT);
     draw_system(run, run.sample(now), system.inset(12.0, 9.0), scene);
@@ -118,7 +122,8 @@ pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
     let lanes = Lanes { rect: queue, count: 1, from_us: 0, to_us: run.params().length.as_us() };
     let chart = Chart { run, now, lanes, is_narrow };
     chart.draw_bands(rates, scene);
-    let curves = &RATES[usize::from(run.params().contention == Ratio::ZERO)..];
+    let has_contention = run.params().contention != Ratio::ZERO;
+    let curves = if has_contention { RATES } else { &RATES[1..] };
     chart.draw(rates, "Requests per second (goodput: answered in time)", curves, scene);
     let (title, curves) = match run.params().order {
         QueueOrder::Oldest => ("Requests in the queue", QUEUE),
@@ -139,9 +144,9 @@ fn draw_system(run: &LoadRun, last: &Sample, area: Rect, scene: &mut Scene) {
     let (clients, server) =
         (Rect { w: width, ..area }, Rect { x: area.right() - width, w: width, ..area });
     let state = if last.conditions.down { "server, down" } else { "server" };
-    let senders = match run.params().population {
-        0 => "clients".to_owned(),
-        count => format!("{} of {count} wait", last.unfinished()),
+    let senders = match run.params().has_fixed_population() {
+        true => format!("{} of {} wait", last.unfinished(), run.params().population),
+        false => "clients".to_owned(),
     };
     for (rect, name, role) in [(clients, "c1", &*senders), (server, "A", state)] {
         let short = if name == "c1" { "clients" } else { role };
@@ -156,8 +161,9 @@ fn draw_system(run: &LoadRun, last: &Sample, area: Rect, scene: &mut Scene) {
         );
         scene.add_hit(Hit::new(RunTarget::Process(name), format!("{name}: {role}"), rect));
     }
-    let (y, gap) = (area.y + 10.0, (area.w * 0.08).min(48.0));
-    let left = clients.right() + gap;
+    let y = area.y + 10.0;
+    let arrow_width = (area.w * 0.08).min(48.0);
+    let left = clients.right() + arrow_width;
     let gauge = Rect::new(left, y - 8.0, server.x - 4.0 - left, 16.0);
     let (from, to) = (Point::new(clients.right() + 2.0, y), Point::new(left - 2.0, y));
     if last.conditions.outage {
@@ -166,14 +172,20 @@ fn draw_system(run: &LoadRun, last: &Sample, area: Rect, scene: &mut Scene) {
         arrow(scene, from, to);
     }
     let (queued, limit) = (last.queued, run.params().queue);
-    let filled = gauge.w * queued as f32 / limit as f32;
-    let full = Rect { x: gauge.right() - filled, w: filled, ..gauge };
-    scene.rect(full, 0.0, Style::fill(Token::Purple));
+    let filled_width = gauge.w * queued as f32 / limit as f32;
+    let filled = Rect { x: gauge.right() - filled_width, w: filled_width, ..gauge };
+    scene.rect(filled, 0.0, Style::fill(Token::Purple));
     scene.rect(gauge, 0.0, AXIS);
     let short = format!("{queued} of {limit}");
     let long = format!("queue: {short}");
-    let (between, at) = (area.inset(width, -4.0), gauge.center().offset(0.0, 20.0));
-    first_fit(scene, between, at, &[&long, &short], TEXT.middle());
+    let between_boxes = area.inset(width, -4.0);
+    first_fit(
+        scene,
+        between_boxes,
+        gauge.center().offset(0.0, 20.0),
+        &[&long, &short],
+        TEXT.middle(),
+    );
     scene.add_hit(Hit::pointer_only(ModesTarget::Queue, long, gauge));
 }
 
@@ -197,6 +209,7 @@ impl Chart<'_> {
             let applies = |sample: &Sample| {
                 if is_outage { !sample.conditions.is_reachable() } else { sample.breaker_open }
             };
+            // Each stretch of consecutive samples to which the condition applies is one band.
             let mut start = 0;
             while let Some(offset) = samples[start..].iter().position(applies) {
                 start += offset;
@@ -224,30 +237,34 @@ impl Chart<'_> {
 
     /// Draws one chart. Its scale covers the whole run, so it stays fixed during playback.
     fn draw(&self, rect: Rect, title: &str, curves: &[Curve], scene: &mut Scene) {
-        let (all, samples) = (self.run.samples(Time::MAX), self.run.samples(self.now));
-        let (step, params) = (all.len().div_ceil(POINTS_MAX), self.run.params());
+        let (whole_run, samples) = (self.run.samples(Time::MAX), self.run.samples(self.now));
+        let step = whole_run.len().div_ceil(POINTS_MAX);
+        let params = self.run.params();
         let mut largest = 10.0_f64;
         for curve in curves {
-            for last in (0..all.len()).step_by(step) {
-                largest = largest.max((curve.value)(&all[..=last], params));
+            for last in (0..whole_run.len()).step_by(step) {
+                largest = largest.max((curve.value)(&whole_run[..=last], params));
             }
         }
         // The labels of the bands need the top of the chart.
-        let top = largest * f64::from(1.0 + 1.25 * LINE_HEIGHT / rect.h.max(100.0));
-        let y = |value: f64| rect.bottom() - rect.h * (value / top).min(1.0) as f32;
-        let (bounds, corner) = (scene.bounds(), Point::new(rect.x, rect.bottom()));
+        let headroom_share = 1.25 * LINE_HEIGHT / rect.h.max(100.0);
+        let axis_max = largest * f64::from(1.0 + headroom_share);
+        let y = |value: f64| rect.bottom() - rect.h * (value / axis_max).min(1.0) as f32;
+        let bounds = scene.bounds();
+        let corner = Point::new(rect.x, rect.bottom());
         first_fit(scene, bounds, Point::new(12.0, rect.y - 13.0), &[title], TEXT.bold());
         scene.line(Point::new(rect.x, rect.y), corner, AXIS);
         scene.line(corner, corner.offset(rect.w, 0.0), AXIS);
         let tick = tick_step(
-            top * f64::from(VALUE_TICK_SPACING) / f64::from(rect.h.max(VALUE_TICK_SPACING)),
+            axis_max * f64::from(VALUE_TICK_SPACING) / f64::from(rect.h.max(VALUE_TICK_SPACING)),
         );
-        for value in (0..=(top / tick) as u32).map(|index| f64::from(index) * tick) {
+        for value in (0..=(axis_max / tick) as u32).map(|index| f64::from(index) * tick) {
             let at = Point::new(rect.x - 6.0, y(value));
             first_fit(scene, bounds, at, &[&number::decimal(value, 0)], TEXT.muted().end());
         }
 
-        let mut labels = Vec::new();
+        // Each curve with the height of its end, sorted from top to bottom.
+        let mut labels: Vec<(f32, &Curve)> = Vec::new();
         for curve in curves {
             let point = |last: usize| {
                 Point::new(self.x(samples[last].at), y((curve.value)(&samples[..=last], params)))
@@ -255,20 +272,22 @@ impl Chart<'_> {
             let end = point(samples.len() - 1);
             let earlier = (1..samples.len()).step_by(step).map(point);
             scene.path().polyline(earlier.chain([end])).draw(curve.style);
-            labels
-                .insert(labels.partition_point(|label: &(f32, _)| label.0 < end.y), (end.y, curve));
+            let rank = labels.partition_point(|(other_y, _)| *other_y < end.y);
+            labels.insert(rank, (end.y, curve));
         }
         // The labels are placed from top to bottom. Each is as near to the end of its curve as the
         // label above it and the space for the remaining labels allow.
         let mut label_y = f32::MIN;
         for (index, (curve_y, curve)) in labels.iter().enumerate() {
-            let below = (labels.len() - 1 - index) as f32 * LINE_HEIGHT;
-            label_y = curve_y.min(rect.bottom() - 8.0 - below).max(label_y + LINE_HEIGHT);
+            let space_below = (labels.len() - 1 - index) as f32 * LINE_HEIGHT;
+            let (y_min, y_max) = (label_y + LINE_HEIGHT, rect.bottom() - 8.0 - space_below);
+            label_y = curve_y.min(y_max).max(y_min);
             let value = number::decimal((curve.value)(samples, params), 0);
             let [long, short] = curve.names.map(|name| format!("{name} {value}"));
-            let wordings = &[&*long, &short, &value][usize::from(self.is_narrow)..];
-            let (at, style) =
-                (Point::new(self.x(self.now) + 8.0, label_y), TEXT.token(curve.token));
+            let wordings: &[&str] =
+                if self.is_narrow { &[&short, &value] } else { &[&long, &short, &value] };
+            let at = Point::new(self.x(self.now) + 8.0, label_y);
+            let style = TEXT.token(curve.token);
             if let Some(label_rect) = first_fit(scene, bounds, at, wordings, style.bold()) {
                 scene.add_hit(Hit::pointer_only(ModesTarget::Curve(curve.id), &*long, label_rect));
             }

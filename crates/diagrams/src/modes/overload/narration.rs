@@ -1,4 +1,8 @@
 //! Narrates a run of the busy server, and answers "Why?".
+//!
+//! The run is a series of *samples*, which are snapshots at regular intervals. A *cue* (a timed
+//! sentence) marks each change of the conditions, each opening of the circuit breaker, and each
+//! lasting change between failure and success.
 
 use super::params::{Load, QueueOrder};
 use super::report::requests_text;
@@ -21,26 +25,30 @@ fn rate_text(thousandths: u64) -> String {
 pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
     let (params, samples) = (run.params(), run.samples(now));
     let mut cues = vec![Cue::new(Time::ZERO, introduction(params))];
-    let (mut is_failing, mut was_open) = (false, false);
+    let (mut is_reported_failing, mut was_breaker_open) = (false, false);
     for (index, pair) in samples.windows(2).enumerate() {
         let (before, sample) = (&pair[0], &pair[1]);
         cues.extend(change_cue(params, before.conditions, sample));
-        if sample.breaker_open && !was_open {
+        if sample.breaker_open && !was_breaker_open {
             let text = "The circuit breaker opens, because too many calls have failed. It stops new requests.";
             cues.push(Cue::new(sample.at, text).named("breaker opens"));
         }
-        was_open = sample.breaker_open;
-        let recent = &samples[(index + 2).saturating_sub(STEADY_SAMPLES)..index + 2];
-        let has_flipped =
-            |sample: &Sample| sample.conditions.is_reachable() && sample.is_failing() != is_failing;
+        was_breaker_open = sample.breaker_open;
+        let so_far = &samples[..index + 2];
+        let recent = &so_far[so_far.len().saturating_sub(STEADY_SAMPLES)..];
+        let has_flipped = |sample: &Sample| {
+            sample.conditions.is_reachable() && sample.is_failing() != is_reported_failing
+        };
         if !sample.conditions.is_reachable() {
-            is_failing = false;
+            // The outage has its own cue. Failures that outlast it are reported again.
+            is_reported_failing = false;
         } else if recent.len() == STEADY_SAMPLES && sample.conditions.load > 0 {
             let follows_outage = sample.outage_end == Some(recent[0].at);
-            if recent.iter().all(has_flipped) || follows_outage && !sample.is_failing() {
-                is_failing = sample.is_failing();
-                let name = if is_failing { "requests fail" } else { "recovered" };
-                let (state, cause) = diagnosis(params, &samples[..index + 2]);
+            let has_recovered = follows_outage && !sample.is_failing();
+            if recent.iter().all(has_flipped) || has_recovered {
+                is_reported_failing = sample.is_failing();
+                let name = if is_reported_failing { "requests fail" } else { "recovered" };
+                let (state, cause) = diagnosis(params, so_far);
                 cues.push(Cue::new(sample.at, format!("{state} {cause}")).named(name).outcome());
             }
         }
@@ -51,9 +59,9 @@ pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
 
 fn introduction(params: &Load) -> String {
     let limit = if params.contention == Ratio::ZERO { "" } else { "up to " };
-    let clients = match params.population {
-        0 => format!("its clients send about {}", rate_text(params.load)),
-        _ => "each client has at most one request outstanding".to_owned(),
+    let clients = match params.has_fixed_population() {
+        true => "each client has at most one request outstanding".to_owned(),
+        false => format!("its clients send about {}", rate_text(params.load)),
     };
     let capacity = requests_text(&rate_text(params.capacity));
     format!("One server can answer {limit}{capacity} per second, and {clients}.")
@@ -98,7 +106,8 @@ fn has_retries(params: &Load) -> bool {
 fn diagnosis(params: &Load, samples: &[Sample]) -> (&'static str, &'static str) {
     const LATE: &str = "The queue is so long that answers come after the clients' timeout.";
     let last = &samples[samples.len() - 1];
-    let (conditions, is_newest_first) = (last.conditions, params.order == QueueOrder::Newest);
+    let conditions = last.conditions;
+    let is_newest_first = params.order == QueueOrder::Newest;
     let has_backlog = !is_newest_first && last.has_backlog(params);
     if !conditions.is_reachable() {
         ("No request can succeed.", "The clients cannot reach the server.")
@@ -130,7 +139,7 @@ fn diagnosis(params: &Load, samples: &[Sample]) -> (&'static str, &'static str) 
         )
     } else if has_backlog
         && has_retries(params)
-        && params.population > 0
+        && params.has_fixed_population()
         && params.backoff > Time::ZERO
     {
         (LATE, "Backoff slows the retries of the waiting clients.")

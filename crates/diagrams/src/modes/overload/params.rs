@@ -117,6 +117,11 @@ params! {
 }
 
 impl Load {
+    /// Returns true if the number of clients is limited. Each then has at most one open request.
+    pub fn has_fixed_population(&self) -> bool {
+        self.population != 0
+    }
+
     /// Returns the delay before a retry that follows `earlier` retries, without its jitter.
     pub fn full_backoff(&self, earlier: u64) -> Time {
         self.backoff * (1 << earlier.min(DOUBLINGS_MAX))

@@ -1,4 +1,8 @@
 //! The verdict, the metrics, the result and the text forms of a run of the busy server.
+//!
+//! All derive from *samples*: snapshots of running totals, taken ten times a second. *Goodput* is
+//! the rate of requests that are answered in time. In a *retry storm*, retries keep the server
+//! overloaded. A storm that outlasts an outage is a *metastable failure*.
 
 use super::params::{ClientBreaker, Load, QueueOrder};
 use super::run::LoadRun;
@@ -14,6 +18,8 @@ pub const SERVING: Claim = ("serving", "requests succeed");
 
 /// The time for which requests must succeed before the server counts as recovered.
 const RECOVERY_MIN: Time = Time::s(1);
+/// The largest number of rows in the text alternative.
+const TABLE_ROWS_MAX: usize = 13;
 
 /// Formats the rate of a total over the last second of `samples`.
 fn rate_text(samples: &[Sample], total: Total) -> String {
@@ -28,16 +34,17 @@ pub fn requests_text(count: &str) -> String {
 /// Checks the share of the requests that succeeded in the last second.
 pub fn verdict(run: &LoadRun, now: Time) -> Verdict {
     let (samples, last) = (run.samples(now), run.sample(now));
-    let why = format!(
+    let explanation = format!(
         "In the last second, {} succeeded, and clients gave up on {}.",
         requests_text(&rate_text(samples, Total::Succeeded)),
         rate_text(samples, Total::Failed)
     );
+    let (id, holds_label) = SERVING;
     if last.is_failing() {
-        return Verdict::new(SERVING.0, "requests fail", VerdictStatus::Violated, why);
+        return Verdict::new(id, "requests fail", VerdictStatus::Violated, explanation);
     }
     let tested = sample::rate(samples, Total::Succeeded) > 0.0;
-    Verdict::new(SERVING.0, SERVING.1, VerdictStatus::Holds, why)
+    Verdict::new(id, holds_label, VerdictStatus::Holds, explanation)
         .waiting_unless(tested, "No request has ended in the last second.")
 }
 
@@ -50,16 +57,21 @@ pub fn goodput(run: &LoadRun, now: Time) -> f64 {
 /// dips do not count, because a server near its capacity has them without any outage.
 fn recovery_time(samples: &[Sample]) -> Option<Time> {
     let last = samples.last()?;
-    let end = last.outage_end.filter(|_| last.conditions.is_reachable() && !last.is_failing())?;
-    let since = &samples[samples.partition_point(|sample| sample.at < end)..];
-    let mut periods = since.chunk_by(|a, b| a.is_failing() == b.is_failing());
+    let outage_end =
+        last.outage_end.filter(|_| last.conditions.is_reachable() && !last.is_failing())?;
+    let after_outage = &samples[samples.partition_point(|sample| sample.at < outage_end)..];
+    let mut periods = after_outage.chunk_by(|a, b| a.is_failing() == b.is_failing());
     let is_recovery = |period: &&[Sample]| {
         let (from, to) = (period[0].at, period[period.len() - 1].at);
         // The failures of a short outage appear only after its end, when the last retry times out.
-        let min_length = if from == since[0].at { RECOVERY_MIN * 3 } else { RECOVERY_MIN };
-        !period[0].is_failing() && (to == last.at || to - from >= min_length)
+        let is_first = from == after_outage[0].at;
+        let min_length = if is_first { RECOVERY_MIN * 3 } else { RECOVERY_MIN };
+        let is_ongoing = to == last.at;
+        !period[0].is_failing() && (is_ongoing || to - from >= min_length)
     };
-    Some(periods.find(is_recovery)?[0].last_failing.unwrap_or(end).saturating_sub(end))
+    let recovery = periods.find(is_recovery)?;
+    let last_failure = recovery[0].last_failing.unwrap_or(outage_end);
+    Some(last_failure.saturating_sub(outage_end))
 }
 
 /// Returns the metrics up to `now`.
@@ -91,23 +103,28 @@ pub fn metrics(run: &LoadRun, now: Time) -> Vec<Metric> {
 
 /// Returns true if the clients would exceed the capacity for as long as all their attempts fail.
 fn retries_sustain_overload(params: &Load, samples: &[Sample]) -> bool {
+    // The mean number of retries per request. A budget below 100 % limits it to a fraction.
     let mut retries = params.retries as f64;
     if params.budget != Ratio::ONE {
         retries = retries.min(params.budget.as_f64());
     }
-    let mut requests = per_second(samples[samples.len() - 1].conditions.load);
-    if params.population > 0 {
+    let mut request_rate = per_second(samples[samples.len() - 1].conditions.load);
+    if params.has_fixed_population() {
         // A client alternates between idling and a request with all its timeouts and backoffs.
-        let backoffs: f64 = (0..params.retries)
+        let backoff_seconds: f64 = (0..params.retries)
             .map(|retry| {
-                params.full_backoff(retry).as_s_f64() * (retries - retry as f64).clamp(0.0, 1.0)
+                let probability = (retries - retry as f64).clamp(0.0, 1.0);
+                params.full_backoff(retry).as_s_f64() * probability
             })
             .sum();
-        let busy = (1.0 + retries) * params.timeout.as_s_f64()
-            + backoffs * (1.0 - params.jitter.as_f64() / 2.0);
-        requests /= 1.0 + requests * busy / params.population as f64;
+        // On average, jitter removes half of the random share of a backoff.
+        let busy_seconds = (1.0 + retries) * params.timeout.as_s_f64()
+            + backoff_seconds * (1.0 - params.jitter.as_f64() / 2.0);
+        // A client idles for `population / request_rate` seconds, and the rate falls to the share
+        // of its time that it spends idle.
+        request_rate /= 1.0 + request_rate * busy_seconds / params.population as f64;
     }
-    requests * (1.0 + retries) >= sample::effective_capacity(samples, params)
+    request_rate * (1.0 + retries) >= sample::effective_capacity(samples, params)
 }
 
 /// Returns the title of a result in which requests fail, and the start of its sentence.
@@ -158,7 +175,7 @@ pub fn headline(run: &LoadRun, now: Time) -> Headline {
         let time = number::duration(time.as_us());
         let sentence = if params.order == QueueOrder::Newest {
             format!("Failures subsided {time} after the outage. Goodput is {goodput}/s.")
-        } else if params.population > 0 {
+        } else if params.has_fixed_population() {
             let waiting = last.unfinished();
             format!("Goodput returned {time} after the outage. Clients still waiting: {waiting}.")
         } else {
@@ -169,7 +186,8 @@ pub fn headline(run: &LoadRun, now: Time) -> Headline {
         let requests = requests_text(&queued.to_string());
         (Tone::Holds, "Requests succeed", format!("With {requests} in the queue, {rates}."))
     };
-    Headline::new(tone, title, sentence).explained_by(SERVING.0)
+    let (verdict_id, _) = SERVING;
+    Headline::new(tone, title, sentence).explained_by(verdict_id)
 }
 
 /// Returns the timeline marks for the start and the end of each outage.
@@ -189,10 +207,10 @@ pub fn marks(run: &LoadRun, now: Time) -> Vec<Mark> {
     marks
 }
 
-/// Returns the charts as a table of at most 13 rows, which ends at `now`.
+/// Returns the charts as a table of evenly spaced samples, which ends at `now`.
 pub fn text_alternative(run: &LoadRun, now: Time) -> TextAlternative {
     let samples = run.samples(now);
-    let step = samples.len().div_ceil(13);
+    let step = samples.len().div_ceil(TABLE_ROWS_MAX);
     let mut rows = Vec::new();
     for last in ((samples.len() - 1) % step..samples.len()).step_by(step) {
         let (until, sample) = (&samples[..=last], &samples[last]);
@@ -214,7 +232,7 @@ pub fn text_alternative(run: &LoadRun, now: Time) -> TextAlternative {
 #[cfg(feature = "files")]
 pub fn trace(run: &LoadRun, emit: &mut dyn FnMut(&figure::TraceEvent)) {
     let mut lines = run.log().to_vec();
-    for sample in run.samples(Time::MAX).iter().step_by(10) {
+    for sample in run.samples(Time::MAX).iter().step_by(sample::SAMPLES_PER_SECOND) {
         let [sent, succeeded, failed] =
             [Total::Sent, Total::Succeeded, Total::Failed].map(|total| sample.total(total));
         let queued = sample.queued;

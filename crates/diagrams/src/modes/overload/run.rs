@@ -1,4 +1,7 @@
 //! A run of the busy server, with a playhead that moves over its samples.
+//!
+//! The simulation runs ahead, and keeps a *sample* (a snapshot of its state) for each multiple of
+//! [`INTERVAL`]. Moving the playhead only selects a sample, so it never simulates anything.
 
 use super::change::Change;
 use super::params::Load;
@@ -18,6 +21,7 @@ pub struct LoadRun {
     simulation: Simulation,
     seed: u64,
     event_limit: u64,
+    /// The time of the playhead.
     now: Time,
 }
 
@@ -89,6 +93,7 @@ impl Run for LoadRun {
     }
 
     fn computed_until(&self) -> Time {
+        // A simulation always has its sample at time zero.
         (INTERVAL * (self.simulation.samples.len() as u64 - 1)).min(self.params().length)
     }
 

@@ -5,8 +5,8 @@ use machine::{Ratio, Time};
 
 /// The time between two samples.
 pub const INTERVAL: Time = Time::ms(100);
-/// The number of intervals over which a rate is measured. They add up to one second.
-const WINDOW: usize = 10;
+/// The number of intervals in one second, which is the time over which a rate is measured.
+pub const SAMPLES_PER_SECOND: usize = 10;
 
 /// The conditions that interventions can change.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -70,6 +70,7 @@ pub struct Sample {
     pub outage_end: Option<Time>,
     /// The time of the last sample at which requests were failing.
     pub last_failing: Option<Time>,
+    /// One entry for each variant of [`Total`], of which `QueueTime` is the last.
     totals: [u64; Total::QueueTime as usize + 1],
 }
 
@@ -85,7 +86,8 @@ impl Sample {
     }
 
     /// Returns true if more than a tenth of the requests that ended in the last second failed, or
-    /// if an outage or a backlog let none succeed.
+    /// if an outage or a backlog let none succeed. The simulation decides this when it takes the
+    /// sample.
     pub fn is_failing(&self) -> bool {
         self.last_failing == Some(self.at)
     }
@@ -106,7 +108,8 @@ impl Sample {
         if params.contention == Ratio::ZERO {
             return served;
         }
-        // The length n solves n * (1 + c * (n - 1)) = served.
+        // Each of the n - 1 waiting requests lengthens the service time by the share c. The length
+        // n therefore solves the quadratic equation n * (1 + c * (n - 1)) = served.
         let c = params.contention.as_f64();
         (((1.0 - c) * (1.0 - c) + 4.0 * c * served).sqrt() - (1.0 - c)) / (2.0 * c)
     }
@@ -120,14 +123,15 @@ pub fn per_second(thousandths: u64) -> f64 {
 /// Returns the increase of a total per second, over the last second of the non-empty `samples`.
 pub fn rate(samples: &[Sample], total: Total) -> f64 {
     let last = samples.len() - 1;
-    let (from, to) = (&samples[last.saturating_sub(WINDOW)], &samples[last]);
+    let (from, to) = (&samples[last.saturating_sub(SAMPLES_PER_SECOND)], &samples[last]);
     (to.total(total) - from.total(total)) as f64 / (to.at - from.at).max(INTERVAL).as_s_f64()
 }
 
 /// Returns the capacity that contention leaves, in requests per second, at the mean queue length
 /// over the last second of the non-empty `samples`.
 pub fn effective_capacity(samples: &[Sample], params: &Load) -> f64 {
-    let recent = &samples[samples.len().saturating_sub(WINDOW)..];
+    let recent = &samples[samples.len().saturating_sub(SAMPLES_PER_SECOND)..];
+    // One of the queued requests is in service.
     let waiting: u64 = recent.iter().map(|sample| sample.queued.saturating_sub(1)).sum();
     let slowdown = 1.0 + params.contention.as_f64() * waiting as f64 / recent.len() as f64;
     per_second(samples[samples.len() - 1].conditions.capacity) / slowdown
@@ -141,9 +145,10 @@ pub fn has_collapsed(samples: &[Sample], params: &Load) -> bool {
 
 /// Returns true if the new requests alone reach the capacity.
 pub fn is_overloaded(samples: &[Sample], params: &Load) -> bool {
-    let load = match params.population {
-        0 => per_second(samples[samples.len() - 1].conditions.load),
-        _ => rate(samples, Total::Requests),
+    let load = match params.has_fixed_population() {
+        // Busy clients start no requests, so the actual rate is below the nominal load.
+        true => rate(samples, Total::Requests),
+        false => per_second(samples[samples.len() - 1].conditions.load),
     };
     load >= effective_capacity(samples, params)
 }

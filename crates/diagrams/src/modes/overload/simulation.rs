@@ -3,6 +3,11 @@
 //! The general simulator keeps a timer and a message record for each request, and its clients have
 //! one request in progress. An overloaded server has thousands of outstanding requests, so this
 //! system has its own small event loop. Messages take no time, except during an outage.
+//!
+//! A *request* consists of one or more *attempts*. An attempt passes the clients' circuit breaker,
+//! waits in the server's queue, and is served. Its client sees an answer, a rejection or a timeout,
+//! and after a failure it either retries or gives up. Each source of events keeps the time of its
+//! next event, and [`Simulation::step`] handles the earliest.
 
 use super::change::{CLIENTS, Change, SERVER};
 use super::params::{ClientBreaker, Load, Overflow, QueueOrder, Service};
@@ -15,6 +20,14 @@ use protocols::store::modes::breaker::{Breaker, Policy, RetryBudget};
 use sim::{Input, Rng};
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
+
+/// The time of an event that is not scheduled. Adding to it has no effect, because times saturate.
+const NEVER: Time = Time::MAX;
+
+// The states of the circuit breaker, which shares its type with the replicas' modes.
+const CLOSED: Mode = Mode::Target;
+const OPEN: Mode = Mode::Minority;
+const HALF_OPEN: Mode = Mode::Recovery;
 
 /// An index into [`Simulation::attempts`].
 type AttemptId = u32;
@@ -39,6 +52,15 @@ enum Message {
     Answer(AttemptId),
 }
 
+/// The purpose of a client's timer for an attempt.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Timer {
+    /// The client stops waiting for the answer.
+    Timeout,
+    /// The backoff after the failed attempt ends, and the client retries.
+    Retry,
+}
+
 /// The complete state of a run, and its record so far.
 pub struct Simulation {
     /// The parameters.
@@ -56,10 +78,12 @@ pub struct Simulation {
     /// The number of events so far.
     pub events: u64,
 
+    /// The current time, conditions and totals. Each sample is a copy of this state.
     state: Sample,
     next_input: usize,
-    /// The start and the end of the scheduled outage, or `Time::MAX` once they have passed.
-    outage: [Time; 2],
+    /// The start and the end of the scheduled outage. Each becomes [`NEVER`] once it has passed.
+    outage_start: Time,
+    outage_end: Time,
     /// The messages that the current outage delays.
     delayed: Vec<Message>,
     /// Separate generators give a seed the same new requests under every retry policy.
@@ -74,13 +98,12 @@ pub struct Simulation {
 
     next_request: Time,
     attempts: Vec<Attempt>,
-    /// The clients' timers. The number is twice an attempt's id for its timeout, and one more for
-    /// the end of the backoff that follows it.
-    timers: BinaryHeap<Reverse<(Time, u64)>>,
+    /// The clients' timers, earliest first. A timeout stays here even if its attempt has ended.
+    timers: BinaryHeap<Reverse<(Time, AttemptId, Timer)>>,
     budget: RetryBudget,
     breaker: Breaker,
     breaker_changes: u32,
-    /// The time at which the open breaker becomes half-open, or `Time::MAX`.
+    /// The time at which the open breaker becomes half-open.
     breaker_trial: Time,
 }
 
@@ -91,7 +114,7 @@ impl Simulation {
         let mut state = Sample::default();
         state.conditions =
             Conditions { load: params.load, capacity: params.capacity, outage: false, down: false };
-        let start = if params.outage == Time::ZERO { Time::MAX } else { params.outage_start };
+        let outage_start = if params.outage == Time::ZERO { NEVER } else { params.outage_start };
         let mut simulation = Self {
             params: params.clone(),
             inputs,
@@ -102,21 +125,22 @@ impl Simulation {
             events: 0,
             state,
             next_input: 0,
-            outage: [start, start + params.outage],
+            outage_start,
+            outage_end: outage_start + params.outage,
             delayed: Vec::new(),
             arrival_rng: Rng::new(seeds.bits()),
             service_rng: Rng::new(seeds.bits()),
             jitter_rng: Rng::new(seeds.bits()),
             client_rng: Rng::new(seeds.bits()),
             queue: VecDeque::new(),
-            service_end: Time::MAX,
-            next_request: Time::MAX,
+            service_end: NEVER,
+            next_request: NEVER,
             attempts: Vec::new(),
             timers: BinaryHeap::new(),
             budget: RetryBudget::default(),
-            breaker: Breaker::new(Mode::Target),
+            breaker: Breaker::new(CLOSED),
             breaker_changes: 0,
-            breaker_trial: Time::MAX,
+            breaker_trial: NEVER,
         };
         simulation.schedule_request();
         while simulation.samples.is_empty() {
@@ -130,16 +154,21 @@ impl Simulation {
         let input = self.inputs.get(self.next_input).filter(|input| input.at <= self.params.length);
         type Handler<S> = fn(&mut S);
         let events: [(Time, Handler<Self>); 7] = [
-            (self.outage[0].min(self.outage[1]), Self::apply_scheduled_outage),
-            (input.map_or(Time::MAX, |input| input.at), Self::apply_input),
-            (self.breaker_trial, |simulation| simulation.set_breaker(Mode::Recovery)),
+            (self.outage_start.min(self.outage_end), Self::apply_scheduled_outage),
+            (input.map_or(NEVER, |input| input.at), Self::apply_input),
+            (self.breaker_trial, |simulation| simulation.set_breaker(HALF_OPEN)),
             (self.service_end, Self::finish_service),
-            (self.timers.peek().map_or(Time::MAX, |timer| timer.0.0), Self::fire_timer),
+            (self.timers.peek().map_or(NEVER, |Reverse((at, ..))| *at), Self::fire_timer),
             (self.next_request, Self::start_request),
             (INTERVAL * self.samples.len() as u64, Self::take_sample),
         ];
         // The earliest event is next. The order of the list breaks ties.
-        let (at, handle) = events.into_iter().fold(events[0], |a, b| if b.0 < a.0 { b } else { a });
+        let [(mut at, mut handle), others @ ..] = events;
+        for (time, handler) in others {
+            if time < at {
+                (at, handle) = (time, handler);
+            }
+        }
         self.state.add(Total::QueueTime, self.queue.len() as u64 * (at - self.now()).as_us());
         self.state.at = at;
         self.events += 1;
@@ -154,24 +183,14 @@ impl Simulation {
         self.log.push(LogLine::new(self.now(), text));
     }
 
+    /// Records a sample, and decides from the last second whether requests count as failing.
     fn take_sample(&mut self) {
         let was_failing = self.samples.last().is_some_and(Sample::is_failing);
         self.state.queued = self.queue.len() as u64;
         self.samples.push(self.state);
-        let rate = |total| sample::rate(&self.samples, total);
-        // With many retries, no request may succeed for a long time before a client gives up.
-        // While a population's backlog drains, the queue is short before any answer is in time.
-        let is_draining = was_failing && self.params.population > 0;
-        let is_stalled = rate(Total::Succeeded) <= 0.0
-            && rate(Total::Sent) > 0.0
-            && (is_draining
-                || !self.state.conditions.is_reachable()
-                || self.state.has_backlog(&self.params));
-        // A pause in the load does not end a failure, because no request succeeds during it.
-        let is_failing = rate(Total::Failed) * 9.0 > rate(Total::Succeeded)
-            || is_stalled
-            || was_failing && self.state.conditions.load == 0;
+        let is_failing = self.is_failing(was_failing);
         if is_failing {
+            // The rates needed the new sample in the list, so it is corrected afterwards.
             self.state.last_failing = Some(self.now());
             let last = self.samples.len() - 1;
             self.samples[last] = self.state;
@@ -183,9 +202,30 @@ impl Simulation {
         }
     }
 
+    /// Returns true if requests count as failing at the latest sample.
+    fn is_failing(&self, was_failing: bool) -> bool {
+        let rate = |total| sample::rate(&self.samples, total);
+        let over_a_tenth_failed = rate(Total::Failed) * 9.0 > rate(Total::Succeeded);
+        // With many retries, no request may succeed for a long time before a client gives up. Such
+        // a stall counts as a failure if it has a cause.
+        let is_stalled = rate(Total::Succeeded) <= 0.0 && rate(Total::Sent) > 0.0;
+        // While a population's backlog drains, the queue is short before any answer is in time.
+        let is_draining = was_failing && self.params.has_fixed_population();
+        let has_cause = is_draining
+            || !self.state.conditions.is_reachable()
+            || self.state.has_backlog(&self.params);
+        // A pause in the load does not end a failure, because no request succeeds during it.
+        let is_paused_failure = was_failing && self.state.conditions.load == 0;
+        over_a_tenth_failed || (is_stalled && has_cause) || is_paused_failure
+    }
+
     fn apply_scheduled_outage(&mut self) {
-        let starts = self.outage[0] != Time::MAX;
-        self.outage[usize::from(!starts)] = Time::MAX;
+        let starts = self.outage_start != NEVER;
+        if starts {
+            self.outage_start = NEVER;
+        } else {
+            self.outage_end = NEVER;
+        }
         self.apply(Change::Outage(starts));
     }
 
@@ -219,7 +259,7 @@ impl Simulation {
             Change::Down(true) => {
                 self.log_event("the server crashes and loses its queue");
                 self.queue.clear();
-                self.service_end = Time::MAX;
+                self.service_end = NEVER;
             }
             Change::Down(false) => self.log_event("the server restarts"),
             Change::Load(load) => {
@@ -242,6 +282,7 @@ impl Simulation {
         }
     }
 
+    /// Adds an attempt to the queue. A full queue discards the attempt that it would serve last.
     fn enqueue(&mut self, id: AttemptId) {
         self.state.add(Total::Arrived, 1);
         if self.queue.len() as u64 >= self.params.queue {
@@ -249,6 +290,7 @@ impl Simulation {
             self.queue.push_back(id);
             let discarded = match self.params.order {
                 QueueOrder::Oldest => self.queue.pop_back(),
+                // The oldest waiting attempt is right behind the attempt in service.
                 QueueOrder::Newest => self.queue.remove(1),
             };
             if let (Some(id), Overflow::Reject) = (discarded, self.params.overflow) {
@@ -264,11 +306,12 @@ impl Simulation {
 
     fn start_service(&mut self) {
         if self.params.order == QueueOrder::Newest {
+            // The newest attempt moves from the back to the front.
             self.queue.rotate_right(1);
         }
         let uncontended = mean_interval(self.state.conditions.capacity);
-        let mean =
-            uncontended + self.params.contention.of(uncontended * (self.queue.len() as u64 - 1));
+        let waiting = self.queue.len() as u64 - 1;
+        let mean = uncontended + self.params.contention.of(uncontended * waiting);
         self.service_end = self.now()
             + match self.params.service {
                 Service::Exponential => self.service_rng.exponential(mean),
@@ -277,7 +320,7 @@ impl Simulation {
     }
 
     fn finish_service(&mut self) {
-        self.service_end = Time::MAX;
+        self.service_end = NEVER;
         let Some(id) = self.queue.pop_front() else { return };
         self.state.add(Total::Served, 1);
         if !self.queue.is_empty() {
@@ -288,7 +331,7 @@ impl Simulation {
 
     fn schedule_request(&mut self) {
         self.next_request = match self.state.conditions.load {
-            0 => Time::MAX,
+            0 => NEVER,
             load => self.now() + self.arrival_rng.exponential(mean_interval(load)),
         };
     }
@@ -296,6 +339,7 @@ impl Simulation {
     fn start_request(&mut self) {
         self.schedule_request();
         // In a fixed population, the turn goes to a random client, which skips it if it is busy.
+        // Each unfinished request keeps one client busy.
         let clients = self.params.population as u32;
         if clients > 0 && u64::from(self.client_rng.below(clients)) < self.state.unfinished() {
             return;
@@ -307,26 +351,27 @@ impl Simulation {
 
     /// Sends an attempt of the request that began at `start`, unless the breaker stops it.
     fn send(&mut self, start: Time, retries: u8) {
-        if self.policy().is_some_and(|policy| !self.breaker.allow_call(policy)) {
+        if self.breaker_policy().is_some_and(|policy| !self.breaker.allow_call(policy)) {
             self.state.add(Total::Stopped, 1);
             return self.give_up();
         }
-        let (id, breaker_changes) = (self.attempts.len() as AttemptId, self.breaker_changes);
+        let id = self.attempts.len() as AttemptId;
+        let breaker_changes = self.breaker_changes;
         self.attempts.push(Attempt { start, retries, breaker_changes, is_awaited: true });
-        self.timers.push(Reverse((self.now() + self.params.timeout, u64::from(id) * 2)));
+        self.timers.push(Reverse((self.now() + self.params.timeout, id, Timer::Timeout)));
         self.state.add(Total::Sent, 1);
         self.fingerprint.add(self.now(), ObservedEvent::Sent { from: CLIENTS, to: SERVER });
         self.transmit(Message::Request(id));
     }
 
     fn fire_timer(&mut self) {
-        let Some(Reverse((_, timer))) = self.timers.pop() else { return };
-        let id = (timer / 2) as AttemptId;
-        if timer.is_multiple_of(2) {
-            self.end_attempt(id, false);
-        } else {
-            let Attempt { start, retries, .. } = self.attempts[id as usize];
-            self.send(start, retries + 1);
+        let Some(Reverse((_, id, timer))) = self.timers.pop() else { return };
+        match timer {
+            Timer::Timeout => self.end_attempt(id, false),
+            Timer::Retry => {
+                let Attempt { start, retries, .. } = self.attempts[id as usize];
+                self.send(start, retries + 1);
+            }
         }
     }
 
@@ -339,24 +384,25 @@ impl Simulation {
         self.attempts[id as usize].is_awaited = false;
         // An attempt from before the breaker opened must not count as its trial call.
         let is_current = attempt.breaker_changes == self.breaker_changes;
-        if let Some(policy) = self.policy().filter(|_| is_current) {
-            let mode =
-                self.breaker.record_result(((now.as_us() / 1_000_000) as u32, success), policy);
+        if let Some(policy) = self.breaker_policy().filter(|_| is_current) {
+            let second = (now.as_us() / 1_000_000) as u32;
+            let mode = self.breaker.record_result((second, success), policy);
             self.set_breaker(mode);
         }
+        let has_retry_budget = self.params.budget != Ratio::ONE;
         if success {
             self.state.add(Total::Succeeded, 1);
             self.state.add(Total::ResponseTime, (now - attempt.start).as_us());
             self.fingerprint.add(now, ObservedEvent::Written { client: CLIENTS });
         } else if u64::from(attempt.retries) >= self.params.retries {
             self.give_up();
-        } else if self.params.budget != Ratio::ONE && !self.budget.spend() {
+        } else if has_retry_budget && !self.budget.spend() {
             self.state.add(Total::OverBudget, 1);
             self.give_up();
         } else {
             let full = self.params.full_backoff(attempt.retries.into());
             let delay = self.jitter_rng.time(&(full - self.params.jitter.of(full)..=full));
-            self.timers.push(Reverse((now + delay, u64::from(id) * 2 + 1)));
+            self.timers.push(Reverse((now + delay, id, Timer::Retry)));
         }
     }
 
@@ -365,7 +411,7 @@ impl Simulation {
         self.fingerprint.add(self.now(), ObservedEvent::Unknown { client: CLIENTS });
     }
 
-    fn policy(&self) -> Option<Policy> {
+    fn breaker_policy(&self) -> Option<Policy> {
         match self.params.breaker {
             ClientBreaker::None => None,
             ClientBreaker::Hystrix => Some(Policy::HYSTRIX),
@@ -379,14 +425,14 @@ impl Simulation {
         }
         self.breaker = Breaker::new(mode);
         self.breaker_changes += 1;
-        self.state.breaker_open = mode != Mode::Target;
+        self.state.breaker_open = mode != CLOSED;
         let open_duration =
-            self.policy().filter(|_| mode == Mode::Minority).map(|policy| policy.open_duration);
-        self.breaker_trial = self.now() + open_duration.unwrap_or(Time::MAX);
+            self.breaker_policy().filter(|_| mode == OPEN).map(|policy| policy.open_duration);
+        self.breaker_trial = self.now() + open_duration.unwrap_or(NEVER);
         self.log_event(match mode {
-            Mode::Target => "the circuit breaker closes",
-            Mode::Minority => "the circuit breaker opens",
-            Mode::Recovery => "the circuit breaker is half-open",
+            CLOSED => "the circuit breaker closes",
+            OPEN => "the circuit breaker opens",
+            HALF_OPEN => "the circuit breaker is half-open",
         });
     }
 }
