@@ -1,7 +1,12 @@
-//! Schedules the diagram's auxiliary runs, either in slices or as work items.
+//! Schedules the diagram's auxiliary runs, which are measured but not shown.
 //!
-//! The first four items repeat the main run with the store of each class, for the leaves that the
-//! reader has not chosen. Each later item consists of the test runs of one store.
+//! The work is divided into numbered *items*. The first four are *repetitions* of the main run with
+//! the store of each PACELC class, for the leaves of the decision tree that the reader has not
+//! chosen. Each later item consists of the test runs of one store.
+//!
+//! An item is computed either in slices by [`Auxiliary::work`], or whole through [`WorkItems`]. Its
+//! result carries a *stamp*, a hash of the settings that it depends on, so that an outdated result
+//! can be ignored.
 
 use super::class::{self, LEAVES, PacelcClass};
 use super::diagram;
@@ -22,6 +27,7 @@ const EVENTS_MAX: u64 = 200_000;
 
 /// A work item in progress.
 struct Job {
+    /// The item's runs. A run's key is true if its partition comes in two stages.
     runs: Batch<bool, Cluster<AnyStore>, RecordWriter<AnyStore>>,
     result: ItemResult,
 }
@@ -30,15 +36,16 @@ struct Job {
 #[derive(Default)]
 pub struct Auxiliary {
     params: Params,
+    /// The schedule of the test runs, or `None` before the first update.
     experiment: Option<Experiment>,
-    /// The hashes of the conditions of the repeated runs and of the test runs.
-    stamps: [u64; 2],
+    repetitions_stamp: u64,
+    tests_stamp: u64,
     /// The requests of each repetition of the main run, in the order of [`LEAVES`].
     repeated: [Option<Vec<Request>>; LEAVES.len()],
     measured: Vec<Measurement>,
     job: Option<Job>,
-    /// The position at which [`take_turns`] continues to hand out pending items.
-    turn: usize,
+    /// The position at which [`take_round_robin`] continues to hand out pending items.
+    round_robin_position: usize,
 }
 
 impl Auxiliary {
@@ -52,28 +59,32 @@ impl Auxiliary {
         // fixed values for both.
         let mut repeated = params.values.without_prices();
         repeated.select(Setup::Log);
-        let stamps = [&repeated, experiment.settings()].map(|settings| {
+        let [repetitions_stamp, tests_stamp] = [&repeated, experiment.settings()].map(|settings| {
             let mut conditions = params.clone();
             settings.clone_into(&mut conditions.values);
             machine::stable_hash(&conditions.to_pairs())
         });
-        if stamps[0] != self.stamps[0] {
-            (self.repeated, self.job) = Default::default();
+        if repetitions_stamp != self.repetitions_stamp {
+            self.repeated = Default::default();
+            self.job = None;
         }
-        if stamps[1] != self.stamps[1] {
+        if tests_stamp != self.tests_stamp {
             self.measured.clear();
         }
-        (self.params, self.experiment, self.stamps) = (params.clone(), Some(experiment), stamps);
+        self.params = params.clone();
+        self.experiment = Some(experiment);
+        (self.repetitions_stamp, self.tests_stamp) = (repetitions_stamp, tests_stamp);
         self
     }
 
-    /// Simulates at most `events` events, and returns true if work remains. The selected store is
-    /// tested before the other stores.
+    /// Simulates at most `events` events, and returns true if work remains. The repetitions and the
+    /// tests of the selected store come before the tests of the other stores.
     pub fn work(&mut self, events: u32) -> bool {
         let pending = self.pending();
         let is_urgent =
             |item: &&usize| store_of(**item).is_none_or(|store| store == self.params.values.store);
         let Some(&next) = pending.iter().find(is_urgent).or(pending.first()) else { return false };
+        // The job in progress continues, unless its result has arrived or is no longer needed.
         let job = self.job.take().filter(|job| pending.contains(&job.result.item));
         let Some(mut job) = job.or_else(|| self.start(next)) else { return false };
         self.advance(&mut job, events);
@@ -117,7 +128,7 @@ impl Auxiliary {
     }
 
     fn stamp(&self, item: usize) -> u64 {
-        self.stamps[usize::from(item >= LEAVES.len())]
+        if item < LEAVES.len() { self.repetitions_stamp } else { self.tests_stamp }
     }
 
     fn start(&self, item: usize) -> Option<Job> {
@@ -149,6 +160,7 @@ impl Auxiliary {
         if let Some(store) = store_of(job.result.item) {
             return experiment.observe(store, &run).encode(&mut job.result.values);
         }
+        // The result of a repetition is its requests, of which the analysis marks the stale reads.
         let record = &run.record.record;
         let mut analysis = HistoryAnalysis::new(self.params.texts.sites().servers.len() as u32);
         while analysis.work(record, true) {}
@@ -181,7 +193,7 @@ fn store_of(item: usize) -> Option<Setup> {
 
 impl WorkItems for Auxiliary {
     fn next_pending(&mut self, count: usize) -> Vec<usize> {
-        take_round_robin(self.pending(), &mut self.turn, count)
+        take_round_robin(self.pending(), &mut self.round_robin_position, count)
     }
 
     fn run(&mut self, items: &[usize]) -> Vec<f32> {

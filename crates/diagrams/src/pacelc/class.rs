@@ -23,7 +23,7 @@ choice! {
     }
 }
 
-/// A PACELC class: the positions of both switches.
+/// A PACELC class: the positions of the diagram's two switches.
 pub type PacelcClass = (DuringPartition, Otherwise);
 
 /// The class that always chooses consistency.

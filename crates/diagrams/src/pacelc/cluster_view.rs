@@ -19,6 +19,8 @@ pub const SYMBOLS: &[LegendSymbol] =
         scene.circle(MIDDLE, SWATCH_RADIUS, MEMBER);
     })];
 
+/// The index of the ring of replicas among the shared cluster views.
+const RING_VIEW: usize = 0;
 const MEMBER: Style = Style::fill(Token::Blue).alpha(56);
 const SWATCH_RADIUS: f32 = 7.0;
 
@@ -26,7 +28,7 @@ const SWATCH_RADIUS: f32 = 7.0;
 pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
     let area = scene.bounds();
     scene.rect(area, 0.0, Style::fill(Token::Surface));
-    context.monitor.draw_view(context.run, (0, area, zoom), scene);
+    context.monitor.draw_view(context.run, (RING_VIEW, area, zoom), scene);
     let Some(members) = in_sync_set(context.run) else { return };
     let label = "The in-sync replica set, as the controller has recorded it";
     let hit = |rect| Hit::pointer_only(PacelcTarget::InSync, label, rect).symbol("in-sync");
@@ -37,7 +39,8 @@ pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene)
         scene.add_hit(hit(Rect::around(at.offset(-radius, 0.0), 3.0, 4.0)));
     }
     let footer = context.monitor.cluster_footer();
-    let (swatch, count) = (Point::new(footer.x + 8.0, footer.center().y + 1.0), members.len());
+    let swatch = Point::new(footer.x + 8.0, footer.center().y + 1.0);
+    let count = members.len();
     scene.circle(swatch, SWATCH_RADIUS, MEMBER);
     let texts = [&*format!("In-sync set: {{{members}}}"), &*format!("{count} in sync")];
     let style = TextStyle::new(13.0).bold();
@@ -48,6 +51,7 @@ pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene)
 
 /// Returns the set on the controller's disk at the playhead, if the store has a controller.
 fn in_sync_set(run: &Run<AnyStore>) -> Option<NodeSet> {
+    // The fourth kind of `AnyStore` is the log with an in-sync replica set.
     let Fourth(store) = &run.setup().machine.server else { return None };
     match run.playhead().process_state(store.controller) {
         ProcessState::Up(Process::Server(Fourth(state))) => Some(state.disk.metadata.in_sync),

@@ -29,6 +29,7 @@ impl Cost {
 
     /// Returns the number of decimals, at most 3, that reaches the first digit of the margin.
     pub fn decimals(self) -> u32 {
+        // A margin of 0.95 or more rounds to at least 1, and likewise for each further decimal.
         [0.95, 0.095, 0.009_5].into_iter().filter(|threshold| self.margin < *threshold).count()
             as u32
     }
@@ -54,19 +55,19 @@ fn dollars(run: &Observation, half: Time, settings: &Settings) -> Option<f64> {
     let latency_cost =
         settings.revenue as f64 * 1_000.0 * settings.revenue_loss.as_f64() * mean(&latencies)?
             / 0.1;
-    let price = |shares: Shares| {
+    let price_per_request = |shares: Shares| {
         let thousandths = shares.failed * settings.refusal_price as f64
             + shares.stale * settings.stale_read_price as f64
             + shares.lost * settings.lost_write_price as f64;
         thousandths / 1_000.0
     };
-    let (onset, rest) = (
-        settings.partition_duration.min(half).as_s_f64(),
-        settings.partition_duration.saturating_sub(half).as_s_f64(),
-    );
+    let onset = settings.partition_duration.min(half).as_s_f64();
+    let rest = settings.partition_duration.saturating_sub(half).as_s_f64();
     let halves = run.clients.iter().filter_map(|client| client.halves);
-    let partition_costs: Vec<f64> =
-        halves.map(|[first, second]| price(first) * onset + price(second) * rest).collect();
+    // For each client, the cost of one partition at a load of one request per second.
+    let partition_costs: Vec<f64> = halves
+        .map(|[first, second]| price_per_request(first) * onset + price_per_request(second) * rest)
+        .collect();
     Some(
         latency_cost
             + (settings.load * settings.partitions_per_year) as f64

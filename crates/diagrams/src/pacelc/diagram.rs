@@ -1,4 +1,8 @@
 //! Configures the selected store and its regions, and provides its verdicts, metrics and tasks.
+//!
+//! Two *switches* choose the store's behaviour during a partition and otherwise. Together they give
+//! its PACELC *class*. *Auxiliary* runs, which are not shown, measure each store's actual class.
+//! The reader's *prices* turn those measurements into a yearly cost, and affect no run.
 
 use super::auxiliary::Auxiliary;
 use super::class::{self, PA_EC, PA_EL, PC_EL};
@@ -30,6 +34,8 @@ use params::Warning;
 use scene::{Scene, Target};
 use sim::Input;
 
+/// The index of the decision tree among the views.
+const TREE_VIEW: usize = 0;
 /// The table's share of the height when all views are shown together.
 const TABLE_SHARE: f32 = 0.56;
 
@@ -37,6 +43,7 @@ const TABLE_SHARE: f32 = 0.56;
 #[derive(Default)]
 pub struct Pacelc {
     auxiliary: Auxiliary,
+    /// The healthy, partitioned and recovering periods of the main run.
     phases: Phases,
     map: Map,
 }
@@ -79,10 +86,12 @@ impl ClusterDiagram for Pacelc {
         warnings
     }
 
+    /// Keeps the store and the switches in agreement, whichever of them the reader has changed.
     fn propagate_change(before: &Params, after: &mut Params) {
         let (before, after) = (&before.values, &mut after.values);
-        let by_switch = after.store == before.store && after.switches() != before.switches();
-        let store = if by_switch { class::representative(after.switches()) } else { after.store };
+        let has_switch_moved = after.store == before.store && after.switches() != before.switches();
+        let store =
+            if has_switch_moved { class::representative(after.switches()) } else { after.store };
         after.select(store);
     }
 
@@ -96,6 +105,7 @@ impl ClusterDiagram for Pacelc {
         *params.values = params.values.without_prices();
     }
 
+    /// Restores the prices that `make_steady` has reset.
     fn prepare_sampled_run(shown: &Params, params: &mut Params, _: &mut Vec<Input>) {
         *params.values = params.values.with_prices_of(&shown.values);
     }
@@ -146,9 +156,9 @@ impl ClusterDiagram for Pacelc {
         if frame.view == Some(CLUSTER_VIEW) {
             return cluster_view::draw(&mut context, frame.zoom, scene);
         }
-        let (settings, auxiliary) =
-            (&context.params.values, &*self.auxiliary.update(context.params));
-        if frame.view == Some(0) {
+        let settings = &context.params.values;
+        let auxiliary = &*self.auxiliary.update(context.params);
+        if frame.view == Some(TREE_VIEW) {
             let now = context.monitor.snapshot().at;
             let report = context.monitor.report(context.run, now);
             let followed =
@@ -162,6 +172,7 @@ impl ClusterDiagram for Pacelc {
             let tree = Tree { settings, auxiliary, operations, followed, network, phases, now };
             return tree.draw(scene.bounds(), scene);
         }
+        // `draw_views` numbers the views without the tree.
         let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
         let draw = |area, scene: &mut Scene| table::draw(settings, auxiliary, area, scene);
         draw_views(context, &self.map, (frame, ChartPosition::Above(TABLE_SHARE)), scene, &draw);
@@ -191,8 +202,9 @@ impl ClusterDiagram for Pacelc {
                 || params.values.network.loss > Ratio::ZERO,
         };
         let measured = self.auxiliary.of(params.values.store);
-        let mut verdicts =
-            vec![measured.map_or_else(measuring, |measurement| measurement.verdict(&shown))];
+        let mut verdicts = vec![
+            measured.map_or_else(pending_class_verdict, |measurement| measurement.verdict(&shown)),
+        ];
         verdicts.extend(report.verdicts());
         verdicts
     }
@@ -200,6 +212,7 @@ impl ClusterDiagram for Pacelc {
     fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
         let mut metrics = report.metrics();
         let leading_ids = ["p50", "availability-smaller", "stale"];
+        // `false` sorts first, so these metrics move to the front.
         machine::sort_by_key(&mut metrics, |metric| !leading_ids.contains(&metric.id));
         let cost = self
             .auxiliary
@@ -213,16 +226,18 @@ impl ClusterDiagram for Pacelc {
         metrics
     }
 
+    /// Returns the id of each task in the lesson, and true if this run completes the task.
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let store = params.values.store;
         let class = self.auxiliary.of(store).and_then(Measurement::class);
         let lost = report.durability().status == VerdictStatus::Violated;
-        let cheapest = |settings: &Settings| {
+        let cheapest_class = |settings: &Settings| {
             let costs = self
                 .auxiliary
                 .shown(store)
                 .filter_map(|measurement| Some((measurement.cost(settings)?.mean, measurement)));
-            costs.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, measurement)| measurement.leaf())
+            let cheapest = costs.min_by(|(a, _), (b, _)| a.total_cmp(b));
+            cheapest.map(|(_, measurement)| measurement.class_or_design())
         };
         let default_prices = params.values.without_prices();
         let complete = self.auxiliary.is_complete(store);
@@ -231,7 +246,10 @@ impl ClusterDiagram for Pacelc {
             ("paec", class == Some(PA_EC)),
             ("pael", class == Some(PA_EL)),
             ("lose", store == Setup::Leader && lost),
-            ("cheapest", complete && cheapest(&params.values) != cheapest(&default_prices)),
+            (
+                "cheapest",
+                complete && cheapest_class(&params.values) != cheapest_class(&default_prices),
+            ),
         ]
     }
 
@@ -269,7 +287,7 @@ impl ClusterDiagram for Pacelc {
 }
 
 /// Returns the verdict on the class while the test runs are unfinished.
-fn measuring() -> Verdict {
-    let why = "The store's test runs have not finished yet.";
-    Verdict::new("class", "class: being measured", VerdictStatus::Unknown, why)
+fn pending_class_verdict() -> Verdict {
+    let explanation = "The store's test runs have not finished yet.";
+    Verdict::new("class", "class: being measured", VerdictStatus::Unknown, explanation)
 }

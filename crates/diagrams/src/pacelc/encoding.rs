@@ -23,15 +23,15 @@ impl Observation {
 
     /// Reverses [`Observation::encode`]. Returns `None` if the values end too early.
     pub fn decode(values: &mut dyn Iterator<Item = u64>) -> Option<Self> {
-        let [reads, remote_reads, lost, count] = take(values)?.map(|count| count as usize);
-        let latencies = values.take(count).map(Time::us).collect();
-        let [before, overall, diverged, count] = take(values)?;
+        let [reads, remote_reads, lost, latency_count] = take(values)?.map(|count| count as usize);
+        let latencies = values.take(latency_count).map(Time::us).collect();
+        let [before, overall, diverged, client_count] = take(values)?;
         let consistency = |index: u64| {
             let all = [Consistency::Linearizable, Consistency::Unknown, Consistency::Violated];
             all.get(index as usize).copied()
         };
         Some(Self {
-            clients: (0..count).map(|_| decode_client(values)).collect::<Option<_>>()?,
+            clients: (0..client_count).map(|_| decode_client(values)).collect::<Option<_>>()?,
             latencies,
             reads,
             remote_reads,

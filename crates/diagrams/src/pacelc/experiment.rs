@@ -1,10 +1,12 @@
 //! One test run of a store, and the observations that its history yields.
 //!
 //! The run has a healthy period, a partition and a recovery. The partition puts the leader on the
-//! minority side, because only then can a store with a leader lose writes.
+//! minority side, because only then can a store with a leader lose writes. Its two *halves* are
+//! measured separately: the first includes the failover, and the second is the steady state.
 //!
-//! A store with an in-sync replica set has one more test, in which the partition comes in two
-//! stages. The set first shrinks to its minimum size, and is then cut off from the controller.
+//! A store with an in-sync replica set has one more test, the *staged* test. In the first half, the
+//! minority loses its links to all servers but the controller, so the set shrinks to its minimum
+//! size. In the second half, the minority is cut off from the controller too.
 
 use super::diagram;
 use super::params::Settings;
@@ -29,6 +31,9 @@ pub const RUNS: usize = 4;
 /// The highest request rate of a client in a test run, in requests per second.
 const RATE_MAX: u64 = 20;
 
+/// The command that makes a client write the first key.
+const WRITE_COMMAND: u32 = 1;
+
 /// The schedule of the test runs. It is the same for all stores.
 pub struct Experiment {
     /// The workload, the delays, the in-sync settings and the first seed. All other settings have
@@ -41,8 +46,9 @@ pub struct Experiment {
     start: Time,
     /// The length of each half of the partition. An election fits into the first half.
     half: Time,
-    /// The controller that the minority can still reach during the first half, if there is one.
-    reachable: Option<NodeId>,
+    /// In the staged test, the controller that the minority can still reach during the first half.
+    /// It is `None` for a plain partition.
+    staged_controller: Option<NodeId>,
 }
 
 /// The shares of a set of requests that had each bad outcome.
@@ -71,7 +77,7 @@ impl Shares {
 /// The consistency of a part of a history. A later variant is worse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Consistency {
-    /// The history is linearizable, and no read returned siblings.
+    /// The history is linearizable, and no read returned siblings (several conflicting values).
     Linearizable,
     /// The checker exhausted its budget.
     Unknown,
@@ -113,12 +119,12 @@ pub struct Observation {
 
 impl Experiment {
     /// Creates the experiment for the workload and the regions of a figure.
-    pub fn new(figure: &Settings, sites: &Sites) -> Self {
+    pub fn new(shown: &Settings, sites: &Sites) -> Self {
         let mut settings =
-            Settings { clients: figure.clients.clone(), seed: figure.seed, ..Settings::default() };
-        (settings.spread, settings.jitter) = (figure.spread, figure.jitter);
-        settings.in_sync = figure.in_sync.clone();
-        settings.network.scale = figure.network.scale;
+            Settings { clients: shown.clients.clone(), seed: shown.seed, ..Settings::default() };
+        (settings.spread, settings.jitter) = (shown.spread, shown.jitter);
+        settings.in_sync = shown.in_sync.clone();
+        settings.network.scale = shown.network.scale;
         settings.clients.pace = Pace::Closed;
         settings.clients.rate = settings.clients.rate.min(params::rate(RATE_MAX));
         settings.faults.partition = Partition::None;
@@ -126,24 +132,42 @@ impl Experiment {
         let minority = around_leader(sites, NodeSet::first(servers), (servers - 1) / 2);
         let half = (setups::heartbeat(sites) * 20).max(Time::s(2));
         let start = setups::client_start_time(sites) + half;
-        Self { settings, sites: sites.without_loss(), minority, start, half, reachable: None }
+        Self {
+            settings,
+            sites: sites.without_loss(),
+            minority,
+            start,
+            half,
+            staged_controller: None,
+        }
     }
 
     /// Returns the test in two stages, if `store` has an in-sync replica set that can shrink. Every
     /// server has a busy client, so that the shrunken set receives writes.
     fn staged(&self, store: Setup) -> Option<Self> {
         let (mut settings, mut sites) = (self.settings.clone(), self.sites.clone());
+        // The fourth kind of `AnyStore` is the log with an in-sync replica set.
         let Fourth(log) = store.store(&sites, settings.clients.timeout, &settings.in_sync) else {
             return None;
         };
+        // The minority is the smallest permitted in-sync set, but leaves out at least one replica.
         let size = usize::from(log.min_in_sync).min(log.replicas().len().saturating_sub(1));
         let minority = around_leader(&sites, log.replicas(), size);
         (sites.clients, sites.own_client_index) = (sites.servers.clone(), 0);
         settings.clients = Settings::default().clients;
-        (settings.clients.count, settings.clients.timeout) =
-            (sites.servers.len() as u64, self.settings.clients.timeout);
-        let (half, reachable) = (self.half + log.max_lag, Some(log.controller));
-        (size > 0).then_some(Self { settings, sites, minority, start: self.start, half, reachable })
+        settings.clients.count = sites.servers.len() as u64;
+        settings.clients.timeout = self.settings.clients.timeout;
+        // A replica leaves the in-sync set only after it has lagged for `max_lag`.
+        let half = self.half + log.max_lag;
+        let staged_controller = Some(log.controller);
+        (size > 0).then_some(Self {
+            settings,
+            sites,
+            minority,
+            start: self.start,
+            half,
+            staged_controller,
+        })
     }
 
     /// Returns the settings of the test runs.
@@ -154,6 +178,10 @@ impl Experiment {
     /// Returns the length of each half of the partition.
     pub fn half(&self) -> Time {
         self.half
+    }
+
+    fn is_staged(&self) -> bool {
+        self.staged_controller.is_some()
     }
 
     fn heal_time(&self) -> Time {
@@ -178,40 +206,45 @@ impl Experiment {
     /// Returns the interventions that start the partition, in time order.
     fn partition_inputs(&self) -> Vec<Input> {
         let partition = Intervention::Partition(vec![self.minority]);
-        let Some(controller) = self.reachable else {
+        let Some(controller) = self.staged_controller else {
             let mut inputs = vec![Input { at: self.start, intervention: partition }];
             // One write reaches the minority before any replica can detect the partition.
             if let Some(node) = self.clients().find(|client| self.in_minority(*client)) {
-                let what = Intervention::Command { node, code: 1 };
-                inputs.push(Input { at: self.start + Time::ms(1), intervention: what });
+                let write = Intervention::Command { node, code: WRITE_COMMAND };
+                inputs.push(Input { at: self.start + Time::ms(1), intervention: write });
             }
             return inputs;
         };
         let others = NodeSet::first(self.sites.servers.len()).minus(self.minority);
         let others = others.without(controller);
         let links = self.minority.iter().flat_map(|a| others.iter().map(move |b| (a, b)));
-        let first =
+        let first_stage =
             links.map(|(a, b)| Input { at: self.start, intervention: Intervention::CutLink(a, b) });
-        first.chain([Input { at: self.start + self.half, intervention: partition }]).collect()
+        first_stage.chain([Input { at: self.start + self.half, intervention: partition }]).collect()
     }
 
     fn run(&self, store: Setup, index: u64) -> TestRun {
         let seed = machine::stable_hash(&(self.settings.seed, index));
         let settings = Settings { store, seed, ..self.settings.clone() };
         let config = diagram::cluster_config(&settings, &self.sites);
-        let end = self.heal_time() + setups::heartbeat(&self.sites) * 8;
+        let recovery_time = setups::heartbeat(&self.sites) * 8;
+        let end = self.heal_time() + recovery_time;
         let mut setup = config.trial((), end).setup;
         if !self.minority.is_empty() {
             setup.inputs.extend(self.partition_inputs());
             setup.inputs.push(Input { at: self.heal_time(), intervention: Intervention::Heal });
         }
         let record = RecordWriter::new(config.server, NodeSet::first(self.sites.servers.len()));
-        AuxiliaryRun { key: self.reachable.is_some(), setup, end, record }
+        AuxiliaryRun { key: self.is_staged(), setup, end, record }
     }
 
     /// Checks the history of a finished test run of `store`.
     pub fn observe(&self, store: Setup, run: &TestRun) -> Observation {
-        self.staged(store).filter(|_| run.key).as_ref().unwrap_or(self).check(run)
+        let is_staged = run.key;
+        match self.staged(store) {
+            Some(staged) if is_staged => staged.check(run),
+            _ => self.check(run),
+        }
     }
 
     fn check(&self, run: &TestRun) -> Observation {
@@ -230,13 +263,14 @@ impl Experiment {
                 Consistency::Linearizable
             }
         };
-        let diverged = self.diverged_keys(ops);
+        let diverged_keys = self.diverged_keys(ops);
         let discards = run.setup.machine.server.discards_concurrent_writes();
         // Last-writer-wins also discards writes without a partition. Only a conflict between the
-        // two sides counts here.
+        // two sides counts here, and such a conflict is resolved after the heal.
         let since = if discards { self.heal_time() } else { self.start };
         let is_lost = |op: &ClientOperation| {
-            (!discards || diverged.contains(&op.op.key())) && self.lost_since(record, op, since)
+            let can_count = !discards || diverged_keys.contains(&op.op.key());
+            can_count && self.lost_since(record, op, since)
         };
         let healthy = || ops.iter().filter(|op| op.answered_by(self.start));
         let reads = || healthy().filter(|op| matches!(op.op, Op::Read(_)));
@@ -250,7 +284,7 @@ impl Experiment {
             remote_reads: reads().filter(|op| self.is_remote(op)).count(),
             before: consistency(self.start),
             overall: consistency(Time::MAX),
-            diverged: !diverged.is_empty(),
+            diverged: !diverged_keys.is_empty(),
             lost: ops.iter().filter(|op| is_lost(op)).count(),
         }
     }
@@ -269,7 +303,7 @@ impl Experiment {
     /// Returns the keys for which both sides acknowledged a write during the partition.
     fn diverged_keys(&self, ops: &[ClientOperation]) -> Vec<Key> {
         // During the first of two stages, the sides can still reach each other.
-        let separated = if self.reachable.is_some() { self.start + self.half } else { self.start };
+        let separated = if self.is_staged() { self.start + self.half } else { self.start };
         let written = |key: Key, in_minority: bool| {
             ops.iter().any(|op| {
                 op.op.key() == key
@@ -289,6 +323,7 @@ impl Experiment {
         is_lost: &dyn Fn(&ClientOperation) -> bool,
     ) -> ClientResult {
         let own = || ops.iter().filter(|op| op.id.client == client);
+        // Each share of a single request is 0 or 1, so the mean over many requests is their share.
         let outcome = |op: &ClientOperation| Shares {
             failed: f64::from(!op.answered_by(self.heal_time())),
             stale: f64::from(op.answered_by(self.heal_time()) && op.stale.is_some()),
@@ -298,10 +333,10 @@ impl Experiment {
             let within = own().filter(|op| (from..until).contains(&op.invoked));
             Shares::mean(&within.map(outcome).collect::<Vec<_>>())
         };
+        let middle = self.start + self.half;
         // A request succeeds only if it ends before the heal, so the last requests are left out.
-        let (middle, last) =
-            (self.start + self.half, self.heal_time() - setups::heartbeat(&self.sites) * 5);
-        let (first, second) = (shares(self.start, middle), shares(middle, last));
+        let cutoff = self.heal_time() - setups::heartbeat(&self.sites) * 5;
+        let (first, second) = (shares(self.start, middle), shares(middle, cutoff));
         let healthy = own().filter(|op| op.answered_by(self.start));
         let latencies: Vec<f64> = healthy.map(|op| latency(op).as_s_f64()).collect();
         ClientResult {
@@ -315,7 +350,8 @@ impl Experiment {
 
 /// Returns the leader and the servers of `candidates` that are nearest to it, `count` in all.
 fn around_leader(sites: &Sites, candidates: NodeSet, count: usize) -> NodeSet {
-    let (leader, mut nearest) = (NodeId(sites.leader as u8), candidates.iter().collect::<Vec<_>>());
+    let leader = NodeId(sites.leader as u8);
+    let mut nearest: Vec<_> = candidates.iter().collect();
     machine::sort_by_key(&mut nearest, |&server| {
         (server != leader, sites.round_trip(leader, server), server)
     });

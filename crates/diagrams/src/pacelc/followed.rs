@@ -1,4 +1,6 @@
 //! Picks the few requests of a run that the picture follows and the narration describes.
+//!
+//! A *phase* is a stretch of the run in which the network is healthy, partitioned or recovering.
 
 use super::requests::{Phase, Phases};
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, text};
@@ -22,11 +24,12 @@ pub fn select<'a>(
     let operations = report.operations();
     let mut followed: Vec<_> =
         operations.iter().filter(|request| narrator.is_requested(request)).collect();
-    let periods = operations.chunk_by(|a, b| phases.start(a.invoked) == phases.start(b.invoked));
-    for (index, period) in periods.take(PHASES_MAX).enumerate() {
-        // The first third of a phase holds its elections and its timeouts.
-        let (start, end) = (period[0].invoked, period[period.len() - 1].invoked);
-        let steady = &period[period.len() / 3..];
+    let by_phase = operations.chunk_by(|a, b| phases.start(a.invoked) == phases.start(b.invoked));
+    for (index, phase_requests) in by_phase.take(PHASES_MAX).enumerate() {
+        let (start, end) =
+            (phase_requests[0].invoked, phase_requests[phase_requests.len() - 1].invoked);
+        // The first third of a phase is skipped, because it holds the elections and the timeouts.
+        let steady = &phase_requests[phase_requests.len() / 3..];
         let candidates = || {
             steady.iter().filter(|request| {
                 !request.lost_in_network && request.ended.is_some_and(|at| at <= end)
@@ -69,6 +72,8 @@ fn typical_read<'a>(
 }
 
 /// Returns a request that the store answers, followed by one that shows the price of its choice.
+/// If requests fail, they are a successful read and a failure. Otherwise, they are a write and a
+/// stale read.
 fn during_partition<'a>(requests: &[&'a ClientOperation]) -> Vec<&'a ClientOperation> {
     let has_failures = requests.iter().any(|request| has_failed(request));
     let shows_success = |request: &&ClientOperation| match has_failures {
@@ -78,11 +83,11 @@ fn during_partition<'a>(requests: &[&'a ClientOperation]) -> Vec<&'a ClientOpera
     let first = requests.iter().copied().find(shows_success);
     let after = first.and_then(|request| request.ended).map_or(Time::ZERO, |ended| ended + PAUSE);
     let later = || requests.iter().copied().filter(|request| request.invoked >= after);
-    let price = later()
+    let bad_outcome = later()
         .find(|request| request.outcome == Some(Outcome::Refused))
         .or_else(|| later().find(|request| has_failed(request)))
         .or_else(|| later().find(|request| request.stale.is_some()));
-    first.into_iter().chain(price).collect()
+    first.into_iter().chain(bad_outcome).collect()
 }
 
 /// Returns the label and the colour of a request at `now`.

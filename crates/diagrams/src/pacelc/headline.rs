@@ -1,4 +1,7 @@
 //! The diagram's main result: the measured price of the two choices.
+//!
+//! The first finding that applies is the result: failed requests or stale reads during a partition,
+//! another anomaly, failed requests on a healthy network, and finally the latency of reads.
 
 use super::requests::{Request, Tally};
 use crate::kit::cluster::ClusterReport;
@@ -18,7 +21,7 @@ pub fn headline(requests: &[Request], report: &ClusterReport<'_>, is_over: bool)
     let is_unavailable = report.availability().status == VerdictStatus::Violated;
     let otherwise =
         healthy.median_text().map(|median| format!(" Otherwise, the median read took {median}."));
-    let during = |title: &str, outcome: String, verdict| {
+    let partition_result = |title: &str, outcome: String, verdict| {
         let otherwise = otherwise.as_deref().unwrap_or("");
         let sentence = format!("During the partition, {outcome}.{otherwise}");
         Headline::new(Tone::Violated, title, sentence).explained_by(verdict)
@@ -26,10 +29,10 @@ pub fn headline(requests: &[Request], report: &ClusterReport<'_>, is_over: bool)
     if partitioned.failed > 0 && is_unavailable {
         let title =
             if partitioned.stale > 0 { "Not available, stale reads" } else { "Not available" };
-        return during(title, failed_clause(partitioned), "available");
+        return partition_result(title, failed_clause(partitioned), "available");
     }
     if partitioned.stale > 0 {
-        return during("Not consistent", stale_clause(partitioned), "linearizable");
+        return partition_result("Not consistent", stale_clause(partitioned), "linearizable");
     }
     // Stale reads without a partition are the price of low latency (EL). The result at the end of
     // this function reports them.

@@ -1,4 +1,8 @@
 //! The four leaves of the decision tree, and the card that shows the measurements of each.
+//!
+//! The tree has a branch for each of the reader's two *switches*. During a partition, a store stays
+//! consistent (PC) or available (PA). Else, it stays consistent (EC) or has low latency (EL). A
+//! *class* is one choice from each branch.
 
 use super::class::{DuringPartition, Otherwise, PC_EL, PacelcClass};
 use super::requests::Tally;
@@ -27,8 +31,14 @@ const CORNER_RADIUS: f32 = 8.0;
 /// The size from which a card has large text.
 const LARGE_WIDTH: f32 = 190.0;
 const LARGE_HEIGHT: f32 = 180.0;
+/// The least height of a card that also shows the behaviour and the products.
+const FULL_HEIGHT: f32 = 140.0;
 /// The width from which the word "like" fits before the products.
 const PREFIX_WIDTH_MIN: f32 = 200.0;
+
+/// The reason why the consistent leaf of a partition can have stale reads.
+const PC_EL_CAVEAT: &str = " With low latency (EL), a read can be stale at any time. PC means only \
+    that a partition does not weaken consistency further.";
 
 const ETCD: (Setup, &str) = (Setup::Log, "etcd");
 const COCKROACH: (Setup, &str) = (Setup::Lease, "CockroachDB");
@@ -75,12 +85,12 @@ pub const ALL: [Leaf; 4] = [
 
 impl Leaf {
     /// Returns the class that results from choosing this leaf and keeping the other switch.
-    pub fn applied_to(&self, (p, e): PacelcClass) -> PacelcClass {
+    pub fn applied_to(&self, (during_partition, otherwise): PacelcClass) -> PacelcClass {
         match (self.partitioned, self.consistent) {
-            (true, true) => (DuringPartition::Consistent, e),
-            (true, false) => (DuringPartition::Available, e),
-            (false, true) => (p, Otherwise::Consistent),
-            (false, false) => (p, Otherwise::Fast),
+            (true, true) => (DuringPartition::Consistent, otherwise),
+            (true, false) => (DuringPartition::Available, otherwise),
+            (false, true) => (during_partition, Otherwise::Consistent),
+            (false, false) => (during_partition, Otherwise::Fast),
         }
     }
 
@@ -112,22 +122,23 @@ impl Leaf {
         scene.rect(card, CORNER_RADIUS, outline);
         let is_large = card.w >= LARGE_WIDTH && card.h >= LARGE_HEIGHT;
         let plain = TextStyle::new(if is_large { 15.0 } else { 13.0 });
-        let number = TextStyle::new(if is_large { 23.0 } else { 15.0 }).bold().end();
+        let value_style = TextStyle::new(if is_large { 23.0 } else { 15.0 }).bold().end();
         let line = |share: f32| Point::new(card.center().x, card.y + card.h * share);
         // The positions of the title and the two measurements, as shares of the card's height.
-        let [title, first, second] =
+        let [title_row, first_row, second_row] =
             if card.h < FULL_HEIGHT { [0.2, 0.52, 0.8] } else { [0.11, 0.45, 0.66] };
-        scene.text_middle(line(title), self.title, plain.bold().middle());
+        scene.text_middle(line(title_row), self.title, plain.bold().middle());
         if card.h >= FULL_HEIGHT {
             scene.text_middle(line(0.235), self.behaviour, plain.middle());
         }
         let mut results = Vec::new();
         let measurements = self.measurements(tally.unwrap_or_default(), class);
-        for ((value, name), share) in measurements.into_iter().zip([first, second]) {
+        for ((value, name), share) in measurements.into_iter().zip([first_row, second_row]) {
             let missing = if tally.is_none() { "\u{2026}" } else { "\u{2013}" };
             let value = value.as_deref().unwrap_or(missing);
+            // The value ends left of the card's centre, and its name follows.
             let at = line(share).offset(if is_large { -14.0 } else { -21.0 }, 0.0);
-            scene.text_middle(at, value, number);
+            scene.text_middle(at, value, value_style);
             scene.text_middle(at.offset(5.0, 0.0), name, plain);
             results.push(format!("{value} {name}"));
         }
@@ -154,6 +165,7 @@ impl Leaf {
         let prefix = if card.w >= PREFIX_WIDTH_MIN { "like" } else { "" };
         let [(_, first), (_, second)] = self.products;
         let gap = width(" ");
+        // The line "like A, B" is centred, and drawn in pieces so that each product is a target.
         let total = width(prefix) + width(first) + width(",") + width(second) + 2.0 * gap;
         let mut at = Point::new(card.center().x - total / 2.0, card.y + card.h * 0.9);
         if !prefix.is_empty() {
@@ -171,10 +183,3 @@ impl Leaf {
         }
     }
 }
-
-/// The reason why the consistent leaf of a partition can have stale reads.
-const PC_EL_CAVEAT: &str = " With low latency (EL), a read can be stale at any time. PC means only \
-                            that a partition does not weaken consistency further.";
-
-/// The least height of a card that also shows the behaviour and the products.
-const FULL_HEIGHT: f32 = 140.0;

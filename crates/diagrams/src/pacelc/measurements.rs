@@ -1,5 +1,8 @@
 //! Derives a store's PACELC class from the results of its test runs.
 //!
+//! A class consists of two choices. During a partition, a store stays consistent (PC) or available
+//! (PA). Else, it stays consistent (EC) or has low latency (EL).
+//!
 //! An anomaly in a history proves that a store gives up consistency, but its absence proves less.
 //! If a store is designed to give up consistency and no run shows it, the class is not tested.
 //! For the same reason, an anomaly in the run on screen refutes a class that the tests have shown.
@@ -15,7 +18,7 @@ use figure::{Verdict, VerdictStatus};
 use machine::{Ratio, Time};
 use std::collections::BinaryHeap;
 
-/// One half of a class with the evidence for it, or the reason why the runs did not test it.
+/// One choice of a class with the evidence for it, or the reason why the runs did not test it.
 type Finding<T> = Result<(T, &'static str), &'static str>;
 
 /// The behaviour of one store in its test runs.
@@ -35,14 +38,16 @@ pub struct Measurement {
     otherwise: Finding<Otherwise>,
     /// The runs with a plain partition, which all stores share.
     runs: Vec<Observation>,
-    /// True if the store also had the test in two stages.
+    /// True if the store had one more test, in which its in-sync set shrank before it was cut off.
     was_staged: bool,
     /// The length of each half of the test partition.
     half: Time,
 }
 
 impl Measurement {
-    /// Summarizes the test runs of a store, whose partitions had halves of length `half`.
+    /// Summarizes the test runs of a store, whose partitions had halves of length `half`. The first
+    /// [`RUNS`] have a plain partition. A further run is the staged test, which counts only for the
+    /// choice during a partition and for linearizability.
     pub fn new(store: Setup, mut runs: Vec<Observation>, half: Time) -> Self {
         let plain = &runs[..RUNS];
         let latencies = plain.iter().flat_map(|run| &run.latencies).copied();
@@ -52,19 +57,21 @@ impl Measurement {
             let clients = plain.iter().flat_map(|run| &run.clients).filter(include);
             Shares::mean(&clients.filter_map(|client| client.halves).flatten().collect::<Vec<_>>())
         };
-        let sides = [false, true].map(|side| shares(&|client| client.in_minority == side));
+        let sides =
+            [false, true].map(|in_minority| shares(&|client| client.in_minority == in_minority));
         let overall = shares(&|_| true);
-        let (designed_p, designed_e) = class::intended(store);
-        let otherwise = classify_healthy(plain, designed_e);
-        let was_consistent = matches!(otherwise, Ok((Otherwise::Consistent, _)));
-        let partitioned = classify_partition(&runs, designed_p, was_consistent, overall);
-        let linearizable = match runs.iter().map(|run| run.overall).max() {
+        let (designed_partitioned, designed_otherwise) = class::intended(store);
+        let otherwise = classify_healthy(plain, designed_otherwise);
+        let is_ec = matches!(otherwise, Ok((Otherwise::Consistent, _)));
+        let partitioned = classify_partition(&runs, designed_partitioned, is_ec, overall);
+        let worst = runs.iter().map(|run| run.overall).max();
+        let linearizable = match worst {
             Some(Consistency::Linearizable) => VerdictStatus::Holds,
             Some(Consistency::Violated) => VerdictStatus::Violated,
             _ => VerdictStatus::Unknown,
         };
-        let (latency, was_staged) =
-            (latency_at(50).zip(latency_at(90)).map(<[Time; 2]>::from), runs.len() > RUNS);
+        let latency = latency_at(50).zip(latency_at(90)).map(<[Time; 2]>::from);
+        let was_staged = runs.len() > RUNS;
         runs.truncate(RUNS);
         Self {
             store,
@@ -80,17 +87,19 @@ impl Measurement {
         }
     }
 
-    /// Returns the measured class, or `None` if the runs did not test one of its halves.
+    /// Returns the measured class, or `None` if the runs did not test one of its choices.
     pub fn class(&self) -> Option<PacelcClass> {
-        Some((self.partitioned.ok()?.0, self.otherwise.ok()?.0))
+        let (partitioned, _) = self.partitioned.ok()?;
+        let (otherwise, _) = self.otherwise.ok()?;
+        Some((partitioned, otherwise))
     }
 
-    /// Returns the store's class. A half that was not tested follows the store's design.
-    pub fn leaf(&self) -> PacelcClass {
-        let (p, e) = class::intended(self.store);
+    /// Returns the store's class. A choice that was not tested follows the store's design.
+    pub fn class_or_design(&self) -> PacelcClass {
+        let (designed_partitioned, designed_otherwise) = class::intended(self.store);
         (
-            self.partitioned.map_or(p, |(choice, _)| choice),
-            self.otherwise.map_or(e, |(choice, _)| choice),
+            self.partitioned.map_or(designed_partitioned, |(choice, _)| choice),
+            self.otherwise.map_or(designed_otherwise, |(choice, _)| choice),
         )
     }
 
@@ -113,13 +122,13 @@ impl Measurement {
             || "class not tested".to_owned(),
             |class| format!("behaved as {}", class::name(class)),
         );
-        let why = format!(
+        let explanation = format!(
             "The store ran {RUNS} separate tests, with the leader's region on the minority side of a partition.{staged} {} {}",
             self.otherwise.map_or_else(|reason| reason, |(_, evidence)| evidence),
             self.partitioned.map_or_else(|reason| reason, |(_, evidence)| evidence),
         );
-        Verdict::new("class", label, VerdictStatus::Holds, why.as_str())
-            .waiting_unless(self.class().is_some(), &why)
+        Verdict::new("class", label, VerdictStatus::Holds, explanation.as_str())
+            .waiting_unless(self.class().is_some(), &explanation)
     }
 }
 
@@ -136,9 +145,11 @@ pub struct ShownRun<'a> {
 impl ShownRun<'_> {
     /// Returns the verdict against `class`, if the run has an anomaly that the class rules out.
     fn refutation(&self, class: PacelcClass) -> Option<Verdict> {
-        let is_pc = class.0 == DuringPartition::Consistent;
+        let (partitioned, otherwise) = class;
+        let is_pc = partitioned == DuringPartition::Consistent;
+        // PA/EC promises linearizability only as long as nothing fails.
         let promises_linearizability =
-            class.1 == Otherwise::Consistent && (is_pc || !self.has_faults);
+            otherwise == Otherwise::Consistent && (is_pc || !self.has_faults);
         let promises = [
             (is_pc && !self.discards, self.report.durability(), "has lost an acknowledged write"),
             (promises_linearizability, self.report.linearizability(), "is not linearizable"),
@@ -147,11 +158,14 @@ impl ShownRun<'_> {
             *is_promised && verdict.status == VerdictStatus::Violated
         })?;
         let name = class::name(class);
-        let why = format!(
+        let explanation = format!(
             "The store behaved as {name} in its separate tests, but the run on screen {anomaly}."
         );
         let label = format!("not {name} in this run");
-        Some(Verdict::new("class", label, VerdictStatus::Violated, why).since(violated.since))
+        Some(
+            Verdict::new("class", label, VerdictStatus::Violated, explanation)
+                .since(violated.since),
+        )
     }
 }
 
@@ -159,8 +173,8 @@ impl ShownRun<'_> {
 fn classify_healthy(runs: &[Observation], designed: Otherwise) -> Finding<Otherwise> {
     let sum = |count: fn(&Observation) -> usize| runs.iter().map(count).sum::<usize>();
     let (reads, requests) = (sum(|run| run.reads), sum(|run| run.latencies.len()));
-    let consistency = runs.iter().map(|run| run.before).max();
-    if consistency == Some(Consistency::Violated) {
+    let worst = runs.iter().map(|run| run.before).max();
+    if worst == Some(Consistency::Violated) {
         Ok((
             Otherwise::Fast,
             "Before the partition, reads returned stale or conflicting values (EL).",
@@ -171,7 +185,7 @@ fn classify_healthy(runs: &[Observation], designed: Otherwise) -> Finding<Otherw
         Ok((Otherwise::Fast, "Before the partition, most reads consulted only one replica (EL)."))
     } else if designed == Otherwise::Fast {
         Err("The store allows inconsistent reads on a healthy network, but none occurred.")
-    } else if consistency == Some(Consistency::Linearizable) {
+    } else if worst == Some(Consistency::Linearizable) {
         Ok((Otherwise::Consistent, "Before the partition, every history was linearizable (EC)."))
     } else {
         Err("The linearizability checker exhausted its budget.")
@@ -183,16 +197,16 @@ fn classify_healthy(runs: &[Observation], designed: Otherwise) -> Finding<Otherw
 fn classify_partition(
     runs: &[Observation],
     designed: DuringPartition,
-    was_consistent: bool,
+    is_ec: bool,
     overall: Option<Shares>,
 ) -> Finding<DuringPartition> {
     use DuringPartition::{Available, Consistent};
-    let consistency = runs.iter().map(|run| run.overall).max();
+    let worst = runs.iter().map(|run| run.overall).max();
     if runs.iter().any(|run| run.lost > 0) {
         Ok((Available, "The partition caused the loss of acknowledged writes (PA)."))
     } else if runs.iter().any(|run| run.diverged) {
         Ok((Available, "During the partition, both sides accepted writes to the same key (PA)."))
-    } else if was_consistent && consistency == Some(Consistency::Violated) {
+    } else if is_ec && worst == Some(Consistency::Violated) {
         Ok((Available, "The partition broke linearizability (PA)."))
     } else if designed == Available {
         Err(
@@ -202,12 +216,12 @@ fn classify_partition(
         Err(
             "No request failed or conflicted, so the store never had to choose between consistency and availability.",
         )
-    } else if !was_consistent {
+    } else if !is_ec {
         Ok((
             Consistent,
             "During the partition, requests failed, but no write was lost or conflicted (PC). Reads could still be stale.",
         ))
-    } else if consistency == Some(Consistency::Linearizable) {
+    } else if worst == Some(Consistency::Linearizable) {
         Ok((
             Consistent,
             "During the partition, requests failed, but the histories stayed linearizable and no write was lost (PC).",

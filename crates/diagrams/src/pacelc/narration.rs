@@ -1,4 +1,7 @@
 //! The sentences that narrate the followed requests, and the answer to "Why?".
+//!
+//! The picture *follows* a few example requests down the decision tree. Each normally gets two
+//! *cues* (timed sentences): one for its start and one for its outcome.
 
 use super::class::Otherwise;
 use super::followed::{self, has_failed, latency};
@@ -14,12 +17,14 @@ use scene::number::duration;
 /// Returns the cues of a run.
 pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
     let mut cues = vec![Cue::new(Time::ZERO, "At first, the network is healthy.")];
-    // The picture shows no values, so it cannot show that the replicas catch up.
+    // The unnamed cues report that the replicas catch up. The picture shows no values, so it cannot
+    // show that.
     cues.extend(narrator.faults().into_iter().filter_map(|cue| match cue.name.as_str() {
         "" => None,
         "healed" => Some(cue.outcome()),
         _ => Some(cue),
     }));
+    // The first election is part of the configuration.
     cues.extend(
         narrator
             .elections()
@@ -49,25 +54,28 @@ fn narrate_request(
     report: &ClusterReport<'_>,
     request: &ClientOperation,
 ) -> Vec<Cue> {
-    let (sites, home) = (params.texts.sites(), report.home(request.id.client));
-    let (region, elapsed) = (sites.region_name_of(request.id.client), latency(request));
+    let sites = params.texts.sites();
+    let home = report.home(request.id.client);
+    let region = sites.region_name_of(request.id.client);
+    let elapsed = latency(request);
     let verb = if let Op::Read(_) = request.op { "read" } else { "write" };
     let (reachable, total) = side_size(report, request);
     let subject = format!("The {verb} from {region} ({})", report.name(home));
-    let is_local = elapsed
-        <= sites.region_round_trip(sites.region_of(request.id.client), sites.region_of(home)) * 2
-        && request.answered_by(Time::MAX)
-        && elapsed < sites.diameter();
-    let journey = match (reachable < total, is_local) {
+    // The latency shows whether the client's own replica answered alone.
+    let home_trip =
+        sites.region_round_trip(sites.region_of(request.id.client), sites.region_of(home));
+    let is_local =
+        elapsed <= home_trip * 2 && request.answered_by(Time::MAX) && elapsed < sites.diameter();
+    let opening = match (reachable < total, is_local) {
         (_, true) => format!("{subject} asks only its own replica."),
         (true, false) => format!("{subject} can reach {reachable} of {total} replicas."),
         (false, false) => format!("{subject} waits for other replicas."),
     };
     let (Some(ended), Some(outcome)) = (request.ended, request.outcome) else {
-        return vec![Cue::new(request.invoked, journey)];
+        return vec![Cue::new(request.invoked, opening)];
     };
-    let (elapsed, cause) = (duration(elapsed.as_us()), report.cause(request));
-    let cause = cause.map(|cause| format!(", because {cause}")).unwrap_or_default();
+    let elapsed = duration(elapsed.as_us());
+    let cause = report.cause(request).map(|cause| format!(", because {cause}")).unwrap_or_default();
     let (text, name) = match outcome {
         Outcome::Refused => (format!("It is refused{cause}."), format!("{verb} refused")),
         Outcome::Unknown => (format!("It times out{cause}."), format!("{verb} timed out")),
@@ -80,7 +88,7 @@ fn narrate_request(
             (format!("It takes {elapsed}, but is stale: {cause}."), "stale read".to_owned())
         }
         _ if reachable < total => {
-            let text = format!("{}, and succeeds.", journey.trim_end_matches('.'));
+            let text = format!("{}, and succeeds.", opening.trim_end_matches('.'));
             return vec![Cue::new(request.invoked, text).until(ended).outcome()];
         }
         Outcome::Read(..) => {
@@ -89,7 +97,7 @@ fn narrate_request(
         Outcome::Written => (format!("It is acknowledged after {elapsed}."), verb.to_owned()),
     };
     vec![
-        Cue::new(request.invoked, journey).until(ended),
+        Cue::new(request.invoked, opening).until(ended),
         Cue::new(ended, text).named(name).outcome(),
     ]
 }
@@ -105,9 +113,11 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, result: &Headline) ->
             .iter()
             .filter(|request| request.ended_by(report.now).is_some() && !request.lost_in_network)
     };
+    // `partitioned` is true if the leaf is on the tree's branch for partitions.
     let (partitioned, text) = match result.verdict? {
         "available" => {
-            let (reachable, total) = side_size(report, ended().filter(is_partitioned).rfind(|request| has_failed(request))?);
+            let last_failure = ended().filter(is_partitioned).rfind(|request| has_failed(request))?;
+            let (reachable, total) = side_size(report, last_failure);
             let text = format!(
                 "A client whose request failed could reach {reachable} of the {total} replicas. Its side could not rule out a conflict with the others, so the store gave up the request to stay consistent."
             );
@@ -126,6 +136,7 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, result: &Headline) ->
     };
     let class = params.values.switches();
     let mut leaves = super::leaf::ALL.iter();
+    // The chosen leaf of a branch is the one that leaves the class unchanged.
     let leaf =
         leaves.find(|leaf| leaf.partitioned == partitioned && leaf.applied_to(class) == class)?;
     Some(Reason::new(text, vec![PacelcTarget::Leaf(leaf.id).into()]))

@@ -1,4 +1,7 @@
 //! Draws the first decision of the tree: its question, above the replicas and their links.
+//!
+//! The replicas form a row, in *groups* by continent or region. A line joins two neighbours, or a
+//! red zigzag separates them if their link is blocked.
 
 use super::target::PacelcTarget;
 use crate::kit::cluster::{ClusterMonitor, Run};
@@ -55,18 +58,18 @@ impl Network<'_> {
             scene.circle(positions[home.index()], 19.0, Style::fill(Token::Cyan).alpha(110));
         }
         self.monitor.draw_servers(self.run, &positions, scene);
-        for group in order.chunk_by(|a, b| self.group(*a) == self.group(*b)) {
+        for group in order.chunk_by(|a, b| self.group_name(*a) == self.group_name(*b)) {
             let x = positions[group[0]].x.midpoint(positions[group[group.len() - 1]].x);
             let at = Point { x, ..line(NAMES_ROW) };
-            first_fit(scene, area, at, &[self.group(group[0])], TextStyle::new(13.0).middle());
+            first_fit(scene, area, at, &[self.group_name(group[0])], TextStyle::new(13.0).middle());
         }
     }
 
     /// Returns the name under a replica: its continent, or its region if all share a continent.
-    fn group(&self, server: usize) -> &str {
-        let (sites, own) = (self.sites, self.sites.continent(server));
-        let is_spread = (0..sites.servers.len()).any(|other| sites.continent(other) != own);
-        own.filter(|_| is_spread).unwrap_or_else(|| sites.region_name(server))
+    fn group_name(&self, server: usize) -> &str {
+        let (sites, continent) = (self.sites, self.sites.continent(server));
+        let is_spread = (0..sites.servers.len()).any(|other| sites.continent(other) != continent);
+        continent.filter(|_| is_spread).unwrap_or_else(|| sites.region_name(server))
     }
 
     /// Returns the replicas from west to east, and the position of each replica. Neighbours from
@@ -78,12 +81,16 @@ impl Network<'_> {
         machine::sort_by_key(&mut order, |server| {
             location(*server).map(|location| location.longitude as i32)
         });
-        let (mut offsets, mut last) = (vec![0.0; order.len()], 0.0);
+        let (mut offsets, mut total_distance) = (vec![0.0; order.len()], 0.0);
         for pair in order.windows(2) {
-            last += if self.group(pair[0]) == self.group(pair[1]) { 1.0 } else { GROUP_DISTANCE };
-            offsets[pair[1]] = last;
+            total_distance += if self.group_name(pair[0]) == self.group_name(pair[1]) {
+                1.0
+            } else {
+                GROUP_DISTANCE
+            };
+            offsets[pair[1]] = total_distance;
         }
-        let step = area.w / (last + 2.0 * MARGIN);
+        let step = area.w / (total_distance + 2.0 * MARGIN);
         let positions =
             offsets.iter().map(|offset| Point::new(area.x + step * (offset + MARGIN), y));
         (order, positions.collect())

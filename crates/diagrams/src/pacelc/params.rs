@@ -1,4 +1,7 @@
 //! The diagram's parameters.
+//!
+//! The two *switches*, `p` and `e`, give a PACELC class. A class selects a store, and a store has a
+//! class, so [`Coupled`] keeps the three parameters in agreement.
 
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use crate::kit::cluster::param_groups::{Clients, Faults};
@@ -69,7 +72,7 @@ impl Settings {
         (self.partitioned, self.otherwise)
     }
 
-    /// Selects a store, and moves the switches to its class.
+    /// Selects a store, and moves the switches to its class. Kafka's class depends on its settings.
     pub fn select(&mut self, store: Setup) {
         self.store = store;
         (self.partitioned, self.otherwise) = match (store, self.in_sync.acks) {
@@ -145,20 +148,20 @@ impl Parameters for Coupled {
     /// A store in the link overrides the switches.
     fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<Warning>) {
         let (mut settings, mut warnings) = Settings::from_pairs(pairs);
-        let has =
-            |key: &str, value: &str| pairs.iter().any(|pair| pair.0 == key && pair.1 == value);
+        let link_has = |key: &str, value: &str| pairs.iter().any(|(k, v)| k == key && v == value);
         let names_store =
-            settings.store != Settings::default().store || has("store", settings.store.id());
+            settings.store != Settings::default().store || link_has("store", settings.store.id());
         let linked = [("p", settings.partitioned.id()), ("e", settings.otherwise.id())];
         settings.select(if names_store {
             settings.store
         } else {
             class::representative(settings.switches())
         });
+        // A switch that the link sets explicitly gets a warning if the store has overridden it.
         for ((key, value), actual) in
             linked.into_iter().zip([settings.partitioned.id(), settings.otherwise.id()])
         {
-            if value != actual && has(key, value) {
+            if value != actual && link_has(key, value) {
                 let message = format!(
                     "{key}={value} contradicts store={}, which is designed as {}. The figure runs that store and ignores {key}.",
                     settings.store.id(),

@@ -1,4 +1,7 @@
 //! The requests of one run, sorted by the branch of the decision tree that each took.
+//!
+//! The tree has one branch for requests that start during a partition, and one for requests that
+//! start on a healthy network. Each leaf shows a [`Tally`] of its branch.
 
 use crate::kit::cluster::{ClientOperation, Record};
 use check::analysis::statistics::percentile;
@@ -26,10 +29,10 @@ impl Phases {
     /// Reads the phases from a run's record.
     pub fn of(record: &Record) -> Self {
         let mut changes = Vec::new();
-        for links in &record.connectivity_changes {
-            let heal = record.heals.iter().find(|heal| heal.0 == links.at);
+        for change in &record.connectivity_changes {
+            let heal = record.heals.iter().find(|(healed, _)| *healed == change.at);
             match heal {
-                _ if links.is_partitioned => changes.push((links.at, Phase::Partitioned)),
+                _ if change.is_partitioned => changes.push((change.at, Phase::Partitioned)),
                 Some(&(healed, converged)) => {
                     changes.push((healed, Phase::Recovering));
                     changes.extend(converged.map(|at| (at, Phase::Healthy)));
@@ -61,7 +64,8 @@ impl Phases {
                 Op::Read(_) if op.stale.is_some() => Outcome::StaleRead,
                 Op::Read(_) => Outcome::FreshRead,
             };
-            let (latency, partitioned) = (ended - op.invoked, phase == Phase::Partitioned);
+            let latency = ended - op.invoked;
+            let partitioned = phase == Phase::Partitioned;
             let is_counted = phase != Phase::Recovering && !op.lost_in_network;
             is_counted.then_some(Request { ended, latency, partitioned, outcome })
         };
@@ -87,12 +91,17 @@ pub struct Request {
     outcome: Outcome,
 }
 
+// The layout of the second integer of an encoded request.
+const OUTCOME_MASK: u64 = 0b011;
+const PARTITIONED_FLAG: u64 = 0b100;
+const LATENCY_SHIFT: u32 = 3;
+
 impl Request {
     /// Converts the request to two integers. The second packs the latency, one bit for the
     /// partition and two bits for the outcome.
     pub fn encode(self) -> [u64; 2] {
-        let flags = u64::from(self.partitioned) * 4 + self.outcome as u64;
-        [self.ended.as_us(), self.latency.as_us() * 8 + flags]
+        let flag = if self.partitioned { PARTITIONED_FLAG } else { 0 };
+        [self.ended.as_us(), (self.latency.as_us() << LATENCY_SHIFT) | flag | self.outcome as u64]
     }
 
     /// Reverses [`Request::encode`].
@@ -100,9 +109,9 @@ impl Request {
         let outcomes = [Outcome::Failed, Outcome::Written, Outcome::FreshRead, Outcome::StaleRead];
         Self {
             ended: Time::us(ended),
-            latency: Time::us(packed / 8),
-            partitioned: packed & 4 != 0,
-            outcome: outcomes[(packed % 4) as usize],
+            latency: Time::us(packed >> LATENCY_SHIFT),
+            partitioned: packed & PARTITIONED_FLAG != 0,
+            outcome: outcomes[(packed & OUTCOME_MASK) as usize],
         }
     }
 }

@@ -41,8 +41,8 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
     let text = TextStyle::new(if is_cramped { 12.0 } else { 13.0 });
     let draw_row = |y: f32, cells: [&str; 8], style: TextStyle, scene: &mut Scene| {
         let mut x = inner.x + 4.0;
-        for (cell, (_, shares)) in cells.into_iter().zip(COLUMNS) {
-            let width = inner.w * shares[usize::from(narrow)];
+        for (cell, (_, [wide_share, narrow_share])) in cells.into_iter().zip(COLUMNS) {
+            let width = inner.w * if narrow { narrow_share } else { wide_share };
             if width > 0.0 && !cell.is_empty() {
                 let cell = ellipsize(cell, style.font, width - 4.0);
                 scene.text_middle(Point::new(x, y), cell, style);
@@ -53,17 +53,20 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
     draw_row(inner.y + 8.0, COLUMNS.map(|([upper, _], _)| upper), text.muted(), scene);
     draw_row(inner.y + 24.0, COLUMNS.map(|([_, lower], _)| lower), text.muted(), scene);
     let mut y = inner.y + HEADER_HEIGHT;
-    for leaf in LEAVES {
+    for group_class in LEAVES {
         let rule = Style::stroke(Token::Line, 1.0);
         scene.line(Point::new(inner.x, y), Point::new(inner.right(), y), rule);
-        for store in class::listed(settings.store).filter(|store| class::intended(*store) == leaf) {
-            let (rect, measurement) =
-                (Rect::new(inner.x, y, inner.w, row_height), auxiliary.of(store));
+        for store in
+            class::listed(settings.store).filter(|store| class::intended(*store) == group_class)
+        {
+            let rect = Rect::new(inner.x, y, inner.w, row_height);
+            let measurement = auxiliary.of(store);
             let chosen = store == settings.store;
             if chosen {
                 scene.rect(rect, 0.0, Style::fill(Token::Gray).alpha(40));
             }
             let results = measurement.map(|measurement| results(measurement, settings));
+            // The cells of the results show an ellipsis until the store has been measured.
             let mut cells = ["\u{2026}"; 8];
             (cells[0], cells[1]) = (store.label(), product(store));
             for (cell, result) in cells[2..].iter_mut().zip(results.iter().flatten()) {
@@ -123,11 +126,12 @@ fn describe(measurement: &Measurement, settings: &Settings) -> String {
     let latency = measurement.latency.map(|times| times.map(|time| number::duration(time.as_us())));
     let latency = latency.map(|[median, p90]| format!("median latency {median}, p90 {p90}; "));
     let cost = measurement.cost(settings).map(|cost| cost.text() + " million $ a year");
+    let [majority, minority] = measurement.sides;
     format!(
         "{}minority side {}; majority side {}; {}. The tests cut off the leader's region, and a quorum can be on either side",
         latency.unwrap_or_default(),
-        outcomes(measurement.sides[1]),
-        outcomes(measurement.sides[0]),
+        outcomes(minority),
+        outcomes(majority),
         cost.as_deref().unwrap_or("class not tested"),
     )
 }

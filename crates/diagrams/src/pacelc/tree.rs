@@ -1,4 +1,9 @@
 //! Draws the main picture: the PACELC decision tree, with requests flowing to its leaves.
+//!
+//! The root asks whether the network is partitioned. Each answer leads to one *side* of the tree,
+//! which has a diamond for its decision and two *cards* as its leaves. The reader chooses one leaf
+//! on each side. Recent requests travel to the chosen leaves as dots, and a few *followed* requests
+//! also have a label.
 
 use super::auxiliary::Auxiliary;
 use super::followed;
@@ -41,6 +46,19 @@ const EDGE_LABELS_WIDTH: f32 = 800.0;
 /// The distance from its leaf at which a followed request stops.
 const STOP_DISTANCE: f32 = 14.0;
 
+/// The index of the left side, which requests take during a partition.
+const LEFT: usize = 0;
+/// The index of the right side, which requests take otherwise.
+const RIGHT: usize = 1;
+
+/// The path of a request: the line from the root to a decision, and the line from there to a leaf.
+type Route = [Vec<Point>; 2];
+
+/// Returns the side of the leaf with this index.
+fn side_of(leaf: usize) -> usize {
+    leaf / 2
+}
+
 /// The positions of the parts of the tree.
 struct Layout {
     /// True if the two leaves of a branch are stacked.
@@ -48,6 +66,7 @@ struct Layout {
     root: Rect,
     /// The decisions during a partition and otherwise.
     decisions: [Rect; 2],
+    /// The two leaves of the left side, and then those of the right side.
     cards: [Rect; 4],
 }
 
@@ -70,8 +89,9 @@ impl Layout {
                 Rect::new(x + sibling * (width + card_gap), bottom.y, width, bottom.h)
             }
         });
-        let (dx, dy) = ((inner.w * 0.098).max(72.0), top.h * if narrow { 0.19 } else { 0.2 });
-        let diamond = |x: f32, y: f32| Rect::around(Point::new(x, y), dx, dy);
+        let half_width = (inner.w * 0.098).max(72.0);
+        let half_height = top.h * if narrow { 0.19 } else { 0.2 };
+        let diamond = |x: f32, y: f32| Rect::around(Point::new(x, y), half_width, half_height);
         let decisions_y = top.y + top.h * if narrow { 0.68 } else { 0.64 };
         let decisions = [inner.x + branch_width / 2.0, inner.right() - branch_width / 2.0]
             .map(|x| diamond(x, decisions_y));
@@ -81,35 +101,47 @@ impl Layout {
         Self { narrow, root, decisions, cards }
     }
 
-    /// Returns the line from the root to the decision on one side, where 0 is the left.
+    /// Returns the line from the root to the decision on one side.
     fn branch(&self, side: usize) -> Vec<Point> {
         let (from, to) = (self.root, self.decisions[side]);
-        let start = Point::new([from.x, from.right()][side], from.y + from.h * 0.45);
+        let start = Point::new(edge_x(from, side), from.y + from.h * 0.45);
         // In a narrow picture, the line ends on the diamond's outer slope instead of its tip.
-        let outward = if self.narrow { [-16.0, 16.0][side] } else { 0.0 };
+        let outward = if self.narrow { 16.0 * direction(side) } else { 0.0 };
         let end = Point::new(to.center().x + outward, to.y + outward.abs() * to.h / to.w);
         vec![start, Point::new(end.x, start.y), end]
     }
 
     /// Returns the line from a decision to the leaf with this index.
     fn leaf_edge(&self, index: usize) -> Vec<Point> {
-        let (side, sibling) = (index / 2, index % 2);
+        let (side, sibling) = (side_of(index), index % 2);
         let (from, card) = (self.decisions[side], self.cards[index]);
-        let corner =
-            |corner_side: usize| Point::new([from.x, from.right()][corner_side], from.center().y);
+        let corner = |corner_side: usize| Point::new(edge_x(from, corner_side), from.center().y);
         if !self.narrow {
-            let (start, outward) = (corner(sibling), [-1.0, 1.0][sibling]);
-            let x = start.x + outward * ((card.center().x - start.x) * outward).max(14.0);
+            // The line leaves the diamond sideways, and turns down above the card's centre.
+            let (start, outward) = (corner(sibling), direction(sibling));
+            let distance_to_center = (card.center().x - start.x) * outward;
+            let distance_min = 14.0;
+            let x = start.x + outward * distance_to_center.max(distance_min);
             return vec![start, Point::new(x, start.y), Point::new(x, card.y)];
         }
         // The upper of two stacked cards is straight below. The line to the lower goes around it.
         if sibling == 0 {
             return [from.bottom(), card.y].map(|y| Point::new(from.center().x, y)).to_vec();
         }
-        let end = Point::new([card.x, card.right()][side], card.center().y);
-        let (start, outward) = (corner(side), [-9.0, 9.0][side]);
+        let end = Point::new(edge_x(card, side), card.center().y);
+        let (start, outward) = (corner(side), 9.0 * direction(side));
         vec![start, Point::new(end.x + outward, start.y), end.offset(outward, 0.0), end]
     }
+}
+
+/// Returns the position of a rectangle's left or right edge.
+fn edge_x(rect: Rect, side: usize) -> f32 {
+    if side == LEFT { rect.x } else { rect.right() }
+}
+
+/// Returns the sign of a horizontal step towards a side.
+fn direction(side: usize) -> f32 {
+    if side == LEFT { -1.0 } else { 1.0 }
 }
 
 /// The data for the decision tree.
@@ -135,9 +167,11 @@ impl Tree<'_> {
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         let layout = Layout::new(area);
-        let has_large_diamonds = layout.decisions[0].h >= 84.0 && layout.decisions[0].w >= 160.0;
+        let has_large_diamonds =
+            layout.decisions[LEFT].h >= 84.0 && layout.decisions[LEFT].w >= 160.0;
         let text = TextStyle::new(if has_large_diamonds { 15.0 } else { 13.0 });
         let main_requests = self.phases.requests(self.operations);
+        // Each side has exactly one chosen leaf, so the index of a route is its side.
         let mut routes = Vec::new();
         for (index, leaf) in leaf::ALL.iter().enumerate() {
             let class = leaf.applied_to(self.settings.switches());
@@ -149,10 +183,11 @@ impl Tree<'_> {
             }
             if chosen {
                 self.draw_branch(&layout, index, scene);
-                routes.push([layout.branch(index / 2), leaf_edge]);
+                routes.push([layout.branch(side_of(index)), leaf_edge]);
             } else {
                 scene.path().polyline(leaf_edge).draw(Style::stroke(Token::Gray, 1.25).dashed());
             }
+            // A leaf that is not chosen shows a repetition of the run with that choice.
             let requests =
                 if chosen { Some(&*main_requests) } else { self.auxiliary.repeated(class) };
             let tally = requests.map(|requests| Tally::of(requests, leaf.partitioned, self.now));
@@ -169,8 +204,8 @@ impl Tree<'_> {
             text.bold(),
             scene,
         );
-        draw_decision(layout.decisions[0], ["Consistent", "or available?"], text, scene);
-        draw_decision(layout.decisions[1], ["Consistent", "or fast?"], text, scene);
+        draw_decision(layout.decisions[LEFT], ["Consistent", "or available?"], text, scene);
+        draw_decision(layout.decisions[RIGHT], ["Consistent", "or fast?"], text, scene);
         for (side, route) in routes.iter().enumerate() {
             self.draw_requests(side, route, scene);
         }
@@ -191,14 +226,14 @@ impl Tree<'_> {
 
     /// Returns the side of the tree that a request takes if it starts at `time`.
     fn side_at(&self, time: Time) -> usize {
-        usize::from(self.phases.at(time) != Phase::Partitioned)
+        if self.phases.at(time) == Phase::Partitioned { LEFT } else { RIGHT }
     }
 
     /// Draws the lines from the root to the chosen leaf with this index.
     fn draw_branch(&self, layout: &Layout, index: usize, scene: &mut Scene) {
-        let width = if self.side_at(self.now) == index / 2 { 3.0 } else { 1.5 };
-        let path =
-            scene.path().polyline(layout.branch(index / 2)).polyline(layout.leaf_edge(index));
+        let side = side_of(index);
+        let width = if self.side_at(self.now) == side { 3.0 } else { 1.5 };
+        let path = scene.path().polyline(layout.branch(side)).polyline(layout.leaf_edge(index));
         path.draw(Style::stroke(Token::Ink, width));
     }
 
@@ -207,17 +242,17 @@ impl Tree<'_> {
         for (side, answer) in ["Yes (P)", "No, else (E)"].into_iter().enumerate() {
             let style = match (self.side_at(self.now) == side, side) {
                 (false, _) => text,
-                (true, 0) => text.bold().token(Token::Red),
+                (true, LEFT) => text.bold().token(Token::Red),
                 (true, _) => text.bold(),
             };
-            let (dx, style) = if side == 0 { (-10.0, style.end()) } else { (10.0, style) };
+            let (dx, style) = if side == LEFT { (-10.0, style.end()) } else { (10.0, style) };
             scene.text_middle(layout.branch(side)[0].offset(dx, -21.0), answer, style);
         }
     }
 
     /// Draws the latest followed request of this side. It travels from the root to the leaf while
     /// its client waits, and then stays there with its outcome.
-    fn draw_followed(&self, side: usize, route: &[Vec<Point>; 2], scene: &mut Scene) {
+    fn draw_followed(&self, side: usize, route: &Route, scene: &mut Scene) {
         let mut started = self.followed.iter().filter(|request| request.invoked <= self.now);
         let Some(request) = started.rfind(|request| self.side_at(request.invoked) == side) else {
             return;
@@ -226,21 +261,16 @@ impl Tree<'_> {
         let at = point_along(route, share * (length(route) - STOP_DISTANCE));
         let (label, token) = followed::label(request, self.now);
         let full = format!("{}: {label}", self.network.sites.region_name_of(request.id.client));
-        let texts = [&*full, &*label];
-        let rect = traveller(
-            scene,
-            at,
-            &texts[usize::from(scene.width < NARROW_WIDTH)..],
-            token,
-            share < 1.0,
-        );
+        let texts: &[&str] = if scene.width < NARROW_WIDTH { &[&label] } else { &[&full, &label] };
+        let is_waiting = share < 1.0;
+        let rect = traveller(scene, at, texts, token, is_waiting);
         scene.add_hit(
             Hit::pointer_only(PacelcTarget::Followed(side), full, rect).symbol("tree-request"),
         );
     }
 
     /// Draws a dot for each recent request that took this side, farther along the older it is.
-    fn draw_requests(&self, side: usize, route: &[Vec<Point>; 2], scene: &mut Scene) {
+    fn draw_requests(&self, side: usize, route: &Route, scene: &mut Scene) {
         let length = length(route);
         let started = self.operations.iter().filter(|op| op.invoked <= self.now);
         let recent = started.filter(|op| self.now - op.invoked < TRAVEL_TIME);
@@ -262,16 +292,16 @@ impl Tree<'_> {
 }
 
 /// Returns the straight pieces of a route, which skips the diamond between its two lines.
-fn segments(route: &[Vec<Point>; 2]) -> impl Iterator<Item = &[Point]> {
+fn segments(route: &Route) -> impl Iterator<Item = &[Point]> {
     route.iter().flat_map(|line| line.windows(2))
 }
 
-fn length(route: &[Vec<Point>; 2]) -> f32 {
+fn length(route: &Route) -> f32 {
     segments(route).map(|ends| ends[0].distance(ends[1])).sum()
 }
 
 /// Returns the point at a distance from the start of a route.
-fn point_along(route: &[Vec<Point>; 2], mut distance: f32) -> Point {
+fn point_along(route: &Route, mut distance: f32) -> Point {
     let mut at = route[0][0];
     for ends in segments(route) {
         let segment_length = ends[0].distance(ends[1]);
@@ -288,13 +318,8 @@ fn label_leaf_edges(layout: &Layout, text: TextStyle, scene: &mut Scene) {
     for (index, answer) in ["consistent", "available", "consistent", "fast"].into_iter().enumerate()
     {
         let (dx, style) = if index % 2 == 0 { (-12.0, text.end()) } else { (12.0, text) };
-        first_fit(
-            scene,
-            scene.bounds(),
-            layout.leaf_edge(index)[1].offset(dx, 16.0),
-            &[answer],
-            style,
-        );
+        let bend = layout.leaf_edge(index)[1];
+        first_fit(scene, scene.bounds(), bend.offset(dx, 16.0), &[answer], style);
     }
 }
 
